@@ -194,5 +194,6 @@ function whyUndecided({ sampled, typeCorrect }: InductionResult, ended: Ended): 
     const some = typeCorrect === undefined ? "there are infinitely many type-correct states: " : "";
     return `${some}no step out of the samples with seed ${sampled.seed} breaks it`;
   }
-  return `only some of the ${typeCorrect ?? "infinitely many"} type-correct states were visited: \`everystep induct\` visits all`;
+  const count = typeCorrect ?? "infinitely many";
+  return `only some of the ${count} type-correct states were visited: \`everystep induct\` visits all`;
 }

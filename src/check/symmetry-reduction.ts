@@ -17,8 +17,8 @@ import { isTemporal } from "./temporal/check-temporal.js";
  * Everything that a search finds is reported with a trace of the spec itself. The trace follows the orbits that the
  * search visited, and the finding is confirmed in its last state.
  *
- * If an error may depend on the order of symmetric values, the eager model (symmetry/eager-evaluation.ts) is searched. As soon as
- * that has an error, all states are searched with the original model.
+ * If an error may depend on the order of symmetric values, the eager model (symmetry/eager-evaluation.ts) is searched.
+ * As soon as that has an error, all states are searched with the original model.
  */
 
 export interface Reduction<S> {

@@ -92,8 +92,8 @@ export async function checkWithin(
   const threads = new NodeThreads();
   const most = memory ?? defaultMemory().bytes;
   const resident = (): number => process.memoryUsage.rss() + (disk?.resident ?? 0);
-  // Another search may have started at the same time. Each takes half of the free memory, so that both can grow. An eighth
-  // stays free for JavaScript heaps, which vary.
+  // Another search may have started at the same time. Each takes half of the free memory, so that both can grow. An
+  // eighth stays free for JavaScript heaps, which vary.
   const heaps = freeMemory().bytes / 8;
   const available = memory === undefined ? () => Math.max(0, freeMemory().bytes - heaps) / 2 : undefined;
   try {

@@ -13,8 +13,8 @@ import { intern } from "./values/intern.js";
 import type { Code, Local } from "./wasm/function-builder.js";
 
 /*
- * The steps of an abstract spec with their actors, for its fairness. A packed abstract state is interned, and its number
- * is that of the node.
+ * The steps of an abstract spec with their actors, for its fairness. A packed abstract state is interned, and its
+ * number is that of the node.
  */
 
 export function mappedSteps(program: Program, refined: RefinedSpec): CompiledMappedSteps {

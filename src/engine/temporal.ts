@@ -133,7 +133,9 @@ export interface ViewChange {
   readonly after: number;
   /** Index into `TransitionSystem.transitions`, if transitions are distinguished. */
   readonly transition?: number | undefined;
-  /** Number of the process or action instance that takes the step, if transitions are distinguished; 0 for some others. */
+  /**
+   * Number of the process or action instance that takes the step, if transitions are distinguished; 0 for some others.
+   */
   readonly actor?: number | undefined;
 }
 

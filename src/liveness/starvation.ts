@@ -9,8 +9,8 @@ import { type Graph, Numbers } from "./state-graph.js";
 
 /*
  * Fairness as a property: which groups do fair behaviours starve? Such a behaviour stops in a state where the group is
- * enabled, or ends in a fair component in which no step of the group is taken. For weak fairness the group is enabled in
- * all states of this component, for strong fairness in some. All groups are searched for in the same few components.
+ * enabled, or ends in a fair component in which no step of the group is taken. For weak fairness the group is enabled
+ * in all states of this component, for strong fairness in some. All groups are searched for in the same few components.
  */
 
 /** Groups as predicates: atom g of a state is whether group g is enabled; of a step, whether it takes a step of g. */

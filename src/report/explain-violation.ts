@@ -130,8 +130,10 @@ function formatInOneState(
       return state === 0 ? `${text} never becomes true` : `${from}${text} is never true`;
     case "never true of step":
       return `${from}${text} is true of no step`;
-    case "false again":
-      return `in state ${state + 1} ${text} is false, and ${back === undefined ? "stays so" : "again in each round of the loop"}`;
+    case "false again": {
+      const later = back === undefined ? "stays so" : "again in each round of the loop";
+      return `in state ${state + 1} ${text} is false, and ${later}`;
+    }
     case "false again of step":
       return `${text} is false of ${step}, in each round of the loop`;
   }

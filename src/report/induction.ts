@@ -106,8 +106,10 @@ function formatConclusion({ counts, exact }: CheckResult, claim: ClaimResult, st
     case "undecided":
     case "not checked yet":
     case "not selected":
-      if (claim.induction?.sampled !== undefined && claim.induction.complete)
-        return `${style.caution(style.strong("Sampled"))}: no step out of the sampled states breaks ${name}, but that is not a proof.`;
+      if (claim.induction?.sampled !== undefined && claim.induction.complete) {
+        const title = style.caution(style.strong("Sampled"));
+        return `${title}: no step out of the sampled states breaks ${name}, but that is not a proof.`;
+      }
       return `${style.caution(style.strong("Incomplete"))}: ${printable(claim.reason ?? "it was not decided")}.`;
   }
 }

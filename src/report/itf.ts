@@ -88,7 +88,10 @@ function hasTags({ variants }: Variants): boolean {
   return variants.some(({ fields }) => fields.length > 0);
 }
 
-/** Formats a type in the notation of Apalache, ADR-002: `Set(Int)`, `(Int -> Str)`, `Ask({ at: Int }) | Stop({ tag: Str })`. */
+/**
+ * Formats a type in the notation of Apalache, ADR-002: `Set(Int)`, `(Int -> Str)`,
+ * `Ask({ at: Int }) | Stop({ tag: Str })`.
+ */
 function formatType(type: Type): string {
   switch (type.kind) {
     case "bool":

@@ -28,10 +28,11 @@ export function formatSimulation(
 }
 
 function formatVerdict(result: SimulationResult, style: Style): string[] {
+  const caveat = "A simulation is not a proof: `everystep check` visits every state.";
   const verdict =
     result.status === "fails"
       ? `${style.bad("Fails")}: ${listed(failureNames(result))}.`
-      : `${style.good(style.strong("No violation found"))}. A simulation is not a proof: \`everystep check\` visits every state.`;
+      : `${style.good(style.strong("No violation found"))}. ${caveat}`;
   const ends = formatEndings(result);
   return [
     verdict,

@@ -49,8 +49,10 @@ export function formatHeadline(result: CheckResult, style: Style): string {
   switch (result.status) {
     case "holds":
       return formatHolding(result, style);
-    case "fails":
-      return `${style.bad("Fails")}: ${listed(failureNames(result))}.${cut === undefined ? "" : ` The search was ${cut}.`}`;
+    case "fails": {
+      const fails = `${style.bad("Fails")}: ${listed(failureNames(result))}.`;
+      return cut === undefined ? fails : `${fails} The search was ${cut}.`;
+    }
     case "incomplete": {
       const reasons = [
         ...(cut === undefined ? formatUndecided(result) : [cut]),

@@ -35,8 +35,8 @@ export interface LanguageServiceOptions {
    */
   readonly read?: (uri: string) => string;
   /**
-   * Returns the URIs of all specs that `read` can return. Those that refine an open spec take part in its references and
-   * renames. Without it, only open documents do.
+   * Returns the URIs of all specs that `read` can return. Those that refine an open spec take part in its references
+   * and renames. Without it, only open documents do.
    */
   readonly specs?: () => readonly string[];
 }

@@ -13,8 +13,8 @@ import { countPermutations, type StateSymmetry, transposition } from "./orbits.j
  * Finds places where the order of symmetric values matters, so that one state cannot stand for its orbit. The type
  * checker rejects expressions that name a symmetric value or compare two by order. What remains: a `for` whose
  * iterations depend on each other; the messages of a channel that is not `fifo`, which are read in the canonical order
- * of values; and sets that are too large for eager evaluation (eager-evaluation.ts). A spec with such a place is searched without
- * reduction.
+ * of values; and sets that are too large for eager evaluation (eager-evaluation.ts). A spec with such a place is
+ * searched without reduction.
  */
 
 /** Returns the reason why states cannot stand for their orbits, as a clause; undefined if they can. */

@@ -2,8 +2,8 @@ import type { Source, Span } from "../source.js";
 import type { Comment } from "./ast.js";
 
 /*
- * A scanner that does not use the grammar. It finds the comments, which the grammar skips, and splits a text that does not match
- * into words and symbols for messages.
+ * A scanner that does not use the grammar. It finds the comments, which the grammar skips, and splits a text that does
+ * not match into words and symbols for messages.
  */
 
 export type TokenKind =

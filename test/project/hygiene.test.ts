@@ -44,6 +44,12 @@ describe("the repository", () => {
     expect(matches(machinePaths, files)).toEqual([]);
   });
 
+  it("has no source line of more than 120 characters", () => {
+    const sources = files.filter((path) => path.startsWith("src/"));
+    expect(matches(/^.{120}/u, sources)).not.toEqual([]);
+    expect(matches(/^.{121}/u, sources)).toEqual([]);
+  });
+
   it("has no link that leads nowhere", () => {
     const dead = (path: string, text: string) =>
       [...text.matchAll(/\]\(([^)#\s]+)[^)]*\)/g)]

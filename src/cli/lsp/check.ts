@@ -20,8 +20,8 @@ export interface EditorCheck {
 }
 
 /**
- * Checks a model for the language server, and prints a `CheckReport`. Standard input has the texts of the open documents
- * by their paths, which count instead of the files.
+ * Checks a model for the language server, and prints a `CheckReport`. Standard input has the texts of the open
+ * documents by their paths, which count instead of the files.
  */
 export async function runEditorCheck(path: string, { uri, model, root, workers }: EditorCheck): Promise<ExitStatus> {
   if (termination() === undefined) useOpenTexts(JSON.parse(readFileSync(0, "utf8")));

@@ -48,7 +48,8 @@ export function checkActions(
     .filter(({ range }) => range.start.line <= end.line && start.line <= range.end.line)
     .map(({ name }) => {
       const running = isRunning(name);
-      const title = `${running ? "Cancel the check of" : "Check"} ${name === undefined ? "this spec" : `model ${name}`}`;
+      const subject = name === undefined ? "this spec" : `model ${name}`;
+      const title = `${running ? "Cancel the check of" : "Check"} ${subject}`;
       const command = running ? commands.cancel : commands.check;
       return { title, command: { title, command, arguments: argumentsFor(uri, name) } };
     });

@@ -49,8 +49,8 @@ function textOf(result: CheckResult, passed: boolean): string {
   const [headline = ""] = formatHeadline(result, plain).replace(": every reachable state", "\n").split("\n");
   const sign = passed ? "✓" : result.status === "incomplete" ? "?" : "✗";
   const expected = passed && result.status === "fails" ? ", as expected" : "";
-  const { states } = result.counts;
-  return `${sign} ${headline.replace(/\.$/, "")}${expected} — ${counted(states, "state")} in ${formatDuration(result.seconds)}`;
+  const effort = `${counted(result.counts.states, "state")} in ${formatDuration(result.seconds)}`;
+  return `${sign} ${headline.replace(/\.$/, "")}${expected} — ${effort}`;
 }
 
 class Report {

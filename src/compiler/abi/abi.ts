@@ -20,8 +20,8 @@ import type { Nodes, Recode, StoredLayout } from "./stored-layout.js";
  *   checkState(state, number) → inside   evaluates the undecided invariants and reachables, then the constraints
  *   mayTerminate(state) → truth
  *
- * `expand` also checks the undecided step invariants and refinements, before the step is emitted; `number` is 0 then. If
- * `stop` is not zero, the code returns at once. The search may then expand the same state again, and skips the
+ * `expand` also checks the undecided step invariants and refinements, before the step is emitted; `number` is 0 then.
+ * If `stop` is not zero, the code returns at once. The search may then expand the same state again, and skips the
  * branches that it has. `verdict` is called only for an invariant or step invariant that is not true, a reachable that
  * is not false, and an error in a constraint. States outside a constraint are counted in `excluded`. A truth is 0 for
  * false, 1 for true, or 2 plus the location of an error. Errors at different spans have different locations.

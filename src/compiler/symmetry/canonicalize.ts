@@ -59,7 +59,10 @@ export function canonicalize(context: ModuleContext, symmetry: StateSymmetry): D
 }
 
 interface Functions {
-  /** `permuteUndetermined(state, into)` permutes the variables that the marks do not determine, from one state into another. */
+  /**
+   * `permuteUndetermined(state, into)` permutes the variables that the marks do not determine, from one state into
+   * another.
+   */
   readonly permuteUndetermined: DefinedFunction;
   /** The same for the other variables. */
   readonly permuteDetermined: DefinedFunction;

@@ -28,7 +28,8 @@ import type { Frame } from "./frame.js";
 import { matches } from "./patterns.js";
 
 /*
- * Evaluates sets, if possible without building them. A quantifier takes the elements one after another in canonical order, so `exists f in (K
+ * Evaluates sets, if possible without building them. A quantifier takes the elements one after another in canonical
+ * order, so `exists f in (K
  * -> V): p` over 2^40 functions stops at the first witness. `x in S` tests the set expression without enumerating it.
  *
  * An error in the predicate of a filter is observable. If the set is built, the whole filter is evaluated before its

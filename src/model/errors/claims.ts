@@ -86,8 +86,8 @@ export function temporalInside(span: Span, operator: string, via: AnySymbol | un
   return error("E0618", span, `\`${operator}\` is a temporal operator and cannot be part of a value`, {
     notes: via === undefined ? [] : declarationNote(via),
     hint:
-      "temporal formulas can be combined with `not`, `and`, `or`, `=>`, `<=>`, `forall`, `exists`, `if`, `let`, `match` " +
-      "and definitions",
+      "temporal formulas can be combined with `not`, `and`, `or`, `=>`, `<=>`, `forall`, `exists`, `if`, `let`, " +
+      "`match` and definitions",
   });
 }
 

@@ -133,8 +133,10 @@ export function notAValue(span: Span, symbol: AnySymbol): Diagnostic {
 
 function valueHint(symbol: AnySymbol): string | undefined {
   switch (symbol.kind) {
-    case "process":
-      return `write \`${processUse(symbol)} at …\` for where it is, or \`${processUse(symbol)}.…\` for a local variable`;
+    case "process": {
+      const use = processUse(symbol);
+      return `write \`${use} at …\` for where it is, or \`${use}.…\` for a local variable`;
+    }
     case "action":
       return `to test whether it is enabled, write \`enabled ${symbol.name}\`; actions cannot be called`;
     case "claim":

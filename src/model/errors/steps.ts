@@ -91,7 +91,9 @@ export function loopInStep(span: Span, where: string): Diagnostic {
     span,
     `${where} is one step, and a \`while\` needs a label at which one step ends and the next begins`,
     {
-      hint: "to iterate within a step, write `for x in S { … }` or a `fold`; a loop over several steps needs a `process`",
+      hint:
+        "to iterate within a step, write `for x in S { … }` or a `fold`; " +
+        "a loop over several steps needs a `process`",
     },
   );
 }

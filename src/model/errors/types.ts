@@ -131,8 +131,8 @@ export function orderOfSymmetric(span: Span, what: string, type: string, instead
 }
 
 /**
- * `place`: the variable, or part of one, that several iterations write, or that one reads and others write. `name`: the loop variable of the `for`; undefined
- * if it is a pattern.
+ * `place`: the variable, or part of one, that several iterations write, or that one reads and others write. `name`: the
+ * loop variable of the `for`; undefined if it is a pattern.
  */
 export function sharedInSymmetricFor(
   place: ast.Expr,

@@ -12,8 +12,8 @@ import type { Context } from "./context.js";
  */
 
 /**
- * A constant whose value makes lowering impossible. `reportConstantErrors` catches it; it never leaves lowering. It has no
- * diagnostic for an unknown name, which is already reported.
+ * A constant whose value makes lowering impossible. `reportConstantErrors` catches it; it never leaves lowering. It has
+ * no diagnostic for an unknown name, which is already reported.
  */
 export class ConstantError extends Error {
   constructor(readonly diagnostic: Diagnostic | undefined) {

@@ -10,8 +10,8 @@ import { BLOCK, blockModule, eachState, type PlannedCode, planOf } from "./batch
  *
  *   map(count)              writes the numbers of the mapped states of the first `count` states of the block
  *   expand(number, skipped) → steps
- *                           writes the steps of a mapped state after the first `skipped` ones: two words each, the number
- *                           of the successor and the actor. Returns how many it has written, `STEPS` at most
+ *                           writes the steps of a mapped state after the first `skipped` ones: two words each, the
+ *                           number of the successor and the actor. Returns how many it has written, `STEPS` at most
  */
 
 /** The most steps that one call writes. */

@@ -343,8 +343,8 @@ function writeCompare(code: Code, { wanted, home, to, missing }: Compared, plan:
  *
  * States are numbered in the order in which branches first lead to them. If all branches are enumerated again in the
  * same order, the next new target is the state with the next number. It need not be looked up: a comparison suffices.
- * Without this, a check of `Served` in the model `bakery_waits` takes 8 % more processor time. The order does not affect
- * the result, because any other state is looked up.
+ * Without this, a check of `Served` in the model `bakery_waits` takes 8 % more processor time. The order does not
+ * affect the result, because any other state is looked up.
  */
 function writeExpected(code: Code<["i32", "i32", "i32"]>, { words64, batch, found, others, states }: IndexPlan): void {
   const [count, next, end] = code.parameters;
