@@ -1,10 +1,10 @@
 import { type CheckResult, type ClaimResult, check, type Model, type Trace } from "everystep";
-import { claimName, formatOutcome } from "../../src/report/claims.js";
+import { formatClaimName, formatOutcome } from "../../src/report/claims.js";
 import { formatFailing, formatPartLines } from "../../src/report/explain-violation.js";
 import { formatFinding } from "../../src/report/findings.js";
 import { formatFairnessLines } from "../../src/report/loop-fairness.js";
-import { afterSteps } from "../../src/report/phrases.js";
-import { faultTitle } from "../../src/report/runtime-errors.js";
+import { formatAfterSteps } from "../../src/report/phrases.js";
+import { formatFaultTitle } from "../../src/report/runtime-errors.js";
 import { plain } from "../../src/report/style.js";
 import { formatBasis, formatHeadline } from "../../src/report/verdict.js";
 import type { SpecChoice } from "../props.js";
@@ -77,9 +77,9 @@ export async function checkSpec(
 
 function faults({ faults: all }: CheckResult): readonly Outcome[] {
   return all.map((each) => ({
-    name: faultTitle(each),
+    name: formatFaultTitle(each),
     status: "fails",
-    text: each.trace.states.length === 0 ? "" : afterSteps(each.trace.states.length),
+    text: each.trace.states.length === 0 ? "" : formatAfterSteps(each.trace.states.length),
     trace: each.trace.states.length === 0 ? undefined : each.trace,
     reasons: [each.fault.message, ...formatPartLines(each.fault, plain).map((line) => line.trim())],
   }));
@@ -90,7 +90,7 @@ function outcomeOf(claim: ClaimResult, { model: name }: CheckResult, { chosen }:
   const selection = { expectedToFail: new Set(failing), isSelectedByName: false };
   const { trace, status } = claim;
   return {
-    name: claimName(claim),
+    name: formatClaimName(claim),
     status,
     text: formatOutcome(claim, name, selection),
     trace,

@@ -1,5 +1,5 @@
 import { useSignal, useSignalEffect } from "@preact/signals";
-import { counted } from "../../src/report/phrases.js";
+import { pluralize } from "../../src/report/phrases.js";
 import type { Answer } from "../engine/asking.js";
 import { Prose } from "./prose.jsx";
 import { messageOf, type Session } from "./session.js";
@@ -91,15 +91,15 @@ function answerText(found: Answer): string {
     case "invalid":
       return found.message;
     case "unknown":
-      return `Not found among the nearest ${counted(found.states, "state")}.`;
+      return `Not found among the nearest ${pluralize(found.states, "state")}.`;
     case "nowhere": {
       const inside = found.outside > 0 ? " within the constraints" : "";
       const fault = found.fault === undefined ? "" : ` In some of them it has no value: ${found.fault.message}.`;
-      return `No state that can be reached from here${inside} satisfies it: ${counted(found.states, "state")} visited.${fault}`;
+      return `No state that can be reached from here${inside} satisfies it: ${pluralize(found.states, "state")} visited.${fault}`;
     }
     case "found":
       return found.steps.length === 0
         ? "It is true here."
-        : `It is true here, ${counted(found.steps.length, "step")} later.`;
+        : `It is true here, ${pluralize(found.steps.length, "step")} later.`;
   }
 }

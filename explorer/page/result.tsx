@@ -1,4 +1,4 @@
-import { counted, formatDuration } from "../../src/report/phrases.js";
+import { formatDuration, pluralize } from "../../src/report/phrases.js";
 import type { Checked, Outcome } from "../engine/checking.js";
 import type { SpecChoice } from "../props.js";
 import { Prose } from "./prose.jsx";
@@ -35,7 +35,7 @@ function Running({ run }: { readonly run: Extract<Session["run"]["value"], { kin
       <strong>Checking …</strong>
       {progress && (
         <p class="basis">
-          {counted(progress.states, "state")}, depth {progress.depth}, {formatDuration(progress.seconds)}
+          {pluralize(progress.states, "state")}, depth {progress.depth}, {formatDuration(progress.seconds)}
         </p>
       )}
       <progress aria-label="The check is running" />
@@ -96,7 +96,7 @@ function Done({ session, spec, checked, seconds }: DoneProps) {
       </ul>
       {findings.length > 0 && (
         <details class="notes">
-          <summary>{counted(findings.length, "finding")}</summary>
+          <summary>{pluralize(findings.length, "finding")}</summary>
           <ul>
             {findings.map((finding) => (
               <li key={finding}>

@@ -1,6 +1,6 @@
 import type { CheckResult, Model, Profile, Progress } from "../index.js";
-import { listed } from "../report/phrases.js";
-import { printable } from "../report/printable-text.js";
+import { joinWords } from "../report/phrases.js";
+import { sanitize } from "../report/printable-text.js";
 import { formatProfile } from "../report/profile.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { formatVerdictLines } from "../report/verdict.js";
@@ -50,7 +50,7 @@ export async function runCheck(file: string | undefined, command: CheckCommand):
 async function checkFile(path: string, command: CheckCommand, saved: SavedCheck | undefined): Promise<ExitStatus> {
   if (command.out !== undefined) refuseUnwritable(command.out);
   checkResources(command.engine, command);
-  if (showsProgress(command)) showPhase(`reading ${printable(path)}`);
+  if (showsProgress(command)) showPhase(`reading ${sanitize(path)}`);
   const start = process.uptime();
   const compilation = compileFile(path, command);
   const compile = process.uptime() - start;
@@ -166,11 +166,11 @@ function statusOf(result: CheckResult, strict: boolean): ExitStatus {
 /** Names the variables and channels that may grow for ever, if the search ended at a limit. */
 function describeGrowth({ cut }: CheckResult, { variables }: Model): string | undefined {
   if (cut === undefined || cut.kind === "max-depth") return undefined;
-  const names = variables.filter(({ type }) => magnitudeOf(type) === undefined).map(({ name }) => printable(name));
+  const names = variables.filter(({ type }) => magnitudeOf(type) === undefined).map(({ name }) => sanitize(name));
   if (names.length === 0) return undefined;
   const has = names.length === 1 ? "has" : "have";
   return (
-    `${listed(names)} ${has} no declared bound. If such a value grows for ever, the search never ends: ` +
+    `${joinWords(names)} ${has} no declared bound. If such a value grows for ever, the search never ends: ` +
     "declare a range or `max`, or add a `constraint`."
   );
 }

@@ -1,7 +1,7 @@
 import { format, Source } from "../index.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
-import { counted } from "../report/phrases.js";
-import { printable } from "../report/printable-text.js";
+import { pluralize } from "../report/phrases.js";
+import { sanitize } from "../report/printable-text.js";
 import { CallError } from "./errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { findSpecs, readSpec, writeOutput } from "./files.js";
@@ -16,7 +16,7 @@ type Formatting = "as it was" | "changed" | "wrong";
 export function runFmt(paths: readonly string[], { check }: { readonly check: boolean }): ExitStatus {
   const files = findSpecs(paths).map((file) => formatFile(file, check));
   const changed = files.filter((each) => each === "changed").length;
-  out(`${counted(files.length, "file")}, ${changed} ${check ? "not formatted" : "changed"}\n`);
+  out(`${pluralize(files.length, "file")}, ${changed} ${check ? "not formatted" : "changed"}\n`);
   if (files.includes("wrong")) return status.wrong;
   return check && changed > 0 ? status.fails : status.holds;
 }
@@ -32,7 +32,7 @@ function formatFile(file: string, check: boolean): Formatting {
     }
     if (formatted.text === text) return "as it was";
     if (!check) writeOutput(file, formatted.text);
-    out(`${check ? "not formatted" : "formatted"}: ${printable(file)}\n`);
+    out(`${check ? "not formatted" : "formatted"}: ${sanitize(file)}\n`);
     return "changed";
   } catch (error) {
     if (!(error instanceof CallError)) throw error;

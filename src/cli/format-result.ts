@@ -5,7 +5,7 @@ import { formatJson } from "../report/json.js";
 import { formatMermaid } from "../report/mermaid.js";
 import { formatProfile, type StartupTimes } from "../report/profile.js";
 import { formatCheck, type ReportOptions } from "../report/text.js";
-import { titledTraces } from "../report/titled-traces.js";
+import { listTraces } from "../report/titled-traces.js";
 import type { Source } from "../source.js";
 import type { ExplorerSpec } from "./explorer-spec.js";
 import type { Format } from "./options.js";
@@ -30,7 +30,7 @@ export function formatResult(
   options: ReportOptions,
   timed?: TimedProfile,
 ): string | undefined {
-  const [titled] = titledTraces(result);
+  const [titled] = listTraces(result);
   switch (format) {
     case "text":
       return formatCheck(result, options) + (timed ? formatProfile(timed.profile, timed.startup, options.style) : "");

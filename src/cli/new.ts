@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { compile } from "../index.js";
-import { printable } from "../report/printable-text.js";
+import { sanitize } from "../report/printable-text.js";
 import { fileExists, invalidName } from "./errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { writeOutput } from "./files.js";
@@ -15,7 +15,7 @@ export function runNew(name: string): ExitStatus {
   const path = `${plain}.steps`;
   if (existsSync(path)) throw fileExists(path);
   writeOutput(path, text);
-  out(`Wrote ${printable(path)}. Check it with: everystep check ${printable(path)}\n`);
+  out(`Wrote ${sanitize(path)}. Check it with: everystep check ${sanitize(path)}\n`);
   return status.holds;
 }
 

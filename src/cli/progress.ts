@@ -1,6 +1,6 @@
 import type { InductionProgress, Progress } from "../index.js";
 import { formatTypeCorrect } from "../report/induction.js";
-import { counted, grouped } from "../report/phrases.js";
+import { groupDigits, pluralize } from "../report/phrases.js";
 import { send } from "./supervisor-messages.js";
 
 /** Decides when the progress line changes. The main thread shows it. */
@@ -41,10 +41,10 @@ export class ProgressLine extends ThrottledLine {
 function progressText(now: Progress, before: Progress | undefined): string {
   const rate = (now.states - (before?.states ?? 0)) / Math.max(0.001, now.seconds - (before?.seconds ?? 0));
   return [
-    counted(now.states, "state"),
-    `${grouped(Math.round(rate))} a second`,
-    `queue ${grouped(now.queue)}`,
-    `depth ${grouped(now.depth)}`,
+    pluralize(now.states, "state"),
+    `${groupDigits(Math.round(rate))} a second`,
+    `queue ${groupDigits(now.queue)}`,
+    `depth ${groupDigits(now.depth)}`,
   ].join(", ");
 }
 
@@ -68,13 +68,13 @@ export class InductionLine extends ThrottledLine {
 
 /** `144 type-correct states`, `endlessly many type-correct states, of which 10,000 are drawn at random` */
 function beginningText({ typeCorrect, samples }: InductionProgress): string {
-  const drawn = samples === undefined ? "" : `, of which ${grouped(samples)} are drawn at random`;
+  const drawn = samples === undefined ? "" : `, of which ${groupDigits(samples)} are drawn at random`;
   return formatTypeCorrect(typeCorrect) + drawn;
 }
 
 /** `144 type-correct states: Kept is true in 63 so far, 96 steps lead out of these` */
 function inductionText(progress: InductionProgress, claim: string): string {
   const { satisfying, steps } = progress;
-  const found = `${claim} is true in ${grouped(satisfying)} so far`;
-  return `${beginningText(progress)}: ${found}, ${counted(steps, "step")} lead out of these`;
+  const found = `${claim} is true in ${groupDigits(satisfying)} so far`;
+  return `${beginningText(progress)}: ${found}, ${pluralize(steps, "step")} lead out of these`;
 }

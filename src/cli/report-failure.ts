@@ -3,7 +3,7 @@ import type { Diagnostic } from "../diagnostic.js";
 import type { DiskError } from "../index.js";
 import { isStackOverflow } from "../limits.js";
 import { formatDiagnostic, formatDiagnosticsJson } from "../report/diagnostics.js";
-import { printable } from "../report/printable-text.js";
+import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
 import { stackTooSmall } from "../syntax/errors.js";
 import { addressSpace } from "./address-space.js";
@@ -41,7 +41,7 @@ export function reportFailure(error: unknown, args: readonly string[] = process.
     return status.incomplete;
   }
   if (errorCode(error) !== undefined) {
-    err(`${style.bad("error")}: ${printable(String(error))}\n`);
+    err(`${style.bad("error")}: ${sanitize(String(error))}\n`);
     return wrong(systemError(String(error)));
   }
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { rmSync, statSync } from "node:fs";
 import type { CheckResult } from "../index.js";
-import { printable } from "../report/printable-text.js";
+import { sanitize } from "../report/printable-text.js";
 import type { Checkpoint, CheckpointWriter, Snapshot } from "../search/packed/checkpoint.js";
 import {
   type CheckFlags,
@@ -83,7 +83,7 @@ export function savedCheck(file: string | undefined, command: CheckFlags & Check
       if (from !== undefined && from !== resumed) {
         refuseDifferentOptions(from, settings);
         if (termination() === undefined)
-          err(`Resuming the checkpoint ${printable(path)}. To start again, add --anew.\n`);
+          err(`Resuming the checkpoint ${sanitize(path)}. To start again, add --anew.\n`);
       }
       writer = new CheckpointSaver(path, every, { version: version(), asked: settings });
     },
@@ -91,9 +91,9 @@ export function savedCheck(file: string | undefined, command: CheckFlags & Check
       if (cut === undefined || writer === undefined) return;
       const ended = termination();
       const isSaved = ended !== undefined && (ended.saved || from?.path === path);
-      if (writer.hasSaved || isSaved) err(`To resume the search: everystep check --resume ${printable(path)}\n`);
+      if (writer.hasSaved || isSaved) err(`To resume the search: everystep check --resume ${sanitize(path)}\n`);
       else if (!writer.hasFailed)
-        err(`Nothing was saved in ${printable(path)}: a search that ends like this cannot be resumed.\n`);
+        err(`Nothing was saved in ${sanitize(path)}: a search that ends like this cannot be resumed.\n`);
     },
     finish({ cut }) {
       if (cut === undefined) writer?.remove();

@@ -6,7 +6,7 @@ import { walkResult } from "../explore/walk-result.js";
 import type { Visit } from "../explore/walk-text.js";
 import { createStepper, type Stepper } from "../index.js";
 import { formatHeadingLines } from "../report/text.js";
-import { titledTraces } from "../report/titled-traces.js";
+import { listTraces } from "../report/titled-traces.js";
 import type { Source } from "../source.js";
 import { compileFile, printDiagnostics, type SpecOptions } from "./compile-file.js";
 import { noTrace, runOfOtherSpec } from "./errors.js";
@@ -82,7 +82,7 @@ function saveWalk(path: string, visits: readonly Visit[], stepper: Stepper, sour
  * @throws CallError if there is no saved run or no trace in it, or if the model does not take these steps
  */
 function loadWalk(path: string, stepper: Stepper): readonly Visit[] {
-  const [titled] = titledTraces(loadRun(path).result);
+  const [titled] = listTraces(loadRun(path).result);
   if (titled === undefined) throw noTrace(path);
   const visits: Visit[] = [];
   for (const state of titled.trace.states) {

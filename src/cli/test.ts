@@ -1,7 +1,7 @@
 import { type CheckResult, compareExpectations, type Model } from "../index.js";
-import { formatTimeLimit, listed } from "../report/phrases.js";
-import { printable } from "../report/printable-text.js";
-import { formatJunit, formatOutcome, formatSummary, nameWidth, type TestOutcome } from "../report/test-results.js";
+import { formatTimeLimit, joinWords } from "../report/phrases.js";
+import { sanitize } from "../report/printable-text.js";
+import { formatJunit, formatOutcome, formatSummary, measureNames, type TestOutcome } from "../report/test-results.js";
 import { CallError } from "./errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { findSpecs, isStandardOutput, pathInCheckout, refuseUnwritable, writeOutput } from "./files.js";
@@ -31,7 +31,7 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
   const junitIsPrinted = command.junit !== undefined && isStandardOutput(command.junit);
   const print = junitIsPrinted ? err : out;
   const style = styleFor(junitIsPrinted ? process.stderr : process.stdout);
-  const column = nameWidth(files.flatMap(({ names }) => names));
+  const column = measureNames(files.flatMap(({ names }) => names));
   const interrupt = new Interrupt();
   const outcomes: TestOutcome[] = [];
   /** The claims that no model checks, by file. */
@@ -49,14 +49,14 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
       notRunCount += file.names.length;
       continue;
     }
-    if (process.stderr.isTTY) showPhase(printable(file.file));
+    if (process.stderr.isTTY) showPhase(sanitize(file.file));
     for (const each of file.cases(command.root)) {
       if (isOver()) {
         notRunCount += 1;
         continue;
       }
       const previous = before[outcomes.length];
-      if (process.stderr.isTTY) showPhase(`${printable(each.file)} ${each.model ?? ""}`);
+      if (process.stderr.isTTY) showPhase(`${sanitize(each.file)} ${each.model ?? ""}`);
       const { outcome, ran, undecided, unnamed = [] } = previous ?? (await tryCase(each, command, interrupt.signal));
       invalid ||= !ran;
       failing ||= outcome.failures.length > 0 && !undecided;
@@ -71,12 +71,11 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
   }
   interrupt.release();
   for (const [file, names] of unchecked) {
-    print(`${style.caution("!")} ${printable(file)}: no model checks ${listed(names.map(printable), "or")}\n`);
+    print(`${style.caution("!")} ${sanitize(file)}: no model checks ${joinWords(names.map(sanitize), "or")}\n`);
   }
   print(`\n${formatSummary(outcomes, style)}${notRunCount === 0 ? "" : `, ${notRunCount} not run`}\n`);
   const [failed] = outcomes.filter(({ counts, failures }) => counts !== undefined && failures.length > 0);
-  if (failed !== undefined)
-    print(`See: everystep check ${printable(failed.file)} --model ${failed.model} --continue\n`);
+  if (failed !== undefined) print(`See: everystep check ${sanitize(failed.file)} --model ${failed.model} --continue\n`);
   if (command.junit !== undefined) {
     const reported = outcomes.map((outcome) => ({ ...outcome, file: pathInCheckout(outcome.file) }));
     writeOutput(command.junit, formatJunit(reported));

@@ -1,5 +1,5 @@
 import type { Label } from "../model/ir.js";
-import { printable } from "../report/printable-text.js";
+import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
 import { formatArguments } from "../report/values.js";
 import type { Span } from "../source.js";
@@ -19,7 +19,7 @@ export function codeLines(stepper: Stepper, state: StepperState | undefined, sty
     return Array.from({ length: last - first + 1 }, (_, at) => {
       const number = first + at;
       const positioned = here.get(number);
-      const text = `${style.faint(String(number).padStart(digits))}  ${printable(source.line(number))}`;
+      const text = `${style.faint(String(number).padStart(digits))}  ${sanitize(source.line(number))}`;
       return positioned === undefined ? text : `${text}   ${style.strong(`← ${positioned.join(", ")}`)}`;
     });
   }
@@ -44,7 +44,7 @@ export function processPositions(
     if (variables[pc]?.role !== "pc") return [];
     return membersOf(values[pc] ?? null, parameter !== undefined).flatMap(([member, at]) => {
       const label = labels.slice(0, -1).find((each) => each.name === at);
-      return label === undefined ? [] : [{ process: printable(name) + member, label }];
+      return label === undefined ? [] : [{ process: sanitize(name) + member, label }];
     });
   });
 }

@@ -5,7 +5,7 @@ import { programOf } from "../interpreter/semantics/program.js";
 import type { State } from "../interpreter/semantics/state.js";
 import type { Expr, Model } from "../model/ir.js";
 import { formatOneLine } from "../report/explain-violation.js";
-import { printable } from "../report/printable-text.js";
+import { sanitize } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
 import { formatStep } from "../report/step.js";
 import { formatDatum } from "../report/values.js";
@@ -122,7 +122,7 @@ export class NodeLabels {
       const text = formatOneLine(this.#by[at] ?? "");
       const separator = /^[\p{L}\p{N}_.[\](), ]+$/u.test(text) && !text.includes(" ") ? " = " : ": ";
       const result = query.valueIn(state);
-      const value = "value" in result ? formatDatum(toDatum(result.value)) : `? (${printable(result.fault.message)})`;
+      const value = "value" in result ? formatDatum(toDatum(result.value)) : `? (${sanitize(result.fault.message)})`;
       return text + separator + value;
     });
   }
@@ -136,7 +136,7 @@ export interface StepName {
 
 /** Returns the name of a step without the label that it leads to, and without messages. */
 export function stepName(step: TraceStep, { actions }: Model): StepName {
-  if (step.kind === "lose") return { kind: `lose ${printable(step.name)}`, name: `lose ${printable(step.name)}` };
+  if (step.kind === "lose") return { kind: `lose ${sanitize(step.name)}`, name: `lose ${sanitize(step.name)}` };
   const short = { ...step, to: undefined };
   const kind = formatStep({ ...short, arguments: [] });
   const action = step.kind === "action" ? actions.find(({ name }) => name === step.name) : undefined;

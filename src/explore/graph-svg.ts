@@ -1,4 +1,4 @@
-import { width } from "../report/printable-text.js";
+import { widthOf } from "../report/printable-text.js";
 import { edgeLines, emphasisOf, nodeLines } from "./graph-text.js";
 import type { GraphEdge, GraphNode, StateGraph } from "./state-graph.js";
 
@@ -127,7 +127,7 @@ export function graphSvg(graph: StateGraph, engine: LayoutEngine): string {
 }
 
 function sizeOf(lines: readonly string[], padding: number): { readonly width: number; readonly height: number } {
-  const columns = Math.max(1, ...lines.map(width));
+  const columns = Math.max(1, ...lines.map(widthOf));
   return { width: columns * COLUMN + 2 * padding, height: lines.length * LINE + 2 * padding };
 }
 

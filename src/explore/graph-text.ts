@@ -1,6 +1,6 @@
-import { escaped } from "../report/mermaid.js";
-import { counted } from "../report/phrases.js";
-import { printable, width } from "../report/printable-text.js";
+import { escapeMarkup } from "../report/mermaid.js";
+import { pluralize } from "../report/phrases.js";
+import { sanitize, widthOf } from "../report/printable-text.js";
 import type { GraphNode, StateGraph } from "./state-graph.js";
 
 /* A state graph in the languages of Graphviz and Mermaid, and as JSON. */
@@ -12,7 +12,7 @@ const MAX_STEPS = 3;
 
 /** Returns the lines of a node: its label, how many states it stands for, and its marks. */
 export function nodeLines(node: GraphNode, { by }: StateGraph): string[] {
-  const count = by.length === 0 ? [] : [counted(node.states, "state")];
+  const count = by.length === 0 ? [] : [pluralize(node.states, "state")];
   const marks = [
     ...node.breaks.map((name) => `✗ ${name}`),
     ...node.stepBreaks.map((name) => `✗ a step breaks ${name}`),
@@ -20,7 +20,7 @@ export function nodeLines(node: GraphNode, { by }: StateGraph): string[] {
     ...(node.isEnd ? ["end"] : []),
     ...node.outside.map((name) => `outside ${name}`),
   ];
-  return [...node.label, ...count, ...marks].flatMap((line) => wrapped(printable(line)));
+  return [...node.label, ...count, ...marks].flatMap((line) => wrapped(sanitize(line)));
 }
 
 /** Breaks a long line between words. It is not cut off, because its end may distinguish two nodes. */
@@ -28,14 +28,15 @@ function wrapped(line: string): string[] {
   const lines: string[] = [];
   for (const word of line.split(" ")) {
     const last = lines.at(-1);
-    if (last !== undefined && width(last) + width(word) < MAX_LABEL_LENGTH) lines[lines.length - 1] = `${last} ${word}`;
+    if (last !== undefined && widthOf(last) + widthOf(word) < MAX_LABEL_LENGTH)
+      lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(last === undefined ? word : `  ${word}`);
   }
   return lines;
 }
 
 export function edgeLines({ steps }: StateGraph["edges"][number]): string[] {
-  const shown = steps.slice(0, MAX_STEPS).map((step) => shortened(printable(step)));
+  const shown = steps.slice(0, MAX_STEPS).map((step) => shortened(sanitize(step)));
   const omitted = steps.length - shown.length;
   return omitted === 0 ? shown : [...shown, `and ${omitted} more`];
 }
@@ -83,11 +84,11 @@ function quoted(lines: readonly string[], end: string): string {
 /** Returns the graph as a flowchart of Mermaid. */
 export function graphMermaid(graph: StateGraph): string {
   const nodes = graph.nodes.flatMap((node, at) => {
-    const line = `n${at}["${nodeLines(node, graph).map(escaped).join("<br/>")}"]:::${emphasisOf(node)}`;
+    const line = `n${at}["${nodeLines(node, graph).map(escapeMarkup).join("<br/>")}"]:::${emphasisOf(node)}`;
     return node.isInitial ? [line, `i${at}(( )) --> n${at}`] : [line];
   });
   const edges = graph.edges.map((edge) => {
-    return `n${edge.from} -->|"${edgeLines(edge).map(escaped).join("<br/>")}"| n${edge.to}`;
+    return `n${edge.from} -->|"${edgeLines(edge).map(escapeMarkup).join("<br/>")}"| n${edge.to}`;
   });
   const classes = [
     "classDef bad stroke:#c62828,fill:#ffebee,color:#000",

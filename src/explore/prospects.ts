@@ -1,7 +1,7 @@
 import type { Avoidable } from "../engine/result.js";
 import type { Signal } from "../engine/time-slices.js";
-import { grouped, listed } from "../report/phrases.js";
-import { printable } from "../report/printable-text.js";
+import { groupDigits, joinWords } from "../report/phrases.js";
+import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
 import { present } from "../values/value.js";
 import type { Stepper, StepperState, StepperStep } from "./stepper.js";
@@ -35,7 +35,7 @@ export async function formatProspects(
       answers.add(answer);
       return answer;
     };
-    const event = name === "deadlock" ? "a deadlock" : `a violation of ${printable(name)}`;
+    const event = name === "deadlock" ? "a deadlock" : `a violation of ${sanitize(name)}`;
     lines.push(...(await eventLines(event, visited, steps, avoiding, style)));
   }
   if (lines.length > 0) return ["", ...lines];
@@ -53,18 +53,18 @@ async function eventLines(
   const notKnown = (where: string): string =>
     style.caution(
       `It is not known whether ${event} can be avoided ${where}: ` +
-        `the search ended before that, after at most ${grouped(MAX_STATES)} states.`,
+        `the search ended before that, after at most ${groupDigits(MAX_STATES)} states.`,
     );
   const now = await check(present(visited.at(-1)));
   if (now === "no") return [await noReturnLine(event, visited.slice(0, -1), check, style)];
   if (now === "unknown") return [notKnown("from here")];
   const after: Record<Avoidable, string[]> = { yes: [], open: [], no: [], unknown: [] };
   for (const [at, { state }] of steps.entries()) if (state) after[await check(state)].push(String(at + 1));
-  const fatal = `After step ${listed(after.no, "or")}, ${event} is unavoidable.`;
+  const fatal = `After step ${joinWords(after.no, "or")}, ${event} is unavoidable.`;
   const still = `Here, it can still be avoided${limitText(now === "open")}.`;
   return [
     ...(after.no.length === 0 ? [] : [style.caution(`${fatal} ${still}`)]),
-    ...(after.unknown.length === 0 ? [] : [notKnown(`after step ${listed(after.unknown, "or")}`)]),
+    ...(after.unknown.length === 0 ? [] : [notKnown(`after step ${joinWords(after.unknown, "or")}`)]),
   ];
 }
 
@@ -79,7 +79,7 @@ async function noReturnLine(
     const then = await avoiding(state);
     if (then === "no") continue;
     if (then === "unknown") return `${style.bad("Point of no return: not known.")} From here, ${event} is unavoidable.`;
-    const title = style.bad(`Point of no return: state ${grouped(at + 1)}.`);
+    const title = style.bad(`Point of no return: state ${groupDigits(at + 1)}.`);
     return `${title} From there, ${event} could still be avoided${limitText(then === "open")}.`;
   }
   return style.bad(`From state 1 on, ${event} is unavoidable.`);

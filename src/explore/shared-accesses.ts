@@ -3,7 +3,7 @@ import { type DescribedBranch, describeBranches } from "../interpreter/explain/s
 import { Interpreter } from "../interpreter/semantics/interpreter.js";
 import { programOf } from "../interpreter/semantics/program.js";
 import type { Model } from "../model/ir.js";
-import { printable } from "../report/printable-text.js";
+import { sanitize } from "../report/printable-text.js";
 import { formatArguments, formatDatum, formatKey } from "../report/values.js";
 import { type Datum, toDatum } from "../values/datum.js";
 import { stateFrom } from "./state-from.js";
@@ -63,12 +63,12 @@ function accessesOf({ accesses }: DescribedBranch, step: TraceStep, model: Model
 
 function accessTo(kind: SharedAccess["kind"], slot: number, key: Datum | undefined, model: Model): SharedAccess {
   const variable = model.variables[slot];
-  const name = printable(variable?.name ?? "");
+  const name = sanitize(variable?.name ?? "");
   const role = variable?.role;
   const shared = { kind, variable: name, key: key === undefined ? undefined : formatDatum(key) };
   if (role?.kind !== "pc" && role?.kind !== "local")
     return { ...shared, text: name + (key === undefined ? "" : `[${formatKey(key)}]`) };
-  const process = printable(model.processes[role.process]?.name ?? "");
+  const process = sanitize(model.processes[role.process]?.name ?? "");
   const member = process + (key === undefined ? "" : formatArguments([key]));
   return { ...shared, text: role.kind === "pc" ? `label of ${member}` : member + name.slice(process.length) };
 }

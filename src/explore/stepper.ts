@@ -21,9 +21,9 @@ import { programOf } from "../interpreter/semantics/program.js";
 import type { State } from "../interpreter/semantics/state.js";
 import type { ClaimKind, Model } from "../model/ir.js";
 import { formatBlocked } from "../report/blocked-steps.js";
-import { printable } from "../report/printable-text.js";
+import { sanitize } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
-import { stateChanges } from "../report/state-changes.js";
+import { describeChanges } from "../report/state-changes.js";
 import { formatChoices, formatMessageLines, formatMessages, formatSentence, formatStep } from "../report/step.js";
 import { formatArguments, formatDatum } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
@@ -290,7 +290,7 @@ class InterpretedStepper implements Stepper {
   #changes(before: StepperState, after: StepperState, step: TraceStep): readonly string[] {
     const trace = this.#traceOf(before);
     const messages = formatMessageLines(trace, { step: undefined, ...before }, { step, ...after }, step);
-    const changed = stateChanges(trace, before, { ...after, step }).map(({ paths, text }) => `${paths}: ${text}`);
+    const changed = describeChanges(trace, before, { ...after, step }).map(({ paths, text }) => `${paths}: ${text}`);
     return [...messages, ...changed];
   }
 
@@ -324,8 +324,8 @@ class InterpretedStepper implements Stepper {
 
 /** `P(1)`, `Send`, `lose road` */
 function actorOf({ kind, name, arguments: values }: TraceStep): string {
-  if (kind === "lose") return `lose ${printable(name)}`;
-  return printable(name) + (kind === "label" ? formatArguments(values) : "");
+  if (kind === "lose") return `lose ${sanitize(name)}`;
+  return sanitize(name) + (kind === "label" ? formatArguments(values) : "");
 }
 
 /** Identifies a process or an action. All instances of an action count as one. */

@@ -1,6 +1,6 @@
 import { formatBlockedLines } from "../report/blocked-steps.js";
-import { counted, grouped } from "../report/phrases.js";
-import { padded, printable, width } from "../report/printable-text.js";
+import { groupDigits, pluralize } from "../report/phrases.js";
+import { padToWidth, sanitize, widthOf } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
 import { formatShowLines } from "../report/trace.js";
 import type { Ending, Stepper, StepperState, StepperStep } from "./stepper.js";
@@ -33,7 +33,12 @@ export function visitLines(
     return changed ? style.changed(`  * ${text}`) : `    ${text}`;
   });
   const shows = formatShowLines(undefined, { step: undefined, ...state }, style);
-  return ["", `${style.strong(`State ${grouped(number)}`)}, ${title}`, ...lines, ...shows.map((line) => `    ${line}`)];
+  return [
+    "",
+    `${style.strong(`State ${groupDigits(number)}`)}, ${title}`,
+    ...lines,
+    ...shows.map((line) => `    ${line}`),
+  ];
 }
 
 /** Lists the enabled steps with their numbers, then what is blocked, and what is special about the state. */
@@ -46,17 +51,17 @@ export function choiceLines(
 ): string[] {
   const shown = all ? steps : steps.slice(0, MAX_CHOICES);
   const digits = String(shown.length).length;
-  const widths = shown.map(({ description }) => width(description)).filter((each) => each <= MAX_ALIGNED_WIDTH);
+  const widths = shown.map(({ description }) => widthOf(description)).filter((each) => each <= MAX_ALIGNED_WIDTH);
   const column = Math.max(0, ...widths);
   const lines = shown.flatMap((step, at) => {
     const number = `  ${style.strong(String(at + 1).padStart(digits))}  `;
     const effects = effectsOf(step, state).join(", ");
     const painted = [style.faint(effects), ...violationsOf(step, style)].filter((text) => text !== "").join("  ");
     if (painted === "") return [number + step.description];
-    const line = padded(step.description, column);
-    if (width(line) + width(effects) <= MAX_LINE_WIDTH) return [`${number}${line}   ${painted}`];
+    const line = padToWidth(step.description, column);
+    if (widthOf(line) + widthOf(effects) <= MAX_LINE_WIDTH) return [`${number}${line}   ${painted}`];
     const cut =
-      all || width(effects) <= MAX_LINE_WIDTH
+      all || widthOf(effects) <= MAX_LINE_WIDTH
         ? painted
         : painted.replace(effects, `${effects.slice(0, MAX_LINE_WIDTH)}…`);
     return [number + step.description, `${" ".repeat(digits + 6)}${cut}`];
@@ -64,7 +69,7 @@ export function choiceLines(
   const omitted = steps.length - shown.length;
   return [
     ...(lines.length === 0 ? [] : ["", ...lines]),
-    ...(omitted === 0 ? [] : [style.faint(`  and ${counted(omitted, "more step")}: \`steps\` lists them all`)]),
+    ...(omitted === 0 ? [] : [style.faint(`  and ${pluralize(omitted, "more step")}: \`steps\` lists them all`)]),
     ...remarkLines(stepper, state, steps, style),
   ];
 }
@@ -75,8 +80,8 @@ function effectsOf({ changes, state }: StepperStep, before: StepperState): reado
 }
 
 function violationsOf({ breaks, fault, state }: StepperStep, style: Style): readonly string[] {
-  if (fault !== undefined) return [style.bad(`✗ error: ${printable(fault.message)}`)];
-  return state === undefined || breaks.length === 0 ? [] : [style.bad(`✗ breaks ${breaks.map(printable).join(", ")}`)];
+  if (fault !== undefined) return [style.bad(`✗ error: ${sanitize(fault.message)}`)];
+  return state === undefined || breaks.length === 0 ? [] : [style.bad(`✗ breaks ${breaks.map(sanitize).join(", ")}`)];
 }
 
 function remarkLines(
@@ -101,15 +106,15 @@ function endingTexts(ending: Ending | undefined, style: Style): readonly string[
   if (ending === "done") return ["No step is enabled, and the run may end here."];
   if (ending === "deadlock") return [style.bad("✗ Deadlock: no step is enabled, and the run may not end here.")];
   if ("fault" in ending)
-    return [style.bad(`✗ No step is enabled, and \`done when\` has no value here: ${printable(ending.fault.message)}`)];
-  return [style.caution(`The constraint ${printable(ending.outside)} is false here: a check takes no step from here.`)];
+    return [style.bad(`✗ No step is enabled, and \`done when\` has no value here: ${sanitize(ending.fault.message)}`)];
+  return [style.caution(`The constraint ${sanitize(ending.outside)} is false here: a check takes no step from here.`)];
 }
 
 function claimTexts(stepper: Stepper, state: StepperState, style: Style): readonly string[] {
   return stepper.claims(state).flatMap(({ name, kind, value, fault }) => {
-    if (fault !== undefined) return [style.bad(`✗ ${printable(name)} has no value here: ${printable(fault.message)}`)];
-    if (kind === "reachable") return value ? [style.good(`✓ ${printable(name)} is reached`)] : [];
-    return value ? [] : [style.bad(`✗ ${printable(name)} is false here`) + style.faint(" (`why` explains it)")];
+    if (fault !== undefined) return [style.bad(`✗ ${sanitize(name)} has no value here: ${sanitize(fault.message)}`)];
+    if (kind === "reachable") return value ? [style.good(`✓ ${sanitize(name)} is reached`)] : [];
+    return value ? [] : [style.bad(`✗ ${sanitize(name)} is false here`) + style.faint(" (`why` explains it)")];
   });
 }
 
@@ -126,10 +131,10 @@ export function initialLines(stepper: Stepper, states: readonly StepperState[], 
   const omitted = states.length - shown.length;
   return [
     "",
-    `${style.strong(counted(states.length, "initial state"))}: choose one by its number`,
+    `${style.strong(pluralize(states.length, "initial state"))}: choose one by its number`,
     ...[...common].map((line) => `    ${line}`),
     "",
     ...choices,
-    ...(omitted === 0 ? [] : [style.faint(`  and ${grouped(omitted)} more: \`steps\` lists them all`)]),
+    ...(omitted === 0 ? [] : [style.faint(`  and ${groupDigits(omitted)} more: \`steps\` lists them all`)]),
   ];
 }

@@ -1,8 +1,8 @@
 import type { Signal } from "../engine/time-slices.js";
 import { formatDiagnostic } from "../report/diagnostics.js";
 import { formatPartLines, formatWhyLines } from "../report/explain-violation.js";
-import { counted, grouped, listed } from "../report/phrases.js";
-import { printable } from "../report/printable-text.js";
+import { groupDigits, joinWords, pluralize } from "../report/phrases.js";
+import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
 import { suggest } from "../suggest.js";
 import { codeLines } from "./code-lines.js";
@@ -150,7 +150,7 @@ export class Walk {
     const isNamed = (description: string): boolean =>
       description.startsWith(text) && /^($|[ :(])/.test(description.slice(text.length));
     const numbers = this.#steps.flatMap(({ description }, at) => (isNamed(description) ? [String(at + 1)] : []));
-    if (numbers.length > 1) throw new Refusal(`\`${text}\` can take one of several steps: ${listed(numbers, "or")}`);
+    if (numbers.length > 1) throw new Refusal(`\`${text}\` can take one of several steps: ${joinWords(numbers, "or")}`);
     const blocked = this.#here && this.#stepper.blocked(this.#here.state);
     const waiting = numbers.length > 0 ? undefined : blocked?.find(({ description }) => isNamed(description));
     if (waiting !== undefined) throw new Refusal(`it is blocked: ${waiting.description}`);
@@ -188,14 +188,14 @@ export class Walk {
   #back(argument: string): string[] {
     const steps = argument === "" ? 1 : numberOf(argument, "back");
     const first = this.#initial.length === 1 || this.#options.start !== undefined ? 1 : 0;
-    if (this.#at - steps < first) throw new Refusal(`only ${counted(this.#at - first, "step")} can be taken back`);
+    if (this.#at - steps < first) throw new Refusal(`only ${pluralize(this.#at - first, "step")} can be taken back`);
     return this.#move(this.#at - steps);
   }
 
   #goto(argument: string): string[] {
     const number = numberOf(argument, "goto");
     if (number > this.#visits.length || number < 1)
-      throw new Refusal(`this trace has ${counted(this.#visits.length, "state")}`);
+      throw new Refusal(`this trace has ${pluralize(this.#visits.length, "state")}`);
     return this.#move(number);
   }
 
@@ -209,9 +209,9 @@ export class Walk {
     if (text === "") throw new Refusal("`print` needs an expression, like `print turn`");
     const result = this.#stepper.evaluate(this.#present.state, text);
     if (result.kind === "invalid") throw new Refusal(this.#diagnosed(result.diagnostics));
-    if (result.kind === "value") return [`${printable(text)} is ${this.#style.changed(result.text)}`];
+    if (result.kind === "value") return [`${sanitize(text)} is ${this.#style.changed(result.text)}`];
     return [
-      `${printable(text)} has no value here: ${printable(result.fault.message)}`,
+      `${sanitize(text)} has no value here: ${sanitize(result.fault.message)}`,
       ...formatPartLines(result.fault, this.#style),
     ];
   }
@@ -223,12 +223,12 @@ export class Walk {
       case "invalid":
         throw new Refusal(this.#diagnosed(found.diagnostics));
       case "unknown":
-        return [`Not found among the nearest ${counted(found.states, "state")}.`];
+        return [`Not found among the nearest ${pluralize(found.states, "state")}.`];
       case "nowhere": {
-        const fault = found.fault && `In some of them it has no value: ${printable(found.fault.message)}`;
+        const fault = found.fault && `In some of them it has no value: ${sanitize(found.fault.message)}`;
         const where = found.outside === 0 ? "" : " within the constraints";
         const none = `No state that can be reached from here${where} satisfies it`;
-        return [`${none}: ${counted(found.states, "state")} visited.`, ...(fault === undefined ? [] : [fault])];
+        return [`${none}: ${pluralize(found.states, "state")} visited.`, ...(fault === undefined ? [] : [fault])];
       }
       case "found": {
         if (found.steps.length === 0) return ["It is true here."];
@@ -247,9 +247,9 @@ export class Walk {
     const claims = this.#stepper.claims(state);
     if (name !== "") return explainClaim(claims, name, this.#style);
     const special = claims.filter(({ kind, value }) => value === (kind === "reachable"));
-    const others = claims.filter((claim) => !special.includes(claim)).map((claim) => printable(claim.name));
+    const others = claims.filter((claim) => !special.includes(claim)).map((claim) => sanitize(claim.name));
     const details = special.flatMap((claim) => explainClaim(claims, claim.name, this.#style));
-    const named = `${listed(others)} (\`why NAME\` explains one)`;
+    const named = `${joinWords(others)} (\`why NAME\` explains one)`;
     const ordinary =
       special.length === 0 ? `Nothing is violated or reached here. Claims: ${named}.` : `Other claims: ${named}.`;
     const visited = this.#visits.slice(0, this.#at).map((visit) => visit.state);
@@ -270,7 +270,7 @@ export class Walk {
       const number = from + index + 1;
       const text = step === undefined ? "initial state" : [step.description, ...step.changes].join("; ");
       const here = number === this.#at && to === this.#visits.length && from === 0 ? "   ← here" : "";
-      return `${this.#style.faint(grouped(number).padStart(digits))}  ${text}${this.#style.strong(here)}`;
+      return `${this.#style.faint(groupDigits(number).padStart(digits))}  ${text}${this.#style.strong(here)}`;
     });
   }
 
@@ -283,7 +283,7 @@ export class Walk {
     } catch (error) {
       throw new Refusal(error instanceof Error ? error.message : String(error));
     }
-    return [`Saved ${counted(this.#at, "state")} in ${printable(path)}.`];
+    return [`Saved ${pluralize(this.#at, "state")} in ${sanitize(path)}.`];
   }
 
   #help(): string[] {
@@ -310,11 +310,10 @@ export class Walk {
 function explainClaim(claims: readonly ClaimValue[], name: string, style: Style): string[] {
   const claim = claims.find((each) => each.name === name);
   if (claim?.why !== undefined) return ["", ...formatWhyLines(name, claim.why, "here", style)];
-  if (claim?.fault !== undefined)
-    return ["", `${printable(name)} has no value here: ${printable(claim.fault.message)}`];
+  if (claim?.fault !== undefined) return ["", `${sanitize(name)} has no value here: ${sanitize(claim.fault.message)}`];
   const names = claims.map((each) => `\`${each.name}\``);
   throw new Refusal(
-    `there is no invariant or reachable \`${name}\`${names.length === 0 ? "" : `: there is ${listed(names)}`}`,
+    `there is no invariant or reachable \`${name}\`${names.length === 0 ? "" : `: there is ${joinWords(names)}`}`,
   );
 }
 
@@ -324,12 +323,12 @@ function joinLines(lines: readonly string[]): string {
 
 /** The text of a diagnostic has several lines, which are already printable. */
 function formatMessage(message: string): string {
-  return message.includes("\n") ? message : printable(message);
+  return message.includes("\n") ? message : sanitize(message);
 }
 
 function choicesText(count: number): string {
   if (count === 0) return "no step is enabled";
-  return count === 1 ? "there is only step 1" : `there are steps 1 to ${grouped(count)}`;
+  return count === 1 ? "there is only step 1" : `there are steps 1 to ${groupDigits(count)}`;
 }
 
 function numberOf(argument: string, command: string): number {

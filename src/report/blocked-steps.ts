@@ -1,7 +1,7 @@
 import type { Wait, WaitingWay } from "../engine/result.js";
 import { formatOneLine } from "./explain-violation.js";
-import { grouped, listed } from "./phrases.js";
-import { printable, width } from "./printable-text.js";
+import { groupDigits, joinWords } from "./phrases.js";
+import { sanitize, widthOf } from "./printable-text.js";
 import type { Style } from "./style.js";
 import { formatArguments, formatDatum } from "./values.js";
 
@@ -17,16 +17,16 @@ export function formatBlockedLines(waits: readonly Wait[], style: Style): string
   const all = groupBlocked(waits);
   const lines = all.slice(0, MAX_LINES).flatMap(({ text, values }) => {
     if (values === "") return [`     ${text}`];
-    if (width(text) + width(values) + 8 <= MAX_LINE_WIDTH) return [`     ${text} — ${style.changed(values)}`];
+    if (widthOf(text) + widthOf(values) + 8 <= MAX_LINE_WIDTH) return [`     ${text} — ${style.changed(values)}`];
     return [`     ${text}`, `       — ${style.changed(values)}`];
   });
-  return all.length <= MAX_LINES ? lines : [...lines, `     and ${grouped(all.length - MAX_LINES)} more`];
+  return all.length <= MAX_LINES ? lines : [...lines, `     and ${groupDigits(all.length - MAX_LINES)} more`];
 }
 
 export function formatBlocked(waits: readonly Wait[]): string[] {
   const all = groupBlocked(waits);
   const texts = all.slice(0, MAX_LINES).map(({ text, values }) => text + (values === "" ? "" : ` — ${values}`));
-  return all.length <= MAX_LINES ? texts : [...texts, `and ${grouped(all.length - MAX_LINES)} more`];
+  return all.length <= MAX_LINES ? texts : [...texts, `and ${groupDigits(all.length - MAX_LINES)} more`];
 }
 
 interface BlockedGroup {
@@ -41,7 +41,7 @@ function groupBlocked(waits: readonly Wait[]): readonly BlockedGroup[] {
       const values = formatValues(wait, branch);
       const key = JSON.stringify([wait.kind, wait.name, wait.from, wait.line, wait.text, values]);
       const group = groups.get(key) ?? { wait, values, actors: [] };
-      const actor = printable(wait.name) + formatArguments(branch.arguments);
+      const actor = sanitize(wait.name) + formatArguments(branch.arguments);
       if (!group.actors.includes(actor)) group.actors.push(actor);
       groups.set(key, group);
     }
@@ -57,11 +57,11 @@ function groupBlocked(waits: readonly Wait[]): readonly BlockedGroup[] {
 function formatGroup(wait: Wait, processes: readonly string[]): string {
   const { kind, name, from, line, text, untold } = wait;
   if (processes.length === 0) {
-    const branches = `${grouped(untold)} more ${untold === 1 ? "branch" : "branches"}`;
-    return `${kind === "start" ? "other initial values" : `${branches} of ${printable(name)}`}, line ${line}`;
+    const branches = `${groupDigits(untold)} more ${untold === 1 ? "branch" : "branches"}`;
+    return `${kind === "start" ? "other initial values" : `${branches} of ${sanitize(name)}`}, line ${line}`;
   }
-  const at = kind === "label" ? ` at ${printable(from ?? "")}` : "";
-  return `${listed(processes)}${at}, line ${line}: ${formatOneLine(text)}`;
+  const at = kind === "label" ? ` at ${sanitize(from ?? "")}` : "";
+  return `${joinWords(processes)}${at}, line ${line}: ${formatOneLine(text)}`;
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { formatWhen } from "./loop-fairness.js";
-import { afterSteps, counted, listed } from "./phrases.js";
-import { padded, printable, width } from "./printable-text.js";
+import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
+import { padToWidth, sanitize, widthOf } from "./printable-text.js";
 import type { Style } from "./style.js";
 
 /** The claims that the user selected or expects to fail. */
@@ -14,8 +14,8 @@ export interface ClaimSelection {
 
 const deadlock = "no deadlock";
 
-export function claimName(claim: ClaimResult): string {
-  return claim.kind === "deadlock" ? deadlock : printable(claim.name);
+export function formatClaimName(claim: ClaimResult): string {
+  return claim.kind === "deadlock" ? deadlock : sanitize(claim.name);
 }
 
 /** Returns one line with name and status for each claim. If some were selected, the others are only counted. */
@@ -23,13 +23,13 @@ export function formatClaimLines(result: CheckResult, selection: ClaimSelection,
   const selected = selection.isSelectedByName
     ? result.claims.filter(({ status }) => status !== "not selected")
     : result.claims;
-  const column = Math.max(0, ...selected.map((claim) => width(claimName(claim))));
+  const column = Math.max(0, ...selected.map((claim) => widthOf(formatClaimName(claim))));
   const lines = selected.map((claim) => {
     const outcome = formatOutcome(claim, result.model, selection);
-    return `  ${formatMark(claim, style)} ${padded(claimName(claim), column)}   ${outcome}`;
+    return `  ${formatMark(claim, style)} ${padToWidth(formatClaimName(claim), column)}   ${outcome}`;
   });
   const others = result.claims.length - selected.length;
-  return others === 0 ? lines : [...lines, style.faint(`  – ${counted(others, "claim")} not selected`)];
+  return others === 0 ? lines : [...lines, style.faint(`  – ${pluralize(others, "claim")} not selected`)];
 }
 
 /** Returns a sign of one column for the status of a claim. */
@@ -56,21 +56,21 @@ export function formatOutcome(claim: ClaimResult, model: string | undefined, sel
       if (claim.induction !== undefined) return "holds, and every step preserves it";
       return claim.kind === "reachable" ? formatReached(claim) : "holds";
     case "holds within":
-      return `holds within ${listed(claim.within.map(printable))}`;
+      return `holds within ${joinWords(claim.within.map(sanitize))}`;
     case "fails":
       return formatFailure(claim) + formatExpectation(claim, model, selection);
     case "undecided":
-      return claim.reason === undefined ? "undecided" : `undecided: ${printable(claim.reason)}`;
+      return claim.reason === undefined ? "undecided" : `undecided: ${sanitize(claim.reason)}`;
     case "not checked yet":
-      return claim.reason === undefined ? "not checked yet" : `not checked yet: ${printable(claim.reason)}`;
+      return claim.reason === undefined ? "not checked yet" : `not checked yet: ${sanitize(claim.reason)}`;
     case "not selected":
       if (selection.isSelectedByName || model === undefined) return "not checked: not selected";
-      return `not checked: model ${printable(model)} does not name it`;
+      return `not checked: model ${sanitize(model)} does not name it`;
   }
 }
 
 function formatReached({ trace }: ClaimResult): string {
-  return trace === undefined ? "reached" : `reached ${afterSteps(trace.states.length)}`;
+  return trace === undefined ? "reached" : `reached ${formatAfterSteps(trace.states.length)}`;
 }
 
 function formatFailure({ kind, trace, within, induction }: ClaimResult): string {
@@ -78,7 +78,7 @@ function formatFailure({ kind, trace, within, induction }: ClaimResult): string 
     return induction?.reachable === false ? "is not inductive, but true in every reachable state" : "is not inductive";
   if (trace !== undefined) return `fails ${formatWhen(trace)}`;
   if (kind !== "reachable") return "fails";
-  const where = within.length === 0 ? "" : ` within ${listed(within.map(printable))}`;
+  const where = within.length === 0 ? "" : ` within ${joinWords(within.map(sanitize))}`;
   return `fails: no reachable state${where} satisfies it`;
 }
 
@@ -87,5 +87,5 @@ function formatExpectation(
   model: string | undefined,
   { expectedToFail }: ClaimSelection,
 ): string {
-  return model !== undefined && expectedToFail.has(name) ? `, as model ${printable(model)} expects` : "";
+  return model !== undefined && expectedToFail.has(name) ? `, as model ${sanitize(model)} expects` : "";
 }

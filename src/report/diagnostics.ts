@@ -1,7 +1,7 @@
 import type { Diagnostic, Note } from "../diagnostic.js";
 import type { Source, Span } from "../source.js";
-import { counted } from "./phrases.js";
-import { printable } from "./printable-text.js";
+import { pluralize } from "./phrases.js";
+import { sanitize } from "./printable-text.js";
 import { type ExcerptOptions, formatExcerpt, formatPosition, marginOf } from "./source-excerpt.js";
 import type { Style } from "./style.js";
 
@@ -11,14 +11,14 @@ import type { Style } from "./style.js";
 export function formatDiagnostic(diagnostic: Diagnostic, source: Source | undefined, style: Style): string {
   const own = diagnostic.source ?? source;
   const paint = diagnostic.severity === "error" ? style.bad : style.caution;
-  const margin = marginFor(diagnostic, own);
+  const margin = measureMargin(diagnostic, own);
   const lines = [
-    `${paint(`${diagnostic.severity} ${diagnostic.code}`)}${style.strong(`: ${printable(diagnostic.message)}`)}`,
+    `${paint(`${diagnostic.severity} ${diagnostic.code}`)}${style.strong(`: ${sanitize(diagnostic.message)}`)}`,
   ];
   lines.push(...formatLocatedLines(own, diagnostic.span, { style, margin, mark: "^", paint }));
   for (const note of diagnostic.notes)
     lines.push(...formatNoteLines(note, own, { style, margin, mark: "-", paint: style.place }));
-  if (diagnostic.hint !== undefined) lines.push(`${style.strong("hint:")} ${printable(diagnostic.hint)}`);
+  if (diagnostic.hint !== undefined) lines.push(`${style.strong("hint:")} ${sanitize(diagnostic.hint)}`);
   return lines.join("\n");
 }
 
@@ -36,12 +36,12 @@ function formatSummary(diagnostics: readonly Diagnostic[]): string {
   const errors = diagnostics.filter(({ severity }) => severity === "error").length;
   const warnings = diagnostics.length - errors;
   const parts = [];
-  if (errors > 0) parts.push(counted(errors, "error"));
-  if (warnings > 0) parts.push(counted(warnings, "warning"));
+  if (errors > 0) parts.push(pluralize(errors, "error"));
+  if (warnings > 0) parts.push(pluralize(warnings, "warning"));
   return parts.join(", ");
 }
 
-function marginFor(diagnostic: Diagnostic, source: Source | undefined): number {
+function measureMargin(diagnostic: Diagnostic, source: Source | undefined): number {
   if (source === undefined) return 1;
   const spans = [diagnostic.span, ...diagnostic.notes.map(({ span }) => span)];
   return Math.max(1, ...spans.map((span) => (span === undefined ? 0 : marginOf(source, span))));
@@ -50,12 +50,12 @@ function marginFor(diagnostic: Diagnostic, source: Source | undefined): number {
 function formatLocatedLines(source: Source | undefined, span: Span | undefined, options: ExcerptOptions): string[] {
   if (source === undefined) return [];
   const arrow = `${" ".repeat(options.margin)}${options.style.place("-->")} `;
-  if (span === undefined) return [`${arrow}${printable(source.name)}`];
+  if (span === undefined) return [`${arrow}${sanitize(source.name)}`];
   return [`${arrow}${formatPosition(source, span.start)}`, ...formatExcerpt(source, span, options)];
 }
 
 function formatNoteLines(note: Note, source: Source | undefined, options: ExcerptOptions): string[] {
-  const line = `${options.style.strong("note:")} ${printable(note.message)}`;
+  const line = `${options.style.strong("note:")} ${sanitize(note.message)}`;
   return note.span === undefined ? [line] : [line, ...formatLocatedLines(source, note.span, options)];
 }
 

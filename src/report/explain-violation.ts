@@ -1,7 +1,7 @@
 import type { Explanation, Failing, Loop, Trace } from "../engine/result.js";
 import type { Fault } from "../engine/transition-system.js";
-import { counted } from "./phrases.js";
-import { padded, printable, width } from "./printable-text.js";
+import { pluralize } from "./phrases.js";
+import { padToWidth, sanitize, widthOf } from "./printable-text.js";
 import type { Style } from "./style.js";
 import { formatBindings, formatBrief } from "./values.js";
 
@@ -24,7 +24,7 @@ export function formatWhyLines(
   const value = why.value ? style.good("true") : style.bad("false");
   const witnesses = why.bindings.length === 0 ? "" : `, for ${style.strong(formatBindings(why.bindings))}`;
   return [
-    `${style.strong("Why:")} ${printable(name)} is ${value} ${where}${witnesses}`,
+    `${style.strong("Why:")} ${sanitize(name)} is ${value} ${where}${witnesses}`,
     ...formatClaim(why.text),
     ...failing.map((text) => `     ${text}`),
     ...formatPartLines(why, style, position),
@@ -35,10 +35,10 @@ export function formatWhyLines(
 export function formatPartLines({ parts }: Pick<Explanation | Fault, "parts">, style: Style, position = ""): string[] {
   if (parts.length === 0) return [];
   const texts = parts.map(({ text }) => formatOneLine(text));
-  const column = Math.max(0, ...texts.map(width).filter((columns) => columns <= MAX_ALIGNED_WIDTH));
+  const column = Math.max(0, ...texts.map(widthOf).filter((columns) => columns <= MAX_ALIGNED_WIDTH));
   const lines = parts.map(({ value }, at) => {
     const brief = style.changed(formatBrief(value, MAX_VALUE_LENGTH));
-    return `       ${padded(texts[at] ?? "", column)}   ${style.faint("is")} ${brief}`;
+    return `       ${padToWidth(texts[at] ?? "", column)}   ${style.faint("is")} ${brief}`;
   });
   return [`     where${position}`, ...lines];
 }
@@ -52,12 +52,12 @@ function formatClaim(text: string): string[] {
   const [first = "", ...rest] = text.split("\n").map((line) => line.trimEnd());
   const indents = rest.filter((line) => line !== "").map((line) => line.length - line.trimStart().length);
   const margin = Math.max(0, Math.min(...indents) - 2);
-  return [first.trimStart(), ...rest.map((line) => line.slice(margin))].map((line) => `       ${printable(line)}`);
+  return [first.trimStart(), ...rest.map((line) => line.slice(margin))].map((line) => `       ${sanitize(line)}`);
 }
 
 /** Joins the text of a spec to one line, with single spaces. */
 export function formatOneLine(text: string): string {
-  return printable(
+  return sanitize(
     text
       .replace(/\/\/[^\n]*/g, "")
       .replace(/\s+/g, " ")
@@ -75,7 +75,7 @@ export function formatFailing(failing: Failing, trace: Trace, loop: Loop): strin
   const { bindings = [] } = failing;
   const names = formatBindings(bindings);
   if (failing.kind === "and so on") {
-    return `and so on, for ${counted(failing.count, "more case")}${names === "" ? "" : ` with ${names}`}`;
+    return `and so on, for ${pluralize(failing.count, "more case")}${names === "" ? "" : ` with ${names}`}`;
   }
   const sentence = `${formatFailure(failing, trace, loop)}${failing.again ? ", in the next round of the loop" : ""}`;
   return names === "" ? sentence : `for ${names}: ${sentence}`;

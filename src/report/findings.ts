@@ -1,8 +1,8 @@
 import type { CheckResult, Finding } from "../engine/result.js";
 import type { Source } from "../source.js";
 import { quote } from "./explain-violation.js";
-import { afterSteps, counted } from "./phrases.js";
-import { printable } from "./printable-text.js";
+import { formatAfterSteps, pluralize } from "./phrases.js";
+import { sanitize } from "./printable-text.js";
 import { formatPosition } from "./source-excerpt.js";
 import { formatStateLines } from "./state.js";
 import type { Style } from "./style.js";
@@ -22,41 +22,41 @@ export function formatFindingLines(result: CheckResult, source: Source | undefin
 export function formatFinding(finding: Finding): string {
   switch (finding.kind) {
     case "step never taken":
-      return `${printable(finding.name)} is never taken`;
+      return `${sanitize(finding.name)} is never taken`;
     case "label never reached":
-      return `label ${printable(finding.name)} is never reached`;
+      return `label ${sanitize(finding.name)} is never reached`;
     case "step changes nothing":
-      return `${printable(finding.name)} is taken, but never changes anything`;
+      return `${sanitize(finding.name)} is taken, but never changes anything`;
     case "left side never true":
-      return `in ${printable(finding.claim)}, ${quote(finding.text)} is never true, so its \`=>\` holds trivially`;
+      return `in ${sanitize(finding.claim)}, ${quote(finding.text)} is never true, so its \`=>\` holds trivially`;
     case "leads from nowhere":
-      return `in ${printable(finding.claim)}, ${quote(finding.text)} is never true, so its \`~>\` holds trivially`;
+      return `in ${sanitize(finding.claim)}, ${quote(finding.text)} is never true, so its \`~>\` holds trivially`;
     case "true of every behaviour":
-      return `${printable(finding.claim)} is always true, whatever the steps do`;
+      return `${sanitize(finding.claim)} is always true, whatever the steps do`;
     case "needs no step": {
-      const claim = printable(finding.claim);
+      const claim = sanitize(finding.claim);
       return `${claim} would also hold if no step were ever taken, so it says nothing about progress`;
     }
     case "always over an empty set":
-      return `in ${printable(finding.claim)}, ${quote(finding.text)} ranges over a set that is always empty`;
+      return `in ${sanitize(finding.claim)}, ${quote(finding.text)} ranges over a set that is always empty`;
     case "no claim depends on":
-      return `no claim depends on the ${finding.what} ${printable(finding.name)}`;
+      return `no claim depends on the ${finding.what} ${sanitize(finding.name)}`;
     case "fair to nothing":
       return `${quote(finding.name)} has no effect: none of these steps ever changes anything`;
     case "equal values add once":
       return `equal values in ${quote(finding.name)} are added once; to add each: ${quote(finding.instead)}`;
     case "no model checks":
-      return `no model checks ${printable(finding.name)}: add \`holds ${printable(finding.name)}\` to a model`;
+      return `no model checks ${sanitize(finding.name)}: add \`holds ${sanitize(finding.name)}\` to a model`;
     case "model checks no claim":
-      return `model ${printable(finding.name)} names no claims, so it checks none: add \`holds\` and their names`;
+      return `model ${sanitize(finding.name)} names no claims, so it checks none: add \`holds\` and their names`;
     case "cut off by a constraint":
-      return `constraint ${printable(finding.name)} cut off ${formatCutOff(finding.outside)}`;
+      return `constraint ${sanitize(finding.name)} cut off ${formatCutOff(finding.outside)}`;
   }
 }
 
 function formatCutOff(states: number): string {
   const them = states === 1 ? "it" : "them";
-  return `${counted(states, "state")}: claims were checked in ${them}, but no steps were taken from ${them}`;
+  return `${pluralize(states, "state")}: claims were checked in ${them}, but no steps were taken from ${them}`;
 }
 
 function formatExampleLines(result: CheckResult, name: string): string[] {
@@ -64,5 +64,5 @@ function formatExampleLines(result: CheckResult, name: string): string[] {
   const last = example?.states.at(-1);
   if (example === undefined || last === undefined) return [];
   const lines = formatStateLines(example, last.values).map(({ text }) => `        ${text}`);
-  return [`      one of them, ${afterSteps(example.states.length)}:`, ...lines];
+  return [`      one of them, ${formatAfterSteps(example.states.length)}:`, ...lines];
 }

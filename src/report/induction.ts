@@ -1,8 +1,8 @@
 import type { CheckResult, ClaimResult, InductionResult } from "../engine/result.js";
 import type { Source } from "../source.js";
-import { claimName } from "./claims.js";
-import { afterSteps, counted, grouped, joinBlocks } from "./phrases.js";
-import { printable } from "./printable-text.js";
+import { formatClaimName } from "./claims.js";
+import { formatAfterSteps, groupDigits, joinBlocks, pluralize } from "./phrases.js";
+import { sanitize } from "./printable-text.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatClaimBlock, formatHeadingLines } from "./text.js";
@@ -11,7 +11,7 @@ import type { TraceDisplay } from "./trace.js";
 /** `1,728 type-correct states`, `about 3.1e+21 type-correct states`, `infinitely many type-correct states` */
 export function formatTypeCorrect(count: number | undefined): string {
   if (count === undefined) return "infinitely many type-correct states";
-  if (count <= Number.MAX_SAFE_INTEGER) return counted(count, "type-correct state");
+  if (count <= Number.MAX_SAFE_INTEGER) return pluralize(count, "type-correct state");
   return `about ${count.toExponential(1)} type-correct states`;
 }
 
@@ -24,7 +24,7 @@ export interface InductionReportOptions extends TraceDisplay {
 export function formatInduction(result: CheckResult, claim: ClaimResult, options: InductionReportOptions): string {
   const { style } = options;
   const blocks = [
-    [...formatHeadingLines(result, style), `Is ${style.strong(claimName(claim))} inductive?`],
+    [...formatHeadingLines(result, style), `Is ${style.strong(formatClaimName(claim))} inductive?`],
     ...result.faults.map((fault) => formatFaultLines(fault, options)),
     formatBaseLines(result, claim, style),
     claim.induction === undefined
@@ -38,20 +38,22 @@ export function formatInduction(result: CheckResult, claim: ClaimResult, options
 
 function formatBaseLines({ counts }: CheckResult, claim: ClaimResult, style: Style): string[] {
   const title = style.strong("Base case");
-  const initial = counts.initial === 1 ? "the initial state" : `each of the ${grouped(counts.initial)} initial states`;
+  const initial =
+    counts.initial === 1 ? "the initial state" : `each of the ${groupDigits(counts.initial)} initial states`;
   if (claim.status === "fails" && claim.trace !== undefined && claim.trace.arbitrary !== true) {
     if (claim.trace.states.length === 1)
-      return [title, `  ${style.bad("✗")} ${claimName(claim)} is false in an initial state`];
+      return [title, `  ${style.bad("✗")} ${formatClaimName(claim)} is false in an initial state`];
   } else if (claim.induction === undefined) return [];
-  return [title, `  ${style.good("✓")} ${claimName(claim)} is true in ${initial}`];
+  return [title, `  ${style.good("✓")} ${formatClaimName(claim)} is true in ${initial}`];
 }
 
 function formatStepLines(claim: ClaimResult, induction: InductionResult, style: Style): string[] {
-  const name = claimName(claim);
+  const name = formatClaimName(claim);
   const { typeCorrect, satisfying, steps, sampled, complete, error } = induction;
   const all = formatTypeCorrect(typeCorrect);
-  const drawn = sampled && `${counted(sampled.count, "sample")} of them drawn with seed ${sampled.seed}`;
-  const out = `${counted(steps, "step")} ${steps === 1 ? "leads" : "lead"} out of ${satisfying === 1 ? "it" : "these"}`;
+  const drawn = sampled && `${pluralize(sampled.count, "sample")} of them drawn with seed ${sampled.seed}`;
+  const verb = steps === 1 ? "leads" : "lead";
+  const out = `${pluralize(steps, "step")} ${verb} out of ${satisfying === 1 ? "it" : "these"}`;
   const title = style.strong("Inductive step");
   if (claim.status === "fails") {
     const breaking =
@@ -61,16 +63,16 @@ function formatStepLines(claim: ClaimResult, induction: InductionResult, style: 
     return [
       title,
       `  ${all}, ${drawn === undefined ? "" : `${drawn}, and `}visited until a step breaks ${name}`,
-      `  ${name} is true in ${grouped(satisfying)} of those visited; ${out}`,
+      `  ${name} is true in ${groupDigits(satisfying)} of those visited; ${out}`,
       `  ${style.bad("✗")} ${breaking}`,
     ];
   }
   const so = complete ? "" : " so far";
-  const among = drawn === undefined ? "them" : "these";
+  const share = `${groupDigits(satisfying)} of ${drawn === undefined ? "them" : "these"}`;
   const sign = sampled === undefined && complete ? style.good("✓") : style.caution("?");
   return [
     title,
-    `  ${all}; ${drawn === undefined ? "" : `${drawn}; `}${name} is true in ${grouped(satisfying)} of ${among}${so}`,
+    `  ${all}; ${drawn === undefined ? "" : `${drawn}; `}${name} is true in ${share}${so}`,
     `  ${out}${so}`,
     `  ${sign} each of them leads to a state in which ${name} is true`,
   ];
@@ -81,7 +83,7 @@ function formatReachableStepLines(claim: ClaimResult, style: Style): string[] {
   const { status, trace, induction } = claim;
   if (status !== "fails" || trace === undefined || induction !== undefined || trace.states.length < 2) return [];
   const last = trace.states.length;
-  const to = `leads to state ${last}, in which ${claimName(claim)} is false`;
+  const to = `leads to state ${last}, in which ${formatClaimName(claim)} is false`;
   return [
     style.strong("Inductive step"),
     `  ${style.bad("✗")} the step out of state ${last - 1}, which is reachable, ${to}`,
@@ -89,20 +91,20 @@ function formatReachableStepLines(claim: ClaimResult, style: Style): string[] {
 }
 
 function formatConclusion({ counts, exact }: CheckResult, claim: ClaimResult, style: Style): string {
-  const name = claimName(claim);
+  const name = formatClaimName(claim);
   const inside = counts.outside === 0 ? "" : " inside the constraints";
-  const visited = exact ? `true in all ${counted(counts.states, "reachable state")}${inside}` : "not refuted";
+  const visited = exact ? `true in all ${pluralize(counts.states, "reachable state")}${inside}` : "not refuted";
   switch (claim.status) {
     case "holds":
     case "holds within": {
-      const within = claim.within.length === 0 ? "" : ` within ${claim.within.map(printable).join(" and ")}`;
+      const within = claim.within.length === 0 ? "" : ` within ${claim.within.map(sanitize).join(" and ")}`;
       const so = "true initially and preserved by every step, so it is true in every reachable state";
       return `${style.good(style.strong(`Inductive${within}`))}: ${name} is ${so}.`;
     }
     case "fails":
       if (claim.trace?.arbitrary)
         return `${style.bad("Not inductive")}: ${name} is ${visited}, but not preserved by every step.`;
-      return `${style.bad("Not an invariant")}: ${name} fails ${afterSteps(claim.trace?.states.length ?? 1)}.`;
+      return `${style.bad("Not an invariant")}: ${name} fails ${formatAfterSteps(claim.trace?.states.length ?? 1)}.`;
     case "undecided":
     case "not checked yet":
     case "not selected":
@@ -110,6 +112,6 @@ function formatConclusion({ counts, exact }: CheckResult, claim: ClaimResult, st
         const title = style.caution(style.strong("Sampled"));
         return `${title}: no step out of the sampled states breaks ${name}, but that is not a proof.`;
       }
-      return `${style.caution(style.strong("Incomplete"))}: ${printable(claim.reason ?? "it was not decided")}.`;
+      return `${style.caution(style.strong("Incomplete"))}: ${sanitize(claim.reason ?? "it was not decided")}.`;
   }
 }

@@ -1,20 +1,20 @@
 import type { Loop, LoopFairness, Trace } from "../engine/result.js";
-import { afterSteps, counted, listed } from "./phrases.js";
-import { printable } from "./printable-text.js";
+import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
+import { sanitize } from "./printable-text.js";
 import type { Style } from "./style.js";
 
 /* What a report says of behaviours that never end: of a lasso, its loop, and why fairness allows it. */
 
 /** How a temporal claim fails, as an adverb: `by stopping after 2 steps`, `in a loop of 3 steps after 2 steps`. */
 function formatLasso({ states }: Trace, { start, back }: Loop): string {
-  if (back === undefined) return `by stopping ${afterSteps(states.length)}`;
-  const since = start === 0 ? "from the start" : afterSteps(start + 1);
-  return `in a loop of ${counted(states.length - start, "step")} ${since}`;
+  if (back === undefined) return `by stopping ${formatAfterSteps(states.length)}`;
+  const since = start === 0 ? "from the start" : formatAfterSteps(start + 1);
+  return `in a loop of ${pluralize(states.length - start, "step")} ${since}`;
 }
 
 /** Returns the length of a trace, or the shape of its loop, as an adverb. */
 export function formatWhen(trace: Trace): string {
-  return trace.loop === undefined ? afterSteps(trace.states.length) : formatLasso(trace, trace.loop);
+  return trace.loop === undefined ? formatAfterSteps(trace.states.length) : formatLasso(trace, trace.loop);
 }
 
 /** Explains why fairness does not force the behaviour out of its loop, one sentence in each line. */
@@ -49,9 +49,9 @@ function describeGroups(
   fairness: readonly LoopFairness[],
   among: (group: LoopFairness) => boolean,
 ): readonly GroupText[] {
-  const names = fairness.filter(among).map(({ name }) => printable(name));
+  const names = fairness.filter(among).map(({ name }) => sanitize(name));
   const short = shortenNames(names, fairness);
-  return short.length === 0 ? [] : [{ text: listed(short), isSingular: short.length === 1 }];
+  return short.length === 0 ? [] : [{ text: joinWords(short), isSingular: short.length === 1 }];
 }
 
 /** If groups are interrupted in more states, the others are summarised. */
@@ -96,8 +96,8 @@ function shortenNames(names: readonly string[], all: readonly LoopFairness[]): s
   const texts = [...stems].flatMap(([stem, unordered]) => {
     const members = unordered.toSorted(byNumbers.compare);
     if (members.length <= MAX_NAMED) return members;
-    const there = all.filter(({ name }) => stemOf(printable(name)) === stem).length;
-    if (there === members.length) return [`each ${withPlaceholders(stem, members[0] ?? "")}`];
+    const there = all.filter(({ name }) => stemOf(sanitize(name)) === stem).length;
+    if (there === members.length) return [`each ${formatPlaceholders(stem, members[0] ?? "")}`];
     return [...members.slice(0, 2), `${members.length - 2} more of ${stem}`];
   });
   return texts.length <= MAX_LISTED
@@ -112,7 +112,7 @@ function stemOf(name: string): string {
 }
 
 /** Returns `Tell(_, _)` for `Tell(1, {1, 2})`, with the same number of arguments. */
-function withPlaceholders(stem: string, name: string): string {
+function formatPlaceholders(stem: string, name: string): string {
   let depth = 0;
   let commas = 0;
   for (const sign of name.slice(stem.length)) {

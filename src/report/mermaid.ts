@@ -1,6 +1,6 @@
 import type { Trace } from "../engine/result.js";
-import { counted, grouped } from "./phrases.js";
-import { printable } from "./printable-text.js";
+import { groupDigits, pluralize } from "./phrases.js";
+import { sanitize } from "./printable-text.js";
 import { type Arrow, type DiagramStep, drawSpaceTime, type SpaceTimeDiagram } from "./space-time-diagram.js";
 import { formatStep } from "./step.js";
 import type { TitledTrace } from "./titled-traces.js";
@@ -56,7 +56,7 @@ function drawSteps(
   const lines: Line[] = [];
   for (const [index, step] of steps.entries()) {
     if (index === from && from < to)
-      lines.push({ note: `states ${grouped(from + 1)} to ${grouped(to)} are left out of this diagram` });
+      lines.push({ note: `states ${groupDigits(from + 1)} to ${groupDigits(to)} are left out of this diagram` });
     if (step !== undefined && (index < from || index >= to))
       lines.push(...formatStepLines(step, index + 1, trace, idOf));
     if (isLoop && index === loop.start) lines.push("loop infinitely often");
@@ -99,7 +99,7 @@ function formatInTransitLines(inTransit: readonly Arrow[], idOf: (name: string) 
     return `${idOf(from)}--)${idOf(to)}:${formatLabel(message, `, ${since}`)}`;
   });
   const more = inTransit.length - arrows.length;
-  return more === 0 ? arrows : [...arrows, { note: `${counted(more, "more message")} on the way` }];
+  return more === 0 ? arrows : [...arrows, { note: `${pluralize(more, "more message")} on the way` }];
 }
 
 /**
@@ -107,14 +107,14 @@ function formatInTransitLines(inTransit: readonly Arrow[], idOf: (name: string) 
  * HTML and formulas become entity codes; Mermaid's own `wrap:` would break lines within these.
  */
 function formatLabel(text: string, end = "", columns = COLUMNS): string {
-  const characters = [...printable(text)];
+  const characters = [...sanitize(text)];
   const short = characters.length > MAX_LABEL ? `${characters.slice(0, MAX_LABEL).join("")}…` : characters.join("");
   const line = new RegExp(`\\S.{0,${columns - 1}}(?=\\s|$)|\\S{1,${columns}}`, "gu");
   const lines = (short + end).match(line) ?? [""];
-  return ` ${lines.map(escaped).join("<br/>")}`;
+  return ` ${lines.map(escapeMarkup).join("<br/>")}`;
 }
 
 /** Replaces signs of Mermaid, HTML and formulas by entity codes. */
-export function escaped(text: string): string {
+export function escapeMarkup(text: string): string {
   return text.replace(/[#;<>%&"`\\$@]|(?<=wrap):/g, (sign) => `#${sign.charCodeAt(0)};`);
 }

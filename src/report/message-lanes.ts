@@ -1,5 +1,5 @@
 import type { Trace, TraceStep } from "../engine/result.js";
-import { padded, width } from "./printable-text.js";
+import { padToWidth, widthOf } from "./printable-text.js";
 import { type Arrow, drawSpaceTime, type SpaceTimeDiagram, SYSTEM } from "./space-time-diagram.js";
 import type { Style } from "./style.js";
 
@@ -44,11 +44,11 @@ export function lanesOf(
 ): Lanes | undefined {
   if (wanted === false) return undefined;
   const diagram = drawSpaceTime(trace, failing);
-  if (wanted === undefined && !hasConversation(diagram)) return undefined;
+  if (wanted === undefined && !hasMessagesBetweenActors(diagram)) return undefined;
   return new DrawnLanes(diagram, trace.loop === undefined && failing === undefined, style);
 }
 
-function hasConversation({ participants, steps }: SpaceTimeDiagram): boolean {
+function hasMessagesBetweenActors({ participants, steps }: SpaceTimeDiagram): boolean {
   const arrows = steps.flatMap((step) => step?.arrows ?? []);
   const mailboxes = new Set(arrows.map(({ mailbox }) => mailbox));
   const actors = participants.filter((name) => name !== SYSTEM && !mailboxes.has(name));
@@ -62,13 +62,13 @@ class DrawnLanes implements Lanes {
   readonly #diagram: SpaceTimeDiagram;
   readonly #style: Style;
 
-  constructor(diagram: SpaceTimeDiagram, showsInTransit: boolean, style: Style) {
+  constructor(diagram: SpaceTimeDiagram, hasInTransitLines: boolean, style: Style) {
     this.#diagram = diagram;
     this.#style = style;
     this.head = formatHeadLines(diagram.participants, style);
-    this.idle = style.faint(emptyLanes(diagram.participants.length).join(""));
+    this.idle = style.faint(drawEmptyLanes(diagram.participants.length).join(""));
     this.inTransit = diagram.inTransit.flatMap((arrow) => {
-      if (!showsInTransit) return [];
+      if (!hasInTransitLines) return [];
       const since = arrow.sent === undefined ? "there from the start" : `sent at ${arrow.sent}`;
       return [{ lanes: this.#arrow(arrow), text: `${arrow.message} is on its way to ${arrow.mailbox}, ${since}` }];
     });
@@ -78,7 +78,7 @@ class DrawnLanes implements Lanes {
     const step = this.#diagram.steps[index];
     if (step === undefined) return this.idle;
     if (step.actor === undefined) return this.message(index, 0);
-    const signs = emptyLanes(this.#diagram.participants.length);
+    const signs = drawEmptyLanes(this.#diagram.participants.length);
     signs[this.#column(step.actor)] = "●";
     return signs.join("");
   }
@@ -94,7 +94,7 @@ class DrawnLanes implements Lanes {
   }
 
   #arrow({ kind, from, to }: Arrow): string {
-    const signs = emptyLanes(this.#diagram.participants.length);
+    const signs = drawEmptyLanes(this.#diagram.participants.length);
     const [start, end] = [this.#column(from), this.#column(to)];
     if (start === end) drawToSelf(signs, start, kind);
     else if (kind === "send") drawSend(signs, start, end);
@@ -109,20 +109,20 @@ class DrawnLanes implements Lanes {
 
 /** Returns one line if the names are short enough, and otherwise one line for each name. */
 function formatHeadLines(names: readonly string[], style: Style): string[] {
-  if (names.every((name) => width(name) < LANE_WIDTH)) {
+  if (names.every((name) => widthOf(name) < LANE_WIDTH)) {
     return [
       style.place(
         names
-          .map((name) => padded(name, LANE_WIDTH))
+          .map((name) => padToWidth(name, LANE_WIDTH))
           .join("")
           .trimEnd(),
       ),
     ];
   }
-  return names.map((name, at) => style.faint(emptyLanes(at).join("")) + style.place(name));
+  return names.map((name, at) => style.faint(drawEmptyLanes(at).join("")) + style.place(name));
 }
 
-function emptyLanes(lanes: number): string[] {
+function drawEmptyLanes(lanes: number): string[] {
   return Array.from({ length: lanes * LANE_WIDTH }, (_, column) => (column % LANE_WIDTH === 0 ? "│" : " "));
 }
 
@@ -133,16 +133,16 @@ function drawToSelf(signs: string[], column: number, kind: Arrow["kind"]): void 
 }
 
 function drawSend(signs: string[], start: number, end: number): void {
-  const rightwards = end > start;
-  signs[start] = rightwards ? "├" : "┤";
-  signs[start + (rightwards ? 1 : -1)] = "─";
-  signs[start + (rightwards ? 2 : -2)] = rightwards ? "▷" : "◁";
+  const isRightwards = end > start;
+  signs[start] = isRightwards ? "├" : "┤";
+  signs[start + (isRightwards ? 1 : -1)] = "─";
+  signs[start + (isRightwards ? 2 : -2)] = isRightwards ? "▷" : "◁";
 }
 
 function drawArrival(signs: string[], start: number, end: number, kind: Arrow["kind"]): void {
-  const rightwards = end > start;
+  const isRightwards = end > start;
   for (let column = Math.min(start, end) + 1; column < Math.max(start, end); column++)
     signs[column] = column % LANE_WIDTH === 0 ? "┼" : "─";
-  signs[start] = rightwards ? "├" : "┤";
-  signs[end + (rightwards ? -1 : 1)] = kind === "lose" ? "✗" : rightwards ? "►" : "◄";
+  signs[start] = isRightwards ? "├" : "┤";
+  signs[end + (isRightwards ? -1 : 1)] = kind === "lose" ? "✗" : isRightwards ? "►" : "◄";
 }

@@ -1,15 +1,15 @@
 /** `1,234,567` */
-export function grouped(count: number): string {
+export function groupDigits(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
 /** `1 state`, `2 states`, `0 states` */
-export function counted(count: number, noun: string): string {
-  return `${grouped(count)} ${noun}${count === 1 ? "" : "s"}`;
+export function pluralize(count: number, noun: string): string {
+  return `${groupDigits(count)} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** `a`, `a and b`, `a, b and c` */
-export function listed(words: readonly string[], last = "and"): string {
+export function joinWords(words: readonly string[], last = "and"): string {
   if (words.length < 2) return words.join("");
   return `${words.slice(0, -1).join(", ")} ${last} ${words.at(-1)}`;
 }
@@ -37,8 +37,8 @@ export function formatSize(bytes: number): string {
 }
 
 /** Returns the number of steps in a trace of this number of states, as an adverb. */
-export function afterSteps(states: number): string {
-  return states <= 1 ? "in an initial state" : `after ${counted(states - 1, "step")}`;
+export function formatAfterSteps(states: number): string {
+  return states <= 1 ? "in an initial state" : `after ${pluralize(states - 1, "step")}`;
 }
 
 /** Joins the lines of a report, with an empty line between blocks. */

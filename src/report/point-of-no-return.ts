@@ -1,9 +1,9 @@
 import { MAX_STATES } from "../check/point-of-no-return.js";
 import type { Avoidable, Choices, ClaimResult, OtherChoice, Trace, TraceStep } from "../engine/result.js";
-import { claimName } from "./claims.js";
-import { counted, grouped, listed } from "./phrases.js";
-import { printable } from "./printable-text.js";
-import { stateChanges } from "./state-changes.js";
+import { formatClaimName } from "./claims.js";
+import { groupDigits, joinWords, pluralize } from "./phrases.js";
+import { sanitize } from "./printable-text.js";
+import { describeChanges } from "./state-changes.js";
 import { formatChoices, formatMessages, formatSentence, formatStep } from "./step.js";
 import type { Style } from "./style.js";
 import { formatArguments } from "./values.js";
@@ -16,7 +16,13 @@ const MAX_LINES = 5;
 const MAX_NAMED = 4;
 
 /** Lists the other steps that were enabled in a state, and whether the failure could be avoided after them. */
-export function formatInsteadLines(choices: Choices, trace: Trace, at: number, style: Style, full: boolean): string[] {
+export function formatAlternativeLines(
+  choices: Choices,
+  trace: Trace,
+  at: number,
+  style: Style,
+  full: boolean,
+): string[] {
   const { others = [], untold = 0 } = choices.states[at] ?? {};
   const sorted = ORDER.flatMap((avoidable) => others.filter((other) => other.avoidable === avoidable));
   const texts = formatOthers(sorted, trace, at);
@@ -24,7 +30,7 @@ export function formatInsteadLines(choices: Choices, trace: Trace, at: number, s
   const formatted = lines.map(
     ({ avoidable, text }) => `${style.faint("instead")} ${formatMark(avoidable, style)} ${style.faint(text)}`,
   );
-  return untold === 0 ? formatted : [...formatted, style.faint(`instead ? ${counted(untold, "more step")}`)];
+  return untold === 0 ? formatted : [...formatted, style.faint(`instead ? ${pluralize(untold, "more step")}`)];
 }
 
 const ORDER: readonly Avoidable[] = ["yes", "open", "unknown", "no"];
@@ -57,7 +63,7 @@ function formatChoice({ step }: OtherChoice, all: readonly OtherChoice[]): strin
 function effectsOf({ step, values }: OtherChoice, trace: Trace, at: number): string[] {
   const before = trace.states[at];
   if (values === undefined || before === undefined) return [];
-  const changed = stateChanges(trace, before, { values, step }).map(({ paths, text }) => `${paths}: ${text}`);
+  const changed = describeChanges(trace, before, { values, step }).map(({ paths, text }) => `${paths}: ${text}`);
   return [...formatMessages(step), ...changed];
 }
 
@@ -81,9 +87,9 @@ function formatGroups(others: readonly OtherChoice[], trace: Trace, at: number):
 function formatGroup(name: string, group: readonly OtherChoice[], count: number): string {
   const steps = group.map(({ step }) => step);
   const each = new Set(steps.map((step) => formatStep(step) + formatChoices(step)));
-  if (each.size === count && each.size <= MAX_NAMED) return listed([...each], "or");
-  const takers = new Set(steps.map((step) => printable(step.name) + formatArguments(step.arguments)));
-  return `${count} steps of ${takers.size <= MAX_NAMED ? listed([...takers]) : printable(name)}`;
+  if (each.size === count && each.size <= MAX_NAMED) return joinWords([...each], "or");
+  const actors = new Set(steps.map((step) => sanitize(step.name) + formatArguments(step.arguments)));
+  return `${count} steps of ${actors.size <= MAX_NAMED ? joinWords([...actors]) : sanitize(name)}`;
 }
 
 function formatMark(avoidable: Avoidable, style: Style): string {
@@ -109,8 +115,8 @@ export interface AvoidanceText {
   readonly always: string;
 }
 
-export function avoidedIn(claim: ClaimResult): AvoidanceText {
-  const name = claimName(claim);
+export function describeAvoidance(claim: ClaimResult): AvoidanceText {
+  const name = formatClaimName(claim);
   if (claim.kind === "deadlock")
     return {
       avoidable: "a deadlock could still be avoided",
@@ -131,11 +137,11 @@ export function formatNoReturnLines(choices: Choices, states: number, avoided: A
   if (last !== undefined)
     return [`${title} ${formatPoint(choices, last, states, avoided)}`, ...formatLegend(choices, style)];
   if (choices.initial === undefined) {
-    const most = grouped(MAX_STATES);
+    const most = groupDigits(MAX_STATES);
     return [`${title} not known; the search for it ended after at most ${most} states.`];
   }
   const at = choices.states.length === 0 ? "the initial state already fails" : `from state 1 on, ${avoided.always}`;
-  return [`${title} none; ${at}.`, ...formatBeginningLines(choices.initial)];
+  return [`${title} none; ${at}.`, ...formatInitialStateLines(choices.initial)];
 }
 
 function formatPoint({ states: all }: Choices, last: number, states: number, avoided: AvoidanceText): string {
@@ -144,12 +150,12 @@ function formatPoint({ states: all }: Choices, last: number, states: number, avo
   return `state ${last + 1}. From there, ${avoided.avoidable}${far}; ${then}.`;
 }
 
-function formatBeginningLines({ states, avoidable, open, unknown = 0 }: NonNullable<Choices["initial"]>): string[] {
+function formatInitialStateLines({ states, avoidable, open, unknown = 0 }: NonNullable<Choices["initial"]>): string[] {
   if (states < 2) return [];
-  const surely = avoidable === 0 ? "none" : grouped(avoidable);
-  const perhaps = open === 0 ? "" : `, and from ${grouped(open)} more as far as the constraints show`;
-  const among = unknown === 0 ? `the ${grouped(states)}` : grouped(states - unknown);
-  const rest = unknown === 0 ? "" : `; for ${grouped(unknown)} more it is not known`;
+  const surely = avoidable === 0 ? "none" : groupDigits(avoidable);
+  const perhaps = open === 0 ? "" : `, and from ${groupDigits(open)} more as far as the constraints show`;
+  const among = unknown === 0 ? `the ${groupDigits(states)}` : groupDigits(states - unknown);
+  const rest = unknown === 0 ? "" : `; for ${groupDigits(unknown)} more it is not known`;
   return [`     From ${surely} of ${among} initial states, it can be avoided${perhaps}${rest}.`];
 }
 

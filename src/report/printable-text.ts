@@ -6,7 +6,7 @@
 const unsafe = /[\p{Cc}\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/gu;
 
 /** Returns the text on one line, with each control character replaced by a visible sign of one column. */
-export function printable(text: string): string {
+export function sanitize(text: string): string {
   return text.replace(unsafe, (character) => {
     const code = character.charCodeAt(0);
     if (code < 0x20) return String.fromCharCode(0x2400 + code);
@@ -34,7 +34,7 @@ const wide: readonly (readonly [number, number])[] = [
 const combining = /^[\p{Mn}\p{Me}\u200b-\u200d]$/u;
 
 /** Returns the width of one code point on a terminal: 0, 1 or 2 columns. */
-export function columns(character: string): number {
+export function widthOfCharacter(character: string): number {
   const code = character.codePointAt(0) ?? 0;
   if (code < 0x300) return 1;
   if (combining.test(character)) return 0;
@@ -42,13 +42,13 @@ export function columns(character: string): number {
 }
 
 /** Returns the width of a text on a terminal. The text must not contain tabs or control characters. */
-export function width(text: string): number {
+export function widthOf(text: string): number {
   let sum = 0;
-  for (const character of text) sum += columns(character);
+  for (const character of text) sum += widthOfCharacter(character);
   return sum;
 }
 
 /** Pads a text with spaces to a number of columns. */
-export function padded(text: string, to: number): string {
-  return text + " ".repeat(Math.max(0, to - width(text)));
+export function padToWidth(text: string, to: number): string {
+  return text + " ".repeat(Math.max(0, to - widthOf(text)));
 }

@@ -1,6 +1,6 @@
 import type { Profile, StepProfile, WorkerProfile } from "../check/outcome/profile.js";
-import { formatDuration, grouped, joinBlocks } from "./phrases.js";
-import { printable, width } from "./printable-text.js";
+import { formatDuration, groupDigits, joinBlocks } from "./phrases.js";
+import { sanitize, widthOf } from "./printable-text.js";
 import type { Style } from "./style.js";
 
 /** Seconds spent before `check` was called. The caller measures them. */
@@ -20,15 +20,15 @@ const NOTES = {
 /** Formats where time was spent, by parts, workers and steps, the most expensive step first. */
 export function formatProfile(profile: Profile, before: StartupTimes, style: Style): string {
   const blocks = [
-    [style.strong("Profile"), ...formatTable(phaseRows(profile, before), "right then left")],
-    profile.workers.length === 0 ? [] : formatTable([WORKERS, ...profile.workers.map(workerRow)]),
+    [style.strong("Profile"), ...formatTable(formatPhaseRows(profile, before), "right then left")],
+    profile.workers.length === 0 ? [] : formatTable([WORKERS, ...profile.workers.map(formatWorkerRow)]),
     formatStepTable(profile.steps),
     [style.faint(NOTES[profile.engine])],
   ];
   return `\n${joinBlocks(blocks)}`;
 }
 
-function phaseRows(
+function formatPhaseRows(
   { prepare, search, behaviours, conclude }: Profile,
   { start, compile }: StartupTimes,
 ): readonly string[][] {
@@ -45,34 +45,34 @@ function phaseRows(
 
 const WORKERS = ["worker", "expand", "probe", "accept", "idle"];
 
-function workerRow({ expand, probe, accept, idle }: WorkerProfile, index: number): string[] {
+function formatWorkerRow({ expand, probe, accept, idle }: WorkerProfile, index: number): string[] {
   return [`${index + 1}`, ...[expand, probe, accept, idle].map(formatDuration)];
 }
 
 function formatStepTable(steps: readonly StepProfile[]): readonly string[] {
   const sorted = steps.toSorted((one, other) => (other.seconds ?? 0) - (one.seconds ?? 0));
-  const rows = sorted.map(({ name, tried, taken }) => [printable(name), grouped(tried), grouped(taken)]);
+  const rows = sorted.map(({ name, tried, taken }) => [sanitize(name), groupDigits(tried), groupDigits(taken)]);
   const head = ["step", "tried", "taken"];
   if (steps.every(({ seconds }) => seconds === undefined)) return formatTable([head, ...rows]);
   return formatTable([
     [...head, "ns a try", "time"],
-    ...rows.map((row, index) => [...row, ...timeCells(sorted[index])]),
+    ...rows.map((row, index) => [...row, ...formatTimeCells(sorted[index])]),
   ]);
 }
 
-function timeCells(step: StepProfile | undefined): readonly string[] {
+function formatTimeCells(step: StepProfile | undefined): readonly string[] {
   if (step?.seconds === undefined) return ["", ""];
-  return [grouped(Math.round((step.seconds * 1e9) / step.tried)), formatDuration(step.seconds)];
+  return [groupDigits(Math.round((step.seconds * 1e9) / step.tried)), formatDuration(step.seconds)];
 }
 
 function formatTable(
   rows: readonly (readonly string[])[],
   align: "left then right" | "right then left" = "left then right",
 ) {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => width(row[column] ?? ""))));
+  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => widthOf(row[column] ?? ""))));
   return rows.map((row) => {
     const cells = row.map((text, column) => {
-      const space = " ".repeat(Math.max(0, (widths[column] ?? 0) - width(text)));
+      const space = " ".repeat(Math.max(0, (widths[column] ?? 0) - widthOf(text)));
       const left = align === "left then right" ? column === 0 : column === row.length - 1;
       return left ? text + space : space + text;
     });

@@ -1,8 +1,8 @@
 import type { FaultResult } from "../engine/result.js";
 import { formatPartLines } from "./explain-violation.js";
-import { afterSteps, counted } from "./phrases.js";
+import { formatAfterSteps, pluralize } from "./phrases.js";
 import { type AvoidanceText, formatNoReturnLines } from "./point-of-no-return.js";
-import { printable } from "./printable-text.js";
+import { sanitize } from "./printable-text.js";
 import { formatExcerpt, formatPosition, marginOf } from "./source-excerpt.js";
 import type { ReportOptions } from "./text.js";
 import { formatTraceLines } from "./trace.js";
@@ -21,11 +21,11 @@ export function formatFaultLines(
     ? `${style.bad("An assertion fails")} in`
     : `${style.bad("An error of the spec")} in`;
   const lines = [
-    `${what} ${printable(during)}${states === 0 ? "" : `, ${afterSteps(states)}`}:`,
+    `${what} ${sanitize(during)}${states === 0 ? "" : `, ${formatAfterSteps(states)}`}:`,
     "",
     ...titled,
     ...(titled.length > 0 ? [""] : []),
-    `${style.strong("Why:")} ${printable(fault.message)}`,
+    `${style.strong("Why:")} ${sanitize(fault.message)}`,
   ];
   if (source !== undefined) {
     const margin = Math.max(4, marginOf(source, fault.span));
@@ -51,7 +51,7 @@ const avoidedError: AvoidanceText = {
 };
 
 /** Returns names for a verdict: `an assertion in Add(1)`, `2 assertions`, `an error of the spec`. */
-export function faultNames(faults: readonly FaultResult[]): string[] {
+export function listFaults(faults: readonly FaultResult[]): string[] {
   const assertions = faults.filter(isAssertion);
   const [first] = assertions;
   const errors = faults.length - assertions.length;
@@ -60,14 +60,14 @@ export function faultNames(faults: readonly FaultResult[]): string[] {
       ? []
       : [
           assertions.length === 1
-            ? `an assertion in ${printable(first.during)}`
-            : counted(assertions.length, "assertion"),
+            ? `an assertion in ${sanitize(first.during)}`
+            : pluralize(assertions.length, "assertion"),
         ]),
     ...(errors === 0 ? [] : [errors === 1 ? "an error of the spec" : `${errors} errors of the spec`]),
   ];
 }
 
-export function faultTitle({ fault, during }: FaultResult): string {
+export function formatFaultTitle({ fault, during }: FaultResult): string {
   return isAssertion({ fault }) ? `an assertion fails in ${during}` : `error in ${during}`;
 }
 

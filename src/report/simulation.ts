@@ -1,10 +1,10 @@
 import type { SimulationResult } from "../engine/result.js";
-import { counted, joinBlocks, listed } from "./phrases.js";
+import { joinBlocks, joinWords, pluralize } from "./phrases.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatClaimBlock, formatHeadingLines, type ReportOptions } from "./text.js";
 import { formatTraceLines } from "./trace.js";
-import { failureNames } from "./verdict.js";
+import { listFailures } from "./verdict.js";
 
 /**
  * Formats the report of `simulate`: what failed in some run, or else one run as an example, and that this is no proof.
@@ -31,12 +31,13 @@ function formatVerdict(result: SimulationResult, style: Style): string[] {
   const caveat = "A simulation is not a proof: `everystep check` visits every state.";
   const verdict =
     result.status === "fails"
-      ? `${style.bad("Fails")}: ${listed(failureNames(result))}.`
+      ? `${style.bad("Fails")}: ${joinWords(listFailures(result))}.`
       : `${style.good(style.strong("No violation found"))}. ${caveat}`;
   const ends = formatEndings(result);
   return [
     verdict,
-    `${counted(result.runs, "run")} of ${counted(result.steps, "step")} in all${ends === "" ? "" : ` (${ends})`}; ` +
+    `${pluralize(result.runs, "run")} of ${pluralize(result.steps, "step")} in all` +
+      `${ends === "" ? "" : ` (${ends})`}; ` +
       `repeat it with --seed ${result.seed}.`,
   ];
 }

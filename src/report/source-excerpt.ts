@@ -1,5 +1,5 @@
 import type { Source, Span } from "../source.js";
-import { columns, printable, width } from "./printable-text.js";
+import { sanitize, widthOf, widthOfCharacter } from "./printable-text.js";
 import type { Style } from "./style.js";
 
 /*
@@ -25,7 +25,7 @@ export interface ExcerptOptions {
 /** `specs/bakery.steps:12:7` */
 export function formatPosition(source: Source, offset: number): string {
   const { line, column } = source.position(offset);
-  return `${printable(source.name)}:${line}:${column}`;
+  return `${sanitize(source.name)}:${line}:${column}`;
 }
 
 /** Returns the number of digits of the last line number. */
@@ -35,8 +35,8 @@ export function marginOf(source: Source, span: Span): number {
 
 export function formatExcerpt(source: Source, span: Span, options: ExcerptOptions): string[] {
   const first = source.position(span.start).line;
-  const last = source.position(lastOffset(source, span)).line;
-  const lines = [bar(options)];
+  const last = source.position(findLastOffset(source, span)).line;
+  const lines = [formatGutter(options)];
   lines.push(...formatUnderlined(source, first, span, options));
   if (last > first + 1) lines.push(`${" ".repeat(options.margin)} ${options.style.faint("⋮")}`);
   if (last > first) lines.push(...formatUnderlined(source, last, span, options));
@@ -44,13 +44,13 @@ export function formatExcerpt(source: Source, span: Span, options: ExcerptOption
 }
 
 /** Returns the offset of the last visible character of the span, without a line break at its end. */
-function lastOffset(source: Source, span: Span): number {
+function findLastOffset(source: Source, span: Span): number {
   let end = Math.max(span.start, span.end - 1);
   while (end > span.start && /\s/.test(source.text[end] ?? "")) end -= 1;
   return end;
 }
 
-function bar({ style, margin }: ExcerptOptions, number = ""): string {
+function formatGutter({ style, margin }: ExcerptOptions, number = ""): string {
   return style.faint(`${number.padStart(margin)} |`);
 }
 
@@ -63,8 +63,8 @@ function formatUnderlined(source: Source, number: number, span: Span, options: E
   const shown = layOut(text, from, to);
   const marks = options.mark.repeat(Math.max(1, shown.to - shown.from));
   return [
-    `${bar(options, String(number))} ${shown.text}`.trimEnd(),
-    `${bar(options)} ${" ".repeat(shown.from)}${options.paint(marks)}`,
+    `${formatGutter(options, String(number))} ${shown.text}`.trimEnd(),
+    `${formatGutter(options)} ${" ".repeat(shown.from)}${options.paint(marks)}`,
   ];
 }
 
@@ -84,30 +84,30 @@ function layOut(line: string, from: number, to: number): ShownLine {
   for (const character of line) {
     if (fromColumn < 0 && offset >= from) fromColumn = column;
     if (toColumn < 0 && offset >= to) toColumn = column;
-    const shown = character === "\t" ? " ".repeat(TAB_WIDTH - (column % TAB_WIDTH)) : printable(character);
+    const shown = character === "\t" ? " ".repeat(TAB_WIDTH - (column % TAB_WIDTH)) : sanitize(character);
     cells.push(shown);
-    column += character === "\t" ? shown.length : columns(shown);
+    column += character === "\t" ? shown.length : widthOfCharacter(shown);
     offset += character.length;
   }
   if (fromColumn < 0) fromColumn = column;
   if (toColumn < 0) toColumn = column;
-  return cut(cells, { text: cells.join(""), from: fromColumn, to: toColumn });
+  return cropLine(cells, { text: cells.join(""), from: fromColumn, to: toColumn });
 }
 
-function cut(cells: readonly string[], whole: ShownLine): ShownLine {
-  if (width(whole.text) <= MAX_WIDTH) return whole;
-  const left = Math.max(0, Math.min(whole.from - MAX_WIDTH / 4, width(whole.text) - MAX_WIDTH));
+function cropLine(cells: readonly string[], whole: ShownLine): ShownLine {
+  if (widthOf(whole.text) <= MAX_WIDTH) return whole;
+  const left = Math.max(0, Math.min(whole.from - MAX_WIDTH / 4, widthOf(whole.text) - MAX_WIDTH));
   let column = 0;
   let skipped = 0;
   let text = "";
   for (const cell of cells) {
-    if (column < left) skipped += width(cell);
+    if (column < left) skipped += widthOf(cell);
     else if (column - left < MAX_WIDTH) text += cell;
-    column += width(cell);
+    column += widthOf(cell);
   }
   const before = skipped > 0 ? "…" : "";
-  const after = skipped + width(text) < width(whole.text) ? "…" : "";
-  const shift = width(before) - skipped;
-  const end = width(before) + width(text);
+  const after = skipped + widthOf(text) < widthOf(whole.text) ? "…" : "";
+  const shift = widthOf(before) - skipped;
+  const end = widthOf(before) + widthOf(text);
   return { text: before + text + after, from: whole.from + shift, to: Math.min(whole.to + shift, end) };
 }

@@ -1,6 +1,6 @@
 import type { MessageEvent, Trace, TraceStep } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
-import { printable } from "./printable-text.js";
+import { sanitize } from "./printable-text.js";
 import { partsOf } from "./state.js";
 import { formatActor, formatMailbox } from "./step.js";
 import { formatDatum } from "./values.js";
@@ -98,9 +98,10 @@ class Messages {
       if (variable.role !== "channel") continue;
       const value = trace.states[0]?.values[slot] ?? null;
       for (const [at, { value: mailbox }] of partsOf(variable, value, trace).entries()) {
-        const key = functionKeys(value)[at];
+        const key = keysOf(value)[at];
         const messages = mailbox !== null && typeof mailbox === "object" && "seq" in mailbox ? mailbox.seq : [];
-        for (const message of messages) this.#add(sentMessage({ kind: "send", channel: variable.name, key, message }));
+        for (const message of messages)
+          this.#add(createMessage({ kind: "send", channel: variable.name, key, message }));
       }
     }
   }
@@ -108,7 +109,7 @@ class Messages {
   transfer(event: MessageEvent, step: TraceStep, state: number): MessageTransfer {
     const { kind } = event;
     if (kind === "send") {
-      const message = sentMessage(event, step, state);
+      const message = createMessage(event, step, state);
       this.#add(message);
       return { kind, message };
     }
@@ -136,11 +137,11 @@ class Messages {
   /** Returns the oldest of several equal messages. If none is in transit, a copy of a received one. */
   #oldest(event: MessageEvent): SentMessage {
     const equal = this.#equal.get(`${formatMailbox(event.channel, event.key)}: ${formatDatum(event.message)}`) ?? [];
-    return equal.find(isInTransit) ?? equal.at(-1) ?? sentMessage(event);
+    return equal.find(isInTransit) ?? equal.at(-1) ?? createMessage(event);
   }
 }
 
-function sentMessage({ channel, key, message }: MessageEvent, sender?: TraceStep, sent?: number): SentMessage {
+function createMessage({ channel, key, message }: MessageEvent, sender?: TraceStep, sent?: number): SentMessage {
   return { channel, key, text: formatDatum(message), sender, sent, receiver: undefined, lost: false };
 }
 
@@ -163,7 +164,7 @@ class Actors {
   readonly #receivers = new Map<string, number | undefined>();
 
   constructor(trace: Trace, steps: readonly (TraceStep | undefined)[]) {
-    this.#members = processMembers(trace);
+    this.#members = listProcesses(trace);
     this.#steps = steps.filter((step) => step !== undefined);
   }
 
@@ -174,7 +175,7 @@ class Actors {
 
   /** Returns the receiver of a message that is lost or in transit. */
   receiverOf({ channel, key }: SentMessage): string {
-    const parts = keyParts(key);
+    const parts = splitKey(key);
     const at = this.#receiverAt(channel, parts.length);
     const part = at === undefined ? undefined : parts[at];
     return part === undefined ? formatMailbox(channel, key) : this.#nameOf(part);
@@ -182,7 +183,7 @@ class Actors {
 
   /** Returns the sender of an initial message: if the key is a pair, the part that does not name the receiver. */
   senderOf({ channel, key }: SentMessage): string {
-    const parts = keyParts(key);
+    const parts = splitKey(key);
     const at = this.#receiverAt(channel, parts.length);
     const other = parts.length === 2 && at !== undefined ? parts[1 - at] : undefined;
     return other === undefined ? SYSTEM : this.#nameOf(other);
@@ -215,7 +216,7 @@ class Actors {
     const found = this.#steps.flatMap((step) =>
       step.messages.flatMap((event) =>
         event.kind === kind && event.channel === channel
-          ? [{ actor: this.actorOf(step), key: keyParts(event.key) }]
+          ? [{ actor: this.actorOf(step), key: splitKey(event.key) }]
           : [],
       ),
     );
@@ -229,20 +230,20 @@ class Actors {
   }
 }
 
-function keyParts(key: Datum | undefined): readonly Datum[] {
+function splitKey(key: Datum | undefined): readonly Datum[] {
   if (key === undefined) return [];
   return key !== null && typeof key === "object" && "tuple" in key ? key.tuple : [key];
 }
 
-function functionKeys(value: Datum): readonly Datum[] {
+function keysOf(value: Datum): readonly Datum[] {
   return value !== null && typeof value === "object" && "function" in value ? value.function.map(([key]) => key) : [];
 }
 
-function processMembers(trace: Trace): { readonly key: string; readonly name: string }[] {
+function listProcesses(trace: Trace): { readonly key: string; readonly name: string }[] {
   return trace.variables.flatMap(({ process, role }, slot) => {
     if (role !== "pc") return [];
-    const keys = functionKeys(trace.states[0]?.values[slot] ?? null).map(formatDatum);
-    return keys.map((key) => ({ key, name: `${printable(process ?? "")}(${key})` }));
+    const keys = keysOf(trace.states[0]?.values[slot] ?? null).map(formatDatum);
+    return keys.map((key) => ({ key, name: `${sanitize(process ?? "")}(${key})` }));
   });
 }
 
@@ -252,7 +253,7 @@ function participantsOf(trace: Trace, steps: SpaceTimeDiagram["steps"], inTransi
   const ends = [...taken.flatMap(({ arrows }) => arrows), ...inTransit].flatMap(({ from, to }) => [from, to]);
   const names = new Set([...actors, ...ends]);
   if (names.size === 0) names.add(SYSTEM);
-  const order = [...processMembers(trace).map(({ name }) => name), ...valueKeys(trace)];
+  const order = [...listProcesses(trace).map(({ name }) => name), ...listValueKeys(trace)];
   const rank = (name: string): number => {
     const at = order.indexOf(name);
     if (at >= 0) return at;
@@ -262,11 +263,9 @@ function participantsOf(trace: Trace, steps: SpaceTimeDiagram["steps"], inTransi
 }
 
 /** Returns the keys of functions, and the parts of these keys, in the form in which steps name their actors. */
-function valueKeys(trace: Trace): string[] {
+function listValueKeys(trace: Trace): string[] {
   return trace.variables.flatMap(({ role }, slot) => {
     if (role === "pc" || role === "local") return [];
-    return functionKeys(trace.states[0]?.values[slot] ?? null).flatMap((key) =>
-      [key, ...keyParts(key)].map(formatDatum),
-    );
+    return keysOf(trace.states[0]?.values[slot] ?? null).flatMap((key) => [key, ...splitKey(key)].map(formatDatum));
   });
 }

@@ -1,15 +1,15 @@
 import type { Trace, TraceState, TraceStep } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
-import { printable, width } from "./printable-text.js";
+import { sanitize, widthOf } from "./printable-text.js";
 import { partsOf, type StatePart } from "./state.js";
-import { formatStep, messagesExplain } from "./step.js";
-import { formatDatum, formatKey, sameDatum } from "./values.js";
+import { formatStep, isShownByMessages } from "./step.js";
+import { formatDatum, formatKey, isSameDatum } from "./values.js";
 
 type Before = Pick<TraceState, "values">;
 type After = Pick<TraceState, "values" | "step">;
 
 /** Returns the changes that neither the step's own line nor its messages show. */
-export function stateChanges(trace: Trace, before: Before, after: After): ChangeLine[] {
+export function describeChanges(trace: Trace, before: Before, after: After): ChangeLine[] {
   return trace.variables.flatMap((variable, slot) => {
     const old = partsOf(variable, before.values[slot] ?? null, trace);
     const present = partsOf(variable, after.values[slot] ?? null, trace);
@@ -17,7 +17,7 @@ export function stateChanges(trace: Trace, before: Before, after: After): Change
       const value = present[at]?.value ?? null;
       if (isShown(part, value, after.step)) return [];
       if (part.kind === "value") return findChanges(part.path, part.value, value);
-      return sameDatum(part.value, value) ? [] : [{ path: part.path, before: part.value, after: value }];
+      return isSameDatum(part.value, value) ? [] : [{ path: part.path, before: part.value, after: value }];
     });
     return formatChangeLines(found);
   });
@@ -27,7 +27,7 @@ export function stateChanges(trace: Trace, before: Before, after: After): Change
 function isShown(part: StatePart, after: Datum, step: TraceStep | undefined): boolean {
   if (step === undefined) return false;
   if (part.kind === "pc") return step.kind === "label" && formatStep(step).startsWith(`${part.path}: `);
-  return part.kind === "mailbox" && messagesExplain(part, after, step);
+  return part.kind === "mailbox" && isShownByMessages(part, after, step);
 }
 
 interface Change {
@@ -38,8 +38,8 @@ interface Change {
 
 /** Returns the changes at the smallest paths that an assignment could have: `number[2]`, `c[1].log`. */
 export function findChanges(path: string, before: Datum, after: Datum): Change[] {
-  if (sameDatum(before, after)) return [];
-  const pairs = innerChanges(path, before, after);
+  if (isSameDatum(before, after)) return [];
+  const pairs = findInnerChanges(path, before, after);
   if (pairs === undefined) return [{ path, before, after }];
   return pairs.flatMap((pair) => findChanges(pair.path, pair.before, pair.after));
 }
@@ -55,26 +55,26 @@ export function formatChangeLines(found: readonly Change[]): ChangeLine[] {
   const paths = new Map<string, string[]>();
   for (const change of found) {
     const text = formatChange(change);
-    const alike = paths.get(text);
-    if (alike === undefined) paths.set(text, [change.path]);
-    else alike.push(change.path);
+    const equal = paths.get(text);
+    if (equal === undefined) paths.set(text, [change.path]);
+    else equal.push(change.path);
   }
-  return [...paths].map(([text, alike]) => ({ paths: alike.join(", "), text }));
+  return [...paths].map(([text, equal]) => ({ paths: equal.join(", "), text }));
 }
 
 /** Returns the changes inside two values of the same structure. Undefined if the whole value is easier to read. */
-function innerChanges(path: string, before: Datum, after: Datum): Change[] | undefined {
+function findInnerChanges(path: string, before: Datum, after: Datum): Change[] | undefined {
   if (before === null || after === null || typeof before !== "object" || typeof after !== "object") return undefined;
   if ("function" in before && "function" in after) {
     const keys = before.function.map(([key]) => key);
-    if (!sameDatum({ seq: keys }, { seq: after.function.map(([key]) => key) })) return undefined;
+    if (!isSameDatum({ seq: keys }, { seq: after.function.map(([key]) => key) })) return undefined;
     return zip(before.function, after.function, ([key]) => `${path}[${formatKey(key)}]`);
   }
   if ("record" in before && "record" in after) {
     if (before.record.length !== after.record.length) return undefined;
-    return zip(before.record, after.record, ([name]) => `${path}.${printable(name)}`);
+    return zip(before.record, after.record, ([name]) => `${path}.${sanitize(name)}`);
   }
-  if ("seq" in before && "seq" in after) return elementChange(path, before.seq, after.seq);
+  if ("seq" in before && "seq" in after) return findElementChange(path, before.seq, after.seq);
   return undefined;
 }
 
@@ -86,11 +86,11 @@ function zip<Key>(
   return before.map((entry, at) => ({ path: path(entry), before: entry[1], after: after[at]?.[1] ?? null }));
 }
 
-function elementChange(path: string, before: readonly Datum[], after: readonly Datum[]): Change[] | undefined {
+function findElementChange(path: string, before: readonly Datum[], after: readonly Datum[]): Change[] | undefined {
   if (before.length !== after.length || before.length < 2) return undefined;
   const differing = before.flatMap((element, at) => {
     const other = after[at] ?? null;
-    return sameDatum(element, other) ? [] : [{ path: `${path}[${at + 1}]`, before: element, after: other }];
+    return isSameDatum(element, other) ? [] : [{ path: `${path}[${at + 1}]`, before: element, after: other }];
   });
   return differing.length === 1 ? differing : undefined;
 }
@@ -100,19 +100,19 @@ const MAX_CHANGE_WIDTH = 60;
 
 function formatChange({ before, after }: Change): string {
   const whole = `${formatDatum(before)} → ${formatDatum(after)}`;
-  if (width(whole) <= MAX_CHANGE_WIDTH) return whole;
+  if (widthOf(whole) <= MAX_CHANGE_WIDTH) return whole;
   return formatDifference(before, after) ?? whole;
 }
 
 function formatDifference(before: Datum, after: Datum): string | undefined {
   if (before === null || after === null || typeof before !== "object" || typeof after !== "object") return undefined;
-  if ("set" in before && "set" in after) return setDifference(before.set, after.set);
-  if ("seq" in before && "seq" in after) return seqDifference(before.seq, after.seq);
+  if ("set" in before && "set" in after) return formatSetDifference(before.set, after.set);
+  if ("seq" in before && "seq" in after) return formatSeqDifference(before.seq, after.seq);
   return undefined;
 }
 
 /** `+ Prepared(2), − Abort` */
-function setDifference(before: readonly Datum[], after: readonly Datum[]): string | undefined {
+function formatSetDifference(before: readonly Datum[], after: readonly Datum[]): string | undefined {
   const old = new Set(before.map(formatDatum));
   const present = new Set(after.map(formatDatum));
   const added = [...present].filter((element) => !old.has(element));
@@ -121,13 +121,13 @@ function setDifference(before: readonly Datum[], after: readonly Datum[]): strin
   return [...added.map((element) => `+ ${element}`), ...removed.map((element) => `− ${element}`)].join(", ");
 }
 
-function seqDifference(before: readonly Datum[], after: readonly Datum[]): string | undefined {
+function formatSeqDifference(before: readonly Datum[], after: readonly Datum[]): string | undefined {
   const begins = (whole: readonly Datum[], part: readonly Datum[]): boolean =>
-    part.length > 0 && sameDatum({ seq: whole.slice(0, part.length) }, { seq: part });
+    part.length > 0 && isSameDatum({ seq: whole.slice(0, part.length) }, { seq: part });
   if (begins(after, before)) return `… ++ ${formatDatum({ seq: after.slice(before.length) })}`;
   if (begins(before, after)) return `cut to the first ${after.length} of ${before.length}`;
   const removed = before.length - after.length;
-  if (removed > 0 && sameDatum({ seq: before.slice(removed) }, { seq: after })) {
+  if (removed > 0 && isSameDatum({ seq: before.slice(removed) }, { seq: after })) {
     const first = removed === 1 ? "element" : removed;
     return `without its first ${first}: ${formatDatum({ seq: before.slice(0, removed) })}`;
   }

@@ -1,6 +1,6 @@
 import type { StateLayout, VariableLayout } from "../check/describe-layout.js";
-import { counted, grouped } from "./phrases.js";
-import { printable } from "./printable-text.js";
+import { groupDigits, pluralize } from "./phrases.js";
+import { sanitize } from "./printable-text.js";
 import type { Style } from "./style.js";
 
 /** Formats the position of each variable in a state, and the number of states that the types allow. */
@@ -15,14 +15,14 @@ export function formatLayout({ spec, model, words, packed, variables, magnitude 
   });
   const used = variables.reduce((sum, { bits }) => sum + bits, 0);
   const size =
-    `${counted(words, "word")} of 32 bits per state, with ${counted(used, "bit")} in use. ` +
+    `${pluralize(words, "word")} of 32 bits per state, with ${pluralize(used, "bit")} in use. ` +
     `The types allow ${formatAmount(magnitude)}.`;
   const notes = [
     ...(variables.some(({ interned }) => interned)
       ? ["Interned: a 32-bit index into a table of distinct values, for types without a small bound."]
       : []),
     ...(packed < words
-      ? [`The search stores ${counted(packed, "word")} per state, because it also interns groups of words.`]
+      ? [`The search stores ${pluralize(packed, "word")} per state, because it also interns groups of words.`]
       : []),
   ];
   return `${title}\n\n${lines.join("\n")}\n\n${[size, ...notes].join("\n")}\n`;
@@ -31,14 +31,14 @@ export function formatLayout({ spec, model, words, packed, variables, magnitude 
 function formatCells({ word, bit, bits, interned, name, type }: VariableLayout): readonly string[] {
   return [
     `word ${word} bit ${bit}`,
-    grouped(bits),
-    printable(name),
-    `${printable(type)}${interned ? ", interned" : ""}`,
+    groupDigits(bits),
+    sanitize(name),
+    `${sanitize(type)}${interned ? ", interned" : ""}`,
   ];
 }
 
 function formatAmount(magnitude: number | undefined): string {
   if (magnitude === undefined) return "infinitely many states";
   if (!Number.isFinite(magnitude)) return "more states than can be counted";
-  return magnitude < 15 ? counted(Math.round(10 ** magnitude), "state") : `about 10^${Math.round(magnitude)} states`;
+  return magnitude < 15 ? pluralize(Math.round(10 ** magnitude), "state") : `about 10^${Math.round(magnitude)} states`;
 }

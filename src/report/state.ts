@@ -1,7 +1,7 @@
 import type { Trace, TraceVariable } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
-import { printable, width } from "./printable-text.js";
-import { formatDatum, formatKey, sameDatum } from "./values.js";
+import { sanitize, widthOf } from "./printable-text.js";
+import { formatDatum, formatKey, isSameDatum } from "./values.js";
 
 /*
  * A state in the terms of the language: `P(1), P(2) at Li0`, `P(1).unchecked = {2}`, `road[John] = [Plan(1)]`, `k = 1`.
@@ -17,18 +17,18 @@ export interface StatePart {
 
 /** Splits the value of a variable into the parts that have names in the language. */
 export function partsOf(variable: TraceVariable, value: Datum, trace: Trace): StatePart[] {
-  const name = printable(variable.name);
+  const name = sanitize(variable.name);
   switch (variable.role) {
     case "variable":
       return [{ path: name, kind: "value", value }];
     case "channel":
-      return mailboxParts(name, value);
+      return splitByMailbox(name, value);
     case "pc":
-      return instanceParts(printable(variable.process ?? name), "", "pc", value, trace, variable);
+      return splitByInstance(sanitize(variable.process ?? name), "", "pc", value, trace, variable);
     case "local": {
-      const process = printable(variable.process ?? "");
+      const process = sanitize(variable.process ?? "");
       const local = name.startsWith(`${process}.`) ? name.slice(process.length) : `.${name}`;
-      return instanceParts(process, local, "value", value, trace, variable);
+      return splitByInstance(process, local, "value", value, trace, variable);
     }
   }
 }
@@ -51,10 +51,10 @@ export function formatStateLines(
 }
 
 function formatVariableLines(trace: Trace, variable: TraceVariable, value: Datum, old: Datum): StateLine[] {
-  const changed = !sameDatum(value, old);
+  const changed = !isSameDatum(value, old);
   switch (variable.role) {
     case "variable":
-      return formatValueLines(printable(variable.name), value, old, changed);
+      return formatValueLines(sanitize(variable.name), value, old, changed);
     case "channel":
       return formatChannelLines(partsOf(variable, value, trace), partsOf(variable, old, trace), variable, changed);
     case "pc":
@@ -70,23 +70,23 @@ function formatChannelLines(
   { name }: TraceVariable,
   changed: boolean,
 ): StateLine[] {
-  if (parts.every(({ value }) => isEmpty(value))) return [{ text: `${printable(name)} empty`, changed }];
+  if (parts.every(({ value }) => isEmpty(value))) return [{ text: `${sanitize(name)} empty`, changed }];
   return parts.flatMap(({ path, value }, at) => {
     if (isEmpty(value)) return [];
-    return [{ text: `${path} = ${formatDatum(value)}`, changed: !sameDatum(value, old[at]?.value ?? null) }];
+    return [{ text: `${path} = ${formatDatum(value)}`, changed: !isSameDatum(value, old[at]?.value ?? null) }];
   });
 }
 
 function formatSharedLines(parts: readonly StatePart[], old: readonly StatePart[], separator: string): StateLine[] {
-  const alike = new Map<string, { readonly paths: string[]; readonly value: Datum; readonly changed: boolean }>();
+  const equal = new Map<string, { readonly paths: string[]; readonly value: Datum; readonly changed: boolean }>();
   for (const [at, { path, value }] of parts.entries()) {
-    const changed = !sameDatum(value, old[at]?.value ?? null);
+    const changed = !isSameDatum(value, old[at]?.value ?? null);
     const group = `${changed} ${formatDatum(value)}`;
-    const line = alike.get(group) ?? { paths: [], value, changed };
+    const line = equal.get(group) ?? { paths: [], value, changed };
     line.paths.push(path);
-    alike.set(group, line);
+    equal.set(group, line);
   }
-  return [...alike.values()].map(({ paths, value, changed }) => ({
+  return [...equal.values()].map(({ paths, value, changed }) => ({
     text: paths.join(", ") + separator + formatDatum(value),
     changed,
   }));
@@ -101,7 +101,7 @@ const MAX_FUNCTION_WIDTH = 90;
  */
 export function formatValueLines(name: string, value: Datum, old: Datum, changed: boolean): StateLine[] {
   const whole = { text: `${name} = ${formatDatum(value)}`, changed };
-  if (!isFunction(value) || width(whole.text) <= MAX_FUNCTION_WIDTH) return [whole];
+  if (!isFunction(value) || widthOf(whole.text) <= MAX_FUNCTION_WIDTH) return [whole];
   const frequency = new Map<string, number>();
   for (const [, each] of value.function) frequency.set(formatDatum(each), (frequency.get(formatDatum(each)) ?? 0) + 1);
   const [usual, times] = [...frequency].reduce((most, each) => (each[1] > most[1] ? each : most));
@@ -112,7 +112,7 @@ export function formatValueLines(name: string, value: Datum, old: Datum, changed
   );
   const shown = parts.flatMap((part, at) => {
     const was = { ...part, value: before[at]?.[1] ?? null };
-    const usually = formatDatum(part.value) === usual && sameDatum(part.value, was.value);
+    const usually = formatDatum(part.value) === usual && isSameDatum(part.value, was.value);
     return usually ? [] : [{ part, was }];
   });
   const lines = formatSharedLines(
@@ -123,7 +123,7 @@ export function formatValueLines(name: string, value: Datum, old: Datum, changed
   return [...lines, { text: `${name}[_] = ${usual}`, changed: false }];
 }
 
-function mailboxParts(name: string, value: Datum): StatePart[] {
+function splitByMailbox(name: string, value: Datum): StatePart[] {
   if (!isFunction(value)) return [{ path: name, kind: "mailbox", value }];
   return value.function.map(([key, mailbox]) => ({
     path: `${name}[${formatKey(key)}]`,
@@ -133,7 +133,7 @@ function mailboxParts(name: string, value: Datum): StatePart[] {
 }
 
 /** Returns one part for each instance of the process. Without a parameter, there is one instance. */
-function instanceParts(
+function splitByInstance(
   process: string,
   local: string,
   kind: "value" | "pc",
@@ -156,5 +156,5 @@ function isFunction(value: Datum): value is Extract<Datum, { function: unknown }
 }
 
 function isEmpty(mailbox: Datum): boolean {
-  return sameDatum(mailbox, { seq: [] });
+  return isSameDatum(mailbox, { seq: [] });
 }

@@ -1,18 +1,18 @@
 import type { MessageEvent, Trace, TraceState, TraceStep } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
-import { printable } from "./printable-text.js";
+import { sanitize } from "./printable-text.js";
 import { partsOf, type StatePart } from "./state.js";
 import { formatArguments, formatBindings, formatDatum, formatKey } from "./values.js";
 
 /** Formats a step: `Read(John)`, `P(2): Li3 → Li1` (`P(2): Li3` if it did not finish), `lose road[John]: Plan(1)`. */
 export function formatStep(step: TraceStep): string {
-  const name = printable(step.name);
+  const name = sanitize(step.name);
   switch (step.kind) {
     case "action":
       return name + formatArguments(step.arguments);
     case "label": {
-      const to = step.to === undefined ? "" : ` → ${printable(step.to)}`;
-      return `${name}${formatArguments(step.arguments)}: ${printable(step.from ?? "")}${to}`;
+      const to = step.to === undefined ? "" : ` → ${sanitize(step.to)}`;
+      return `${name}${formatArguments(step.arguments)}: ${sanitize(step.from ?? "")}${to}`;
     }
     case "lose": {
       const lost = step.messages.map(({ message }) => formatDatum(message)).join(", ");
@@ -25,7 +25,7 @@ export function formatStep(step: TraceStep): string {
 export function formatActor(step: TraceStep): string {
   const [first] = step.arguments;
   if (step.kind === "lose") return "system";
-  if (step.kind === "label") return printable(step.name) + formatArguments(step.arguments);
+  if (step.kind === "label") return sanitize(step.name) + formatArguments(step.arguments);
   return first === undefined ? "system" : formatDatum(first);
 }
 
@@ -42,12 +42,12 @@ export function formatChoices({ bindings, messages }: TraceStep): string {
 
 /** Formats the `says` sentence of a step: ` — 1 writes to 2`. */
 export function formatSentence({ says }: TraceStep, paint = (text: string): string => text): string {
-  return says === undefined ? "" : ` — ${paint(printable(says))}`;
+  return says === undefined ? "" : ` — ${paint(sanitize(says))}`;
 }
 
 /** `road[John]` */
 export function formatMailbox(channel: string, key: MessageEvent["key"]): string {
-  return printable(channel) + (key === undefined ? "" : `[${formatKey(key)}]`);
+  return sanitize(channel) + (key === undefined ? "" : `[${formatKey(key)}]`);
 }
 
 /**
@@ -61,7 +61,7 @@ export function formatMessageLines(trace: Trace, before: TraceState, after: Trac
     if (event.kind !== "receive") return line;
     const box = formatMailbox(event.channel, event.key);
     const events = eventsOf(step, box);
-    const remaining = remainingCopies(findMailbox(trace, before, box), findMailbox(trace, after, box), events);
+    const remaining = countCopiesLeft(findMailbox(trace, before, box), findMailbox(trace, after, box), events);
     return remaining > 0 && remaining === countRemoved(events) ? `${line}, which keeps a copy` : line;
   });
 }
@@ -85,10 +85,10 @@ function formatMessageLine(event: MessageEvent): string {
 }
 
 /** True if the lines about messages show every change of a mailbox. */
-export function messagesExplain(part: StatePart, after: Datum, step: TraceStep): boolean {
+export function isShownByMessages(part: StatePart, after: Datum, step: TraceStep): boolean {
   const events = eventsOf(step, part.path);
   if (events.length === 0) return false;
-  const remaining = remainingCopies(part.value, after, events);
+  const remaining = countCopiesLeft(part.value, after, events);
   return remaining === 0 || remaining === countRemoved(events);
 }
 
@@ -110,11 +110,11 @@ function countRemoved(events: readonly MessageEvent[]): number {
 }
 
 /** Returns how many of the messages received from a duplicating mailbox are still in it. */
-function remainingCopies(before: Datum, after: Datum, events: readonly MessageEvent[]): number {
+function countCopiesLeft(before: Datum, after: Datum, events: readonly MessageEvent[]): number {
   const sends = events.length - countRemoved(events);
-  return length(after) - (length(before) + sends - countRemoved(events));
+  return countMessages(after) - (countMessages(before) + sends - countRemoved(events));
 }
 
-function length(mailbox: Datum): number {
+function countMessages(mailbox: Datum): number {
   return mailbox !== null && typeof mailbox === "object" && "seq" in mailbox ? mailbox.seq.length : 0;
 }

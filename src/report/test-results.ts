@@ -1,6 +1,6 @@
 import type { Counts } from "../engine/result.js";
-import { counted, formatDuration } from "./phrases.js";
-import { padded, printable, width } from "./printable-text.js";
+import { formatDuration, pluralize } from "./phrases.js";
+import { padToWidth, sanitize, widthOf } from "./printable-text.js";
 import type { Style } from "./style.js";
 
 /** The result of one model of one spec in `everystep test`. */
@@ -19,13 +19,13 @@ export interface TestOutcome {
 /** Formats an outcome: `✓ specs/dijkstra.steps two   825 states, 412 ms`. If it failed, the reasons follow below. */
 export function formatOutcome(outcome: TestOutcome, column: number, style: Style): string {
   const passed = outcome.failures.length === 0;
-  const name = padded(outcomeName(outcome), column);
+  const name = padToWidth(formatName(outcome), column);
   const ran =
     outcome.counts === undefined
       ? ""
-      : `   ${counted(outcome.counts.states, "state")}, ${formatDuration(outcome.seconds)}`;
+      : `   ${pluralize(outcome.counts.states, "state")}, ${formatDuration(outcome.seconds)}`;
   const line = `${passed ? style.good("✓") : style.bad("✗")} ${name}${style.faint(ran)}`.trimEnd();
-  return [line, ...outcome.failures.map((failure) => indented(failure))].join("\n");
+  return [line, ...outcome.failures.map((failure) => indent(failure))].join("\n");
 }
 
 /** `3 passed`, `2 passed, 1 failed` */
@@ -36,15 +36,15 @@ export function formatSummary(outcomes: readonly TestOutcome[], style: Style): s
 }
 
 /** Returns the width of the longest name, for `formatOutcome`. */
-export function nameWidth(names: readonly Pick<TestOutcome, "file" | "model">[]): number {
-  return Math.max(0, ...names.map((outcome) => width(outcomeName(outcome))));
+export function measureNames(names: readonly Pick<TestOutcome, "file" | "model">[]): number {
+  return Math.max(0, ...names.map((outcome) => widthOf(formatName(outcome))));
 }
 
-function outcomeName({ file, model }: Pick<TestOutcome, "file" | "model">): string {
-  return printable(file) + (model === undefined ? "" : ` ${printable(model)}`);
+function formatName({ file, model }: Pick<TestOutcome, "file" | "model">): string {
+  return sanitize(file) + (model === undefined ? "" : ` ${sanitize(model)}`);
 }
 
-function indented(text: string): string {
+function indent(text: string): string {
   return text
     .split("\n")
     .map((line) => (line === "" ? "" : `    ${line}`))
@@ -64,7 +64,7 @@ export function formatJunit(outcomes: readonly TestOutcome[]): string {
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="everystep" ${formatTotals(outcomes)}>`,
     ...[...suites].flatMap(([file, cases]) => [
-      `  <testsuite name="${escaped(file)}" file="${escaped(file)}" ${formatTotals(cases)}>`,
+      `  <testsuite name="${escapeMarkup(file)}" file="${escapeMarkup(file)}" ${formatTotals(cases)}>`,
       ...cases.flatMap(formatCaseLines),
       "  </testsuite>",
     ]),
@@ -81,26 +81,26 @@ function formatTotals(outcomes: readonly TestOutcome[]): string {
 
 function formatCaseLines({ file, line = 1, model, failures, seconds }: TestOutcome): string[] {
   const name = model ?? "spec";
-  const place = `classname="${escaped(className(file))}" file="${escaped(file)}" line="${line}"`;
-  const open = `    <testcase name="${escaped(name)}" ${place} time="${seconds.toFixed(3)}"`;
+  const place = `classname="${escapeMarkup(toClassName(file))}" file="${escapeMarkup(file)}" line="${line}"`;
+  const open = `    <testcase name="${escapeMarkup(name)}" ${place} time="${seconds.toFixed(3)}"`;
   if (failures.length === 0) return [`${open}/>`];
   const message = failures.map((failure) => failure.split("\n", 1)[0]).join("; ");
   const text = [...failures.flatMap((failure) => failure.split("\n")), `    at ${name} (${file}:${line}:1)`];
   return [
     `${open}>`,
-    `      <failure message="${escaped(message)}">${text.map(escaped).join("\n")}</failure>`,
+    `      <failure message="${escapeMarkup(message)}">${text.map(escapeMarkup).join("\n")}</failure>`,
     "    </testcase>",
   ];
 }
 
 /** Returns `specs.dijkstra` for `specs/dijkstra.steps`. */
-function className(file: string): string {
+function toClassName(file: string): string {
   const names = file.replace(/\.steps$/, "").split(/[\\/]/);
   return names.filter((name) => name !== "" && !/^\.+$/.test(name)).join(".");
 }
 
-function escaped(text: string): string {
-  return printable(text)
+function escapeMarkup(text: string): string {
+  return sanitize(text)
     .replace(/[\ufffe\uffff]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g, "\ufffd")
     .replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }

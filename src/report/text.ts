@@ -2,13 +2,13 @@ import type { CheckResult, ClaimResult, Explanation, Loop, Trace } from "../engi
 import { isRefinement } from "../model/ir.js";
 import type { Source } from "../source.js";
 import { formatBlockedLines } from "./blocked-steps.js";
-import { type ClaimSelection, claimName, formatClaimLines } from "./claims.js";
+import { type ClaimSelection, formatClaimLines, formatClaimName } from "./claims.js";
 import { formatFailing, formatWhyLines, type LoopExplanation, positionOfParts } from "./explain-violation.js";
 import { formatFindingLines } from "./findings.js";
 import { formatFairnessLines, formatWhen } from "./loop-fairness.js";
-import { afterSteps, counted, joinBlocks, listed } from "./phrases.js";
-import { avoidedIn, formatNoReturnLines } from "./point-of-no-return.js";
-import { printable } from "./printable-text.js";
+import { formatAfterSteps, joinBlocks, joinWords, pluralize } from "./phrases.js";
+import { describeAvoidance, formatNoReturnLines } from "./point-of-no-return.js";
+import { sanitize } from "./printable-text.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatTraceLines, type TraceDisplay } from "./trace.js";
@@ -50,7 +50,7 @@ function formatStrictLines({ status, findings, counts }: CheckResult, { strict, 
   const counting = findings.filter(({ kind }) => kind !== "cut off by a constraint").length;
   if (counting > 0)
     return [
-      `${style.bad("Strict")}: ${counted(counting, "finding")} ${counting === 1 ? "counts" : "count"} as a failure.`,
+      `${style.bad("Strict")}: ${pluralize(counting, "finding")} ${counting === 1 ? "counts" : "count"} as a failure.`,
     ];
   return counts.outside === 0 ? [] : [`${style.caution("Strict")}: a pass within a constraint counts as incomplete.`];
 }
@@ -58,11 +58,13 @@ function formatStrictLines({ status, findings, counts }: CheckResult, { strict, 
 function formatMissingNoReturnLines({ claims }: CheckResult, { why, style }: ReportOptions): string[] {
   if (!why) return [];
   const names = claims.flatMap((claim) =>
-    claim.status === "fails" && claim.trace !== undefined && claim.choices === undefined ? [claimName(claim)] : [],
+    claim.status === "fails" && claim.trace !== undefined && claim.choices === undefined
+      ? [formatClaimName(claim)]
+      : [],
   );
   if (names.length === 0) return [];
   const kinds = "invariants, step invariants, deadlock, assertions and errors";
-  return [style.faint(`--why finds the point of no return of ${kinds}, not of ${listed(names, "or")}.`)];
+  return [style.faint(`--why finds the point of no return of ${kinds}, not of ${joinWords(names, "or")}.`)];
 }
 
 /** Longer values of constants are truncated in a heading. */
@@ -73,9 +75,9 @@ export function formatHeadingLines(
   { spec, model, constants }: Pick<CheckResult, "spec" | "model" | "constants">,
   style: Style,
 ): string[] {
-  const chosen = model === undefined ? "" : `, model ${printable(model)}`;
-  const values = constants.map(({ name, value }) => `${printable(name)} = ${formatBrief(value, MAX_CONSTANT_LENGTH)}`);
-  return [style.strong(printable(spec)) + chosen + (values.length === 0 ? "" : ` with ${values.join(", ")}`)];
+  const chosen = model === undefined ? "" : `, model ${sanitize(model)}`;
+  const values = constants.map(({ name, value }) => `${sanitize(name)} = ${formatBrief(value, MAX_CONSTANT_LENGTH)}`);
+  return [style.strong(sanitize(spec)) + chosen + (values.length === 0 ? "" : ` with ${values.join(", ")}`)];
 }
 
 function formatSection(title: string, lines: readonly string[], style: Style): string[] {
@@ -93,10 +95,10 @@ export function formatClaimBlock(
   options: Pick<ReportOptions, "style" | "full" | "lanes">,
 ): string[] {
   const { style } = options;
-  const name = claimName(claim);
+  const name = formatClaimName(claim);
   if (claim.trace === undefined) return [];
   const states = claim.trace.states.length;
-  const doc = claim.doc === undefined ? [] : claim.doc.split("\n").map((line) => style.faint(`  ${printable(line)}`));
+  const doc = claim.doc === undefined ? [] : claim.doc.split("\n").map((line) => style.faint(`  ${sanitize(line)}`));
   const { loop } = claim.trace;
   const where = formatWhere(claim, states);
   const why =
@@ -108,7 +110,7 @@ export function formatClaimBlock(
   const fair = claim.trace.loop === undefined ? [] : formatFairnessLines(claim.trace.loop, style);
   const { choices } = claim;
   const traceText = formatTraceLines(claim.trace, { ...options, marked, choices }, claim.induction?.error?.step);
-  const noReturn = choices === undefined ? [] : formatNoReturnLines(choices, states, avoidedIn(claim), style);
+  const noReturn = choices === undefined ? [] : formatNoReturnLines(choices, states, describeAvoidance(claim), style);
   const induction = formatInductionLines(claim, style);
   return [
     formatTitle(claim, claim.trace, style),
@@ -130,18 +132,18 @@ function explainLoop(why: Explanation, trace: Trace, loop: Loop): LoopExplanatio
 }
 
 function formatReasonLines({ kind, reason }: ClaimResult, style: Style): string[] {
-  return isRefinement(kind) && reason !== undefined ? ["", `${style.strong("Why:")} ${printable(reason)}`] : [];
+  return isRefinement(kind) && reason !== undefined ? ["", `${style.strong("Why:")} ${sanitize(reason)}`] : [];
 }
 
 function formatMark(claim: ClaimResult, trace: Trace): string | undefined {
-  const name = claimName(claim);
+  const name = formatClaimName(claim);
   if (isRefinement(claim.kind) && trace.loop === undefined) return `this is not a step of ${name}`;
   return claim.kind === "step invariant" || trace.arbitrary ? `this step breaks ${name}` : undefined;
 }
 
 function formatTitle(claim: ClaimResult, trace: Trace, style: Style): string {
-  const name = claimName(claim);
-  if (claim.status !== "fails") return `${style.good(`${name} is reached`)} ${afterSteps(trace.states.length)}:`;
+  const name = formatClaimName(claim);
+  if (claim.status !== "fails") return `${style.good(`${name} is reached`)} ${formatAfterSteps(trace.states.length)}:`;
   if (trace.arbitrary) return `${style.bad(`${name} is not inductive`)}:`;
   return `${style.bad(claim.kind === "deadlock" ? "Deadlock" : `${name} fails`)} ${formatWhen(trace)}:`;
 }
@@ -163,9 +165,9 @@ function formatDeadlock({ waits = [] }: ClaimResult, states: number, style: Styl
 function formatInductionLines(claim: ClaimResult, style: Style): string[] {
   const { trace, induction } = claim;
   if (induction === undefined || trace?.arbitrary !== true) return [];
-  const name = claimName(claim);
+  const name = formatClaimName(claim);
   const { error, reachable } = induction;
-  const why = error === undefined ? [] : ["", `${style.strong("Why:")} the step fails: ${printable(error.message)}`];
+  const why = error === undefined ? [] : ["", `${style.strong("Why:")} the step fails: ${sanitize(error.message)}`];
   if (reachable === undefined) {
     const because = error === undefined ? ", because not every reachable state was visited" : "";
     return [...why, "", `It is not known if state 1 is reachable${because}.`];

@@ -1,12 +1,12 @@
 import type { Choices, Shown, Trace, TraceState, TraceStep } from "../engine/result.js";
 import { type Lanes, lanesOf } from "./message-lanes.js";
-import { formatInsteadLines } from "./point-of-no-return.js";
-import { printable, width } from "./printable-text.js";
+import { formatAlternativeLines } from "./point-of-no-return.js";
+import { sanitize, widthOf } from "./printable-text.js";
 import { formatStateLines, formatValueLines } from "./state.js";
-import { findChanges, formatChangeLines, stateChanges } from "./state-changes.js";
+import { describeChanges, findChanges, formatChangeLines } from "./state-changes.js";
 import { formatChoices, formatMessageLines, formatMessages, formatSentence, formatStep } from "./step.js";
 import type { Style } from "./style.js";
-import { formatDatum, sameDatum } from "./values.js";
+import { formatDatum, isSameDatum } from "./values.js";
 
 /*
  * A trace for people: numbered states from the initial one. Above each state stands the step that led to it, and below
@@ -95,7 +95,7 @@ function formatStateRows(context: TraceContext): Row[] {
     return [
       { marker: index + 1, lanes: lanes?.heading(index), text },
       ...body,
-      ...formatInsteadRows(index - 1, trace, options),
+      ...formatAlternativeRows(index - 1, trace, options),
     ];
   });
 }
@@ -108,9 +108,9 @@ function formatNoReturnMark(index: number, { choices, style }: TraceOptions): st
   return choices?.pointOfNoReturn === index ? `   ${style.bad("← the point of no return")}` : "";
 }
 
-function formatInsteadRows(from: number, trace: Trace, { choices, style, full }: TraceOptions): Row[] {
+function formatAlternativeRows(from: number, trace: Trace, { choices, style, full }: TraceOptions): Row[] {
   if (choices === undefined || from < 0) return [];
-  return formatInsteadLines(choices, trace, from, style, full).map((line) => ({ text: `  ${line}` }));
+  return formatAlternativeLines(choices, trace, from, style, full).map((line) => ({ text: `  ${line}` }));
 }
 
 function formatMark({ marked, style }: TraceOptions): string {
@@ -126,7 +126,7 @@ function formatFailingRows({ trace, lanes, options }: TraceContext, failing: Tra
     row,
     ...formatChoiceRows(failing, options.style),
     ...messages,
-    ...formatInsteadRows(index - 1, trace, options),
+    ...formatAlternativeRows(index - 1, trace, options),
   ];
 }
 
@@ -149,7 +149,7 @@ const MAX_STEP_WIDTH = 110;
 
 function hasRoom(step: TraceStep): boolean {
   const line = formatStep(step) + formatChoices(step) + formatSentence(step);
-  return width(line) <= MAX_STEP_WIDTH;
+  return widthOf(line) <= MAX_STEP_WIDTH;
 }
 
 function formatChoiceRows(step: TraceStep | undefined, style: Style): Row[] {
@@ -184,8 +184,8 @@ function formatStepBody(
   { style, full }: TraceOptions,
 ): string[] {
   if (full) return [...formatWholeState(trace, before, after, style), ...formatShowLines(undefined, after, style)];
-  const lines = stateChanges(trace, before, after).map(({ paths, text }) => `${paths}: ${style.changed(text)}`);
-  if (lines.length === 0 && !hasMessageLines && sameStates(before, after)) lines.push(style.faint("nothing changes"));
+  const lines = describeChanges(trace, before, after).map(({ paths, text }) => `${paths}: ${style.changed(text)}`);
+  if (lines.length === 0 && !hasMessageLines && isSameState(before, after)) lines.push(style.faint("nothing changes"));
   return [...lines, ...formatShowLines(before, after, style)];
 }
 
@@ -195,8 +195,8 @@ function formatWholeState(trace: Trace, before: TraceState, after: TraceState, s
   );
 }
 
-function sameStates(before: TraceState, after: TraceState): boolean {
-  return sameDatum({ seq: before.values }, { seq: after.values });
+function isSameState(before: TraceState, after: TraceState): boolean {
+  return isSameDatum({ seq: before.values }, { seq: after.values });
 }
 
 type ShowValue = Exclude<Shown, { readonly said: string }>;
@@ -208,30 +208,30 @@ export function formatShowLines(before: TraceState | undefined, after: TraceStat
   const seen = after.seen === undefined ? [] : [formatAbstractStepLine(after.seen, style)];
   const valueTexts = after.shows.flatMap(({ name, value }, at) => {
     // Variables of an abstract spec have a dot in their name, and a `show` has none.
-    const path = name.includes(".") ? printable(name) : `show ${printable(name)}`;
+    const path = name.includes(".") ? sanitize(name) : `show ${sanitize(name)}`;
     const old = before?.shows[at]?.value;
-    if (isSentence(value)) return formatSaidLines(path, old, value, style);
+    if (isSentence(value)) return formatSentenceLines(path, old, value, style);
     return old === undefined ? formatWholeLines(path, value, style) : formatChangedLines(path, old, value, style);
   });
   return [...seen, ...valueTexts];
 }
 
 function formatAbstractStepLine({ name, step }: NonNullable<TraceState["seen"]>, style: Style): string {
-  return `${style.faint(`${printable(name)}:`)} ${style.place(formatStep(step))}${formatSentence(step)}`;
+  return `${style.faint(`${sanitize(name)}:`)} ${style.place(formatStep(step))}${formatSentence(step)}`;
 }
 
 function isSentence(value: Shown): value is { readonly said: string } {
   return value !== null && typeof value === "object" && "said" in value;
 }
 
-function formatSaidLines(
+function formatSentenceLines(
   path: string,
   old: Shown | undefined,
   value: { readonly said: string },
   style: Style,
 ): string[] {
   if (old !== undefined && isSentence(old) && old.said === value.said) return [];
-  return [`${style.faint(`${path}: `)}${style.changed(printable(value.said))}`];
+  return [`${style.faint(`${path}: `)}${style.changed(sanitize(value.said))}`];
 }
 
 function formatWholeLines(path: string, value: ShowValue, style: Style): string[] {
@@ -247,7 +247,7 @@ function formatChangedLines(path: string, old: Shown, value: ShowValue, style: S
     const [was, is] = [formatShown(old), formatShown(value)];
     return was === is ? [] : [`${style.faint(`${path}: `)}${style.changed(`${was} → ${is}`)}`];
   }
-  if (sameDatum(old, value)) return [];
+  if (isSameDatum(old, value)) return [];
   return formatChangeLines(findChanges(path, old, value)).map(
     ({ paths, text }) => `${style.faint(`${paths}: `)}${style.changed(text)}`,
   );
@@ -258,7 +258,7 @@ function isFault(value: ShowValue): value is { readonly fault: string } {
 }
 
 function formatFault({ fault }: { readonly fault: string }): string {
-  return `? (${printable(fault)})`;
+  return `? (${sanitize(fault)})`;
 }
 
 function formatShown(value: ShowValue): string {

@@ -1,15 +1,15 @@
 import type { NamedValue } from "../engine/result.js";
 import { briefText, type Datum, datumText, keyText } from "../values/datum.js";
-import { printable } from "./printable-text.js";
+import { sanitize } from "./printable-text.js";
 
 /** Formats a value for printing: `{1, 2}`, `[1: true, 2: false]`, `Plan(1)`, `none`. */
 export function formatDatum(datum: Datum): string {
-  return printable(datumText(datum));
+  return sanitize(datumText(datum));
 }
 
 /** Formats a value in about `most` characters: `{1, 2, … 4,094 more}`. */
 export function formatBrief(datum: Datum, most: number): string {
-  return printable(briefText(datum, most));
+  return sanitize(briefText(datum, most));
 }
 
 /** Formats arguments: `(1, John)`; empty if there are none. */
@@ -19,7 +19,7 @@ export function formatArguments(values: readonly Datum[]): string {
 
 /** Formats a value between brackets: `1`, and `1, 2` for a pair. */
 export function formatKey(key: Datum): string {
-  return printable(keyText(key));
+  return sanitize(keyText(key));
 }
 
 /**
@@ -27,10 +27,10 @@ export function formatKey(key: Datum): string {
  * iteration.
  */
 export function formatBindings(bindings: readonly NamedValue[]): string {
-  return [...new Set(bindings.map(({ name, value }) => `${printable(name)} = ${formatDatum(value)}`))].join(", ");
+  return [...new Set(bindings.map(({ name, value }) => `${sanitize(name)} = ${formatDatum(value)}`))].join(", ");
 }
 
 /** True if two values are equal. Their parts are in canonical order, so equal values have equal JSON. */
-export function sameDatum(left: Datum, right: Datum): boolean {
+export function isSameDatum(left: Datum, right: Datum): boolean {
   return JSON.stringify(left) === JSON.stringify(right);
 }

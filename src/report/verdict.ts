@@ -1,9 +1,9 @@
 import type { CheckResult, Cut, SymmetryUsed } from "../engine/result.js";
 import { formatBlockedLines } from "./blocked-steps.js";
-import { claimName } from "./claims.js";
-import { counted, formatDuration, formatSize, formatTimeLimit, grouped, listed } from "./phrases.js";
-import { printable } from "./printable-text.js";
-import { faultNames } from "./runtime-errors.js";
+import { formatClaimName } from "./claims.js";
+import { formatDuration, formatSize, formatTimeLimit, groupDigits, joinWords, pluralize } from "./phrases.js";
+import { sanitize } from "./printable-text.js";
+import { listFaults } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 
 /** Returns the verdict and its basis, the last lines of a report. If the search was cut off, the first line says so. */
@@ -16,12 +16,12 @@ export function formatVerdictLines(result: CheckResult, style: Style): string[] 
   const { refused } = result.engine;
   if (refused !== undefined) {
     lines.push(
-      `Checked by the reference interpreter, because the compiled engine does not support ${printable(refused)}.`,
+      `Checked by the reference interpreter, because the compiled engine does not support ${sanitize(refused)}.`,
     );
   }
   const { interpreted = [] } = result.engine;
   if (interpreted.length > 0) {
-    lines.push(`The reference interpreter explored all states once more for ${listed(interpreted.map(printable))}.`);
+    lines.push(`The reference interpreter explored all states once more for ${joinWords(interpreted.map(sanitize))}.`);
   }
   if (result.spilled > 0) lines.push(`${formatSize(result.spilled)} were written to disk.`);
   const help = formatCutHint(result.cut);
@@ -36,11 +36,11 @@ export function formatVerdictLines(result: CheckResult, style: Style): string[] 
 }
 
 function formatSymmetry({ types, permutations, unreduced }: SymmetryUsed): string {
-  const names = listed(types.map(printable));
+  const names = joinWords(types.map(sanitize));
   if (unreduced !== undefined) {
-    return `Symmetry reduction of ${names} is off, ${printable(unreduced)}: the counts include every state.`;
+    return `Symmetry reduction of ${names} is off, ${sanitize(unreduced)}: the counts include every state.`;
   }
-  return `States that differ only by one of the ${grouped(permutations)} permutations of ${names} count as one.`;
+  return `States that differ only by one of the ${groupDigits(permutations)} permutations of ${names} count as one.`;
 }
 
 /** `Fails: MutualExclusion.` */
@@ -50,14 +50,14 @@ export function formatHeadline(result: CheckResult, style: Style): string {
     case "holds":
       return formatHolding(result, style);
     case "fails": {
-      const fails = `${style.bad("Fails")}: ${listed(failureNames(result))}.`;
+      const fails = `${style.bad("Fails")}: ${joinWords(listFailures(result))}.`;
       return cut === undefined ? fails : `${fails} The search was ${cut}.`;
     }
     case "incomplete": {
       const reasons = [
         ...(cut === undefined ? formatUndecided(result) : [cut]),
         ...formatUnchecked(result),
-        ...formatUnstarted(result),
+        ...formatNoInitialState(result),
       ];
       const why = reasons.join("; ") || "not every claim could be decided";
       return `${style.caution(style.strong("Incomplete"))}: ${why}.`;
@@ -81,49 +81,49 @@ function formatCutHint(cut: Cut | undefined): string | undefined {
 
 function formatHolding({ constraints, symmetry }: CheckResult, style: Style): string {
   const up = symmetry === undefined || symmetry.unreduced !== undefined ? "" : ", up to symmetry";
-  const names = constraints.filter(({ outside }) => outside > 0).map(({ name }) => printable(name));
+  const names = constraints.filter(({ outside }) => outside > 0).map(({ name }) => sanitize(name));
   return names.length === 0
     ? `${style.good(style.strong("Holds"))}: every reachable state was visited${up}.`
-    : `${style.good(style.strong("Holds within"))} ${listed(names)}: every reachable state inside was visited${up}.`;
+    : `${style.good(style.strong("Holds within"))} ${joinWords(names)}: every reachable state inside was visited${up}.`;
 }
 
-export function failureNames({ claims, faults }: Pick<CheckResult, "claims" | "faults">): string[] {
+export function listFailures({ claims, faults }: Pick<CheckResult, "claims" | "faults">): string[] {
   const names = claims
     .filter(({ status }) => status === "fails")
-    .map((claim) => (claim.kind === "deadlock" ? "deadlock" : claimName(claim)));
-  return [...names, ...faultNames(faults)];
+    .map((claim) => (claim.kind === "deadlock" ? "deadlock" : formatClaimName(claim)));
+  return [...names, ...listFaults(faults)];
 }
 
 function formatUnchecked({ claims }: CheckResult): string[] {
-  const names = claims.filter(({ status }) => status === "not checked yet").map(claimName);
-  return names.length === 0 ? [] : [`${listed(names)} ${names.length === 1 ? "is" : "are"} not checked yet`];
+  const names = claims.filter(({ status }) => status === "not checked yet").map(formatClaimName);
+  return names.length === 0 ? [] : [`${joinWords(names)} ${names.length === 1 ? "is" : "are"} not checked yet`];
 }
 
 /** Returns the claims that are undecided for another reason than a limit. */
 function formatUndecided({ claims, counts }: CheckResult): string[] {
-  const names = claims.filter(({ status }) => status === "undecided").map(claimName);
+  const names = claims.filter(({ status }) => status === "undecided").map(formatClaimName);
   if (names.length === 0 || counts.initial === 0) return [];
-  return [`${listed(names)} ${names.length === 1 ? "is" : "are"} undecided`];
+  return [`${joinWords(names)} ${names.length === 1 ? "is" : "are"} undecided`];
 }
 
-function formatUnstarted({ counts, cut, constraints }: CheckResult): string[] {
+function formatNoInitialState({ counts, cut, constraints }: CheckResult): string[] {
   if (cut !== undefined || counts.initial > 0) return [];
-  const names = constraints.filter(({ outside }) => outside > 0).map(({ name }) => printable(name));
-  return [`there is no initial state${names.length === 0 ? "" : ` inside ${listed(names)}`}`];
+  const names = constraints.filter(({ outside }) => outside > 0).map(({ name }) => sanitize(name));
+  return [`there is no initial state${names.length === 0 ? "" : ` inside ${joinWords(names)}`}`];
 }
 
 function formatCut({ cut, unexplored, exact }: CheckResult): string | undefined {
   if (cut === undefined) return undefined;
-  const then = exact ? "after every state was found" : `with ${counted(unexplored, "state")} found but not explored`;
+  const then = exact ? "after every state was found" : `with ${pluralize(unexplored, "state")} found but not explored`;
   return `${formatCutReason(cut)}, ${then}`;
 }
 
 function formatCutReason(cut: Cut): string {
   switch (cut.kind) {
     case "max-states":
-      return `cut off at ${counted(cut.limit, "state")}`;
+      return `cut off at ${pluralize(cut.limit, "state")}`;
     case "max-depth":
-      return `cut off at depth ${grouped(cut.limit)}`;
+      return `cut off at depth ${groupDigits(cut.limit)}`;
     case "time":
       return `cut off after ${formatTimeLimit(cut.seconds)}`;
     case "memory":
@@ -131,7 +131,7 @@ function formatCutReason(cut: Cut): string {
         ? "cut off when memory ran out"
         : `cut off at the memory limit of ${formatSize(cut.limit)}`;
     case "disk":
-      return `cut off by a disk error (${printable(cut.reason)})`;
+      return `cut off by a disk error (${sanitize(cut.reason)})`;
     case "interrupted":
       return "interrupted";
   }
@@ -139,9 +139,9 @@ function formatCutReason(cut: Cut): string {
 
 /** `825 states (3 initial), 2,550 steps, depth 35 in 0.42 s.` */
 export function formatBasis({ counts, exact, seconds }: CheckResult): string {
-  const initial = counts.initial > 1 ? ` (${grouped(counts.initial)} initial)` : "";
-  const outside = counts.outside > 0 ? `, ${grouped(counts.outside)} more outside` : "";
-  const states = `${counted(counts.states, "state")}${initial}${outside}`;
-  const found = `${states}, ${counted(counts.steps, "step")}, depth ${grouped(counts.depth)}`;
+  const initial = counts.initial > 1 ? ` (${groupDigits(counts.initial)} initial)` : "";
+  const outside = counts.outside > 0 ? `, ${groupDigits(counts.outside)} more outside` : "";
+  const states = `${pluralize(counts.states, "state")}${initial}${outside}`;
+  const found = `${states}, ${pluralize(counts.steps, "step")}, depth ${groupDigits(counts.depth)}`;
   return `${found}${exact ? "" : " so far"}, in ${formatDuration(seconds)}.`;
 }

@@ -4,7 +4,7 @@ import { formatBlockedLines } from "../../src/report/blocked-steps.js";
 import { formatJson } from "../../src/report/json.js";
 import { formatMermaid } from "../../src/report/mermaid.js";
 import { plain } from "../../src/report/style.js";
-import { titledTraces } from "../../src/report/titled-traces.js";
+import { listTraces } from "../../src/report/titled-traces.js";
 import { formatVerdictLines } from "../../src/report/verdict.js";
 
 const resultOf = (text: string, engine: "reference" | "generated") => {
@@ -67,7 +67,7 @@ describe.each(["reference", "generated"] as const)("by the %s engine", (engine) 
       ],
       untold: 0,
     });
-    const [behaviour] = titledTraces(result);
+    const [behaviour] = listTraces(result);
     expect(behaviour && formatMermaid(behaviour).replaceAll("<br/>", " ")).toContain(
       "Note over p1,p3: R at only, line 19: when x == 0 and idle != {} — idle != {} is false, idle is {}\n",
     );

@@ -4,7 +4,7 @@ import type { Type } from "../../src/model/ir.js";
 import { formatItf } from "../../src/report/itf.js";
 import { formatJson } from "../../src/report/json.js";
 import { plain } from "../../src/report/style.js";
-import { formatJunit, formatOutcome, formatSummary, nameWidth } from "../../src/report/test-results.js";
+import { formatJunit, formatOutcome, formatSummary, measureNames } from "../../src/report/test-results.js";
 import { Source } from "../../src/source.js";
 import type { Datum } from "../../src/values/datum.js";
 import {
@@ -220,7 +220,7 @@ const wrong = {
 
 describe("test outcomes", () => {
   it("are lines with aligned counts", () => {
-    const column = nameWidth([passed, failed, wrong]);
+    const column = measureNames([passed, failed, wrong]);
     expect([passed, failed, wrong].map((outcome) => formatOutcome(outcome, column, plain))).toEqual([
       "✓ specs/a.steps two     90 states, 250 ms",
       "✗ specs/a.steps three   90 states, 1.00 s\n    expected `holds I`, but <it> fails\n    expected `states 9`, but there are 8",

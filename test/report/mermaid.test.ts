@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { MessageEvent, Trace } from "../../src/engine/result.js";
 import { check, compile, Source } from "../../src/index.js";
 import { formatMermaid } from "../../src/report/mermaid.js";
-import { titledTraces } from "../../src/report/titled-traces.js";
+import { listTraces } from "../../src/report/titled-traces.js";
 import { root } from "../support/command.js";
 import { generalsResult, generalsTrace, mutexTrace, seq, state, step, variant } from "../support/results.js";
 
@@ -39,14 +39,14 @@ function refuseMalformed(diagram: string): void {
 const diagramOf = async (source: Source, claims: readonly string[]): Promise<string> => {
   const { model } = compile(source.text, { name: source.name });
   if (model === undefined) throw new Error("the spec is wrong");
-  const [behaviour] = titledTraces(await check(model, { claims, engine: "reference" }));
+  const [behaviour] = listTraces(await check(model, { claims, engine: "reference" }));
   if (behaviour === undefined) throw new Error("there is no behaviour");
   return formatMermaid(behaviour);
 };
 
 describe("Mermaid", () => {
   it("draws messages when they are received, lost ones with a cross", () => {
-    const [behaviour] = titledTraces(generalsResult);
+    const [behaviour] = listTraces(generalsResult);
     expect(behaviour && formatMermaid(behaviour)).toBe(`sequenceDiagram
     participant p1 as Michael
     participant p2 as John

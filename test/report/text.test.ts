@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Cut } from "../../src/engine/result.js";
-import { formatDuration, grouped, listed } from "../../src/report/phrases.js";
+import { formatDuration, groupDigits, joinWords } from "../../src/report/phrases.js";
 import { coloured, plain } from "../../src/report/style.js";
 import { formatCheck, type ReportOptions } from "../../src/report/text.js";
 import { Source } from "../../src/source.js";
@@ -339,8 +339,8 @@ describe("words", () => {
   });
 
   it("group digits and list names", () => {
-    expect([0, 999, 1000, 1234567].map(grouped)).toEqual(["0", "999", "1,000", "1,234,567"]);
-    expect([[], ["a"], ["a", "b"], ["a", "b", "c"]].map((words) => listed(words))).toEqual([
+    expect([0, 999, 1000, 1234567].map(groupDigits)).toEqual(["0", "999", "1,000", "1,234,567"]);
+    expect([[], ["a"], ["a", "b"], ["a", "b", "c"]].map((words) => joinWords(words))).toEqual([
       "",
       "a",
       "a and b",

@@ -6,7 +6,7 @@ import { formatJson } from "../../src/report/json.js";
 import { formatMermaid } from "../../src/report/mermaid.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
-import { titledTraces } from "../../src/report/titled-traces.js";
+import { listTraces } from "../../src/report/titled-traces.js";
 
 const asked = { expectedToFail: new Set<string>(), isSelectedByName: true };
 const options = { ...asked, style: plain, full: false, source: undefined, witnesses: false, strict: false };
@@ -52,7 +52,7 @@ Why: the assertion \`n < 2\` is false
     expect(text).toContain("\nFails: an assertion in Add.\n");
     expect(text).not.toContain("error");
     expect(result.faults.map(({ fault }) => fault.kind)).toEqual(["assert"]);
-    expect(titledTraces(result).map(({ title }) => title)).toEqual(["an assertion fails in Add"]);
+    expect(listTraces(result).map(({ title }) => title)).toEqual(["an assertion fails in Add"]);
   });
 
   it("stands beside errors of the spec", async () => {
@@ -172,7 +172,7 @@ Fair: no action or process is declared \`fair\`, so a behaviour may stop for eve
       back: { name: "Off" },
       fairness: [{ treatment: "taken" }, { treatment: "taken" }, { name: "Blow", treatment: "impossible", state: 0 }],
     });
-    const [behaviour] = titledTraces(result);
+    const [behaviour] = listTraces(result);
     if (behaviour === undefined) throw new Error("there is no behaviour");
     expect(JSON.parse(formatItf(behaviour, "a.steps"))).toMatchObject({ loop: 0, states: [{}, {}] });
     expect(

@@ -1,14 +1,14 @@
 import type { Diagnostic, DiagnosticRelatedInformation, Range } from "vscode-languageserver/node";
 import { type CheckResult, compareExpectations, type Model, type Trace, type TraceStep } from "../../index.js";
 import { formatBlocked } from "../../report/blocked-steps.js";
-import { claimName, formatOutcome } from "../../report/claims.js";
+import { formatClaimName, formatOutcome } from "../../report/claims.js";
 import { formatPartLines } from "../../report/explain-violation.js";
 import { formatFinding } from "../../report/findings.js";
 import { formatJson } from "../../report/json.js";
-import { counted, formatDuration } from "../../report/phrases.js";
-import { printable } from "../../report/printable-text.js";
+import { formatDuration, pluralize } from "../../report/phrases.js";
+import { sanitize } from "../../report/printable-text.js";
 import { formatStateLines } from "../../report/state.js";
-import { stateChanges } from "../../report/state-changes.js";
+import { describeChanges } from "../../report/state-changes.js";
 import { formatSentence, formatStep } from "../../report/step.js";
 import { plain } from "../../report/style.js";
 import { formatHeadline } from "../../report/verdict.js";
@@ -49,7 +49,7 @@ function textOf(result: CheckResult, passed: boolean): string {
   const [headline = ""] = formatHeadline(result, plain).replace(": every reachable state", "\n").split("\n");
   const sign = passed ? "✓" : result.status === "incomplete" ? "?" : "✗";
   const expected = passed && result.status === "fails" ? ", as expected" : "";
-  const effort = `${counted(result.counts.states, "state")} in ${formatDuration(result.seconds)}`;
+  const effort = `${pluralize(result.counts.states, "state")} in ${formatDuration(result.seconds)}`;
   return `${sign} ${headline.replace(/\.$/, "")}${expected} — ${effort}`;
 }
 
@@ -95,8 +95,8 @@ class Report {
       const outcome = formatOutcome(claim, this.result.model, selection);
       const isDeadlock = claim.kind === "deadlock" && claim.status === "fails";
       const lines = [
-        isDeadlock ? outcome.replace(/^fails/, "deadlock") : `${claimName(claim)} ${outcome}`,
-        ...(claim.status === "fails" && reason !== undefined ? [printable(reason)] : []),
+        isDeadlock ? outcome.replace(/^fails/, "deadlock") : `${formatClaimName(claim)} ${outcome}`,
+        ...(claim.status === "fails" && reason !== undefined ? [sanitize(reason)] : []),
         ...(why === undefined ? [] : trimmed(formatPartLines(why, plain))),
         ...formatBlocked(waits),
       ];
@@ -135,7 +135,7 @@ class Report {
       const changes =
         before === undefined
           ? formatStateLines(trace, state.values).map(({ text }) => text)
-          : stateChanges(trace, before, state).map(({ paths, text }) => `${paths}: ${text}`);
+          : describeChanges(trace, before, state).map(({ paths, text }) => `${paths}: ${text}`);
       const title = step === undefined ? "initial state" : formatStep(step) + formatSentence(step);
       return this.#related(this.#placeOf(step) ?? this.#start, [`${index + 1}  ${title}`, ...changes].join("; "));
     });
