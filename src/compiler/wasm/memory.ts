@@ -7,14 +7,15 @@ export type Memory = typeof globalThis extends { WebAssembly: { Memory: { protot
 export class MemoryViews {
   readonly #memory: Memory;
   /** Another thread can grow a shared memory. Any other one detaches its arrays when it grows. */
-  readonly #isShared: boolean;
+  readonly #mayGrowUnnoticed: boolean;
   #bytes: Uint8Array;
   #words: Int32Array;
   #doubles: Float64Array;
 
-  constructor(memory: Memory) {
+  /** @param isPrefix true if the arrays need not cover what is added later. This is faster for a shared memory. */
+  constructor(memory: Memory, { isPrefix = false } = {}) {
     this.#memory = memory;
-    this.#isShared = !(memory.buffer instanceof ArrayBuffer);
+    this.#mayGrowUnnoticed = !isPrefix && !(memory.buffer instanceof ArrayBuffer);
     this.#bytes = new Uint8Array(memory.buffer);
     this.#words = new Int32Array(memory.buffer);
     this.#doubles = new Float64Array(memory.buffer);
@@ -36,7 +37,7 @@ export class MemoryViews {
   }
 
   get(address: number): number {
-    return this.words[address >>> 2] ?? 0;
+    return this.#words[address >>> 2] ?? this.words[address >>> 2] ?? 0;
   }
 
   put(address: number, value: number): void {
@@ -44,11 +45,20 @@ export class MemoryViews {
   }
 
   #refresh(): void {
-    if (!this.#isShared && this.#bytes.length > 0) return;
+    if (!this.#mayGrowUnnoticed && this.#bytes.length > 0) return;
     const { buffer } = this.#memory;
     if (this.#bytes.buffer === buffer) return;
     this.#bytes = new Uint8Array(buffer);
     this.#words = new Int32Array(buffer);
     this.#doubles = new Float64Array(buffer);
   }
+}
+
+/** A loop copies up to so many words faster than `set`, which needs a new view. */
+const MAX_WORDS_IN_LOOP = 64;
+
+/** Copies `count` words from one memory to another. */
+export function copyRange(from: Int32Array, fromIndex: number, to: Int32Array, toIndex: number, count: number): void {
+  if (count > MAX_WORDS_IN_LOOP) to.set(from.subarray(fromIndex, fromIndex + count), toIndex);
+  else for (let at = 0; at < count; at++) to[toIndex + at] = from[fromIndex + at] ?? 0;
 }

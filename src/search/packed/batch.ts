@@ -1,8 +1,11 @@
 import { isExhaustion } from "../../engine/time-slices.js";
 import { NOWHERE } from "../storage/predecessors.js";
+import type { DelayedDuplicates } from "./delayed-duplicates.js";
+import type { FoundStates } from "./found-states.js";
 import { DuplicateResolver } from "./resolve-duplicates.js";
 import type { SearchContext, SlowPath } from "./slow-path.js";
-import { cell, MAX_BATCH_ALONE } from "./worker/memory-map.js";
+import { block, cell, MAX_BATCH_ALONE, own } from "./worker/memory-map.js";
+import type { Workers } from "./workers.js";
 
 /** Milliseconds that a batch should take at most, so that the caller can act between two batches. */
 const MAX_DURATION = 100;
@@ -20,7 +23,6 @@ type Obstacle = "event" | "successors" | "memory";
 export class BatchSearch {
   readonly #context: SearchContext;
   readonly #slowPath: SlowPath;
-  readonly #frontier: Frontier;
   readonly #resolver: DuplicateResolver;
   /** The most states in a batch. It is smaller if states have many successors or take long. */
   #size: number;
@@ -29,22 +31,8 @@ export class BatchSearch {
   constructor(context: SearchContext, slowPath: SlowPath, relieveMemory: () => void) {
     this.#context = context;
     this.#slowPath = slowPath;
-    this.#frontier = new Frontier(context);
-    this.#resolver = new DuplicateResolver(context, slowPath, this.#frontier, relieveMemory);
+    this.#resolver = new DuplicateResolver(context, slowPath, relieveMemory);
     this.#size = context.workers.plan.batch;
-  }
-
-  findInitial(): void {
-    const { workers } = this.#context;
-    this.#endIfExhausted(() => {
-      this.#frontier.loadInitial();
-      if (workers.expandInitial() && this.#findObstacle() === undefined) {
-        this.#accept(NOWHERE, workers.lookUp());
-      } else {
-        workers.clearRecentStates();
-        this.#slowPath.findInitial();
-      }
-    });
   }
 
   /** Searches one batch of the states from `first` up to `end`. Returns the number of the first state after it. */
@@ -62,35 +50,14 @@ export class BatchSearch {
     }
   }
 
-  /**
-   * Checks the step invariants on the steps of one batch of the states from `first` up to `end`, which were expanded
-   * before. Returns the number of the first state after it.
-   */
-  checkSteps(first: number, end: number): number {
-    const { workers } = this.#context;
-    for (;;) {
-      const count = this.#chooseSize(end - first);
-      this.#frontier.load(first, count);
-      workers.expand();
-      workers.clearRecentStates();
-      if (!workers.isStopped) return first + count;
-      if (workers.hasEvent || count === 1) {
-        this.#frontier.load(first, count);
-        this.#slowPath.checkSteps(first);
-        return first + count;
-      }
-      this.#size = Math.max(1, count >> 2);
-    }
-  }
-
   /** Expands a batch, looks up the successors, and accepts the new ones. Returns false if it must be searched again. */
   #search(first: number, count: number): boolean {
-    const { workers, foundStates, delayed } = this.#context;
-    this.#frontier.load(first, count);
-    workers.expand(() => foundStates.flush());
+    const { batch, delayed } = this.#context;
+    batch.load(first, count);
+    batch.expand();
     const obstacle = this.#findObstacle();
     if (obstacle !== undefined) return this.#overcome(obstacle, first, count);
-    const found = workers.lookUp();
+    const found = batch.lookUp();
     if (delayed.isActive) this.#delay(first, count, found);
     else this.#accept(first, found);
     return true;
@@ -102,44 +69,41 @@ export class BatchSearch {
    * @param found how many there are; undefined if a shard had no memory to look up its part
    */
   #accept(first: number, found: number | undefined): void {
-    const { workers, counters, foundStates, maxStates } = this.#context;
-    if (found === undefined || counters.states + found > maxStates || !workers.accept()) {
+    const { batch, counters, maxStates } = this.#context;
+    if (found === undefined || counters.states + found > maxStates || !batch.accept()) {
       this.#slowPath.accept(first);
       return;
     }
-    if (workers.isParallel) foundStates.appendLater(workers, found);
-    else foundStates.append(workers, found);
-    counters.addBatch(workers);
-    counters.addFound(found, workers.countAcceptedInside(found));
+    counters.addBatch(batch);
+    counters.addFound(found, batch.append(found));
   }
 
   /** Stores the states that may be new as candidates: part of the visited set is on disk. */
   #delay(first: number, count: number, found: number | undefined): void {
-    const { workers, counters, delayed } = this.#context;
+    const { batch, counters, delayed } = this.#context;
     if (found === undefined) {
       counters.end = "memory";
       return;
     }
     delayed.addBatch({ first, count, steps: counters.steps, expanded: counters.expanded });
-    counters.addBatch(workers);
+    counters.addBatch(batch);
   }
 
   #findObstacle(): Obstacle | undefined {
-    const { workers, delayed } = this.#context;
-    if (workers.isStopped) return workers.hasEvent ? "event" : "successors";
+    const { workers, batch, delayed } = this.#context;
+    if (batch.isStopped) return batch.hasEvent ? "event" : "successors";
     const { plan } = workers;
-    const records = workers.countRecords();
+    const records = batch.countRecords();
     const total = records.reduce((sum, count) => sum + count, 0);
     if (total > plan.records || records.some((count) => count > plan.shardRecords)) return "successors";
     // A third, not half: a batch that must be repeated costs as much as two that are too small.
-    if (3 * total < plan.records && 3 * workers.steps < plan.positions)
-      this.#size = Math.min(plan.batch, 2 * this.#size);
-    return delayed.hasRoom() ? undefined : "memory";
+    if (3 * total < plan.records && 3 * batch.steps < plan.positions) this.#size = Math.min(plan.batch, 2 * this.#size);
+    return delayed.hasRoom(records) ? undefined : "memory";
   }
 
   /** Returns true if the slow path has searched the batch, false if it must be repeated or the search has ended. */
   #overcome(obstacle: Obstacle, first: number, count: number): boolean {
-    const { workers, delayed, counters } = this.#context;
+    const { workers, batch, delayed, counters } = this.#context;
     workers.clearRecentStates();
     if (obstacle === "memory" && delayed.spill(() => this.resolveDuplicates())) return false;
     if (counters.end !== undefined) return false;
@@ -149,9 +113,42 @@ export class BatchSearch {
     }
     this.resolveDuplicates();
     if (counters.end !== undefined) return false;
-    this.#frontier.load(first, count);
+    batch.load(first, count);
     this.#slowPath.expand(first);
     return true;
+  }
+
+  findInitial(): void {
+    const { workers, batch } = this.#context;
+    this.#endIfExhausted(() => {
+      if (batch.expandInitial() && this.#findObstacle() === undefined) {
+        this.#accept(NOWHERE, batch.lookUp());
+      } else {
+        workers.clearRecentStates();
+        this.#slowPath.findInitial();
+      }
+    });
+  }
+
+  /**
+   * Checks the step invariants on the steps of one batch of the states from `first` up to `end`, which were expanded
+   * before. Returns the number of the first state after it.
+   */
+  checkSteps(first: number, end: number): number {
+    const { workers, batch } = this.#context;
+    for (;;) {
+      const count = this.#chooseSize(end - first);
+      batch.load(first, count);
+      batch.expand();
+      workers.clearRecentStates();
+      if (!batch.isStopped) return first + count;
+      if (batch.hasEvent || count === 1) {
+        batch.load(first, count);
+        this.#slowPath.checkSteps(first);
+        return first + count;
+      }
+      this.#size = Math.max(1, count >> 2);
+    }
   }
 
   /** Completes the lists of found states. Must be called before another thread or a checkpoint reads them. */
@@ -190,45 +187,153 @@ export class BatchSearch {
 /** The most states in a block, which one worker expands at a time. */
 const BLOCK = 512;
 
-/** Copies states that are to be expanded into the memory that the workers share. */
-export class Frontier {
-  readonly #context: SearchContext;
+/** The batch in the memory of the workers. It passes through `load`, `expand`, `lookUp`, `accept` and `append`. */
+export class Batch {
+  readonly #workers: Workers;
+  readonly #foundStates: FoundStates;
+  readonly #delayed: DelayedDuplicates;
 
-  constructor(context: SearchContext) {
-    this.#context = context;
+  constructor(workers: Workers, foundStates: FoundStates, delayed: DelayedDuplicates) {
+    this.#workers = workers;
+    this.#foundStates = foundStates;
+    this.#delayed = delayed;
   }
 
-  /** Loads `count` states, the first of which has the number `first`, as the next batch. */
+  /** Loads `count` states from the number `first` on, and divides them into blocks. */
   load(first: number, count: number): void {
-    const { workers, foundStates } = this.#context;
-    const { plan, worker } = workers;
-    const { bytes } = worker.views;
-    foundStates.read(first, {
-      states: bytes.subarray(plan.states, plan.states + count * plan.state),
-      excluded: bytes.subarray(plan.excluded, plan.excluded + count),
-      sleepSets: bytes.subarray(plan.sleepSets, plan.sleepSets + count),
-    });
-    this.#describe(first, count);
-  }
-
-  /** Prepares the batch whose successors are the initial states. */
-  loadInitial(): void {
-    this.#describe(NOWHERE, 1);
-  }
-
-  #describe(first: number, count: number): void {
-    const { workers, delayed, foundStates } = this.#context;
-    const { views } = workers.worker;
-    const { blocks, positions } = workers.plan;
-    const size = workers.isParallel
-      ? Math.max(Math.ceil(count / blocks), Math.min(BLOCK, Math.ceil(count / 8)))
-      : count;
+    const { plan, worker, isParallel } = this.#workers;
+    const { views } = worker;
+    if (first !== NOWHERE) this.#foundStates.copyToBatch(this.#workers, first, count);
+    const size = isParallel ? Math.max(Math.ceil(count / plan.blocks), Math.min(BLOCK, Math.ceil(count / 8))) : count;
+    const blocks = Math.ceil(count / size);
     views.put(cell.first, first);
-    views.put(cell.found, foundStates.length);
+    views.put(cell.found, this.#foundStates.length);
     views.put(cell.count, count);
     views.put(cell.block, size);
-    views.put(cell.blockPositions, 64 * Math.floor(positions / 64 / Math.ceil(count / size)));
-    views.put(cell.isDelayed, delayed.isActive ? 1 : 0);
+    views.put(cell.blockPositions, 64 * Math.floor(plan.positions / 64 / blocks));
+    views.put(cell.isDelayed, this.#delayed.isActive ? 1 : 0);
     views.put(cell.stop, 0);
+  }
+
+  /** Writes a record for each successor. */
+  expand(): void {
+    this.resetOutput();
+    this.#workers.run("expand", () => this.#foundStates.flush());
+  }
+
+  /** Writes a record for each initial state. Returns false if there is an event to report, or no room. */
+  expandInitial(): boolean {
+    this.load(NOWHERE, 1);
+    this.resetOutput();
+    return this.#workers.worker.expandInitial();
+  }
+
+  /** Returns the number of records for each shard. */
+  countRecords(): readonly number[] {
+    const { shards, worker } = this.#workers;
+    return shards.map((_, shard) => worker.countRecords(shard));
+  }
+
+  /** Looks up all successors in the visited set, and adds them. Returns how many are new: see `countNew`. */
+  lookUp(): number | undefined {
+    this.#workers.run("probe");
+    return this.countNew();
+  }
+
+  /** Returns how many successors are new. Undefined if a shard had no memory for its part. */
+  countNew(): number | undefined {
+    const { plan, worker } = this.#workers;
+    let sum = 0;
+    for (let shard = 0; shard < plan.shards; shard++) {
+      const count = worker.views.get(plan.newCounts + 4 * shard);
+      if (count < 0) return undefined;
+      sum += count;
+    }
+    return sum;
+  }
+
+  /** Numbers the new states and evaluates their predicates. Returns false if there is an event to report. */
+  accept(): boolean {
+    const { plan, worker, codes } = this.#workers;
+    const excluded = plan.constraints > 0 ? this.#workers.readExcluded() : [];
+    for (let index = 0, before = 0; index < worker.blocks; index++) {
+      const entry = plan.entries + index * plan.entry;
+      if (index > 0) before += worker.call.count(entry - plan.entry);
+      worker.views.put(entry + 4 * block.found, before);
+    }
+    this.#workers.run("accept");
+    if (!this.isStopped) return true;
+    // The slow path counts the excluded states again.
+    for (const [index, code] of codes.entries()) worker.views.words.set(excluded[index] ?? [], code.excluded >>> 2);
+    return false;
+  }
+
+  /** Adds the `count` accepted states to those found. Returns how many satisfy all constraints. */
+  append(count: number): number {
+    this.#foundStates.append(this.#workers, count, this.#sum(own.hasWideBranch) > 0);
+    return this.#workers.plan.constraints === 0 ? count : this.#sum(own.inside);
+  }
+
+  /** Clears the output of the last batch. On the slow path, the first worker writes all records to one buffer. */
+  resetOutput(isOnSlowPath = false): void {
+    const { plan, worker, codes } = this.#workers;
+    const { words } = worker.views;
+    for (const { area } of codes) {
+      for (let at = area.start; at < area.start + own.phaseTimes; at += 4) words[at >>> 2] = 0;
+      for (let shard = 0; shard < plan.shards; shard++) {
+        const out = area.out + shard * area.shardRecords * plan.record;
+        const at = (area.start + own.outBuffers + 8 * shard) >>> 2;
+        words[at] = out;
+        words[at + 1] = isOnSlowPath ? 0 : out + area.shardRecords * plan.record;
+      }
+    }
+  }
+
+  /** Clears the positions of new states. Needed if `accept` did not run to its end. */
+  clearPositions(): void {
+    const { bits, positions, shards } = this.#workers.plan;
+    this.#workers.worker.views.bytes.fill(0, bits, bits + (positions / 8) * shards);
+  }
+
+  /** True if a worker has stopped: there is an event to report (`hasEvent`), or no room for all successors. */
+  get isStopped(): boolean {
+    return this.#workers.worker.views.get(cell.stop) !== 0;
+  }
+
+  get hasEvent(): boolean {
+    return this.#sum(own.hasEvent) > 0;
+  }
+
+  get steps(): number {
+    return this.#sum(own.steps) + 2 ** 32 * this.#sum(own.steps + 4);
+  }
+
+  /** States that are expanded. There are none while the initial states are being found. */
+  get expanded(): number {
+    const { views } = this.#workers.worker;
+    return views.get(cell.first) >>> 0 === NOWHERE ? 0 : this.countInside(views.get(cell.count));
+  }
+
+  /** Returns how many of the first `count` states satisfy all constraints. */
+  countInside(count: number): number {
+    const { plan, worker } = this.#workers;
+    if (plan.constraints === 0) return count;
+    const { bytes } = worker.views;
+    let inside = 0;
+    for (let at = plan.excluded; at < plan.excluded + count; at++) inside += bytes[at] === 0 ? 1 : 0;
+    return inside;
+  }
+
+  /** Returns how many branches the first `count` states have. */
+  countBranches(count: number): number {
+    const { plan, worker } = this.#workers;
+    const from = plan.branches >>> 2;
+    return worker.views.words.subarray(from, from + count).reduce((sum, branches) => sum + branches, 0);
+  }
+
+  /** Sums a cell over all workers. */
+  #sum(which: number): number {
+    const { codes, worker } = this.#workers;
+    return codes.reduce((sum, { area }) => sum + (worker.views.get(area.start + which) >>> 0), 0);
   }
 }

@@ -66,15 +66,20 @@ export class DelayedDuplicates {
     return this.#batches;
   }
 
-  /** True if the shards have memory for all successors of the batch. Also sets `cell.expectedStates`. */
-  hasRoom(): boolean {
-    const { shards } = this.#workers;
+  /** True if the shards have memory for so many `records` each. Also sets `cell.expectedStates`. */
+  hasRoom(records: readonly number[]): boolean {
+    const { shards, worker } = this.#workers;
     this.#createRuns();
-    const records = this.#workers.countRecords();
-    const expected = Math.max(...shards.map(({ size }, index) => size + (records[index] ?? 0)));
-    this.#workers.worker.views.put(cell.expectedStates, expected);
-    this.#fullShards = [...shards.keys()].filter((index) => this.#isFull(index, records[index] ?? 0));
-    return this.#fullShards.length === 0;
+    const full: number[] = [];
+    let expected = 0;
+    shards.forEach(({ size }, index) => {
+      const count = records[index] ?? 0;
+      expected = Math.max(expected, size + count);
+      if (this.#isFull(index, count)) full.push(index);
+    });
+    worker.views.put(cell.expectedStates, expected);
+    this.#fullShards = full;
+    return full.length === 0;
   }
 
   /** Stores the new states of a batch, which was looked up, as candidates. */

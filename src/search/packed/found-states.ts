@@ -15,13 +15,6 @@ interface PendingStates {
   readonly copy: () => void;
 }
 
-/** Where `FoundStates.read` puts the states of a batch. */
-export interface BatchArrays {
-  readonly states: Uint8Array;
-  readonly excluded: Uint8Array;
-  readonly sleepSets: Uint8Array;
-}
-
 /**
  * All states found, by number: the predecessor of each, and the packed state until it is expanded. With constraints, a
  * byte for each state is not zero if the state is excluded, that is, not expanded. With sleep sets
@@ -48,17 +41,16 @@ export class FoundStates {
     this.#predecessors = new Predecessors(chunks);
   }
 
-  /** Adds the `count` states that the workers have just accepted. */
-  append(workers: Workers, count: number): void {
-    this.#copy(workers, count, workers.hasWideBranch);
-  }
-
-  /** Adds them too, but copies them only on `flush`. The workers must not accept other states before that. */
-  appendLater(workers: Workers, count: number): void {
-    // The next expansion resets this flag.
-    const hasWideBranch = workers.hasWideBranch;
+  /**
+   * Adds the `count` states that the workers have just accepted. Several workers do not wait for the copy: `flush` makes
+   * it, and must be called before they accept other states.
+   *
+   * @param hasWideBranch true if a branch index does not fit its row of predecessors
+   */
+  append(workers: Workers, count: number, hasWideBranch: boolean): void {
     this.flush();
-    this.#pending = { count, copy: () => this.#copy(workers, count, hasWideBranch) };
+    if (workers.isParallel) this.#pending = { count, copy: () => this.#copy(workers, count, hasWideBranch) };
+    else this.#copy(workers, count, hasWideBranch);
   }
 
   /** Copies pending states into the lists. */
@@ -69,7 +61,6 @@ export class FoundStates {
   }
 
   #copy({ plan, worker }: Workers, count: number, hasWideBranch: boolean): void {
-    this.flush();
     const { bytes, words } = worker.views;
     const first = this.length;
     this.#states.append(bytes.subarray(plan.rows, plan.rows + count * plan.state));
@@ -119,12 +110,13 @@ export class FoundStates {
     return this.#predecessors.length + (this.#pending?.count ?? 0);
   }
 
-  /** Copies states from the number `first` on, as many as `into` has room for. */
-  read(first: number, { states, excluded, sleepSets }: BatchArrays): void {
-    if (first + states.length / this.#states.width > this.#states.length) this.flush();
-    this.#states.read(first, states);
-    this.#excluded?.read(first, excluded);
-    this.#sleepSets?.read(first, sleepSets);
+  /** Copies `count` states from the number `first` on into the memory of the workers. */
+  copyToBatch({ plan, worker }: Workers, first: number, count: number): void {
+    if (first + count > this.#states.length) this.flush();
+    const { bytes } = worker.views;
+    this.#states.read(first, bytes.subarray(plan.states, plan.states + count * plan.state));
+    this.#excluded?.read(first, bytes.subarray(plan.excluded, plan.excluded + count));
+    this.#sleepSets?.read(first, bytes.subarray(plan.sleepSets, plan.sleepSets + count));
   }
 
   /** Adds one state, with an empty sleep set. `pushExcluded` must follow. */

@@ -24,7 +24,7 @@ export class HeapNodes implements Nodes {
   }
 
   words(number: number): Uint32Array {
-    return wordsAt(new Uint32Array(this.#workers.worker.views.words.buffer), 4 * number, [WORD_COUNT, NODE_HEADER]);
+    return wordsAt(new Uint32Array(this.#workers.heapViews.words.buffer), 4 * number, [WORD_COUNT, NODE_HEADER]);
   }
 }
 

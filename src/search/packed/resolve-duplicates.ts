@@ -1,4 +1,3 @@
-import type { Frontier } from "./batch.js";
 import type { SearchContext, SlowPath } from "./slow-path.js";
 import { block, cell, own } from "./worker/memory-map.js";
 
@@ -12,14 +11,12 @@ import { block, cell, own } from "./worker/memory-map.js";
 export class DuplicateResolver {
   readonly #context: SearchContext;
   readonly #slowPath: SlowPath;
-  readonly #frontier: Frontier;
   readonly #relieveMemory: () => void;
 
   /** @param relieveMemory called repeatedly in long work; moves data to disk if memory is short */
-  constructor(context: SearchContext, slowPath: SlowPath, frontier: Frontier, relieveMemory: () => void) {
+  constructor(context: SearchContext, slowPath: SlowPath, relieveMemory: () => void) {
     this.#context = context;
     this.#slowPath = slowPath;
-    this.#frontier = frontier;
     this.#relieveMemory = relieveMemory;
   }
 
@@ -51,7 +48,7 @@ export class DuplicateResolver {
 
   /** Loads the next candidates of all shards. `done` counts those of each shard. Returns false if none are left. */
   #loadNext(done: number[], most: number): boolean {
-    const { workers, delayed, foundStates } = this.#context;
+    const { workers, batch, delayed, foundStates } = this.#context;
     const { plan, worker } = workers;
     const { views } = worker;
     const counts = delayed.candidates.map(({ length }, shard) => Math.min(most, length - (done[shard] ?? 0)));
@@ -61,7 +58,7 @@ export class DuplicateResolver {
       rows.read(done[shard] ?? 0, views.bytes.subarray(address, address + count * plan.record));
     }
     if (plan.shards > 1) this.#truncate(counts, done);
-    workers.resetOutput();
+    batch.resetOutput();
     views.put(cell.first, 0);
     views.put(cell.found, foundStates.length);
     views.put(cell.count, 1);
@@ -77,18 +74,18 @@ export class DuplicateResolver {
   }
 
   #accept(): void {
-    const { workers, counters, foundStates, maxStates } = this.#context;
-    const found = workers.countNew();
+    const { batch, counters, foundStates, maxStates } = this.#context;
+    const found = batch.countNew();
     if (found === undefined) throw new Error("internal error: there was room for candidates");
     if (counters.states + found <= maxStates) {
       this.#merge();
-      if (workers.accept()) {
-        foundStates.append(workers, found);
-        counters.addFound(found, workers.countAcceptedInside(found));
+      if (batch.accept()) {
+        counters.addFound(found, batch.append(found));
+        foundStates.flush();
         return;
       }
     }
-    workers.clearPositions();
+    batch.clearPositions();
     const end = this.#slowPath.acceptCandidates();
     if (end !== undefined) this.#recount(end.predecessor, end.branch);
   }
@@ -125,11 +122,11 @@ export class DuplicateResolver {
    */
   #count(first: number, count: number): { readonly branches: number; readonly inside: number } {
     if (count === 0) return { branches: 0, inside: 0 };
-    const { workers } = this.#context;
-    this.#frontier.load(first, count);
-    workers.expand();
-    const inside = workers.countInside(count);
-    if (!workers.isStopped) return { branches: workers.countBranches(count), inside };
+    const { workers, batch } = this.#context;
+    batch.load(first, count);
+    batch.expand();
+    const inside = batch.countInside(count);
+    if (!batch.isStopped) return { branches: batch.countBranches(count), inside };
     workers.clearRecentStates();
     if (count === 1) return { branches: this.#countBranches(), inside };
     const half = count >> 1;
@@ -139,15 +136,15 @@ export class DuplicateResolver {
 
   /** Counts the branches of the only state of the batch, without writing records. */
   #countBranches(): number {
-    const { workers } = this.#context;
+    const { workers, batch } = this.#context;
     const { worker, area, plan } = workers;
     const { views } = worker;
-    workers.resetOutput(true);
+    batch.resetOutput(true);
     views.put(area.start + own.key + 4, 0);
     views.put(area.start + own.state, plan.states);
     views.put(area.start + own.skip, -1);
     views.put(area.start + own.isOnSlowPath, 1);
-    if (workers.countInside(1) > 0) worker.call.expand(plan.states);
+    if (batch.countInside(1) > 0) worker.call.expand(plan.states);
     views.put(area.start + own.isOnSlowPath, 0);
     return views.get(area.start + own.key);
   }

@@ -5,7 +5,7 @@ import type { Datum } from "../../values/datum.js";
 import { MemoryBudget, reasonOf } from "../storage/memory-budget.js";
 import type { Predecessors } from "../storage/predecessors.js";
 import type { Rows } from "../storage/row-file.js";
-import { BatchSearch } from "./batch.js";
+import { Batch, BatchSearch } from "./batch.js";
 import {
   bytesOf,
   hasSameLayout,
@@ -100,6 +100,7 @@ export class PackedSearch {
     this.#delayed = new DelayedDuplicates(workers, this.counters, this.#budget, options.spillNow ?? (() => false));
     const context: SearchContext = {
       workers,
+      batch: new Batch(workers, this.#foundStates, this.#delayed),
       counters: this.counters,
       foundStates: this.#foundStates,
       delayed: this.#delayed,

@@ -2,6 +2,7 @@ import { STEP_INVARIANT } from "../../compiler/abi/abi.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import type { Shard } from "../visited/shard.js";
+import type { Batch } from "./batch.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";
 import type { FoundStates } from "./found-states.js";
 import type { SearchListener } from "./search-listener.js";
@@ -11,6 +12,7 @@ import type { Workers } from "./workers.js";
 /** What the parts of a packed search share. */
 export interface SearchContext {
   readonly workers: Workers;
+  readonly batch: Batch;
   readonly counters: SearchCounters;
   readonly foundStates: FoundStates;
   readonly delayed: DelayedDuplicates;
@@ -86,11 +88,11 @@ export class SlowPath {
    * @param onlySteps true if the successors are known
    */
   #search(number: number, at: number, state: number, call: () => void, onlySteps = false): number {
-    const { workers, counters } = this.#context;
+    const { workers, batch, counters } = this.#context;
     const { worker, area } = workers;
     let branches = 0;
     for (let isFull = true; isFull && counters.end === undefined; ) {
-      workers.resetOutput(true);
+      batch.resetOutput(true);
       const { views } = worker;
       views.put(area.start + own.key + 4, at);
       views.put(area.start + own.state, state);
@@ -185,17 +187,17 @@ export class SlowPath {
    * shard had no memory for its records, they are looked up here.
    */
   accept(first: number): void {
-    const { workers, counters } = this.#context;
-    workers.clearPositions();
+    const { batch, counters } = this.#context;
+    batch.clearPositions();
     const before = { steps: counters.steps, expanded: counters.expanded };
     for (const { address, isNew, at, branch } of this.#newRecords()) {
       if (isNew || this.#addIfNew(address)) this.#accept(address, first === NOWHERE ? NOWHERE : first + at, branch);
       if (counters.end === undefined) continue;
-      counters.steps = before.steps + (first === NOWHERE ? 0 : workers.countBranches(at) + branch + 1);
-      counters.expanded = before.expanded + (first === NOWHERE ? 0 : workers.countInside(at));
+      counters.steps = before.steps + (first === NOWHERE ? 0 : batch.countBranches(at) + branch + 1);
+      counters.expanded = before.expanded + (first === NOWHERE ? 0 : batch.countInside(at));
       return;
     }
-    counters.addBatch(workers);
+    counters.addBatch(batch);
   }
 
   /**

@@ -1,13 +1,14 @@
 import type { CompiledModel } from "../../compiler/abi/abi.js";
 import { HEAP_BYTES, heap, initializeHeap, MAX_ADDRESS } from "../../compiler/abi/heap-layout.js";
-import { NOWHERE } from "../storage/predecessors.js";
+import { MemoryViews } from "../../compiler/wasm/memory.js";
 import { Shard, type ShardPlan } from "../visited/shard.js";
 import type { Loadable, LoadedCode } from "./retained-states.js";
 import { type Cost, costsOf } from "./transition-costs.js";
-import { type Area, block, cell, own, type Plan, planOf, type Sizes } from "./worker/memory-map.js";
-import { type Phase, SearchWorker, type VerdictListener } from "./worker/worker.js";
+import { runTogether, startPhase } from "./worker/barrier.js";
+import { type Area, cell, own, type Plan, planOf, type Sizes } from "./worker/memory-map.js";
+import { type Phase, phases, type SearchThreadSetup, SearchWorker, type VerdictListener } from "./worker/worker.js";
 import { MAX_PAGES, type WorkerCode, workerCode } from "./worker/worker-code.js";
-import { type Threads, WorkerThreads } from "./worker-threads.js";
+import type { Threads } from "./worker-threads.js";
 
 /** Milliseconds that each worker spent in each phase. */
 export type Profile = readonly Readonly<Record<Phase, number>>[];
@@ -27,7 +28,10 @@ const PAGE = 65536;
 /** The first address after the cells of the heap. */
 const CELLS_END = 1024;
 
-/** The workers of a search, and the memory that they share. The first worker runs in this thread. */
+/**
+ * The workers of a search, and the memory that they share. The first worker runs in this thread. The others start at
+ * the first wide level, take part once all are ready, and wait while a level is narrow.
+ */
 export class Workers {
   readonly plan: Plan;
   readonly worker: SearchWorker;
@@ -36,10 +40,17 @@ export class Workers {
   readonly area: Area;
   /** The address of the heap of interned values, if there is one. */
   readonly heapStart: number | undefined;
+  /** The whole memory, with the heap, which any worker may have grown. */
+  readonly heapViews: MemoryViews;
+  /** True if all workers take part in the current batch, false if this thread works alone. */
+  isParallel = false;
   /** The code of each worker that has taken part so far. */
   #codes: readonly WorkerCode[];
   readonly #memory: WebAssembly.Memory;
-  readonly #threads: WorkerThreads;
+  readonly #threads: Threads | undefined;
+  readonly #setupOf: (index: number) => SearchThreadSetup;
+  /** The code of the threads that were started. */
+  #started: readonly WorkerCode[] = [];
   readonly #decidedClaims = new Set<number>();
 
   /** @throws RangeError if there is not enough memory to begin; Unsupported */
@@ -51,7 +62,7 @@ export class Workers {
     const { words, transitions, constraints, invariants, reachables, hasSleepSets } = model;
     const hasPredicates = invariants + reachables + constraints > 0;
     const isShared = workers > 1;
-    const needs = { words, transitions, constraints, hasPredicates, hasSleepSets };
+    const needs = { words, transitions, constraints, hasPredicates, hasSleepSets, isProfiled: model.isProfiled };
     this.plan = planOf({ ...needs, workers, shards, memory, sizes });
     const { plan } = this;
     const code = workerCode(model, plan, plan.end);
@@ -67,21 +78,14 @@ export class Workers {
     this.#codes = [code];
     this.worker = new SearchWorker({ ...setup, code }, onVerdict);
     this.shards = memories.map((_, index) => this.worker.shardAt(index));
-    this.#threads = new WorkerThreads(this.worker, threads, (index) => ({
-      ...setup,
-      index,
-      code: workerCode(model, plan, plan.end + index * size),
-    }));
+    this.heapViews = new MemoryViews(this.#memory);
+    this.#threads = isShared ? threads : undefined;
+    this.#setupOf = (index) => ({ ...setup, index, code: workerCode(model, plan, plan.end + index * size) });
     this.clearRecentStates();
   }
 
   get codes(): readonly WorkerCode[] {
     return this.#codes;
-  }
-
-  /** True if all workers take part in the current batch, false if this thread works alone. */
-  get isParallel(): boolean {
-    return this.#threads.isParallel;
   }
 
   /**
@@ -90,161 +94,53 @@ export class Workers {
    * @param left states of the level that are not expanded yet
    */
   shareIfWide(left: number): boolean {
-    const added = this.#threads.shareIfWide(left, this.plan);
-    if (added !== undefined) {
-      this.#codes = [...this.#codes, ...added];
+    const threads = this.#threads;
+    this.isParallel = threads !== undefined && left >= this.plan.wide && this.#startThreads(threads);
+    return this.isParallel;
+  }
+
+  /** Starts the threads if they do not run yet. Returns true if all are ready. */
+  #startThreads(threads: Threads): boolean {
+    const others = this.plan.workers - 1;
+    if (this.#started.length === 0) {
+      const setups = Array.from({ length: others }, (_, at) => this.#setupOf(at + 1));
+      for (const setup of setups) threads.start(setup);
+      this.#started = setups.map(({ code }) => code);
+    }
+    const { failure } = threads;
+    const isReady = Atomics.load(this.worker.views.words, cell.ready >>> 2) === others;
+    if (failure !== undefined) throw new Error(`a worker ${isReady ? "is gone" : "could not be started"}: ${failure}`);
+    if (isReady && this.#codes.length === 1) {
+      this.#codes = [...this.#codes, ...this.#started];
       this.clearRecentStates();
       // The new code evaluates all claims, also the decided ones.
       for (const index of this.#decidedClaims) this.markDecided(index);
     }
-    return this.isParallel;
+    return isReady;
   }
 
   /**
-   * Expands the batch, and writes a record for each successor.
+   * Runs a phase of the batch on all workers that take part.
    *
    * @param before work of this thread that the other workers need not wait for
    */
-  expand(before?: () => void): void {
-    this.resetOutput();
-    this.#run("expand", before);
-  }
-
-  /**
-   * Computes the initial states, as successors of a batch. Returns false if there is an event to report, or no room.
-   */
-  expandInitial(): boolean {
-    const { worker, area, plan } = this;
-    const { views } = worker;
-    this.resetOutput();
-    const before = worker.outBuffers();
-    const entry = worker.beginBlock(0);
-    views.put(area.start + own.state, plan.states);
-    worker.call.initial();
-    worker.endBlock(0, before);
-    const branches = views.get(area.start + own.key) >>> 0;
-    views.put(plan.starts, 0);
-    views.put(entry + 4 * block.end, branches);
-    const isStopped = views.get(area.start + own.hasEvent) !== 0 || views.get(area.start + own.isFull) !== 0;
-    return !isStopped && branches <= plan.positions;
-  }
-
-  /** Looks up all successors in the visited set, and adds them. Returns how many are new: see `countNew`. */
-  lookUp(): number | undefined {
-    this.#run("probe");
-    return this.countNew();
-  }
-
-  /** How many of the successors looked up last are new. Undefined if a shard had no memory for its part. */
-  countNew(): number | undefined {
-    const { plan, worker } = this;
-    const counts = worker.views.words.subarray(plan.newCounts >>> 2, (plan.newCounts >>> 2) + plan.shards);
-    return counts.includes(-1) ? undefined : counts.reduce((sum, count) => sum + count, 0);
-  }
-
-  /** Numbers the new states and evaluates their predicates. Returns false if there is an event to report. */
-  accept(): boolean {
-    const excluded = this.#readExcluded();
-    this.#numberBlocks();
-    this.#run("accept");
-    if (!this.isStopped) return true;
-    this.#codes.forEach((code, worker) => {
-      this.worker.views.words.set(excluded[worker] ?? [], code.excluded >>> 2);
-    });
-    return false;
-  }
-
-  /** Writes to each block how many new states come before its own. */
-  #numberBlocks(): void {
-    const { plan, worker } = this;
-    const { blocks } = worker;
-    let count = 0;
-    for (let index = 0; index < blocks; index++) {
-      const entry = plan.entries + index * plan.entry;
-      worker.views.put(entry + 4 * block.found, count);
-      count += worker.call.count(entry);
-    }
-  }
-
-  #run(phase: Phase, before: () => void = () => {}): void {
-    this.worker.views.put(cell.next, 0);
-    this.#threads.run(phase, before);
+  run(phase: Phase, before?: () => void): void {
+    const { worker } = this;
+    const others = this.isParallel ? this.#started.length : 0;
+    const runOwnPart = (): void => {
+      before?.();
+      worker.run(phase, 0, others + 1);
+    };
+    worker.views.put(cell.next, 0);
+    if (others === 0) runOwnPart();
+    else runTogether(worker.views, phases.indexOf(phase), others, runOwnPart, () => this.#threads?.failure);
   }
 
   endThreads(): void {
-    this.#threads.end();
-  }
-
-  /** Clears the output of the last batch. On the slow path, the first worker writes all records to one buffer. */
-  resetOutput(isOnSlowPath = false): void {
-    const { plan } = this;
-    const { words } = this.worker.views;
-    for (const { area } of this.codes) {
-      words.fill(0, area.start >>> 2, (area.start + own.phaseTimes) >>> 2);
-      for (let shard = 0; shard < plan.shards; shard++) {
-        const out = area.out + shard * area.shardRecords * plan.record;
-        const at = (area.start + own.outBuffers + 8 * shard) >>> 2;
-        words[at] = out;
-        words[at + 1] = isOnSlowPath ? 0 : out + area.shardRecords * plan.record;
-      }
-    }
-  }
-
-  /** True if a worker has stopped: there is an event to report (`hasEvent`), or no room for all successors. */
-  get isStopped(): boolean {
-    return this.worker.views.get(cell.stop) !== 0;
-  }
-
-  get hasEvent(): boolean {
-    return this.#sum(own.hasEvent) > 0;
-  }
-
-  /** True if the branch index of an accepted state does not fit its row of predecessors. */
-  get hasWideBranch(): boolean {
-    return this.#sum(own.hasWideBranch) > 0;
-  }
-
-  /** Branches of the batch. */
-  get steps(): number {
-    return this.#sum(own.steps) + 2 ** 32 * this.#sum(own.steps + 4);
-  }
-
-  /** States of the batch that are expanded. There are none while the initial states are being found. */
-  get expanded(): number {
-    const { views } = this.worker;
-    return views.get(cell.first) >>> 0 === NOWHERE ? 0 : this.countInside(views.get(cell.count));
-  }
-
-  /** Records of the batch for each shard. */
-  countRecords(): readonly number[] {
-    return Array.from({ length: this.plan.shards }, (_, shard) => this.worker.countRecords(shard));
-  }
-
-  /** How many of the first `count` states of the batch satisfy all constraints. */
-  countInside(count: number): number {
-    const { plan, worker } = this;
-    if (plan.constraints === 0) return count;
-    const { bytes } = worker.views;
-    let inside = 0;
-    for (let at = plan.excluded; at < plan.excluded + count; at++) inside += bytes[at] === 0 ? 1 : 0;
-    return inside;
-  }
-
-  /** How many branches the first `count` states of the batch have. */
-  countBranches(count: number): number {
-    const from = this.plan.branches >>> 2;
-    return this.worker.views.words.subarray(from, from + count).reduce((sum, branches) => sum + branches, 0);
-  }
-
-  /** How many of the `count` states accepted last satisfy all constraints. */
-  countAcceptedInside(count: number): number {
-    return this.plan.constraints === 0 ? count : this.#sum(own.inside);
-  }
-
-  /** Sums a cell over all workers. */
-  #sum(which: number): number {
-    const { words } = this.worker.views;
-    return this.codes.reduce((sum, { area }) => sum + ((words[(area.start + which) >>> 2] ?? 0) >>> 0), 0);
+    if (this.#started.length === 0) return;
+    startPhase(this.worker.views, undefined, 0);
+    this.#threads?.end();
+    this.#started = [];
   }
 
   /** Empties the front caches. Needed if records were dropped: their states are not in the visited set. */
@@ -255,12 +151,6 @@ export class Workers {
       // The state of zeros belongs to the first slot, so that slot must hold another one.
       words[area.front >>> 2] = 1;
     }
-  }
-
-  /** Clears the positions of new states. Needed if `accept` did not run to its end. */
-  clearPositions(): void {
-    const { bits, positions, shards } = this.plan;
-    this.worker.views.bytes.fill(0, bits, bits + (positions / 8) * shards);
   }
 
   /** Sets how many bytes a shard of the visited set may take. */
@@ -320,14 +210,15 @@ export class Workers {
 
   /** For each constraint, how many states violate it, and the least of their numbers. */
   excludedBy(): readonly { readonly count: number; readonly first: number }[] {
-    const counted = this.#readExcluded();
+    const counted = this.readExcluded();
     return Array.from({ length: this.plan.constraints }, (_, at) => ({
       count: counted.reduce((sum, words) => sum + ((words[2 * at] ?? 0) >>> 0), 0),
       first: Math.min(...counted.map((words) => (words[2 * at + 1] ?? 0) >>> 0)),
     }));
   }
 
-  #readExcluded(): readonly Int32Array[] {
+  /** Returns a copy of the counters `EmittedFunctions.excluded` of each worker. */
+  readExcluded(): readonly Int32Array[] {
     const { words } = this.worker.views;
     return this.codes.map(({ excluded }) => words.slice(excluded >>> 2, (excluded >>> 2) + 2 * this.plan.constraints));
   }

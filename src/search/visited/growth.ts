@@ -138,11 +138,11 @@ function moverOf(code: Code, words64: number): Mover {
 }
 
 /*
- * The size of the table. It grows before it is filled to more than LOAD. A fuller table takes fewer bytes per state,
- * and a lookup reads more slots. If memory runs out, the table is filled to FULL.
+ * The size of the table. It grows before it is filled to more than MAX_LOAD. A fuller table takes fewer bytes per state,
+ * and a lookup reads more slots. If memory runs out, the table is filled further.
  */
 
-const MAX_LOAD = 0.7;
+export const MAX_LOAD = 0.7;
 const MAX_LOAD_WITHOUT_MEMORY = 0.9;
 
 export const MIN_FACTOR = 1.2;

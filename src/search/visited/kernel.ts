@@ -24,7 +24,7 @@ export function instantiateKernel(words64: number, shared: boolean, memory: Memo
   const named = (name: string): ((...numbers: number[]) => number) => {
     const found = exports[name];
     if (typeof found !== "function") throw new Error(`internal error: the module has no ${name}`);
-    return (...numbers) => Number(found(...numbers));
+    return found as (...numbers: number[]) => number;
   };
   return {
     probe: named("probe"),

@@ -88,6 +88,12 @@ function writeTouch(module: Module, words64: number): Callee {
   // A separate short loop lets the processor run ahead of more reads.
   code.i32(PROBES).set(from);
   code.loop("none", (again) => {
+    code.get(from).memory("i32.load").memory("i64.load").get(sum).op("i64.xor").set(sum);
+    code.get(from).i32(8).op("i32.add").tee(from).get(probe).op("i32.lt_u").brIf(again);
+  });
+  // If the home bucket is full, the next one is read too.
+  code.i32(PROBES).set(from);
+  code.loop("none", (again) => {
     code.get(from).memory("i32.load").tee(bucket).set(next);
     writeNextBucket(code, next, table).get(next).get(bucket);
     code

@@ -25,6 +25,8 @@ export const cell = {
   /** Nonzero if the all-zero state is in the set. */
   zero: 80,
   room: 88,
+  /** Bytes of the memory. Reading the size of a shared memory itself is slow. */
+  bytes: 92,
   /** Number of records that the last call kept. */
   count: 96,
   /** The greatest distance of a state from its home bucket, in bytes. */

@@ -1,8 +1,9 @@
-import type { Memory } from "../../compiler/wasm/memory.js";
+import { copyRange, type Memory } from "../../compiler/wasm/memory.js";
 import {
   asideBytes,
   bytesNeeded,
   INITIAL_SLOTS,
+  MAX_LOAD,
   MIN_FACTOR,
   marksBytes,
   type Sizes,
@@ -73,19 +74,15 @@ export class Shard {
 
   readonly #words64: number;
   readonly #memory: Memory;
-  /** See `MemoryViews`. */
-  readonly #isShared: boolean;
   readonly #call: Calls;
   #bytes: Uint8Array = new Uint8Array(0);
-  #cells: Uint32Array = new Uint32Array(0);
+  #words: Int32Array = new Int32Array(0);
 
   constructor({ words64, most, shared }: ShardPlan, memory: Memory) {
     this.most = most;
     this.#words64 = words64;
     this.#memory = memory;
-    this.#isShared = !(memory.buffer instanceof ArrayBuffer);
     this.#call = instantiateKernel(words64, shared, memory);
-    this.#updateViews();
     if (this.#get(cell.buckets) === 0) this.#begin();
   }
 
@@ -99,8 +96,7 @@ export class Shard {
   }
 
   get bytes(): number {
-    this.#updateViews();
-    return this.#bytes.length;
+    return this.#get(cell.bytes);
   }
 
   /**
@@ -119,7 +115,7 @@ export class Shard {
     this.#dropMarks();
     this.#bytes.copyWithin(table + by, table, end);
     for (const each of [cell.table, cell.tableEnd, cell.store]) this.#put(each, this.#get(each) + by);
-    this.#setRoom(records);
+    this.#put(cell.room, records);
     return true;
   }
 
@@ -130,8 +126,22 @@ export class Shard {
     return this.#bytes.subarray(BATCH + from * record, BATCH + this.room * record);
   }
 
+  /** Copies `count` records from `words`, from the index `at` on, to the batch area, from record `first` on. */
+  writeRecords(first: number, count: number, words: Int32Array, at: number): void {
+    const width = 2 * this.#words64 + 2;
+    this.#updateViews();
+    copyRange(words, at, this.#words, BATCH / 4 + first * width, count * width);
+  }
+
+  /** Copies the first `count` records of the batch area to `words`, from the index `at` on. */
+  readRecords(count: number, words: Int32Array, at: number): void {
+    this.#updateViews();
+    copyRange(this.#words, BATCH / 4, words, at, count * (2 * this.#words64 + 2));
+  }
+
   /** Makes room for `states` states in total. Returns false if there is no memory for them. */
   makeRoom(states: number): boolean {
+    if (this.#hasRoom(states) && this.#get(cell.marks) === 0) return true;
     const sizes = this.#sizes(states);
     const wanted = slotsFor(sizes);
     if (wanted === undefined) return false;
@@ -151,7 +161,15 @@ export class Shard {
   }
 
   fits(count: number): boolean {
-    return slotsFor(this.#sizes(this.size + count)) !== undefined;
+    const states = this.size + count;
+    return this.#hasRoom(states) || slotsFor(this.#sizes(states)) !== undefined;
+  }
+
+  /** True if nothing has to grow for so many states. */
+  #hasRoom(states: number): boolean {
+    const slots = this.#slots();
+    if (states > slots * MAX_LOAD) return false;
+    return isInline(this.#words64) || this.#end(states) + marksBytes(slots) <= this.bytes;
   }
 
   /** Yields all `size` states in pieces. A piece is valid until the next one is requested. */
@@ -232,6 +250,7 @@ export class Shard {
   /** Removes all states that have a slot. */
   clearTable(): void {
     this.#dropMarks();
+    this.#updateViews();
     this.#bytes.fill(0, this.#get(cell.table), this.#get(cell.tableEnd));
     this.#put(cell.size, this.#get(cell.zero));
     this.#put(cell.longest, 0);
@@ -251,7 +270,8 @@ export class Shard {
   #begin(): void {
     const table = tableAfter(this.#words64, INITIAL_RECORDS);
     const end = table + INITIAL_SLOTS * slotBytes(this.#words64);
-    this.#setRoom(INITIAL_RECORDS);
+    this.#put(cell.bytes, this.#bytes.length);
+    this.#put(cell.room, INITIAL_RECORDS);
     this.#put(cell.table, table);
     this.#put(cell.tableEnd, end);
     this.#put(cell.store, end);
@@ -260,10 +280,6 @@ export class Shard {
 
   #slots(): number {
     return (this.#get(cell.buckets) * BUCKET) / slotBytes(this.#words64);
-  }
-
-  #setRoom(records: number): void {
-    this.#put(cell.room, records);
   }
 
   /** Returns the end of the table and the store. */
@@ -308,7 +324,7 @@ export class Shard {
    * system maps a shared page of zeros, and replacing that page interrupts all processors.
    */
   #touchPages(from: number, to: number): void {
-    for (let word = Math.ceil(from / 4); word < to / 4; word += SYSTEM_PAGE / 4) this.#cells[word] = 0;
+    for (let word = Math.ceil(from / 4); word < to / 4; word += SYSTEM_PAGE / 4) this.#words[word] = 0;
   }
 
   /** Grows the memory to at least `bytes` bytes if the limit allows it. */
@@ -329,12 +345,13 @@ export class Shard {
 
   #extendBy(pages: number): boolean {
     try {
-      this.#memory.grow(pages);
+      const before = this.#memory.grow(pages);
+      this.#createViews();
+      this.#put(cell.bytes, (before + pages) * PAGE);
     } catch (error) {
       if (error instanceof RangeError) return false;
       throw error;
     }
-    this.#updateViews();
     return true;
   }
 
@@ -345,26 +362,30 @@ export class Shard {
   #dropMarks(): void {
     const marks = this.#get(cell.marks);
     if (marks === 0) return;
+    this.#updateViews();
     this.#bytes.fill(0, marks, marks + marksBytes(this.#slots()));
     this.#put(cell.marks, 0);
   }
 
   /** Updates the views if the memory has grown, possibly in another thread. */
   #updateViews(): void {
-    if (!this.#isShared && this.#bytes.length > 0) return;
-    const { buffer } = this.#memory;
-    if (this.#bytes.buffer === buffer) return;
-    this.#bytes = new Uint8Array(buffer);
-    this.#cells = new Uint32Array(buffer);
+    if (this.#get(cell.bytes) !== this.#bytes.length) this.#createViews();
   }
 
+  #createViews(): void {
+    const { buffer } = this.#memory;
+    this.#bytes = new Uint8Array(buffer);
+    this.#words = new Int32Array(buffer);
+  }
+
+  /** Older views of a shared memory still have the cells. Those of any other memory are empty. */
   #get(address: number): number {
-    this.#updateViews();
-    return this.#cells[address / 4] ?? 0;
+    if (this.#words.length === 0) this.#createViews();
+    return (this.#words[address >>> 2] ?? 0) >>> 0;
   }
 
   #put(address: number, value: number): void {
-    this.#cells[address / 4] = value;
+    this.#words[address / 4] = value;
   }
 }
 

@@ -47,8 +47,8 @@ function sleepSetCells({ start }: Area): SleepSetCells {
 
 function writeEmit({ code }: HostFunction, inOrder: HostFunction, plan: Plan, area: Area): void {
   const [state, transition] = code.parameters;
-  const [key, mix, room, write] = code.locals("i64", "i64", "i32", "i32");
-  if (plan.hasSleepSets) returnIfCountOnly(code, key, area);
+  const [branch, mix, room, write] = code.locals("i32", "i64", "i32", "i32");
+  if (plan.hasSleepSets) returnIfCountOnly(code, branch, area);
   const load = loadPacked(code, state, plan);
   mixOf(code, load, plan.words64);
   code.set(mix);
@@ -59,30 +59,35 @@ function writeEmit({ code }: HostFunction, inOrder: HostFunction, plan: Plan, ar
     code.if("none", () => returnFull(code, area));
     code.get(state).get(transition).call(inOrder).op("return");
   });
-  nextKey(code, key, area);
+  nextBranch(code, branch, area);
   countBranch(code, { load, transition }, plan, area);
   // A recent state is written, too, and the next record overwrites it. That is faster than an unpredictable jump.
   storeWords(code, write, load, plan.words64);
-  code.get(write);
-  keyOf(code, key, plan, area).memory("i64.store", plan.state);
+  storeKey(code, write, branch, plan, area);
   code.get(room).get(write);
   isNotRecent(code, load, mix, plan, area).i32(plan.record).op("i32.mul", "i32.add").memory("i32.store");
   code.i32(0);
 }
 
 /**
- * Pushes the key of a record. If the branch index and the sleep set do not fit the low half together, the state has
+ * Stores the key of a record. If the branch index and the sleep set do not fit the low half together, the state has
  * more branches than there are positions, and all records of the batch are dropped.
  */
-function keyOf(code: Code, key: Local, { hasSleepSets }: Plan, { start }: Area): Code {
-  code.get(key);
-  if (hasSleepSets !== true) return code;
+function storeKey(code: Code, record: Local, branch: Local, { hasSleepSets, state }: Plan, { start }: Area): void {
+  code.get(record).get(branch);
+  if (hasSleepSets)
+    code.i32(SLEEP_SET_BITS).op("i32.shl").i32(start).memory("i32.load", own.successorSleepSet).op("i32.add");
+  code.memory("i32.store", state);
   code
-    .get(key)
-    .op("i32.wrap_i64", "i64.extend_i32_u")
-    .i64((1n << BigInt(SLEEP_SET_BITS)) - 1n)
-    .op("i64.mul", "i64.add");
-  return code.i32(start).memory("i64.load32_u", own.successorSleepSet).op("i64.add");
+    .get(record)
+    .i32(start)
+    .memory("i32.load", own.key + 4)
+    .memory("i32.store", state + 4);
+}
+
+/** Like `nextKey`, for the low half. Sleep sets store this half alone, and a load of both would wait for the cache. */
+function nextBranch(code: Code, branch: Local, { start }: Area): void {
+  code.i32(start).i32(start).memory("i32.load", own.key).tee(branch).i32(1).op("i32.add").memory("i32.store", own.key);
 }
 
 export function branchIndexOf(code: Code, record: Local, { hasSleepSets, state }: Plan): Code {
@@ -91,10 +96,10 @@ export function branchIndexOf(code: Code, record: Local, { hasSleepSets, state }
 }
 
 /** Returns from `emit` if the branch is only to be counted. */
-function returnIfCountOnly(code: Code, key: Local, area: Area): void {
+function returnIfCountOnly(code: Code, branch: Local, area: Area): void {
   code.i32(area.start).memory("i32.load", own.isCountOnly);
   code.if("none", () => {
-    nextKey(code, key, area);
+    nextBranch(code, branch, area);
     code.i32(0).op("return");
   });
 }

@@ -112,6 +112,8 @@ export interface PlanOptions {
   /** True if there is a claim or constraint to evaluate. */
   readonly hasPredicates: boolean;
   readonly hasSleepSets?: boolean | undefined;
+  /** True if workers measure the time of each phase. */
+  readonly isProfiled?: boolean | undefined;
   readonly workers: number;
   readonly shards: number;
   readonly sizes?: Sizes | undefined;

@@ -49,64 +49,145 @@ interface Calls {
  */
 export class SearchWorker {
   readonly call: Calls;
+  /** The memory up to the heap of interned values. */
   readonly views: MemoryViews;
   readonly #setup: WorkerSetup;
-  readonly #shards = new Map<number, Shard>();
+  readonly #shards: Shard[] = [];
 
   constructor(setup: WorkerSetup, verdict: VerdictListener) {
     this.#setup = setup;
-    this.views = new MemoryViews(setup.memory);
+    this.views = new MemoryViews(setup.memory, { isPrefix: true });
     this.call = instantiate(setup, verdict);
   }
 
   shardAt(index: number): Shard {
-    const known = this.#shards.get(index);
+    const known = this.#shards[index];
     if (known !== undefined) return known;
     const memory = this.#setup.shards[index];
     if (memory === undefined) throw new Error(`internal error: no shard ${index}`);
     const shard = new Shard(this.#setup.shardPlan, memory);
-    this.#shards.set(index, shard);
+    this.#shards[index] = shard;
     return shard;
   }
 
   /** Does this worker's part of a phase. `index` is its number among `workers`. */
   run(phase: Phase, index: number, workers: number): void {
-    const start = performance.now();
     const { plan, code } = this.#setup;
+    const start = plan.isProfiled ? performance.now() : undefined;
     if (phase === "expand") this.#expand();
     else if (phase === "accept") this.#accept();
     else {
-      const first = (worker: number): number => Math.floor((worker * plan.shards) / workers);
-      for (let shard = first(index); shard < first(index + 1); shard++) this.lookUp(shard);
+      const end = Math.floor(((index + 1) * plan.shards) / workers);
+      for (let shard = Math.floor((index * plan.shards) / workers); shard < end; shard++) this.lookUp(shard);
     }
+    if (start === undefined) return;
     const cellOfPhase = ((code.area.start + own.phaseTimes) >>> 3) + phases.indexOf(phase);
     const { doubles } = this.views;
     doubles[cellOfPhase] = (doubles[cellOfPhase] ?? 0) + performance.now() - start;
   }
 
-  /** Gives a block its positions. Returns the address of the block's entry. */
-  beginBlock(index: number): number {
-    const { plan } = this.#setup;
+  #expand(): void {
     const { views } = this;
-    const entry = plan.entries + index * plan.entry;
-    views.put(entry + 4 * block.start, index * views.get(cell.blockPositions));
-    return entry;
+    const count = views.get(cell.count);
+    const size = views.get(cell.block);
+    this.#forEachBlock((index) => {
+      this.call.expandBlock(index * size, Math.min(count, (index + 1) * size), this.beginBlock(index));
+      this.#endBlock(index);
+    });
   }
 
-  /** Stores which records a block has: those written since `before`, the `outBuffers` at its start. */
-  endBlock(index: number, before: Int32Array): void {
+  /** Writes the initial states as the successors of one block. Returns false if there is an event, or no room. */
+  expandInitial(): boolean {
+    const { plan, code } = this.#setup;
+    const { views } = this;
+    const entry = this.beginBlock(0);
+    views.put(code.area.start + own.state, plan.states);
+    this.call.initial();
+    this.#endBlock(0);
+    const branches = views.get(code.area.start + own.key) >>> 0;
+    views.put(plan.starts, 0);
+    views.put(entry + 4 * block.end, branches);
+    return !this.#isStopped && branches <= plan.positions;
+  }
+
+  /**
+   * Looks up the records for a shard, and copies the new ones to `newRecordsOf`. If `isResolved` is true, the shard has
+   * all their states already, and has marked those that are not new.
+   */
+  lookUp(index: number, isResolved = false): void {
     const { plan } = this.#setup;
-    const now = this.outBuffers();
-    for (let shard = 0; shard < plan.shards; shard++) {
-      const [from, to] = [before[2 * shard] ?? 0, now[2 * shard] ?? 0];
-      this.setRecords(index, shard, { address: from, count: ((to - from) >>> 0) / plan.record });
+    const { views } = this;
+    const shard = this.shardAt(index);
+    shard.most = (views.get(plan.memoryLimits + 4 * index) >>> 0) * PAGE;
+    const count = this.countRecords(index);
+    let found = count === 0 ? 0 : -1;
+    if (count > 0 && shard.reserve(count) && (isResolved || this.#makeRoom(shard, count))) {
+      this.#copyInto(index, shard);
+      found = isResolved ? shard.unmarked(count) : shard.probe(count);
+    }
+    views.put(plan.newCounts + 4 * index, found);
+    if (found <= 0) return;
+    const first = this.newRecordsOf(index);
+    shard.readRecords(found, views.words, first >>> 2);
+    if (views.get(cell.isDelayed) === 0) this.call.put(first, first + found * plan.record, index);
+  }
+
+  /** All shards grow in the same batch if they can, so that no worker waits for another one's growth. */
+  #makeRoom(shard: Shard, states: number): boolean {
+    const { views } = this;
+    return shard.makeRoom(views.get(cell.expectedStates) >>> 0) || shard.makeRoom(shard.size + states);
+  }
+
+  #copyInto(index: number, shard: Shard): void {
+    const { words } = this.views;
+    for (let at = 0, copied = 0, { blocks } = this; at < blocks; at++) {
+      const range = this.#recordRange(at, index);
+      const count = words[range + 1] ?? 0;
+      shard.writeRecords(copied, count, words, (words[range] ?? 0) >>> 2);
+      copied += count;
     }
   }
 
-  /** Returns two addresses for each shard: of the next record, and of the end of the out-buffer. */
-  outBuffers(): Int32Array {
-    const at = (this.#setup.code.area.start + own.outBuffers) >>> 2;
-    return this.views.words.slice(at, at + 2 * this.#setup.plan.shards);
+  #accept(): void {
+    const { plan } = this.#setup;
+    this.#forEachBlock((index) => this.call.acceptBlock(plan.entries + index * plan.entry));
+  }
+
+  /** Takes blocks until none is left, or until a worker has an event to report or no room. */
+  #forEachBlock(process: (index: number) => void): void {
+    const { views, blocks } = this;
+    for (let index = 0; index < blocks && views.get(cell.stop) === 0; index++) {
+      index = Atomics.add(views.words, cell.next >>> 2, 1);
+      if (index < blocks) process(index);
+      if (this.#isStopped) Atomics.store(views.words, cell.stop >>> 2, 1);
+    }
+  }
+
+  get #isStopped(): boolean {
+    const { start } = this.#setup.code.area;
+    return this.views.get(start + own.hasEvent) !== 0 || this.views.get(start + own.isFull) !== 0;
+  }
+
+  /** Gives a block its positions, and stores where its records begin. Returns the address of the block's entry. */
+  beginBlock(index: number): number {
+    const { plan, code } = this.#setup;
+    const { views } = this;
+    const entry = plan.entries + index * plan.entry;
+    views.put(entry + 4 * block.start, index * views.get(cell.blockPositions));
+    for (let shard = 0; shard < plan.shards; shard++)
+      views.words[this.#recordRange(index, shard)] = views.get(code.area.start + own.outBuffers + 8 * shard);
+    return entry;
+  }
+
+  /** Stores how many records a block has for each shard. */
+  #endBlock(index: number): void {
+    const { plan, code } = this.#setup;
+    const { words } = this.views;
+    for (let shard = 0; shard < plan.shards; shard++) {
+      const range = this.#recordRange(index, shard);
+      const end = words[(code.area.start + own.outBuffers + 8 * shard) >>> 2] ?? 0;
+      words[range + 1] = ((end - (words[range] ?? 0)) >>> 0) / plan.record;
+    }
   }
 
   setRecords(index: number, shard: number, { address, count }: RecordRange): void {
@@ -133,86 +214,15 @@ export class SearchWorker {
     return sum;
   }
 
-  /**
-   * Looks up the records for a shard, and copies the new ones to `newRecordsOf`. If `isResolved` is true, the shard has
-   * all their states already, and has marked those that are not new.
-   */
-  lookUp(index: number, isResolved = false): void {
-    const { plan } = this.#setup;
-    const { views } = this;
-    const shard = this.shardAt(index);
-    shard.most = (views.get(plan.memoryLimits + 4 * index) >>> 0) * PAGE;
-    const count = this.countRecords(index);
-    let found = -1;
-    if (shard.reserve(count) && (isResolved || this.#makeRoom(shard, count))) {
-      this.#copyInto(index, shard);
-      found = isResolved ? shard.unmarked(count) : shard.probe(count);
-    }
-    views.put(plan.newCounts + 4 * index, found);
-    if (found <= 0) return;
-    const first = this.newRecordsOf(index);
-    const bytes = found * plan.record;
-    views.bytes.set(shard.batch(0).subarray(0, bytes), first);
-    if (views.get(cell.isDelayed) === 0) this.call.put(first, first + bytes, index);
-  }
-
   /** The address of a shard's new records, which are consecutive. */
   newRecordsOf(shard: number): number {
     const { plan } = this.#setup;
     return plan.fresh + shard * plan.shardRecords * plan.record;
   }
 
-  /** All shards grow in the same batch if they can, so that no worker waits for another one's growth. */
-  #makeRoom(shard: Shard, states: number): boolean {
-    const { views } = this;
-    return shard.makeRoom(views.get(cell.expectedStates) >>> 0) || shard.makeRoom(shard.size + states);
-  }
-
   get blocks(): number {
     const { views } = this;
     return Math.ceil(views.get(cell.count) / views.get(cell.block));
-  }
-
-  #expand(): void {
-    const { code } = this.#setup;
-    const { views } = this;
-    const [count, size] = [views.get(cell.count), views.get(cell.block)];
-    for (;;) {
-      const index = Atomics.add(views.words, cell.next >>> 2, 1);
-      if (index * size >= count || Atomics.load(views.words, cell.stop >>> 2) !== 0) return;
-      const before = this.outBuffers();
-      this.call.expandBlock(index * size, Math.min(count, (index + 1) * size), this.beginBlock(index));
-      if (views.get(code.area.start + own.hasEvent) !== 0 || views.get(code.area.start + own.isFull) !== 0) {
-        Atomics.store(views.words, cell.stop >>> 2, 1);
-        return;
-      }
-      this.endBlock(index, before);
-    }
-  }
-
-  #accept(): void {
-    const { plan, code } = this.#setup;
-    const { views, blocks } = this;
-    for (;;) {
-      const index = Atomics.add(views.words, cell.next >>> 2, 1);
-      if (index >= blocks || Atomics.load(views.words, cell.stop >>> 2) !== 0) return;
-      this.call.acceptBlock(plan.entries + index * plan.entry);
-      if (views.get(code.area.start + own.hasEvent) !== 0) Atomics.store(views.words, cell.stop >>> 2, 1);
-    }
-  }
-
-  #copyInto(index: number, shard: Shard): void {
-    const { plan } = this.#setup;
-    const { bytes } = this.views;
-    let copied = 0;
-    const { words } = this.views;
-    for (let at = 0; at < this.blocks; at++) {
-      const range = this.#recordRange(at, index);
-      const [address, count] = [(words[range] ?? 0) >>> 0, words[range + 1] ?? 0];
-      if (count === 0) continue;
-      shard.batch(copied).set(bytes.subarray(address, address + count * plan.record));
-      copied += count;
-    }
   }
 
   /** The index in `words` of the range of a block's records for a shard. */
@@ -235,7 +245,7 @@ function instantiate({ code, memory }: WorkerSetup, verdict: VerdictListener): C
   const named = (name: string): ((...numbers: number[]) => number) => {
     const found = exports[name];
     if (typeof found !== "function") throw new Error(`internal error: the module has no ${name}`);
-    return (...numbers) => Number(found(...numbers));
+    return found as (...numbers: number[]) => number;
   };
   return {
     initial: named("initial"),
