@@ -5,7 +5,7 @@ import { type Done, formatExamples, parseWorkers } from "./options.js";
 export function lsp(): Command {
   return (
     new Command("lsp")
-      .description("Serve an editor by the Language Server Protocol on standard input and output.")
+      .description("Start the language server for an editor, on standard input and output.")
       // Clients add these. There is no other transport, and the server reads the process itself.
       .option("--stdio", "use standard input and output; always on")
       .addOption(new Option("--clientProcessId <id>").hideHelp())

@@ -4,6 +4,7 @@ import {
   collect,
   type Done,
   formatExamples,
+  formatStatuses,
   type GraphFormat,
   graphFormats,
   parseConstants,
@@ -45,7 +46,9 @@ interface ExploreFlags extends SpecFlags {
 
 export function explore(done: Done): Command {
   const command = new Command("explore")
-    .description("Open a spec in the browser: check it, walk through it, see its diagrams. The page follows the file.")
+    .description(
+      "Open a spec in the browser: check it, walk through it, see its diagrams. Saving the file updates the page.",
+    )
     .argument("<file>", "the spec, a file that ends in .steps");
   return addSpecOptions(command)
     .option("--no-open", "print the address, and open no browser")
@@ -68,8 +71,8 @@ export function graph(done: Done): Command {
     .description("Draw the reachable states and the steps between them, or groups of states.")
     .argument("<file>", "the spec, a file that ends in .steps");
   return addSpecOptions(command)
-    .option("--by <expression>", "merge states with the same value of this expression; can be repeated", collect)
-    .addOption(new Option("-f, --format <format>", "the format of the graph").choices(graphFormats).default("dot"))
+    .option("--by <expression>", "group states by this expression; can be repeated", collect)
+    .addOption(new Option("-f, --format <format>", "write this format").choices(graphFormats).default("dot"))
     .option("--max-nodes <n>", "refuse a larger graph (default: 300, for json 10000)", parseCount)
     .option("--workers <n>", "search with n threads (default: one for each core)", parseWorkers)
     .addHelpText(
@@ -77,7 +80,7 @@ export function graph(done: Done): Command {
       formatExamples(
         "everystep graph examples/04-peterson.steps --format svg > peterson.svg",
         "everystep graph specs/bakery.steps --model three --by 'P(1) at cs' --by 'number[1]'",
-      ) + statusHelp,
+      ) + formatStatuses({ 0: "success", 3: "the search ended early" }),
     )
     .action(async (file: string, { const: constants = [], ...flags }: GraphFlags) => {
       const { runGraph } = await import("./graph.js");

@@ -40,7 +40,7 @@ export async function runExplore(path: string, command: ExploreCommand): Promise
   }, INTERVAL);
   out(`${server.address}\n`);
   if (command.open) openBrowser(server.address);
-  err("The page follows the file. Ctrl-C ends this.\n");
+  err("Saving the file updates the page. Ctrl-C ends this.\n");
   await new Promise<void>((resolve) => {
     for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => resolve());
   });

@@ -28,7 +28,7 @@ spec ${name}
 const N = 2
 type Worker = 1..N
 
-// The state: variables with their types and first values.
+// The state: variables with their types and initial values.
 var locked: bool = false
 
 // A step of a process runs from its label to the next label that it reaches. No other process takes a step in

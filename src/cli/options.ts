@@ -122,9 +122,15 @@ export const graphFormats = ["dot", "mermaid", "svg", "json"] as const;
 export type GraphFormat = (typeof graphFormats)[number];
 
 /** The end of every help text. */
-export const statusHelp = `
-Exit status: 0 all claims hold; 1 a claim fails; 2 the spec or the command is wrong; 3 incomplete: a limit
-or Ctrl-C ended the search, or a claim is undecided; 4 an internal error.`;
+/** Formats the exit statuses of a command for its help. Statuses 2 and 4 mean the same for all commands. */
+export function formatStatuses(meanings: { readonly 0: string; readonly 1?: string; readonly 3?: string }): string {
+  const all = { ...meanings, 2: "the input or the command is wrong", 4: "an internal error" };
+  const lines = Object.entries(all).map(([status, meaning]) => `${status} ${meaning}`);
+  return `\nExit status: ${lines.join("\n             ")}`;
+}
+
+/** The exit statuses of a command that has no verdict. */
+export const statusHelp = formatStatuses({ 0: "success" });
 
 /** Receives the exit status of a command. */
 export type Done = (exit: ExitStatus) => void;
@@ -135,9 +141,9 @@ export function formatExamples(...lines: readonly string[]): string {
 
 export function addSpecOptions(command: Command): Command {
   return command
-    .option("-m, --model <name>", "check this model (default: the first)", normalizeName)
+    .option("-m, --model <name>", "use this model (default: the first)", normalizeName)
     .option("-c, --const <name=value>", "give a constant another value; can be repeated", collect)
-    .option("--root <folder>", "the folder that `refines` can read from (default: that of FILE)");
+    .option("--root <folder>", "let `refines` read from this folder (default: the spec's)");
 }
 
 export interface SpecFlags {

@@ -12,6 +12,7 @@ import {
   engines,
   type Format,
   formatExamples,
+  formatStatuses,
   formats,
   normalizeName,
   parseConstants,
@@ -30,10 +31,16 @@ import { version } from "./version.js";
 
 /* The commands and their options. The code of a command is imported when it runs, so that help appears at once. */
 
+const checkStatuses = formatStatuses({
+  0: "all checked claims hold",
+  1: "a claim fails",
+  3: "incomplete: a limit or Ctrl-C ended the search, or a claim is undecided",
+});
+
 /** Creates the program. `done` gets the exit status of the command. */
 export function program(done: (exit: ExitStatus) => void): Command {
   const everystep = new Command("everystep")
-    .description("Checks an algorithm: visits every state that any interleaving can reach.")
+    .description("Check an algorithm: visit every state that any interleaving can reach.")
     .version(version(), "-V, --version", "print the version")
     .helpOption("-h, --help", "show the help of a command")
     .helpCommand("help [command]", "show the help of a command")
@@ -60,7 +67,7 @@ export function program(done: (exit: ExitStatus) => void): Command {
   everystep.addCommand(editorCheck(done).copyInheritedSettings(everystep), { hidden: true });
   return everystep.addHelpText(
     "after",
-    formatExamples("everystep new First", "everystep check First.steps", "everystep test specs") + statusHelp,
+    formatExamples("everystep new First", "everystep check First.steps", "everystep test specs") + checkStatuses,
   );
 }
 
@@ -73,7 +80,7 @@ function withCheck(text: string): string {
 function addTraceOptions(command: Command): Command {
   return command
     .option("--full", "show whole states in traces")
-    .option("--lanes", "draw one column per participant (default: if messages pass)")
+    .option("--lanes", "draw one column per participant (default: if there are messages)")
     .option("--no-lanes", "draw no columns");
 }
 
@@ -85,18 +92,15 @@ interface TraceFlags {
 const traceDisplayOf = ({ full, lanes }: TraceFlags): TraceDisplay => ({ full: full ?? false, lanes });
 
 const formatOption = (): Option =>
-  new Option("-f, --format <format>", "the format of the output").choices(formats).default("text");
+  new Option("-f, --format <format>", "write this format").choices(formats).default("text");
 
 const engineOption = (): Option =>
-  new Option(
-    "--engine <engine>",
-    "the engine (default: generated, or reference if that does not support the spec)",
-  ).choices(engines);
+  new Option("--engine <engine>", "interpret or compile the spec; compiles by default").choices(engines);
 
 function addResourceOptions(command: Command): Command {
   return command
     .option("--workers <n>", "search with n threads (default: one for each core)", parseWorkers)
-    .option("--memory <size>", "use at most this memory: 300m, 12g (default: 3/4 of the free memory)", parseMemory)
+    .option("--memory <size>", "limit the memory: 300m, 12g (default: 3/4 of the free memory)", parseMemory)
     .option("--spill <folder>", "write states here when memory is full (default: the temporary folder)")
     .option("--no-spill", "stop when memory is full instead of writing to disk");
 }
@@ -132,24 +136,24 @@ interface CheckFlags extends SpecFlags, ResourceFlags, TraceFlags {
 
 function check(done: Done): Command {
   const command = new Command("check")
-    .description("Visit every reachable state, and show that the claims hold or a shortest trace that breaks one.")
+    .description("Check the claims in every reachable state. If one fails, show a counterexample.")
     .argument("[file]", "the spec, a file that ends in .steps; optional with --resume");
   return addTraceOptions(addResourceOptions(addSpecOptions(command)))
     .option("--claim <name>", "check only this claim; can be repeated", collectNames)
     .option("--continue", "go on after the first violation, and decide every claim")
     .option("--max-states <n>", "stop after n states", parseCount)
-    .option("--max-depth <n>", "do not expand states at depth n, counted in states", parseCount)
+    .option("--max-depth <n>", "stop at depth n; an initial state has depth 1", parseCount)
     .option("--time <duration>", "stop after this time: 30s, 5m, 1h", parseDuration)
-    .option("--strict", "count findings as failures, and a pass within constraints as incomplete")
+    .option("--strict", "fail on findings; count `holds within` as incomplete")
     .option("--no-symmetry", "visit every state, without symmetry reduction")
-    .option("--why", "show where the failure became unavoidable, and the alternatives")
+    .option("--why", "show where the failure became unavoidable")
     .addOption(formatOption())
     .option("-o, --out <file>", "save the run; `everystep trace` shows it again")
     .option("--checkpoint <file>", "save the search regularly; the same command resumes it")
-    .option("--every <duration>", "the time between two saves: 60s, 10m (default: 60s)", parseDuration)
-    .option("--anew", "with --checkpoint: start again, and replace the saved search")
+    .option("--every <duration>", "save the checkpoint this often: 30s, 10m (default: 60s)", parseDuration)
+    .option("--anew", "start again, and replace the file of --checkpoint")
     .option("--resume <file>", "resume a checkpoint, and save to it again")
-    .option("--progress", "show the progress, also if the output is not a terminal")
+    .option("--progress", "show the progress, even if the output is not a terminal")
     .option("--profile", "show where the time went, and what each step cost")
     .addOption(
       new Option("--warn <what>", "warn about steps that use several shared variables")
@@ -168,7 +172,7 @@ function check(done: Done): Command {
         "everystep check --resume bakery.saved",
         "everystep check specs/broken/dijkstra_no_question.steps --why",
         "everystep check specs/broken/bakery_no_choosing.steps --format mermaid",
-      ) + statusHelp,
+      ) + checkStatuses,
     )
     .action(async (file: string | undefined, flags: CheckFlags) => {
       if (file === undefined && flags.resume === undefined) command.error("error: missing required argument 'file'");
@@ -214,14 +218,14 @@ interface TestFlags extends ResourceFlags {
 
 function test(done: Done): Command {
   const command = new Command("test")
-    .description("Check every model of every spec, and compare with what it expects.")
+    .description("Check every model of every spec, and compare the result with what the model expects.")
     .argument("[paths...]", "spec files, and folders with spec files in them", ["specs"]);
   return addResourceOptions(command)
     .option("--time <duration>", "limit the check of each model: 30s, 5m", parseDuration)
     .option("--shard <part/parts>", "check one part of the models: 2/4 is the second of four", parseShard)
     .option("--junit <file>", "write a JUnit report to this file")
-    .option("--root <folder>", "the folder that `refines` may read from (default: that of each spec)")
-    .option("--no-symmetry", "visit every state, and ignore counts up to symmetry")
+    .option("--root <folder>", "let `refines` read from this folder (default: each spec's)")
+    .option("--no-symmetry", "visit every state; skip expected counts that assume symmetry")
     .addOption(engineOption())
     .addHelpText(
       "after",
@@ -230,7 +234,7 @@ function test(done: Done): Command {
         "everystep test specs/dijkstra.steps",
         "everystep test specs --junit results.xml",
         "everystep test specs --shard 2/4 --time 5m",
-      ) + statusHelp,
+      ) + formatStatuses({ 0: "every model has the expected result", 1: "a model does not", 3: "interrupted" }),
     )
     .action(async (paths: readonly string[], flags: TestFlags) => {
       const { runTest } = await import("./test.js");
@@ -257,16 +261,18 @@ function induct(done: Done): Command {
     )
     .argument("<file>", "the spec, a file that ends in .steps");
   return addTraceOptions(addSpecOptions(command))
-    .requiredOption("--claim <name>", "the invariant; required", normalizeName)
+    .requiredOption("--claim <name>", "check this invariant (required)", normalizeName)
     .option("--samples <n>", "draw n states at random instead of visiting all", parseCount)
-    .option("--seed <n>", "the seed of the samples (default: 1)", parseSeed)
+    .option("--seed <n>", "draw the samples with this seed (default: 1)", parseSeed)
     .option("--max-states <n>", "visit at most n reachable states (default: 1000000)", parseCount)
     .option("--time <duration>", "stop after this time: 30s, 5m, 1h", parseDuration)
-    .addOption(
-      new Option("-f, --format <format>", "the format of the output").choices(["text", "json"]).default("text"),
+    .addOption(new Option("-f, --format <format>", "write this format").choices(["text", "json"]).default("text"))
+    .option("--progress", "show the progress, even if the output is not a terminal")
+    .addHelpText(
+      "after",
+      formatExamples("everystep induct specs/teaching.steps --claim Kept") +
+        formatStatuses({ 0: "the invariant is inductive", 1: "it is not", 3: "undecided" }),
     )
-    .option("--progress", "show the progress, also if the output is not a terminal")
-    .addHelpText("after", formatExamples("everystep induct specs/teaching.steps --claim Kept") + statusHelp)
     .action(async (file: string, flags: InductFlags) => {
       const { runInduct } = await import("./induct.js");
       const { model, root, claim, samples, maxStates, format } = flags;
@@ -288,19 +294,19 @@ interface SimulateFlags extends SpecFlags, TraceFlags {
 
 function simulate(done: Done): Command {
   const command = new Command("simulate")
-    .description("Take random steps. This finds some faults quickly, but is not a proof.")
+    .description("Take random steps. This finds some bugs quickly, but is not a proof.")
     .argument("<file>", "the spec, a file that ends in .steps");
   return addTraceOptions(addSpecOptions(command))
     .option("--seed <n>", "repeat the run with this seed (default: a random one)", parseSeed)
-    .option("--runs <n>", "take n random traces", parseCount, 100)
-    .option("--steps <n>", "take at most n steps in each", parseCount, 100)
+    .option("--runs <n>", "make n random runs", parseCount, 100)
+    .option("--steps <n>", "take at most n steps in each run", parseCount, 100)
     .addOption(engineOption())
     .addHelpText(
       "after",
       formatExamples(
         "everystep simulate specs/bakery.steps",
         "everystep simulate specs/bakery.steps --seed 7 --runs 1 --steps 30",
-      ) + statusHelp,
+      ) + formatStatuses({ 0: "no violation was found", 1: "a claim fails", 3: "interrupted" }),
     )
     .action(async (file: string, flags: SimulateFlags) => {
       const { runSimulate } = await import("./simulate.js");
@@ -312,12 +318,13 @@ function simulate(done: Done): Command {
 
 function fmt(done: Done): Command {
   return new Command("fmt")
-    .description("Format specs, and replace pasted signs such as ≤ by plain ones.")
+    .description("Format specs, and replace pasted symbols such as ≤ with ASCII.")
     .argument("[paths...]", "spec files, and folders with spec files in them", ["."])
     .option("--check", "change nothing; exit with 1 if a file is not formatted")
     .addHelpText(
       "after",
-      formatExamples("everystep fmt specs/dijkstra.steps", "everystep fmt --check specs") + statusHelp,
+      formatExamples("everystep fmt specs/dijkstra.steps", "everystep fmt --check specs") +
+        formatStatuses({ 0: "success", 1: "--check found a file that is not formatted" }),
     )
     .action(async (paths: readonly string[], flags: { check?: true }) => {
       const { runFmt } = await import("./fmt.js");

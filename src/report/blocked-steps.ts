@@ -7,9 +7,9 @@ import { formatArguments, formatDatum } from "./values.js";
 
 /* Explains why steps, or initial states, are not enabled: the process, its label, the condition, and the values. */
 
-/** Maximum number of lines; the others are counted. */
+/** Further lines are only counted. */
 const MAX_LINES = 24;
-/** Values stand beside their condition. If that line would be longer, they stand below. */
+/** If a condition and its values are wider than this, the values go on the next line. */
 const MAX_LINE_WIDTH = 120;
 
 /** Returns one line for each blocked step, with the values that block it, indented like the reasons of a claim. */

@@ -49,7 +49,7 @@ function formatMark({ status }: ClaimResult, style: Style): string {
   }
 }
 
-/** Returns what a run says of a claim: `holds`, `fails after 3 steps`. */
+/** Formats the result of a claim: `holds`, `fails after 3 steps`. */
 export function formatOutcome(claim: ClaimResult, model: string | undefined, selection: ClaimSelection): string {
   switch (claim.status) {
     case "holds":

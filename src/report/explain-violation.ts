@@ -5,9 +5,9 @@ import { padToWidth, sanitize, widthOf } from "./printable-text.js";
 import type { Style } from "./style.js";
 import { formatBindings, formatBrief } from "./values.js";
 
-/** What the explanation of an infinite behaviour adds. */
+/** The parts of an explanation that only a lasso has. */
 export interface LoopExplanation {
-  /** Sentences that say where it violates the claim. */
+  /** Sentences that say where the behaviour violates the claim. */
   readonly failing: readonly string[];
   /** The state in which the parts have their listed values: ` in state 5`. */
   readonly position: string;
@@ -55,7 +55,7 @@ function formatClaim(text: string): string[] {
   return [first.trimStart(), ...rest.map((line) => line.slice(margin))].map((line) => `       ${sanitize(line)}`);
 }
 
-/** Joins the text of a spec to one line, with single spaces. */
+/** Returns source text on one line, without comments and with single spaces. */
 export function formatOneLine(text: string): string {
   return sanitize(
     text
@@ -159,7 +159,7 @@ function formatNotUntil({ from, state, left, right }: Extract<Failing, { kind: "
 
 type NotBefore = Extract<Failing, { kind: "not before" | "not before of step" }>;
 
-/** `step`: the one that leaves the state. */
+/** `step` describes the step out of `state`. */
 function formatNotBefore({ kind, from, state, text }: NotBefore, step: string): string {
   if (kind === "not before of step") {
     if (from === state) return `and ${quote(text)} is false of ${step}`;

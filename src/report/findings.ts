@@ -7,10 +7,7 @@ import { formatPosition } from "./source-excerpt.js";
 import { formatStateLines } from "./state.js";
 import type { Style } from "./style.js";
 
-/**
- * Returns the findings of a run, with examples: steps never taken, claims that could not fail, states outside a
- * constraint.
- */
+/** Formats the findings of a run. A finding about a constraint includes one state outside it. */
 export function formatFindingLines(result: CheckResult, source: Source | undefined, style: Style): string[] {
   return result.findings.flatMap((finding) => {
     const place = source === undefined ? "" : style.faint(`  (${formatPosition(source, finding.span.start)})`);

@@ -67,13 +67,13 @@ function formatStepLines(claim: ClaimResult, induction: InductionResult, style: 
       `  ${style.bad("✗")} ${breaking}`,
     ];
   }
-  const so = complete ? "" : " so far";
+  const soFar = complete ? "" : " so far";
   const share = `${groupDigits(satisfying)} of ${drawn === undefined ? "them" : "these"}`;
   const sign = sampled === undefined && complete ? style.good("✓") : style.caution("?");
   return [
     title,
-    `  ${all}; ${drawn === undefined ? "" : `${drawn}; `}${name} is true in ${share}${so}`,
-    `  ${out}${so}`,
+    `  ${all}; ${drawn === undefined ? "" : `${drawn}; `}${name} is true in ${share}${soFar}`,
+    `  ${out}${soFar}`,
     `  ${sign} each of them leads to a state in which ${name} is true`,
   ];
 }
@@ -98,8 +98,8 @@ function formatConclusion({ counts, exact }: CheckResult, claim: ClaimResult, st
     case "holds":
     case "holds within": {
       const within = claim.within.length === 0 ? "" : ` within ${claim.within.map(sanitize).join(" and ")}`;
-      const so = "true initially and preserved by every step, so it is true in every reachable state";
-      return `${style.good(style.strong(`Inductive${within}`))}: ${name} is ${so}.`;
+      const conclusion = "true initially and preserved by every step, so it is true in every reachable state";
+      return `${style.good(style.strong(`Inductive${within}`))}: ${name} is ${conclusion}.`;
     }
     case "fails":
       if (claim.trace?.arbitrary)

@@ -12,7 +12,7 @@ import type { TitledTrace } from "./titled-traces.js";
 
 type Itf = string | boolean | readonly Itf[] | { readonly [key: string]: Itf };
 
-/** The value of a tag without fields. Apalache reads no empty record and no empty tuple, the trace viewer no string. */
+/** The value of a bare tag. Apalache rejects empty records and tuples, and the trace viewer rejects strings. */
 const UNIT = { tag: "UNIT" };
 
 /**

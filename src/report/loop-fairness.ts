@@ -3,16 +3,16 @@ import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import type { Style } from "./style.js";
 
-/* What a report says of behaviours that never end: of a lasso, its loop, and why fairness allows it. */
+/* Describes a lasso: the length of its loop, and why the loop is fair. */
 
-/** How a temporal claim fails, as an adverb: `by stopping after 2 steps`, `in a loop of 3 steps after 2 steps`. */
+/** Examples: `by stopping after 2 steps`, `in a loop of 3 steps after 2 steps`. */
 function formatLasso({ states }: Trace, { start, back }: Loop): string {
   if (back === undefined) return `by stopping ${formatAfterSteps(states.length)}`;
   const since = start === 0 ? "from the start" : formatAfterSteps(start + 1);
   return `in a loop of ${pluralize(states.length - start, "step")} ${since}`;
 }
 
-/** Returns the length of a trace, or the shape of its loop, as an adverb. */
+/** Returns the words that follow "fails": `after 2 steps`, `in a loop of 3 steps after 2 steps`. */
 export function formatWhen(trace: Trace): string {
   return trace.loop === undefined ? formatAfterSteps(trace.states.length) : formatLasso(trace, trace.loop);
 }
@@ -47,14 +47,14 @@ interface GroupText {
 
 function describeGroups(
   fairness: readonly LoopFairness[],
-  among: (group: LoopFairness) => boolean,
+  isIncluded: (group: LoopFairness) => boolean,
 ): readonly GroupText[] {
-  const names = fairness.filter(among).map(({ name }) => sanitize(name));
+  const names = fairness.filter(isIncluded).map(({ name }) => sanitize(name));
   const short = shortenNames(names, fairness);
   return short.length === 0 ? [] : [{ text: joinWords(short), isSingular: short.length === 1 }];
 }
 
-/** If groups are interrupted in more states, the others are summarised. */
+/** Maximum number of states for which the disabled groups get a line of their own. */
 const MAX_STATES = 3;
 
 /** Lists the weakly fair groups that are not continuously enabled, by the state in which they are disabled. */
@@ -80,15 +80,15 @@ function formatInterruptedLines(fairness: readonly LoopFairness[]): string[] {
   ];
 }
 
-/** If more groups belong to one process or action, some of them or `_` stand for all. */
+/** Maximum number of groups of one process or action that are listed in full. */
 const MAX_NAMED = 4;
 /** Sorts `P(2)` before `P(10)`. */
 const byNumbers = new Intl.Collator("en", { numeric: true });
 const MAX_LISTED = 12;
 
 /**
- * Shortens the names of many groups of one process or action. If they are all there are, `each Tell(_, _)`. Otherwise
- * `Tell(1, 2)`, `Tell(1, 3)`, `7 more of Tell`.
+ * Shortens the names of many groups of one process or action. Returns `each Tell(_, _)` for all of its groups,
+ * and `Tell(1, 2)`, `Tell(1, 3)`, `7 more of Tell` for some of them.
  */
 function shortenNames(names: readonly string[], all: readonly LoopFairness[]): string[] {
   const stems = new Map<string, string[]>();
@@ -96,8 +96,8 @@ function shortenNames(names: readonly string[], all: readonly LoopFairness[]): s
   const texts = [...stems].flatMap(([stem, unordered]) => {
     const members = unordered.toSorted(byNumbers.compare);
     if (members.length <= MAX_NAMED) return members;
-    const there = all.filter(({ name }) => stemOf(sanitize(name)) === stem).length;
-    if (there === members.length) return [`each ${formatPlaceholders(stem, members[0] ?? "")}`];
+    const total = all.filter(({ name }) => stemOf(sanitize(name)) === stem).length;
+    if (total === members.length) return [`each ${formatPlaceholders(stem, members[0] ?? "")}`];
     return [...members.slice(0, 2), `${members.length - 2} more of ${stem}`];
   });
   return texts.length <= MAX_LISTED

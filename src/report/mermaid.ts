@@ -37,7 +37,7 @@ export function formatMermaid(titled: TitledTrace): string {
 /** A line of the diagram, or the text of a note over all participants. */
 type Line = string | { readonly note: string };
 
-/** Draws this number of steps, half of them from the start and half from the end, and their participants. */
+/** Draws `most` steps, half of them from the start and half from the end, and their participants. */
 function drawSteps(
   { title, trace, notes = [] }: TitledTrace,
   { participants: names, steps, inTransit }: SpaceTimeDiagram,

@@ -33,18 +33,18 @@ export interface Lanes {
 }
 
 /**
- * Returns the lanes of a trace. Undefined if it is clearer without them. If `wanted` is undefined, a trace has lanes if
- * messages pass between at least two participants, and there are not too many.
+ * Returns the lanes of a trace, or undefined if none are drawn. By default, they are drawn if there are messages
+ * between 2 to `MAX_LANES` participants. `isWanted` overrides this.
  */
 export function lanesOf(
   trace: Trace,
   failing: TraceStep | undefined,
-  wanted: boolean | undefined,
+  isWanted: boolean | undefined,
   style: Style,
 ): Lanes | undefined {
-  if (wanted === false) return undefined;
+  if (isWanted === false) return undefined;
   const diagram = drawSpaceTime(trace, failing);
-  if (wanted === undefined && !hasMessagesBetweenActors(diagram)) return undefined;
+  if (isWanted === undefined && !hasMessagesBetweenActors(diagram)) return undefined;
   return new DrawnLanes(diagram, trace.loop === undefined && failing === undefined, style);
 }
 

@@ -36,7 +36,7 @@ export function formatSize(bytes: number): string {
   return `${Number((bytes / unit).toPrecision(3))} ${name}`;
 }
 
-/** Returns the number of steps in a trace of this number of states, as an adverb. */
+/** Returns `after 2 steps` for a trace of 3 states, and `in an initial state` for one of 1. */
 export function formatAfterSteps(states: number): string {
   return states <= 1 ? "in an initial state" : `after ${pluralize(states - 1, "step")}`;
 }

@@ -10,7 +10,7 @@ import { formatArguments } from "./values.js";
 
 /* The other steps that were enabled along a trace, and the point of no return: `check --why`. */
 
-/** If a state has more other steps, they are counted by name. */
+/** If a state has more alternatives than this, they are grouped by name. */
 const MAX_LINES = 5;
 /** If more steps have the same name, they are not listed individually. */
 const MAX_NAMED = 4;
@@ -105,7 +105,7 @@ function formatMark(avoidable: Avoidable, style: Style): string {
   }
 }
 
-/** Phrases about the failure that ends a trace. */
+/** The wording for one kind of failure. */
 export interface AvoidanceText {
   /** From the point of no return: `a deadlock could still be avoided`. */
   readonly avoidable: string;
@@ -145,9 +145,9 @@ export function formatNoReturnLines(choices: Choices, states: number, avoided: A
 }
 
 function formatPoint({ states: all }: Choices, last: number, states: number, avoided: AvoidanceText): string {
-  const far = all[last]?.avoidable === "open" ? ", as far as the constraints show" : "";
+  const caveat = all[last]?.avoidable === "open" ? ", as far as the constraints show" : "";
   const then = last + 2 >= states ? `the next step ${avoided.byStep}` : `from state ${last + 2} on, ${avoided.always}`;
-  return `state ${last + 1}. From there, ${avoided.avoidable}${far}; ${then}.`;
+  return `state ${last + 1}. From there, ${avoided.avoidable}${caveat}; ${then}.`;
 }
 
 function formatInitialStateLines({ states, avoidable, open, unknown = 0 }: NonNullable<Choices["initial"]>): string[] {
@@ -162,9 +162,9 @@ function formatInitialStateLines({ states, avoidable, open, unknown = 0 }: NonNu
 function formatLegend({ states }: Choices, style: Style): string[] {
   const others = states.flatMap((state) => state.others);
   const is = (...among: readonly Avoidable[]): boolean => others.some(({ avoidable }) => among.includes(avoidable));
-  const far = is("open") ? ", as far as the constraints show" : "";
+  const caveat = is("open") ? ", as far as the constraints show" : "";
   const parts = [
-    ...(is("yes", "open") ? [`instead ✓: after that step, the failure could still be avoided${far}`] : []),
+    ...(is("yes", "open") ? [`instead ✓: after that step, the failure could still be avoided${caveat}`] : []),
     ...(is("no") ? ["instead ✗: after that step, the failure could not be avoided"] : []),
     ...(is("unknown") ? ["instead ?: not known"] : []),
   ];

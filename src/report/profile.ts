@@ -55,7 +55,7 @@ function formatStepTable(steps: readonly StepProfile[]): readonly string[] {
   const head = ["step", "tried", "taken"];
   if (steps.every(({ seconds }) => seconds === undefined)) return formatTable([head, ...rows]);
   return formatTable([
-    [...head, "ns a try", "time"],
+    [...head, "ns per try", "time"],
     ...rows.map((row, index) => [...row, ...formatTimeCells(sorted[index])]),
   ]);
 }
@@ -73,8 +73,8 @@ function formatTable(
   return rows.map((row) => {
     const cells = row.map((text, column) => {
       const space = " ".repeat(Math.max(0, (widths[column] ?? 0) - widthOf(text)));
-      const left = align === "left then right" ? column === 0 : column === row.length - 1;
-      return left ? text + space : space + text;
+      const isLeft = align === "left then right" ? column === 0 : column === row.length - 1;
+      return isLeft ? text + space : space + text;
     });
     return `  ${cells.join("  ")}`.trimEnd();
   });

@@ -7,7 +7,7 @@ import { formatExcerpt, formatPosition, marginOf } from "./source-excerpt.js";
 import type { ReportOptions } from "./text.js";
 import { formatTraceLines } from "./trace.js";
 
-/* Failed assertions, which are claims of the author, and errors of the spec, which are expressions without a value. */
+/* Reports faults: failed assertions, and expressions that cannot be evaluated. */
 
 /** Returns the trace that leads to the fault, its source position, and the values that explain it. */
 export function formatFaultLines(
@@ -16,15 +16,15 @@ export function formatFaultLines(
 ): string[] {
   const { style, source } = options;
   const states = trace.states.length;
-  const titled = formatTraceLines(trace, { ...options, choices }, step);
+  const traceLines = formatTraceLines(trace, { ...options, choices }, step);
   const what = isAssertion({ fault })
     ? `${style.bad("An assertion fails")} in`
     : `${style.bad("An error of the spec")} in`;
   const lines = [
     `${what} ${sanitize(during)}${states === 0 ? "" : `, ${formatAfterSteps(states)}`}:`,
     "",
-    ...titled,
-    ...(titled.length > 0 ? [""] : []),
+    ...traceLines,
+    ...(traceLines.length > 0 ? [""] : []),
     `${style.strong("Why:")} ${sanitize(fault.message)}`,
   ];
   if (source !== undefined) {

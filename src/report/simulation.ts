@@ -6,9 +6,7 @@ import { formatClaimBlock, formatHeadingLines, type ReportOptions } from "./text
 import { formatTraceLines } from "./trace.js";
 import { listFailures } from "./verdict.js";
 
-/**
- * Formats the report of `simulate`: what failed in some run, or else one run as an example, and that this is no proof.
- */
+/** Formats the report of `simulate`: the failures, or the last run if there are none. */
 export function formatSimulation(
   result: SimulationResult,
   options: Pick<ReportOptions, "style" | "full" | "lanes" | "source">,

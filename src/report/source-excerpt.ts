@@ -11,7 +11,7 @@ import type { Style } from "./style.js";
  */
 
 const TAB_WIDTH = 4;
-/** From longer lines, only a window around the underlined text is shown. */
+/** Longer lines are cropped around the underlined text. */
 const MAX_WIDTH = 100;
 
 export interface ExcerptOptions {

@@ -23,7 +23,7 @@ export interface Arrow {
   readonly to: string;
   readonly mailbox: string;
   readonly message: string;
-  /** Index of the state after the sending step; undefined for an initial message. */
+  /** Number of the state after the sending step, from 1; undefined for an initial message. */
   readonly sent: number | undefined;
 }
 
@@ -36,7 +36,7 @@ export interface DiagramStep {
 }
 
 export interface SpaceTimeDiagram {
-  /** Processes and other actors. Those that are keys of a function have its order, and `system` is last. */
+  /** Processes and other actors. They are ordered as the keys of the spec's functions, with `system` last. */
   readonly participants: readonly string[];
   /**
    * One for each state of the trace, undefined for the first; then one for the step after the last state, if there is
@@ -74,10 +74,10 @@ interface SentMessage {
   readonly key: Datum | undefined;
   readonly text: string;
   readonly sender: TraceStep | undefined;
-  /** Index of the state after the sending step. */
+  /** Number of the state after the sending step, from 1. */
   readonly sent: number | undefined;
   receiver: TraceStep | undefined;
-  lost: boolean;
+  isLost: boolean;
 }
 
 interface MessageTransfer {
@@ -115,7 +115,7 @@ class Messages {
     }
     const message = this.#oldest(event);
     if (kind === "lose") {
-      message.lost = true;
+      message.isLost = true;
       return { kind, message };
     }
     message.receiver ??= step;
@@ -142,11 +142,11 @@ class Messages {
 }
 
 function createMessage({ channel, key, message }: MessageEvent, sender?: TraceStep, sent?: number): SentMessage {
-  return { channel, key, text: formatDatum(message), sender, sent, receiver: undefined, lost: false };
+  return { channel, key, text: formatDatum(message), sender, sent, receiver: undefined, isLost: false };
 }
 
-function isInTransit({ receiver, lost }: SentMessage): boolean {
-  return receiver === undefined && !lost;
+function isInTransit({ receiver, isLost }: SentMessage): boolean {
+  return receiver === undefined && !isLost;
 }
 
 function arrowOf({ kind, message, receiver = message.receiver }: MessageTransfer, actors: Actors): Arrow {

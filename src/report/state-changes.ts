@@ -95,7 +95,7 @@ function findElementChange(path: string, before: readonly Datum[], after: readon
   return differing.length === 1 ? differing : undefined;
 }
 
-/** Of longer sets and sequences, the report shows the added and removed elements. */
+/** If the change of a set or sequence is wider than this, only the added and removed elements are shown. */
 const MAX_CHANGE_WIDTH = 60;
 
 function formatChange({ before, after }: Change): string {

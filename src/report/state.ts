@@ -112,8 +112,8 @@ export function formatValueLines(name: string, value: Datum, old: Datum, changed
   );
   const shown = parts.flatMap((part, at) => {
     const was = { ...part, value: before[at]?.[1] ?? null };
-    const usually = formatDatum(part.value) === usual && isSameDatum(part.value, was.value);
-    return usually ? [] : [{ part, was }];
+    const isUsual = formatDatum(part.value) === usual && isSameDatum(part.value, was.value);
+    return isUsual ? [] : [{ part, was }];
   });
   const lines = formatSharedLines(
     shown.map(({ part }) => part),
@@ -145,7 +145,7 @@ function splitByInstance(
   return value.function.map(([key, own]) => ({ path: `${process}(${formatDatum(key)})${local}`, kind, value: own }));
 }
 
-/** The label of a process with a parameter is a function. A local can be one in any process. */
+/** Tests whether the label is a function. A local proves nothing, because it may be a function in any process. */
 function hasParameter(trace: Trace, { process }: TraceVariable): boolean {
   const slot = trace.variables.findIndex((variable) => variable.role === "pc" && variable.process === process);
   return isFunction(trace.states[0]?.values[slot] ?? null);

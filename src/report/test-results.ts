@@ -18,13 +18,13 @@ export interface TestOutcome {
 
 /** Formats an outcome: `✓ specs/dijkstra.steps two   825 states, 412 ms`. If it failed, the reasons follow below. */
 export function formatOutcome(outcome: TestOutcome, column: number, style: Style): string {
-  const passed = outcome.failures.length === 0;
+  const hasPassed = outcome.failures.length === 0;
   const name = padToWidth(formatName(outcome), column);
   const ran =
     outcome.counts === undefined
       ? ""
       : `   ${pluralize(outcome.counts.states, "state")}, ${formatDuration(outcome.seconds)}`;
-  const line = `${passed ? style.good("✓") : style.bad("✗")} ${name}${style.faint(ran)}`.trimEnd();
+  const line = `${hasPassed ? style.good("✓") : style.bad("✗")} ${name}${style.faint(ran)}`.trimEnd();
   return [line, ...outcome.failures.map((failure) => indent(failure))].join("\n");
 }
 

@@ -19,11 +19,11 @@ export interface ReportOptions extends ClaimSelection, TraceDisplay {
   readonly style: Style;
   /** The text of the spec, for positions and excerpts. */
   readonly source: Source | undefined;
-  /** Shows traces for `reachable` claims that hold. */
+  /** True if the traces of `reachable` claims that hold are shown. */
   readonly witnesses: boolean;
-  /** Findings count as failures, and the verdict says so. */
+  /** True if findings count as failures. */
   readonly strict: boolean;
-  /** The report says which failures have no point of no return. */
+  /** True with `--why`: the report then lists the failures for which it cannot compute a point of no return. */
   readonly why?: boolean | undefined;
 }
 
@@ -152,7 +152,7 @@ function formatTitle(claim: ClaimResult, trace: Trace, style: Style): string {
 function formatWhere({ kind, status }: ClaimResult, states: number): string {
   if (kind === "property") return "of this behaviour";
   if (kind === "step invariant") return `of the step from state ${states - 1} to state ${states}`;
-  if (kind === "always possible" && status === "fails") return `in state ${states}, and in all that can follow`;
+  if (kind === "always possible" && status === "fails") return `in state ${states}, and in every state that can follow`;
   return `in state ${states}`;
 }
 
@@ -170,7 +170,7 @@ function formatInductionLines(claim: ClaimResult, style: Style): string[] {
   const why = error === undefined ? [] : ["", `${style.strong("Why:")} the step fails: ${sanitize(error.message)}`];
   if (reachable === undefined) {
     const because = error === undefined ? ", because not every reachable state was visited" : "";
-    return [...why, "", `It is not known if state 1 is reachable${because}.`];
+    return [...why, "", `It is not known whether state 1 is reachable${because}.`];
   }
   if (reachable) return [...why, "", "State 1 is reachable: the search found the same failure there."];
   const because =

@@ -8,10 +8,7 @@ import { formatChoices, formatMessageLines, formatMessages, formatSentence, form
 import type { Style } from "./style.js";
 import { formatDatum, isSameDatum } from "./values.js";
 
-/*
- * A trace for people: numbered states from the initial one. Above each state stands the step that led to it, and below
- * only what that step changed.
- */
+/* Formats a trace as text. Each numbered line names a step, and the lines below it show what the step changed. */
 
 /** How a trace is printed. */
 export interface TraceDisplay {
@@ -201,11 +198,9 @@ function isSameState(before: TraceState, after: TraceState): boolean {
 
 type ShowValue = Exclude<Shown, { readonly said: string }>;
 
-/**
- * Formats the values of `show` declarations, and the step of a refined spec. After the first state, only changes.
- */
+/** Formats the values of `show` declarations, and the step of a refined spec. After the first state, only changes. */
 export function formatShowLines(before: TraceState | undefined, after: TraceState, style: Style): string[] {
-  const seen = after.seen === undefined ? [] : [formatAbstractStepLine(after.seen, style)];
+  const abstractStep = after.seen === undefined ? [] : [formatAbstractStepLine(after.seen, style)];
   const valueTexts = after.shows.flatMap(({ name, value }, at) => {
     // Variables of an abstract spec have a dot in their name, and a `show` has none.
     const path = name.includes(".") ? sanitize(name) : `show ${sanitize(name)}`;
@@ -213,7 +208,7 @@ export function formatShowLines(before: TraceState | undefined, after: TraceStat
     if (isSentence(value)) return formatSentenceLines(path, old, value, style);
     return old === undefined ? formatWholeLines(path, value, style) : formatChangedLines(path, old, value, style);
   });
-  return [...seen, ...valueTexts];
+  return [...abstractStep, ...valueTexts];
 }
 
 function formatAbstractStepLine({ name, step }: NonNullable<TraceState["seen"]>, style: Style): string {

@@ -6,7 +6,7 @@ import { sanitize } from "./printable-text.js";
 import { listFaults } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 
-/** Returns the verdict and its basis, the last lines of a report. If the search was cut off, the first line says so. */
+/** Returns the last lines of a report: the verdict and the counts. The verdict says if the search was cut off. */
 export function formatVerdictLines(result: CheckResult, style: Style): string[] {
   const lines = [
     formatHeadline(result, style),
@@ -80,11 +80,11 @@ function formatCutHint(cut: Cut | undefined): string | undefined {
 }
 
 function formatHolding({ constraints, symmetry }: CheckResult, style: Style): string {
-  const up = symmetry === undefined || symmetry.unreduced !== undefined ? "" : ", up to symmetry";
+  const note = symmetry === undefined || symmetry.unreduced !== undefined ? "" : ", up to symmetry";
   const names = constraints.filter(({ outside }) => outside > 0).map(({ name }) => sanitize(name));
   return names.length === 0
-    ? `${style.good(style.strong("Holds"))}: every reachable state was visited${up}.`
-    : `${style.good(style.strong("Holds within"))} ${joinWords(names)}: every reachable state inside was visited${up}.`;
+    ? `${style.good(style.strong("Holds"))}: every reachable state was visited${note}.`
+    : `${style.good(style.strong("Holds within"))} ${joinWords(names)}: every reachable state inside was visited${note}.`;
 }
 
 export function listFailures({ claims, faults }: Pick<CheckResult, "claims" | "faults">): string[] {
@@ -99,7 +99,7 @@ function formatUnchecked({ claims }: CheckResult): string[] {
   return names.length === 0 ? [] : [`${joinWords(names)} ${names.length === 1 ? "is" : "are"} not checked yet`];
 }
 
-/** Returns the claims that are undecided for another reason than a limit. */
+/** Returns the claims that are undecided although no limit was reached. */
 function formatUndecided({ claims, counts }: CheckResult): string[] {
   const names = claims.filter(({ status }) => status === "undecided").map(formatClaimName);
   if (names.length === 0 || counts.initial === 0) return [];
@@ -137,7 +137,7 @@ function formatCutReason(cut: Cut): string {
   }
 }
 
-/** `825 states (3 initial), 2,550 steps, depth 35 in 0.42 s.` */
+/** `825 states (3 initial), 2,550 steps, depth 35, in 420 ms.` */
 export function formatBasis({ counts, exact, seconds }: CheckResult): string {
   const initial = counts.initial > 1 ? ` (${groupDigits(counts.initial)} initial)` : "";
   const outside = counts.outside > 0 ? `, ${groupDigits(counts.outside)} more outside` : "";

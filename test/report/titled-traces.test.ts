@@ -222,7 +222,7 @@ Why: Up is false of the step from state 3 to state 4
 
   it("or with the state from which something is no longer possible", async () => {
     expect((await told(clock("always possible Start: x == 0"))).split("\n").slice(-5)).toEqual([
-      "Why: Start is false in state 4, and in all that can follow",
+      "Why: Start is false in state 4, and in every state that can follow",
       "       x == 0",
       "     where",
       "       x == 0   is false",
@@ -298,7 +298,7 @@ Not inductive: NotFive is true in all 5 reachable states, but not preserved by e
 `);
     const cut = await report(jump(8), "NotFive", { maxStates: 2 });
     expect(cut).toContain(
-      "\nIt is not known if state 1 is reachable, because not every reachable state was visited.\n",
+      "\nIt is not known whether state 1 is reachable, because not every reachable state was visited.\n",
     );
     expect(cut).toContain("\nNot inductive: NotFive is not refuted, but not preserved by every step.\n");
   });
@@ -323,7 +323,7 @@ So Even is an invariant, but`);
     expect(text).toContain("\nState 1 is reachable: the search found the same failure there.\n");
     // The search keeps the first state in which it met a failure, and type-correct states come in another order.
     const down = "var n: 0..9 = 9\naction Sub { assert n == 9  n := n - 1 }\ninvariant Any: n >= 0";
-    expect(await report(`spec Down\n${down}`, "Any")).toContain("\nIt is not known if state 1 is reachable.\n");
+    expect(await report(`spec Down\n${down}`, "Any")).toContain("\nIt is not known whether state 1 is reachable.\n");
   });
 
   it("says when it is no invariant, and where its base case fails", async () => {
