@@ -2,7 +2,7 @@ import type { Engine } from "../engine/engine.js";
 import type { CheckResult, ClaimResult, Cut, EngineUsed, Status, SymmetryUsed } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
 import { findingsOf } from "./findings.js";
-import { claimOf, claimResults } from "./outcome/claim-outcome.js";
+import { claimResults } from "./outcome/claim-outcome.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { faultResult, traceOf } from "./outcome/trace.js";
 import type { FailureChoices } from "./point-of-no-return.js";
@@ -52,7 +52,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
       const { outside: count = 0, example } = verdicts.constraints[index] ?? {};
       return count === 0 ? [] : [{ name, outside: count, example: traceOf(engine, path(example)) }];
     }),
-    engine: engineOf(engine, context),
+    engine: context.engine,
     spilled: search.spilled ?? 0,
     symmetry: context.symmetry,
   };
@@ -60,11 +60,6 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
 
 function hasNoInitialState<S>({ counters: { end, states, outside }, verdicts }: SearchResult<S>): boolean {
   return end === "exhausted" && states + outside === 0 && verdicts.faults.length === 0;
-}
-
-function engineOf<S>({ model }: Engine<S>, { engine, temporal }: ResultContext): EngineUsed {
-  const interpreted = (temporal.explored ?? []).map((claim) => claimOf(claim, model).name);
-  return engine.name === "reference" || interpreted.length === 0 ? engine : { ...engine, interpreted };
 }
 
 /** Returns the members of a result that identify the model. */

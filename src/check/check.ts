@@ -1,21 +1,16 @@
-import { asUnsupported } from "../compiler/abi/unsupported.js";
-import { compileModel } from "../compiler/compile.js";
 import type { Engine, EngineFactory } from "../engine/engine.js";
 import type { CheckResult, Cut, EngineUsed } from "../engine/result.js";
 import type { End, SearchCounters } from "../engine/search-counters.js";
-import type { RefinedSpec } from "../engine/temporal.js";
 import { inTimeSlices, type Signal } from "../engine/time-slices.js";
 import { interpret } from "../interpreter/engine.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import type { State } from "../interpreter/semantics/state.js";
 import type { Model } from "../model/ir.js";
-import { BreadthFirst, type BreadthOptions } from "../search/breadth-first.js";
+import type { BreadthOptions } from "../search/breadth-first.js";
 import type { Checkpoint, CheckpointWriter, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
 import { NUMBERS_EXHAUSTED } from "../search/packed/search.js";
 import type { Threads } from "../search/packed/worker-threads.js";
 import type { Bounds } from "../search/storage/memory-budget.js";
 import { buildResult } from "./build-result.js";
-import { CompiledSearch } from "./compiled-search.js";
+import { chooseEngine, startReference } from "./choose-engine.js";
 import { checkInductiveSteps, type InductOptions } from "./induction.js";
 import { type Profile, profileOf } from "./outcome/profile.js";
 import type { SearchResult } from "./outcome/search-result.js";
@@ -23,10 +18,7 @@ import { findPointsOfNoReturn, NO_CHOICES } from "./point-of-no-return.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
 import { type Reduction, reductionOf } from "./symmetry-reduction.js";
 import { checkTemporalClaims } from "./temporal/check-temporal.js";
-import { needsGraph } from "./temporal/compiled-graph.js";
-import { tryRefinement } from "./temporal/compiled-passes.js";
 import { EarlyRefutation, type PausableSearch, refutable } from "./temporal/early-refutation.js";
-import { type RefinementInSearch, withSupportedRefinements } from "./temporal/searched-refinements.js";
 
 /** Options of a check. The memory limits apply to the compiled engine. */
 export interface CheckOptions extends Bounds {
@@ -81,42 +73,7 @@ export interface Progress {
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export function check(model: Model, options: CheckOptions = {}): Promise<CheckResult> {
-  return checkWith(interpret, model, options, options.engine === "reference" ? startReference : startCompiled(options));
-}
-
-/** Starts the compiled search, or the reference search if the spec is unsupported and no option requires the former. */
-function startCompiled(options: CheckOptions): StartSearch<State> {
-  const { memory, resident, available, disk, threads } = options;
-  const workers = threads === undefined ? 1 : options.workers;
-  const isRequired = options.engine === "generated" || options.keeper !== undefined || options.from !== undefined;
-  return (engine, limits, claims, isReduced) => {
-    const selected = selectClaims(engine.model, options.claims);
-    const searchWith = (refined: readonly RefinementInSearch[]): StartedSearch<State> => {
-      const isProfiled = options.onProfile !== undefined;
-      const refinements = refined.map(({ spec }) => spec);
-      const compiledModel = compileModel(programOf(engine.model), claims, { isProfiled, isReduced, refinements });
-      const search = new CompiledSearch(engine, compiledModel, {
-        ...limits,
-        ...{ memory, resident, available, disk, workers, threads },
-        retainStates: needsGraph(engine.model, selected),
-        refinements: refined.map(({ claim }) => claim),
-      });
-      return { search, engine: { name: "generated", refused: undefined } };
-    };
-    try {
-      const compile = (refined: RefinedSpec): void => tryRefinement(compileModel(programOf(engine.model), []), refined);
-      return withSupportedRefinements(engine, selected, compile, searchWith);
-    } catch (error) {
-      const refused = asUnsupported(error);
-      if (isRequired || refused === undefined) throw refused ?? error;
-      const { search } = startReference(engine, limits);
-      return { search, engine: { name: "reference", refused: refused.construct } };
-    }
-  };
-}
-
-function startReference<S>({ system }: Engine<S>, limits: BreadthOptions): StartedSearch<S> {
-  return { search: new BreadthFirst(system, limits), engine: { name: "reference", refused: undefined } };
+  return checkWith(interpret, model, options, chooseEngine(options));
 }
 
 /** A running search. `advance` does a number of pieces of it and returns false at the end. */
@@ -134,6 +91,8 @@ export interface StartedSearch<S> {
 }
 
 export interface SearchOptions extends BreadthOptions {
+  /** All claims of the check, as indices into `Model.claims`. */
+  readonly selected: readonly number[];
   readonly symmetryNote?: SymmetryNote | undefined;
   readonly from?: Checkpoint | undefined;
 }
@@ -184,6 +143,7 @@ export async function checkWith<S>(
       reduction.engine,
       {
         ...limits,
+        selected,
         patient: reduction.patient,
         symmetryNote: reduction.symmetryNote,
         from,
@@ -222,7 +182,7 @@ export async function checkWith<S>(
   const progress = (queue: number): void => reportProgress(search, queue);
   const searched = elapsed();
   const searchResult = reduction.resultFor(search);
-  const temporalOutcomes = await checkTemporalClaims(engine, searchResult, selected, { ...limits, early, progress });
+  const temporalOutcomes = await checkTemporalClaims(engine, searchResult, selected, { stop, early, progress });
   const inductiveOptions = { induct: options.induct, stop };
   const outcomes = await checkInductiveSteps(temporalOutcomes, engine, searchResult, selected, inductiveOptions, () =>
     progress(0),

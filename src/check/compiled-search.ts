@@ -3,6 +3,8 @@ import type { Counters, Engine } from "../engine/engine.js";
 import type { SearchCounters } from "../engine/search-counters.js";
 import type { Induction, RefinedSpec, TemporalSemantics, ViewChange, ViewPart } from "../engine/temporal.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
+import { MappedSteps } from "../search/graph/mapped-steps.js";
+import { Projection } from "../search/graph/projection.js";
 import type { Checkpoint, Names, SearchEvent, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
 import type { PackedOptions } from "../search/packed/options.js";
 import { type RetainedStates, withOpenStates } from "../search/packed/retained-states.js";
@@ -12,11 +14,11 @@ import { createSnapshot, hasUncheckedSteps, namesOf, VerifiedCheckpoint } from "
 import { NoSuchBranch, PathReplay, type PathState, stepTo } from "../search/path.js";
 import { type During, type FoundStep, Verdicts } from "../search/verdicts.js";
 import type { Datum } from "../values/datum.js";
+import { present } from "../values/value.js";
 import { compiledInduction } from "./compiled-induction.js";
 import type { Effort } from "./outcome/profile.js";
-import type { AbstractSteps, GraphWithPredicates, MappedStates } from "./outcome/search-result.js";
+import type { AbstractSteps, GraphWithPredicates } from "./outcome/search-result.js";
 import { type CompiledGraph, compiledGraph } from "./temporal/compiled-graph.js";
-import { abstractStepsOf, compiledGroups, compiledRefinementView } from "./temporal/compiled-passes.js";
 import type { PausableSearch } from "./temporal/early-refutation.js";
 
 /*
@@ -148,7 +150,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     if (retained === undefined) return undefined;
     const graph = known?.grow(retained, stop) ?? this.#beginGraph(retained, claims, semantics, stop);
     this.#graph = graph;
-    return graph && { claims: graph.claims, graph, predicates: graph };
+    return { graph, predicates: graph };
   }
 
   /** Frees the memory of the graph. */
@@ -169,7 +171,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     claims: readonly number[],
     semantics: TemporalSemantics<S>,
     stop: (() => boolean) | undefined,
-  ): CompiledGraph<S> | undefined {
+  ): CompiledGraph<S> {
     const source = {
       engine: this.#engine,
       compiledModel: this.#compiledModel,
@@ -180,35 +182,18 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     return compiledGraph(source, claims, semantics, stop);
   }
 
-  mapStates(
-    parts: readonly ViewPart[],
-    onChange: (change: ViewChange) => boolean,
-    stop: (() => boolean) | undefined,
-  ): MappedStates | undefined {
-    const { retained } = this.#search;
-    return retained && compiledRefinementView(this.#compiledModel, retained, parts, onChange, stop);
-  }
-
   induction(interpreted: Induction<S>): Induction<S> {
     return compiledInduction(interpreted, this.#compiledModel);
   }
 
   abstractSteps(refined: RefinedSpec): AbstractSteps | undefined {
     const { retained } = this.#search;
-    return retained && abstractStepsOf(this.#compiledModel, retained, refined);
+    return retained && new MappedSteps(retained, present(this.#compiledModel.mappedSteps?.(refined)));
   }
 
   /** Groups all states by the values of expressions. `onChange` receives each kind of step between two groups. */
-  groupStates(
-    parts: readonly ViewPart[],
-    onChange: (change: ViewChange) => boolean,
-  ): ReturnType<typeof compiledGroups> {
-    return compiledGroups(this.#compiledModel, this.#completeStates, parts, onChange);
-  }
-
-  get #completeStates(): RetainedStates | undefined {
-    const { retained } = this.#search;
-    return retained?.isComplete === true ? retained : undefined;
+  groupStates(parts: readonly ViewPart[], onChange: (change: ViewChange) => boolean): Projection {
+    return new Projection(present(this.#search.retained), present(this.#compiledModel.view?.(parts)), onChange);
   }
 
   path(number: number): PathState<S>[] {

@@ -4,12 +4,12 @@ import { valuesOf } from "../values/domain.js";
 import { present, same } from "../values/value.js";
 import type { HostFunctions } from "./abi/abi.js";
 import { FAULT } from "./abi/abi.js";
-import { Unsupported, withSpan } from "./abi/unsupported.js";
+import { withSpan } from "./abi/unsupported.js";
 import { FunctionContext } from "./context/function-context.js";
 import { kindOf } from "./context/infer-bounds.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { evaluate } from "./expressions/expressions.js";
-import { isSubtype, withBounds } from "./layout/bounded-types.js";
+import { withBounds } from "./layout/bounded-types.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { rowOf } from "./layout/value-encoding.js";
 import { Actors } from "./steps/actors.js";
@@ -33,8 +33,8 @@ export interface AbstractSpec {
   /** `expand(state)` emits the successors of a packed state. Errors are left out. */
   readonly expand: DefinedFunction;
   /**
-   * `map(isSource) → truth` packs the mapped state of the state in `from`, and writes its address to `mapped`. Returns
-   * 1, or `FAULT` plus the location of an error. If `isSource` is 1, later calls reuse parts of this mapped state.
+   * `map(isSource) → truth` packs the mapped state of the state in `from`, and writes its address to `mapped`.
+   * Returns 1, or `FAULT` plus the location of an error. If `isSource` is 1, later calls reuse parts of this state.
    */
   readonly map: DefinedFunction;
   readonly mapped: number;
@@ -149,11 +149,8 @@ function writePart({ value, label }: MappedPart, place: Place, f: FunctionContex
   withSpan(value.span, () =>
     f.scoped(() => {
       const type = evaluate(value, f);
-      if (!label) {
-        // Values are checked against the types of variables. Only those of a variable of the same name are not.
-        if (!isSubtype(type, place.type)) throw new Unsupported("a mapped value of a wider type", value.span);
-        convert(type, place.type, f);
-      }
+      // A value outside the type belongs to no state of the abstract spec. The interpreter explains that.
+      if (!label) convert(type, place.type, f, () => f.fail(value.span));
       write(place, f);
     }),
   );

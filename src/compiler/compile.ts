@@ -8,7 +8,7 @@ import { type ClaimIndices, writeCheckState, writeCheckStep, writeMayTerminate }
 import { layoutOf } from "./layout/state-layout.js";
 import { storageOf } from "./layout/stored-states.js";
 import { mappedSteps } from "./mapped-steps.js";
-import { refinementView, statePredicates, stepPredicates } from "./predicates.js";
+import { statePredicates, stateView, stepPredicates } from "./predicates.js";
 import { evaluateEnabled } from "./steps/enabled.js";
 import { writeInitial } from "./steps/initial-states.js";
 import { type SleepSetPlan, sleepSetPlan } from "./steps/sleep-sets.js";
@@ -57,7 +57,7 @@ export function compileModel(
     storage: () => storageOf(program, layout),
     statePredicates: (atoms) => statePredicates(program, atoms),
     stepPredicates: (atoms) => stepPredicates(program, atoms),
-    view: (parts, withErrors) => refinementView(program, parts, withErrors),
+    view: (parts) => stateView(program, parts),
     mappedSteps: (refined) => mappedSteps(program, refined),
     write: (target) =>
       emitFunctions(

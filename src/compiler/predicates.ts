@@ -128,36 +128,31 @@ function predicateOf({ expr, is, has }: Atom, context: ModuleContext, named: (na
 }
 
 /*
- * A mapped state is a number. Its values are laid out like the items of a tuple, and the words are interned. Equal
- * values have equal images, so equal numbers mean equal mapped states.
+ * A view is a number. Its values are laid out like the items of a tuple, and the words are interned. Equal
+ * values have equal images, so equal numbers mean equal views.
  */
 
-/** Compiles a model's steps and the refinement mapping of its states. */
-export function refinementView(program: Program, parts: readonly ViewPart[], withErrors = false): CompiledView {
+/** Compiles a model's steps and the view of its states. */
+export function stateView(program: Program, parts: readonly ViewPart[]): CompiledView {
   const layout = layoutOf(program);
-  return { write: (site) => emitView(new ModuleContext(program, layout, site, evaluateEnabled), parts, withErrors) };
+  return { write: (site) => emitView(new ModuleContext(program, layout, site, evaluateEnabled), parts) };
 }
 
-function emitView(context: ModuleContext, parts: readonly ViewPart[], withErrors: boolean): EmittedView {
+function emitView(context: ModuleContext, parts: readonly ViewPart[]): EmittedView {
   const frame = context.allocate(context.layout.words * 4 + 8);
-  const actors = withErrors ? new Actors(context, "few") : undefined;
+  const actors = new Actors(context, "few");
   const steps = expand({
     context,
     frames: context.frames,
     tried: context.allocate(4 * countTransitions(context.model)),
     actors,
   });
-  const view = writeView(parts, frame, context, withErrors);
-  const instances = actors && { actor: actors.cell, actors: actors.count };
+  const view = writeView(parts, frame, context);
+  const instances = { actor: actors.cell, actors: actors.count };
   return { expand: steps, view, instances, end: context.end, heap: context.heap.functions };
 }
 
-function writeView(
-  parts: readonly ViewPart[],
-  frame: number,
-  context: ModuleContext,
-  withErrors: boolean,
-): DefinedFunction {
+function writeView(parts: readonly ViewPart[], frame: number, context: ModuleContext): DefinedFunction {
   const defined = context.function(["i32"], ["i32"]);
   const { code } = defined;
   const f = new FunctionContext(context, code, undefined);
@@ -165,7 +160,7 @@ function writeView(
   unpackState(present(code.parameters[0]), frame, f);
   const types = parts.map((each) => withNames(each, f, () => f.typing.of(each.expr)));
   // Behind the values, a bit for each part is set if its evaluation fails.
-  const errors = withErrors ? parts.map((): Type => ({ kind: "bool" })) : [];
+  const errors = parts.map((): Type => ({ kind: "bool" }));
   const all: Type = { kind: "tuple", items: [...types, ...errors] };
   const words = Math.max(1, Math.ceil(widthOf(all) / 32));
   const at = context.allocate(4 * words + 8);
@@ -180,15 +175,9 @@ function writeView(
     .i32(0)
     .i32(4 * words + 8)
     .memoryFill();
-  code.block("none", (fault) => {
-    parts.forEach((each, item) => {
-      if (!withErrors) f.catching(fault, () => write(each, item));
-      else writeOrMark(f, () => write(each, item), part(place, present(partsOf(all)[parts.length + item])));
-    });
-    code.i32(at).i32(words).call(intern(context)).i32(1).op("i32.add", "return");
-  });
-  if (context.heap.functions !== undefined) discardAll(f);
-  code.i32(0);
+  for (const [item, each] of parts.entries())
+    writeOrMark(f, () => write(each, item), part(place, present(partsOf(all)[parts.length + item])));
+  code.i32(at).i32(words).call(intern(context));
   return defined;
 }
 

@@ -39,7 +39,7 @@ export interface EngineUsed {
   readonly name: "generated" | "reference";
   /** The unsupported construct, if the reference interpreter replaced the compiled engine for that reason. */
   readonly refused: string | undefined;
-  /** Names of the claims for which the reference interpreter explored all states again after a compiled search. */
+  /** Only in runs saved by everystep 0.1.0: claims that the interpreter checked after a compiled search. */
   readonly interpreted?: readonly string[] | undefined;
 }
 

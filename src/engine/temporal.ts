@@ -117,26 +117,22 @@ export interface RefinementMapping<S> {
   mapped(state: S): S | Fault;
   /** Names the abstract variable whose mapped value is outside its type; undefined for any other error. */
   outsideType(fault: Fault): string | undefined;
-  /** The expressions that make up the mapping. States in which they all have the same values map to the same state. */
-  readonly parts: readonly ViewPart[];
 }
 
 /** An expression over the state, with the values of names that are bound outside. */
 export type ViewPart = Pick<Atom, "expr" | "names">;
 
-/** A step along which the mapped state changes or an error occurs. Mapped states are given by keys, errors by 0. */
+/** A step along which the values of some expressions, the view, change. Views are given by numbers. */
 export interface ViewChange {
   /** Number of the state, and index of the step among the branches out of it that end in a successor. */
   readonly from: number;
   readonly branch: number;
   readonly before: number;
   readonly after: number;
-  /** Index into `TransitionSystem.transitions`, if transitions are distinguished. */
-  readonly transition?: number | undefined;
-  /**
-   * Number of the process or action instance that takes the step, if transitions are distinguished; 0 for some others.
-   */
-  readonly actor?: number | undefined;
+  /** Index into `TransitionSystem.transitions`. */
+  readonly transition: number;
+  /** Number of the process or action instance that takes the step; 0 for some others. */
+  readonly actor: number;
 }
 
 /** A `property` as formulas over numbered atomic predicates. */

@@ -71,7 +71,7 @@ export async function compiledProjection(
   const groups = new Map<number, Group>();
   const most = maxNodes * GROUPS_PER_NODE;
   for (let state = 0; state < view.states && groups.size <= most; state++) {
-    const key = view.mappedStateOf(state) ?? 0;
+    const key = view.viewOf(state) ?? 0;
     const group = groups.get(key);
     if (group === undefined) groups.set(key, { first: state, states: 1, isInitial: state < view.initial });
     else group.states += 1;
@@ -84,7 +84,7 @@ export async function compiledProjection(
     const state = search.path(first).at(-1)?.state;
     if (state === undefined) throw new Error("internal error: a state without a path");
     const isInside = copy.constraints.every((_, index) => system.constraint(index, state) === true);
-    const isStuck = isInside && view.stuck?.has(key) === true;
+    const isStuck = isInside && view.stuck.has(key);
     const mayEnd = isStuck && system.mayTerminate(state) !== false;
     nodeOf.set(key, builder.add(state, states, { isInitial, isEnd: mayEnd, isDeadlock: isStuck && !mayEnd }));
   }

@@ -3,23 +3,12 @@ import { type PathState, pathTo } from "../search/path.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
 import { branchOfStep, type EachStep, type GrowingGraph, Numbers } from "./state-graph.js";
 
-/** A step between two states, with their numbers and the branch index among all branches of the first one. */
-export interface Edge<S> {
-  readonly before: S;
-  readonly after: S;
-  readonly from: number;
-  readonly to: number;
-  readonly branch: number;
-}
-
-export interface ExploreOptions<S> {
+export interface ExploreOptions {
   /** As for a search. States beyond a limit stay open. */
   readonly maxStates?: number | undefined;
   readonly maxDepth?: number | undefined;
   /** Called regularly. If it returns true, the exploration stops. */
   readonly stop?: (() => boolean) | undefined;
-  /** Called for every step, stuttering steps included. */
-  readonly onEdge?: ((step: Edge<S>) => void) | undefined;
 }
 
 const STATES_BETWEEN_STOP_CHECKS = 64;
@@ -38,7 +27,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   actors: Uint32Array = new Uint32Array();
   readonly #system: TransitionSystem<S>;
   readonly #steps: EachStep<S>;
-  readonly #options: ExploreOptions<S>;
+  readonly #options: ExploreOptions;
   readonly #store: VisitedSet<S>;
   readonly #offsets = new Numbers();
   readonly #targets = new Numbers();
@@ -51,7 +40,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   #outside = 0;
   #ended = false;
 
-  constructor(system: TransitionSystem<S>, steps: EachStep<S>, options: ExploreOptions<S>) {
+  constructor(system: TransitionSystem<S>, steps: EachStep<S>, options: ExploreOptions) {
     this.#system = system;
     this.#steps = steps;
     this.#options = options;
@@ -163,7 +152,6 @@ export class Exploration<S> implements GrowingGraph<S> {
     if (!this.#store.isOutside(from)) {
       this.#steps(before, (after, branch, actor) => {
         const to = this.#find(after, from, branch);
-        this.#options.onEdge?.({ before, after, from, to, branch });
         if (to !== from && !this.#isKnown(from, to, actor)) {
           this.#targets.push(to);
           this.#actors.push(actor);

@@ -91,7 +91,6 @@ export class BreadthFirst<S> {
 
   /** Checks the claims about steps on a step. */
   checkStep(before: S, after: S, from: number, branch: number): void {
-    if (this.verdicts.violatingSteps.length === 0) return;
     this.verdicts.step(before, after, { from, branch });
     this.#endIfFailed();
   }

@@ -1,14 +1,6 @@
 import type { Counters } from "../../engine/engine.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
-import type {
-  Induction,
-  Property,
-  RefinedSpec,
-  TemporalSemantics,
-  ViewChange,
-  ViewPart,
-} from "../../engine/temporal.js";
-import type { Work } from "../../engine/time-slices.js";
+import type { Induction, Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
 import type { Truth } from "../../engine/transition-system.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import type { GrowingGraph } from "../../liveness/state-graph.js";
@@ -26,22 +18,8 @@ export interface Predicates<S> {
 
 /** The graph of the reachable states, with the predicates of claims. */
 export interface GraphWithPredicates<S> {
-  /** Indices into `Model.claims` of the claims that can be decided with it. */
-  readonly claims: readonly number[];
   readonly graph: GrowingGraph<S>;
   readonly predicates: Predicates<S>;
-}
-
-/** The states of an abstract spec that a search's states map to, computed along every step. */
-export interface MappedStates extends Work {
-  readonly unexplored: number;
-  readonly cut: "stopped" | "memory" | undefined;
-  /** True if these are all steps inside the constraints. */
-  readonly complete: boolean;
-  /** Number of initial states, which have the lowest numbers. */
-  readonly initial: number;
-  /** Returns the key of the mapped state. Equal keys mean equal mapped states. `NO_KEY`: unknown, or an error. */
-  keyOf(state: number): number;
 }
 
 /** The steps of an abstract spec between the mapped states of a search. */
@@ -65,6 +43,8 @@ export interface SearchResult<S> {
   readonly evaluations?: Counters;
   /** Indices into `Model.sites` for which the counters are inconclusive, because states stand for their orbits. */
   readonly orderDependentSites?: ReadonlySet<number>;
+  /** True for a search of the reference interpreter. */
+  readonly isInterpreted?: boolean | undefined;
   readonly effort?: Effort | undefined;
   /**
    * The refinements whose steps the search checks, by index into `Model.claims`. Each has the first step that is not
@@ -72,26 +52,17 @@ export interface SearchResult<S> {
    */
   readonly refinedSteps?: ReadonlyMap<number, FoundStep<number> | undefined> | undefined;
   /**
-   * Returns the graph of the visited states, for those of the claims that the search supports; undefined if there are
-   * none. It is available after the end, also at a limit or a stop. If `stop` returns true, construction ends.
+   * Returns the graph of the visited states with the predicates of the claims. It is available after the end, also at
+   * a limit or a stop. If `stop` returns true, construction ends.
    */
   buildGraph?(
     claims: readonly number[],
     semantics: TemporalSemantics<S>,
     stop: (() => boolean) | undefined,
   ): GraphWithPredicates<S> | undefined;
-  /**
-   * Starts a pass that evaluates a refinement mapping along all steps; undefined if it is unsupported. `onChange` may
-   * receive a change several times, and returns false to end the pass.
-   */
-  mapStates?(
-    parts: readonly ViewPart[],
-    onChange: (change: ViewChange) => boolean,
-    stop: (() => boolean) | undefined,
-  ): MappedStates | undefined;
   /** Returns the same check of an inductive step in compiled code, or the given one if that is not supported. */
   induction?(interpreted: Induction<S>): Induction<S>;
-  /** Undefined if it is unsupported. */
+  /** Undefined for the reference interpreter. */
   abstractSteps?(refined: RefinedSpec): AbstractSteps | undefined;
   /** Returns a shortest path to the state. */
   path(number: number): readonly PathState<S>[];

@@ -5,16 +5,11 @@ import { type Claim, isRefinement } from "../../model/ir.js";
 import { reasonOf } from "../../search/storage/memory-budget.js";
 import { cuttingConstraints } from "../outcome/claim-outcome.js";
 import { isFinished, type SearchResult } from "../outcome/search-result.js";
-import { TemporalClaims, type TemporalOutcomes } from "./claims.js";
+import { type GraphOptions, TemporalClaims, type TemporalOutcomes } from "./claims.js";
 import { type EarlyRefutation, refutable } from "./early-refutation.js";
-import type { GraphOptions } from "./graph-source.js";
 import { RefutedRefinements } from "./searched-refinements.js";
 
-/*
- * Decides the temporal claims after the search. Depending on the claim, the search makes another pass
- * over all steps, or returns the graph of the reachable states with their steps and actors. For the remaining claims
- * the reference interpreter explores all states again.
- */
+/* Decides the temporal claims after the search, on the graph of the reachable states with their steps and actors. */
 
 export function isTemporal({ kind }: Claim): boolean {
   return kind === "always possible" || kind === "property" || isRefinement(kind);
@@ -100,10 +95,9 @@ async function refuteInPart<S>(
   { early, stop, progress }: TemporalCheckOptions<S>,
 ): Promise<TemporalOutcomes> {
   const claims = refutable(engine.model, selected);
-  if (claims.length === 0 || search.buildGraph === undefined || search.counters.expanded === 0) return NOTHING;
+  // The reference interpreter would have to visit all states again.
+  if (claims.length === 0 || search.isInterpreted || search.counters.expanded === 0) return NOTHING;
   const temporal = new TemporalClaims(engine, semanticsOf(early, engine), claims, { stop }, search);
-  // The interpreter would have to visit all states again.
-  if (temporal.results.explored?.length !== 0) return NOTHING;
   await decideAll(temporal, [], stop, progress);
   const refuted = [...temporal.results.outcomes].filter(([, { status }]) => status === "fails");
   return { ...NOTHING, outcomes: new Map(refuted) };

@@ -1,15 +1,13 @@
 import { type CompiledModel, FAULT, TRUE } from "../../compiler/abi/abi.js";
-import { compileSupported, Unsupported } from "../../compiler/abi/unsupported.js";
+import { Unsupported } from "../../compiler/abi/unsupported.js";
 import type { Engine } from "../../engine/engine.js";
 import { type Atom, type Property, type TemporalSemantics, TooManyCases, trueAtom } from "../../engine/temporal.js";
 import { isExhaustion } from "../../engine/time-slices.js";
 import { EvaluationFault, type Truth } from "../../engine/transition-system.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import { branchOfStep, type GrowingGraph } from "../../liveness/state-graph.js";
-import { type ClaimKind, isRefinement, type Model } from "../../model/ir.js";
-import { graphCode } from "../../search/graph/batch-code.js";
 import { bytesNeeded, GraphBuilder, MAX_STEPS } from "../../search/graph/build-graph.js";
-import { predicateTableCode, StepPredicateTable, truthBytes } from "../../search/graph/step-predicates.js";
+import { StepPredicateTable, truthBytes } from "../../search/graph/step-predicates.js";
 import type { RetainedStates } from "../../search/packed/retained-states.js";
 import type { PathState } from "../../search/path.js";
 import { present } from "../../values/value.js";
@@ -31,53 +29,14 @@ export interface CompiledSource<S> {
 
 type Stop = (() => boolean) | undefined;
 
-/** True if the search must retain its states, because selected claims need their steps. */
-export function needsGraph({ claims }: Model, selected: readonly number[]): boolean {
-  return claims.some(({ kind }, index) => isDeliverable(kind) && selected.includes(index));
-}
-
-function isDeliverable(kind: ClaimKind): boolean {
-  return kind === "property" || kind === "always possible" || isRefinement(kind);
-}
-
 export function compiledGraph<S>(
   source: CompiledSource<S>,
   claims: readonly number[],
   semantics: TemporalSemantics<S>,
   stop: Stop,
-): CompiledGraph<S> | undefined {
-  const { compiledModel, engine } = source;
-  const requested = new Map<number, readonly RequestedPredicate[]>();
-  for (const claim of claims) {
-    const atoms = requestedPredicates(claim, engine, semantics);
-    if (atoms !== undefined) requested.set(claim, atoms);
-  }
-  if (compiledModel.statePredicates === undefined) return undefined;
-  return compileSupported(
-    [...requested],
-    ([, predicates]) => tryCompile(predicates, source),
-    (some) => new CompiledGraph(source, new Map(some), semantics, stop),
-  );
-}
-
-/** Compiles predicates only to find out whether they are supported; else throws `Unsupported`. */
-function tryCompile<S>(
-  predicates: readonly RequestedPredicate[],
-  { compiledModel, retained }: CompiledSource<S>,
-): void {
-  const { state, step } = atomsOf(predicates);
-  const size = { words: retained.words, branches: 1, steps: 1, predicates: step.length };
-  const [semantics, stepping] = [compiledModel.statePredicates?.(state), compiledModel.stepPredicates?.(step)];
-  if (semantics !== undefined) graphCode(semantics, size, 0, undefined);
-  if (stepping !== undefined && step.length > 0) predicateTableCode(stepping, size, 0, undefined);
-}
-
-function atomsOf(
-  predicates: readonly RequestedPredicate[],
-): Readonly<Record<RequestedPredicate["about"], readonly Atom[]>> {
-  const of = (kind: RequestedPredicate["about"]): Atom[] =>
-    predicates.flatMap(({ atom, about }) => (about === kind ? [atom] : []));
-  return { state: of("state"), step: of("step") };
+): CompiledGraph<S> {
+  const requested = new Map(claims.map((claim) => [claim, requestedPredicates(claim, source.engine, semantics)]));
+  return new CompiledGraph(source, requested, semantics, stop);
 }
 
 interface RequestedPredicate {
@@ -85,18 +44,17 @@ interface RequestedPredicate {
   readonly about: "state" | "step";
 }
 
-/** Returns the predicates of a claim; undefined if they do not suffice to decide it. */
-function requestedPredicates<S>(
+/** Returns the predicates of a claim. */
+export function requestedPredicates<S>(
   claim: number,
   { model }: Engine<S>,
   semantics: TemporalSemantics<S>,
-): readonly RequestedPredicate[] | undefined {
+): readonly RequestedPredicate[] {
   const { kind, predicate } = model.claims[claim] ?? {};
   if (kind === "always possible" && predicate !== undefined) {
     return [{ atom: trueAtom(predicate), about: "state" }];
   }
-  if (isRefinement(kind)) return [];
-  if (kind !== "property") return undefined;
+  if (kind !== "property") return [];
   try {
     const property = semantics.property(claim);
     return property.atoms.map((atom, index) => ({ atom, about: property.isStep(index) ? "step" : "state" }));

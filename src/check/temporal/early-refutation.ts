@@ -30,7 +30,7 @@ export class EarlyRefutation<S> implements Work {
   readonly #engine: Engine<S>;
   readonly #search: PausableSearch<S>;
   readonly #stop: () => boolean;
-  #claims: readonly number[];
+  readonly #claims: readonly number[];
   #nextPause: number;
   #examination: TimeSliced<void> | undefined;
   /** The claims that are violated. */
@@ -74,13 +74,6 @@ export class EarlyRefutation<S> implements Work {
   *#examine(): TimeSliced<void> {
     const options = { stop: this.#stop };
     const temporal = new TemporalClaims(this.#engine, this.semantics, this.#claims, options, this.#search);
-    const { explored = [] } = temporal.results;
-    if (explored.length > 0) {
-      // The interpreter would have to visit all states again.
-      this.#claims = this.#claims.filter((claim) => !explored.includes(claim));
-      if (this.#claims.length === 0) this.#pauseNoMore();
-      return;
-    }
     while (temporal.advance(1)) yield;
     // The final check finds the path to the error.
     if (this.semantics.fairnessFault !== undefined) return this.#pauseNoMore();

@@ -1,41 +1,13 @@
-import { compileSupported } from "../../compiler/abi/unsupported.js";
 import type { Engine } from "../../engine/engine.js";
 import type { FaultResult } from "../../engine/result.js";
-import type { RefinedSpec } from "../../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
-import { isRefinement } from "../../model/ir.js";
-import type { FoundStep } from "../../search/verdicts.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import { faultIn, pathOfStep } from "../outcome/trace.js";
-import { NO_KEY, RefinementCheck } from "./refinement.js";
+import type { FoundError } from "./properties.js";
+import { type RefinementCheck, refinementChecks } from "./refinement.js";
 
-/* Refinements whose steps the search checks in compiled code. The engine checks the initial states and explains. */
-
-/** A refinement that a search checks, by its index into `Model.claims`. */
-export interface RefinementInSearch {
-  readonly claim: number;
-  readonly spec: RefinedSpec;
-}
-
-/**
- * Starts a search that checks those of the selected refinements that compiled code supports.
- *
- * @param compile compiles a refinement, or throws `Unsupported`
- */
-export function withSupportedRefinements<S, T>(
-  engine: Engine<S>,
-  selected: readonly number[],
-  compile: (refined: RefinedSpec) => unknown,
-  start: (refined: readonly RefinementInSearch[]) => T,
-): T {
-  const semantics = engine.temporal();
-  const all = engine.model.claims.flatMap(({ kind }, claim) => {
-    const mapping = isRefinement(kind) && selected.includes(claim) ? semantics.refinement(claim) : undefined;
-    return mapping === undefined ? [] : [{ claim, spec: mapping.spec }];
-  });
-  return compileSupported(all, ({ spec }) => compile(spec), start) ?? start([]);
-}
+/* The search checks the steps of refinements. The interpreter checks their initial states, and explains failures. */
 
 /** The refinements that an initial state or a step of the search refutes, and those whose mapping fails. */
 export class RefutedRefinements<S> {
@@ -55,53 +27,41 @@ export class RefutedRefinements<S> {
 
   /** If it does not end, the refinements that were not checked are undecided. */
   *find(): TimeSliced<void> {
-    const refinedSteps = [...(this.#search.refinedSteps ?? [])];
-    const semantics = this.#engine.temporal();
-    for (const [claim] of refinedSteps) this.outcomes.set(claim, NOT_DECIDED);
-    for (const [claim, step] of refinedSteps) {
-      if (this.isStopped) return;
-      const mapping = semantics.refinement(claim);
-      if (mapping !== undefined) yield* this.#check(claim, new RefinementCheck(claim, this.#engine, mapping), step);
-    }
-  }
-
-  *#check(claim: number, check: RefinementCheck<S>, step: FoundStep<number> | undefined): TimeSliced<void> {
     const engine = this.#engine;
-    this.#checkInitialStates(check);
-    if (this.isStopped) return;
-    yield;
-    if (!check.isDecided && step !== undefined) {
-      const path = pathOfStep(engine, this.#search.path(step.from), step.branch);
-      const [before, after] = path.slice(-2).map(
-        ({ state }) =>
-          () =>
-            state,
-      );
-      if (before !== undefined && after !== undefined)
-        check.checkStep({ from: NO_KEY, to: NO_KEY, before, after }, () => path);
-      if (!check.isDecided) throw new Error("internal error: a step that only compiled code finds to refine nothing");
+    const { refinedSteps } = this.#search;
+    const claims = [...(refinedSteps?.keys() ?? [])];
+    for (const claim of claims) this.outcomes.set(claim, NOT_DECIDED);
+    for (const check of refinementChecks(engine, claims)) {
+      const initial = this.#checkInitialStates(check);
+      if (this.isStopped) return;
+      yield;
+      const step = refinedSteps?.get(check.claim);
+      const found = initial ?? (step && check.explain(pathOfStep(engine, this.#search.path(step.from), step.branch)));
+      if (found === undefined) this.outcomes.delete(check.claim);
+      else this.outcomes.set(check.claim, "status" in found ? found : this.#addFault(check.claim, found));
     }
-    if (check.fault !== undefined) {
-      const { kind, name } = claimOf(claim, engine.model);
-      this.faults.push(faultIn(engine, check.fault.fault, `${kind} ${name}`, check.fault.path));
-      this.outcomes.set(claim, { status: "undecided", reason: "its evaluation ended in an error" });
-    } else if (check.found !== undefined) this.outcomes.set(claim, check.found);
-    else this.outcomes.delete(claim);
   }
 
-  /** The engine cannot pause among the initial states, so this calls `stop` itself. */
-  #checkInitialStates(check: RefinementCheck<S>): void {
+  #addFault(claim: number, { fault, path }: FoundError<S>): Outcome {
+    const { kind, name } = claimOf(claim, this.#engine.model);
+    this.faults.push(faultIn(this.#engine, fault, `${kind} ${name}`, path));
+    return { status: "undecided", reason: "its evaluation ended in an error" };
+  }
+
+  /** Returns the first violation, else an error. The engine cannot pause here, so this calls `stop` itself. */
+  #checkInitialStates(check: RefinementCheck<S>): Outcome | FoundError<S> | undefined {
+    let found: Outcome | FoundError<S> | undefined;
     let branch = 0;
     this.#engine.system.initial({
       state: (state) => {
-        const start = { state, branch };
-        check.checkInitial(NO_KEY, () => [start]);
+        if (!check.isInitial(state)) found = check.explain([{ state, branch }]);
         branch += 1;
         this.isStopped ||= branch % NODES_PER_SLICE === 0 && this.#stop();
-        return check.found === undefined && !this.isStopped;
+        return (found === undefined || "fault" in found) && !this.isStopped;
       },
       fault: () => branch++ >= 0,
     });
+    return found;
   }
 }
 

@@ -94,11 +94,8 @@ export interface CompiledModel {
   statePredicates?(atoms: readonly Atom[]): CompiledStatePredicates;
   /** Compiles predicates of steps. */
   stepPredicates?(atoms: readonly Atom[]): CompiledStepPredicates;
-  /**
-   * Compiles the view of a state in terms of a refined spec. `withErrors`: a part that cannot be evaluated is a value
-   * of its own, and not an error of the whole view.
-   */
-  view?(parts: readonly ViewPart[], withErrors?: boolean): CompiledView;
+  /** Compiles the view of a state: the values of some expressions. An error is a value of its own. */
+  view?(parts: readonly ViewPart[]): CompiledView;
   /** Compiles a refinement mapping and the steps of the abstract spec. */
   mappedSteps?(refined: RefinedSpec): CompiledMappedSteps;
 }
@@ -163,7 +160,7 @@ export interface EmittedStatePredicates extends Pick<EmittedFunctions, "expand" 
 
 export type Instances = Pick<EmittedStatePredicates, "actor" | "actors">;
 
-/** A spec compiled to evaluate a refinement mapping. */
+/** A spec compiled to evaluate a view. */
 export interface CompiledView {
   /**
    * Does not call `HostFunctions.verdict`.
@@ -174,13 +171,9 @@ export interface CompiledView {
 }
 
 export interface EmittedView extends Pick<EmittedFunctions, "expand" | "end" | "heap"> {
-  /**
-   * `view(state) → number`: the number of the mapped state. Equal mapped states have equal numbers, which are not
-   * zero. 0 stands for an error.
-   */
+  /** `view(state) → number`: the number of the view, the same for equal ones. */
   readonly view: Callee;
-  /** Present if errors are values. */
-  readonly instances: Instances | undefined;
+  readonly instances: Instances;
 }
 
 /** A refinement mapping and the steps of the abstract spec. */

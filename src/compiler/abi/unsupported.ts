@@ -30,30 +30,3 @@ export function withSpan<T>(span: Span, body: () => T): T {
     throw error;
   }
 }
-
-/**
- * Compiles all of `all`, or if that is unsupported, those that are supported one by one. `take` throws `Unsupported`
- * for an unsupported one. Returns undefined if nothing can be compiled.
- */
-export function compileSupported<K, T>(
-  all: readonly K[],
-  compileOne: (one: K) => unknown,
-  compileAll: (subset: readonly K[]) => T,
-): T | undefined {
-  if (all.length === 0) return undefined;
-  const result = ifSupported(() => compileAll(all));
-  if (result !== undefined) return result.value;
-  const supported = all.filter((one) => ifSupported(() => compileOne(one)) !== undefined);
-  return supported.length === 0 || supported.length === all.length
-    ? undefined
-    : ifSupported(() => compileAll(supported))?.value;
-}
-
-function ifSupported<T>(body: () => T): { readonly value: T } | undefined {
-  try {
-    return { value: body() };
-  } catch (error) {
-    if (error instanceof Unsupported) return undefined;
-    throw error;
-  }
-}

@@ -40,13 +40,6 @@ export function refinementOf(
   return {
     engine,
     spec: { abstract, parts, program: abstractProgram },
-    parts: parts.flatMap(({ value, parameter, process }) => {
-      if (parameter === undefined || process === undefined) return [{ expr: value, names: [] }];
-      return membersOf(process, abstractProgram).map((member) => ({
-        expr: value,
-        names: [{ binding: parameter, value: member }],
-      }));
-    }),
     outsideType: ({ kind, span }) => {
       if (kind !== "range") return undefined;
       const at = parts.findIndex((part) => typeCheckedSpans(part.value).some((each) => each === span));

@@ -1,5 +1,4 @@
 import type { CompiledStatePredicates } from "../../compiler/abi/abi.js";
-import { Unsupported } from "../../compiler/abi/unsupported.js";
 import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
 import { GraphBlock } from "./batch.js";
 import { BLOCK, BRANCHES, type GraphCode, TRUTH_AREAS } from "./batch-code.js";
@@ -65,7 +64,7 @@ export class GraphBuilder {
     model: CompiledStatePredicates,
     actorsOf: (state: number) => readonly number[],
   ) {
-    if (retained.steps > MAX_STEPS) throw new Unsupported("a state graph of more than 2^32 steps", undefined);
+    if (retained.steps > MAX_STEPS) throw new RangeError("no memory left");
     this.#retained = retained;
     this.#model = model;
     this.#actorsOf = actorsOf;

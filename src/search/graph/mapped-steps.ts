@@ -24,7 +24,7 @@ interface MappedStepsCode extends PlannedCode {
   readonly steps: number;
 }
 
-function mappedStepsCode(
+export function mappedStepsCode(
   model: CompiledMappedSteps,
   words: number,
   base: number,

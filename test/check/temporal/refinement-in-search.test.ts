@@ -1,12 +1,10 @@
 import { expect, test } from "vitest";
-import { CompiledSearch } from "../../../src/check/compiled-search.js";
+import { chooseEngine } from "../../../src/check/choose-engine.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
-import { withSupportedRefinements } from "../../../src/check/temporal/searched-refinements.js";
-import { compileModel } from "../../../src/compiler/compile.js";
 import { inTimeSlices } from "../../../src/engine/time-slices.js";
 import { check, compile } from "../../../src/index.js";
 import { interpret } from "../../../src/interpreter/engine.js";
-import { programOf } from "../../../src/interpreter/semantics/program.js";
+import type { State } from "../../../src/interpreter/semantics/state.js";
 import { readerFor, textOf } from "../../support/models.js";
 
 const FILE = "specs/bakery_distributed.steps";
@@ -47,23 +45,15 @@ refines Whole from "whole.steps"`;
   const { model } = compile(text, { read: () => whole });
   if (model === undefined) throw new Error("it does not compile");
   const engine = interpret(model, []);
-  const search = withSupportedRefinements(
-    engine,
-    [0],
-    () => {},
-    (refined) => {
-      const refinements = refined.map(({ spec }) => spec);
-      const options = { continueAfterViolation: false, refinements: refined.map(({ claim }) => claim) };
-      return new CompiledSearch(engine, compileModel(programOf(model), [], { refinements }), options);
-    },
-  );
+  const limits = { continueAfterViolation: false, selected: [0] };
+  const { search } = chooseEngine<State>({})(engine, limits, [], false);
   await inTimeSlices(search, () => {});
   const options = { stop: () => true, early: undefined, progress: () => {} };
   const stopped = await checkTemporalClaims(engine, search, [0], options);
   expect([stopped.cut, stopped.outcomes.get(0)?.status]).toEqual(["stopped", "undecided"]);
 });
 
-test("the search checks a refinement beside one that compiled code does not support", async () => {
+test("compiled code checks a mapping whose type is wider than that of the abstract variable", async () => {
   const read = (name: string): string => `spec ${name === "one.steps" ? "One" : "Two"}
 var s: 0..9 = 0
 action Go { when s < 5  s := s + 1 }`;
@@ -81,9 +71,20 @@ refines Two from "two.steps" with { s = n + 0 * n }`;
   expect(claims.find(({ name }) => name === "One")).toMatchObject({ status: "fails" });
   expect(counts.states).toBeLessThan(100);
   const whole = await check(model, { continue: true });
+  expect(whole.engine.name).toBe("generated");
   expect(whole.claims.map(({ name, status }) => [name, status])).toEqual([
     ["deadlock", "fails"],
     ["One", "fails"],
     ["Two", "fails"],
   ]);
+});
+
+test.each([0, 5])("a variable of the same name leaves the abstract type, from %i on", async (first) => {
+  const read = (): string => "spec Narrow var s: 0..3 = any action Go { s := (s + 1) mod 4 }";
+  const text = `spec Wide var s: 0..7 = ${first} action Go { s := (s + 1) mod 8 } refines Narrow from "narrow.steps"`;
+  const { model } = compile(text, { read });
+  if (model === undefined) throw new Error("it does not compile");
+  const [compiled, reference] = [await check(model), await check(model, { engine: "reference" })];
+  expect([compiled.engine.name, compiled.claims[1]?.trace?.states.length]).toEqual(["generated", first === 0 ? 5 : 1]);
+  expect([compiled.claims, compiled.counts]).toEqual([reference.claims, reference.counts]);
 });

@@ -121,23 +121,7 @@ always possible Full: clock[0] == 3 and not enabled Tick(0)`);
   expect(result.engine).toEqual({ name: engine, refused: undefined });
 });
 
-test("what the reference engine explores once more is told", async () => {
-  const { model } = compile(`spec Count
-var n: 0..3 = 0
-action Up { when n < 3  n := n + 1 }
-done when true
-step invariant Grows: n' >= n
-property Rises: always n' >= n
-property Ends: eventually always n == n`);
-  if (model === undefined) throw new Error("it does not compile");
-  const interpreted = async (options: CheckOptions) => (await checkModel(model, options)).engine.interpreted;
-  expect(await interpreted({})).toBeUndefined();
-  expect(await interpreted({ claims: ["Grows", "Ends"] })).toBeUndefined();
-  expect(await interpreted({ maxDepth: 2 })).toBeUndefined();
-  expect(await interpreted({ engine: "reference" })).toBeUndefined();
-});
-
-test("where generated code does not take a claim it takes the others", async () => {
+test("the interpreter runs the whole check if a selected claim is unsupported", async () => {
   // A function on more keys than a set may have members; nobody asks for it.
   const wide = (n: string): string => `(m < 9 or [j in 0..999, k in 0..1000: k][0, ${n}] == 3)`;
   const { model } = compile(`spec Count
@@ -165,9 +149,13 @@ always possible WideTop: n == 3 and ${wide("n")}`);
     ["Top", "holds", undefined],
     ["WideTop", "holds", undefined],
   ]);
-  const interpreted = ["WideEnd", "WideSteps", "WideTop"];
-  expect(result.engine).toEqual({ name: "generated", refused: undefined, interpreted });
-  expect(found(await checkModel(model, { engine: "reference" }))).toEqual(found(result));
+  expect(result.engine).toEqual({ name: "reference", refused: "a function with more than a million keys" });
+  for (const claim of ["Ends", "WideEnd", "WideSteps", "WideTop"]) {
+    const { engine } = await checkModel(model, { claims: [claim] });
+    expect(engine.name).toBe(claim === "Ends" ? "generated" : "reference");
+  }
+  for (const options of [{ engine: "generated" }, { keeper: { due: () => true, keep: () => {} } }] as const)
+    expect(found(await checkModel(model, options))).toEqual(found(result));
 });
 
 describe("a limit leaves step invariants open, unless a step within it breaks them, with the", () => {

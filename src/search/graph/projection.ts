@@ -19,11 +19,11 @@ import {
 } from "./batch-code.js";
 
 /*
- * Compiled code that computes the mapped states of a block of states, and of their successors. It exports `expand` and
- * `rehash` as in batch-code.ts, and:
+ * Compiled code that computes the views of a block of states, and of their successors. A view consists of the values
+ * of some expressions. The code exports `expand` and `rehash` as in batch-code.ts, and:
  *
- *   compare(count) → changes   writes the mapped state of each of the first `count` states and of each target. Writes
- *                              the indices of branches along which the mapped state changes, and returns their number.
+ *   compare(count) → changes   writes the view of each of the first `count` states and of each target. Writes
+ *                              the indices of branches along which the view changes, and returns their number.
  *                              A change that occurred not long before is left out
  */
 
@@ -32,29 +32,25 @@ const CHANGES = 1 << 14;
 const CHANGE_BYTES = 16;
 const FACTOR = 0x9e37_79b1;
 
-export interface RefinementViewCode extends PlannedCode {
-  /** Addresses of words: the mapped state of each state, that of each target, and the indices of branches. */
+export interface ProjectionCode extends PlannedCode {
+  /** Addresses of words: the view of each state, that of each target, and the indices of branches. */
   readonly states: number;
   readonly targets: number;
   readonly changed: number;
-  /** Number of actors, if transitions are distinguished. */
   readonly actors: number;
 }
 
-interface Tables extends Pick<RefinementViewCode, "states" | "targets" | "changed"> {
+interface Tables extends Pick<ProjectionCode, "states" | "targets" | "changed"> {
   readonly changes: number;
-  /** True if changes by different transitions are different. */
-  readonly hasTransitions: boolean;
 }
 
 /** Compiles the code for a block. Parameters and errors are those of `graphCode`. */
-export function refinementViewCode(
+function projectionCode(
   model: CompiledView,
   { words, branches }: BlockSize,
   base: number,
   most: number | undefined,
-  hasTransitions = false,
-): RefinementViewCode {
+): ProjectionCode {
   const plan = planOf(words, branches, base);
   const { module, emit, host } = blockModule(most);
   const written = model.write({ module, host, base: plan.end });
@@ -62,12 +58,12 @@ export function refinementViewCode(
   const targets = states + 4 * BLOCK;
   const changed = targets + 4 * branches;
   const changes = changed + 4 * branches;
-  writeEmit(emit.code, hasTransitions ? written.instances : undefined, plan);
+  writeEmit(emit.code, written.instances, plan);
   writeExpand(module.function({ parameters: ["i32"], results: ["i32"] }, "expand"), written.expand, plan);
   const compare = module.function({ parameters: ["i32"], results: ["i32"] }, "compare");
-  writeCompareViews(compare.code, written, { states, targets, changed, changes, hasTransitions }, plan);
+  writeCompareViews(compare.code, written, { states, targets, changed, changes }, plan);
   if (written.heap !== undefined) module.export("rehash", written.heap.rehash);
-  const actors = written.instances?.actors ?? 1;
+  const actors = written.instances.actors;
   const end = changes + CHANGES * CHANGE_BYTES;
   return { plan, code: module.encode(), states, targets, changed, actors, end, hasHeap: written.heap !== undefined };
 }
@@ -89,12 +85,11 @@ function writeCompareViews(code: Code<["i32"]>, { view }: EmittedView, tables: T
       code.get(branch).get(end).op("i32.ge_u").brIf(done);
       code.get(branch).memory("i32.load").i32(2).op("i32.shl");
       code.memory("i32.load", tables.targets - 4).set(after);
-      if (tables.hasTransitions) code.get(branch).memory("i32.load", 4).set(transition);
+      code.get(branch).memory("i32.load", 4).set(transition);
       code.add(branch, BRANCH);
-      // 0 is an error, and an error is never left out.
-      code.get(before).get(after).op("i32.eq").get(before).i32(0).op("i32.ne", "i32.and").brIf(again);
+      code.get(before).get(after).op("i32.eq").brIf(again);
       code.get(before).i32(FACTOR).op("i32.mul").get(after).op("i32.xor").i32(FACTOR).op("i32.mul");
-      if (tables.hasTransitions) code.get(transition).op("i32.xor").i32(FACTOR).op("i32.mul");
+      code.get(transition).op("i32.xor").i32(FACTOR).op("i32.mul");
       code
         .i32(32 - Math.log2(CHANGES))
         .op("i32.shr_u")
@@ -104,7 +99,7 @@ function writeCompareViews(code: Code<["i32"]>, { view }: EmittedView, tables: T
       const change = [before, after, transition].map((local, word) => ({ local, cell: tables.changes + 4 * word }));
       code.i32(1);
       for (const { local, cell } of change) code.get(entry).memory("i32.load", cell).get(local).op("i32.eq", "i32.and");
-      code.get(before).i32(0).op("i32.ne", "i32.and").get(after).i32(0).op("i32.ne", "i32.and").brIf(again);
+      code.brIf(again);
       for (const { local, cell } of change) code.get(entry).get(local).memory("i32.store", cell);
       code
         .get(next)
@@ -121,11 +116,11 @@ function writeCompareViews(code: Code<["i32"]>, { view }: EmittedView, tables: T
 }
 
 /**
- * Computes the mapped states of the states that a search expanded, and their changes along the steps, one state after
+ * Computes the views of the states that a search expanded, and their changes along the steps, one state after
  * another.
  */
-export class RefinementView {
-  /** The mapped state of each state, by its number in the current heap. */
+export class Projection {
+  /** The view of each state, by its number in the current heap. */
   readonly #views: Uint32Array;
   /** Number of the current heap. Another heap may give the same numbers again. */
   #heaps = 0;
@@ -133,23 +128,17 @@ export class RefinementView {
   readonly #model: CompiledView;
   /** Called for each change, for some more than once. False ends the enumeration. */
   readonly #onChange: (change: ViewChange) => boolean;
-  /** If changes by different transitions are distinguished: the mapped states of states without steps. */
-  readonly stuck: Set<number> | undefined;
-  #block: Block<RefinementViewCode>;
+  /** The views of states without steps. */
+  readonly stuck = new Set<number>();
+  #block: Block<ProjectionCode>;
   #processed = 0;
   #ended = false;
 
   /** @throws Unsupported; RangeError if there is no memory */
-  constructor(
-    retained: RetainedStates,
-    model: CompiledView,
-    onChange: (change: ViewChange) => boolean,
-    hasTransitions = false,
-  ) {
+  constructor(retained: RetainedStates, model: CompiledView, onChange: (change: ViewChange) => boolean) {
     this.#retained = retained;
     this.#model = model;
     this.#onChange = onChange;
-    this.stuck = hasTransitions ? new Set() : undefined;
     this.#views = new Uint32Array(retained.expanded);
     this.#block = this.#createBlock(BRANCHES);
   }
@@ -167,14 +156,9 @@ export class RefinementView {
     return this.#ended ? 0 : this.#retained.expanded - this.#processed;
   }
 
-  /** Returns the mapped state of a state, or undefined while it is not known. */
-  mappedStateOf(state: number): number | undefined {
+  /** Returns the view of a state, or undefined while it is not known. */
+  viewOf(state: number): number | undefined {
     return state < this.#processed ? this.#uniqueNumber(this.#views[state] ?? 0) : undefined;
-  }
-
-  /** True if there was no room for more interned values. */
-  get isFull(): boolean {
-    return this.#block.isFull;
   }
 
   /** Processes up to `blocks` blocks of states. Returns false at the end. */
@@ -197,7 +181,7 @@ export class RefinementView {
     const first = this.#processed;
     this.#views.set(this.#words(block.code.states, done), first);
     this.#processed += done;
-    if (this.stuck !== undefined) this.#addStuck(this.stuck, first, done);
+    this.#addStuck(first, done);
     for (let at = 0; at < changes && !this.#ended; at++)
       this.#reportChanges(first, done, block.views.get(block.code.changed + 4 * at));
     if (block.code.hasHeap) block.call("rehash");
@@ -210,36 +194,32 @@ export class RefinementView {
     const after = views.get(code.targets + 4 * (target - 1));
     const from = first + state;
     const before = this.#uniqueNumber(this.#views[from] ?? 0);
-    const step = this.stuck && views.get(plan.out + BRANCH * index + 4) >>> 0;
-    const taken = step === undefined ? {} : { transition: Math.floor(step / code.actors), actor: step % code.actors };
+    const step = views.get(plan.out + BRANCH * index + 4) >>> 0;
+    const taken = { transition: Math.floor(step / code.actors), actor: step % code.actors };
     if (!this.#onChange({ from, branch, before, after: this.#uniqueNumber(after), ...taken })) this.#ended = true;
   }
 
-  #addStuck(stuck: Set<number>, first: number, done: number): void {
+  #addStuck(first: number, done: number): void {
     let before = 0;
     for (const [at, end] of this.#words(this.#block.plan.ends, done).entries()) {
-      if (end === before) stuck.add(this.#uniqueNumber(this.#views[first + at] ?? 0));
+      if (end === before) this.stuck.add(this.#uniqueNumber(this.#views[first + at] ?? 0));
       before = end;
     }
   }
 
   /** Returns a number that is unique among all heaps. */
-  #uniqueNumber(mapped: number): number {
-    return mapped === 0 ? 0 : mapped + 2 ** 32 * this.#heaps;
+  #uniqueNumber(view: number): number {
+    return view + 2 ** 32 * this.#heaps;
   }
 
   #words(address: number, count: number): Int32Array {
     return this.#block.views.words.subarray(address >>> 2, (address >>> 2) + count);
   }
 
-  #createBlock(branches: number): Block<RefinementViewCode> {
+  #createBlock(branches: number): Block<ProjectionCode> {
     return new Block(
       this.#retained,
-      loadBlock(
-        this.#retained,
-        (size, base, most) => refinementViewCode(this.#model, size, base, most, this.stuck !== undefined),
-        branches,
-      ),
+      loadBlock(this.#retained, (size, base, most) => projectionCode(this.#model, size, base, most), branches),
     );
   }
 }

@@ -1,0 +1,87 @@
+import type { CompiledModel } from "../compiler/abi/abi.js";
+import { asUnsupported } from "../compiler/abi/unsupported.js";
+import { compileModel } from "../compiler/compile.js";
+import type { Engine } from "../engine/engine.js";
+import { programOf } from "../interpreter/semantics/program.js";
+import { blockModule, graphCode } from "../search/graph/batch-code.js";
+import { mappedStepsCode } from "../search/graph/mapped-steps.js";
+import { predicateTableCode } from "../search/graph/step-predicates.js";
+import { present } from "../values/value.js";
+import type { CheckOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
+import { CompiledSearch } from "./compiled-search.js";
+import { ReferenceSearch } from "./reference-search.js";
+import { graphClaims } from "./select-claims.js";
+import { requestedPredicates } from "./temporal/compiled-graph.js";
+import { refinementChecks } from "./temporal/refinement.js";
+
+/*
+ * One engine runs a whole check. Everything that the selected claims need is compiled before the search. If a part of
+ * it is unsupported, the reference interpreter runs the check.
+ */
+
+export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
+  if (options.engine === "reference") return startReference;
+  const { memory, resident, available, disk, threads } = options;
+  const resources = { memory, resident, available, disk, threads, workers: threads ? options.workers : 1 };
+  const isRequired = options.engine === "generated" || options.keeper !== undefined || options.from !== undefined;
+  const isProfiled = options.onProfile !== undefined;
+  return (engine, limits, claims, isReduced) => {
+    const program = programOf(engine.model);
+    try {
+      const refined = refinementChecks(engine, limits.selected);
+      const refinements = refined.map(({ mapping }) => mapping.spec);
+      const compiled = compileModel(program, claims, { isProfiled, isReduced, refinements });
+      const onGraph = graphClaims(engine.model, limits.selected);
+      if (onGraph.length > 0) requireGraphCode(engine, compiled, onGraph);
+      const search = new CompiledSearch(engine, compiled, {
+        ...limits,
+        ...resources,
+        retainStates: onGraph.length > 0,
+        refinements: refined.map(({ claim }) => claim),
+      });
+      return { search, engine: { name: "generated", refused: undefined } };
+    } catch (error) {
+      const refused = asUnsupported(error);
+      if (refused === undefined) throw error;
+      // These options refuse an unsupported spec, but not an unsupported claim about steps or behaviours.
+      const ofStates = [...engine.invariants, ...engine.reachables];
+      if (isRequired && !isSupported(() => compileModel(program, ofStates, { isReduced }))) throw refused;
+      return { ...startReference(engine, limits), engine: { name: "reference", refused: refused.construct } };
+    }
+  };
+}
+
+export function startReference<S>(engine: Engine<S>, limits: SearchOptions): StartedSearch<S> {
+  const search = new ReferenceSearch(engine, limits.selected, limits);
+  return { search, engine: { name: "reference", refused: undefined } };
+}
+
+/** Compiles the code that claims need on the state graph. Throws if it is unsupported. */
+function requireGraphCode<S>(engine: Engine<S>, compiled: CompiledModel, claims: readonly number[]): void {
+  const semantics = engine.temporal();
+  const requested = claims.flatMap((claim) => requestedPredicates(claim, engine, semantics));
+  const atomsOf = (kind: string) => requested.flatMap(({ atom, about }) => (about === kind ? [atom] : []));
+  const [ofStates, ofSteps] = [[...atomsOf("state"), ...semantics.fairness.conditions], atomsOf("step")];
+  const size = { words: compiled.words, branches: 1, steps: 1, predicates: ofSteps.length };
+  const modules = [graphCode(present(compiled.statePredicates?.(ofStates)), size, 0, undefined).code];
+  if (ofSteps.length > 0)
+    modules.push(predicateTableCode(present(compiled.stepPredicates?.(ofSteps)), size, 0, undefined).code);
+  for (const { isFair, mapping } of refinementChecks(engine, claims)) {
+    if (!isFair) continue;
+    modules.push(mappedStepsCode(present(compiled.mappedSteps?.(mapping.spec)), size.words, 0, undefined).code);
+  }
+  for (const code of modules) new WebAssembly.Module(code);
+}
+
+function isSupported(compile: () => CompiledModel): boolean {
+  try {
+    const { module, emit, host } = blockModule(undefined);
+    emit.code.i32(0);
+    compile().write({ module, host, base: 0 });
+    new WebAssembly.Module(module.encode());
+    return true;
+  } catch (error) {
+    if (asUnsupported(error) === undefined) throw error;
+    return false;
+  }
+}

@@ -1,0 +1,45 @@
+import type { Engine } from "../engine/engine.js";
+import type { TemporalSemantics } from "../engine/temporal.js";
+import { Exploration } from "../liveness/explore.js";
+import { BreadthFirst, type BreadthOptions } from "../search/breadth-first.js";
+import type { FoundStep } from "../search/verdicts.js";
+import type { GraphWithPredicates, SearchResult } from "./outcome/search-result.js";
+import { InterpretedPredicates } from "./temporal/interpreted-predicates.js";
+import { type RefinementCheck, refinementChecks } from "./temporal/refinement.js";
+
+/** The search of the reference interpreter, with refinements and the state graph. */
+export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<S> {
+  readonly isInterpreted = true;
+  readonly refinedSteps: Map<number, FoundStep<number> | undefined>;
+  readonly #engine: Engine<S>;
+  readonly #options: BreadthOptions;
+  readonly #refinements: readonly RefinementCheck<S>[];
+
+  /** @param selected indices into `Model.claims` */
+  constructor(engine: Engine<S>, selected: readonly number[], options: BreadthOptions) {
+    super(engine.system, options);
+    this.#engine = engine;
+    this.#options = options;
+    this.#refinements = refinementChecks(engine, selected);
+    this.refinedSteps = new Map(this.#refinements.map(({ claim }) => [claim, undefined]));
+  }
+
+  override checkStep(before: S, after: S, from: number, branch: number): void {
+    for (const refinement of this.#refinements) {
+      if (this.refinedSteps.get(refinement.claim) !== undefined || refinement.isStep(before, after)) continue;
+      this.refinedSteps.set(refinement.claim, { from, branch });
+      this.verdicts.failed = true;
+    }
+    super.checkStep(before, after, from, branch);
+  }
+
+  buildGraph(
+    _claims: readonly number[],
+    semantics: TemporalSemantics<S>,
+    stop: (() => boolean) | undefined,
+  ): GraphWithPredicates<S> {
+    const options = { ...this.#options, stop };
+    const graph = new Exploration(this.#engine.system, (state, visit) => semantics.steps(state, visit), options);
+    return { graph, predicates: new InterpretedPredicates(semantics, graph) };
+  }
+}
