@@ -1,7 +1,7 @@
 import type { Diagnostic } from "./diagnostic.js";
 import { examineConstants } from "./interpreter/semantics/program.js";
 import { isStackOverflow } from "./limits.js";
-import { type Choice, type Chosen, chooseModel } from "./model/choose-model.js";
+import { type Chosen, chooseModel, type ModelChoice } from "./model/choose-model.js";
 import { noClaims } from "./model/errors/claims.js";
 import { inferTypes } from "./model/infer-types.js";
 import type { Model } from "./model/ir.js";
@@ -16,7 +16,7 @@ import { stackTooSmall } from "./syntax/errors.js";
 import { parse } from "./syntax/parse.js";
 import { scan } from "./syntax/tokens.js";
 
-export interface CompileOptions extends Choice {
+export interface CompileOptions extends ModelChoice {
   readonly name?: string;
   /**
    * Returns the text of the file that a `refines` names, relative to this spec. Throws an `Error` with the reason if
@@ -84,7 +84,7 @@ export function compileTree(spec: Spec, file: Source, options: CompileOptions = 
 }
 
 /** Compiles a spec whose names and types are known. */
-export function compileExamined(examined: Examined, file: Source, options: Choice): Compilation {
+export function compileExamined(examined: Examined, file: Source, options: ModelChoice): Compilation {
   return treeCompiler(examined.spec, file, undefined, examined)(options);
 }
 

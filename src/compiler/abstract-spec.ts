@@ -117,7 +117,7 @@ function writeMap(
     code.i32(1).op("return");
   });
   if (context.heap.functions !== undefined) discardAll(f);
-  code.get(f.faulted).i32(FAULT).op("i32.add");
+  code.get(f.faultLocation).i32(FAULT).op("i32.add");
   return defined;
 }
 

@@ -1,19 +1,17 @@
 import type { RefinedSpec } from "../engine/temporal.js";
 import type { Binding, Expr, Type } from "../model/ir.js";
-import { valuesOf } from "../values/domain.js";
-import { present, same, type Value } from "../values/value.js";
+import { present, type Value } from "../values/value.js";
 import { FAULT, STEP_INVARIANT } from "./abi/abi.js";
 import { withSpan } from "./abi/unsupported.js";
 import type { AbstractSpec } from "./abstract-spec.js";
 import { FunctionContext } from "./context/function-context.js";
 import type { ModuleContext } from "./context/module-context.js";
-import { variablePlace } from "./expressions/access.js";
+import { memberPlace } from "./expressions/access.js";
 import { evaluate } from "./expressions/expressions.js";
-import { rowOf } from "./layout/value-encoding.js";
 import { writeRefinedStep } from "./refinement.js";
 import { unpackState } from "./steps/pack-states.js";
 import { discardAll } from "./values/heap-nodes.js";
-import { element, read } from "./values/places.js";
+import { read } from "./values/places.js";
 import type { Code, Local } from "./wasm/function-builder.js";
 import type { DefinedFunction } from "./wasm/module-builder.js";
 
@@ -53,50 +51,40 @@ export interface ClaimIndices {
 export function writeCheckState(claimIndices: ClaimIndices, evaluation: EvaluationContext): DefinedFunction {
   const { context, undecided } = evaluation;
   const claims = [...claimIndices.invariants, ...claimIndices.reachables];
-  const truths = claims.map((claim) => writeTruth(present(present(context.model.claims[claim]).predicate), evaluation));
+  const predicates = claims.map((claim) =>
+    writeTruth(present(present(context.model.claims[claim]).predicate), evaluation),
+  );
   const constraints = context.model.constraints.map(({ predicate }) => writeTruth(predicate, evaluation));
   const defined = context.function(["i32", "i32"], ["i32"]);
   const { code } = defined;
   const [state, number] = code.parameters;
   const f = new FunctionContext(context, code, undefined);
-  unpackState(present(state), evaluation.frame, f);
+  unpackState(state, evaluation.frame, f);
   const found = code.local("i32");
-  const inside = code.local("i32");
+  const isInside = code.local("i32");
   const report = (kind: number, index: number): void => {
-    code.i32(kind).i32(index).get(found).get(present(number)).call(context.host.verdict);
+    code.i32(kind).i32(index).get(found).get(number).call(context.host.verdict);
   };
-  truths.forEach((each, at) => {
-    const invariant = at < claimIndices.invariants.length;
-    code
-      .i32(undecided + at)
-      .memory("i32.load8_u")
-      .if("none", () => {
-        code
-          .call(each)
-          .tee(found)
-          .i32(invariant ? 1 : 0)
-          .op("i32.ne");
-        code.if("none", () => report(invariant ? 0 : 1, invariant ? at : at - claimIndices.invariants.length));
-      });
+  predicates.forEach((each, at) => {
+    const isInvariant = at < claimIndices.invariants.length;
+    const [kind, index, usual] = isInvariant ? [0, at, 1] : [1, at - claimIndices.invariants.length, 0];
+    code.i32(undecided + at).memory("i32.load8_u");
+    code.if("none", () => {
+      code.call(each).tee(found).i32(usual).op("i32.ne");
+      code.if("none", () => report(kind, index));
+    });
   });
-  code.i32(1).set(inside);
+  code.i32(1).set(isInside);
   constraints.forEach((each, at) => {
-    code
-      .call(each)
-      .tee(found)
-      .i32(1)
-      .op("i32.ne")
-      .if("none", () => {
-        countExcluded(evaluation.excluded + 8 * at, present(number), code);
-        code
-          .get(found)
-          .i32(FAULT)
-          .op("i32.ge_u")
-          .if("none", () => report(2, at));
-        code.i32(0).set(inside);
-      });
+    code.call(each).tee(found).i32(1).op("i32.ne");
+    code.if("none", () => {
+      countExcluded(evaluation.excluded + 8 * at, number, code);
+      code.get(found).i32(FAULT).op("i32.ge_u");
+      code.if("none", () => report(2, at));
+      code.i32(0).set(isInside);
+    });
   });
-  code.get(inside);
+  code.get(isInside);
   return defined;
 }
 
@@ -111,7 +99,7 @@ export function writeCheckStep(
   if (stepInvariants.length + refinements.length === 0) return undefined;
   const next = context.allocate(context.frames.bytes);
   const frame = context.frames.at(0);
-  const truths = stepInvariants.map((claim) =>
+  const predicates = stepInvariants.map((claim) =>
     writeTruth(present(present(context.model.claims[claim]).predicate), { context, frame, next, counting }),
   );
   const refined = refinements.map((each) => writeRefinedStep(each, { frame, next }, context));
@@ -119,7 +107,7 @@ export function writeCheckStep(
   const { code } = defined;
   new FunctionContext(context, code, undefined).copyState(code.parameters[0], next);
   const found = code.local("i32");
-  for (const [index, truth] of [...truths, ...refined.map((each) => each.truth)].entries()) {
+  for (const [index, truth] of [...predicates, ...refined.map((each) => each.truth)].entries()) {
     code.i32(undecided + invariants.length + reachables.length + index).memory("i32.load8_u");
     code.if("none", () => {
       code.call(truth).tee(found).i32(1).op("i32.ne");
@@ -153,7 +141,7 @@ export function writeTruth(
     code.op("return");
   });
   if (context.heap.functions !== undefined) discardAll(f);
-  code.get(f.faulted).i32(FAULT).op("i32.add");
+  code.get(f.faultLocation).i32(FAULT).op("i32.add");
   return defined;
 }
 
@@ -165,7 +153,7 @@ export function writeMayTerminate(evaluation: EvaluationContext): DefinedFunctio
   const defined = context.function(["i32"], ["i32"]);
   const { code } = defined;
   const f = new FunctionContext(context, code, undefined);
-  unpackState(present(code.parameters[0]), frame, f);
+  unpackState(code.parameters[0], frame, f);
   f.frame = frame;
   if (processes.length > 0) {
     code.i32(1);
@@ -183,15 +171,9 @@ export function writeMayTerminate(evaluation: EvaluationContext): DefinedFunctio
 function testAllDone(index: number, f: FunctionContext): void {
   const { code, context } = f;
   const { pc, labels } = present(context.model.processes[index]);
-  const place = variablePlace(pc, f);
   code.i32(1);
   for (const member of present(context.program.members[index])) {
-    const { type } = place;
-    if (member === undefined || type.kind !== "function") read(place, f);
-    else {
-      const at = valuesOf(type.key).findIndex((key) => same(key, member));
-      read(element(place, rowOf(type), at, f), f);
-    }
+    read(memberPlace(pc, member, f), f);
     code.i64(labels.length - 1).op("i64.eq", "i32.and");
   }
 }

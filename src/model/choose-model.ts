@@ -5,7 +5,7 @@ import type * as ast from "../syntax/ast.js";
 import { parseExpression } from "../syntax/parse.js";
 import { unknownModel } from "./errors/claims.js";
 
-export interface Choice {
+export interface ModelChoice {
   /** The name of the model. Undefined means the first one of the spec, if there is any. */
   readonly model?: string | undefined;
   /** Additional constants, as text of the language. They override those of the model. */
@@ -25,7 +25,7 @@ export interface Chosen {
  * Chooses the model of a spec. Additional constants become part of that model, so that the later phases check them like
  * any others. For a spec without models, they become a new one.
  */
-export function chooseModel(spec: ast.Spec, file: Source, choice: Choice): Chosen {
+export function chooseModel(spec: ast.Spec, file: Source, choice: ModelChoice): Chosen {
   const models = spec.declarations.filter((declaration) => declaration.kind === "model");
   const named = models.find((model) => model.name.text === choice.model);
   if (choice.model !== undefined && named === undefined) {

@@ -48,26 +48,26 @@ export function compileQueries(model: Model, texts: readonly string[]): Queries 
   const { spec, chosen } = model.tree;
   const { queries, source, errors } = parseQueries(model, texts);
   if (errors.length > 0) return { model: undefined, expressions: [], diagnostics: errors };
-  const kept = chosen && { ...chosen, expectations: [] };
+  const bare = chosen && { ...chosen, expectations: [] };
   const declarations = [
     ...spec.declarations.flatMap((declaration) =>
-      declaration === chosen ? [kept ?? chosen] : declarationsInCopy(declaration),
+      declaration === chosen ? [bare ?? chosen] : declarationsInCopy(declaration),
     ),
     ...queries.flatMap(({ declaration }) => (declaration === undefined ? [] : [declaration])),
   ];
   const resolved = resolveNames({ ...spec, declarations });
   const typed = inferTypes(resolved.resolved);
   const found = [...resolved.diagnostics, ...typed.diagnostics].filter(({ severity }) => severity === "error");
-  const lowered = found.length > 0 ? undefined : lowerToIr(typed.typed, kept, source);
+  const lowered = found.length > 0 ? undefined : lowerToIr(typed.typed, bare, source);
   if (lowered?.model === undefined) {
     const all = [...found, ...(lowered?.diagnostics ?? [])];
-    return { model: undefined, expressions: [], diagnostics: all.map((each) => relocated(each, queries)) };
+    return { model: undefined, expressions: [], diagnostics: all.map((each) => relocate(each, queries)) };
   }
   const { shows } = lowered.model;
   const expressions = shows.slice(shows.length - texts.length).flatMap(({ value }) => (value ? [value] : []));
-  const named = <T extends { readonly name: string }>(all: readonly T[]): readonly T[] =>
+  const trimNames = <T extends { readonly name: string }>(all: readonly T[]): readonly T[] =>
     all.map((each) => ({ ...each, name: each.name.trim() }));
-  const [claims, constraints] = [named(lowered.model.claims), named(lowered.model.constraints)];
+  const [claims, constraints] = [trimNames(lowered.model.claims), trimNames(lowered.model.constraints)];
   return { model: { ...lowered.model, claims, constraints, chosen: model.chosen }, expressions, diagnostics: [] };
 }
 
@@ -89,7 +89,7 @@ function parseQueries(model: Model, texts: readonly string[]) {
     const base = { kind: "show", doc: undefined, says: undefined } as const;
     const found: Query = { text: query, start, declaration: value && { ...base, name, value, span } };
     queries.push(found);
-    errors.push(...(parsed?.diagnostics ?? []).map((each) => relocated(each, [found])));
+    errors.push(...(parsed?.diagnostics ?? []).map((each) => relocate(each, [found])));
   }
   return { queries, errors, source: new Source(model.source.name, text) };
 }
@@ -125,19 +125,19 @@ function asDefinition(claim: ast.ClaimDeclaration | ast.ConstraintDeclaration): 
 }
 
 /** Moves a diagnostic from the text of all expressions to that of its own. */
-function relocated(diagnostic: Diagnostic, queries: readonly Query[]): Diagnostic {
+function relocate(diagnostic: Diagnostic, queries: readonly Query[]): Diagnostic {
   const { span } = diagnostic;
   const query = queries.findLast(({ start }) => span !== undefined && start <= span.start) ?? queries.at(-1);
   if (query === undefined) return diagnostic;
   const { start, text } = query;
-  const within = (at: number): number => Math.max(0, Math.min(text.length, at - start));
-  const moved = (place: Span): Span => ({ start: within(place.start), end: within(place.end) });
+  const clamp = (at: number): number => Math.max(0, Math.min(text.length, at - start));
+  const move = (position: Span): Span => ({ start: clamp(position.start), end: clamp(position.end) });
   const notes = diagnostic.notes.map(
-    ({ message, span: place }): Note =>
-      place !== undefined && place.start >= start && place.end <= start + text.length
-        ? { message, span: moved(place) }
+    ({ message, span: position }): Note =>
+      position !== undefined && position.start >= start && position.end <= start + text.length
+        ? { message, span: move(position) }
         : { message },
   );
   const message = diagnostic.message.replace(/^a `show`/, "an expression about a state");
-  return { ...diagnostic, message, source: new Source("expression", text), notes, ...(span && { span: moved(span) }) };
+  return { ...diagnostic, message, source: new Source("expression", text), notes, ...(span && { span: move(span) }) };
 }

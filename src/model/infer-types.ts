@@ -20,41 +20,41 @@ export function inferTypes(resolved: ResolvedSpec): {
   for (const sentence of t.labelTemplates) inferTemplate(t, sentence);
   t.runDeferred();
   for (const check of t.finalChecks) check();
-  return { typed: completed(t), diagnostics: t.diagnostics };
+  return { typed: toTypedSpec(t), diagnostics: t.diagnostics };
 }
 
 /** Substitutes all type variables, except the type parameters of definitions. */
-function completed(t: Inference): TypedSpec {
-  const whole = (type: Type): Type =>
+function toTypedSpec(t: Inference): TypedSpec {
+  const substitute = (type: Type): Type =>
     t.types.substitute(type, (unknown) => (t.generic.has(unknown.id) ? unknown : BOOL));
-  const each = <K>(map: ReadonlyMap<K, Type>): ReadonlyMap<K, Type> =>
-    new Map([...map].map(([key, type]) => [key, whole(type)]));
+  const substituteAll = <K>(map: ReadonlyMap<K, Type>): ReadonlyMap<K, Type> =>
+    new Map([...map].map(([key, type]) => [key, substitute(type)]));
   return {
     resolved: t.resolved,
-    typeOf: each(t.typeOf),
+    typeOf: substituteAll(t.typeOf),
     patternType: new Map(
-      [...each(t.patternType)].map(([pattern, type]) => [
+      [...substituteAll(t.patternType)].map(([pattern, type]) => [
         pattern,
         type.kind === "option" && pattern.kind !== "equal" ? type.of : type,
       ]),
     ),
-    bindingType: each(t.bindingType),
-    declaredType: each(t.declaredType),
+    bindingType: substituteAll(t.bindingType),
+    declaredType: substituteAll(t.declaredType),
     channelType: new Map(
       [...t.channelType].map(([channel, { key, message }]) => [
         channel,
-        { key: key === undefined ? undefined : whole(key), message: whole(message) },
+        { key: key === undefined ? undefined : substitute(key), message: substitute(message) },
       ]),
     ),
-    localType: each(t.localType),
+    localType: substituteAll(t.localType),
     signature: new Map(
       [...t.signature].map(([symbol, { parametric, parameters, result }]) => [
         symbol,
-        { parametric, parameters: parameters.map(whole), result: whole(result) },
+        { parametric, parameters: parameters.map(substitute), result: substitute(result) },
       ]),
     ),
-    instantiation: new Map([...t.instantiation].map(([use, chosen]) => [use, each(chosen)])),
-    variantFields: new Map([...t.variantFields].map(([variant, fields]) => [variant, fields.map(whole)])),
-    writtenType: each(t.writtenType),
+    instantiation: new Map([...t.instantiation].map(([use, chosen]) => [use, substituteAll(chosen)])),
+    variantFields: new Map([...t.variantFields].map(([variant, fields]) => [variant, fields.map(substitute)])),
+    writtenType: substituteAll(t.writtenType),
   };
 }

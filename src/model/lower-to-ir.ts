@@ -2,7 +2,7 @@ import type { Diagnostic } from "../diagnostic.js";
 import type { Source } from "../source.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
-import { isNoArithmetic } from "./errors/constants.js";
+import { isNonArithmeticBound } from "./errors/constants.js";
 import type * as ir from "./ir.js";
 import { checkBounds, reportConstantErrors } from "./lower/bounds.js";
 import { Context, numberOf } from "./lower/context.js";
@@ -45,13 +45,13 @@ export function lowerToIr(typed: TypedSpec, chosen: ast.ModelDeclaration | undef
 }
 
 /**
- * Returns the errors in the values of bounds, for a spec with other errors. A bound that is no arithmetic is not
+ * Returns the errors in the values of bounds, for a spec with other errors. A bound that is not arithmetic is not
  * reported: it may be a consequence of those.
  */
 export function boundErrors(typed: TypedSpec, chosen: ast.ModelDeclaration | undefined): readonly Diagnostic[] {
   const context = new Context(typed, valuesOf(typed, chosen));
   checkBounds(context);
-  return context.diagnostics.filter((diagnostic) => !isNoArithmetic(diagnostic));
+  return context.diagnostics.filter((diagnostic) => !isNonArithmeticBound(diagnostic));
 }
 
 function valuesOf(typed: TypedSpec, chosen: ast.ModelDeclaration | undefined): Map<ast.ConstDeclaration, ast.Expr> {
@@ -172,10 +172,10 @@ function lowerSteppers(declared: readonly ast.Declaration[], context: Context): 
     if (declaration.kind === "process") return [{ kind: "process", process: numberOf(declaration, context.processOf) }];
     return [];
   });
-  const losing = declarationsOf(declared, "channel").flatMap((declaration): ir.Stepper[] =>
+  const losses = declarationsOf(declared, "channel").flatMap((declaration): ir.Stepper[] =>
     declaration.lossy ? [{ kind: "lose", channel: numberOf(declaration, context.channelOf) }] : [],
   );
-  return [...steppers, ...losing];
+  return [...steppers, ...losses];
 }
 
 function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {

@@ -17,24 +17,24 @@ import { resolveNames } from "./resolve-names.js";
  */
 export function errorsInRepairedSpec({ spec, text }: RepairedSpec, source: Source): readonly Diagnostic[] {
   const { resolved, diagnostics } = resolveNames(spec);
-  const declaring = text.broken.map((piece) => source.slice(originalSpan(text, piece))).filter(declares);
+  const declaring = text.broken.map((piece) => source.slice(originalSpan(text, piece))).filter(mayDeclareNames);
   const claims = text.broken.filter((piece) =>
     /^\s*(\w+ )?(invariant|property|reachable|possible)\b/m.test(source.slice(originalSpan(text, piece))),
   );
-  const types = declaring.some(givesTypes) ? [] : inferTypes(resolved).diagnostics;
+  const types = declaring.some(mayDeclareTypes) ? [] : inferTypes(resolved).diagnostics;
   const guessedNames = new Set(declaring.flatMap((piece) => piece.match(/[\p{L}\p{M}\d_]+/gu) ?? []));
-  const meant = (span: Span): boolean => {
+  const isReliable = (span: Span): boolean => {
     const [name = ""] = /^[\p{L}\p{M}\d_]*/u.exec(text.text.slice(span.start, span.end)) ?? [];
     return !isInBrokenPiece(text, span) && !guessedNames.has(name);
   };
   return [...diagnostics, ...types]
-    .filter(({ severity, span }) => severity === "error" && span !== undefined && meant(span))
+    .filter(({ severity, span }) => severity === "error" && span !== undefined && isReliable(span))
     .filter((diagnostic) => (declaring.length === 0 && claims.length === 0) || !isUnknownName(diagnostic))
     .map((diagnostic) => inOriginal(text, diagnostic));
 }
 
 /** True if other declarations may take the type of a name from this one. */
-function givesTypes(piece: string): boolean {
+function mayDeclareTypes(piece: string): boolean {
   return /^\s*(spec|const|type|var|def|channel)\b/m.test(piece);
 }
 
@@ -44,6 +44,6 @@ function isUnknownName({ code }: Diagnostic): boolean {
 }
 
 /** False for an expression, and for a declaration whose names no other one uses. */
-function declares(piece: string): boolean {
+function mayDeclareNames(piece: string): boolean {
   return /^\s*(spec|const|type|var|def|process|channel|fair|strongly)\b/m.test(piece);
 }

@@ -1,11 +1,11 @@
-import type { Access, Binder, Block, Expr, Pattern, Statement, Template } from "./ir.js";
+import type { Access, Binder, Binding, Block, Expr, Pattern, Statement, Template } from "./ir.js";
 
 /** Returns another expression, or its argument unchanged. */
 export type Change = (expr: Expr) => Expr;
 
 /** Returns the expression with each expression directly inside it changed. Definitions are not entered. */
 export function withChildren(expr: Expr, change: Change): Expr {
-  const maybe = (part: Expr | undefined): Expr | undefined => part && change(part);
+  const changeOptional = (part: Expr | undefined): Expr | undefined => part && change(part);
   switch (expr.kind) {
     case "literal":
     case "constant":
@@ -88,9 +88,9 @@ export function withChildren(expr: Expr, change: Change): Expr {
         body: change(expr.body),
       };
     case "at":
-      return { ...expr, instance: maybe(expr.instance) };
+      return { ...expr, instance: changeOptional(expr.instance) };
     case "enabled":
-      return { ...expr, step: { ...expr.step, arguments: expr.step.arguments.map(maybe) } };
+      return { ...expr, step: { ...expr.step, arguments: expr.step.arguments.map(changeOptional) } };
     default:
       return expr satisfies never;
   }
@@ -158,10 +158,10 @@ function withSet(binder: Binder, change: Change): Binder {
 
 /** Calls `visit` on each expression directly inside an expression, in the order of evaluation. */
 export function eachChild(expr: Expr, visit: (child: Expr) => void): void {
-  withChildren(expr, visited(visit));
+  withChildren(expr, asChange(visit));
 }
 
-function visited(visit: (child: Expr) => void): Change {
+function asChange(visit: (child: Expr) => void): Change {
   return (child) => {
     visit(child);
     return child;
@@ -190,7 +190,7 @@ export function eachStatement(
 /** Returns the expressions of a statement, without those of nested blocks. */
 export function ownExpressions(statement: Statement): readonly Expr[] {
   const own: Expr[] = [];
-  const add = visited((expr) => own.push(expr));
+  const add = asChange((expr) => own.push(expr));
   withParts(statement, add, (block) => block);
   return own;
 }
@@ -217,27 +217,23 @@ export function eachTemplateExpr(template: Template | undefined, visit: (expr: E
 }
 
 /** Calls `visit` on the names that a pattern binds, from left to right. */
-export function eachBinding(
-  pattern: Pattern,
-  visit: (binding: Extract<Pattern, { kind: "binding" }>["binding"]) => void,
-): void {
+export function eachBinding(pattern: Pattern, visit: (binding: Binding) => void): void {
+  if (pattern.kind === "binding") visit(pattern.binding);
+  for (const [, inner] of subpatternsOf(pattern)) eachBinding(inner, visit);
+}
+
+/** Returns the patterns directly inside a pattern, each with the index of the item that it matches. */
+export function subpatternsOf(pattern: Pattern): Iterable<readonly [index: number, pattern: Pattern]> {
   switch (pattern.kind) {
-    case "binding":
-      visit(pattern.binding);
-      return;
     case "variant":
-      for (const argument of pattern.arguments) eachBinding(argument, visit);
-      return;
+      return pattern.arguments.entries();
     case "tuple":
-      for (const item of pattern.items) eachBinding(item, visit);
-      return;
+      return pattern.items.entries();
     case "record":
-      for (const field of pattern.fields) eachBinding(field.pattern, visit);
-      return;
+      return pattern.fields.map((each) => [each.field, each.pattern] as const);
+    case "binding":
     case "wildcard":
     case "literal":
-      return;
-    default:
-      pattern satisfies never;
+      return [];
   }
 }

@@ -44,7 +44,7 @@ export function headOf(analysis: Analysis, named: Named): string {
   const text = (span: Span): string => shortened(sourceOf(analysis, named).slice(span));
   switch (named.kind) {
     case "builtin":
-      return (builtins.get(named.name)?.use ?? named.name).replace("` or `", "\n");
+      return (builtins.get(named.name)?.usage ?? named.name).replace("` or `", "\n");
     case "label":
       return named.name;
     case "binding": {

@@ -54,7 +54,7 @@ interface Signature {
 function signaturesOf(analysis: Analysis, name: string): readonly Signature[] {
   const uses = builtins
     .get(name)
-    ?.use.split("` or `")
+    ?.usage.split("` or `")
     .filter((use) => use.startsWith(`${name}(`));
   if (uses !== undefined)
     return uses.map((label) => ({ label, parameters: label.slice(name.length + 1, -1).split(", ") }));

@@ -121,49 +121,52 @@ function write(datum: Datum, options: TextOptions): string {
   if (datum === null) return "none";
   if (typeof datum !== "object") return String(datum);
   const { maxLength } = options;
-  const value = (part: Datum, room: number): string => write(part, { ...options, maxLength: room });
-  const pair = ([name, part]: readonly [string, Datum], room: number): string => `${name}: ${value(part, room)}`;
+  const writeValue = (part: Datum, room: number): string => write(part, { ...options, maxLength: room });
+  const writePair = ([name, part]: readonly [string, Datum], room: number): string =>
+    `${name}: ${writeValue(part, room)}`;
   if ("variant" in datum) {
     const { variant, arguments: values, fields } = datum;
     if (values === undefined) return variant;
     if (!options.hasFieldNames || fields === undefined || values.length < 2)
-      return `${variant}(${parts(values, maxLength, value)})`;
+      return `${variant}(${writeParts(values, maxLength, writeValue)})`;
     const named = values.map((part, at) => [fields[at] ?? "_", part] as const);
-    return `${variant}(${parts(named, maxLength, pair)})`;
+    return `${variant}(${writeParts(named, maxLength, writePair)})`;
   }
-  if ("record" in datum) return `{${parts(datum.record, maxLength, pair)}}`;
-  if ("tuple" in datum) return `(${parts(datum.tuple, maxLength, value)})`;
-  if ("set" in datum) return `{${elements(datum.set, maxLength, value)}}`;
-  if ("seq" in datum) return `[${elements(datum.seq, maxLength, value)}]`;
-  return `[${elements(datum.function, maxLength, ([key, part], room) => `${value(key, room)}: ${value(part, room)}`)}]`;
+  if ("record" in datum) return `{${writeParts(datum.record, maxLength, writePair)}}`;
+  if ("tuple" in datum) return `(${writeParts(datum.tuple, maxLength, writeValue)})`;
+  if ("set" in datum) return `{${writeElements(datum.set, maxLength, writeValue)}}`;
+  if ("seq" in datum) return `[${writeElements(datum.seq, maxLength, writeValue)}]`;
+  const writeEntry: Write<readonly [Datum, Datum]> = ([key, part], room) =>
+    writePair([writeValue(key, room), part], room);
+  return `[${writeElements(datum.function, maxLength, writeEntry)}]`;
 }
 
 type Write<Item> = (item: Item, maxLength: number) => string;
 
 /** Writes all parts, each with its share of the room that is left. */
-function parts<Item>(items: readonly Item[], maxLength: number, write: Write<Item>): string {
-  let left = maxLength;
+function writeParts<Item>(items: readonly Item[], maxLength: number, write: Write<Item>): string {
+  let remaining = maxLength;
   return items
     .map((item, at) => {
-      const text = write(item, left / (items.length - at));
-      left -= text.length;
+      const text = write(item, remaining / (items.length - at));
+      remaining -= text.length;
       return text;
     })
     .join(", ");
 }
 
 /** Writes the first element, as many others as there is room for, and the number of the rest. */
-function elements<Item>(items: readonly Item[], maxLength: number, write: Write<Item>): string {
+function writeElements<Item>(items: readonly Item[], maxLength: number, write: Write<Item>): string {
   const texts: string[] = [];
-  let left = maxLength;
+  let remaining = maxLength;
   for (const item of items) {
-    const text = write(item, left);
-    if (texts.length > 0 && text.length > left) {
+    const text = write(item, remaining);
+    if (texts.length > 0 && text.length > remaining) {
       texts.push(`… ${(items.length - texts.length).toLocaleString("en-US")} more`);
       break;
     }
     texts.push(text);
-    left -= text.length + ", ".length;
+    remaining -= text.length + ", ".length;
   }
   return texts.join(", ");
 }

@@ -84,11 +84,11 @@ export function* eachSubset(elements: readonly Value[]): Generator<SetValue> {
     const chosen = Array.from({ length: size }, (_, at) => at);
     for (let at = size; at >= 0; ) {
       yield setOfSorted(chosen.map((index) => present(elements[index])));
-      // The last element that can move on does so, and those behind it follow.
+      // The last element that can move on does so, and those after it follow.
       at = size - 1;
       while (at >= 0 && chosen[at] === elements.length - size + at) at -= 1;
       const next = (chosen[at] ?? 0) + 1;
-      for (let behind = at; behind >= 0 && behind < size; behind++) chosen[behind] = next + behind - at;
+      for (let later = at; later >= 0 && later < size; later++) chosen[later] = next + later - at;
     }
   }
 }
@@ -216,17 +216,17 @@ export function magnitudeOfTuple(types: readonly Type[]): number | undefined {
 
 function combineFinite(
   magnitudes: readonly (number | undefined)[],
-  combined: (magnitudes: readonly number[]) => number,
+  combine: (magnitudes: readonly number[]) => number,
 ): number | undefined {
   const finite = magnitudes.filter((each) => each !== undefined);
-  return finite.length < magnitudes.length ? undefined : combined(finite);
+  return finite.length < magnitudes.length ? undefined : combine(finite);
 }
 
 /** Adds numbers that are given by their logarithms. */
 function magnitudeOfSum(magnitudes: readonly number[]): number {
-  const most = Math.max(...magnitudes);
-  if (!Number.isFinite(most)) return most;
-  return most + Math.log10(magnitudes.reduce((total, each) => total + 10 ** (each - most), 0));
+  const max = Math.max(...magnitudes);
+  if (!Number.isFinite(max)) return max;
+  return max + Math.log10(magnitudes.reduce((total, each) => total + 10 ** (each - max), 0));
 }
 
 /** Adds a geometric series: one term for each length. */

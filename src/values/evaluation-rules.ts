@@ -1,7 +1,7 @@
-import type { Binder, Expr, ExprNode, Model, Pattern } from "../model/ir.js";
+import type { Binder, Expr, Model, Pattern } from "../model/ir.js";
 import { eachBinding, eachChild } from "../model/visit.js";
 import { hasCollections } from "./domain.js";
-import { present } from "./value.js";
+import { cached, present } from "./value.js";
 
 /*
  * Rules for when, and how often, an expression is evaluated. They decide which error is found first, so both engines
@@ -34,16 +34,16 @@ const MIN_CACHED_NODES = 12;
 /** Number of nodes that a loop counts for, in addition to those in it. */
 const LOOP_NODES = MIN_CACHED_NODES;
 
-interface Extent {
+interface Summary {
   /** Numbers of the names from outside; undefined if the expression depends on the state. */
   readonly free: ReadonlySet<number> | undefined;
   /** Least number of nodes that are evaluated, with one iteration for each loop. */
   readonly nodes: number;
-  readonly counted: boolean;
+  readonly hasSites: boolean;
 }
 
 const NONE: ReadonlySet<number> = new Set();
-const extents = new WeakMap<Expr, Extent>();
+const summaries = new WeakMap<Expr, Summary>();
 
 /** True if the value of the expression is cached. An expression that only names another one is never cached itself. */
 export function isEvaluatedOnce(expr: Expr, model: Model): boolean {
@@ -58,7 +58,7 @@ export function isEvaluatedOnce(expr: Expr, model: Model): boolean {
     case "map":
     case "function":
     case "fold": {
-      const { free, nodes } = extentOf(expr, model);
+      const { free, nodes } = summaryOf(expr, model);
       return free?.size === 0 && nodes >= MIN_CACHED_NODES;
     }
     default:
@@ -74,46 +74,42 @@ export function sharedKey(expr: Expr, model: Model): Expr {
 
 /** True if evaluating the expression counts implications or quantifiers of claims (`Model.sites`). */
 export function isCounted(expr: Expr, model: Model): boolean {
-  return extentOf(expr, model).counted;
+  return summaryOf(expr, model).hasSites;
 }
 
 /** Returns the numbers of the free names of an expression; undefined if it depends on the state. */
 export function freeIn(expr: Expr, model: Model): ReadonlySet<number> | undefined {
-  return extentOf(expr, model).free;
+  return summaryOf(expr, model).free;
 }
 
-function extentOf(expr: Expr, model: Model): Extent {
-  const cachedExtent = extents.get(expr);
-  if (cachedExtent !== undefined) return cachedExtent;
-  const extent = computeExtent(expr, model);
-  extents.set(expr, extent);
-  return extent;
+function summaryOf(expr: Expr, model: Model): Summary {
+  return cached(summaries, expr, () => summarise(expr, model));
 }
 
-function computeExtent(expr: Expr, model: Model): Extent {
+function summarise(expr: Expr, model: Model): Summary {
   let free: Set<number> | undefined = new Set();
   let nodes = 1 + ownNodes(expr);
-  let counted = (expr.kind === "quantifier" || expr.kind === "implies") && expr.site !== undefined;
-  const include = (part: Extent): void => {
+  let hasSites = (expr.kind === "quantifier" || expr.kind === "implies") && expr.site !== undefined;
+  const include = (part: Summary): void => {
     nodes += part.nodes;
-    counted ||= part.counted;
+    hasSites ||= part.hasSites;
     if (part.free === undefined) free = undefined;
     else for (const number of part.free) free?.add(number);
   };
-  if (dependsOnState(expr)) free = undefined;
+  if (isStateDependent(expr)) free = undefined;
   if (expr.kind === "binding") free?.add(expr.binding.number);
-  eachChild(expr, (child) => include(extentOf(child, model)));
+  eachChild(expr, (child) => include(summaryOf(child, model)));
   if (expr.kind === "call") {
     const { parameters, body } = present(model.definitions[expr.definition]);
-    const inner = extentOf(body, model);
+    const inner = summaryOf(body, model);
     const own = new Set(parameters.map(({ number }) => number));
     include({ ...inner, free: inner.free && new Set([...inner.free].filter((number) => !own.has(number))) });
   }
   for (const number of namesBoundBy(expr)) free?.delete(number);
-  return { free: free?.size === 0 ? NONE : free, nodes, counted };
+  return { free: free?.size === 0 ? NONE : free, nodes, hasSites };
 }
 
-function dependsOnState({ kind }: Expr): boolean {
+function isStateDependent({ kind }: Expr): boolean {
   switch (kind) {
     case "variable":
     case "at":
@@ -139,15 +135,10 @@ function ownNodes(expr: Expr): number {
     case "fold":
       return LOOP_NODES;
     case "builtin":
-      return visitsAllElements(expr) ? LOOP_NODES : 0;
+      return expr.name === "powerset" || expr.name === "sum" ? LOOP_NODES : 0;
     default:
       return 0;
   }
-}
-
-/** True for `powerset(S)` and `sum(S)`, which take longer than constructing S. */
-function visitsAllElements({ name }: ExprNode<"builtin">): boolean {
-  return name === "powerset" || name === "sum";
 }
 
 /** Returns the numbers of the names that an expression binds for its parts. No number is bound twice. */

@@ -20,10 +20,10 @@ export function hasType(value: Value, type: Type): boolean {
       return typeof value === "number" && value >= type.low && value <= type.high;
     case "variants": {
       const variant = asProduct(value);
-      return fieldsBelong(variant, present(type.variants[variant.shape.index]).fields);
+      return hasFieldTypes(variant, present(type.variants[variant.shape.index]).fields);
     }
     case "record":
-      return fieldsBelong(asProduct(value), type.fields);
+      return hasFieldTypes(asProduct(value), type.fields);
     case "tuple":
       return asProduct(value).items.every((item, at) => hasType(item, present(type.items[at])));
     case "option":
@@ -81,6 +81,6 @@ function partsOf(value: Value, type: Type): readonly (readonly [part: Value, of:
   }
 }
 
-function fieldsBelong(product: Product, fields: readonly FieldType[]): boolean {
+function hasFieldTypes(product: Product, fields: readonly FieldType[]): boolean {
   return product.items.every((item, at) => hasType(item, present(fields[at]).type));
 }

@@ -32,7 +32,7 @@ export function permute(value: Value, type: Type, by: Permutation): Value {
     case "set":
       return ImmutableSet.isSet(value) ? value.map((element) => permute(element, type.of, by)) : value;
     case "seq":
-      return permuteSequence(value, type.of, by);
+      return List.isList(value) ? value.map((element) => permute(element, type.of, by)) : value;
     case "function":
       if (!ImmutableMap.isMap(value)) return value;
       return ImmutableMap(
@@ -47,10 +47,6 @@ function permuteProduct(value: Product, type: Type, by: Permutation): Product {
   const types = itemTypes(type, value.shape.index);
   const items = value.items.map((item, at) => permute(item, present(types[at]), by));
   return items.every((item, at) => item === value.items[at]) ? value : new Product(value.shape, items);
-}
-
-function permuteSequence(value: Value, of: Type, by: Permutation): Value {
-  return List.isList(value) ? value.map((element) => permute(element, of, by)) : value;
 }
 
 /** Visits every symmetric value with its type, index and path. A permutation does not change paths. */

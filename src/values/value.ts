@@ -101,7 +101,13 @@ export function itemTypes(type: Type, variant = 0): readonly Type[] {
   }
 }
 
-export function cached<K extends object, V>(cache: WeakMap<K, V>, key: K, compute: (key: K) => V): V {
+/** A `Map` or a `WeakMap`. */
+interface Cache<K, V> {
+  get(key: K): V | undefined;
+  set(key: K, value: V): unknown;
+}
+
+export function cached<K, V>(cache: Cache<K, V>, key: K, compute: (key: K) => V): V {
   const existing = cache.get(key);
   if (existing !== undefined) return existing;
   const value = compute(key);
@@ -111,7 +117,7 @@ export function cached<K extends object, V>(cache: WeakMap<K, V>, key: K, comput
 
 // ----------------------------------------------------------------------------------------------------------- kinds
 
-/** Asserts that a value is present. */
+/** Returns the value. Throws an internal error if it is undefined. */
 export function present<T>(value: T | undefined): T {
   if (value === undefined) throw new Error("internal error: a missing part");
   return value;

@@ -5,7 +5,7 @@ import { ModuleContext } from "../../src/compiler/context/module-context.js";
 import { layoutOf } from "../../src/compiler/layout/state-layout.js";
 import { imageOf, isWide, wordsOf, wordsOfImage } from "../../src/compiler/layout/value-encoding.js";
 import { evaluateEnabled } from "../../src/compiler/steps/enabled.js";
-import { writeCompare } from "../../src/compiler/values/compare.js";
+import { defineCompare } from "../../src/compiler/values/compare.js";
 import { intern } from "../../src/compiler/values/intern.js";
 import type { Callee } from "../../src/compiler/wasm/function-builder.js";
 import { interpret } from "../../src/interpreter/engine.js";
@@ -101,7 +101,7 @@ describe("the order of values where images do not show it", () => {
   ])("%s", (declaration) => {
     const { model, type, values } = valuesOf(declaration);
     expect(values.length).toBeGreaterThan(3);
-    const { call, nodes, words } = heapOf(model, (context) => ({ compare: writeCompare(type, context) }));
+    const { call, nodes, words } = heapOf(model, (context) => ({ compare: defineCompare(type, context) }));
     let free = SCRATCH + 512;
     const handed = values.map((value) => {
       const image = imageOf(value, type, nodes);

@@ -25,7 +25,7 @@ export interface Region {
  * target of errors.
  *
  * Functions that take a context write code. `push…` leaves a value on the stack, `pop…` takes one from it, and
- * `test…` pushes 0 or 1 (i32).
+ * `test…` pushes 0 or 1 (i32). `define…` returns a function of the module, and writes it on first use.
  */
 export class FunctionContext {
   readonly typing: Typing;
@@ -48,9 +48,9 @@ export class FunctionContext {
   live: Region[] | undefined;
   /** The functions that hold the code of one step. */
   functions: Code[];
-  /** The target of errors. Their place is in `faulted`. */
+  /** The target of errors. Their location is in `faultLocation`. */
   #onFault: Label | undefined;
-  #faulted: Local | undefined;
+  #faultLocation: Local | undefined;
   #mayFail = false;
 
   /** @param counters the counters of evaluated implications and quantifiers, undefined if they are not counted */
@@ -64,9 +64,9 @@ export class FunctionContext {
     this.functions = [code];
   }
 
-  get faulted(): Local {
-    this.#faulted ??= this.code.local("i32");
-    return this.#faulted;
+  get faultLocation(): Local {
+    this.#faultLocation ??= this.code.local("i32");
+    return this.#faultLocation;
   }
 
   /** Continues the code of another function: takes over its types, and binds its names to the first parameters. */
@@ -134,7 +134,7 @@ export class FunctionContext {
     this.constants.set(number, value);
   }
 
-  bound(binding: Binding): Local {
+  localOf(binding: Binding): Local {
     return present(this.names.get(binding.number));
   }
 
@@ -149,13 +149,13 @@ export class FunctionContext {
   /** Ends the branch with an error at the span. */
   fail(span: Span): void {
     this.code.i32(this.context.errorLocation(span));
-    this.failAtPlace();
+    this.failAtLocation();
   }
 
-  /** Ends the branch with an error at the place on the stack. */
-  failAtPlace(): void {
+  /** Ends the branch with an error at the location on the stack. */
+  failAtLocation(): void {
     this.#mayFail = true;
-    this.code.set(this.faulted).br(present(this.#onFault));
+    this.code.set(this.faultLocation).br(present(this.#onFault));
   }
 
   /** True if the code written so far may fail. */
@@ -175,18 +175,18 @@ export class FunctionContext {
 
   /** Stores the error for the caller, at the end of this function. */
   returnError(): void {
-    this.code.i32(this.context.calleeError).get(this.faulted).i32(1).op("i32.add").memory("i32.store");
+    this.code.i32(this.context.calleeError).get(this.faultLocation).i32(1).op("i32.add").memory("i32.store");
   }
 
   /** Fails if the called function stored an error. */
   failIfCalleeFailed(): void {
     const { code, context } = this;
-    const place = this.local("i32");
-    code.i32(context.calleeError).memory("i32.load").tee(place);
+    const location = this.local("i32");
+    code.i32(context.calleeError).memory("i32.load").tee(location);
     code.if("none", () => {
       code.i32(context.calleeError).i32(0).memory("i32.store");
-      code.get(place).i32(1).op("i32.sub");
-      this.failAtPlace();
+      code.get(location).i32(1).op("i32.sub");
+      this.failAtLocation();
     });
   }
 
@@ -221,24 +221,14 @@ export class FunctionContext {
   copyState(from: number | Local, to: number): void {
     const { code } = this;
     const { words } = this.context.layout;
-    const source = (): Code => (typeof from === "number" ? code.i32(from) : code.get(from));
     if (words > MAX_COPIED_WORDS) {
-      code.i32(to);
-      source()
-        .i32(words * 4)
-        .memoryCopy();
+      code.i32(to).push(from);
+      code.i32(words * 4).memoryCopy();
       return;
     }
-    for (let word = 0; word + 1 < words; word += 2) {
-      code.i32(to);
-      source()
-        .memory("i64.load", word * 4)
-        .memory("i64.store", word * 4);
-    }
-    if (words % 2 === 1) {
-      const last = (words - 1) * 4;
-      code.i32(to);
-      source().memory("i32.load", last).memory("i32.store", last);
+    for (let offset = 0; offset < words * 4; offset += 8) {
+      const type = offset + 4 < words * 4 ? "i64" : "i32";
+      code.i32(to).push(from).memory(`${type}.load`, offset).memory(`${type}.store`, offset);
     }
   }
 

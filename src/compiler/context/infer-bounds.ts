@@ -8,10 +8,10 @@ import {
   type Type,
   withAllInts,
 } from "../../model/ir.js";
-import { eachBinding } from "../../model/visit.js";
+import { eachBinding, subpatternsOf } from "../../model/visit.js";
 import { MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { hasType, MAX_STORED_INT } from "../../values/membership.js";
-import { itemTypes, present } from "../../values/value.js";
+import { cached, itemTypes, present } from "../../values/value.js";
 import { Unsupported } from "../abi/unsupported.js";
 import {
   BOOL,
@@ -32,12 +32,10 @@ import type { ModuleContext } from "./module-context.js";
 /** The most iterations of a fold whose bounds are inferred one by one. */
 const MAX_ITERATIONS = 64;
 
-/** Types of bound names, by binding number. */
-export type Types = Map<number, Type>;
-
 /** Infers the type of an expression with bounds that are narrow but cheap to find. */
 export class Typing {
-  readonly types: Types = new Map();
+  /** Types of bound names, by binding number. */
+  readonly types = new Map<number, Type>();
 
   constructor(readonly context: ModuleContext) {}
 
@@ -63,6 +61,7 @@ export class Typing {
       case "binding":
         return this.ofBinding(expr.binding);
       case "variant":
+      case "check":
         return withBounds(expr.type);
       case "record": {
         const { fields } = kindOf(expr.type, "record");
@@ -145,8 +144,6 @@ export class Typing {
         return this.#ofFunction(expr);
       case "fold":
         return this.#ofFold(expr);
-      case "check":
-        return withBounds(expr.type);
       case "require":
         return unwrapped(this.of(expr.operand));
       case "prime":
@@ -173,25 +170,11 @@ export class Typing {
       case "literal":
         return;
       case "binding":
-        this.types.set(pattern.binding.number, isPresent(pattern, type) ? unwrapped(type) : type);
+        this.types.set(pattern.binding.number, isUnwrapping(pattern, type) ? unwrapped(type) : type);
         return;
-      case "variant": {
-        const types = itemTypes(unwrapped(type), pattern.variant);
-        pattern.arguments.forEach((argument, at) => {
-          this.bind(argument, present(types[at]));
-        });
-        return;
-      }
-      case "tuple": {
-        const types = itemTypes(unwrapped(type));
-        pattern.items.forEach((item, at) => {
-          this.bind(item, present(types[at]));
-        });
-        return;
-      }
-      case "record": {
-        const types = itemTypes(unwrapped(type));
-        for (const { field, pattern: inner } of pattern.fields) this.bind(inner, present(types[field]));
+      default: {
+        const types = itemTypes(unwrapped(type), pattern.kind === "variant" ? pattern.variant : 0);
+        for (const [at, inner] of subpatternsOf(pattern)) this.bind(inner, present(types[at]));
       }
     }
   }
@@ -208,25 +191,21 @@ export class Typing {
     const { parameters, body } = present(this.context.model.definitions[expr.definition]);
     const types = expr.arguments.map((argument) => this.of(argument));
     const key = `${expr.definition} ${JSON.stringify(types)}`;
-    const known = this.context.callTypes.get(key);
-    if (known !== undefined) return known;
-    parameters.forEach(({ number }, at) => {
-      this.types.set(number, present(types[at]));
+    return cached(this.context.callTypes, key, () => {
+      for (const [at, { number }] of parameters.entries()) this.types.set(number, present(types[at]));
+      return this.of(body);
     });
-    const type = this.of(body);
-    this.context.callTypes.set(key, type);
-    return type;
   }
 
   #ofElements(exprs: readonly Expr[]): Type {
     return exprs.map((each) => this.of(each)).reduce(join, EMPTY_TYPE);
   }
 
-  #ofBoth(left: Expr, right: Expr, adds: boolean): Type {
+  #ofBoth(left: Expr, right: Expr, isConcatenation: boolean): Type {
     const one = this.of(left);
     const other = this.of(right);
     const both = join(one, other);
-    if (!adds || both.kind !== "seq" || both.max === undefined) return both;
+    if (!isConcatenation || both.kind !== "seq" || both.max === undefined) return both;
     return { ...both, max: (kindOf(one, "seq").max ?? 0) + (kindOf(other, "seq").max ?? 0) };
   }
 
@@ -291,15 +270,15 @@ export class Typing {
   /** Widens the accumulator once for each possible element, or until it contains every later value. */
   #ofFold({ accumulator, initial, binder, body }: ExprNode<"fold">): Type {
     const elements = elementsOf(this.of(binder.set));
-    let sum = this.of(initial);
+    let accumulated = this.of(initial);
     for (let iteration = 0; iteration < sizeOf(elements); iteration++) {
       this.bindAll([binder]);
-      this.types.set(accumulator.number, sum);
-      const next = join(sum, this.of(body));
-      if (isSameType(next, sum)) break;
-      sum = iteration < MAX_ITERATIONS ? next : widen(sum, next);
+      this.types.set(accumulator.number, accumulated);
+      const next = join(accumulated, this.of(body));
+      if (isSameType(next, accumulated)) break;
+      accumulated = iteration < MAX_ITERATIONS ? next : widen(accumulated, next);
     }
-    return sum;
+    return accumulated;
   }
 
   #ofFunction(expr: ExprNode<"function">): Type {
@@ -317,24 +296,20 @@ export function maxLength(type: Type): number {
 
 /** True if the pattern matches no value because the type, or the T of a `T?` that it looks into, has none. */
 export function isImpossible(pattern: Pattern, type: Type): boolean {
-  return isEmptyType(type.kind === "option" && takesNone(pattern) ? type : unwrapped(type));
+  return isEmptyType(type.kind === "option" && mayMatchNone(pattern) ? type : unwrapped(type));
 }
 
-function takesNone(pattern: Pattern): boolean {
+function mayMatchNone(pattern: Pattern): boolean {
   if (pattern.kind === "binding") return pattern.binding.type.kind === "option";
   return pattern.kind === "wildcard" || (pattern.kind === "literal" && pattern.value === null);
 }
 
 /** True if the pattern names the T of a `T?` because an earlier arm of its `match` takes `none`. */
-export function isPresent(pattern: Pattern, type: Type): boolean {
-  return pattern.kind === "binding" && type.kind === "option" && !takesNone(pattern);
+export function isUnwrapping(pattern: Pattern, type: Type): boolean {
+  return pattern.kind === "binding" && type.kind === "option" && !mayMatchNone(pattern);
 }
 
 export function kindOf<K extends Type["kind"]>(type: Type, kind: K): TypeOf<K> {
-  if (isKind(type, kind)) return type;
+  if (type.kind === kind) return type as TypeOf<K>;
   throw new Error(`internal error: a ${type.kind} where a ${kind} is expected`);
-}
-
-function isKind<K extends Type["kind"]>(type: Type, kind: K): type is TypeOf<K> {
-  return type.kind === kind;
 }

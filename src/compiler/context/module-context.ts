@@ -2,7 +2,7 @@ import type { Program } from "../../engine/program.js";
 import type { Expr, ExprNode, Model, Type } from "../../model/ir.js";
 import type { Span } from "../../source.js";
 import type { StateSymmetry } from "../../symmetry/orbits.js";
-import { present, type Value } from "../../values/value.js";
+import { cached, present, type Value } from "../../values/value.js";
 import type { EmitTarget, HostFunctions } from "../abi/abi.js";
 import { withBounds } from "../layout/bounded-types.js";
 import type { Layout, Slot } from "../layout/state-layout.js";
@@ -14,9 +14,9 @@ import { FunctionContext } from "./function-context.js";
 import { Profiling, profilingBytes } from "./profiling.js";
 
 /*
- * The state shared by all functions of a compiled module: the module, its memory, and the places of errors. Memory is
- * allocated from `base` upwards while code is written: counters, frames (one state for each depth of choices), buffers
- * for wide values, tables.
+ * The state shared by all functions of a compiled module: the module, its memory, and the locations of errors. Memory
+ * is allocated from `base` upwards while code is written: counters, frames (one state for each depth of choices),
+ * buffers for wide values, tables.
  */
 
 /** The stack for recursive functions: room for this many states, within these bounds in bytes. */
@@ -71,12 +71,12 @@ export class ModuleContext {
   readonly callTypes = new Map<string, Type>();
   readonly #onceFunctions = new Map<FunctionContext["counters"], Map<Expr, OnceFunction>>();
   #calleeError: number | undefined;
-  /** Undefined if no code uses `moves`. */
+  /** Undefined if no code uses `orbitChangeFlags`. */
   moved: number | undefined;
   #freshBindings = 0;
   #queue: (() => void)[] | undefined;
   #savedFrames: { readonly top: number; readonly limit: number } | undefined;
-  readonly #tables = new Map<Type, number>();
+  readonly #images = new Map<Type, number>();
   readonly #ranks = new Map<Type, number>();
   readonly #slots: readonly Slot[];
   readonly heap = new Heap(this);
@@ -116,7 +116,7 @@ export class ModuleContext {
   }
 
   /** Runs the work, or queues it if other work is running. So functions that lead to one another need little stack. */
-  runInTurn(work: () => void): void {
+  runOrQueue(work: () => void): void {
     if (this.#queue !== undefined) {
       this.#queue.push(work);
       return;
@@ -150,21 +150,19 @@ export class ModuleContext {
     return this.#savedFrames;
   }
 
-  /** Address of a cell: 0, or one plus the place of an error in a called definition (compiler/expressions/calls.ts). */
+  /** Address of a cell: 0, or one plus the location of an error in a called definition. */
   get calleeError(): number {
     this.#calleeError ??= this.allocate(4);
     return this.#calleeError;
   }
 
   /** Returns the expressions that are evaluated once, for these counters. */
-  onceFunctions(counting: FunctionContext["counters"]): Map<Expr, OnceFunction> {
-    const known = this.#onceFunctions.get(counting) ?? new Map<Expr, OnceFunction>();
-    this.#onceFunctions.set(counting, known);
-    return known;
+  onceFunctions(counters: FunctionContext["counters"]): Map<Expr, OnceFunction> {
+    return cached(this.#onceFunctions, counters, () => new Map());
   }
 
   /** Address of one byte for each transition: see compiler/steps/branches.ts. */
-  get moves(): number {
+  get orbitChangeFlags(): number {
     this.moved ??= this.allocate(countTransitions(this.program.model));
     return this.moved;
   }
@@ -175,46 +173,29 @@ export class ModuleContext {
     return this.#freshBindings;
   }
 
-  /** Returns the place of an error, a number for each span. */
+  /** Returns the location of an error, a number for each span. */
   errorLocation({ start, end }: Span): number {
-    const key = `${start} ${end}`;
-    const known = this.#errorLocations.get(key);
-    if (known !== undefined) return known;
-    this.#errorLocations.set(key, this.#errorLocations.size);
-    return this.#errorLocations.size - 1;
+    return cached(this.#errorLocations, `${start} ${end}`, () => this.#errorLocations.size);
   }
 
   /** Returns the address of a constant wide value. */
-  data(value: Value, type: Type): number {
-    return this.words(wordsOfImage(imageOf(value, type), wordsOf(type)));
+  storeConstant(value: Value, type: Type): number {
+    return this.storeWords(wordsOfImage(imageOf(value, type), wordsOf(type)));
   }
 
   /** Returns the address of the images of small values, 8 bytes each. */
-  table(type: Type, values: readonly Value[]): number {
-    const known = this.#tables.get(type);
-    if (known !== undefined) return known;
-    const words = new Uint32Array(values.length * 2);
-    values.forEach((value, at) => {
-      const image = imageOf(value, type);
-      words[at * 2] = Number(BigInt.asUintN(32, image));
-      words[at * 2 + 1] = Number(image >> 32n);
-    });
-    const address = this.words(words);
-    this.#tables.set(type, address);
-    return address;
+  storeImages(type: Type, values: readonly Value[]): number {
+    const wordsOfValue = (value: Value): number[] => [...wordsOfImage(imageOf(value, type), 2)];
+    return cached(this.#images, type, () => this.storeWords(Uint32Array.from(values.flatMap(wordsOfValue))));
   }
 
   /** Returns the address of a table from images to ranks (32 bits). `values` are in canonical order. */
-  ranks(type: Type, values: readonly Value[]): number {
-    const known = this.#ranks.get(type);
-    if (known !== undefined) return known;
-    const words = new Uint32Array(values.length);
-    values.forEach((value, at) => {
-      words[Number(imageOf(value, type))] = at;
+  storeRanks(type: Type, values: readonly Value[]): number {
+    return cached(this.#ranks, type, () => {
+      const words = new Uint32Array(values.length);
+      for (const [rank, value] of values.entries()) words[Number(imageOf(value, type))] = rank;
+      return this.storeWords(words);
     });
-    const address = this.words(words);
-    this.#ranks.set(type, address);
-    return address;
   }
 
   function<const Parameters extends readonly ValueType[]>(
@@ -240,7 +221,7 @@ export class ModuleContext {
     return defined;
   }
 
-  words(words: Uint32Array): number {
+  storeWords(words: Uint32Array): number {
     const address = this.allocate(words.byteLength);
     const bytes = new Uint8Array(words.byteLength);
     const view = new DataView(bytes.buffer);
@@ -258,8 +239,6 @@ export const BUFFER_BYTES = 1 << 23;
 /** Functions and memory for interned values, written on first use. */
 export class Heap {
   readonly #context: ModuleContext;
-  #top: number | undefined;
-  #buffer: number | undefined;
   readonly #regions = new Map<string, number>();
   functions: { readonly intern: DefinedFunction; readonly rehash: DefinedFunction } | undefined;
 
@@ -269,14 +248,12 @@ export class Heap {
 
   /** Address of the cell with the number of buffer bytes in use. */
   get top(): number {
-    this.#top ??= this.#context.allocate(4);
-    return this.#top;
+    return this.region("top", 4);
   }
 
   /** Address of the buffer in which nodes are built, used as a stack. */
   get buffer(): number {
-    this.#buffer ??= this.#context.allocate(BUFFER_BYTES);
-    return this.#buffer;
+    return this.region("buffer", BUFFER_BYTES);
   }
 
   /** Address of the words of a small element while it is added to a node. */
@@ -285,9 +262,7 @@ export class Heap {
   }
 
   region(name: string, bytes: number): number {
-    const address = this.#regions.get(name) ?? this.#context.allocate(bytes);
-    this.#regions.set(name, address);
-    return address;
+    return cached(this.#regions, name, () => this.#context.allocate(bytes));
   }
 }
 

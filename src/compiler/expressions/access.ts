@@ -2,7 +2,7 @@ import type { Expr, ExprNode, Type } from "../../model/ir.js";
 import type { Span } from "../../source.js";
 import { sizeOf, valuesOf } from "../../values/domain.js";
 import { hasType } from "../../values/membership.js";
-import { present, same as sameValue, type Value } from "../../values/value.js";
+import { present, same, type Value } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { kindOf } from "../context/infer-bounds.js";
 import { BOOL, isEmptyType, withBounds } from "../layout/bounded-types.js";
@@ -10,7 +10,7 @@ import { keysOf } from "../layout/state-layout.js";
 import { partsOf, rowOf } from "../layout/value-encoding.js";
 import { convert } from "../values/convert.js";
 import { element, inMemory, type Place, part, placeOf, popToPlace, read } from "../values/places.js";
-import { rank } from "../values/rank.js";
+import { toRank } from "../values/rank.js";
 import { type SequenceView, viewOf } from "../values/sequences.js";
 import type { Local } from "../wasm/function-builder.js";
 import { evaluate } from "./expressions.js";
@@ -19,19 +19,19 @@ import { evaluate } from "./expressions.js";
 
 /** Returns the place of an expression's value. A value outside variables and names gets a new place. */
 export function locate(expr: Expr, f: FunctionContext): Place {
-  const place = locatePlace(expr, f);
+  const place = locateKind(expr, f);
   if (!isEmptyType(place.type)) return place;
   f.code.op("unreachable");
   return inMemory(withBounds(expr.type), undefined, 0);
 }
 
-function locatePlace(expr: Expr, f: FunctionContext): Place {
+function locateKind(expr: Expr, f: FunctionContext): Place {
   switch (expr.kind) {
     case "variable":
       return variablePlace(expr.slot, f);
     case "binding":
       if (f.constants.has(expr.binding.number)) break;
-      return placeOf(f.typing.ofBinding(expr.binding), f.bound(expr.binding), f);
+      return placeOf(f.typing.ofBinding(expr.binding), f.localOf(expr.binding), f);
     case "apply": {
       const target = locate(expr.target, f);
       const type = kindOf(target.type, "function");
@@ -62,6 +62,17 @@ export function variablePlace(slot: number, f: FunctionContext): Place {
   return inMemory(type, undefined, f.frame, bit);
 }
 
+/** Returns the place of the label or a local of one member of a process. A single process has no member. */
+export function memberPlace(slot: number, member: Value | undefined, f: FunctionContext): Place {
+  const place = variablePlace(slot, f);
+  if (member === undefined || place.type.kind !== "function") return place;
+  return element(place, rowOf(place.type), rankOfKey(member, place.type.key), f);
+}
+
+function rankOfKey(key: Value, keys: Type): number {
+  return valuesOf(keys).findIndex((each) => same(each, key));
+}
+
 /** The largest key type whose constant keys are looked up at compile time. */
 const MAX_CONSTANT_KEYS = 256;
 
@@ -69,7 +80,7 @@ const MAX_CONSTANT_KEYS = 256;
 export function findKey(key: Expr, keys: Type, span: Span, f: FunctionContext): Local | number {
   const value = constantValue(key, f);
   if (value !== undefined && sizeOf(keys) <= MAX_CONSTANT_KEYS) {
-    const at = valuesOf(keys).findIndex((each) => sameValue(each, value));
+    const at = rankOfKey(value, keys);
     if (at >= 0) return at;
   }
   return popKeyIndex(evaluate(key, f), keys, span, f);
@@ -95,7 +106,7 @@ function constantValue(expr: Expr, f: FunctionContext): Value | undefined {
 /** Pops a key and returns its index in a function's row (i32). Fails at the span if it is not a key. */
 export function popKeyIndex(from: Type, keys: Type, span: Span, f: FunctionContext): Local {
   convert(from, keys, f, () => f.fail(span));
-  rank(keys, f);
+  toRank(keys, f);
   const at = f.local("i32");
   f.code.set(at);
   return at;
@@ -121,12 +132,12 @@ export function requireMember(slot: number, at: Local | number, span: Span, f: F
   if (keys === undefined || type.kind !== "function" || keys.length === sizeOf(type.key)) return;
   const all = valuesOf(type.key);
   if (typeof at === "number") {
-    if (!keys.some((each) => sameValue(each, present(all[at])))) f.fail(span);
+    if (!keys.some((each) => same(each, present(all[at])))) f.fail(span);
     return;
   }
   f.code.i32(0);
   for (const [index, key] of all.entries()) {
-    if (keys.some((each) => sameValue(each, key))) f.code.get(at).i32(index).op("i32.eq", "i32.or");
+    if (keys.some((each) => same(each, key))) f.code.get(at).i32(index).op("i32.eq", "i32.or");
   }
   f.code.op("i32.eqz");
   f.failIf(span);

@@ -4,9 +4,9 @@ import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { kindOf, maxLength } from "../context/infer-bounds.js";
 import { range, type TypeOf, unwrapped } from "../layout/bounded-types.js";
-import { headOf, isInterned, partsOf, payloadOf, rowOf } from "../layout/value-encoding.js";
+import { isInterned, partsOf, payloadOf, rowOf } from "../layout/value-encoding.js";
 import { elementIn, popNode, pushLength } from "../values/heap-nodes.js";
-import { element, type Place, part, placeOf, popToPlace, read } from "../values/places.js";
+import { element, type Place, part, placeOf, popToPlace, read, readHead } from "../values/places.js";
 import { fromRank } from "../values/rank.js";
 import { viewOf } from "../values/sequences.js";
 import {
@@ -20,8 +20,8 @@ import {
 } from "../values/set-builder.js";
 import type { Local } from "../wasm/function-builder.js";
 import { evaluate } from "./expressions.js";
-import { allValues, subsets } from "./iterate.js";
-import { evaluateAppend, evaluateEnd, evaluateSlice, evaluateTail, evaluateView } from "./sequences.js";
+import { allValues, subsetsOf } from "./iterate.js";
+import { evaluateAppend, evaluateHeadOrLast, evaluateSlice, evaluateTail, evaluateView } from "./sequences.js";
 
 export function evaluateBuiltin(expr: ExprNode<"builtin">, f: FunctionContext): Type {
   const first = present(expr.arguments[0]);
@@ -43,7 +43,7 @@ export function evaluateBuiltin(expr: ExprNode<"builtin">, f: FunctionContext): 
       return evaluateSum(expr, f);
     case "head":
     case "last":
-      return evaluateEnd(expr, f);
+      return evaluateHeadOrLast(expr, f);
     case "tail":
       return evaluateTail(expr, f);
     case "append":
@@ -101,17 +101,17 @@ function evaluateExtreme(expr: ExprNode<"builtin">, f: FunctionContext): Type {
 function evaluateSum(expr: ExprNode<"builtin">, f: FunctionContext): Type {
   const { code } = f;
   const { type, set } = evaluateComparable(expr, f);
-  const [total, about] = f.locals("i64", "f64");
-  code.i64(0).set(total).f64(0).set(about);
+  const [total, approximation] = f.locals("i64", "f64");
+  code.i64(0).set(total).f64(0).set(approximation);
   forEachElementOf(type, set, f, (value) => {
-    const number = type.of.kind === "option" ? popSome(type.of, value, f) : value;
+    const number = type.of.kind === "option" ? unwrapToLocal(type.of, value, f) : value;
     code.get(total).get(number).op("i64.add").set(total);
-    code.get(about).get(number).op("f64.convert_i64_s", "f64.add").set(about);
+    code.get(approximation).get(number).op("f64.convert_i64_s", "f64.add").set(approximation);
   });
   code.get(total).i64(Number.MAX_SAFE_INTEGER).op("i64.gt_s");
   code.get(total).i64(Number.MIN_SAFE_INTEGER).op("i64.lt_s", "i32.or");
   code
-    .get(about)
+    .get(approximation)
     .op("f64.abs")
     .f64(2 ** 60)
     .op("f64.gt", "i32.or");
@@ -149,12 +149,12 @@ export function testNone(type: Type, value: Local, f: FunctionContext): void {
   const options = type.kind === "tuple" ? partsOf(type).map((each) => part(place, each)) : [place];
   for (const option of options) {
     if (option.type.kind !== "option") continue;
-    read(part(option, headOf(option.type)), f);
+    readHead(option, f);
     code.op("i64.eqz", "i32.or");
   }
 }
 
-function popSome(type: TypeOf<"option">, value: Local, f: FunctionContext): Local {
+function unwrapToLocal(type: TypeOf<"option">, value: Local, f: FunctionContext): Local {
   const payload = part(placeOf(type, value, f), payloadOf(type));
   read(payload, f);
   return f.popToLocal(unwrapped(type));
@@ -163,7 +163,7 @@ function popSome(type: TypeOf<"option">, value: Local, f: FunctionContext): Loca
 /** `powerset(S)` as a value. */
 function evaluatePowerset(expr: ExprNode<"builtin">, f: FunctionContext): Type {
   const { code } = f;
-  const elements = subsets(present(expr.arguments[0]), f);
+  const elements = subsetsOf(present(expr.arguments[0]), f);
   const type: TypeOf<"set"> = { kind: "set", of: elements.type };
   pushSetSize(elements.type, elements.whole, f);
   code.i64(Math.floor(Math.log2(MAX_SET_SIZE))).op("i64.gt_s");
@@ -241,7 +241,7 @@ function ifSome(place: Place, f: FunctionContext, body: (value: Place) => void):
     body(place);
     return;
   }
-  read(part(place, headOf(type)), f);
+  readHead(place, f);
   f.code.op("i32.wrap_i64").if("none", () => body(part(place, payloadOf(type))));
 }
 

@@ -1,11 +1,11 @@
 import type { Expr, ExprNode, Type } from "../../model/ir.js";
 import { isCounted, sharedKey } from "../../values/evaluation-rules.js";
-import { present } from "../../values/value.js";
+import { cached, present } from "../../values/value.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
 import type { DefinitionFunction, OnceFunction } from "../context/module-context.js";
 import { isWide } from "../layout/value-encoding.js";
 import { popToCopy, read } from "../values/places.js";
-import { bindArguments, evaluate, evaluateAs, evaluateInline } from "./expressions.js";
+import { bindArguments, evaluate, evaluateAs, evaluateInline, evaluateToLocal } from "./expressions.js";
 
 /*
  * The body of a definition is inlined at each call, for the types of the arguments. Nested definitions could make the
@@ -19,15 +19,10 @@ const INLINE_LIMIT = 1 << 16;
 export function evaluateCall(expr: ExprNode<"call">, f: FunctionContext): Type {
   if (f.codeSize < INLINE_LIMIT) return evaluate(bindArguments(expr, f), f);
   const { code, context } = f;
-  const values = expr.arguments.map((argument) => {
-    const type = evaluate(argument, f);
-    return { type, local: f.popToLocal(type) };
-  });
+  const values = expr.arguments.map((argument) => evaluateToLocal(argument, f));
   const types = values.map(({ type }) => type);
   const key = `${f.frame} ${f.next} ${expr.definition} ${JSON.stringify(types)}`;
-  const callee = context.definitionFunctions.get(key) ?? outline(expr, types, f);
-  context.definitionFunctions.set(key, callee);
-  const { defined, type, mayFail } = callee;
+  const { defined, type, mayFail } = cached(context.definitionFunctions, key, () => outline(expr, types, f));
   for (const { local } of values) code.get(local);
   code.call(defined);
   const result = f.popToLocal(type);
@@ -73,10 +68,8 @@ const ERROR = 2;
 export function evaluateOnce(expr: Expr, f: FunctionContext): Type {
   const { code, context } = f;
   const key = sharedKey(expr, context.model);
-  const counting = isCounted(key, context.model) ? f.counters : undefined;
-  const functions = context.onceFunctions(counting);
-  const once = functions.get(key) ?? writeOnceFunction(key, counting, f);
-  functions.set(key, once);
+  const counters = isCounted(key, context.model) ? f.counters : undefined;
+  const once = cached(context.onceFunctions(counters), key, () => writeOnceFunction(key, counters, f));
   code.getGlobal(once.state).i32(EVALUATED).op("i32.ne");
   code.if("none", () => {
     code.call(once.evaluate);
@@ -84,7 +77,7 @@ export function evaluateOnce(expr: Expr, f: FunctionContext): Type {
     code.getGlobal(once.state).i32(EVALUATED).op("i32.ne");
     code.if("none", () => {
       code.getGlobal(once.state).i32(ERROR).op("i32.sub");
-      f.failAtPlace();
+      f.failAtLocation();
     });
   });
   code.getGlobal(once.value);
@@ -93,12 +86,12 @@ export function evaluateOnce(expr: Expr, f: FunctionContext): Type {
 
 function writeOnceFunction(
   expr: Expr,
-  counting: FunctionContext["counters"],
+  counters: FunctionContext["counters"],
   { context, frames }: FunctionContext,
 ): OnceFunction {
   const defined = context.function([], []);
   const { code } = defined;
-  const inner = new FunctionContext(context, code, counting, frames);
+  const inner = new FunctionContext(context, code, counters, frames);
   const type = inner.typing.of(expr);
   const [state, value] = [context.module.global("i32"), context.module.global(stackType(type))];
   code.getGlobal(state);
@@ -107,6 +100,6 @@ function writeOnceFunction(
     inner.catching(fault, () => evaluateInline(expr, inner));
     code.setGlobal(value).i32(EVALUATED).setGlobal(state).op("return");
   });
-  code.get(inner.faulted).i32(ERROR).op("i32.add").setGlobal(state);
+  code.get(inner.faultLocation).i32(ERROR).op("i32.add").setGlobal(state);
   return { type, evaluate: defined, value, state, mayFail: inner.mayFail };
 }

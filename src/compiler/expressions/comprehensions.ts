@@ -2,7 +2,6 @@ import type { Binder, Expr, ExprNode, Type } from "../../model/ir.js";
 import { eachChild } from "../../model/visit.js";
 import { isEnumerable, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { present } from "../../values/value.js";
-import { Unsupported } from "../abi/unsupported.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
 import { kindOf } from "../context/infer-bounds.js";
 import { BOOL, boundsOf, elementsOf, withBounds } from "../layout/bounded-types.js";
@@ -84,25 +83,25 @@ export function evaluateMap(expr: ExprNode<"map">, f: FunctionContext): Type {
 export function evaluateFold(expr: ExprNode<"fold">, f: FunctionContext): Type {
   const { code } = f;
   const type = f.typing.of(expr);
-  const builder = f.local(stackType(type));
+  const accumulator = f.local(stackType(type));
   const memory = isWide(type) ? newPlace(type, f) : undefined;
   const accumulate = (): void => {
     if (memory !== undefined) {
       write(memory, f);
       pushBuilt(memory, f);
     }
-    code.set(builder);
+    code.set(accumulator);
   };
   evaluateAs(expr.initial, type, f);
   accumulate();
   const elements = elementsIn(expr.binder.set, f);
   elements.each((value) => {
     bindPattern(present(expr.binder.patterns[0]), elements.type, value, f);
-    f.bind(expr.accumulator, type, builder);
+    f.bind(expr.accumulator, type, accumulator);
     convert(evaluate(expr.body, f), type, f);
     accumulate();
   });
-  code.get(builder);
+  code.get(accumulator);
   return type;
 }
 
@@ -110,13 +109,13 @@ export function evaluateFold(expr: ExprNode<"fold">, f: FunctionContext): Type {
 export function evaluateFunction(expr: ExprNode<"function">, f: FunctionContext): Type {
   const { code } = f;
   const type = kindOf(f.typing.of(expr), "function");
-  const partial = kindOf(expr.type, "function").value.kind === "option";
+  const isPartial = kindOf(expr.type, "function").value.kind === "option";
   const target = newPlace(type, f);
-  const covers = partial || hasAllKeys(expr, type.key);
-  const covered = covers ? undefined : f.local("i32");
+  const isCovering = isPartial || hasAllKeys(expr, type.key);
+  const covered = isCovering ? undefined : f.local("i32");
   if (covered) code.i32(0).set(covered);
   forEachChoice(expr.binders, f, (chosen) => {
-    const at = popKey(chosen, type.key, expr, f);
+    const at = findChosenKey(chosen, type.key, expr, f);
     evaluateAs(expr.body, type.value, f);
     fill(element(target, rowOf(type), at, f), f);
     if (covered) code.add(covered, 1);
@@ -136,14 +135,13 @@ function hasAllKeys(expr: ExprNode<"function">, keys: Type): boolean {
   return sizes.reduce((product, size) => product * size, 1) === sizeOf(keys);
 }
 
-function popKey(chosen: readonly Choice[], keys: Type, expr: ExprNode<"function">, f: FunctionContext): Local {
+function findChosenKey(chosen: readonly Choice[], keys: Type, expr: ExprNode<"function">, f: FunctionContext): Local {
   const { code } = f;
   const [only] = chosen;
   if (chosen.length === 1 && only !== undefined) {
     code.get(only.local);
     return popKeyIndex(only.type, keys, expr.span, f);
   }
-  if (sizeOf(keys) > MAX_SET_SIZE) throw new Unsupported("a function with more than a million keys", expr.span);
   const type: Type = { kind: "tuple", items: chosen.map((each) => each.type) };
   const key = newPlace(type, f);
   chosen.forEach((each, at) => {
@@ -169,25 +167,25 @@ function countChoices(binders: readonly Binder[], f: FunctionContext): number | 
   return product;
 }
 
-export function isUnrolled(quantifier: Extract<Expr, { kind: "quantifier" }>, f: FunctionContext): boolean {
-  let left = MAX_UNROLLED;
-  const write = (expr: Expr, times: number): void => {
-    left -= times;
-    if (left < 0) return;
+function isUnrolled(quantifier: Extract<Expr, { kind: "quantifier" }>, f: FunctionContext): boolean {
+  let budget = MAX_UNROLLED;
+  const count = (expr: Expr, times: number): void => {
+    budget -= times;
+    if (budget < 0) return;
     const each = expr.kind === "quantifier" ? times * Math.max(1, countChoices(expr.binders, f) ?? 1) : times;
-    if (expr.kind === "call") write(present(f.context.model.definitions[expr.definition]).body, each);
-    eachChild(expr, (child) => write(child, each));
+    if (expr.kind === "call") count(present(f.context.model.definitions[expr.definition]).body, each);
+    eachChild(expr, (child) => count(child, each));
   };
   if (countChoices(quantifier.binders, f) === undefined) return false;
-  write(quantifier, 1);
-  return left >= 0;
+  count(quantifier, 1);
+  return budget >= 0;
 }
 
 interface ConstantSet {
   readonly type: Type;
   readonly count: number;
   /** Pushes the value at an index. */
-  value(at: number): void;
+  push(at: number): void;
 }
 
 function constantSet(set: Expr, f: FunctionContext): ConstantSet | undefined {
@@ -195,12 +193,12 @@ function constantSet(set: Expr, f: FunctionContext): ConstantSet | undefined {
     const type = withBounds(set.of);
     if (type.kind === "range") return constantRange(type.low, type.high, f);
     if (sizeOf(type) > MAX_SET_SIZE || !isDense(type)) return undefined;
-    const value = (ordinal: number): void => {
+    const value = (rank: number): void => {
       const at = f.local("i32");
-      f.code.i32(ordinal).set(at);
+      f.code.i32(rank).set(at);
       fromRank(type, at, f);
     };
-    return { type, count: sizeOf(type), value };
+    return { type, count: sizeOf(type), push: value };
   }
   if (set.kind !== "interval" || !isConstant(set.low) || !isConstant(set.high)) return undefined;
   const [from, to] = [boundsOf(f.typing.of(set.low)), boundsOf(f.typing.of(set.high))];
@@ -209,7 +207,7 @@ function constantSet(set: Expr, f: FunctionContext): ConstantSet | undefined {
 
 function constantRange(low: number, high: number, f: FunctionContext): ConstantSet {
   const count = Math.max(0, high - low + 1);
-  return { type: { kind: "range", low, high }, count, value: (at) => void f.code.i64(low + at) };
+  return { type: { kind: "range", low, high }, count, push: (at) => void f.code.i64(low + at) };
 }
 
 function isConstant({ kind }: Expr): boolean {
@@ -217,15 +215,15 @@ function isConstant({ kind }: Expr): boolean {
 }
 
 /** Iterates over a constant set by writing the body once for each element. */
-export function unroll(set: Expr, f: FunctionContext): SetIteration {
+function unroll(set: Expr, f: FunctionContext): SetIteration {
   const values = present(constantSet(set, f));
   const { type } = values;
   return {
     type,
-    boxed: false,
+    isBoxed: false,
     each(body) {
       for (let at = 0; at < values.count; at++) {
-        values.value(at);
+        values.push(at);
         body(f.popToLocal(type));
       }
     },

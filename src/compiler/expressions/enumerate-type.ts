@@ -18,7 +18,7 @@ import {
 import {
   appendElement,
   beginNode,
-  finishSequenceNode,
+  finishNode,
   forEachElement,
   popNode,
   pushLength,
@@ -33,9 +33,10 @@ import {
   pushAddress,
   pushBuilt,
   read,
+  readHead,
   write,
 } from "../values/places.js";
-import { nextMask, nextNode } from "../values/subsets.js";
+import { defineNextMask, defineNextNode } from "../values/subsets.js";
 import type { Label, Local } from "../wasm/function-builder.js";
 import { pushAllValues } from "./iterate.js";
 
@@ -93,7 +94,7 @@ function inhabitedVariants({ variants }: TypeOf<"variants">): readonly number[] 
   return [...variants.keys()].filter((at) => variants[at]?.fields.every((field) => sizeOf(field.type) > 0));
 }
 
-function clear(place: Place, f: FunctionContext): void {
+export function clear(place: Place, f: FunctionContext): void {
   const { code } = f;
   if (isWide(place.type)) {
     pushAddress(place, f);
@@ -198,7 +199,7 @@ function advanceItems(place: Place, parts: readonly Part[], f: FunctionContext):
 
 function advanceOption(place: Place, type: TypeOf<"option">, f: FunctionContext): void {
   const { code } = f;
-  read(part(place, headOf(type)), f);
+  readHead(place, f);
   code.op("i64.eqz");
   code.if(
     "i32",
@@ -226,7 +227,7 @@ function advanceVariants(place: Place, type: TypeOf<"variants">, f: FunctionCont
   const { code } = f;
   const numbers = inhabitedVariants(type);
   const tag = f.local("i64");
-  read(part(place, headOf(type)), f);
+  readHead(place, f);
   code.set(tag);
   code.block("i32", (out) => {
     numbers.forEach((variant, at) => {
@@ -287,7 +288,7 @@ function maxLengthOf(type: TypeOf<"seq">): number {
 function advanceNode(place: Place, type: TypeOf<"seq">, f: FunctionContext): void {
   const { code } = f;
   const { of } = type;
-  const [at, length, wrapped] = f.locals("i32", "i32", "i32");
+  const [at, length, hasWrapped] = f.locals("i32", "i32", "i32");
   read(place, f);
   const from = popNode(f);
   pushLength(from, of, f);
@@ -313,23 +314,23 @@ function advanceNode(place: Place, type: TypeOf<"seq">, f: FunctionContext): voi
     );
     code.i32(1);
   });
-  code.set(wrapped);
-  code.get(wrapped);
+  code.set(hasWrapped);
+  code.get(hasWrapped);
   code.if("none", () => {
     code.get(length).i32(maxLengthOf(type)).op("i32.eq");
     code.if(
       "none",
       () => code.i32(f.context.heap.top).get(copy.base).memory("i32.store"),
       () => {
-        code.i32(0).set(wrapped);
+        code.i32(0).set(hasWrapped);
         pushFirst(of, f);
         appendElement(copy, f);
       },
     );
   });
-  finishSequenceNode(copy, f);
+  finishNode(copy, f);
   write(place, f);
-  code.get(wrapped);
+  code.get(hasWrapped);
 }
 
 /** Advances an element of an unfinished node. `base` is its offset in the buffer. */
@@ -341,15 +342,15 @@ function advanceSlot(base: Local, of: Type, f: FunctionContext): void {
     return;
   }
   const copy = newPlace(of, f);
-  const [held, wrapped] = f.locals("i32", "i32");
-  code.get(base).memory("i32.load", slot.offset).i32(2).op("i32.shl").set(held);
-  read(inMemory(of, held, NODE_HEADER), f);
+  const [node, hasWrapped] = f.locals("i32", "i32");
+  code.get(base).memory("i32.load", slot.offset).i32(2).op("i32.shl").set(node);
+  read(inMemory(of, node, NODE_HEADER), f);
   write(copy, f);
   advance(copy, f);
-  code.set(wrapped).get(base);
+  code.set(hasWrapped).get(base);
   pushBuilt(copy, f);
   toSlot(of, f);
-  code.memory("i64.store32", slot.offset).get(wrapped);
+  code.memory("i64.store32", slot.offset).get(hasWrapped);
 }
 
 function pushFirst(type: Type, f: FunctionContext): void {
@@ -367,9 +368,9 @@ function advanceSubset(place: Place, type: TypeOf<"set">, f: FunctionContext): v
     pushAllValues(type, f);
     code
       .op("i32.wrap_i64")
-      .call(nextNode(elementWords(type.of), context))
+      .call(defineNextNode(elementWords(type.of), context))
       .op("i64.extend_i32_u");
-  } else code.i64((1n << BigInt(sizeOf(type.of))) - 1n).call(nextMask(context));
+  } else code.i64((1n << BigInt(sizeOf(type.of))) - 1n).call(defineNextMask(context));
   code.tee(set);
   write(place, f);
   code.get(set).op("i64.eqz");

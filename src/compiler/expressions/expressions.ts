@@ -8,7 +8,7 @@ import { headOf, partsOf, rowOf } from "../layout/value-encoding.js";
 import { pushConstant } from "../values/constants.js";
 import { convert } from "../values/convert.js";
 import { element, fill, newPlace, part, popToCopy, pushBuilt, read, write } from "../values/places.js";
-import type { Label } from "../wasm/function-builder.js";
+import type { Label, Local } from "../wasm/function-builder.js";
 import { evaluateAt, locate, popKeyIndex } from "./access.js";
 import { evaluateBuiltin } from "./builtins.js";
 import { evaluateCall, evaluateOnce } from "./calls.js";
@@ -89,19 +89,8 @@ function evaluateKind(expr: Expr, f: FunctionContext): Type {
     case "equal":
       return evaluateEquality(expr, f);
     case "and":
-      return evaluateConditional(
-        expr.left,
-        () => evaluate(expr.right, f),
-        () => code.i32(0),
-        f,
-      );
     case "or":
-      return evaluateConditional(
-        expr.left,
-        () => code.i32(1),
-        () => evaluate(expr.right, f),
-        f,
-      );
+      return evaluateJunction(expr, f);
     case "implies":
       return evaluateImplication(expr, f);
     case "iff":
@@ -140,10 +129,9 @@ function evaluateKind(expr: Expr, f: FunctionContext): Type {
       );
       return type;
     }
-    case "let": {
+    case "let":
       bindLet(expr, f);
       return evaluate(expr.body, f);
-    }
     case "match": {
       const type = typing.of(expr);
       code.block(stackType(type), (out) => {
@@ -190,7 +178,7 @@ function evaluateKind(expr: Expr, f: FunctionContext): Type {
 function evaluateBinding({ binding }: ExprNode<"binding">, f: FunctionContext): Type {
   const type = f.typing.ofBinding(binding);
   const value = f.constants.get(binding.number);
-  if (value === undefined) f.code.get(f.bound(binding));
+  if (value === undefined) f.code.get(f.localOf(binding));
   else pushConstant(value, type, f);
   return type;
 }
@@ -200,9 +188,16 @@ export function evaluateAs(expr: Expr, type: Type, f: FunctionContext): void {
   convert(evaluate(expr, f), type, f);
 }
 
-function evaluateConditional(condition: Expr, then: () => void, otherwise: () => void, f: FunctionContext): Type {
-  evaluate(condition, f);
-  f.code.if("i32", then, otherwise);
+export function evaluateToLocal(expr: Expr, f: FunctionContext): { readonly type: Type; readonly local: Local } {
+  const type = evaluate(expr, f);
+  return { type, local: f.popToLocal(type) };
+}
+
+function evaluateJunction({ kind, left, right }: ExprNode<"and" | "or">, f: FunctionContext): Type {
+  const evaluateRight = (): Type => evaluate(right, f);
+  evaluate(left, f);
+  if (kind === "and") f.code.if("i32", evaluateRight, () => f.code.i32(0));
+  else f.code.if("i32", () => f.code.i32(1), evaluateRight);
   return BOOL;
 }
 
@@ -230,10 +225,7 @@ export function branchIf(when: boolean, condition: Expr, to: Label, f: FunctionC
 /** Binds the parameters of a definition to its arguments. Returns the body. */
 export function bindArguments(expr: ExprNode<"call">, f: FunctionContext): Expr {
   const { parameters, body } = present(f.context.model.definitions[expr.definition]);
-  const values = expr.arguments.map((argument) => {
-    const type = evaluate(argument, f);
-    return { type, local: f.popToLocal(type) };
-  });
+  const values = expr.arguments.map((argument) => evaluateToLocal(argument, f));
   parameters.forEach((parameter, at) => {
     const { type, local } = present(values[at]);
     f.bind(parameter, type, local);
@@ -247,8 +239,8 @@ export function bindLet(expr: Pick<ExprNode<"let">, "pattern" | "value" | "span"
   const place = popToCopy(type, f);
   const { code } = f;
   code.block("none", (bound) => {
-    code.block("none", (no) => {
-      matchPattern(expr.pattern, place, f, no);
+    code.block("none", (mismatch) => {
+      matchPattern(expr.pattern, place, f, mismatch);
       code.br(bound);
     });
     f.fail(expr.span);
@@ -289,15 +281,15 @@ function evaluateUpdate(expr: ExprNode<"withField" | "withKey">, f: FunctionCont
       break;
     }
     case "withKey": {
-      const function_ = kindOf(type, "function");
+      const functionType = kindOf(type, "function");
       const key = evaluate(expr.key, f);
       const wanted = f.popToLocal(key);
-      evaluateAs(expr.value, function_.value, f);
-      const value = f.popToLocal(function_.value);
+      evaluateAs(expr.value, functionType.value, f);
+      const value = f.popToLocal(functionType.value);
       code.get(wanted);
-      const at = popKeyIndex(key, function_.key, expr.key.span, f);
+      const at = popKeyIndex(key, functionType.key, expr.key.span, f);
       code.get(value);
-      write(element(target, rowOf(function_), at, f), f);
+      write(element(target, rowOf(functionType), at, f), f);
       break;
     }
   }

@@ -9,8 +9,8 @@ import { elementWords, hasInterned, isInterned, isWide } from "../layout/value-e
 import { convert } from "../values/convert.js";
 import { fromImage, newPlace, read } from "../values/places.js";
 import { fromRank, isDense } from "../values/rank.js";
-import { add, emptySet, finishSortedSet, forEachElementOf } from "../values/set-builder.js";
-import { nextMask, nextNode } from "../values/subsets.js";
+import { collectSet, forEachElementOf } from "../values/set-builder.js";
+import { defineNextMask, defineNextNode } from "../values/subsets.js";
 import type { Local } from "../wasm/function-builder.js";
 import { advance, reset } from "./enumerate-type.js";
 import { bindArguments, evaluate } from "./expressions.js";
@@ -27,7 +27,7 @@ export interface SetIteration {
   /** The type of the elements. */
   readonly type: Type;
   /** True if the elements are wide and each is in its own node. */
-  readonly boxed: boolean;
+  readonly isBoxed: boolean;
   /** Writes a loop. The element is in a local. The body may branch to a label outside the loop. */
   each(body: (value: Local) => void): void;
 }
@@ -43,10 +43,10 @@ export function elementsIn(set: Expr, f: FunctionContext): SetIteration {
     case "domain":
       if (isEnumerable(set.of)) return allValues(withBounds(set.of), f);
       f.fail(set.span);
-      return { type: withBounds(set.of), boxed: false, each: () => {} };
+      return { type: withBounds(set.of), isBoxed: false, each: () => {} };
     case "builtin":
       if (set.name !== "powerset") break;
-      return subsets(present(set.arguments[0]), f);
+      return subsetsOf(present(set.arguments[0]), f);
     case "set":
       if (!isSparse(set, f) || set.elements.some(({ kind }) => kind !== "literal")) break;
       return elementsOfLiterals(set, f);
@@ -71,8 +71,8 @@ export function elementsIn(set: Expr, f: FunctionContext): SetIteration {
   return elementsOfSet(kindOf(evaluate(set, f), "set"), f);
 }
 
-/** Returns the same for a body that changes the state: a filter is evaluated first, not lazily. */
-export function elementsNow(set: Expr, f: FunctionContext): SetIteration {
+/** Like `elementsIn`, for a body that changes the state: a filter is evaluated first, not lazily. */
+export function eagerElementsIn(set: Expr, f: FunctionContext): SetIteration {
   return isFilter(set, f) && isLazy(set, f.context.model)
     ? elementsOfSet(collectElements(set, f), f)
     : elementsIn(set, f);
@@ -85,8 +85,8 @@ function isFilter(set: Expr, f: FunctionContext): boolean {
 
 export function elementsOfSet(type: TypeOf<"set">, f: FunctionContext): SetIteration {
   const set = f.popToLocal(type);
-  const boxed = isInterned(type) && isWide(type.of);
-  return { type: type.of, boxed, each: (body) => forEachElementOf(type, set, f, body) };
+  const isBoxed = isInterned(type) && isWide(type.of);
+  return { type: type.of, isBoxed, each: (body) => forEachElementOf(type, set, f, body) };
 }
 
 export function allValues(type: Type, f: FunctionContext): SetIteration {
@@ -95,12 +95,12 @@ export function allValues(type: Type, f: FunctionContext): SetIteration {
   if (type.kind === "range") {
     const [low, high] = f.locals("i64", "i64");
     code.i64(type.low).set(low).i64(type.high).set(high);
-    return { type, boxed: false, each: iterateBetween(low, high, f) };
+    return { type, isBoxed: false, each: iterateBetween(low, high, f) };
   }
   if (size <= MAX_SET_SIZE && isDense(type)) {
     return {
       type,
-      boxed: false,
+      isBoxed: false,
       each: (body) =>
         f.forEachIndex(size, (at) => {
           fromRank(type, at, f);
@@ -109,10 +109,10 @@ export function allValues(type: Type, f: FunctionContext): SetIteration {
     };
   }
   if (size <= MAX_TABLE && !isWide(type) && !hasInterned(type)) {
-    const values = f.context.table(type, valuesOf(type));
+    const values = f.context.storeImages(type, valuesOf(type));
     return {
       type,
-      boxed: false,
+      isBoxed: false,
       each: (body) =>
         f.forEachIndex(size, (at) => {
           code.get(at).i32(3).op("i32.shl").memory("i64.load", values);
@@ -120,7 +120,7 @@ export function allValues(type: Type, f: FunctionContext): SetIteration {
         }),
     };
   }
-  return { type, boxed: false, each: (body) => enumerate(type, f, body) };
+  return { type, isBoxed: false, each: (body) => enumerate(type, f, body) };
 }
 
 /** Computes each value from the one before it. */
@@ -139,7 +139,7 @@ function enumerate(type: Type, f: FunctionContext, body: (value: Local) => void)
   });
 }
 
-/** `all()` pushes the interned set of all values of a type, which is computed on first use. */
+/** Pushes the interned set of all values of a type, which is computed on first use. */
 export function pushAllValues(type: TypeOf<"set">, f: FunctionContext): void {
   const { context } = f;
   const all = context.define(`all ${JSON.stringify(type)}`, [], ["i64"], (inner) => {
@@ -147,12 +147,7 @@ export function pushAllValues(type: TypeOf<"set">, f: FunctionContext): void {
     const cell = context.allocate(8);
     code.i32(cell).memory("i64.load").op("i64.eqz");
     code.if("none", () => {
-      const builder = emptySet(type, inner);
-      allValues(type.of, inner).each((value) => {
-        code.get(value);
-        add(builder, type.of, inner);
-      });
-      finishSortedSet(builder, inner);
+      collectSet(type, (visit) => allValues(type.of, inner).each(visit), inner);
       const set = inner.popToLocal(type);
       code.i32(cell).get(set).memory("i64.store");
     });
@@ -162,24 +157,24 @@ export function pushAllValues(type: TypeOf<"set">, f: FunctionContext): void {
 }
 
 /** Iterates over the subsets of a set. `whole` is the set. */
-export function subsets(
+export function subsetsOf(
   set: Expr,
   f: FunctionContext,
 ): SetIteration & { readonly type: TypeOf<"set">; readonly whole: Local } {
   const { code, context } = f;
   const type = kindOf(evaluate(set, f), "set");
   const whole = f.popToLocal(type);
-  const next = (value: Local): void => {
+  const pushNext = (value: Local): void => {
     if (!isInterned(type)) {
-      code.get(value).get(whole).call(nextMask(context));
+      code.get(value).get(whole).call(defineNextMask(context));
       return;
     }
     for (const each of [value, whole]) code.get(each).op("i32.wrap_i64");
-    code.call(nextNode(elementWords(type.of), context)).op("i64.extend_i32_u");
+    code.call(defineNextNode(elementWords(type.of), context)).op("i64.extend_i32_u");
   };
   return {
     type,
-    boxed: false,
+    isBoxed: false,
     whole,
     each: (body) => {
       const [current, value] = f.locals("i64", "i64");
@@ -187,7 +182,7 @@ export function subsets(
       code.loop("none", (again) => {
         code.get(current).set(value);
         body(value);
-        next(current);
+        pushNext(current);
         code.tee(current).op("i64.eqz", "i32.eqz").brIf(again);
       });
     },
@@ -206,10 +201,10 @@ function elementsOfLiterals(set: Extract<Expr, { kind: "set" }>, f: FunctionCont
   );
   const values = [...new Set(numbers)].sort((left, right) => left - right);
   const { of } = kindOf(f.typing.of(set), "set");
-  const table = f.context.table(of, values);
+  const table = f.context.storeImages(of, values);
   return {
     type: of,
-    boxed: false,
+    isBoxed: false,
     each: (body) =>
       f.forEachIndex(values.length, (at) => {
         f.code.get(at).i32(3).op("i32.shl").memory("i64.load", table);
@@ -231,7 +226,7 @@ export function elementsOfInterval(
   const to = boundsOf(evaluate(set.high, f));
   code.set(high);
   const type: Type = { kind: "range", low: from.low, high: to.high };
-  return { type, boxed: false, low, high, each: iterateBetween(low, high, f) };
+  return { type, isBoxed: false, low, high, each: iterateBetween(low, high, f) };
 }
 
 function iterateBetween(low: Local, high: Local, f: FunctionContext): SetIteration["each"] {
@@ -275,12 +270,12 @@ export function forEachChoice(
   };
   const fromPattern = (
     binder: Binder,
-    place: number,
+    position: number,
     iteration: SetIteration,
     at: number,
     chosen: readonly Choice[],
   ): void => {
-    const pattern = binder.patterns[place];
+    const pattern = binder.patterns[position];
     if (pattern === undefined) {
       fromBinder(at + 1, chosen);
       return;
@@ -290,7 +285,7 @@ export function forEachChoice(
       ifWanted(wanted[chosen.length], one, f, () =>
         alternative(() => {
           bindPattern(pattern, iteration.type, local, f);
-          fromPattern(binder, place + 1, iteration, at, [...chosen, one]);
+          fromPattern(binder, position + 1, iteration, at, [...chosen, one]);
         }),
       );
     });

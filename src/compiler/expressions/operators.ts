@@ -1,4 +1,4 @@
-import type { Comparison, Expr, ExprNode, Type } from "../../model/ir.js";
+import type { Expr, ExprNode, Type } from "../../model/ir.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
 import { BOOL, boundsOf, join, range } from "../layout/bounded-types.js";
 import { isWide, wordsOf } from "../layout/value-encoding.js";
@@ -6,7 +6,6 @@ import { comparePlaces, pushOperand } from "../values/compare.js";
 import { convert } from "../values/convert.js";
 import { popToPlace } from "../values/places.js";
 import type { Local } from "../wasm/function-builder.js";
-import type { Plain } from "../wasm/opcodes.js";
 import { mayHaveNone, testNone } from "./builtins.js";
 import { evaluate } from "./expressions.js";
 
@@ -90,33 +89,17 @@ function divide(left: Local, right: Local, mayBeNegative: boolean, operator: "di
   code.get(remainder).get(right).op("i64.add").get(remainder).get(remainder).i64(0).op("i64.lt_s", "select");
 }
 
-const ORDERS: Readonly<Record<Comparison, Plain>> = {
-  "<": "i64.lt_s",
-  "<=": "i64.le_s",
-  ">": "i64.gt_s",
-  ">=": "i64.ge_s",
-};
-const SIGNS: Readonly<Record<Comparison, Plain>> = {
-  "<": "i32.lt_s",
-  "<=": "i32.le_s",
-  ">": "i32.gt_s",
-  ">=": "i32.ge_s",
-};
-const IMAGE_ORDERS: Readonly<Record<Comparison, Plain>> = {
-  "<": "i64.lt_u",
-  "<=": "i64.le_u",
-  ">": "i64.gt_u",
-  ">=": "i64.ge_u",
-};
+const COMPARISONS = { "<": "lt", "<=": "le", ">": "gt", ">=": "ge" } as const;
 
 /** Compares ints or tuples. The images of small tuples are in the order of the values. Fails if a value is `none`. */
 export function evaluateComparison(expr: ExprNode<"compare">, f: FunctionContext): Type {
   const { code, typing } = f;
   const type = join(typing.of(expr.left), typing.of(expr.right));
+  const comparison = COMPARISONS[expr.operator];
   if (type.kind === "range") {
     evaluate(expr.left, f);
     evaluate(expr.right, f);
-    code.op(ORDERS[expr.operator]);
+    code.op(`i64.${comparison}_s`);
     return BOOL;
   }
   const [left, right] = [expr.left, expr.right].map((each) => {
@@ -133,11 +116,11 @@ export function evaluateComparison(expr: ExprNode<"compare">, f: FunctionContext
   if (left === undefined || right === undefined) throw new Error("internal error: a comparison of one value");
   if (!isWide(type)) {
     for (const place of [left, right]) pushOperand(place, f);
-    code.op(IMAGE_ORDERS[expr.operator]);
+    code.op(`i64.${comparison}_u`);
     return BOOL;
   }
   comparePlaces(left, right, f);
-  code.i32(0).op(SIGNS[expr.operator]);
+  code.i32(0).op(`i32.${comparison}_s`);
   return BOOL;
 }
 
@@ -153,15 +136,12 @@ export function evaluateEquality(expr: ExprNode<"equal">, f: FunctionContext): T
 }
 
 export function testEqual(type: Type, left: Local, right: Local, f: FunctionContext): void {
+  const equal = `${stackType(type)}.eq` as const;
   if (isWide(type)) testEqualWords(left, right, wordsOf(type), f);
-  else
-    f.code
-      .get(left)
-      .get(right)
-      .op(stackType(type) === "i32" ? "i32.eq" : "i64.eq");
+  else f.code.get(left).get(right).op(equal);
 }
 
-export function testEqualWords(left: Local, right: Local, words: number, f: FunctionContext): void {
+function testEqualWords(left: Local, right: Local, words: number, f: FunctionContext): void {
   const { code } = f;
   code.block("i32", (out) => {
     f.forEachIndex(words, (at) => {

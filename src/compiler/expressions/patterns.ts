@@ -1,24 +1,24 @@
 import type { Expr, Pattern, Type } from "../../model/ir.js";
-import { eachBinding } from "../../model/visit.js";
+import { eachBinding, subpatternsOf } from "../../model/visit.js";
 import { present } from "../../values/value.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
-import { isImpossible, isPresent } from "../context/infer-bounds.js";
+import { isImpossible, isUnwrapping } from "../context/infer-bounds.js";
 import { isEmptyType, withBounds } from "../layout/bounded-types.js";
-import { headOf, partsOf, payloadOf } from "../layout/value-encoding.js";
-import { type Place, part, placeOf, popToCopy, read } from "../values/places.js";
+import { partsOf, payloadOf } from "../layout/value-encoding.js";
+import { type Place, part, placeOf, popToCopy, read, readHead } from "../values/places.js";
 import type { Label, Local } from "../wasm/function-builder.js";
 import { evaluate } from "./expressions.js";
 
-/** Binds the names of a pattern to the parts of a place. Branches to `no` if it does not match. */
-export function matchPattern(pattern: Pattern, place: Place, f: FunctionContext, no: Label): void {
+/** Binds the names of a pattern to the parts of a place. Branches to `mismatch` if it does not match. */
+export function matchPattern(pattern: Pattern, place: Place, f: FunctionContext, mismatch: Label): void {
   const { code } = f;
   const { type } = place;
   if (isImpossible(pattern, type)) {
-    unwrapOption(place, f, no);
+    unwrapOption(place, f, mismatch);
     code.op("unreachable");
     eachBinding(pattern, (binding) => {
-      const named = withBounds(binding.type);
-      f.bind(binding, named, f.local(stackType(named)));
+      const bounded = withBounds(binding.type);
+      f.bind(binding, bounded, f.local(stackType(bounded)));
     });
     return;
   }
@@ -26,75 +26,61 @@ export function matchPattern(pattern: Pattern, place: Place, f: FunctionContext,
     case "wildcard":
       return;
     case "binding": {
-      const value = isPresent(pattern, type) ? unwrapOption(place, f, no) : place;
+      const value = isUnwrapping(pattern, type) ? unwrapOption(place, f, mismatch) : place;
       read(value, f);
       f.bind(pattern.binding, value.type, f.popToLocal(value.type));
       return;
     }
     case "literal":
-      matchLiteral(pattern.value, place, f, no);
+      matchLiteral(pattern.value, place, f, mismatch);
       return;
-    case "variant": {
-      const value = unwrapOption(place, f, no);
-      read(part(value, headOf(value.type)), f);
-      code.i64(pattern.variant).op("i64.ne").brIf(no);
-      const parts = partsOf(value.type, pattern.variant);
-      pattern.arguments.forEach((argument, at) => {
-        matchPattern(argument, part(value, present(parts[at])), f, no);
-      });
-      return;
-    }
-    case "tuple": {
-      const value = unwrapOption(place, f, no);
-      const parts = partsOf(value.type);
-      pattern.items.forEach((item, at) => {
-        matchPattern(item, part(value, present(parts[at])), f, no);
-      });
-      return;
-    }
-    case "record": {
-      const value = unwrapOption(place, f, no);
-      const parts = partsOf(value.type);
-      for (const { field, pattern: inner } of pattern.fields)
-        matchPattern(inner, part(value, present(parts[field])), f, no);
+    default: {
+      const value = unwrapOption(place, f, mismatch);
+      if (pattern.kind === "variant") {
+        readHead(value, f);
+        code.i64(pattern.variant).op("i64.ne").brIf(mismatch);
+      }
+      const parts = partsOf(value.type, pattern.kind === "variant" ? pattern.variant : 0);
+      for (const [at, inner] of subpatternsOf(pattern))
+        matchPattern(inner, part(value, present(parts[at])), f, mismatch);
     }
   }
 }
 
-function matchLiteral(value: boolean | number | null, place: Place, f: FunctionContext, no: Label): void {
+function matchLiteral(value: boolean | number | null, place: Place, f: FunctionContext, mismatch: Label): void {
   const { code } = f;
   if (value === null) {
     if (place.type.kind !== "option") {
-      code.br(no);
+      code.br(mismatch);
       return;
     }
-    read(part(place, headOf(place.type)), f);
-    code.op("i64.eqz", "i32.eqz").brIf(no);
+    readHead(place, f);
+    code.op("i64.eqz", "i32.eqz").brIf(mismatch);
     return;
   }
-  const inner = unwrapOption(place, f, no);
+  const inner = unwrapOption(place, f, mismatch);
   read(inner, f);
   if (typeof value === "boolean") code.i32(value ? 1 : 0).op("i32.ne");
   else code.i64(value).op("i64.ne");
-  code.brIf(no);
+  code.brIf(mismatch);
 }
 
-/** Returns the value in an option, and branches to `no` if it is `none`. Returns other places unchanged. */
-function unwrapOption(place: Place, f: FunctionContext, no: Label): Place {
+/** Returns the value in an option, and branches to `mismatch` if it is `none`. Returns other places unchanged. */
+function unwrapOption(place: Place, f: FunctionContext, mismatch: Label): Place {
   const { type } = place;
   if (type.kind !== "option") return place;
-  read(part(place, headOf(type)), f);
-  f.code.op("i64.eqz").brIf(no);
+  readHead(place, f);
+  f.code.op("i64.eqz").brIf(mismatch);
   return part(place, payloadOf(type));
 }
 
 /** Binds the names of a pattern that always matches to a value in a local. */
 export function bindPattern(pattern: Pattern, type: Type, value: Local, f: FunctionContext): void {
-  if (pattern.kind === "binding" && !isEmptyType(type) && !isPresent(pattern, type)) {
+  if (pattern.kind === "binding" && !isEmptyType(type) && !isUnwrapping(pattern, type)) {
     f.bind(pattern.binding, type, value);
     return;
   }
-  f.code.block("none", (no) => matchPattern(pattern, placeOf(type, value, f), f, no));
+  f.code.block("none", (mismatch) => matchPattern(pattern, placeOf(type, value, f), f, mismatch));
 }
 
 /**
@@ -104,13 +90,13 @@ export function bindPattern(pattern: Pattern, type: Type, value: Local, f: Funct
 export function matchArms<A extends { readonly pattern: Pattern }>(
   match: { readonly subject: Expr; readonly arms: readonly A[] },
   f: FunctionContext,
-  each: (arm: A) => void,
+  writeArm: (arm: A) => void,
 ): void {
   const subject = popToCopy(evaluate(match.subject, f), f);
   for (const arm of match.arms) {
-    f.code.block("none", (no) => {
-      matchPattern(arm.pattern, subject, f, no);
-      each(arm);
+    f.code.block("none", (mismatch) => {
+      matchPattern(arm.pattern, subject, f, mismatch);
+      writeArm(arm);
     });
   }
 }

@@ -4,7 +4,7 @@ import type { FunctionContext } from "../context/function-context.js";
 import { kindOf } from "../context/infer-bounds.js";
 import { headOf, isInterned, rowOf } from "../layout/value-encoding.js";
 import { convert } from "../values/convert.js";
-import { appendElement, appendSlot, beginNode, finishSequenceNode, popNode, pushSlot } from "../values/heap-nodes.js";
+import { appendElement, appendSlot, beginNode, finishNode, popNode, pushSlot } from "../values/heap-nodes.js";
 import { element, fill, newPlace, type Place, part, popToPlace, pushBuilt, read, write } from "../values/places.js";
 import {
   appendToNode,
@@ -46,7 +46,7 @@ export function evaluateSlice(expr: ExprNode<"builtin">, f: FunctionContext): Ty
       pushSlot(node, type.of, from, f);
       appendSlot(builder, f);
     });
-    finishSequenceNode(builder, f);
+    finishNode(builder, f);
     return type;
   }
   const target = newPlace(type, f);
@@ -70,7 +70,7 @@ export function evaluateSequence(expr: ExprNode<"seq">, f: FunctionContext): Typ
       evaluateAs(each, type.of, f);
       appendElement(node, f);
     }
-    finishSequenceNode(node, f);
+    finishNode(node, f);
     return type;
   }
   const target = newPlace(type, f);
@@ -156,15 +156,15 @@ export function evaluateWithElement(expr: ExprNode<"withElement">, f: FunctionCo
   return type;
 }
 
-/** Copies the elements of a sequence into the row of a flat target, from index `behind` on. */
-function copyElements(from: SequenceView, target: Place, behind: Local | undefined, f: FunctionContext): void {
+/** Copies the elements of a sequence into the row of a flat target, from index `start` on. */
+function copyElements(from: SequenceView, target: Place, start: Local | undefined, f: FunctionContext): void {
   const { code } = f;
   const to = kindOf(target.type, "seq");
   if (from.type.max === 0) return;
   f.forEachIndex(from.length, (at) => {
     const into = f.local("i32");
     code.get(at);
-    if (behind !== undefined) code.get(behind).op("i32.add");
+    if (start !== undefined) code.get(start).op("i32.add");
     code.set(into);
     transfer(from.element(at), element(target, rowOf(to), into, f), f);
   });
@@ -177,7 +177,7 @@ function transfer(from: Place, to: Place, f: FunctionContext): void {
 }
 
 /** `head(s)` and `last(s)` */
-export function evaluateEnd(expr: ExprNode<"builtin">, f: FunctionContext): Type {
+export function evaluateHeadOrLast(expr: ExprNode<"builtin">, f: FunctionContext): Type {
   const { code } = f;
   const sequence = evaluateView(present(expr.arguments[0]), f);
   code.get(sequence.length).op("i32.eqz");
@@ -200,10 +200,10 @@ export function evaluateTail(expr: ExprNode<"builtin">, f: FunctionContext): Typ
     return type;
   }
   const target = newPlace(type, f);
-  const [left, from] = f.locals("i32", "i32");
-  code.get(length).i32(1).op("i32.sub").tee(left).op("i64.extend_i32_u");
+  const [remaining, from] = f.locals("i32", "i32");
+  code.get(length).i32(1).op("i32.sub").tee(remaining).op("i64.extend_i32_u");
   fill(part(target, headOf(type)), f);
-  f.forEachIndex(left, (at) => {
+  f.forEachIndex(remaining, (at) => {
     code.get(at).i32(1).op("i32.add").set(from);
     transfer(sequence.element(from), element(target, rowOf(type), at, f), f);
   });

@@ -5,12 +5,12 @@ import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { kindOf } from "../context/infer-bounds.js";
 import { BOOL, elementsOf, isSameType, isSubtype, join, type TypeOf, withBounds } from "../layout/bounded-types.js";
-import { headOf, isInterned, payloadOf } from "../layout/value-encoding.js";
+import { isInterned, payloadOf } from "../layout/value-encoding.js";
 import { pushOperand } from "../values/compare.js";
 import { convert } from "../values/convert.js";
 import { popNode, toSlot } from "../values/heap-nodes.js";
-import { part, placeOf, popToPlace, read } from "../values/places.js";
-import { rank } from "../values/rank.js";
+import { part, placeOf, popToPlace, read, readHead } from "../values/places.js";
+import { toRank } from "../values/rank.js";
 import {
   add,
   addElement,
@@ -22,7 +22,7 @@ import {
   limitSize,
   requireSizeLimit,
 } from "../values/set-builder.js";
-import { changeByElement, find, merge, testSubset as withinNode } from "../values/set-operations.js";
+import { defineChange, defineFind, defineIsSubset, defineMerge } from "../values/set-operations.js";
 import type { Local } from "../wasm/function-builder.js";
 import { evaluate, evaluateAs } from "./expressions.js";
 import { elementsIn, elementsOfInterval, pushAllValues } from "./iterate.js";
@@ -47,7 +47,7 @@ export function evaluateFilter(expr: ExprNode<"filter">, f: FunctionContext): Ty
     bindPattern(present(expr.binder.patterns[0]), elements.type, value, f);
     evaluate(expr.predicate, f);
     code.if("none", () => {
-      addElement(builder, value, elements.boxed, f);
+      addElement(builder, value, elements.isBoxed, f);
       limitSize(builder, expr.span, f);
     });
   });
@@ -61,7 +61,7 @@ export function collectElements(set: Expr, f: FunctionContext): TypeOf<"set"> {
   const elements = elementsIn(set, f);
   const type: TypeOf<"set"> = { kind: "set", of: elements.type };
   const builder = emptySet(type, f);
-  elements.each((value) => addElement(builder, value, elements.boxed, f));
+  elements.each((value) => addElement(builder, value, elements.isBoxed, f));
   finishSortedSet(builder, f);
   return type;
 }
@@ -113,14 +113,14 @@ export function evaluateSetOperation(expr: ExprNode<"union" | "difference" | "in
   const left = typing.of(expr.left);
   const type = kindOf(join(left, typing.of(expr.right)), "set");
   if (isInterned(type)) {
-    if (hasWrittenChange(expr, left, type, f)) return left;
+    if (tryChangeByElement(expr, left, type, f)) return left;
     const [one, other] = [expr.left, expr.right].map((operand) => {
       evaluateAs(operand, type, f);
       return f.popToLocal(type);
     });
     pushNodeAddress(present(one), f);
     pushNodeAddress(present(other), f);
-    code.call(merge(expr.kind, type.of, f.context));
+    code.call(defineMerge(expr.kind, type.of, f.context));
   } else {
     evaluateAs(expr.left, type, f);
     evaluateAs(expr.right, type, f);
@@ -134,7 +134,7 @@ export function evaluateSetOperation(expr: ExprNode<"union" | "difference" | "in
 }
 
 /** Writes `S union {e}` and `S \ {e}` as a change by one element. Returns false for any other form or type. */
-function hasWrittenChange(
+function tryChangeByElement(
   expr: ExprNode<"union" | "difference" | "intersect">,
   left: Type,
   type: TypeOf<"set">,
@@ -155,7 +155,7 @@ function hasWrittenChange(
   code
     .get(set)
     .get(slot)
-    .call(changeByElement(kind === "union" ? "with" : "without", type.of, f.context));
+    .call(defineChange(kind === "union" ? "with" : "without", type.of, f.context));
   code.op("i64.extend_i32_u");
   return true;
 }
@@ -197,7 +197,7 @@ function testSubsetOf(type: TypeOf<"set">, left: Local, right: Local, f: Functio
   }
   pushNodeAddress(left, f);
   pushNodeAddress(right, f);
-  code.call(withinNode(type.of, f.context));
+  code.call(defineIsSubset(type.of, f.context));
 }
 
 export function evaluateMember(expr: ExprNode<"member">, f: FunctionContext): Type {
@@ -278,7 +278,7 @@ function ifSome(type: Type, value: Local, f: FunctionContext, body: (value: Loca
     return;
   }
   const place = placeOf(type, value, f);
-  read(part(place, headOf(type)), f);
+  readHead(place, f);
   f.code.op("i32.wrap_i64").if(
     "i32",
     () => {
@@ -294,17 +294,17 @@ function testElement(type: Type, value: Local, set: TypeOf<"set">, whole: Local,
   const { code } = f;
   const { of } = set;
   code.block("i32", (out) => {
-    code.block("none", (no) => {
+    code.block("none", (mismatch) => {
       code.get(value);
-      convert(type, of, f, () => code.br(no));
+      convert(type, of, f, () => code.br(mismatch));
       if (isInterned(set)) {
         const wanted = popToPlace(of, f);
         pushNodeAddress(whole, f);
         pushOperand(wanted, f);
-        code.call(find(of, f.context)).br(out);
+        code.call(defineFind(of, f.context)).br(out);
         return;
       }
-      rank(of, f);
+      toRank(of, f);
       const at = f.local("i32");
       code.set(at).get(whole).get(at).op("i64.extend_i32_u", "i64.shr_u", "i32.wrap_i64").i32(1).op("i32.and").br(out);
     });
@@ -319,9 +319,9 @@ function testType(type: Type, value: Local, to: Type, f: FunctionContext): void 
     return;
   }
   code.block("i32", (out) => {
-    code.block("none", (no) => {
+    code.block("none", (mismatch) => {
       code.get(value);
-      convert(type, to, f, () => code.br(no));
+      convert(type, to, f, () => code.br(mismatch));
       code.op("drop").i32(1).br(out);
     });
     code.i32(0);

@@ -79,8 +79,8 @@ export function join(left: Type, right: Type): Type {
 }
 
 /**
- * Returns a type that contains `to`, in which each bound that grew from `from` is the greatest there is. A type that is
- * widened again and again stops growing.
+ * Returns a type that contains `to`, in which each bound that grew from `from` is the greatest there is. Repeated
+ * widening reaches a fixed point.
  */
 export function widen(from: Type, to: Type): Type {
   if (isSubtype(to, from)) return from;

@@ -66,9 +66,10 @@ export function layoutOf(program: Program): Layout {
     if (!isWide(type)) free.push({ bit: end + width, room: next - end - width });
     end = next;
   }
-  const all = Math.max(1, end / 32);
-  const chunks = all > (types.some(hasInterned) ? MAX_WHOLE_WITH_HEAP : MAX_WHOLE) ? chunksOf(all - TAIL_WORDS) : [];
-  return { words: all, chunks, packed: chunks.length === 0 ? all : chunks.length + TAIL_WORDS, slots };
+  const words = Math.max(1, end / 32);
+  const chunks =
+    words > (types.some(hasInterned) ? MAX_WHOLE_WITH_HEAP : MAX_WHOLE) ? chunksOf(words - TAIL_WORDS) : [];
+  return { words, chunks, packed: chunks.length === 0 ? words : chunks.length + TAIL_WORDS, slots };
 }
 
 function chunksOf(words: number): readonly Chunk[] {
@@ -90,10 +91,9 @@ function slotType(variable: Variable, program: Program): Type {
   const { role, span } = variable;
   try {
     const { channels } = program.model;
-    const laidOut =
-      role.kind === "channel" ? mailboxType(present(channels[role.channel])) : narrowKeys(variable, program);
-    widthOf(laidOut);
-    return laidOut;
+    const type = role.kind === "channel" ? mailboxType(present(channels[role.channel])) : narrowKeys(variable, program);
+    widthOf(type);
+    return type;
   } catch (error) {
     if (error instanceof Unsupported) throw new Unsupported(`${variable.name}: ${error.construct}`, span);
     throw error;
@@ -111,8 +111,8 @@ function narrowKeys(variable: Variable, program: Program): Type {
 
 /** The bound is part of the type only if the messages are in the order of a flat sequence's elements. */
 function mailboxType({ key, message, max, fifo, lossy }: Channel): Type {
-  const flat = (fifo && !lossy) || isOrdered(message);
-  const mailbox: Type = { kind: "seq", of: message, max: flat ? max : undefined };
+  const isFlat = (fifo && !lossy) || isOrdered(message);
+  const mailbox: Type = { kind: "seq", of: message, max: isFlat ? max : undefined };
   return key === undefined ? mailbox : { kind: "function", key, value: mailbox };
 }
 

@@ -4,7 +4,7 @@ import type { Type } from "../../model/ir.js";
 import { toDatum } from "../../values/datum.js";
 import { valuesOf } from "../../values/domain.js";
 import { MIN_STORED_INT } from "../../values/membership.js";
-import { present, product, same, setOfSorted, type Value } from "../../values/value.js";
+import { itemTypes, present, product, same, setOfSorted, type Value } from "../../values/value.js";
 import type { StateStorage } from "../abi/abi.js";
 import { NODE_HEADER, WORD_COUNT } from "../abi/heap-layout.js";
 import {
@@ -43,11 +43,12 @@ export function storageOf(program: Program, layout: Layout): StateStorage {
     layout: stored,
     recoder: (before, oldNodes, newNodes) => createRecoder({ program, layout }, before, oldNodes, newNodes),
     values: (state, nodes) => unpackValues(state, layout, stored, program, nodes).map(toDatum),
-    pack: layout.chunks.length > 0 || layout.slots.some(({ type }) => hasInterned(type)) ? undefined : packer(layout),
+    pack:
+      layout.chunks.length > 0 || layout.slots.some(({ type }) => hasInterned(type)) ? undefined : createPacker(layout),
   };
 }
 
-function packer({ slots, words }: Layout): (values: readonly Value[]) => Uint32Array {
+function createPacker({ slots, words }: Layout): (values: readonly Value[]) => Uint32Array {
   return (values) => {
     const packed = new Uint32Array(words);
     for (const [slot, { type, bit }] of slots.entries()) putBits(packed, bit, imageOf(present(values[slot]), type));
@@ -191,8 +192,8 @@ export function formOf(type: Type): Form {
 
 /** True if values contain node numbers. */
 export function hasNodes({ node, fields = [], row }: Form): boolean {
-  const within = fields.some((each) => each.some(({ form }) => hasNodes(form)));
-  return node !== undefined || within || (row !== undefined && hasNodes(row.form));
+  const hasNodesInFields = fields.some((each) => each.some(({ form }) => hasNodes(form)));
+  return node !== undefined || hasNodesInFields || (row !== undefined && hasNodes(row.form));
 }
 
 /**
@@ -202,12 +203,12 @@ export function hasNodes({ node, fields = [], row }: Form): boolean {
  * @throws Unreadable if the type has no such value
  */
 export function decode(image: bigint, form: Form, type: Type, nodes: Nodes, keys?: readonly Value[]): Value {
-  const part = ({ bit, form: of }: Field, as: Type): Value =>
+  const decodePart = ({ bit, form: of }: Field, as: Type): Value =>
     decode(BigInt.asUintN(of.width, image >> BigInt(bit)), of, as, nodes);
   const numberAt = ({ bit, form: of }: Field): number => Number(BigInt.asUintN(of.width, image >> BigInt(bit)));
-  const items = (variant: number, types: readonly Type[]): Value[] => {
-    const fields = required(form.fields?.[variant]);
-    return types.map((of, at) => part(required(fields[at]), of));
+  const decodeItems = (variant: number, types: readonly Type[]): Value[] => {
+    const fields = requirePart(form.fields?.[variant]);
+    return types.map((of, at) => decodePart(requirePart(fields[at]), of));
   };
   if (form.node !== undefined) return decodeNode(nodes.words(Number(image)), form.node, type, nodes);
   switch (type.kind) {
@@ -215,49 +216,34 @@ export function decode(image: bigint, form: Form, type: Type, nodes: Nodes, keys
       return image === 1n;
     case "int":
     case "range":
-      return Number(image + BigInt(required(form.low)));
+      return Number(image + BigInt(requirePart(form.low)));
     case "symmetric":
       return product(type, Number(image), []);
     case "record":
-      return product(
-        type,
-        0,
-        items(
-          0,
-          type.fields.map((field) => field.type),
-        ),
-      );
     case "tuple":
-      return product(type, 0, items(0, type.items));
+      return product(type, 0, decodeItems(0, itemTypes(type)));
     case "variants": {
-      const variant = numberAt(required(form.head));
-      const { fields } = required(type.variants[variant]);
-      return product(
-        type,
-        variant,
-        items(
-          variant,
-          fields.map((field) => field.type),
-        ),
-      );
+      const variant = numberAt(requirePart(form.head));
+      requirePart(type.variants[variant]);
+      return product(type, variant, decodeItems(variant, itemTypes(type, variant)));
     }
     case "option":
-      return numberAt(required(form.head)) === 0 ? null : required(items(0, [type.of])[0]);
+      return numberAt(requirePart(form.head)) === 0 ? null : requirePart(decodeItems(0, [type.of])[0]);
     case "set":
       return setOfSorted(valuesOf(type.of).filter((_, at) => ((image >> BigInt(at)) & 1n) === 1n));
     case "seq": {
-      const { bit, form: of, stride, count } = required(form.row);
-      const length = numberAt(required(form.head));
+      const { bit, form: of, stride, count } = requirePart(form.row);
+      const length = numberAt(requirePart(form.head));
       if (length > count) throw new Unreadable("a sequence is too long");
-      return List(Array.from({ length }, (_, at) => part({ bit: bit + at * stride, form: of }, type.of)));
+      return List(Array.from({ length }, (_, at) => decodePart({ bit: bit + at * stride, form: of }, type.of)));
     }
     case "function": {
-      const { bit, form: of, stride, count } = required(form.row);
+      const { bit, form: of, stride, count } = requirePart(form.row);
       const all = valuesOf(type.key);
       if (all.length !== count) throw new Unreadable("a function has other keys");
       const isKey = (key: Value): boolean => keys === undefined || keys.some((each) => same(each, key));
       const entries = all.flatMap((key, at): [Value, Value][] =>
-        isKey(key) ? [[key, part({ bit: bit + at * stride, form: of }, type.value)]] : [],
+        isKey(key) ? [[key, decodePart({ bit: bit + at * stride, form: of }, type.value)]] : [],
       );
       return ImmutableMap(entries);
     }
@@ -266,13 +252,13 @@ export function decode(image: bigint, form: Form, type: Type, nodes: Nodes, keys
 
 function decodeNode(
   words: Uint32Array,
-  { words: each, boxed, of }: NonNullable<Form["node"]>,
+  { words: wordsPerElement, boxed, of }: NonNullable<Form["node"]>,
   type: Type,
   nodes: Nodes,
 ): Value {
   if (type.kind !== "set" && type.kind !== "seq") throw new Unreadable(`a ${type.kind} is a node`);
-  const elements = Array.from({ length: words.length / each }, (_, at) => {
-    const slot = words.subarray(at * each, (at + 1) * each);
+  const elements = Array.from({ length: words.length / wordsPerElement }, (_, at) => {
+    const slot = words.subarray(at * wordsPerElement, (at + 1) * wordsPerElement);
     return decode(imageOfWords(boxed ? nodes.words(slot[0] ?? 0) : slot), of, type.of, nodes);
   });
   return type.kind === "set" ? setOfSorted(elements) : List(elements);
@@ -282,9 +268,9 @@ function imageOfWords(words: Uint32Array): bigint {
   return words.reduceRight((sum, word) => (sum << 32n) | BigInt(word), 0n);
 }
 
-function required<T>(thing: T | undefined): T {
-  if (thing === undefined) throw new Unreadable("a type has other parts");
-  return thing;
+function requirePart<T>(part: T | undefined): T {
+  if (part === undefined) throw new Unreadable("a type has other parts");
+  return part;
 }
 
 export function unpack(packed: Uint32Array, { chunks }: StoredLayout, nodes: Nodes): Uint32Array {
@@ -311,7 +297,7 @@ export function unpackValues(
   const words = unpack(packed, stored, nodes);
   return layout.slots.map(({ type }, slot) => {
     const variable = present(program.model.variables[slot]);
-    const { bit, form } = required(stored.variables.find(({ name }) => name === variable.name));
+    const { bit, form } = requirePart(stored.variables.find(({ name }) => name === variable.name));
     return decode(readBits(words, bit, form.width), form, type, nodes, keysOf(variable, program));
   });
 }

@@ -83,7 +83,7 @@ export function isInterned(type: Type): boolean {
   if (type.kind === "set") return sizeOf(type.of) > MAX_SMALL;
   if (type.kind !== "seq") return false;
   if (type.max === undefined) return true;
-  return flatWidth(type.of, type.max) > MAX_SMALL && wideSequence(type.of, type.max) > MAX_FLAT;
+  return flatWidth(type.of, type.max) > MAX_SMALL && wideSequenceWidth(type.of, type.max) > MAX_FLAT;
 }
 
 export function elementWords(of: Type): 1 | 2 {
@@ -149,7 +149,7 @@ function flatWidth(of: Type, max: number): number {
   return bitsFor(max + 1) + max * widthOf(of);
 }
 
-function wideSequence(of: Type, max: number): number {
+function wideSequenceWidth(of: Type, max: number): number {
   return toWholeWords(32 + max * strideOf(of));
 }
 
@@ -167,7 +167,7 @@ function wideWidth(type: Type): number {
     case "option":
       return layOut([type.of], 32).end;
     case "seq":
-      return wideSequence(type.of, type.max ?? 0);
+      return wideSequenceWidth(type.of, type.max ?? 0);
     case "function":
       return toWholeWords(sizeOf(type.key) * strideOf(type.value));
     default:
@@ -292,10 +292,10 @@ export function imageOf(value: Value, type: Type, nodes: Nodes = noNodes): bigin
 export function nodeWords(value: Value, type: Type, nodes: Nodes = noNodes): Uint32Array {
   const elements = type.kind === "set" ? elementsOf(asSet(value)) : asSequence(value).toArray();
   const of = type.kind === "set" || type.kind === "seq" ? type.of : type;
-  const each = elementWords(of);
-  const words = new Uint32Array(elements.length * each);
+  const wordsPerElement = elementWords(of);
+  const words = new Uint32Array(elements.length * wordsPerElement);
   elements.forEach((element, at) => {
-    words.set(wordsOfImage(slotOf(element, of, nodes), each), at * each);
+    words.set(wordsOfImage(slotOf(element, of, nodes), wordsPerElement), at * wordsPerElement);
   });
   return words;
 }

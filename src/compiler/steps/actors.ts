@@ -8,7 +8,7 @@ import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import type { Choice } from "../expressions/iterate.js";
 import { hasInterned } from "../layout/value-encoding.js";
-import { rank } from "../values/rank.js";
+import { toRank } from "../values/rank.js";
 
 const MAX_ACTORS = 1 << 20;
 
@@ -66,7 +66,7 @@ export class Actors {
       code.i32(present(sizes[at])).op("i32.mul");
       f.scoped(() => {
         code.get(local);
-        rank(type, f);
+        toRank(type, f);
       });
       code.op("i32.add");
     });
@@ -83,6 +83,6 @@ export class Actors {
 
 function hasFairness(kind: "action" | "process", index: number, { actions, processes, fairness }: Model): boolean {
   const own = kind === "action" ? actions[index]?.fairness : processes[index]?.fairness;
-  const named = fairness.some(({ group }) => group.some((step) => step.kind === kind && step.index === index));
-  return own !== "none" || named;
+  const isInGroup = fairness.some(({ group }) => group.some((step) => step.kind === kind && step.index === index));
+  return own !== "none" || isInGroup;
 }

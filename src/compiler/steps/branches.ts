@@ -1,5 +1,4 @@
 import type { Process } from "../../model/ir.js";
-import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { discardAll } from "../values/heap-nodes.js";
@@ -44,7 +43,7 @@ export function writeAlternative(
       return;
     }
     if (context.heap.functions !== undefined) discardAll(f);
-    code.i32(branch.transition).get(f.faulted).call(context.host.fault);
+    code.i32(branch.transition).get(f.faultLocation).call(context.host.fault);
     stopIf(f);
   });
 }
@@ -83,20 +82,17 @@ export function endBranch(f: FunctionContext, { transition, next, checkStep }: B
   f.code.br(next);
 }
 
-/* A step to another state of the same orbit changes the state, too. */
-
-/** Sets the transition's flag in `moves` if the successor in the frame differs from the expanded state. */
-export function noteOrbitChange({ code, context, frame }: FunctionContext, transition: number): void {
+/** Sets the transition's flag if the successor differs from the expanded state, even within its orbit. */
+function noteOrbitChange({ code, context, frame }: FunctionContext, transition: number): void {
   if (frame === context.frames.at(0)) return;
-  const flag = context.moves + transition;
+  const flag = context.orbitChangeFlags + transition;
   code.i32(0).memory("i32.load8_u", flag).op("i32.eqz");
-  code.if("none", () => code.i32(0).i32(frame).call(testChanged(context)).memory("i32.store8", flag));
+  code.if("none", () => code.i32(0).i32(frame).call(defineDiffers(context)).memory("i32.store8", flag));
 }
 
 /** `differs(state)` returns whether a state differs from the expanded one. */
-function testChanged(context: ModuleContext): DefinedFunction {
-  return context.define("differs", ["i32"], ["i32"], ({ code }) => {
-    const state = present(code.parameters[0]);
+function defineDiffers(context: ModuleContext): DefinedFunction {
+  return context.define("differs", ["i32"], ["i32"], ({ code }, state) => {
     const from = context.frames.at(0);
     for (let word = 0; word < context.layout.words; word++) {
       code.get(state).memory("i32.load", 4 * word);

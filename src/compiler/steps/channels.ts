@@ -3,11 +3,12 @@ import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { kindOf } from "../context/infer-bounds.js";
 import { findKey, variablePlace } from "../expressions/access.js";
+import { clear } from "../expressions/enumerate-type.js";
 import { evaluateAs } from "../expressions/expressions.js";
 import { matchPattern } from "../expressions/patterns.js";
-import { headOf, isWide, rowOf, widthOf } from "../layout/value-encoding.js";
+import { headOf, rowOf } from "../layout/value-encoding.js";
 import { testAfter, testDifferent } from "../values/compare.js";
-import { element, type Place, part, placeOf, popToCopy, pushAddress, read, write } from "../values/places.js";
+import { element, type Place, part, placeOf, popToCopy, read, write } from "../values/places.js";
 import { appendToNode, insertInOrder, removeFromNode, type SequenceView, viewOf } from "../values/sequences.js";
 import type { Local } from "../wasm/function-builder.js";
 import { type Branch, onCopy, writeAlternative } from "./branches.js";
@@ -35,31 +36,14 @@ export function send(statement: StatementNode<"send">, f: FunctionContext, branc
   }
   const at = f.local("i32");
   code.get(length).set(at);
-  if (!channel.fifo) {
-    findPosition(
-      mailbox,
-      placeOf(message, value, f),
-      at,
-      (earlier) => {
-        read(earlier, f);
-        write(mailbox.element(at), f);
-      },
-      f,
-    );
-  }
+  if (!channel.fifo) makeRoom(mailbox, placeOf(message, value, f), at, f);
   code.get(value);
   write(mailbox.element(at), f);
-  setLength(mailbox, 1, f);
+  addToLength(mailbox, 1, f);
 }
 
-/** Moves `at` down to the position of the message. `passed` handles each message that is after it. */
-function findPosition(
-  mailbox: SequenceView,
-  message: Place,
-  at: Local,
-  passed: (earlier: Place) => void,
-  f: FunctionContext,
-): void {
+/** Moves each later message up by one, and `at` down to the position of the new message. */
+function makeRoom(mailbox: SequenceView, message: Place, at: Local, f: FunctionContext): void {
   const { code } = f;
   const before = f.local("i32");
   code.repeat((found) => {
@@ -68,17 +52,18 @@ function findPosition(
     const earlier = mailbox.element(before);
     testAfter(earlier, message, f);
     code.op("i32.eqz").brIf(found);
-    passed(earlier);
+    read(earlier, f);
+    write(mailbox.element(at), f);
     code.get(before).set(at);
   });
 }
 
-/** Continues with `rest` for each message that can be received. A duplicating channel also keeps it. */
+/** Continues with `continuation` for each message that can be received. A duplicating channel also keeps it. */
 export function receive(
   statement: StatementNode<"receive">,
   f: FunctionContext,
   branch: Branch,
-  rest: Continuation,
+  continuation: Continuation,
 ): void {
   const { code } = f;
   const channel = present(f.context.model.channels[statement.channel]);
@@ -87,17 +72,17 @@ export function receive(
   code.get(mailbox.length).op("i32.eqz").brIf(branch.next);
   if (!channel.fifo) {
     f.forEachIndex(mailbox.length, (at) => {
-      ifDistinct(mailbox, at, f, () => receiveAt(statement, channel, index, at, f, branch, rest));
+      ifDistinct(mailbox, at, f, () => receiveAt(statement, channel, index, at, f, branch, continuation));
     });
     return;
   }
   if (channel.duplicating) {
-    receiveAt(statement, channel, index, 0, f, branch, rest);
+    receiveAt(statement, channel, index, 0, f, branch, continuation);
     return;
   }
   matchMessage(statement, mailbox, 0, f, branch);
   removeMessage(makeWritable(mailbox, channel, index, f), 0, f);
-  rest(f, branch);
+  continuation(f, branch);
 }
 
 function receiveAt(
@@ -107,15 +92,15 @@ function receiveAt(
   at: Local | 0,
   f: FunctionContext,
   branch: Branch,
-  rest: Continuation,
+  continuation: Continuation,
 ): void {
-  for (const takes of channel.duplicating ? [true, false] : [true]) {
+  for (const isRemoved of channel.duplicating ? [true, false] : [true]) {
     writeAlternative(f, branch, (inner) =>
       onCopy(f, () => {
         const mailbox = mailboxAt(channel, index, f);
         matchMessage(statement, mailbox, at, f, inner);
-        if (takes) removeMessage(makeWritable(mailbox, channel, index, f), at, f);
-        rest(f, inner);
+        if (isRemoved) removeMessage(makeWritable(mailbox, channel, index, f), at, f);
+        continuation(f, inner);
       }),
     );
   }
@@ -142,17 +127,15 @@ function matchMessage(
 export function ifDistinct(mailbox: SequenceView, at: Local, f: FunctionContext, body: () => void): void {
   const { code } = f;
   const before = f.local("i32");
-  code
-    .get(at)
-    .op("i32.eqz")
-    .if(
-      "i32",
-      () => code.i32(1),
-      () => {
-        code.get(at).i32(1).op("i32.sub").set(before);
-        testDifferent(mailbox.element(at), mailbox.element(before), f);
-      },
-    );
+  code.get(at).op("i32.eqz");
+  code.if(
+    "i32",
+    () => code.i32(1),
+    () => {
+      code.get(at).i32(1).op("i32.sub").set(before);
+      testDifferent(mailbox.element(at), mailbox.element(before), f);
+    },
+  );
   code.if("none", body);
 }
 
@@ -166,9 +149,7 @@ export function removeMessage(mailbox: SequenceView, index: Local | 0, f: Functi
   }
   const at = f.local("i32");
   const next = f.local("i32");
-  if (index === 0) code.i32(0);
-  else code.get(index);
-  code.set(at);
+  code.push(index).set(at);
   code.repeat((done) => {
     code.get(at).i32(1).op("i32.add").tee(next).get(length).op("i32.ge_u").brIf(done);
     read(mailbox.element(next), f);
@@ -176,24 +157,10 @@ export function removeMessage(mailbox: SequenceView, index: Local | 0, f: Functi
     code.get(next).set(at);
   });
   clear(mailbox.element(at), f);
-  setLength(mailbox, -1, f);
+  addToLength(mailbox, -1, f);
 }
 
-function clear(place: Place, f: FunctionContext): void {
-  const width = widthOf(place.type);
-  if (isWide(place.type)) {
-    pushAddress(place, f);
-    f.code
-      .i32(0)
-      .i32(width / 8)
-      .memoryFill();
-    return;
-  }
-  f.code.i64(0);
-  write({ ...place, type: { kind: "set", of: { kind: "range", low: 0, high: width - 1 } } }, f);
-}
-
-function setLength({ place, length }: SequenceView, change: number, f: FunctionContext): void {
+function addToLength({ place, length }: SequenceView, change: number, f: FunctionContext): void {
   f.code.get(length).i32(change).op("i32.add", "i64.extend_i32_u");
   write(part(place, headOf(place.type)), f);
 }

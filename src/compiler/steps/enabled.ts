@@ -1,7 +1,7 @@
 import type { ExprNode, Type } from "../../model/ir.js";
 import { present } from "../../values/value.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
-import { evaluate } from "../expressions/expressions.js";
+import { evaluateToLocal } from "../expressions/expressions.js";
 import { ifWanted } from "../expressions/iterate.js";
 import { BOOL } from "../layout/bounded-types.js";
 import { pushConstant } from "../values/constants.js";
@@ -17,10 +17,7 @@ import { callCurrentLabel, type StepContext, writeAction, writeLabels } from "./
 export function evaluateEnabled(expr: ExprNode<"enabled">, f: FunctionContext): Type {
   const { code, context } = f;
   const { step } = expr;
-  const wanted = step.arguments.map((argument) => {
-    const type = argument && evaluate(argument, f);
-    return type && { type, local: f.popToLocal(type) };
-  });
+  const wanted = step.arguments.map((argument) => argument && evaluateToLocal(argument, f));
   const probe = defineProbe(
     expr,
     wanted.map((each) => each?.type),
@@ -58,7 +55,7 @@ function defineProbe(
 function probeProcess(index: number, stepContext: StepContext, wanted: Type | undefined): DefinedFunction {
   const { context, frames } = stepContext;
   const steps = writeLabels(index, 0, stepContext, undefined);
-  const { type: places } = context.slot(present(context.model.processes[index]).pc);
+  const { type: pcType } = context.slot(present(context.model.processes[index]).pc);
   const defined = context.function(wanted === undefined ? [] : [stackType(wanted)], ["i32"]);
   const { code } = defined;
   const f = new FunctionContext(context, code, undefined, frames);
@@ -67,12 +64,12 @@ function probeProcess(index: number, stepContext: StepContext, wanted: Type | un
   const callMember = (member: Parameters<typeof callCurrentLabel>[0]): void =>
     callCurrentLabel(member, index, steps, member !== undefined, f, () => code.i32(1).op("return"));
   for (const member of present(context.program.members[index])) {
-    if (member === undefined || places.kind !== "function" || wanted === undefined || given === undefined) {
+    if (member === undefined || pcType.kind !== "function" || wanted === undefined || given === undefined) {
       callMember(member);
       continue;
     }
-    pushConstant(member, places.key, f);
-    const one = { type: places.key, local: f.popToLocal(places.key) };
+    pushConstant(member, pcType.key, f);
+    const one = { type: pcType.key, local: f.popToLocal(pcType.key) };
     ifWanted({ type: wanted, local: given }, one, f, () => callMember(member));
   }
   code.i32(0);

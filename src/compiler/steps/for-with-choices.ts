@@ -25,11 +25,11 @@ import { type Continuation, writeStatements } from "./statements.js";
  * the `for` occurs. Before it calls itself, it saves the memory that pending choices need on a stack.
  */
 
-export function forWithChoices(
+export function writeBranchingLoop(
   statement: StatementNode<"for">,
   f: FunctionContext,
   branch: Branch,
-  rest: Continuation,
+  continuation: Continuation,
 ): void {
   const { code } = f;
   const { binder, inner } = split(statement, f);
@@ -39,28 +39,30 @@ export function forWithChoices(
   const names = [...f.names];
   const defined = f.context.function(["i64", ...names.map(([, { type }]) => type)], ["i32"]);
   const live = f.live ?? [];
-  const left = f.context.freshBindingNumber();
+  const positionName = f.context.freshBindingNumber();
   const numbers = names.map(([number]) => number);
-  const loop: IterationFunction = { defined, names: numbers, frame: f.frame, live, from: live.length, left };
+  const loop: IterationFunction = { defined, names: numbers, frame: f.frame, live, from: live.length, positionName };
   const callee = new FunctionContext(f.context, defined.code, undefined, f.frames);
-  callee.continueFrom(f, [left, ...numbers]);
+  callee.continueFrom(f, [positionName, ...numbers]);
   callee.frame = f.frame;
   callee.depth = f.depth;
   callee.live = live;
-  writeAlternative(callee, branch, (now) => {
+  writeAlternative(callee, branch, (iteration) => {
     const position = present(defined.code.parameters[0]);
     testEnd(position, set, binder.all, callee);
     callee.code.if("none", () => {
-      rest(callee, now);
-      callee.code.br(now.next);
+      continuation(callee, iteration);
+      callee.code.br(iteration.next);
     });
     bindNext(position, set, binder, callee);
-    writeStatements(inner, callee, now, (r2, next) => continueLoop(loop, r2, next));
+    writeStatements(inner, callee, iteration, (current, next) => continueLoop(loop, current, next));
   });
   callee.code.i32(0);
   if (isInterned(set)) code.i64(0);
   else code.get(all);
-  enterLoop(loop, f, branch);
+  callFunction(loop, f);
+  stopIf(f);
+  code.br(branch.next);
 }
 
 /** True if the set may have more elements than the language allows for a value. */
@@ -84,7 +86,7 @@ interface IterationFunction {
   readonly live: readonly Region[];
   readonly from: number;
   /** The number under which the position is bound like a name. */
-  readonly left: number;
+  readonly positionName: number;
 }
 
 /** Splits off the first binder and name. The inner block is then a `for` over the others. */
@@ -92,9 +94,9 @@ function split({ binders, body, span }: StatementNode<"for">, f: FunctionContext
   const { set, patterns } = present(binders[0]);
   const [pattern, ...others] = patterns;
   const all: Binding = { number: f.context.freshBindingNumber(), name: "", type: set.type };
-  const again: Expr = { kind: "binding", binding: all, type: set.type, span: set.span };
-  const more = [...(others.length > 0 ? [{ patterns: others, set: again }] : []), ...binders.slice(1)];
-  const inner = more.length === 0 ? body : [{ kind: "for" as const, binders: more, body, span }];
+  const sameSet: Expr = { kind: "binding", binding: all, type: set.type, span: set.span };
+  const remaining = [...(others.length > 0 ? [{ patterns: others, set: sameSet }] : []), ...binders.slice(1)];
+  const inner = remaining.length === 0 ? body : [{ kind: "for" as const, binders: remaining, body, span }];
   return { binder: { pattern: present(pattern), set, all }, inner };
 }
 
@@ -105,7 +107,7 @@ function testEnd(position: Local, set: TypeOf<"set">, all: Binding, f: FunctionC
     code.op("i64.eqz");
     return;
   }
-  pushSetSize(set, f.bound(all), f);
+  pushSetSize(set, f.localOf(all), f);
   code.op("i64.ge_u");
 }
 
@@ -115,7 +117,7 @@ function bindNext(position: Local, set: TypeOf<"set">, { pattern, all }: LoopBin
   if (isInterned(set)) {
     code.get(position).op("i32.wrap_i64").set(at);
     code.get(position).i64(1).op("i64.add").set(position);
-    code.get(f.bound(all));
+    code.get(f.localOf(all));
     read(elementIn(popNode(f), set.of, at, f), f);
   } else {
     code.get(position).op("i64.ctz", "i32.wrap_i64").set(at);
@@ -132,7 +134,7 @@ function continueLoop(loop: IterationFunction, f: FunctionContext, branch: Branc
   const stop = f.local("i32");
   withSavedFrames(live === loop.live ? live.slice(loop.from) : live, f, () => {
     if (f.frame !== loop.frame) f.copyState(f.frame, loop.frame);
-    code.get(present(f.names.get(loop.left)));
+    code.get(present(f.names.get(loop.positionName)));
     callFunction(loop, f);
     code.set(stop);
   });
@@ -145,10 +147,4 @@ function continueLoop(loop: IterationFunction, f: FunctionContext, branch: Branc
 function callFunction(loop: IterationFunction, f: FunctionContext): void {
   for (const number of loop.names) f.code.get(present(f.names.get(number)));
   f.code.call(loop.defined);
-}
-
-function enterLoop(loop: IterationFunction, f: FunctionContext, branch: Branch): void {
-  callFunction(loop, f);
-  stopIf(f);
-  f.code.br(branch.next);
 }

@@ -6,7 +6,7 @@ import { eachChild, eachStatement, ownExpressions } from "../../model/visit.js";
  * neither changes whether the other is enabled, its branches or its errors, and if both orders lead to the same state
  * (P. Godefroid, Partial-Order Methods for the Verification of Concurrent Systems, LNCS 1032, 1996, section 3.3).
  *
- * The result may report a dependence that does not exist, never the opposite. The footprint of a step tells for each
+ * The result may report a dependence that does not exist, never the opposite. The footprint of a step records for each
  * variable whether the step uses all of it, or only the element whose key is the running process. Two members of one
  * process have different keys, so they do not share these elements. Sends to an unordered channel without a bound are
  * independent, too.
@@ -25,10 +25,10 @@ const OWN = use.readsOwn | use.writesOwn;
 const CHANGES = use.writesOwn | use.writes | use.adds;
 
 export function stepsOf(model: Model): readonly (readonly Step[])[] {
-  return model.steppers.map((stepper, owner) => stepsOfOne(model, stepper, owner));
+  return model.steppers.map((stepper, owner) => stepsOfStepper(model, stepper, owner));
 }
 
-function stepsOfOne(model: Model, stepper: Stepper, owner: number): readonly Step[] {
+function stepsOfStepper(model: Model, stepper: Stepper, owner: number): readonly Step[] {
   if (stepper.kind === "action") return [{ owner, kind: "action", uses: actionFootprint(model, stepper.action) }];
   if (stepper.kind === "lose") {
     return [{ owner, kind: "lose", uses: new Map([[slotOf(model, stepper.channel), use.reads | use.writes]]) }];
@@ -40,28 +40,28 @@ function stepsOfOne(model: Model, stepper: Stepper, owner: number): readonly Ste
 
 /** True if two steps are independent when different members of a process, or different steppers, take them. */
 export function isIndependent(one: Step, other: Step): boolean {
-  const apart = one.kind === "process" && one.owner === other.owner;
-  return [...one.uses].every(([slot, uses]) => isCompatible(uses, other.uses.get(slot) ?? 0, apart));
+  const hasDisjointKeys = one.kind === "process" && one.owner === other.owner;
+  return [...one.uses].every(([slot, uses]) => isCompatible(uses, other.uses.get(slot) ?? 0, hasDisjointKeys));
 }
 
 /** True if the step never leaves the constraints. This holds if it changes nothing that they read. */
 export function isInsideConstraints({ uses }: Step, model: Model): boolean {
   const read = new Footprint(model, []);
-  for (const { predicate } of model.constraints) read.expr(predicate);
+  for (const { predicate } of model.constraints) read.addExpr(predicate);
   return [...read.uses.keys()].every((slot) => ((uses.get(slot) ?? 0) & CHANGES) === 0);
 }
 
-function isCompatible(one: number, other: number, apart: boolean): boolean {
+function isCompatible(one: number, other: number, hasDisjointKeys: boolean): boolean {
   if (one === 0 || other === 0 || ((one | other) & CHANGES) === 0) return true;
-  if (apart && ((one | other) & ~OWN) === 0) return true;
+  if (hasDisjointKeys && ((one | other) & ~OWN) === 0) return true;
   return one === use.adds && other === use.adds;
 }
 
 function actionFootprint(model: Model, index: number): ReadonlyMap<number, number> {
   const footprint = new Footprint(model, []);
   const action = model.actions[index];
-  for (const { set } of action?.parameters ?? []) footprint.expr(set);
-  footprint.block(action?.body ?? []);
+  for (const { set } of action?.parameters ?? []) footprint.addExpr(set);
+  footprint.addBlock(action?.body ?? []);
   return footprint.uses;
 }
 
@@ -69,7 +69,7 @@ function labelFootprint(model: Model, process: Process | undefined, body: Block)
   const { parameter, pc = -1 } = process ?? {};
   const footprint = new Footprint(model, parameter === undefined ? [] : [parameter.number]);
   footprint.use(pc, parameter === undefined ? use.reads | use.writes : OWN);
-  footprint.block(body);
+  footprint.addBlock(body);
   return footprint.uses;
 }
 
@@ -83,7 +83,7 @@ class Footprint {
   readonly #own: Set<number>;
   readonly #model: Model;
   /** The definitions already visited, with the arguments that are the running process. */
-  readonly #followed = new Set<string>();
+  readonly #visited = new Set<string>();
 
   constructor(model: Model, own: readonly number[]) {
     this.#model = model;
@@ -94,11 +94,11 @@ class Footprint {
     this.uses.set(slot, (this.uses.get(slot) ?? 0) | how);
   }
 
-  block(block: Block): void {
-    eachStatement(block, { statement: (statement) => this.#statement(statement) });
+  addBlock(block: Block): void {
+    eachStatement(block, { statement: (statement) => this.#addStatement(statement) });
   }
 
-  expr(expr: Expr): void {
+  addExpr(expr: Expr): void {
     switch (expr.kind) {
       case "apply":
         if (expr.target.kind !== "variable" || !this.#isOwn(expr.key)) break;
@@ -108,45 +108,45 @@ class Footprint {
         this.use(expr.slot, use.reads);
         return;
       case "at":
-        this.#at(expr.process, expr.instance);
+        this.#addAt(expr.process, expr.instance);
         break;
       case "enabled":
         this.#readEverything();
         return;
       case "call":
-        this.#call(expr.definition, expr.arguments);
+        this.#addCall(expr.definition, expr.arguments);
         break;
       default:
     }
-    eachChild(expr, (child) => this.expr(child));
+    eachChild(expr, (child) => this.addExpr(child));
   }
 
-  #statement(statement: Statement): void {
+  #addStatement(statement: Statement): void {
     switch (statement.kind) {
       case "assign": {
         const [first] = statement.path;
-        const own = first?.kind === "key" && this.#isOwn(first.key);
+        const isOwn = first?.kind === "key" && this.#isOwn(first.key);
         // An assignment to a part reads the rest of the value.
-        this.use(statement.slot, own ? OWN : use.reads | use.writes);
+        this.use(statement.slot, isOwn ? OWN : use.reads | use.writes);
         break;
       }
       case "send":
-        this.#send(statement.channel);
+        this.#addSend(statement.channel);
         break;
       case "receive":
         this.use(slotOf(this.#model, statement.channel), this.#isOwn(statement.key) ? OWN : use.reads | use.writes);
         break;
       default:
     }
-    for (const expr of ownExpressions(statement)) this.expr(expr);
+    for (const expr of ownExpressions(statement)) this.addExpr(expr);
   }
 
-  #send(channel: number): void {
+  #addSend(channel: number): void {
     const { fifo = true, max } = this.#model.channels[channel] ?? {};
     this.use(slotOf(this.#model, channel), fifo || max !== undefined ? use.reads | use.writes : use.adds);
   }
 
-  #at(process: number, instance: Expr | undefined): void {
+  #addAt(process: number, instance: Expr | undefined): void {
     this.use(this.#model.processes[process]?.pc ?? -1, this.#isOwn(instance) ? use.readsOwn : use.reads);
   }
 
@@ -155,17 +155,17 @@ class Footprint {
   }
 
   /** A parameter stands for the running process if its argument does. */
-  #call(index: number, given: readonly Expr[]): void {
+  #addCall(index: number, given: readonly Expr[]): void {
     const { parameters = [], body } = this.#model.definitions[index] ?? {};
     const own = given.map((argument) => this.#isOwn(argument));
     const key = `${index} ${own.join(" ")}`;
-    if (body === undefined || this.#followed.has(key)) return;
-    this.#followed.add(key);
+    if (body === undefined || this.#visited.has(key)) return;
+    this.#visited.add(key);
     parameters.forEach(({ number }, at) => {
       if (own[at] === true) this.#own.add(number);
       else this.#own.delete(number);
     });
-    this.expr(body);
+    this.addExpr(body);
   }
 
   #isOwn(key: Expr | undefined): boolean {

@@ -1,16 +1,14 @@
 import type { Expr, Initialisation, Type } from "../../model/ir.js";
-import { valuesOf } from "../../values/domain.js";
-import { present, same } from "../../values/value.js";
+import { present } from "../../values/value.js";
 import { FunctionContext } from "../context/function-context.js";
 import { kindOf } from "../context/infer-bounds.js";
 import type { ModuleContext } from "../context/module-context.js";
-import { variablePlace } from "../expressions/access.js";
+import { memberPlace, variablePlace } from "../expressions/access.js";
 import { evaluateAs } from "../expressions/expressions.js";
 import { elementsIn } from "../expressions/iterate.js";
-import { rowOf } from "../layout/value-encoding.js";
 import { pushConstant } from "../values/constants.js";
 import { convert } from "../values/convert.js";
-import { element, type Place, write } from "../values/places.js";
+import { type Place, write } from "../values/places.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
 import { writeStatements } from "./statements.js";
@@ -42,14 +40,7 @@ function writeInitialisations(from: number, f: FunctionContext, branch: Branch):
   // Variables with a single initial value are handled in a loop, because their number could exhaust the stack.
   while (initialisation?.initial.kind === "value" && initialisation.parameter === undefined) {
     const { slot } = initialisation;
-    writeFirstValues(
-      initialisation,
-      present(model.variables[slot]).type,
-      () => variablePlace(slot, f),
-      f,
-      branch,
-      () => {},
-    );
+    writeInitialValue(initialisation.initial.value, () => variablePlace(slot, f), f);
     initialisation = model.initialisations[++at];
   }
   if (initialisation === undefined) {
@@ -61,45 +52,47 @@ function writeInitialisations(from: number, f: FunctionContext, branch: Branch):
   const { type } = f.context.slot(slot);
   const after = (next: Branch): void => writeInitialisations(at + 1, f, next);
   if (parameter === undefined || role.kind !== "local" || type.kind !== "function") {
-    writeFirstValues(initialisation, declared, () => variablePlace(slot, f), f, branch, after);
+    writeInitialChoices(initialisation, declared, () => variablePlace(slot, f), f, branch, after);
     return;
   }
   const members = present(f.context.program.members[role.process]);
-  const keys = valuesOf(type.key);
-  const fromMember = (number: number, now: Branch): void => {
+  const fromMember = (number: number, current: Branch): void => {
     const member = members[number];
     if (member === undefined) {
-      after(now);
+      after(current);
       return;
     }
     pushConstant(member, type.key, f);
     f.bind(parameter, type.key, f.popToLocal(type.key));
-    const index = keys.findIndex((key) => same(key, member));
-    const place = (): Place => element(variablePlace(slot, f), rowOf(type), index, f);
-    writeFirstValues(initialisation, kindOf(declared, "function").value, place, f, now, (next) =>
+    const place = (): Place => memberPlace(slot, member, f);
+    writeInitialChoices(initialisation, kindOf(declared, "function").value, place, f, current, (next) =>
       fromMember(number + 1, next),
     );
   };
   fromMember(0, branch);
 }
 
-/** Writes each initial value to the place, and continues with `rest`. */
-function writeFirstValues(
+function writeInitialValue(value: Expr, place: () => Place, f: FunctionContext): void {
+  f.scoped(() => {
+    evaluateAs(value, place().type, f);
+    f.copyBeforeWrite();
+    write(place(), f);
+  });
+}
+
+/** Writes each initial value to the place, and continues with `continuation`. */
+function writeInitialChoices(
   { initial, span }: Initialisation,
   declared: Type,
   place: () => Place,
   f: FunctionContext,
   branch: Branch,
-  rest: (branch: Branch) => void,
+  continuation: (branch: Branch) => void,
 ): void {
   const { type } = place();
   if (initial.kind === "value") {
-    f.scoped(() => {
-      evaluateAs(initial.value, type, f);
-      f.copyBeforeWrite();
-      write(place(), f);
-    });
-    rest(branch);
+    writeInitialValue(initial.value, place, f);
+    continuation(branch);
     return;
   }
   const all: Expr = { kind: "domain", of: declared, type: { kind: "set", of: declared }, span };
@@ -111,7 +104,7 @@ function writeFirstValues(
         f.copyBeforeWrite();
         convert(elements.type, type, f);
         write(place(), f);
-        rest(inner);
+        continuation(inner);
       }),
     ),
   );

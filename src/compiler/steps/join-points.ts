@@ -31,20 +31,20 @@ interface JoinPoint {
  *
  * @param choices how many choices it contains
  */
-export function joinPoint(rest: Continuation, choices: number): Continuation {
-  let shared: JoinPoint | undefined;
+export function withJoinPoint(continuation: Continuation, choices: number): Continuation {
+  let target: JoinPoint | undefined;
   return (f, branch) => {
-    if (shared === undefined && choices <= MAX_CHOICES && f.codeSize < DUPLICATE_LIMIT) {
-      rest(f, branch);
+    if (target === undefined && choices <= MAX_CHOICES && f.codeSize < DUPLICATE_LIMIT) {
+      continuation(f, branch);
       return;
     }
-    shared ??= writeJoinPoint(rest, f, branch, choices > MAX_CHOICES);
-    callJoinPoint(shared, f);
+    target ??= writeJoinPoint(continuation, f, branch, choices > MAX_CHOICES);
+    callJoinPoint(target, f);
     f.code.br(branch.next);
   };
 }
 
-function writeJoinPoint(rest: Continuation, f: FunctionContext, branch: Branch, isLong: boolean): JoinPoint {
+function writeJoinPoint(continuation: Continuation, f: FunctionContext, branch: Branch, isLong: boolean): JoinPoint {
   const names = [...f.names];
   const types = names.map(([, { type }]) => type);
   const frames = new Frames(f.context);
@@ -57,10 +57,10 @@ function writeJoinPoint(rest: Continuation, f: FunctionContext, branch: Branch, 
   callee.frame = frames.at(0);
   callee.live = f.live && [];
   const write = (): void => {
-    writeAlternative(callee, branch, (now) => rest(callee, now));
+    writeAlternative(callee, branch, (inner) => continuation(callee, inner));
     callee.code.i32(0);
   };
-  if (isLong) f.context.runInTurn(write);
+  if (isLong) f.context.runOrQueue(write);
   else write();
   return { defined, names, frame: callee.frame };
 }
@@ -102,33 +102,23 @@ export function withSavedFrames(regions: readonly Region[], f: FunctionContext, 
   code.i32(top).memory("i32.load").set(bottom);
   code.get(bottom).i32(bytes).op("i32.add").i32(limit).op("i32.gt_u");
   code.if("none", () => reportFull(code));
-  forEachRegion(regions, bottom, f, (saved, callee) => {
-    saved();
-    callee();
-  });
+  copyRegions("save", regions, bottom, f);
   code.i32(top).get(bottom).i32(bytes).op("i32.add").memory("i32.store");
   body();
-  forEachRegion(regions, bottom, f, (saved, callee) => {
-    callee();
-    saved();
-  });
+  copyRegions("restore", regions, bottom, f);
   code.i32(top).get(bottom).memory("i32.store");
 }
 
-/** Copies each region. `addresses` pushes the destination, then the source. */
-function forEachRegion(
+function copyRegions(
+  direction: "save" | "restore",
   regions: readonly Region[],
   bottom: Local,
   { code }: FunctionContext,
-  addresses: (saved: () => void, callee: () => void) => void,
 ): void {
   let at = 0;
   for (const { address, bytes } of regions) {
-    const offset = at;
-    addresses(
-      () => code.get(bottom).i32(offset).op("i32.add"),
-      () => code.i32(address),
-    );
+    if (direction === "save") code.get(bottom).i32(at).op("i32.add").i32(address);
+    else code.i32(address).get(bottom).i32(at).op("i32.add");
     code.i32(bytes).memoryCopy();
     at += bytes;
   }

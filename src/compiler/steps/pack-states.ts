@@ -1,7 +1,7 @@
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import type { Chunk } from "../layout/state-layout.js";
-import { canonicalize } from "../symmetry/canonicalize.js";
+import { defineRepresentative } from "../symmetry/canonicalize.js";
 import { intern } from "../values/intern.js";
 import type { Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
@@ -26,17 +26,17 @@ export function unpackState(state: Local, frame: number, f: FunctionContext): vo
       .i32(2)
       .op("i32.shl")
       .set(node);
-    forEachPair(chunk, (word, wide) => {
+    forEachPair(chunk, (word, type) => {
       code.i32(frame + 4 * word).get(node);
-      code.memory(wide ? "i64.load" : "i32.load", 8 + 4 * (word - chunk.first));
-      code.memory(wide ? "i64.store" : "i32.store");
+      code.memory(`${type}.load`, 8 + 4 * (word - chunk.first));
+      code.memory(`${type}.store`);
     });
   });
   const first = firstUnchunked(chunks);
-  forEachPair({ first, words: words - first }, (word, wide) => {
+  forEachPair({ first, words: words - first }, (word, type) => {
     code.i32(frame + 4 * word).get(state);
-    code.memory(wide ? "i64.load" : "i32.load", 4 * (word - first + chunks.length));
-    code.memory(wide ? "i64.store" : "i32.store");
+    code.memory(`${type}.load`, 4 * (word - first + chunks.length));
+    code.memory(`${type}.store`);
   });
 }
 
@@ -46,7 +46,7 @@ export function unpackSource(state: Local, f: FunctionContext): void {
   unpackState(state, f.frames.at(0), f);
   context.layout.chunks.forEach((_, at) => {
     code
-      .i32(sourceOf(context) + 4 * at)
+      .i32(sourceNodesOf(context) + 4 * at)
       .get(state)
       .memory("i32.load", 4 * at)
       .memory("i32.store");
@@ -57,22 +57,22 @@ export function unpackSource(state: Local, f: FunctionContext): void {
 export function pushPacked(f: FunctionContext, isInitial: boolean): void {
   const { code, context, frame } = f;
   code.i32(frame);
-  if (context.symmetry !== undefined) code.call(canonicalize(context, context.symmetry));
-  if (context.layout.chunks.length > 0) code.call(collapse(context, isInitial));
+  if (context.symmetry !== undefined) code.call(defineRepresentative(context, context.symmetry));
+  if (context.layout.chunks.length > 0) code.call(defineCollapse(context, isInitial));
 }
 
 /** Address of the node numbers of the expanded state's chunks. */
-function sourceOf(context: ModuleContext): number {
+function sourceNodesOf(context: ModuleContext): number {
   return context.heap.region("source", 4 * context.layout.chunks.length);
 }
 
-function collapse(context: ModuleContext, isInitial: boolean): DefinedFunction {
+function defineCollapse(context: ModuleContext, isInitial: boolean): DefinedFunction {
   return context.define(isInitial ? "collapse initial" : "collapse", ["i32"], ["i32"], ({ code }, frame) => {
     const { chunks, words } = context.layout;
     const first = firstUnchunked(chunks);
     const into = context.heap.region("packed", 4 * (chunks.length + words - first) + 8);
     chunks.forEach((chunk, at) => {
-      const interned = (): void => {
+      const internChunk = (): void => {
         code.i32(into + 4 * at).get(frame);
         code
           .i32(4 * chunk.first)
@@ -82,27 +82,27 @@ function collapse(context: ModuleContext, isInitial: boolean): DefinedFunction {
           .memory("i32.store");
       };
       if (isInitial) {
-        interned();
+        internChunk();
         return;
       }
       const source = context.frames.at(0);
       code.block("none", (done) => {
         code.block("none", (changed) => {
-          forEachPair(chunk, (word, wide) => {
-            const load = wide ? "i64.load" : "i32.load";
+          forEachPair(chunk, (word, type) => {
+            const load = `${type}.load` as const;
             code.get(frame).memory(load, 4 * word);
             code.i32(source + 4 * word).memory(load);
-            code.op(wide ? "i64.ne" : "i32.ne").brIf(changed);
+            code.op(`${type}.ne`).brIf(changed);
           });
-          code.i32(into + 4 * at).i32(sourceOf(context) + 4 * at);
+          code.i32(into + 4 * at).i32(sourceNodesOf(context) + 4 * at);
           code.memory("i32.load").memory("i32.store").br(done);
         });
-        interned();
+        internChunk();
       });
     });
-    forEachPair({ first, words: words - first }, (word, wide) => {
+    forEachPair({ first, words: words - first }, (word, type) => {
       code.i32(into + 4 * (word - first + chunks.length)).get(frame);
-      code.memory(wide ? "i64.load" : "i32.load", 4 * word).memory(wide ? "i64.store" : "i32.store");
+      code.memory(`${type}.load`, 4 * word).memory(`${type}.store`);
     });
     code.i32(into);
   });
@@ -113,6 +113,6 @@ function firstUnchunked(chunks: readonly Chunk[]): number {
 }
 
 /** Visits the words of a chunk in pairs, and a single last word. */
-function forEachPair({ first, words }: Chunk, part: (word: number, wide: boolean) => void): void {
-  for (let word = first; word < first + words; word += 2) part(word, word + 1 < first + words);
+function forEachPair({ first, words }: Chunk, visit: (word: number, type: "i32" | "i64") => void): void {
+  for (let word = first; word < first + words; word += 2) visit(word, word + 1 < first + words ? "i64" : "i32");
 }

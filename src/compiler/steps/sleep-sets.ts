@@ -16,7 +16,7 @@ export class SleepSets {
   /** The patterns of each transition. */
   readonly #table: number;
   /** The sleep set of the expanded state. */
-  readonly #asleep: Local;
+  readonly #sleepSet: Local;
   /** The sleep sets after each column's steps. */
   readonly #after: readonly Local[];
   /** The number of branches before a step. */
@@ -26,17 +26,17 @@ export class SleepSets {
     this.#profiling = context.profiling;
     this.#plan = plan;
     this.#cells = cells;
-    this.#table = context.words(new Uint32Array(BigUint64Array.from(plan.patterns.flat()).buffer));
-    this.#asleep = code.local("i32");
+    this.#table = context.storeWords(new Uint32Array(BigUint64Array.from(plan.patterns.flat()).buffer));
+    this.#sleepSet = code.local("i32");
     this.#before = code.local("i32");
     this.#after = present(plan.patterns[0]).map(() => code.local("i64"));
     // A released local may not be zero.
     for (const after of this.#after) code.i64(0).set(after);
-    code.i32(cells.expanded).memory("i32.load").set(this.#asleep);
+    code.i32(cells.expanded).memory("i32.load").set(this.#sleepSet);
   }
 
   /** Returns the code for a member of a stepper. */
-  sleepingStep(stepper: number, member: number): SleepingStep {
+  entryOf(stepper: number, member: number): SleepSetEntry {
     const bit = present(this.#plan.first[stepper]) + member;
     return {
       unlessAsleep: (code, transitions, body) => {
@@ -53,10 +53,10 @@ export class SleepSets {
 
   #unlessAsleep(code: Code, bit: number, from: Transitions, body: () => void): void {
     const branches = this.#plan.branches.slice(from.first, from.first + from.count);
-    const mayBranch = branches.some(({ mayBranch: several }) => several);
+    const mayBranch = branches.some((each) => each.mayBranch);
     code.block("none", (done) => {
       code.block("none", (awake) => {
-        code.get(this.#asleep).i32(1 << bit);
+        code.get(this.#sleepSet).i32(1 << bit);
         code.op("i32.and", "i32.eqz").brIf(awake);
         code.block("none", (several) => this.#countOne(code, bit, from, { done, several }));
         if (mayBranch) code.i32(this.#cells.countOnly).i32(1).memory("i32.store");
@@ -69,17 +69,14 @@ export class SleepSets {
   /** Counts the branch and goes to `done` if there is exactly one. Goes to `several` if there may be more. */
   #countOne(code: Code, bit: number, { first, count, label }: Transitions, to: { done: Label; several: Label }): void {
     const branches = this.#plan.branches.slice(first, first + count);
-    const some = branches.reduce(
-      (bits, { mayBranch: several }, at) => (several ? bits | (1n << BigInt(at)) : bits),
-      0n,
-    );
-    if (count > 64 || branches.every(({ mayBranch: several }) => several)) return;
+    const branching = branches.reduce((bits, each, at) => (each.mayBranch ? bits | (1n << BigInt(at)) : bits), 0n);
+    if (count > 64 || branches.every((each) => each.mayBranch)) return;
     const transition = code.local("i32");
     label();
     code.set(transition);
-    if (some !== 0n) {
+    if (branching !== 0n) {
       code
-        .i64(some)
+        .i64(branching)
         .get(transition)
         .op("i64.extend_i32_u", "i64.shr_u", "i32.wrap_i64")
         .i32(1)
@@ -96,11 +93,11 @@ export class SleepSets {
   /** Stores the sleep set after the coming step. */
   #storeNext(code: Code, transition: number): void {
     const { next, branches: emitted } = this.#cells;
-    const slot = this.#plan.columns[transition];
+    const column = this.#plan.columns[transition];
     code.i32(next);
-    if (slot === undefined) code.i32(0);
+    if (column === undefined) code.i32(0);
     else {
-      code.get(present(this.#after[Math.floor(slot / COLUMNS)])).i64(MAX_ASLEEP * (slot % COLUMNS));
+      code.get(present(this.#after[Math.floor(column / COLUMNS)])).i64(MAX_ASLEEP * (column % COLUMNS));
       code
         .op("i64.shr_u", "i32.wrap_i64")
         .i32((1 << MAX_ASLEEP) - 1)
@@ -112,12 +109,12 @@ export class SleepSets {
 
   /** If the transition has branches, its process is asleep after independent steps. */
   #collect(code: Code, bit: number, transition: number): void {
-    const always = this.#plan.branches[transition]?.mayBlock === false;
+    const isAlwaysEnabled = this.#plan.branches[transition]?.mayBlock === false;
     this.#after.forEach((after, at) => {
       const pattern = present(this.#plan.patterns[transition]?.[at]) << BigInt(bit);
       if (pattern === 0n) return;
       code.get(after).i64(pattern);
-      if (!always) {
+      if (!isAlwaysEnabled) {
         code.i64(0).i32(this.#cells.branches).memory("i32.load");
         code.get(this.#before).op("i32.ne", "select");
       }
@@ -125,7 +122,7 @@ export class SleepSets {
     });
   }
 
-  /** Counts a branch that is not emitted. `label` gives its transition. The parent state has counted it as tried. */
+  /** Counts a branch that is not emitted. The parent state has counted it as tried. */
   #count(code: Code, transition: Local): void {
     const { branches: emitted } = this.#cells;
     code.i32(emitted).i32(emitted).memory("i32.load").i32(1).op("i32.add").memory("i32.store");
@@ -146,8 +143,8 @@ export class SleepSets {
   }
 }
 
-/** A process that may be asleep: a member of a process, an action, or the losses of a channel. */
-export interface SleepingStep {
+/** Writes the code for one process of the sleep sets: a member of a process, an action, or the losses of a channel. */
+export interface SleepSetEntry {
   /** Runs the body, which emits the process's branches. If the process is asleep, they are only counted. */
   unlessAsleep(code: Code, transitions: Transitions, body: () => void): void;
   /** Runs the body, which emits the branches of one of the process's transitions. */
@@ -187,7 +184,7 @@ export interface Transitions {
  */
 
 /** Columns in a 64-bit local, and in total. After a step without a column, the sleep set is empty. */
-export const COLUMNS = 64 / MAX_ASLEEP;
+const COLUMNS = 64 / MAX_ASLEEP;
 const MAX_COLUMNS = 32;
 
 /** The most pairs of steps whose independence is computed. With more, there are no sleep sets. */
@@ -220,25 +217,27 @@ export function sleepSetPlan({ model, members }: Program): SleepSetPlan | undefi
   if (count < 2) return undefined;
   const steps = stepsOf(model).flat();
   // Only the first members have a bit.
-  const sleeping = steps.filter((step) => present(first[step.owner]) < MAX_ASLEEP && isInsideConstraints(step, model));
-  const [classes, sleepingClasses] = [classesOf(steps), classesOf(sleeping)];
-  if (classes.size * sleepingClasses.size > MAX_PAIRS) return undefined;
-  const others = [...sleepingClasses.values()];
-  const slots = new Map<string, readonly boolean[]>();
+  const candidates = steps.filter(
+    (step) => present(first[step.owner]) < MAX_ASLEEP && isInsideConstraints(step, model),
+  );
+  const [classes, candidateClasses] = [classesOf(steps), classesOf(candidates)];
+  if (classes.size * candidateClasses.size > MAX_PAIRS) return undefined;
+  const others = [...candidateClasses.values()];
+  const columnsByKey = new Map<string, readonly boolean[]>();
   const columns = new Map<string, number>();
   for (const [name, one] of classes) {
     const row = others.map((other) => isIndependent(one, other));
     const key = String(row);
-    if (!row.includes(true) || (slots.size === MAX_COLUMNS && !slots.has(key))) continue;
-    slots.set(key, row);
-    columns.set(name, [...slots.keys()].indexOf(key));
+    if (!row.includes(true) || (columnsByKey.size === MAX_COLUMNS && !columnsByKey.has(key))) continue;
+    columnsByKey.set(key, row);
+    columns.set(name, [...columnsByKey.keys()].indexOf(key));
   }
-  if (slots.size === 0) return undefined;
-  const numbers = new Map([...sleepingClasses.keys()].map((name, number) => [name, number]));
-  const asleep = new Set(sleeping);
+  if (columnsByKey.size === 0) return undefined;
+  const numbers = new Map([...candidateClasses.keys()].map((name, number) => [name, number]));
+  const candidateSet = new Set(candidates);
   const patterns = (step: Step): readonly bigint[] => {
-    const number = asleep.has(step) ? present(numbers.get(classOf(step))) : -1;
-    return patternsOf([...slots.values()].map((row) => row[number] === true));
+    const number = candidateSet.has(step) ? present(numbers.get(classOf(step))) : -1;
+    return patternsOf([...columnsByKey.values()].map((row) => row[number] === true));
   };
   return {
     first,
@@ -261,9 +260,9 @@ function classOf({ owner, kind, uses }: Step): string {
 
 function patternsOf(independent: readonly boolean[]): readonly bigint[] {
   const patterns = Array<bigint>(Math.ceil(independent.length / COLUMNS)).fill(0n);
-  independent.forEach((each, slot) => {
-    const at = Math.floor(slot / COLUMNS);
-    if (each) patterns[at] = present(patterns[at]) | (1n << BigInt(MAX_ASLEEP * (slot % COLUMNS)));
+  independent.forEach((each, column) => {
+    const at = Math.floor(column / COLUMNS);
+    if (each) patterns[at] = present(patterns[at]) | (1n << BigInt(MAX_ASLEEP * (column % COLUMNS)));
   });
   return patterns;
 }
@@ -282,14 +281,14 @@ function branchBoundsOf(model: Model): readonly BranchBounds[] {
 
 /** Returns bounds that may be too wide: both may be true for a block that always has one branch. */
 function blockBounds(block: Block, model: Model): BranchBounds {
-  let [none, several] = [false, false];
+  const bounds = { mayBlock: false, mayBranch: false };
   eachStatement(block, {
     statement: (statement) => {
-      none ||= mayBlock(statement, model.channels);
-      several ||= mayBranch(statement, model.channels);
+      bounds.mayBlock ||= mayBlock(statement, model.channels);
+      bounds.mayBranch ||= mayBranch(statement, model.channels);
     },
   });
-  return { mayBlock: none, mayBranch: several };
+  return bounds;
 }
 
 function mayBlock(statement: Statement, channels: readonly Channel[]): boolean {
@@ -297,7 +296,8 @@ function mayBlock(statement: Statement, channels: readonly Channel[]): boolean {
   return ["when", "pick", "receive", "either"].includes(statement.kind);
 }
 
-function mayBranch(statement: Statement, channels: readonly Channel[]): boolean {
+/** True if the statement itself, without its nested blocks, may have several branches. */
+export function mayBranch(statement: Statement, channels: readonly Channel[]): boolean {
   if (statement.kind !== "receive") return statement.kind === "pick" || statement.kind === "either";
   const { fifo = false, duplicating = true } = channels[statement.channel] ?? {};
   return !fifo || duplicating;

@@ -6,36 +6,43 @@ import type { FunctionContext } from "../context/function-context.js";
 import { kindOf } from "../context/infer-bounds.js";
 import { findKey, popPositionIndex, requireMember, variablePlace } from "../expressions/access.js";
 import { bindLet, branchIf, evaluate, evaluateAs } from "../expressions/expressions.js";
-import { type Choice, elementsNow, forEachChoice } from "../expressions/iterate.js";
-import { bindPattern, matchArms } from "../expressions/patterns.js";
-import { headOf, partsOf, payloadOf, rowOf } from "../layout/value-encoding.js";
-import { element, fill, newPlace, type Place, part, pushBuilt, read, write } from "../values/places.js";
+import { type Choice, eagerElementsIn, forEachChoice } from "../expressions/iterate.js";
+import { matchArms } from "../expressions/patterns.js";
+import { partsOf, payloadOf, rowOf } from "../layout/value-encoding.js";
+import { element, fill, newPlace, type Place, part, pushBuilt, read, readHead, write } from "../values/places.js";
 import { replaceInNode, type SequenceView, viewOf } from "../values/sequences.js";
 import type { Local } from "../wasm/function-builder.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
 import { receive, send } from "./channels.js";
-import { forWithChoices } from "./for-with-choices.js";
-import { joinPoint } from "./join-points.js";
+import { writeBranchingLoop } from "./for-with-choices.js";
+import { withJoinPoint } from "./join-points.js";
+import { mayBranch } from "./sleep-sets.js";
 
 /** Writes the code after a block, for each branch that reaches the end, possibly in another function. */
 export type Continuation = (f: FunctionContext, branch: Branch) => void;
 
 /** Writes a block from the statement at `from` on, and the code after it. */
-export function writeStatements(block: Block, f: FunctionContext, branch: Branch, rest: Continuation, from = 0): void {
+export function writeStatements(
+  block: Block,
+  f: FunctionContext,
+  branch: Branch,
+  continuation: Continuation,
+  from = 0,
+): void {
   for (let at = from; at < block.length; at++) {
     const statement = present(block[at]);
-    const after: Continuation = (there, next) => writeStatements(block, there, next, rest, at + 1);
+    const after: Continuation = (current, next) => writeStatements(block, current, next, continuation, at + 1);
     if (!isReadOnly(statement)) f.copyBeforeWrite();
     if (isBranching(statement, f)) {
       withSpan(statement.span, () =>
-        writeFork(statement, f, branch, joinPoint(after, choicesIn(block, f)[at + 1] ?? 0)),
+        writeBranching(statement, f, branch, withJoinPoint(after, choicesIn(block, f)[at + 1] ?? 0)),
       );
       return;
     }
-    withSpan(statement.span, () => writeStraight(statement, f, branch));
+    withSpan(statement.span, () => writeDeterministic(statement, f, branch));
     if (statement.kind === "goto") return;
   }
-  rest(f, branch);
+  continuation(f, branch);
 }
 
 /** True if the statement does not change the state in place. */
@@ -57,22 +64,17 @@ const branching = new WeakMap<Statement, boolean>();
 
 /** True if the statement may have several branches. */
 function isBranching(statement: Statement, f: FunctionContext): boolean {
-  return cached(branching, statement, () => {
-    if (statement.kind === "either" || statement.kind === "pick") return true;
-    if (statement.kind === "receive") {
-      const { fifo, duplicating } = present(f.context.model.channels[statement.channel]);
-      return !fifo || duplicating;
-    }
-    return blocksOf(statement).some((block) => block.some((inner) => isBranching(inner, f)));
-  });
+  if (mayBranch(statement, f.context.model.channels)) return true;
+  const hasChoice = (block: Block): boolean => block.some((inner) => isBranching(inner, f));
+  return cached(branching, statement, () => blocksOf(statement).some(hasChoice));
 }
 
-function writeStraight(statement: Statement, f: FunctionContext, branch: Branch): void {
+function writeDeterministic(statement: Statement, f: FunctionContext, branch: Branch): void {
   const { code } = f;
-  const nothing: Continuation = () => {};
+  const fallThrough: Continuation = () => {};
   switch (statement.kind) {
     case "assign":
-      f.scoped(() => writeAssign(statement, f));
+      f.scoped(() => assignAt(variablePlace(statement.slot, f), statement, 0, f));
       return;
     case "when":
       f.scoped(() => branchIf(false, statement.condition, branch.next, f));
@@ -89,20 +91,20 @@ function writeStraight(statement: Statement, f: FunctionContext, branch: Branch)
       f.scoped(() => send(statement, f, branch));
       return;
     case "receive":
-      receive(statement, f, branch, nothing);
+      receive(statement, f, branch, fallThrough);
       return;
     case "if":
       writeIf(
         statement.condition,
-        () => writeStatements(statement.then, f, branch, nothing),
-        statement.else.length === 0 ? undefined : () => writeStatements(statement.else, f, branch, nothing),
+        () => writeStatements(statement.then, f, branch, fallThrough),
+        statement.else.length === 0 ? undefined : () => writeStatements(statement.else, f, branch, fallThrough),
         f,
       );
       return;
     case "match":
       code.block("none", (out) =>
         matchArms(statement, f, (arm) => {
-          writeStatements(arm.body, f, branch, nothing);
+          writeStatements(arm.body, f, branch, fallThrough);
           code.br(out);
         }),
       );
@@ -122,8 +124,8 @@ function writeStraight(statement: Statement, f: FunctionContext, branch: Branch)
 function writeIf(condition: Expr, then: () => void, otherwise: (() => void) | undefined, f: FunctionContext): void {
   const { code } = f;
   code.block("none", (end) => {
-    code.block("none", (no) => {
-      f.scoped(() => branchIf(false, condition, otherwise === undefined ? end : no, f));
+    code.block("none", (onFalse) => {
+      f.scoped(() => branchIf(false, condition, otherwise === undefined ? end : onFalse, f));
       then();
       code.br(end);
     });
@@ -131,7 +133,7 @@ function writeIf(condition: Expr, then: () => void, otherwise: (() => void) | un
   });
 }
 
-function writeFork(statement: Statement, f: FunctionContext, branch: Branch, after: Continuation): void {
+function writeBranching(statement: Statement, f: FunctionContext, branch: Branch, after: Continuation): void {
   const { code } = f;
   switch (statement.kind) {
     case "if":
@@ -162,7 +164,7 @@ function writeFork(statement: Statement, f: FunctionContext, branch: Branch, aft
       receive(statement, f, branch, after);
       return;
     case "for":
-      forWithChoices(statement, f, branch, after);
+      writeBranchingLoop(statement, f, branch, after);
       return;
     default:
       throw new Error(`internal error: ${statement.kind} chooses`);
@@ -178,7 +180,7 @@ export function chooseBranches(
   wanted: readonly (Choice | undefined)[] = [],
 ): void {
   let current = branch;
-  const around = (body: () => void): void => {
+  const alternative = (body: () => void): void => {
     const outer = current;
     writeAlternative(f, outer, (inner) => {
       current = inner;
@@ -186,35 +188,13 @@ export function chooseBranches(
     });
     current = outer;
   };
-  forEachChoice(binders, f, (chosen) => visit(current, chosen), { alternative: around, wanted });
+  forEachChoice(binders, f, (chosen) => visit(current, chosen), { alternative, wanted });
 }
 
 function writeLoop({ binders, body }: StatementNode<"for">, f: FunctionContext, branch: Branch): void {
-  const fromBinder = (at: number): void => {
-    const binder = binders[at];
-    if (binder === undefined) {
-      f.scoped(() => writeStatements(body, f, branch, () => {}));
-      return;
-    }
-    const elements = elementsNow(binder.set, f);
-    const fromPattern = (place: number): void => {
-      const pattern = binder.patterns[place];
-      if (pattern === undefined) {
-        fromBinder(at + 1);
-        return;
-      }
-      elements.each((value) => {
-        bindPattern(pattern, elements.type, value, f);
-        fromPattern(place + 1);
-      });
-    };
-    fromPattern(0);
-  };
-  fromBinder(0);
-}
-
-function writeAssign({ slot, path, value }: StatementNode<"assign">, f: FunctionContext): void {
-  assignAt(variablePlace(slot, f), { slot, path, value }, 0, f);
+  forEachChoice(binders, f, () => f.scoped(() => writeStatements(body, f, branch, () => {})), {
+    elements: eagerElementsIn,
+  });
 }
 
 /** Assigns to the part of a place that the path leads to, from `depth` on. */
@@ -230,26 +210,26 @@ function assignAt(
     write(whole, f);
     return;
   }
-  const onward = (place: Place): void => assignAt(place, { slot, path, value }, depth + 1, f);
+  const assignRest = (place: Place): void => assignAt(place, { slot, path, value }, depth + 1, f);
   const place = requireSome(whole, access, f);
   switch (access.kind) {
     case "key": {
       const type = kindOf(place.type, "function");
       const at = findKey(access.key, type.key, access.span, f);
       if (depth === 0) requireMember(slot, at, access.span, f);
-      onward(element(place, rowOf(type), at, f));
+      assignRest(element(place, rowOf(type), at, f));
       return;
     }
     case "element": {
       evaluate(access.index, f);
       const sequence = viewOf(place, f);
       const at = popPositionIndex(sequence, access.span, f);
-      if (sequence.node === undefined) onward(sequence.element(at));
-      else changeElement(sequence, at, onward, f);
+      if (sequence.node === undefined) assignRest(sequence.element(at));
+      else changeElement(sequence, at, assignRest, f);
       return;
     }
     case "field":
-      onward(part(place, present(partsOf(place.type)[access.field])));
+      assignRest(part(place, present(partsOf(place.type)[access.field])));
   }
 }
 
@@ -270,7 +250,7 @@ function changeElement(sequence: SequenceView, at: Local, change: (element: Plac
 function requireSome(place: Place, { span }: { readonly span: Statement["span"] }, f: FunctionContext): Place {
   const { type } = place;
   if (type.kind !== "option") return place;
-  read(part(place, headOf(type)), f);
+  readHead(place, f);
   f.code.op("i64.eqz");
   f.failIf(span);
   return part(place, payloadOf(type));

@@ -1,15 +1,13 @@
 import type { Channel, Process, Type } from "../../model/ir.js";
-import { sizeOf, valuesOf } from "../../values/domain.js";
-import { present, same, type Value } from "../../values/value.js";
+import { sizeOf } from "../../values/domain.js";
+import { present, type Value } from "../../values/value.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
 import type { Frames, ModuleContext } from "../context/module-context.js";
-import { variablePlace } from "../expressions/access.js";
+import { memberPlace } from "../expressions/access.js";
 import type { Choice } from "../expressions/iterate.js";
-import { rowOf } from "../layout/value-encoding.js";
 import { testAfter, testDifferent } from "../values/compare.js";
 import { pushConstant } from "../values/constants.js";
-import { element, read } from "../values/places.js";
+import { read } from "../values/places.js";
 import type { SequenceView } from "../values/sequences.js";
 import type { Callee, Label, Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
@@ -17,7 +15,7 @@ import type { Actors } from "./actors.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
 import { ifDistinct, mailboxAt, removeMessage } from "./channels.js";
 import { unpackSource } from "./pack-states.js";
-import { type SleepingStep, type SleepSetPlan, SleepSets } from "./sleep-sets.js";
+import { type SleepSetEntry, type SleepSetPlan, SleepSets } from "./sleep-sets.js";
 import { chooseBranches, writeStatements } from "./statements.js";
 
 /** What the functions that execute branches share. */
@@ -66,43 +64,43 @@ export function expand(stepContext: StepContext): DefinedFunction {
   const defined = context.function(["i32"], []);
   const { code } = defined;
   const f = new FunctionContext(context, code, undefined);
-  unpackSource(present(code.parameters[0]), f);
+  unpackSource(code.parameters[0], f);
   context.profiling?.beginState(code);
-  const { sleepSets } = context.host;
+  const { sleepSets: cells } = context.host;
   const { sleepSets: plan } = stepContext;
-  const sleeping = sleepSets && plan && new SleepSets(context, code, plan, sleepSets);
-  for (const each of steppers) each(f, sleeping);
+  const sleepSets = cells && plan && new SleepSets(context, code, plan, cells);
+  for (const each of steppers) each(f, sleepSets);
   return defined;
 }
 
 /** Writes the code that emits the branches of a stepper. */
-type StepperCode = (f: FunctionContext, sleeping: SleepSets | undefined) => void;
+type StepperCode = (f: FunctionContext, sleepSets: SleepSets | undefined) => void;
 
 function callStepper(stepper: DefinedFunction, index: number, transition: number): StepperCode {
-  return (f, sleeping) => {
+  return (f, sleepSets) => {
     const { code } = f;
-    const sleepingStep = sleeping?.sleepingStep(index, 0);
+    const entry = sleepSets?.entryOf(index, 0);
     const call = (): void => measure(f, transition, () => code.call(stepper));
-    const emit = (): void => stopAfter(f, transition, sleepingStep, call, () => code.op("return"));
-    if (sleepingStep === undefined) emit();
-    else sleepingStep.unlessAsleep(code, { first: transition, count: 1, label: () => code.i32(0) }, emit);
+    const emit = (): void => stopAfter(f, transition, entry, call, () => code.op("return"));
+    if (entry === undefined) emit();
+    else entry.unlessAsleep(code, { first: transition, count: 1, label: () => code.i32(0) }, emit);
   };
 }
 
-/** Runs the body, which leaves whether to stop. `stop` writes the code that does. */
+/** Runs the body, which pushes whether to stop. `stop` writes the code that does. */
 function stopAfter(
   f: FunctionContext,
   transition: number | undefined,
-  sleepingStep: SleepingStep | undefined,
+  entry: SleepSetEntry | undefined,
   body: () => void,
   stop: () => void,
 ): void {
-  const whole = (): void => {
+  const write = (): void => {
     body();
     f.code.if("none", stop);
   };
-  if (sleepingStep === undefined || transition === undefined) whole();
-  else sleepingStep.emitBranches(f.code, transition, whole);
+  if (entry === undefined || transition === undefined) write();
+  else entry.emitBranches(f.code, transition, write);
 }
 
 /** Measures the body, which executes branches of a transition and pushes one number. */
@@ -175,14 +173,15 @@ function stepperOfProcess(stepper: number, index: number, transition: number, st
   const { context, frames } = stepContext;
   const { labels } = present(context.model.processes[index]);
   const members = present(context.program.members[index]);
-  const at = (member: Value | undefined): readonly FromLabel[] => writeLabels(index, transition, stepContext, member);
-  const shared = members.length * labels.length > MAX_FUNCTIONS ? at(undefined) : undefined;
-  const functions = members.map((member) => shared ?? at(member));
-  return (f, sleeping) => {
+  const writeFor = (member: Value | undefined): readonly LabelFunction[] =>
+    writeLabels(index, transition, stepContext, member);
+  const shared = members.length * labels.length > MAX_FUNCTIONS ? writeFor(undefined) : undefined;
+  const functions = members.map((member) => shared ?? writeFor(member));
+  return (f, sleepSets) => {
     f.frame = frames.at(0);
     members.forEach((member, number) => {
       stepContext.actors?.setMember(index, f);
-      const sleepingStep = sleeping?.sleepingStep(stepper, number);
+      const entry = sleepSets?.entryOf(stepper, number);
       callCurrentLabel(
         member,
         index,
@@ -190,14 +189,14 @@ function stepperOfProcess(stepper: number, index: number, transition: number, st
         shared !== undefined,
         f,
         () => f.code.op("return"),
-        sleepingStep,
+        entry,
       );
     });
   };
 }
 
 /** A function that executes the branches from a label, and its transition, if branches are emitted. */
-interface FromLabel {
+interface LabelFunction {
   readonly defined: DefinedFunction;
   readonly transition: number | undefined;
 }
@@ -208,7 +207,7 @@ export function writeLabels(
   transition: number,
   stepContext: StepContext,
   member: Value | undefined,
-): readonly FromLabel[] {
+): readonly LabelFunction[] {
   const { labels } = present(stepContext.context.model.processes[index]);
   return labels.slice(0, -1).map((_, label) => ({
     defined: writeLabel(index, label, transition + label, stepContext, member),
@@ -220,38 +219,35 @@ export function writeLabels(
 export function callCurrentLabel(
   member: Value | undefined,
   index: number,
-  functions: readonly FromLabel[],
-  shared: boolean,
+  functions: readonly LabelFunction[],
+  isShared: boolean,
   f: FunctionContext,
   stop: () => void,
-  sleepingStep?: SleepingStep | undefined,
+  entry?: SleepSetEntry | undefined,
 ): void {
   const { code, context } = f;
   const { pc } = present(context.model.processes[index]);
-  let place = variablePlace(pc, f);
-  const keys = place.type.kind === "function" ? place.type.key : undefined;
-  if (member !== undefined && keys !== undefined) {
-    const at = valuesOf(keys).findIndex((key) => same(key, member));
-    place = element(place, rowOf(kindOf(place.type, "function")), at, f);
-  }
+  const { type } = context.slot(pc);
+  const keys = type.kind === "function" ? type.key : undefined;
+  const place = memberPlace(pc, member, f);
   const label = (): void => {
     read(place, f);
     code.op("i32.wrap_i64");
   };
-  const among = (low: number, high: number): void => {
+  const dispatch = (low: number, high: number): void => {
     if (high - low > MAX_TARGETS) {
       const middle = (low + high) >> 1;
       label();
       code.i32(middle).op("i32.lt_u");
       code.if(
         "none",
-        () => among(low, middle),
-        () => among(middle, high),
+        () => dispatch(low, middle),
+        () => dispatch(middle, high),
       );
       return;
     }
     code.block("none", (done) => {
-      const from = (number: number, targets: readonly Label[]): void => {
+      const writeCases = (number: number, targets: readonly Label[]): void => {
         const step = number < high ? functions[number] : undefined;
         if (step === undefined) {
           label();
@@ -259,21 +255,21 @@ export function callCurrentLabel(
           code.brTable(targets, done);
           return;
         }
-        code.block("none", (here) => from(number + 1, [...targets, here]));
+        code.block("none", (here) => writeCases(number + 1, [...targets, here]));
         const call = (): void => {
-          if (shared && member !== undefined && keys !== undefined) pushConstant(member, keys, f);
+          if (isShared && member !== undefined && keys !== undefined) pushConstant(member, keys, f);
           code.call(step.defined);
         };
-        stopAfter(f, step.transition, sleepingStep, () => measure(f, step.transition, call), stop);
+        stopAfter(f, step.transition, entry, () => measure(f, step.transition, call), stop);
         code.br(done);
       };
-      from(low, []);
+      writeCases(low, []);
     });
   };
-  const emit = (): void => among(0, functions.length);
+  const emit = (): void => dispatch(0, functions.length);
   const first = functions[0]?.transition;
-  if (sleepingStep === undefined || first === undefined) emit();
-  else sleepingStep.unlessAsleep(code, { first, count: functions.length, label }, emit);
+  if (entry === undefined || first === undefined) emit();
+  else entry.unlessAsleep(code, { first, count: functions.length, label }, emit);
 }
 
 /** Returns the function for one label. Without `member`, it takes the member as a parameter. */
@@ -312,9 +308,9 @@ function writeLosses(channel: Channel, transition: number, stepContext: StepCont
   stepContext.actors?.setOther(f);
   const { type } = context.slot(channel.slot);
   const branch = branchOf(transition, stepContext, undefined);
-  const from = (index: Local | undefined): void => {
+  const loseFrom = (index: Local | undefined): void => {
     const mailbox = mailboxAt(channel, index, f);
-    const lost = (at: Local): void =>
+    const loseAt = (at: Local): void =>
       writeAlternative(f, branch, (inner) => {
         countTried(transition, stepContext, f);
         onCopy(f, () => {
@@ -323,11 +319,11 @@ function writeLosses(channel: Channel, transition: number, stepContext: StepCont
           endBranch(f, inner);
         });
       });
-    if (channel.fifo) forEachByMessage(mailbox, f, lost);
-    else f.forEachIndex(mailbox.length, (at) => ifDistinct(mailbox, at, f, () => lost(at)));
+    if (channel.fifo) forEachByMessage(mailbox, f, loseAt);
+    else f.forEachIndex(mailbox.length, (at) => ifDistinct(mailbox, at, f, () => loseAt(at)));
   };
-  if (type.kind === "function") f.forEachIndex(sizeOf(type.key), from);
-  else from(undefined);
+  if (type.kind === "function") f.forEachIndex(sizeOf(type.key), loseFrom);
+  else loseFrom(undefined);
   code.i32(0);
   return defined;
 }
@@ -341,13 +337,13 @@ function forEachByMessage(mailbox: SequenceView, f: FunctionContext, body: (at: 
     code.i32(-1).set(best);
     f.forEachIndex(mailbox.length, (at) =>
       ifDistinct(mailbox, at, f, () => {
-        testNone(last, f);
+        testUnset(last, f);
         code.if(
           "i32",
           () => code.i32(1),
           () => testFollows(mailbox, at, last, f),
         );
-        testNone(best, f);
+        testUnset(best, f);
         code.if(
           "i32",
           () => code.i32(1),
@@ -356,7 +352,7 @@ function forEachByMessage(mailbox: SequenceView, f: FunctionContext, body: (at: 
         code.op("i32.and").if("none", () => code.get(at).set(best));
       }),
     );
-    testNone(best, f);
+    testUnset(best, f);
     code.op("i32.eqz").if("none", () => {
       code.get(best).set(last);
       body(best);
@@ -365,7 +361,7 @@ function forEachByMessage(mailbox: SequenceView, f: FunctionContext, body: (at: 
   });
 }
 
-function testNone(at: Local, f: FunctionContext): void {
+function testUnset(at: Local, f: FunctionContext): void {
   f.code.get(at).i32(-1).op("i32.eq");
 }
 

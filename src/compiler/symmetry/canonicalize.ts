@@ -10,15 +10,15 @@ import {
 import { present } from "../../values/value.js";
 import { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
-import { headOf, isInterned, payloadOf, rowOf } from "../layout/value-encoding.js";
+import { isInterned, payloadOf, rowOf } from "../layout/value-encoding.js";
 import { comparePlaces } from "../values/compare.js";
 import { popNode, pushLength } from "../values/heap-nodes.js";
-import { element, inMemory, type Place, part, read, write } from "../values/places.js";
-import { rank } from "../values/rank.js";
+import { element, inMemory, type Place, part, read, readHead, write } from "../values/places.js";
+import { toRank } from "../values/rank.js";
 import type { Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
 import { ValuePermuter } from "./permute-values.js";
-import { MOVED, TIED, writeNextPermutation, writePermute } from "./sort-members.js";
+import { defineNextOrder, defineSortMembers, MOVED, TIED } from "./sort-members.js";
 
 /*
  * Replaces each successor by the representative of its orbit (src/symmetry/orbits.ts) before it is emitted. For each
@@ -36,7 +36,7 @@ interface Ordering {
 }
 
 /** `representative(state)` returns the address of the representative. Neither state is packed. */
-export function canonicalize(context: ModuleContext, symmetry: StateSymmetry): DefinedFunction {
+export function defineRepresentative(context: ModuleContext, symmetry: StateSymmetry): DefinedFunction {
   return context.define("representative", ["i32"], ["i32"], (f, state) => {
     const permuter = new ValuePermuter(context, symmetry);
     const orderings = symmetry.types.map((type) => ({
@@ -59,10 +59,7 @@ export function canonicalize(context: ModuleContext, symmetry: StateSymmetry): D
 }
 
 interface Functions {
-  /**
-   * `permuteUndetermined(state, into)` permutes the variables that the marks do not determine, from one state into
-   * another.
-   */
+  /** Permutes the variables that the marks do not determine, from one state into another. */
   readonly permuteUndetermined: DefinedFunction;
   /** The same for the other variables. */
   readonly permuteDetermined: DefinedFunction;
@@ -83,7 +80,7 @@ function writeCanonicalize(
   orderings.forEach((ordering, index) => {
     storeMarks(state, ordering, present(symmetry.marks[index]), f);
     code.get(flags);
-    callForType(ordering, writePermute(context), f);
+    callForType(ordering, defineSortMembers(context), f);
     code.op("i32.or").set(flags);
   });
   code.get(flags);
@@ -98,15 +95,12 @@ function writeCanonicalize(
     code.if("none", () => {
       f.copyState(state, frames[1]);
       code.i32(frames[1]).set(candidate);
-      code.block("none", (last) => {
-        code.loop("none", (again) => {
-          writeNextOrder(orderings, f);
-          code.op("i32.eqz").brIf(last);
-          code.call(computePermutation).get(state).get(candidate).call(permuteUndetermined);
-          testBefore(symmetry.undetermined, candidate, best, f);
-          code.if("none", () => code.get(best).set(previous).get(candidate).set(best).get(previous).set(candidate));
-          code.br(again);
-        });
+      code.repeat((last) => {
+        writeNextOrder(orderings, f);
+        code.op("i32.eqz").brIf(last);
+        code.call(computePermutation).get(state).get(candidate).call(permuteUndetermined);
+        testBefore(symmetry.undetermined, candidate, best, f);
+        code.if("none", () => code.get(best).set(previous).get(candidate).set(best).get(previous).set(candidate));
       });
     });
   }
@@ -122,7 +116,7 @@ function callForType({ marks, order, type }: Ordering, callee: DefinedFunction, 
 function writeNextOrder(orderings: readonly Ordering[], f: FunctionContext): void {
   f.code.block("i32", (out) => {
     for (const ordering of orderings) {
-      callForType(ordering, writeNextPermutation(f.context), f);
+      callForType(ordering, defineNextOrder(f.context), f);
       f.code.if("none", () => f.code.i32(1).br(out));
     }
     f.code.i32(0);
@@ -151,7 +145,7 @@ function placeIn(state: Local, slot: number, context: ModuleContext): Place {
 function permuteVariables(slots: readonly number[], permuter: ValuePermuter): DefinedFunction {
   const { context } = permuter;
   const defined = context.function(["i32", "i32"], []);
-  const [from, into] = [present(defined.code.parameters[0]), present(defined.code.parameters[1])];
+  const [from, into] = defined.code.parameters;
   const f = new FunctionContext(context, defined.code, undefined);
   for (const slot of slots) {
     const { role } = present(context.model.variables[slot]);
@@ -171,9 +165,9 @@ function writePermutation(orderings: readonly Ordering[], permuter: ValuePermute
   const { code } = defined;
   const f = new FunctionContext(context, code, undefined);
   for (const { type, order, to } of orderings) {
-    for (let place = 0; place < type.size; place++) {
-      code.i32(0).memory("i32.load", order + 4 * place);
-      code.i32(2).op("i32.shl").i32(place).memory("i32.store", to);
+    for (let position = 0; position < type.size; position++) {
+      code.i32(0).memory("i32.load", order + 4 * position);
+      code.i32(2).op("i32.shl").i32(position).memory("i32.store", to);
     }
   }
   permuter.writeUpdate(f);
@@ -196,20 +190,20 @@ function storeMarks(state: Local, ordering: Ordering, marks: readonly Mark[], f:
 }
 
 /** Pushes a mark of one member (i64). */
-function pushMark(state: Local, { slot, kind }: Mark, cells: readonly number[], f: FunctionContext): void {
+function pushMark(state: Local, { slot, kind }: Mark, ranks: readonly number[], f: FunctionContext): void {
   const { code } = f;
   const place = placeIn(state, slot, f.context);
   const { type } = place;
   if (kind === "member") {
     read(place, f);
-    code.i64(cells.reduce((mask, at) => mask | (1n << BigInt(at)), 0n)).op("i64.and", "i64.popcnt");
+    code.i64(ranks.reduce((mask, at) => mask | (1n << BigInt(at)), 0n)).op("i64.and", "i64.popcnt");
     return;
   }
   if (kind === "key") {
     const declared = sketchType(present(f.context.model.variables[slot]));
     if (type.kind !== "function" || declared.kind !== "function") throw new Error("internal error: no function");
     code.i32(0);
-    for (const at of cells) {
+    for (const at of ranks) {
       pushSketch(element(place, rowOf(type), at, f), declared.value, f);
       code.op("i32.add");
     }
@@ -217,24 +211,24 @@ function pushMark(state: Local, { slot, kind }: Mark, cells: readonly number[], 
     return;
   }
   if (type.kind === "option") {
-    read(part(place, headOf(type)), f);
+    readHead(place, f);
     code.op("i32.wrap_i64").if(
       "i32",
-      () => testRank(part(place, payloadOf(type)), cells, f),
+      () => testRank(part(place, payloadOf(type)), ranks, f),
       () => code.i32(0),
     );
-  } else testRank(place, cells, f);
+  } else testRank(place, ranks, f);
   code.op("i64.extend_i32_u");
 }
 
 /** Pushes whether the rank of a value is one of these (i32). */
-function testRank(place: Place, cells: readonly number[], f: FunctionContext): void {
+function testRank(place: Place, ranks: readonly number[], f: FunctionContext): void {
   const { code } = f;
   const at = f.local("i32");
   read(place, f);
-  rank(place.type, f);
+  toRank(place.type, f);
   code.set(at).i32(0);
-  for (const cell of cells) code.get(at).i32(cell).op("i32.eq", "i32.or");
+  for (const each of ranks) code.get(at).i32(each).op("i32.eq", "i32.or");
 }
 
 /** Pushes the sketch of a value of a declared type (i32): see src/symmetry/orbits.ts. */
@@ -243,12 +237,12 @@ function pushSketch(place: Place, declared: Type, f: FunctionContext): void {
   const { type } = place;
   if (isExact(declared)) {
     read(place, f);
-    rank(type, f);
+    toRank(type, f);
     return;
   }
   switch (type.kind) {
     case "option":
-      read(part(place, headOf(type)), f);
+      readHead(place, f);
       code.op("i32.wrap_i64").if(
         "i32",
         () => {
@@ -268,13 +262,13 @@ function pushSketch(place: Place, declared: Type, f: FunctionContext): void {
         read(place, f);
         popLength(type.of, f);
       } else {
-        read(part(place, headOf(type)), f);
+        readHead(place, f);
         code.op("i32.wrap_i64");
         limitTo(MAX_SKETCHED_LENGTH, f);
       }
       return;
     case "variants":
-      read(part(place, headOf(type)), f);
+      readHead(place, f);
       code.op("i32.wrap_i64");
       return;
     default:
@@ -288,7 +282,7 @@ function popLength(of: Type, f: FunctionContext): void {
   limitTo(MAX_SKETCHED_LENGTH, f);
 }
 
-function limitTo(most: number, f: FunctionContext): void {
+function limitTo(max: number, f: FunctionContext): void {
   const number = f.local("i32");
-  f.code.tee(number).i32(most).get(number).i32(most).op("i32.lt_u", "select");
+  f.code.tee(number).i32(max).get(number).i32(max).op("i32.lt_u", "select");
 }

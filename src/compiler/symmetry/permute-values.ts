@@ -21,7 +21,7 @@ import {
   appendElement,
   beginNode,
   finishMailboxNode,
-  finishSequenceNode,
+  finishNode,
   finishSetNode,
   forEachElement,
   popNode,
@@ -36,10 +36,11 @@ import {
   popToPlace,
   pushBuilt,
   read,
+  readHead,
   toImage,
 } from "../values/places.js";
-import { fromRank, rank } from "../values/rank.js";
-import { sortAll } from "../values/sort.js";
+import { fromRank, toRank } from "../values/rank.js";
+import { defineSort } from "../values/sort.js";
 import type { Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
 
@@ -86,7 +87,7 @@ export class ValuePermuter {
       f.code.get(at).i32(2).op("i32.shl");
       fromRank(type, at, f);
       this.permuteValue(popToPlace(type, f), f);
-      rank(type, f);
+      toRank(type, f);
       f.code.memory("i32.store", address);
     });
     return defined;
@@ -100,13 +101,13 @@ export class ValuePermuter {
     }
     const { type } = place;
     if (type.kind === "seq") {
-      this.#mailbox(place, type, f);
+      this.#permuteMailbox(place, type, f);
       return;
     }
     if (type.kind !== "function") throw new Error("internal error: no mailbox");
     const target = newPlace(type, f);
-    this.#function(place, target, type, f, (from, to) => {
-      if (from.type.kind === "seq") this.#mailbox(from, from.type, f);
+    this.#permuteFunction(place, target, type, f, (from, to) => {
+      if (from.type.kind === "seq") this.#permuteMailbox(from, from.type, f);
       fill(to, f);
     });
     pushBuilt(target, f);
@@ -126,11 +127,11 @@ export class ValuePermuter {
         code.op("i32.wrap_i64").i32(2).op("i32.shl").memory("i64.load32_u", this.permutationOf(type.name));
         return;
       case "set":
-        this.#set(place, type, f);
+        this.#permuteSet(place, type, f);
         return;
       case "seq":
         if (isInterned(type)) {
-          finishSequenceNode(this.#elements(place, type.of, f), f);
+          finishNode(this.#permuteElements(place, type.of, f), f);
           return;
         }
     }
@@ -154,7 +155,7 @@ export class ValuePermuter {
         for (const each of partsOf(type)) this.#fill(part(source, each), part(target, each), f);
         return;
       case "option":
-        read(part(source, headOf(type)), f);
+        readHead(source, f);
         code.op("i32.wrap_i64").if("none", () => {
           code.i64(1);
           fill(part(target, headOf(type)), f);
@@ -162,14 +163,14 @@ export class ValuePermuter {
         });
         return;
       case "variants":
-        this.#variants(source, target, type, f);
+        this.#permuteVariant(source, target, type, f);
         return;
       case "function":
-        this.#function(source, target, type, f, (from, to) => this.#fill(from, to, f));
+        this.#permuteFunction(source, target, type, f, (from, to) => this.#fill(from, to, f));
         return;
       case "seq":
         if (isInterned(type)) break;
-        this.#row(source, target, type, f);
+        this.#permuteRow(source, target, type, f);
         return;
       default:
     }
@@ -177,10 +178,10 @@ export class ValuePermuter {
     fill(target, f);
   }
 
-  #variants(source: Place, target: Place, type: TypeOf<"variants">, f: FunctionContext): void {
+  #permuteVariant(source: Place, target: Place, type: TypeOf<"variants">, f: FunctionContext): void {
     const { code } = f;
     const tag = f.local("i64");
-    read(part(source, headOf(type)), f);
+    readHead(source, f);
     code.tee(tag);
     fill(part(target, headOf(type)), f);
     for (const [variant, { fields }] of type.variants.entries()) {
@@ -193,7 +194,7 @@ export class ValuePermuter {
   }
 
   /** Moves each value of a function to its permuted key. */
-  #function(
+  #permuteFunction(
     source: Place,
     target: Place,
     type: TypeOf<"function">,
@@ -214,10 +215,10 @@ export class ValuePermuter {
     );
   }
 
-  #set(place: Place, type: TypeOf<"set">, f: FunctionContext): void {
+  #permuteSet(place: Place, type: TypeOf<"set">, f: FunctionContext): void {
     const { code } = f;
     if (isInterned(type)) {
-      finishSetNode(this.#elements(place, type.of, f), f);
+      finishSetNode(this.#permuteElements(place, type.of, f), f);
       return;
     }
     const table = this.#tableOf(type.of);
@@ -233,7 +234,7 @@ export class ValuePermuter {
   }
 
   /** Returns an unfinished node with the permuted elements of a node. */
-  #elements(place: Place, of: Type, f: FunctionContext): ReturnType<typeof beginNode> {
+  #permuteElements(place: Place, of: Type, f: FunctionContext): ReturnType<typeof beginNode> {
     read(place, f);
     const node = popNode(f);
     const builder = beginNode(of, f);
@@ -245,10 +246,10 @@ export class ValuePermuter {
   }
 
   /** Permutes a sequence that is not interned. */
-  #row(source: Place, target: Place, type: TypeOf<"seq">, f: FunctionContext): void {
+  #permuteRow(source: Place, target: Place, type: TypeOf<"seq">, f: FunctionContext): void {
     const { code } = f;
     const length = f.local("i32");
-    read(part(source, headOf(type)), f);
+    readHead(source, f);
     code.op("i32.wrap_i64").tee(length).op("i64.extend_i32_u");
     fill(part(target, headOf(type)), f);
     if ((type.max ?? 0) === 0) return;
@@ -258,10 +259,10 @@ export class ValuePermuter {
   }
 
   /** Pushes the permuted messages in canonical order. */
-  #mailbox(place: Place, type: TypeOf<"seq">, f: FunctionContext): void {
+  #permuteMailbox(place: Place, type: TypeOf<"seq">, f: FunctionContext): void {
     const { code, context } = f;
     if (isInterned(type)) {
-      finishMailboxNode(this.#elements(place, type.of, f), f);
+      finishMailboxNode(this.#permuteElements(place, type.of, f), f);
       return;
     }
     // The images of messages in a flat mailbox are in canonical order. The messages are sorted in a separate buffer.
@@ -269,9 +270,9 @@ export class ValuePermuter {
     if (isWide(of)) throw new Error("internal error: large messages in a flat mailbox");
     const words = elementWords(of);
     const buffer = context.allocate(8 * max + 8);
-    const [length, at4] = f.locals("i32", "i32");
+    const [length, offset] = f.locals("i32", "i32");
     const target = newPlace(type, f);
-    read(part(place, headOf(type)), f);
+    readHead(place, f);
     code.op("i32.wrap_i64").tee(length).op("i64.extend_i32_u");
     fill(part(target, headOf(type)), f);
     if (max === 0) {
@@ -279,27 +280,31 @@ export class ValuePermuter {
       return;
     }
     const image = f.local("i64");
-    const address = (at: Local): void => {
+    const setOffset = (at: Local): void => {
       code
         .get(at)
         .i32(4 * words)
         .op("i32.mul")
-        .set(at4);
+        .set(offset);
     };
     f.forEachIndex(length, (at) => {
       this.permuteValue(element(place, rowOf(type), at, f), f);
       toImage(of, f);
       code.set(image);
-      address(at);
+      setOffset(at);
       code
-        .get(at4)
+        .get(offset)
         .get(image)
         .memory(words === 1 ? "i64.store32" : "i64.store", buffer);
     });
-    code.i32(buffer).get(length).call(sortAll(of, context)).op("drop");
+    code
+      .i32(buffer)
+      .get(length)
+      .call(defineSort("mailbox", of, context))
+      .op("drop");
     f.forEachIndex(length, (at) => {
-      address(at);
-      read(inMemory(of, at4, buffer), f);
+      setOffset(at);
+      read(inMemory(of, offset, buffer), f);
       fill(element(target, rowOf(type), at, f), f);
     });
     pushBuilt(target, f);

@@ -4,30 +4,30 @@ import type { DefinedFunction } from "../wasm/module-builder.js";
 
 /* Orders of the members of a symmetric type. Memory holds a mark (64 bits) and a member (32 bits) for each position. */
 
-/** Results of `writePermute`: a member has moved; some members have equal marks. */
+/** Results of `defineSortMembers`: a member has moved; some members have equal marks. */
 export const MOVED = 1;
 export const TIED = 2;
 
 const PARAMETERS = ["i32", "i32", "i32"] as const;
 
-/** `writePermute(marks, order, count) → flags` sorts the members by their marks, which are given in member order. */
-export function writePermute(context: ModuleContext): DefinedFunction {
-  return context.define("permute", PARAMETERS, ["i32"], ({ code }, marks, order, count) => {
-    const array = orderingIn(code, marks, order);
+/** `sortMembers(marks, order, count) → flags` sorts the members by their marks, which are given in member order. */
+export function defineSortMembers(context: ModuleContext): DefinedFunction {
+  return context.define("sort members", PARAMETERS, ["i32"], ({ code }, marks, order, count) => {
+    const array = memberArrayOf(code, marks, order);
     const [at, to, flags] = code.locals("i32", "i32", "i32");
     const mark = code.local("i64");
     code.i32(0).set(flags);
     code.for(at, 0, count, () => {
-      array.mark(at);
+      array.pushMark(at);
       code.set(mark).get(at).set(to);
       code.repeat((placed) => {
         code.get(to).op("i32.eqz").brIf(placed);
-        array.mark(to, -1);
+        array.pushMark(to, -1);
         code.get(mark).op("i64.le_u").brIf(placed);
         array.put(
           to,
-          () => array.mark(to, -1),
-          () => array.member(to, -1),
+          () => array.pushMark(to, -1),
+          () => array.pushMember(to, -1),
         );
         code.get(flags).i32(MOVED).op("i32.or").set(flags);
         code.add(to, -1);
@@ -39,8 +39,8 @@ export function writePermute(context: ModuleContext): DefinedFunction {
       );
     });
     code.for(at, 1, count, () => {
-      array.mark(at);
-      array.mark(at, -1);
+      array.pushMark(at);
+      array.pushMark(at, -1);
       code.op("i64.eq").if("none", () => code.get(flags).i32(TIED).op("i32.or").set(flags));
     });
     code.get(flags);
@@ -48,19 +48,19 @@ export function writePermute(context: ModuleContext): DefinedFunction {
 }
 
 /**
- * `writeNextPermutation(marks, order, count)` computes the next order in which the marks are still sorted. After the
+ * `nextOrder(marks, order, count)` computes the next order in which the marks are still sorted. After the
  * last one it returns 0 and restores the first one, in which members with equal marks ascend (Knuth, "The Art of
  * Computer Programming" 4A, 7.2.1.2, algorithm L).
  */
-export function writeNextPermutation(context: ModuleContext): DefinedFunction {
-  return context.define("next permutation", PARAMETERS, ["i32"], ({ code }, marks, order, count) => {
-    const array = orderingIn(code, marks, order);
+export function defineNextOrder(context: ModuleContext): DefinedFunction {
+  return context.define("next order", PARAMETERS, ["i32"], ({ code }, marks, order, count) => {
+    const array = memberArrayOf(code, marks, order);
     const [from, to, at, other] = code.locals("i32", "i32", "i32", "i32");
     const member = code.local("i32");
     const swap = (): void => {
-      array.member(at);
+      array.pushMember(at);
       code.set(member);
-      array.put(at, undefined, () => array.member(other));
+      array.put(at, undefined, () => array.pushMember(other));
       array.put(other, undefined, () => code.get(member));
     };
     /** Reverses the members from `at` up to, not including, `to`. */
@@ -79,8 +79,8 @@ export function writeNextPermutation(context: ModuleContext): DefinedFunction {
       code.get(to).i32(1).op("i32.sub").set(at);
       code.repeat((found) => {
         code.get(at).get(from).op("i32.le_u").brIf(found);
-        array.member(at, -1);
-        array.member(at);
+        array.pushMember(at, -1);
+        array.pushMember(at);
         code.op("i32.lt_u").brIf(found);
         code.add(at, -1);
       });
@@ -89,8 +89,8 @@ export function writeNextPermutation(context: ModuleContext): DefinedFunction {
         code.get(to).i32(1).op("i32.sub").set(other);
         code.add(at, -1);
         code.repeat((found) => {
-          array.member(other);
-          array.member(at);
+          array.pushMember(other);
+          array.pushMember(at);
           code.op("i32.gt_u").brIf(found);
           code.add(other, -1);
         });
@@ -108,44 +108,44 @@ export function writeNextPermutation(context: ModuleContext): DefinedFunction {
 }
 
 /** Sets `to` to the first position after `from` with another mark. */
-function findEndOfRun(code: Code, array: Ordering, from: Local, to: Local, count: Local): void {
+function findEndOfRun(code: Code, array: MemberArray, from: Local, to: Local, count: Local): void {
   code.get(from).i32(1).op("i32.add").set(to);
   code.for(to, to, count, (end) => {
-    array.mark(to);
-    array.mark(from);
+    array.pushMark(to);
+    array.pushMark(from);
     code.op("i64.ne").brIf(end);
   });
 }
 
 /** Each method writes code. `off` is added to the position. */
-interface Ordering {
-  mark(at: Local, off?: number): void;
-  member(at: Local, off?: number): void;
+interface MemberArray {
+  pushMark(at: Local, off?: number): void;
+  pushMember(at: Local, off?: number): void;
   put(at: Local, mark: (() => void) | undefined, member: () => void): void;
 }
 
-function orderingIn(code: Code, marks: Local, order: Local): Ordering {
-  const address = (base: Local, at: Local, bits: number, off: number): void => {
+function memberArrayOf(code: Code, marks: Local, order: Local): MemberArray {
+  const pushAddress = (base: Local, at: Local, bits: number, off: number): void => {
     code.get(at);
     if (off !== 0) code.i32(off).op("i32.add");
     code.i32(bits).op("i32.shl").get(base).op("i32.add");
   };
   return {
-    mark: (at, off = 0) => {
-      address(marks, at, 3, off);
+    pushMark: (at, off = 0) => {
+      pushAddress(marks, at, 3, off);
       code.memory("i64.load");
     },
-    member: (at, off = 0) => {
-      address(order, at, 2, off);
+    pushMember: (at, off = 0) => {
+      pushAddress(order, at, 2, off);
       code.memory("i32.load");
     },
     put: (at, mark, member) => {
       if (mark !== undefined) {
-        address(marks, at, 3, 0);
+        pushAddress(marks, at, 3, 0);
         mark();
         code.memory("i64.store");
       }
-      address(order, at, 2, 0);
+      pushAddress(order, at, 2, 0);
       member();
       code.memory("i32.store");
     },

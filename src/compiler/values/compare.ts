@@ -17,7 +17,7 @@ import type { Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
 import type { ValueType } from "../wasm/opcodes.js";
 import { elementIn, popNode, pushLength } from "./heap-nodes.js";
-import { element, inLocal, inMemory, type Place, part, read, toImage } from "./places.js";
+import { element, inLocal, inMemory, type Place, part, read, readHead, toImage } from "./places.js";
 
 /*
  * Compares values in the canonical order (src/values/value.ts) if their images are not in that order: values that
@@ -33,7 +33,7 @@ export function operandType(type: Type): ValueType {
 export function comparePlaces(left: Place, right: Place, f: FunctionContext): void {
   pushOperand(left, f);
   pushOperand(right, f);
-  f.code.call(writeCompare(left.type, f.context));
+  f.code.call(defineCompare(left.type, f.context));
 }
 
 /** Pushes 1 (i32) if the left value is after the right one, else 0. */
@@ -64,7 +64,7 @@ export function pushOperand(place: Place, f: FunctionContext): void {
   if (!isWide(place.type)) toImage(place.type, f);
 }
 
-export function writeCompare(type: Type, context: ModuleContext): DefinedFunction {
+export function defineCompare(type: Type, context: ModuleContext): DefinedFunction {
   const operand = operandType(type);
   return context.define(`compare ${JSON.stringify(type)}`, [operand, operand], ["i32"], (f, left, right) => {
     const place = (of: Local): Place => (isWide(type) ? inMemory(type, of, 0) : inLocal(type, of));
@@ -92,7 +92,7 @@ function returnUnlessEqual(left: Place, right: Place, f: FunctionContext): void 
       return;
     case "option":
       compareImages(part(left, headOf(type)), part(right, headOf(type)), f);
-      read(part(left, headOf(type)), f);
+      readHead(left, f);
       code
         .op("i32.wrap_i64")
         .if("none", () => returnUnlessEqual(part(left, payloadOf(type)), part(right, payloadOf(type)), f));
@@ -135,12 +135,12 @@ function compareImages(left: Place, right: Place, f: FunctionContext): void {
 /** Compares sets by size, then by the least element that only one of them has. */
 function compareMasks(left: Place, right: Place, f: FunctionContext): void {
   const { code } = f;
-  const [one, other, apart] = f.locals("i64", "i64", "i64");
+  const [one, other, difference] = f.locals("i64", "i64", "i64");
   read(left, f);
   code.set(one);
   read(right, f);
   code.set(other);
-  code.get(one).get(other).op("i64.xor").tee(apart).op("i64.eqz", "i32.eqz");
+  code.get(one).get(other).op("i64.xor").tee(difference).op("i64.eqz", "i32.eqz");
   code.if("none", () => {
     code.get(one).op("i64.popcnt").get(other).op("i64.popcnt", "i64.ne");
     code.if("none", () => {
@@ -148,7 +148,7 @@ function compareMasks(left: Place, right: Place, f: FunctionContext): void {
       code.get(one).op("i64.popcnt").get(other).op("i64.popcnt", "i64.lt_u", "select", "return");
     });
     code.i32(1).i32(-1);
-    code.get(one).get(apart).op("i64.ctz", "i64.shr_u").i64(1).op("i64.and", "i64.eqz", "select", "return");
+    code.get(one).get(difference).op("i64.ctz", "i64.shr_u").i64(1).op("i64.and", "i64.eqz", "select", "return");
   });
 }
 
@@ -191,12 +191,12 @@ function compareInterned(left: Place, right: Place, of: Type, f: FunctionContext
   if (one === undefined || other === undefined) return;
   code.get(one).get(other).op("i32.ne");
   code.if("none", () => {
-    code.get(one).get(other).call(compareNodes(of, f.context)).tee(order);
+    code.get(one).get(other).call(defineCompareNodes(of, f.context)).tee(order);
     code.if("none", () => code.get(order).op("return"));
   });
 }
 
-function compareNodes(of: Type, context: ModuleContext): DefinedFunction {
+function defineCompareNodes(of: Type, context: ModuleContext): DefinedFunction {
   return context.define(`nodes ${JSON.stringify(of)}`, ["i32", "i32"], ["i32"], (f, left, right) => {
     const { code } = f;
     const [one, other] = f.locals("i32", "i32");

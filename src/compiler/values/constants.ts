@@ -14,7 +14,7 @@ import {
   payloadOf,
   rowOf,
 } from "../layout/value-encoding.js";
-import { appendElement, beginNode, finishSequenceNode } from "./heap-nodes.js";
+import { appendElement, beginNode, finishNode } from "./heap-nodes.js";
 import { intern } from "./intern.js";
 import { element, fill, fromImage, newPlace, type Place, part, pushBuilt } from "./places.js";
 
@@ -27,7 +27,7 @@ export function pushConstant(value: Value, type: Type, f: FunctionContext): void
     const place = newPlace(type, f);
     fillConstant(value, place, f);
     pushBuilt(place, f);
-  } else if (isWide(type)) code.i32(f.context.data(value, type));
+  } else if (isWide(type)) code.i32(f.context.storeConstant(value, type));
   else {
     code.i64(imageOf(value, type));
     fromImage(type, f);
@@ -35,13 +35,13 @@ export function pushConstant(value: Value, type: Type, f: FunctionContext): void
 }
 
 /** Pushes the number of an interned value (i64), which is computed on first use. */
-function pushInterned(number: () => void, f: FunctionContext): void {
+function pushInterned(pushNumber: () => void, f: FunctionContext): void {
   const { code } = f;
   const cell = f.context.allocate(8);
   const interned = f.local("i64");
   code.i32(cell).memory("i64.load").tee(interned).op("i64.eqz");
   code.if("none", () => {
-    number();
+    pushNumber();
     code.set(interned).i32(cell).get(interned).memory("i64.store");
   });
   code.get(interned);
@@ -52,7 +52,7 @@ function pushNode(value: Value, type: Type, f: FunctionContext): void {
   const of = elementType(type);
   if (!hasInterned(of) && !isWide(of)) {
     const words = nodeWords(value, type);
-    code.i32(f.context.words(words)).i32(words.length).call(intern(f.context)).op("i64.extend_i32_u");
+    code.i32(f.context.storeWords(words)).i32(words.length).call(intern(f.context)).op("i64.extend_i32_u");
     return;
   }
   const builder = beginNode(of, f);
@@ -60,17 +60,17 @@ function pushNode(value: Value, type: Type, f: FunctionContext): void {
     pushConstant(each, of, f);
     appendElement(builder, f);
   }
-  finishSequenceNode(builder, f);
+  finishNode(builder, f);
 }
 
 /** Fills a place with a constant that contains interned values. */
 function fillConstant(value: Value, place: Place, f: FunctionContext): void {
   const { type } = place;
-  const head = (number: number): void => {
+  const fillHead = (number: number): void => {
     f.code.i64(number);
     fill(part(place, headOf(type)), f);
   };
-  const items = (variant: number): void =>
+  const fillItems = (variant: number): void =>
     partsOf(type, variant).forEach((each, at) => {
       fillConstant(present(asProduct(value).items[at]), part(place, each), f);
     });
@@ -82,20 +82,20 @@ function fillConstant(value: Value, place: Place, f: FunctionContext): void {
   switch (type.kind) {
     case "option":
       if (value === null) return;
-      head(1);
+      fillHead(1);
       fillConstant(value, part(place, payloadOf(type)), f);
       return;
     case "variants":
-      head(asProduct(value).shape.index);
-      items(asProduct(value).shape.index);
+      fillHead(asProduct(value).shape.index);
+      fillItems(asProduct(value).shape.index);
       return;
     case "record":
     case "tuple":
-      items(0);
+      fillItems(0);
       return;
     case "seq": {
       const elements = asSequence(value).toArray();
-      head(elements.length);
+      fillHead(elements.length);
       elements.forEach((each, at) => {
         fillConstant(each, element(place, rowOf(type), at, f), f);
       });

@@ -3,8 +3,8 @@ import { Unsupported } from "../abi/unsupported.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { isEmptyType, isSameType, isSubtype, type TypeOf } from "../layout/bounded-types.js";
 import { headOf, isInterned, partsOf, payloadOf, rowOf } from "../layout/value-encoding.js";
-import { appendElement, beginNode, discard, finishSequenceNode } from "./heap-nodes.js";
-import { element, fill, newPlace, type Place, part, popToPlace, pushBuilt, read } from "./places.js";
+import { appendElement, beginNode, discard, finishNode } from "./heap-nodes.js";
+import { element, fill, newPlace, type Place, part, popToPlace, pushBuilt, read, readHead } from "./places.js";
 import { viewOf } from "./sequences.js";
 import { add, emptySet, finishSortedSet, forEachElementOf } from "./set-builder.js";
 
@@ -28,7 +28,7 @@ export function convert(from: Type, to: Type, f: FunctionContext, onMismatch: On
     const value = f.local("i64");
     code.set(value);
     code.get(value).i64(to.low).op("i64.lt_s").get(value).i64(to.high).op("i64.gt_s", "i32.or");
-    code.if("none", () => onMismatch());
+    code.if("none", onMismatch);
     code.get(value);
     return;
   }
@@ -58,25 +58,25 @@ function move(source: Place, target: Place, f: FunctionContext, onMismatch: OnMi
     return;
   }
   if (to.kind === "option") {
-    const present = (): void => {
+    const setPresent = (): void => {
       code.i64(1);
       fill(part(target, headOf(to)), f);
     };
     if (from.kind !== "option") {
-      present();
+      setPresent();
       move(source, part(target, payloadOf(to)), f, onMismatch);
       return;
     }
-    read(part(source, headOf(from)), f);
+    readHead(source, f);
     code.op("i32.wrap_i64").if("none", () => {
-      present();
+      setPresent();
       move(part(source, payloadOf(from)), part(target, payloadOf(to)), f, onMismatch);
     });
     return;
   }
   if (from.kind === "option") {
-    read(part(source, headOf(from)), f);
-    code.op("i64.eqz").if("none", () => onMismatch());
+    readHead(source, f);
+    code.op("i64.eqz").if("none", onMismatch);
     move(part(source, payloadOf(from)), target, f, onMismatch);
     return;
   }
@@ -114,7 +114,7 @@ function convertSequence(from: TypeOf<"seq">, to: TypeOf<"seq">, f: FunctionCont
   const sequence = viewOf(popToPlace(from, f), f);
   if (to.max !== undefined && (from.max ?? to.max + 1) > to.max && onMismatch !== cannotMismatch) {
     code.get(sequence.length).i32(to.max).op("i32.gt_u");
-    code.if("none", () => onMismatch());
+    code.if("none", onMismatch);
   }
   if (isInterned(from) && isInterned(to) && isSameType(from.of, to.of)) {
     read(sequence.place, f);
@@ -142,7 +142,7 @@ function convertSequence(from: TypeOf<"seq">, to: TypeOf<"seq">, f: FunctionCont
     convert(from.of, to.of, f, onMismatch === cannotMismatch ? cannotMismatch : discardAndMismatch);
     appendElement(nodeBuilder, f);
   });
-  finishSequenceNode(nodeBuilder, f);
+  finishNode(nodeBuilder, f);
 }
 
 function moveSequence(
@@ -155,14 +155,14 @@ function moveSequence(
 ): void {
   const { code } = f;
   const length = f.local("i32");
-  read(part(source, headOf(from)), f);
+  readHead(source, f);
   code.op("i32.wrap_i64").set(length);
   if ((from.max ?? 0) > (to.max ?? 0)) {
     code
       .get(length)
       .i32(to.max ?? 0)
       .op("i32.gt_u")
-      .if("none", () => onMismatch());
+      .if("none", onMismatch);
   }
   code.get(length).op("i64.extend_i32_u");
   fill(part(target, headOf(to)), f);
@@ -195,20 +195,16 @@ export function convertSet(from: TypeOf<"set">, to: TypeOf<"set">, f: FunctionCo
 function convertRanges(from: TypeOf<"range">, to: TypeOf<"range">, f: FunctionContext, onMismatch: OnMismatch): void {
   const { code } = f;
   if (from.low > from.high) return;
-  const up = from.low - to.low;
+  const shift = from.low - to.low;
   if (onMismatch !== cannotMismatch && !isSubtype(from, to)) {
     const mask = f.local("i64");
     code.set(mask);
-    code
-      .get(mask)
-      .i64(~commonBits(from, to))
-      .op("i64.and", "i64.eqz", "i32.eqz")
-      .if("none", () => onMismatch());
+    code.get(mask).i64(~commonBits(from, to)).op("i64.and", "i64.eqz", "i32.eqz").if("none", onMismatch);
     code.get(mask);
   }
-  if (up >= 64 || up <= -64) code.op("drop").i64(0);
-  else if (up > 0) code.i64(up).op("i64.shl");
-  else if (up < 0) code.i64(-up).op("i64.shr_u");
+  if (shift >= 64 || shift <= -64) code.op("drop").i64(0);
+  else if (shift > 0) code.i64(shift).op("i64.shl");
+  else if (shift < 0) code.i64(-shift).op("i64.shr_u");
 }
 
 /** Returns the bits of a set over `from` whose elements are in `to`. */

@@ -7,7 +7,7 @@ import type { Code, Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
 import { intern, pushWordAddress, reportFull } from "./intern.js";
 import { inMemory, type Place, toImage } from "./places.js";
-import { sortAll, sortDistinct } from "./sort.js";
+import { defineSort } from "./sort.js";
 
 /*
  * Reads and builds the nodes of interned sets and sequences (intern.ts). The empty set or sequence is the node at
@@ -69,9 +69,7 @@ export function forEachElement(
   const [at, count] = f.locals("i32", "i32");
   pushLength(node, of, f);
   code.set(count);
-  code.for(at, 0, count, () => {
-    body(elementIn(node, of, at, f), at);
-  });
+  code.for(at, 0, count, () => body(elementIn(node, of, at, f), at));
 }
 
 /*
@@ -102,7 +100,7 @@ export function appendSlot({ of }: NodeBuilder, f: FunctionContext): void {
   code
     .set(slot)
     .i32(elementWords(of) * 4)
-    .call(reserve(context))
+    .call(defineReserve(context))
     .get(slot);
   code.memory(elementWords(of) === 1 ? "i64.store32" : "i64.store", context.heap.buffer);
 }
@@ -123,8 +121,8 @@ export function toSlot(of: Type, f: FunctionContext): void {
   else toImage(of, f);
 }
 
-/** Pushes the sequence of the appended elements (i64). */
-export function finishSequenceNode(builder: NodeBuilder, f: FunctionContext): void {
+/** Pushes the sequence of the appended elements (i64). If they are distinct and in canonical order, it is their set. */
+export function finishNode(builder: NodeBuilder, f: FunctionContext): void {
   const words = f.local("i32");
   pushSize(builder, f);
   f.code.i32(2).op("i32.shr_u").set(words);
@@ -133,26 +131,21 @@ export function finishSequenceNode(builder: NodeBuilder, f: FunctionContext): vo
 
 /** Pushes the sequence of the appended elements in canonical order. */
 export function finishMailboxNode(builder: NodeBuilder, f: FunctionContext): void {
-  finishSorted(builder, sortAll(builder.of, f.context), f);
+  finishSorted(builder, defineSort("mailbox", builder.of, f.context), f);
 }
 
 /** Pushes the set of the appended elements (i64), which may be in any order and contain duplicates. */
 export function finishSetNode(builder: NodeBuilder, f: FunctionContext): void {
-  finishSorted(builder, sortDistinct(builder.of, f.context), f);
+  finishSorted(builder, defineSort("set", builder.of, f.context), f);
 }
 
-function finishSorted(builder: NodeBuilder, arrange: DefinedFunction, f: FunctionContext): void {
+function finishSorted(builder: NodeBuilder, sort: DefinedFunction, f: FunctionContext): void {
   const words = f.local("i32");
   pushAddress(builder, f);
   pushSize(builder, f);
   f.code.i32(elementWords(builder.of) * 4).op("i32.div_u");
-  f.code.call(arrange).i32(elementWords(builder.of)).op("i32.mul").set(words);
+  f.code.call(sort).i32(elementWords(builder.of)).op("i32.mul").set(words);
   finish(builder, words, f);
-}
-
-/** Pushes the set of the appended elements, which are in canonical order without duplicates. */
-export function finishSortedSetNode(builder: NodeBuilder, f: FunctionContext): void {
-  finishSequenceNode(builder, f);
 }
 
 function finish(builder: NodeBuilder, words: Local, f: FunctionContext): void {
@@ -179,8 +172,8 @@ function pushSize({ base }: NodeBuilder, f: FunctionContext): void {
 }
 
 /** `reserve(bytes)` allocates in the buffer and returns the offset. */
-export function reserve(context: ModuleContext): DefinedFunction {
-  return context.define("claim", ["i32"], ["i32"], ({ code }, bytes) => {
+export function defineReserve(context: ModuleContext): DefinedFunction {
+  return context.define("reserve", ["i32"], ["i32"], ({ code }, bytes) => {
     const { top } = context.heap;
     const before = code.local("i32");
     code.i32(top).memory("i32.load").set(before);
@@ -195,7 +188,7 @@ export function reserve(context: ModuleContext): DefinedFunction {
  * `splice(node, from, removed, address, inserted)` returns the number of a copy of the node, with `removed` words from
  * index `from` on replaced by the `inserted` words at `address`. `node` is an address.
  */
-export function splice(context: ModuleContext): DefinedFunction {
+export function defineSplice(context: ModuleContext): DefinedFunction {
   const parameters = ["i32", "i32", "i32", "i32", "i32"] as const;
   return context.define("splice", parameters, ["i32"], ({ code }, node, from, removed, address, inserted) => {
     const { top, buffer } = context.heap;
@@ -210,7 +203,7 @@ export function splice(context: ModuleContext): DefinedFunction {
     };
     code.get(node).memory("i32.load", WORD_COUNT).get(from).op("i32.sub").get(removed).op("i32.sub").set(rest);
     code.get(from).get(inserted).op("i32.add").get(rest).op("i32.add").i32(2).op("i32.shl");
-    code.call(reserve(context)).tee(base).set(into);
+    code.call(defineReserve(context)).tee(base).set(into);
     code.get(node).set(source);
     copy(from, NODE_HEADER);
     code.get(address).set(source);

@@ -27,14 +27,14 @@ const HASH_FACTOR = 0x9e37_79b9_7f4a_7c15n;
 
 /** `intern(address, words)` returns the number of the node with these words. */
 export function intern(context: ModuleContext): DefinedFunction {
-  const interning = context.define("intern", ["i32", "i32"], ["i32"], ({ code }, address, words) =>
-    internWords(code, address, words, allocate(context)),
+  const defined = context.define("intern", ["i32", "i32"], ["i32"], ({ code }, address, words) =>
+    internWords(code, address, words, defineAllocate(context)),
   );
-  context.heap.functions ??= { intern: interning, rehash: rehash(context) };
-  return interning;
+  context.heap.functions ??= { intern: defined, rehash: defineRehash(context) };
+  return defined;
 }
 
-function internWords(code: Code, address: Local, words: Local, room: DefinedFunction): void {
+function internWords(code: Code, address: Local, words: Local, allocator: DefinedFunction): void {
   const [bucket, head, node, fresh] = code.locals("i32", "i32", "i32", "i32");
   code.get(words).op("i32.eqz");
   code.if("none", () => code.i32(0).op("return"));
@@ -52,7 +52,7 @@ function internWords(code: Code, address: Local, words: Local, room: DefinedFunc
     });
     code.get(fresh).op("i32.eqz");
     code.if("none", () => {
-      code.get(words).i32(2).op("i32.shl").i32(NODE_HEADER).op("i32.add").call(room).set(fresh);
+      code.get(words).i32(2).op("i32.shl").i32(NODE_HEADER).op("i32.add").call(allocator).set(fresh);
       code.get(fresh).get(words).memory("i32.store", WORD_COUNT);
       code.for(node, 0, words, () => {
         pushWordAddress(code, fresh, node);
@@ -88,9 +88,7 @@ function forEachPair(
   body: (load: "i64.load" | "i64.load32_u") => void,
 ): void {
   code.get(address).tee(at).get(words).i32(-2).op("i32.and").i32(2).op("i32.shl", "i32.add").set(end);
-  code.forStep(at, at, end, 8, () => {
-    body("i64.load");
-  });
+  code.forStep(at, at, end, 8, () => body("i64.load"));
   code.get(words).i32(1).op("i32.and");
   code.if("none", () => body("i64.load32_u"));
 }
@@ -134,7 +132,7 @@ function pushBucket(code: Code, hash: Local): void {
 }
 
 /** `allocate(bytes)` returns the address of zeroed heap memory. `bytes` is a multiple of 4. Traps if memory is full. */
-function allocate(context: ModuleContext): DefinedFunction {
+function defineAllocate(context: ModuleContext): DefinedFunction {
   return context.define("allocate", ["i32"], ["i32"], ({ code }, bytes) => {
     const [at, end, pages] = code.locals("i32", "i32", "i32");
     code.i32(heap.next).get(bytes).atomic("i32.atomic.rmw.add").tee(at).get(bytes).op("i32.add").tee(end);
@@ -178,15 +176,15 @@ export function reportFull(code: Code): void {
 }
 
 /** `rehash()` enlarges the hash table if there are more nodes than buckets. No other thread may use the heap. */
-function rehash(context: ModuleContext): DefinedFunction {
+function defineRehash(context: ModuleContext): DefinedFunction {
   return context.define("rehash", [], [], ({ code }) => {
     const [count, buckets, bucket, old] = code.locals("i32", "i32", "i32", "i32");
-    const [node, next, words, place] = code.locals("i32", "i32", "i32", "i32");
+    const [node, next, words, address] = code.locals("i32", "i32", "i32", "i32");
     code.i32(heap.mask).memory("i32.load").i32(1).op("i32.add").set(count);
     code.get(count).i32(heap.count).memory("i32.load").op("i32.ge_u");
     code.if("none", () => code.op("return"));
     code.i32(heap.buckets).memory("i32.load").set(old);
-    code.get(count).i32(4).op("i32.shl").call(allocate(context)).set(buckets);
+    code.get(count).i32(4).op("i32.shl").call(defineAllocate(context)).set(buckets);
     code.i32(heap.buckets).get(buckets).memory("i32.store");
     code.i32(heap.mask).get(count).i32(2).op("i32.shl").i32(1).op("i32.sub").memory("i32.store");
     code.for(bucket, 0, count, () => {
@@ -196,11 +194,11 @@ function rehash(context: ModuleContext): DefinedFunction {
         code.get(node).op("i32.eqz").brIf(done);
         code.get(node).memory("i32.load").set(next);
         code.get(node).memory("i32.load", WORD_COUNT).set(words);
-        code.get(node).i32(NODE_HEADER).op("i32.add").set(place);
-        pushBucketOfWords(code, place, words);
-        code.set(place);
-        code.get(node).get(place).memory("i32.load").memory("i32.store");
-        code.get(place).get(node).memory("i32.store");
+        code.get(node).i32(NODE_HEADER).op("i32.add").set(address);
+        pushBucketOfWords(code, address, words);
+        code.set(address);
+        code.get(node).get(address).memory("i32.load").memory("i32.store");
+        code.get(address).get(node).memory("i32.store");
         code.get(next).set(node);
       });
     });
@@ -216,28 +214,28 @@ function rehash(context: ModuleContext): DefinedFunction {
 
 /** An entry has four words: the element (two), the node number plus one, and the result. */
 const ENTRIES = 1 << 12;
-const ENTRY = 16;
+const ENTRY_BYTES = 16;
 const NODE_AT = 8;
 const RESULT_AT = 12;
 
 /** Caches `compute(node, slot)`, a function from a node number and the slot of an element to a node number. */
 export function memoize(name: string, compute: () => DefinedFunction, context: ModuleContext): DefinedFunction {
-  return context.define(`remembered ${name}`, ["i32", "i64"], ["i32"], ({ code }, node, slot) => {
-    const computing = compute();
-    const memory = context.allocate(ENTRIES * ENTRY);
+  return context.define(`memoized ${name}`, ["i32", "i64"], ["i32"], ({ code }, node, slot) => {
+    const uncached = compute();
+    const memory = context.allocate(ENTRIES * ENTRY_BYTES);
     const [entry, key, result] = code.locals("i32", "i32", "i32");
     code.get(node).i32(1).op("i32.add").set(key);
     code.get(slot).i64(29).op("i64.rotl").get(key).op("i64.extend_i32_u", "i64.xor").i64(HASH_FACTOR).op("i64.mul");
     code
       .i64(64 - Math.log2(ENTRIES))
       .op("i64.shr_u", "i32.wrap_i64")
-      .i32(Math.log2(ENTRY))
+      .i32(Math.log2(ENTRY_BYTES))
       .op("i32.shl");
     code.i32(memory).op("i32.add").set(entry);
     code.get(entry).memory("i64.load").get(slot).op("i64.eq");
     code.get(entry).memory("i32.load", NODE_AT).get(key).op("i32.eq", "i32.and");
     code.if("none", () => code.get(entry).memory("i32.load", RESULT_AT).op("return"));
-    code.get(node).get(slot).call(computing).set(result);
+    code.get(node).get(slot).call(uncached).set(result);
     code.get(entry).get(slot).memory("i64.store");
     code.get(entry).get(key).memory("i32.store", NODE_AT);
     code.get(entry).get(result).memory("i32.store", RESULT_AT);

@@ -1,7 +1,6 @@
 import type { Type } from "../../model/ir.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
-import { boundsOf } from "../layout/bounded-types.js";
-import { isWide, type Part, type Row, widthOf, wordsOf } from "../layout/value-encoding.js";
+import { headOf, isWide, type Part, type Row, widthOf, wordsOf } from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
 
 /*
@@ -59,18 +58,9 @@ export function element(place: Place, row: Row, index: Local | number, f: Functi
     return { ...place, type, by };
   }
   const base = f.local("i32");
-  if (stride >= 64)
-    code
-      .get(index)
-      .i32(stride / 8)
-      .op("i32.mul");
-  else
-    code
-      .get(index)
-      .i32(Math.log2(32 / stride))
-      .op("i32.shr_u")
-      .i32(2)
-      .op("i32.shl");
+  code.get(index).i32(stride >= 64 ? stride / 8 : Math.log2(32 / stride));
+  if (stride >= 64) code.op("i32.mul");
+  else code.op("i32.shr_u").i32(2).op("i32.shl");
   if (place.base !== undefined) code.get(place.base).op("i32.add");
   code.set(base);
   const at = inMemory(type, base, place.offset, bit);
@@ -110,6 +100,11 @@ export function read(place: Place, f: FunctionContext): void {
   fromImage(place.type, f);
 }
 
+/** Pushes the variant index, the presence bit or the length of a value (i64). */
+export function readHead(place: Place, f: FunctionContext): void {
+  read(part(place, headOf(place.type)), f);
+}
+
 function readWord(place: Place, f: FunctionContext): void {
   const { code } = f;
   load(place, "i32.load", f);
@@ -144,7 +139,7 @@ export function toImage(type: Type, f: FunctionContext): void {
 /** Converts the image (i64) on the stack to its value. */
 export function fromImage(type: Type, f: FunctionContext): void {
   if (type.kind === "bool") f.code.op("i32.wrap_i64");
-  if (type.kind === "range" && boundsOf(type).low !== 0) f.code.i64(boundsOf(type).low).op("i64.add");
+  if (type.kind === "range" && type.low !== 0) f.code.i64(type.low).op("i64.add");
 }
 
 /** Pops a value into a place whose bits are all 0. */
@@ -156,7 +151,7 @@ export function write(place: Place, f: FunctionContext): void {
   store(place, true, f);
 }
 
-function store(place: Place, clearing: boolean, f: FunctionContext): void {
+function store(place: Place, mayBeOccupied: boolean, f: FunctionContext): void {
   const { code } = f;
   if (isWide(place.type)) {
     copyFromStack(place, f);
@@ -170,10 +165,10 @@ function store(place: Place, clearing: boolean, f: FunctionContext): void {
   shiftUp(place, f);
   const bits = f.local("i64");
   code.set(bits);
-  const before = (): void => {
+  const pushOtherBits = (): void => {
     if (place.image !== undefined) code.get(place.image);
     else load(place, place.size === 32 ? "i64.load32_u" : "i64.load", f);
-    if (!clearing) return;
+    if (!mayBeOccupied) return;
     const mask = (1n << BigInt(widthOf(place.type))) - 1n;
     if (place.by === undefined) code.i64(~(mask << BigInt(place.shift)));
     else {
@@ -184,12 +179,12 @@ function store(place: Place, clearing: boolean, f: FunctionContext): void {
     code.op("i64.and");
   };
   if (place.image !== undefined) {
-    before();
+    pushOtherBits();
     code.get(bits).op("i64.or").set(place.image);
     return;
   }
   pushBase(place, f);
-  before();
+  pushOtherBits();
   code
     .get(bits)
     .op("i64.or")
@@ -237,8 +232,7 @@ function forEachPair(
 
 /** Pushes the address that a place's offset is relative to. */
 function pushBase(place: Place, { code }: FunctionContext): void {
-  if (place.base === undefined) code.i32(0);
-  else code.get(place.base);
+  code.push(place.base ?? 0);
 }
 
 /** Allocates a place for a new value, all bits 0: a local, or memory if it is wide. */

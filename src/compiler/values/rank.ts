@@ -2,9 +2,9 @@ import type { Type } from "../../model/ir.js";
 import { sizeOf, valuesOf } from "../../values/domain.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { TypeOf } from "../layout/bounded-types.js";
-import { hasSets, headOf, isWide, type Part, partsOf, payloadOf, rowOf, widthOf } from "../layout/value-encoding.js";
+import { hasSets, isWide, type Part, partsOf, payloadOf, rowOf, widthOf } from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
-import { element, fromImage, type Place, part, popToPlace, read } from "./places.js";
+import { element, fromImage, type Place, part, popToPlace, read, readHead } from "./places.js";
 import { viewOf } from "./sequences.js";
 
 /* The rank of a value is its index in the canonical order of its type: its bit in a set, its index in a row. */
@@ -26,7 +26,7 @@ export function isDense(type: Type): boolean {
 }
 
 /** Converts the value on the stack to its rank (i32). */
-export function rank(type: Type, f: FunctionContext): void {
+export function toRank(type: Type, f: FunctionContext): void {
   const { code } = f;
   if (isDense(type)) {
     if (type.kind === "bool") return;
@@ -34,63 +34,63 @@ export function rank(type: Type, f: FunctionContext): void {
     code.op("i32.wrap_i64");
     return;
   }
-  rankAt(popToPlace(type, f), f);
+  pushRank(popToPlace(type, f), f);
 }
 
-function rankAt(place: Place, f: FunctionContext): void {
+function pushRank(place: Place, f: FunctionContext): void {
   const { code } = f;
   const { type } = place;
   if (isDense(type)) {
     read(place, f);
-    rank(type, f);
+    toRank(type, f);
     return;
   }
   switch (type.kind) {
     case "record":
     case "tuple":
-      rankOfParts(place, partsOf(type), f);
+      pushProductRank(place, partsOf(type), f);
       return;
     case "option":
-      read(part(place, headOf(type)), f);
+      readHead(place, f);
       code.op("i32.wrap_i64").if(
         "i32",
         () => {
-          rankAt(part(place, payloadOf(type)), f);
+          pushRank(part(place, payloadOf(type)), f);
           code.i32(1).op("i32.add");
         },
         () => code.i32(0),
       );
       return;
     case "variants":
-      rankOfVariant(place, type, f);
+      pushVariantRank(place, type, f);
       return;
     case "function": {
       const row = rowOf(type);
       code.i32(0);
       for (let at = 0; at < row.count; at++) {
         code.i32(sizeOf(row.type)).op("i32.mul");
-        rankAt(element(place, row, at, f), f);
+        pushRank(element(place, row, at, f), f);
         code.op("i32.add");
       }
       return;
     }
     case "set": {
       // Looked up by mask: the type has few values.
-      const ranks = f.context.ranks(type, valuesOf(type));
+      const ranks = f.context.storeRanks(type, valuesOf(type));
       read(place, f);
       code.op("i32.wrap_i64").i32(2).op("i32.shl").memory("i32.load", ranks);
       return;
     }
     case "seq":
-      rankOfSequence(place, type, f);
+      pushSequenceRank(place, type, f);
       return;
     default:
-      throw new Error(`internal error: the ordinal of a ${type.kind}`);
+      throw new Error(`internal error: the rank of a ${type.kind}`);
   }
 }
 
 /** Adds the number of shorter sequences to the number that has the elements as digits. */
-function rankOfSequence(place: Place, type: TypeOf<"seq">, f: FunctionContext): void {
+function pushSequenceRank(place: Place, type: TypeOf<"seq">, f: FunctionContext): void {
   const { code } = f;
   const size = sizeOf(type.of);
   if (size === 0) {
@@ -102,32 +102,32 @@ function rankOfSequence(place: Place, type: TypeOf<"seq">, f: FunctionContext): 
   f.forEachIndex(viewOf(place, f).length, (at) => {
     code.get(shorter).elementAddress(size, 1).set(shorter);
     code.get(digits).i32(size).op("i32.mul");
-    rankAt(element(place, rowOf(type), at, f), f);
+    pushRank(element(place, rowOf(type), at, f), f);
     code.op("i32.add").set(digits);
   });
   code.get(shorter).get(digits).op("i32.add");
 }
 
 /** Reads the items as digits, the last one least significant. */
-function rankOfParts(place: Place, parts: readonly Part[], f: FunctionContext): void {
+function pushProductRank(place: Place, parts: readonly Part[], f: FunctionContext): void {
   f.code.i32(0);
   parts.forEach((each, at) => {
     if (at > 0) f.code.i32(sizeOf(each.type)).op("i32.mul");
-    rankAt(part(place, each), f);
+    pushRank(part(place, each), f);
     f.code.op("i32.add");
   });
 }
 
-function rankOfVariant(place: Place, type: Type & { readonly kind: "variants" }, f: FunctionContext): void {
+function pushVariantRank(place: Place, type: Type & { readonly kind: "variants" }, f: FunctionContext): void {
   const { code } = f;
   const tag = f.local("i32");
-  read(part(place, headOf(type)), f);
+  readHead(place, f);
   code.op("i32.wrap_i64").set(tag);
   const from = (variant: number, before: number): void => {
     const parts = partsOf(type, variant);
     const arm = (): void => {
       code.i32(before);
-      rankOfParts(place, parts, f);
+      pushProductRank(place, parts, f);
       code.op("i32.add");
     };
     if (variant === type.variants.length - 1) {
@@ -157,5 +157,5 @@ export function fromRank(type: Type, at: Local, f: FunctionContext): void {
   code
     .i32(3)
     .op("i32.shl")
-    .memory("i64.load", f.context.table(type, valuesOf(type)));
+    .memory("i64.load", f.context.storeImages(type, valuesOf(type)));
 }

@@ -4,13 +4,13 @@ import type { FunctionContext } from "../context/function-context.js";
 import { kindOf } from "../context/infer-bounds.js";
 import type { ModuleContext } from "../context/module-context.js";
 import type { TypeOf } from "../layout/bounded-types.js";
-import { elementWords, headOf, isInterned, rowOf } from "../layout/value-encoding.js";
+import { elementWords, isInterned, rowOf } from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
-import { elementIn, popNode, pushLength, splice, toSlot } from "./heap-nodes.js";
+import { defineSplice, elementIn, popNode, pushLength, toSlot } from "./heap-nodes.js";
 import { memoize } from "./intern.js";
-import { element, type Place, part, read } from "./places.js";
-import { changeByElement } from "./set-operations.js";
+import { element, type Place, read, readHead } from "./places.js";
+import { defineChange } from "./set-operations.js";
 
 /** Access to a sequence, interned or not. */
 export interface SequenceView {
@@ -28,7 +28,7 @@ export function viewOf(place: Place, f: FunctionContext): SequenceView {
   const type = kindOf(place.type, "seq");
   const length = f.local("i32");
   if (!isInterned(type)) {
-    read(part(place, headOf(type)), f);
+    readHead(place, f);
     f.code.op("i32.wrap_i64").set(length);
     return { type, place, node: undefined, length, element: (index) => element(place, rowOf(type), index, f) };
   }
@@ -48,7 +48,7 @@ export function replaceInNode(node: Local, of: Type, index: Local, f: FunctionCo
   code.get(node).get(index);
   if (words > 1) code.i32(words).op("i32.mul");
   code.i32(words).get(address).i32(words);
-  code.call(splice(f.context)).op("i64.extend_i32_u");
+  code.call(defineSplice(f.context)).op("i64.extend_i32_u");
 }
 
 export function appendToNode(node: Local, of: Type, f: FunctionContext): void {
@@ -56,13 +56,13 @@ export function appendToNode(node: Local, of: Type, f: FunctionContext): void {
   const slot = f.local("i64");
   toSlot(of, f);
   code.set(slot).get(node).i32(2).op("i32.shr_u").get(slot);
-  code.call(append(elementWords(of), f.context)).op("i64.extend_i32_u");
+  code.call(defineAppend(elementWords(of), f.context)).op("i64.extend_i32_u");
 }
 
 /** `append(node, slot)` returns the node number with an element appended. `words` is the size of an element. */
-function append(words: 1 | 2, context: ModuleContext): DefinedFunction {
+function defineAppend(words: 1 | 2, context: ModuleContext): DefinedFunction {
   const compute = (): DefinedFunction => {
-    const spliceFunction = splice(context);
+    const spliceFunction = defineSplice(context);
     const defined = context.function(["i32", "i64"], ["i32"]);
     const { code } = defined;
     const [number, slot] = code.parameters;
@@ -76,10 +76,10 @@ function append(words: 1 | 2, context: ModuleContext): DefinedFunction {
   return memoize(`append ${words}`, compute, context);
 }
 
-/** `without(node, index)` returns the node number without an element. `words` is the size of an element. */
-function remove(words: 1 | 2, context: ModuleContext): DefinedFunction {
+/** `remove(node, index)` returns the node number without an element. `words` is the size of an element. */
+function defineRemove(words: 1 | 2, context: ModuleContext): DefinedFunction {
   const compute = (): DefinedFunction => {
-    const spliceFunction = splice(context);
+    const spliceFunction = defineSplice(context);
     const defined = context.function(["i32", "i64"], ["i32"]);
     const { code } = defined;
     const [number, index] = code.parameters;
@@ -95,7 +95,7 @@ export function removeFromNode(node: Local, of: Type, index: Local | 0, f: Funct
   code.get(node).i32(2).op("i32.shr_u");
   if (index === 0) code.i64(0);
   else code.get(index).op("i64.extend_i32_u");
-  code.call(remove(elementWords(of), context)).op("i64.extend_i32_u");
+  code.call(defineRemove(elementWords(of), context)).op("i64.extend_i32_u");
 }
 
 /** Pops an element and inserts it into a node in canonical order, before equal elements. */
@@ -104,14 +104,14 @@ export function insertInOrder(node: Local, of: Type, f: FunctionContext): void {
   const slot = f.local("i64");
   toSlot(of, f);
   code.set(slot).get(node).i32(2).op("i32.shr_u").get(slot);
-  code.call(changeByElement("another", of, f.context)).op("i64.extend_i32_u");
+  code.call(defineChange("insert", of, f.context)).op("i64.extend_i32_u");
 }
 
 export function concatNodes(left: Local, right: Local, f: FunctionContext): void {
   const { code } = f;
   code.get(left).get(left).memory("i32.load", WORD_COUNT).i32(0);
   code.get(right).i32(NODE_HEADER).op("i32.add").get(right).memory("i32.load", WORD_COUNT);
-  code.call(splice(f.context)).op("i64.extend_i32_u");
+  code.call(defineSplice(f.context)).op("i64.extend_i32_u");
 }
 
 /** Pops an element and returns the address of its slot. */

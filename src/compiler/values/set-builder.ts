@@ -11,8 +11,8 @@ import {
   appendElement,
   appendSlot,
   beginNode,
+  finishNode,
   finishSetNode,
-  finishSortedSetNode,
   forEachElement,
   type NodeBuilder,
   popNode,
@@ -20,8 +20,8 @@ import {
   pushLength,
 } from "./heap-nodes.js";
 import { read } from "./places.js";
-import { fromRank, rank } from "./rank.js";
-import { sortDistinct } from "./sort.js";
+import { fromRank, toRank } from "./rank.js";
+import { defineSort } from "./sort.js";
 
 /*
  * A set under construction. It is a mask in a local, with bit r for the element with rank r, or a list of elements in
@@ -59,15 +59,15 @@ export function add(builder: SetBuilder, from: Type, f: FunctionContext): void {
     appendElement(builder.nodeBuilder, f);
     return;
   }
-  rank(builder.of, f);
+  toRank(builder.of, f);
   const at = f.local("i32");
   const mask = maskOf(builder);
   code.set(at).get(mask).i64(1).get(at).op("i64.extend_i32_u", "i64.shl", "i64.or").set(mask);
 }
 
-/** Adds an element in a local. For `boxed`, see `SetIteration`. */
-export function addElement(builder: SetBuilder, element: Local, boxed: boolean, f: FunctionContext): void {
-  if (boxed && builder.nodeBuilder !== undefined) {
+/** Adds an element in a local. For `isBoxed`, see `SetIteration`. */
+export function addElement(builder: SetBuilder, element: Local, isBoxed: boolean, f: FunctionContext): void {
+  if (isBoxed && builder.nodeBuilder !== undefined) {
     pushBoxedSlot(element, f);
     appendSlot(builder.nodeBuilder, f);
     return;
@@ -88,7 +88,7 @@ export function limitSize(builder: SetBuilder, span: Span, f: FunctionContext): 
     const count = f.local("i32");
     code.get(nodeBuilder.base).i32(buffer).op("i32.add");
     code.i32(top).memory("i32.load").get(nodeBuilder.base).op("i32.sub").i32(bytes).op("i32.div_u");
-    code.call(sortDistinct(of, f.context)).set(count);
+    code.call(defineSort("set", of, f.context)).set(count);
     code.get(count).i32(MAX_SET_SIZE).op("i32.gt_u");
     f.failIf(span);
     code.get(nodeBuilder.base).get(count).i32(bytes).op("i32.mul", "i32.add").set(count);
@@ -127,11 +127,11 @@ export function finishSet(builder: SetBuilder, f: FunctionContext): void {
 /** Pushes the set, whose elements were added in canonical order without duplicates. */
 export function finishSortedSet(builder: SetBuilder, f: FunctionContext): void {
   if (builder.nodeBuilder === undefined) f.code.get(maskOf(builder));
-  else finishSortedSetNode(builder.nodeBuilder, f);
+  else finishNode(builder.nodeBuilder, f);
 }
 
 function maskOf({ mask }: SetBuilder): Local {
-  if (mask === undefined) throw new Error("internal error: a set in the making that has no mask");
+  if (mask === undefined) throw new Error("internal error: a set builder without a mask");
   return mask;
 }
 
@@ -173,9 +173,9 @@ export function forEachElementOf(
     });
     return;
   }
-  const left = f.local("i64");
-  code.set(left);
-  f.forEachBit(left, (at) => {
+  const remaining = f.local("i64");
+  code.set(remaining);
+  f.forEachBit(remaining, (at) => {
     fromRank(type.of, at, f);
     body(f.popToLocal(type.of));
   });

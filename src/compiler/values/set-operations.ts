@@ -9,34 +9,34 @@ import { comparePlaces, operandType, pushOperand } from "./compare.js";
 import {
   appendSlot,
   beginNode,
+  defineSplice,
   elementIn,
-  finishSortedSetNode,
+  finishNode,
   forEachElement,
   pushLength,
   pushSlot,
-  splice,
 } from "./heap-nodes.js";
 import { memoize } from "./intern.js";
 import { inLocal, inMemory } from "./places.js";
 
-/* A change of a set by one element. `another` inserts it even if an equal one is there, for mailboxes. */
-export type Change = "with" | "without" | "another";
+/* A change of a set by one element. `insert` adds it even if an equal one is there, for mailboxes. */
+export type Change = "with" | "without" | "insert";
 
 /** `change(set, slot)` returns the number of the changed node. `set` is a node number. */
-export function changeByElement(change: Change, of: Type, context: ModuleContext): DefinedFunction {
+export function defineChange(change: Change, of: Type, context: ModuleContext): DefinedFunction {
   return memoize(`${change} ${JSON.stringify(of)}`, () => writeChange(change, of, context), context);
 }
 
 function writeChange(change: Change, of: Type, context: ModuleContext): DefinedFunction {
-  const searchFunction = search(of, context);
-  const spliceFunction = splice(context);
+  const searchFunction = defineSearch(of, context);
+  const spliceFunction = defineSplice(context);
   const words = elementWords(of);
   const defined = context.function(["i32", "i64"], ["i32"]);
   const { code } = defined;
   const [set, slot] = code.parameters;
   const [node, at] = code.locals("i32", "i32");
   code.get(set).i32(2).op("i32.shl").tee(node).get(slot).call(searchFunction).set(at);
-  if (change !== "another") {
+  if (change !== "insert") {
     code.get(at).i32(1).op("i32.and");
     if (change === "without") code.op("i32.eqz");
     code.if("none", () => code.get(set).op("return"));
@@ -57,9 +57,9 @@ function writeChange(change: Change, of: Type, context: ModuleContext): DefinedF
   return defined;
 }
 
-/** `place(node, slot)`, by binary search, returns twice the index where an element belongs, plus one if it is there. */
-function search(of: Type, context: ModuleContext): DefinedFunction {
-  return context.define(`place ${JSON.stringify(of)}`, ["i32", "i64"], ["i32"], (f, node, slot) => {
+/** `search(node, slot)` returns twice the index where an element belongs, plus one if it is there. */
+function defineSearch(of: Type, context: ModuleContext): DefinedFunction {
+  return context.define(`search ${JSON.stringify(of)}`, ["i32", "i64"], ["i32"], (f, node, slot) => {
     const { code } = f;
     const [low, high, middle, middleSlot] = f.locals("i32", "i32", "i32", "i64");
     pushLength(node, of, f);
@@ -109,12 +109,12 @@ const RETAINED: Readonly<Record<MergeKind, readonly [left: boolean, both: boolea
 };
 
 /** Returns a function of the addresses of two sets' nodes. It merges them in one pass. */
-export function merge(kind: MergeKind, of: Type, context: ModuleContext): DefinedFunction {
+export function defineMerge(kind: MergeKind, of: Type, context: ModuleContext): DefinedFunction {
   return context.define(`${kind} ${JSON.stringify(of)}`, ["i32", "i32"], ["i64"], (f, left, right) => {
     const { code } = f;
     const builder = beginNode(of, f);
     const retained = RETAINED[kind];
-    const [one, other] = [cursor(left, of, f), cursor(right, of, f)];
+    const [one, other] = [createCursor(left, of, f), createCursor(right, of, f)];
     const order = f.local("i32");
     const appendFrom = (node: Local, at: Local): void => {
       pushSlot(node, of, at, f);
@@ -144,9 +144,9 @@ export function merge(kind: MergeKind, of: Type, context: ModuleContext): Define
       code.get(one.at).get(order).i32(0).op("i32.le_s", "i32.add").set(one.at);
       code.get(other.at).get(order).i32(0).op("i32.ge_s", "i32.add").set(other.at);
     });
-    if (retained[0]) appendRest(left, one, f, appendFrom);
-    if (retained[2]) appendRest(right, other, f, appendFrom);
-    finishSortedSetNode(builder, f);
+    if (retained[0]) code.for(one.at, one.at, one.count, () => appendFrom(left, one.at));
+    if (retained[2]) code.for(other.at, other.at, other.count, () => appendFrom(right, other.at));
+    finishNode(builder, f);
   });
 }
 
@@ -155,27 +155,15 @@ interface Cursor {
   readonly count: Local;
 }
 
-function cursor(node: Local, of: Type, f: FunctionContext): Cursor {
+function createCursor(node: Local, of: Type, f: FunctionContext): Cursor {
   const [at, count] = f.locals("i32", "i32");
   pushLength(node, of, f);
   f.code.set(count);
   return { at, count };
 }
 
-function appendRest(
-  node: Local,
-  { at, count }: Cursor,
-  f: FunctionContext,
-  appendFrom: (node: Local, at: Local) => void,
-): void {
-  const { code } = f;
-  code.for(at, at, count, () => {
-    appendFrom(node, at);
-  });
-}
-
 /** `find(node, value)` returns whether the set contains the value. The value is passed as in `operandType`. */
-export function find(of: Type, context: ModuleContext): DefinedFunction {
+export function defineFind(of: Type, context: ModuleContext): DefinedFunction {
   return context.define(`find ${JSON.stringify(of)}`, ["i32", operandType(of)], ["i32"], (f, node, value) => {
     const { code } = f;
     const [low, high, middle, order] = f.locals("i32", "i32", "i32", "i32");
@@ -211,10 +199,10 @@ export function find(of: Type, context: ModuleContext): DefinedFunction {
 }
 
 /** `isSubset(left, right)` returns whether the left set is a subset of the right one. Both are node addresses. */
-export function testSubset(of: Type, context: ModuleContext): DefinedFunction {
-  return context.define(`within ${JSON.stringify(of)}`, ["i32", "i32"], ["i32"], (f, left, right) => {
+export function defineIsSubset(of: Type, context: ModuleContext): DefinedFunction {
+  return context.define(`subset ${JSON.stringify(of)}`, ["i32", "i32"], ["i32"], (f, left, right) => {
     const { code } = f;
-    const searchFunction = find(of, context);
+    const searchFunction = defineFind(of, context);
     code.get(left).get(right).op("i32.eq");
     code.if("none", () => code.i32(1).op("return"));
     pushLength(left, of, f);

@@ -4,7 +4,7 @@ import type { ModuleContext } from "../context/module-context.js";
 import { elementWords, isOrdered, isWide } from "../layout/value-encoding.js";
 import type { Code, Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
-import { writeCompare } from "./compare.js";
+import { defineCompare } from "./compare.js";
 
 /*
  * Sorts the elements of a set under construction. Most arrays are short or already sorted, so this is Shell's sort
@@ -12,30 +12,16 @@ import { writeCompare } from "./compare.js";
  * arrays.
  */
 
-/** `sort(address, count)` sorts elements into canonical order, removes duplicates, and returns the number left. */
-export function sortDistinct(of: Type, context: ModuleContext): DefinedFunction {
-  return defineSort(of, true, context);
-}
-
-/** The same, but keeps duplicates. */
-export function sortAll(of: Type, context: ModuleContext): DefinedFunction {
-  return defineSort(of, false, context);
-}
-
-function defineSort(of: Type, once: boolean, context: ModuleContext): DefinedFunction {
-  return context.define(
-    `${once ? "sorted" : "ordered"} ${JSON.stringify(of)}`,
-    ["i32", "i32"],
-    ["i32"],
-    ({ code }, address, count) => {
-      const array = arrayOf(of, address, context, code);
-      const [at, before] = code.locals("i32", "i32");
-      returnIfSorted(array, count, at, before, code);
-      writeSort(array, count, at, before, code);
-      if (once) removeDuplicates(array, count, at, before, code);
-      else code.get(count);
-    },
-  );
+/** `sort(address, count)` sorts elements into canonical order and returns their number. A set loses its duplicates. */
+export function defineSort(kind: "set" | "mailbox", of: Type, context: ModuleContext): DefinedFunction {
+  return context.define(`sort ${kind} ${JSON.stringify(of)}`, ["i32", "i32"], ["i32"], ({ code }, address, count) => {
+    const array = arrayOf(of, address, context, code);
+    const [at, before] = code.locals("i32", "i32");
+    returnIfSorted(array, count, at, before, code);
+    writeSort(array, count, at, before, code);
+    if (kind === "set") removeDuplicates(array, count, at, before, code);
+    else code.get(count);
+  });
 }
 
 /** An array of elements in the form of slots. Each method writes code. */
@@ -52,27 +38,27 @@ interface Elements {
 }
 
 function arrayOf(of: Type, address: Local, context: ModuleContext, code: Code): Elements {
-  const narrow = elementWords(of) === 1;
+  const isNarrow = elementWords(of) === 1;
   const saved = code.local("i64");
-  const place = (at: Local): void => {
+  const pushAddress = (at: Local): void => {
     code
       .get(at)
-      .i32(narrow ? 2 : 3)
+      .i32(isNarrow ? 2 : 3)
       .op("i32.shl")
       .get(address)
       .op("i32.add");
   };
   const get = (at: Local): void => {
-    place(at);
-    code.memory(narrow ? "i64.load32_u" : "i64.load");
+    pushAddress(at);
+    code.memory(isNarrow ? "i64.load32_u" : "i64.load");
   };
   const store = (): void => {
-    code.memory(narrow ? "i64.store32" : "i64.store");
+    code.memory(isNarrow ? "i64.store32" : "i64.store");
   };
   return {
     get,
     move: (from, to) => {
-      place(to);
+      pushAddress(to);
       get(from);
       store();
     },
@@ -80,28 +66,24 @@ function arrayOf(of: Type, address: Local, context: ModuleContext, code: Code): 
       get(at);
       code.set(saved);
     },
-    pushSaved: () => {
-      code.get(saved);
-    },
+    pushSaved: () => code.get(saved),
     restore: (at) => {
-      place(at);
+      pushAddress(at);
       code.get(saved);
       store();
     },
     testAfter: () => {
       if (isOrdered(of)) code.op("i64.gt_u");
-      else code.call(testSlotAfter(of, context));
+      else code.call(defineAfter(of, context));
     },
-    testDifferent: () => {
-      code.op("i64.ne");
-    },
+    testDifferent: () => code.op("i64.ne"),
   };
 }
 
 /** `after(one, other)` returns whether the first slot's element is after the second one's. */
-function testSlotAfter(of: Type, context: ModuleContext): DefinedFunction {
+function defineAfter(of: Type, context: ModuleContext): DefinedFunction {
   return context.define(`after ${JSON.stringify(of)}`, ["i64", "i64"], ["i32"], ({ code }) => {
-    const compareFunction = writeCompare(of, context);
+    const compareFunction = defineCompare(of, context);
     for (const slot of code.parameters) {
       code.get(slot);
       if (isWide(of)) code.op("i32.wrap_i64").i32(2).op("i32.shl").i32(NODE_HEADER).op("i32.add");
@@ -113,14 +95,14 @@ function testSlotAfter(of: Type, context: ModuleContext): DefinedFunction {
 /** Returns from the function if the elements are sorted without duplicates. */
 function returnIfSorted(array: Elements, count: Local, at: Local, before: Local, code: Code): void {
   code.i32(0).set(before).i32(1).set(at);
-  code.block("none", (no) => {
+  code.block("none", (unsorted) => {
     code.loop("none", (next) => {
       code.get(at).get(count).op("i32.ge_u");
       code.if("none", () => code.get(count).op("return"));
       array.get(at);
       array.get(before);
       array.testAfter();
-      code.op("i32.eqz").brIf(no);
+      code.op("i32.eqz").brIf(unsorted);
       code.get(at).set(before).add(at, 1).br(next);
     });
   });

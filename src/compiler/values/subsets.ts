@@ -2,7 +2,7 @@ import { NODE_HEADER, WORD_COUNT } from "../abi/heap-layout.js";
 import type { ModuleContext } from "../context/module-context.js";
 import type { Code, Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
-import { reserve } from "./heap-nodes.js";
+import { defineReserve } from "./heap-nodes.js";
 import { intern, pushWordAddress } from "./intern.js";
 
 /*
@@ -14,18 +14,18 @@ import { intern, pushWordAddress } from "./intern.js";
  */
 
 /** `next(subset, set)` for masks. */
-export function nextMask(context: ModuleContext): DefinedFunction {
+export function defineNextMask(context: ModuleContext): DefinedFunction {
   return context.define("next mask", ["i64", "i64"], ["i64"], ({ code }, subset, set) => {
-    const [left, bit, from] = code.locals("i64", "i64", "i64");
+    const [remaining, bit, from] = code.locals("i64", "i64", "i64");
     const more = code.local("i32");
     code.get(subset).get(set).op("i64.eq");
     code.if("none", () => code.i64(0).op("return"));
-    code.get(set).set(left).i32(1).set(more);
+    code.get(set).set(remaining).i32(1).set(more);
     code.repeat((exit) => {
-      computeHighest(code, left, bit);
+      computeHighest(code, remaining, bit);
       code.get(subset).get(bit).op("i64.and", "i64.eqz").brIf(exit);
       code.get(subset).get(bit).op("i64.xor").set(subset);
-      code.get(left).get(bit).op("i64.xor").set(left);
+      code.get(remaining).get(bit).op("i64.xor").set(remaining);
       code.add(more, 1);
     });
     code.get(set).set(from);
@@ -51,17 +51,17 @@ function computeHighest(code: Code, mask: Local, bit: Local): void {
 }
 
 /** `next(subset, set)` for node numbers. `words` is the size of an element. */
-export function nextNode(words: number, context: ModuleContext): DefinedFunction {
+export function defineNextNode(words: number, context: ModuleContext): DefinedFunction {
   return context.define(`next node ${words}`, ["i32", "i32"], ["i32"], ({ code }, subset, set) => {
-    const step = stepOf(code, words, subset, set);
-    for (const { node, length } of [step.subset, step.set]) {
+    const locals = createLocals(code, words, subset, set);
+    for (const { node, length } of [locals.subset, locals.set]) {
       code.get(node).i32(2).op("i32.shl").set(node);
       code.get(node).memory("i32.load", WORD_COUNT).i32(words).op("i32.div_u").set(length);
     }
-    countRemoved(step);
-    chooseNext(step);
-    code.add(step.removed, 1);
-    build(step, context);
+    countRemoved(locals);
+    chooseNext(locals);
+    code.add(locals.removed, 1);
+    buildSubset(locals, context);
   });
 }
 
@@ -72,7 +72,7 @@ interface Elements {
 }
 
 /** The locals of one step to the next subset. */
-interface Step {
+interface SubsetLocals {
   readonly code: Code;
   readonly words: number;
   readonly subset: Elements;
@@ -87,7 +87,7 @@ interface Step {
   readonly difference: Local;
 }
 
-function stepOf(code: Code, words: number, subset: Local, set: Local): Step {
+function createLocals(code: Code, words: number, subset: Local, set: Local): SubsetLocals {
   const local = (): Local => code.local("i32");
   return {
     ...{ code, words, removed: local(), prefix: local(), from: local(), difference: local() },
@@ -97,18 +97,20 @@ function stepOf(code: Code, words: number, subset: Local, set: Local): Step {
 }
 
 /** Pushes the address of an element, minus `NODE_HEADER`. `index` pushes the element's index. */
-function pushElementAddress({ code, words }: Step, node: Local, index: () => void): void {
+function pushElementAddress({ code, words }: SubsetLocals, node: Local, index: () => void): void {
   index();
   code.elementAddress(words * 4, node);
 }
 
 /** Pushes the address of the last element before the removed ones, minus `NODE_HEADER`. */
-function pushLastAddress(step: Step, { node, length }: Elements): void {
-  pushElementAddress(step, node, () => step.code.get(length).i32(1).op("i32.sub").get(step.removed).op("i32.sub"));
+function pushLastAddress(locals: SubsetLocals, { node, length }: Elements): void {
+  pushElementAddress(locals, node, () =>
+    locals.code.get(length).i32(1).op("i32.sub").get(locals.removed).op("i32.sub"),
+  );
 }
 
 /** Pushes whether two elements differ. `one` and `other` push their addresses. */
-function pushDifference({ code, words, difference }: Step, one: () => void, other: () => void): void {
+function pushDifference({ code, words, difference }: SubsetLocals, one: () => void, other: () => void): void {
   code.i32(0).set(difference);
   for (let word = 0; word < words; word++) {
     one();
@@ -121,15 +123,15 @@ function pushDifference({ code, words, difference }: Step, one: () => void, othe
 }
 
 /** Counts the last elements of the subset that are also the last ones of the set. */
-function countRemoved(step: Step): void {
-  const { code, subset, set, removed } = step;
+function countRemoved(locals: SubsetLocals): void {
+  const { code, subset, set, removed } = locals;
   code.i32(0).set(removed);
   code.repeat((done) => {
     code.get(removed).get(subset.length).op("i32.eq").brIf(done);
     pushDifference(
-      step,
-      () => pushLastAddress(step, subset),
-      () => pushLastAddress(step, set),
+      locals,
+      () => pushLastAddress(locals, subset),
+      () => pushLastAddress(locals, set),
     );
     code.brIf(done);
     code.add(removed, 1);
@@ -137,8 +139,8 @@ function countRemoved(step: Step): void {
 }
 
 /** Finds the prefix that stays and the continuation in the set. Returns 0 from the function after the whole set. */
-function chooseNext(step: Step): void {
-  const { code, subset, set, removed, prefix, from } = step;
+function chooseNext(locals: SubsetLocals): void {
+  const { code, subset, set, removed, prefix, from } = locals;
   code.get(removed).get(subset.length).op("i32.eq");
   code.if(
     "none",
@@ -151,9 +153,9 @@ function chooseNext(step: Step): void {
       code.get(subset.length).i32(1).op("i32.sub").get(removed).op("i32.sub").tee(prefix).set(from);
       code.loop("none", (again) => {
         pushDifference(
-          step,
-          () => pushLastAddress(step, subset),
-          () => pushElementAddress(step, set.node, () => code.get(from)),
+          locals,
+          () => pushLastAddress(locals, subset),
+          () => pushElementAddress(locals, set.node, () => code.get(from)),
         );
         code.add(from, 1);
         code.brIf(again);
@@ -162,15 +164,15 @@ function chooseNext(step: Step): void {
   );
 }
 
-function build(step: Step, context: ModuleContext): void {
-  const { code, words, subset, set, removed, prefix, from } = step;
+function buildSubset(locals: SubsetLocals, context: ModuleContext): void {
+  const { code, words, subset, set, removed, prefix, from } = locals;
   const { top, buffer } = context.heap;
   const [base, into] = code.locals("i32", "i32");
   code.get(prefix).get(removed).op("i32.add").i32(words).op("i32.mul").i32(2).op("i32.shl");
-  code.call(reserve(context)).tee(base).set(into);
-  const copy = createCopier(step, into, buffer);
+  code.call(defineReserve(context)).tee(base).set(into);
+  const copy = createCopier(locals, into, buffer);
   copy(subset.node, prefix);
-  pushElementAddress(step, set.node, () => code.get(from));
+  pushElementAddress(locals, set.node, () => code.get(from));
   code.set(set.node);
   copy(set.node, removed);
   code.get(base).i32(buffer).op("i32.add");
@@ -179,8 +181,8 @@ function build(step: Step, context: ModuleContext): void {
 }
 
 /** Returns a function that appends elements to the buffer at `into`, and advances `into`. */
-function createCopier(step: Step, into: Local, buffer: number): (source: Local, elements: Local) => void {
-  const { code, words } = step;
+function createCopier(locals: SubsetLocals, into: Local, buffer: number): (source: Local, elements: Local) => void {
+  const { code, words } = locals;
   const [count, at] = code.locals("i32", "i32");
   return (source, elements) => {
     code.get(elements).i32(words).op("i32.mul").set(count);
@@ -189,7 +191,7 @@ function createCopier(step: Step, into: Local, buffer: number): (source: Local, 
       pushWordAddress(code, source, at);
       code.memory("i32.load", NODE_HEADER).memory("i32.store", buffer);
     });
-    pushElementAddress(step, into, () => code.get(elements));
+    pushElementAddress(locals, into, () => code.get(elements));
     code.set(into);
   };
 }

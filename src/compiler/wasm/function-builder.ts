@@ -86,9 +86,9 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
    * Returns true if the key was marked at a point that dominates this one, and otherwise marks it here. An earlier
    * point dominates this one if its block is still open: branches lead only to ends of blocks and starts of loops.
    */
-  hasDominatingMark(what: unknown): boolean {
-    if (this.#marks.some((each) => each.has(what))) return true;
-    this.#marks.at(-1)?.add(what);
+  hasDominatingMark(key: unknown): boolean {
+    if (this.#marks.some((each) => each.has(key))) return true;
+    this.#marks.at(-1)?.add(key);
     return false;
   }
 
@@ -119,23 +119,23 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   }
 
   get(local: Local): this {
-    return this.#indexed(0x20, local.index);
+    return this.#writeIndexed(0x20, local.index);
   }
 
   set(local: Local): this {
-    return this.#indexed(0x21, local.index);
+    return this.#writeIndexed(0x21, local.index);
   }
 
   tee(local: Local): this {
-    return this.#indexed(0x22, local.index);
+    return this.#writeIndexed(0x22, local.index);
   }
 
   getGlobal(global: Global): this {
-    return this.#indexed(0x23, global.index);
+    return this.#writeIndexed(0x23, global.index);
   }
 
   setGlobal(global: Global): this {
-    return this.#indexed(0x24, global.index);
+    return this.#writeIndexed(0x24, global.index);
   }
 
   /** Loads or stores at the address on the stack plus `offset` bytes. For a store, the value is above the address. */
@@ -170,19 +170,19 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   }
 
   call(callee: Callee): this {
-    return this.#indexed(0x10, callee.index);
+    return this.#writeIndexed(0x10, callee.index);
   }
 
   block(type: BlockType, body: (label: Label) => void): this {
-    return this.#nested(0x02, type, body);
+    return this.#writeBlock(0x02, type, body);
   }
 
   loop(type: BlockType, body: (label: Label) => void): this {
-    return this.#nested(0x03, type, body);
+    return this.#writeBlock(0x03, type, body);
   }
 
   if(type: BlockType, then: (label: Label) => void, otherwise?: (label: Label) => void): this {
-    return this.#nested(0x04, type, (label) => {
+    return this.#writeBlock(0x04, type, (label) => {
       then(label);
       if (otherwise === undefined) return;
       this.#bytes.byte(0x05);
@@ -234,11 +234,11 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   }
 
   br(label: Label): this {
-    return this.#indexed(0x0c, this.#depth - label.depth);
+    return this.#writeIndexed(0x0c, this.#depth - label.depth);
   }
 
   brIf(label: Label): this {
-    return this.#indexed(0x0d, this.#depth - label.depth);
+    return this.#writeIndexed(0x0d, this.#depth - label.depth);
   }
 
   /** Branches to the label whose index is on the stack, or to `otherwise`. */
@@ -251,11 +251,11 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
 
   /** Grows memory by the pages (64 KiB) on the stack. Leaves the previous size in pages, or -1. */
   memoryGrow(): this {
-    return this.#indexed(0x40, 0);
+    return this.#writeIndexed(0x40, 0);
   }
 
   memorySize(): this {
-    return this.#indexed(0x3f, 0);
+    return this.#writeIndexed(0x3f, 0);
   }
 
   memoryCopy(): this {
@@ -281,13 +281,13 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     return body;
   }
 
-  #indexed(opcode: number, index: number): this {
+  #writeIndexed(opcode: number, index: number): this {
     this.#bytes.byte(opcode);
     this.#bytes.unsigned(index);
     return this;
   }
 
-  #nested(opcode: number, type: BlockType, body: (label: Label) => void): this {
+  #writeBlock(opcode: number, type: BlockType, body: (label: Label) => void): this {
     this.#bytes.byte(opcode);
     this.#bytes.byte(type === "none" ? 0x40 : valueTypes[type]);
     this.#depth++;

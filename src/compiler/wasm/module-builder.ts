@@ -50,7 +50,7 @@ export class Module {
   /** Imports a function. All imports come before the first call of `function`. */
   import(module: string, name: string, signature: Signature): Callee {
     if (this.#functions.length > 0) throw new Error("internal error: an import after a function");
-    this.#imports.push({ module, name, type: this.#type(signature) });
+    this.#imports.push({ module, name, type: this.#indexOfType(signature) });
     return { index: this.#imports.length - 1 };
   }
 
@@ -60,7 +60,7 @@ export class Module {
     exported?: string,
   ): DefinedFunction<Parameters> {
     const index = this.#imports.length + this.#functions.length;
-    const entry = { index, type: this.#type(signature), code: new Code(signature.parameters) };
+    const entry = { index, type: this.#indexOfType(signature), code: new Code(signature.parameters) };
     this.#functions.push(entry);
     if (exported !== undefined) this.#exports.push({ name: exported, callee: entry });
     return entry;
@@ -84,14 +84,14 @@ export class Module {
   encode(): Uint8Array<ArrayBuffer> {
     const module = new Bytes();
     module.all([0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00]);
-    section(module, 1, this.#signatures, (out, { parameters, results }) => {
+    writeSection(module, 1, this.#signatures, (out, { parameters, results }) => {
       out.byte(0x60);
       for (const types of [parameters, results]) {
         out.unsigned(types.length);
         for (const type of types) out.byte(valueTypes[type]);
       }
     });
-    section(module, 2, [...this.#imports, this.memory], (out, each) => {
+    writeSection(module, 2, [...this.#imports, this.memory], (out, each) => {
       out.name(each.module);
       out.name(each.name);
       if ("type" in each) {
@@ -104,17 +104,17 @@ export class Module {
       out.unsigned(each.minimum);
       if (each.maximum !== undefined) out.unsigned(each.maximum);
     });
-    section(module, 3, this.#functions, (out, { type }) => out.unsigned(type));
-    section(module, 6, this.#globals, (out, { type }) => {
+    writeSection(module, 3, this.#functions, (out, { type }) => out.unsigned(type));
+    writeSection(module, 6, this.#globals, (out, { type }) => {
       out.all([valueTypes[type], 0x01, type === "i32" ? 0x41 : 0x42, 0x00, 0x0b]);
     });
-    section(module, 7, this.#exports, (out, { name, callee }) => {
+    writeSection(module, 7, this.#exports, (out, { name, callee }) => {
       out.name(name);
       out.byte(0x00);
       out.unsigned(callee.index);
     });
-    section(module, 10, this.#functions, (out, { code }) => out.sized(code.encode()));
-    section(module, 11, this.#data, (out, { address, bytes }) => {
+    writeSection(module, 10, this.#functions, (out, { code }) => out.sized(code.encode()));
+    writeSection(module, 11, this.#data, (out, { address, bytes }) => {
       out.byte(0x00);
       out.byte(0x41);
       out.signed(BigInt(address));
@@ -125,7 +125,7 @@ export class Module {
     return module.view().slice();
   }
 
-  #type(signature: Signature): number {
+  #indexOfType(signature: Signature): number {
     const key = `${signature.parameters.join()}>${signature.results.join()}`;
     const known = this.#types.indexOf(key);
     if (known >= 0) return known;
@@ -135,7 +135,12 @@ export class Module {
 }
 
 /** Writes a section: the number of entries, then each. Writes nothing if there are none. */
-function section<T>(module: Bytes, id: number, entries: readonly T[], write: (out: Bytes, entry: T) => void): void {
+function writeSection<T>(
+  module: Bytes,
+  id: number,
+  entries: readonly T[],
+  write: (out: Bytes, entry: T) => void,
+): void {
   if (entries.length === 0) return;
   const contents = new Bytes();
   contents.unsigned(entries.length);

@@ -26,7 +26,7 @@ const MAX_INITIAL_BRANCHES = 10_000;
 
 export function blockedIn(frame: Frame): readonly Wait[] {
   const { model } = frame.program;
-  const origins = transitionSources(model);
+  const sources = transitionSources(model);
   const blockedSteps = new BlockedSteps();
   eachBranch(model, frame.startTrail(), {
     tried: () => {},
@@ -35,7 +35,7 @@ export function blockedIn(frame: Frame): readonly Wait[] {
     blocked: (point, at, transition, running) => {
       const member = running?.instance === undefined ? "" : datumText(toDatum(running.instance));
       blockedSteps.add(`${transition} ${member}`, point, at, () => {
-        const step = describeStep(present(origins[transition]), at, running, false);
+        const step = describeStep(present(sources[transition]), at, running, false);
         return { ...step, kind: step.kind === "label" ? "label" : "action" };
       });
       return true;
@@ -47,7 +47,7 @@ export function blockedIn(frame: Frame): readonly Wait[] {
 /** Lists the conditions that rule out every initial state. Only those of the latest stage count. */
 export function blockedAtStart(program: Program): readonly Wait[] {
   let reached = -1;
-  let left = MAX_INITIAL_BRANCHES;
+  let remaining = MAX_INITIAL_BRANCHES;
   let blockedSteps = new BlockedSteps();
   const visitor: BranchVisitor = {
     running: undefined,
@@ -65,8 +65,8 @@ export function blockedAtStart(program: Program): readonly Wait[] {
         const bindings = bindingsIn(frame.trail ?? []);
         blockedSteps.add("", point, frame, () => ({ kind: "start", name, from: undefined, arguments: [], bindings }));
       }
-      left -= 1;
-      return left > 0;
+      remaining -= 1;
+      return remaining > 0;
     },
   };
   initialBranches(program, visitor, []);

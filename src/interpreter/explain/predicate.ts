@@ -17,19 +17,19 @@ import { bindArguments } from "../semantics/sets.js";
  */
 export function explainPredicate(predicate: Expr, frame: Frame): Explanation {
   const value = holds(predicate, frame);
-  const explaining = new PredicateExplainer(frame);
-  explaining.descend(predicate, true);
-  return { text: frame.text(predicate.span), value, bindings: explaining.bindings, parts: explaining.parts.list };
+  const explainer = new PredicateExplainer(frame);
+  explainer.explain(predicate, true);
+  return { text: frame.text(predicate.span), value, bindings: explainer.bindings, parts: explainer.parts.list };
 }
 
 /** Returns witnesses and deciding parts in one list. A comparison itself is left out if its sides are listed. */
 export function decidingParts(predicate: Expr, frame: Frame): readonly Part[] {
   const { parts, bindings } = explainPredicate(predicate, frame);
-  const shown = COMPARING.has(predicate.kind) ? withoutWhole(predicate, parts, frame) : parts;
+  const shown = COMPARISONS.has(predicate.kind) ? withoutWhole(predicate, parts, frame) : parts;
   return [...bindings.map(({ name, value }) => ({ text: name, value })), ...shown];
 }
 
-const COMPARING: ReadonlySet<Expr["kind"]> = new Set<Expr["kind"]>(["equal", "compare", "member", "subset"]);
+const COMPARISONS: ReadonlySet<Expr["kind"]> = new Set<Expr["kind"]>(["equal", "compare", "member", "subset"]);
 
 export function withoutWhole(whole: Expr, parts: readonly Part[], frame: Frame): readonly Part[] {
   const others = parts.filter(({ text }) => text !== frame.text(whole.span));
@@ -47,83 +47,83 @@ class PredicateExplainer {
   }
 
   /** `isAlone`: this part decides by itself, so the names of definitions are unambiguous. */
-  descend(expr: Expr, isAlone: boolean): void {
+  explain(expr: Expr, isAlone: boolean): void {
     switch (expr.kind) {
       case "not":
       case "check":
       case "require":
-        this.descend(expr.operand, isAlone);
+        this.explain(expr.operand, isAlone);
         break;
       case "and":
-        this.#sides(expr, false, isAlone);
+        this.#explainJunction(expr, false, isAlone);
         break;
       case "or":
-        this.#sides(expr, true, isAlone);
+        this.#explainJunction(expr, true, isAlone);
         break;
       case "implies":
-        this.#implication(expr, isAlone);
+        this.#explainImplication(expr, isAlone);
         break;
       case "iff":
-        this.#both(expr);
+        this.#explainBoth(expr);
         break;
       case "quantifier":
-        this.#quantifier(expr, isAlone);
+        this.#explainQuantifier(expr, isAlone);
         break;
       case "if":
-        this.descend(expr.condition, false);
-        this.descend(holds(expr.condition, this.frame) ? expr.then : expr.else, false);
+        this.explain(expr.condition, false);
+        this.explain(holds(expr.condition, this.frame) ? expr.then : expr.else, false);
         break;
       case "let":
         bindLet(expr, this.frame);
-        if (this.#bind(bindingsOf(expr.pattern))) this.descend(expr.body, isAlone);
-        else this.#leaf(expr);
+        if (this.#tryBind(bindingsOf(expr.pattern))) this.explain(expr.body, isAlone);
+        else this.#addLeaf(expr);
         break;
       case "match":
-        this.#leaf(expr.subject);
-        this.descend(selectArm(expr, this.frame), isAlone);
+        this.#addLeaf(expr.subject);
+        this.explain(selectArm(expr, this.frame), isAlone);
         break;
       case "call":
-        this.#call(expr, isAlone);
+        this.#explainCall(expr, isAlone);
         break;
       default:
-        this.#leaf(expr);
+        this.#addLeaf(expr);
     }
   }
 
-  #both({ left, right }: Pick<ExprNode<"and">, "left" | "right">): void {
-    this.descend(left, false);
-    this.descend(right, false);
+  #explainBoth({ left, right }: Pick<ExprNode<"and">, "left" | "right">): void {
+    this.explain(left, false);
+    this.explain(right, false);
   }
 
-  #sides(expr: ExprNode<"and" | "or">, decisive: boolean, isAlone: boolean): void {
-    if (holds(expr, this.frame) !== decisive) this.#both(expr);
-    else this.descend(holds(expr.left, this.frame) === decisive ? expr.left : expr.right, isAlone);
+  #explainJunction(expr: ExprNode<"and" | "or">, decisive: boolean, isAlone: boolean): void {
+    if (holds(expr, this.frame) !== decisive) this.#explainBoth(expr);
+    else this.explain(holds(expr.left, this.frame) === decisive ? expr.left : expr.right, isAlone);
   }
 
-  #implication(expr: ExprNode<"implies">, isAlone: boolean): void {
-    if (!holds(expr.left, this.frame)) this.descend(expr.left, isAlone);
-    else if (holds(expr.right, this.frame)) this.descend(expr.right, isAlone);
-    else this.#both(expr);
+  #explainImplication(expr: ExprNode<"implies">, isAlone: boolean): void {
+    if (!holds(expr.left, this.frame)) this.explain(expr.left, isAlone);
+    else if (holds(expr.right, this.frame)) this.explain(expr.right, isAlone);
+    else this.#explainBoth(expr);
   }
 
-  #quantifier(expr: ExprNode<"quantifier">, isAlone: boolean): void {
+  #explainQuantifier(expr: ExprNode<"quantifier">, isAlone: boolean): void {
     const decisive = expr.quantifier === "exists";
-    const undecided = forEachChoice(expr.binders, this.frame, () => holds(expr.body, this.frame) !== decisive);
+    const isUndecided = forEachChoice(expr.binders, this.frame, () => holds(expr.body, this.frame) !== decisive);
     const bindings = expr.binders.flatMap((binder) => binder.patterns.flatMap(bindingsOf));
-    if (!undecided && this.#bind(bindings)) this.descend(expr.body, isAlone);
-    else this.#leaf(expr);
+    if (!isUndecided && this.#tryBind(bindings)) this.explain(expr.body, isAlone);
+    else this.#addLeaf(expr);
   }
 
-  #call(expr: ExprNode<"call">, isAlone: boolean): void {
+  #explainCall(expr: ExprNode<"call">, isAlone: boolean): void {
     const { parameters, body } = present(this.frame.program.model.definitions[expr.definition]);
-    this.#leaf(expr);
+    this.#addLeaf(expr);
     if (!isAlone && parameters.length > 0) return;
     bindArguments(expr, this.frame);
-    if (this.#bind(parameters)) this.descend(body, isAlone);
+    if (this.#tryBind(parameters)) this.explain(body, isAlone);
   }
 
   /** Records the values of names. Returns false and records nothing if one of them already has another value. */
-  #bind(bindings: readonly Binding[]): boolean {
+  #tryBind(bindings: readonly Binding[]): boolean {
     const bound = bindings.map((binding) => ({ name: binding.name, value: this.frame.lookUp(binding) }));
     const shown = (name: string): Value | undefined => this.#bound.find((each) => each.name === name)?.value;
     if (bound.some(({ name, value }) => !same(shown(name) ?? value, value))) return false;
@@ -131,7 +131,7 @@ class PredicateExplainer {
     return true;
   }
 
-  #leaf(expr: Expr): void {
+  #addLeaf(expr: Expr): void {
     if (expr.kind !== "literal" && expr.kind !== "binding") this.parts.add(expr, this.frame);
     this.parts.addWithin([expr], this.frame);
   }

@@ -12,12 +12,12 @@ import { matches } from "../semantics/patterns.js";
 import { State } from "../semantics/state.js";
 import { currentLabel, eachBranch, type TransitionSource, transitionSources } from "../semantics/successors.js";
 
-/** Describes a branch from the frame at its end. If `complete` is false, the frame is that of its last choice. */
+/** Describes a branch from the frame at its end. If `isComplete` is false, the frame is that of its last choice. */
 export function describeStep(
-  origin: TransitionSource,
+  source: TransitionSource,
   frame: Frame,
   running: RunningProcess | undefined,
-  complete: boolean,
+  isComplete: boolean,
 ): TraceStep {
   const { model } = frame.program;
   const events = frame.trail ?? [];
@@ -27,34 +27,34 @@ export function describeStep(
   };
   const values = events.flatMap((event) => (event.kind === "argument" ? [event.value] : []));
   const says = (template: Template | undefined, binders: readonly Binder[]): string | undefined =>
-    template && complete ? formatSays(template, binders, values, running, frame) : undefined;
-  const nowhere = { from: undefined, to: undefined };
-  switch (origin.stepper.kind) {
+    template && isComplete ? formatSays(template, binders, values, running, frame) : undefined;
+  const noLabels = { from: undefined, to: undefined };
+  switch (source.stepper.kind) {
     case "action": {
-      const { name, doc, parameters, says: template } = present(model.actions[origin.stepper.action]);
+      const { name, doc, parameters, says: template } = present(model.actions[source.stepper.action]);
       return {
         kind: "action",
         name,
         arguments: values.map(toDatum),
-        ...nowhere,
+        ...noLabels,
         says: says(template, parameters),
         doc,
         ...trail,
       };
     }
     case "process": {
-      const process = present(model.processes[origin.stepper.process]);
-      const { name: from, says: template } = present(process.labels[origin.label]);
-      const to = complete
+      const process = present(model.processes[source.stepper.process]);
+      const { name: from, says: template } = present(process.labels[source.label]);
+      const to = isComplete
         ? present(process.labels[currentLabel(frame, process.pc, running?.instance)]).name
         : undefined;
       const { name, doc } = process;
       return { kind: "label", name, arguments: values.map(toDatum), from, to, says: says(template, []), doc, ...trail };
     }
     case "lose": {
-      const { name } = present(model.channels[origin.stepper.channel]);
+      const { name } = present(model.channels[source.stepper.channel]);
       const keys = trail.messages.flatMap(({ key }): readonly Datum[] => (key === undefined ? [] : [key]));
-      return { kind: "lose", name, arguments: keys, ...nowhere, says: undefined, doc: undefined, ...trail };
+      return { kind: "lose", name, arguments: keys, ...noLabels, says: undefined, doc: undefined, ...trail };
     }
   }
 }
@@ -139,10 +139,10 @@ export function describeBranches(system: Interpreter, state: State): readonly De
 
 /** Describes the step of one branch out of a state, up to an error if it fails. */
 export function describeBranch(system: Interpreter, state: State, branch: number): TraceStep {
-  let left = branch;
+  let remaining = branch;
   let step: TraceStep | undefined;
   eachDescribableBranch(system, state, (describe) => {
-    if (left-- === 0) step = describe().step;
+    if (remaining-- === 0) step = describe().step;
     return step === undefined;
   });
   return present(step);
@@ -154,10 +154,10 @@ function eachDescribableBranch(
   visit: (describe: () => DescribedBranch) => boolean,
 ): void {
   const { model } = system.program;
-  const origins = transitionSources(model);
+  const sources = transitionSources(model);
   const visitEnd = (fault: Fault | undefined, frame: Frame, transition: number, running: RunningProcess | undefined) =>
     visit(() => ({
-      step: describeStep(present(origins[transition]), frame, running, fault === undefined),
+      step: describeStep(present(sources[transition]), frame, running, fault === undefined),
       next: fault === undefined ? new State(frame.values, state) : undefined,
       fault,
       accesses: frame.accesses?.all() ?? [],

@@ -25,7 +25,7 @@ export interface AccessTarget {
   readonly operands: readonly Expr[];
 }
 
-export function applyFunction(expr: ExprNode<"apply">, frame: Frame): Value {
+export function evaluateApply(expr: ExprNode<"apply">, frame: Frame): Value {
   const { target } = expr;
   const table = asFunction(target.kind === "variable" ? frame.value(target.slot) : evaluate(target, frame));
   const key = evaluate(expr.key, frame);
@@ -44,13 +44,13 @@ function processOf(target: Expr, { program }: Frame): string | undefined {
   return process?.parameter === undefined ? undefined : process.name;
 }
 
-export function elementAt(expr: ExprNode<"element">, frame: Frame): Value {
+export function evaluateElement(expr: ExprNode<"element">, frame: Frame): Value {
   const sequence = asSequence(evaluate(expr.target, frame));
   const target = { text: frame.text(expr.target.span), span: expr.span, operands: [expr.target, expr.index] };
   return present(sequence.get(indexOfPosition(sequence, evaluate(expr.index, frame), target, frame)));
 }
 
-export function fieldOf(expr: ExprNode<"field">, frame: Frame): Value {
+export function evaluateField(expr: ExprNode<"field">, frame: Frame): Value {
   return present(asProduct(evaluate(expr.target, frame)).items[expr.field]);
 }
 

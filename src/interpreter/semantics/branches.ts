@@ -5,8 +5,9 @@ import type { Value } from "../../values/value.js";
 import type { Frame } from "./frame.js";
 
 /*
- * Nondeterminism with a stack of its own. What runs up to a choice returns its alternatives, and `exploreBranches` runs
- * one after another, depth first, in the order of the text. However many choices follow each other, calls do not nest.
+ * Nondeterminism with a stack of its own. Code runs up to a choice and returns its alternatives, and `exploreBranches`
+ * runs one after another, depth first, in the order of the text. However many choices follow each other, calls do not
+ * nest.
  */
 
 /** The continuation of a branch, the alternatives of a choice, or the end of a branch. False stops the enumeration. */

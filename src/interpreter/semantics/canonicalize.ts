@@ -13,8 +13,8 @@ export function representative(state: State, symmetry: StateSymmetry, program: P
     return permuteState(state, permutationOf(symmetry, orders), symmetry.slots, program);
   }
   let least: { readonly values: readonly Value[]; readonly by: Permutation } | undefined;
-  eachTieOrder(orders, (arranged) => {
-    const by = permutationOf(symmetry, arranged);
+  eachTieOrder(orders, (candidate) => {
+    const by = permutationOf(symmetry, candidate);
     const values = symmetry.undetermined.map((slot) => permuteSlot(state, slot, by, program));
     if (least === undefined || compareAll(values, least.values) < 0) least = { values, by };
   });
@@ -31,13 +31,15 @@ function orderOf(state: State, { size }: SymmetricType, marks: readonly Mark[], 
   const marksByMember = Array.from({ length: size }, (_, member) =>
     marks.map((mark) => markOf(state, mark, member, program)),
   );
-  const before = (left: number, right: number): number =>
+  const compareMembers = (left: number, right: number): number =>
     compareAll(present(marksByMember[left]), present(marksByMember[right]));
-  const members = marksByMember.map((_, member) => member).sort((left, right) => before(left, right) || left - right);
+  const members = marksByMember
+    .map((_, member) => member)
+    .sort((left, right) => compareMembers(left, right) || left - right);
   const tied: { from: number; to: number }[] = [];
   for (let from = 0; from < size; ) {
     let to = from + 1;
-    while (to < size && before(present(members[from]), present(members[to])) === 0) to += 1;
+    while (to < size && compareMembers(present(members[from]), present(members[to])) === 0) to += 1;
     if (to - from > 1) tied.push({ from, to });
     from = to;
   }

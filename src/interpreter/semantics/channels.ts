@@ -49,21 +49,21 @@ export function* receive(
   visitor: BranchVisitor,
   continuation: (frame: Frame) => Progress,
 ): Generator<Alternative> {
-  const goOn = (next: Frame): Alternative => ({ frame: next, run: () => continuation(next) });
+  const continueIn = (next: Frame): Alternative => ({ frame: next, run: () => continuation(next) });
   const mailbox = mailboxOf(statement, frame);
   const { channel, key, messages } = mailbox;
-  let matched = false;
+  let hasMatch = false;
   for (const message of channel.fifo ? messages.take(1) : distinctMessages(messages)) {
     if (!matches(statement.pattern, message, frame)) continue;
-    matched = true;
+    hasMatch = true;
     const received = recordNames(
       [statement.pattern],
       frame.record({ kind: "receive", channel: statement.channel, key, message }),
     );
-    yield goOn(replaceMessages(mailbox, removeFirst(messages, message), received));
-    if (channel.duplicating) yield goOn(received);
+    yield continueIn(replaceMessages(mailbox, removeFirst(messages, message), received));
+    if (channel.duplicating) yield continueIn(received);
   }
-  if (!matched) yield { frame, run: () => reportBlocked(statement, frame, visitor) };
+  if (!hasMatch) yield { frame, run: () => reportBlocked(statement, frame, visitor) };
 }
 
 /**

@@ -15,11 +15,11 @@ export interface ChoicePoint {
 
 /**
  * Makes every choice of one value at each point, in canonical order: the last one changes fastest. The array of values
- * is reused. If `continuesAfterErrors`, an error after the first point counts as the only choice there.
+ * is reused. If `mayYieldFaults`, an error after the first point counts as the only choice there.
  */
 export function* choicesAt(
   points: readonly ChoicePoint[],
-  continuesAfterErrors = false,
+  mayYieldFaults = false,
 ): Generator<readonly Value[] | EvaluationFault> {
   const chosen: Value[] = [];
   const open: Iterator<Value>[] = [];
@@ -31,19 +31,19 @@ export function* choicesAt(
       continue;
     }
     let fault: EvaluationFault | undefined;
-    let ends = true;
+    let isExhausted = true;
     try {
       open[at] ??= iterate(point.elements())[Symbol.iterator]();
       const { done, value } = present(open[at]).next();
-      ends = done === true;
-      if (!ends && !point.accept(value)) continue;
+      isExhausted = done === true;
+      if (!isExhausted && !point.accept(value)) continue;
       chosen[at] = value;
     } catch (error) {
-      if (!continuesAfterErrors || at === 0 || !(error instanceof EvaluationFault)) throw error;
+      if (!mayYieldFaults || at === 0 || !(error instanceof EvaluationFault)) throw error;
       fault = error;
     }
-    if (ends) open.length = at;
-    at += ends ? -1 : 1;
+    if (isExhausted) open.length = at;
+    at += isExhausted ? -1 : 1;
     if (fault !== undefined) yield fault;
   }
 }

@@ -14,12 +14,12 @@ import { elementsIn, iterate } from "./sets.js";
 export function evaluateQuantifier(expr: ExprNode<"quantifier">, frame: Frame): boolean {
   const decisive = expr.quantifier === "exists";
   let hasElement = false;
-  const undecided = forEachChoice(expr.binders, frame, () => {
+  const isUndecided = forEachChoice(expr.binders, frame, () => {
     hasElement = true;
     return holds(expr.body, frame) !== decisive;
   });
   frame.countSite(expr.site, hasElement);
-  return undecided !== decisive;
+  return isUndecided !== decisive;
 }
 
 /** `the x in S: p` */
@@ -38,24 +38,24 @@ export function evaluateThe(expr: ExprNode<"the">, frame: Frame): Value {
 /** `{e for x in S, y in T}` */
 export function evaluateMap(expr: ExprNode<"map">, frame: Frame): SetValue {
   const values = ImmutableSet<Value>().asMutable();
-  const complete = forEachChoice(
+  const isComplete = forEachChoice(
     expr.binders,
     frame,
     () => values.add(evaluate(expr.element, frame)).size <= MAX_SET_SIZE,
   );
-  if (!complete) throw tooLarge(expr.span, frame);
+  if (!isComplete) throw tooLarge(expr.span, frame);
   return values.asImmutable();
 }
 
 /** `fold acc = e0 for x in S: e` */
 export function evaluateFold(expr: ExprNode<"fold">, frame: Frame): Value {
-  let sum = evaluate(expr.initial, frame);
+  let accumulated = evaluate(expr.initial, frame);
   for (const value of iterate(elementsIn(expr.binder.set, frame))) {
     matches(present(expr.binder.patterns[0]), value, frame);
-    frame.bind(expr.accumulator, sum);
-    sum = evaluate(expr.body, frame);
+    frame.bind(expr.accumulator, accumulated);
+    accumulated = evaluate(expr.body, frame);
   }
-  return sum;
+  return accumulated;
 }
 
 /** `[p in S, q in T: e]`; with two names, the keys are pairs. */
@@ -65,7 +65,7 @@ export function evaluateFunction(expr: ExprNode<"function">, frame: Frame): Func
   if (sizeOf(keys) > MAX_SET_SIZE) throw tooLarge(expr.span, frame);
   const operands = expr.binders.map((binder) => binder.set);
   const pairs = keys.kind === "option" ? keys.of : keys;
-  const table = (values.kind === "option" ? noneEverywhere(keys) : ImmutableMap<Value, Value>()).asMutable();
+  const table = (values.kind === "option" ? emptyFunctionOn(keys) : ImmutableMap<Value, Value>()).asMutable();
   forEachChoice(expr.binders, frame, (chosen) => {
     const key = chosen.length === 1 ? present(chosen[0]) : product(pairs, 0, [...chosen]);
     if (!hasType(key, keys)) throw noSuchKey(frame.text(expr.span), key, expr.span, operands, frame);
@@ -79,9 +79,9 @@ export function evaluateFunction(expr: ExprNode<"function">, frame: Frame): Func
   return table.asImmutable();
 }
 
-const nowhereOn = new WeakMap<Type, FunctionValue>();
+const emptyFunctions = new WeakMap<Type, FunctionValue>();
 
 /** Returns the function on a type that is `none` for every key. */
-function noneEverywhere(keys: Type): FunctionValue {
-  return cached(nowhereOn, keys, () => ImmutableMap(valuesOf(keys).map((key) => [key, null])));
+function emptyFunctionOn(keys: Type): FunctionValue {
+  return cached(emptyFunctions, keys, () => ImmutableMap(valuesOf(keys).map((key) => [key, null])));
 }

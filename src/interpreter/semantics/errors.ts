@@ -20,9 +20,9 @@ function fault(kind: FaultKind, message: string, span: Span, operands: readonly 
 export function outsideType(operand: Expr, value: Value, type: Type, frame: Frame): EvaluationFault {
   const text = frame.text(operand.span);
   const subject = text === expressionText(toDatum(value)) ? `\`${text}\`` : `\`${text}\` is ${valueText(value)}, which`;
-  const stray = findOutsideType(value, type);
-  const why = stray === undefined ? "" : `: ${stray.value} is not ${typeText(stray.type)}`;
-  const message = `${subject} is not ${typeText(type)}${why}${rangeHint(stray ?? { value, type })}`;
+  const outside = findOutsideType(value, type);
+  const why = outside === undefined ? "" : `: ${outside.value} is not ${typeText(outside.type)}`;
+  const message = `${subject} is not ${typeText(type)}${why}${rangeHint(outside ?? { value, type })}`;
   return fault("range", message, operand.span, [operand], frame);
 }
 
@@ -56,11 +56,11 @@ export function noSuchPosition(
   operands: readonly Expr[],
   frame: Frame,
 ): EvaluationFault {
-  const has = length === 1 ? "1 element" : `${length} elements`;
+  const size = length === 1 ? "1 element" : `${length} elements`;
   const first = position === 0 ? "; positions start at 1" : "";
   return fault(
     "key",
-    `position ${valueText(position)} is outside \`${target}\`, which has ${has}${first}`,
+    `position ${valueText(position)} is outside \`${target}\`, which has ${size}${first}`,
     span,
     operands,
     frame,

@@ -4,9 +4,9 @@ import { present } from "../../values/value.js";
 
 /** The level of an expression, with definitions expanded, as in TLA+: constant, state, step or temporal. */
 interface Level {
-  readonly flexible: boolean;
-  readonly step: boolean;
-  readonly temporal: boolean;
+  readonly isFlexible: boolean;
+  readonly isStep: boolean;
+  readonly isTemporal: boolean;
 }
 
 export class Levels {
@@ -19,16 +19,16 @@ export class Levels {
 
   /** True if the value depends on the state or the step. */
   isFlexible(expr: Expr): boolean {
-    return this.#level(expr).flexible;
+    return this.#levelOf(expr).isFlexible;
   }
 
   /** True if the value depends on the state after a step. */
   isStep(expr: Expr): boolean {
-    return this.#level(expr).step;
+    return this.#levelOf(expr).isStep;
   }
 
   isTemporal(expr: Expr): boolean {
-    return this.#level(expr).temporal;
+    return this.#levelOf(expr).isTemporal;
   }
 
   namesIn(expr: Expr): readonly Binding[] {
@@ -39,27 +39,27 @@ export class Levels {
     return [...names];
   }
 
-  #level(expr: Expr): Level {
+  #levelOf(expr: Expr): Level {
     const existing = this.#levels.get(expr);
     if (existing !== undefined) return existing;
-    let [flexible, step, temporal] = [false, false, false];
+    let [isFlexible, isStep, isTemporal] = [false, false, false];
     eachExpr(expr, (part) => {
       if (part.kind === "call") {
-        const inner = this.#level(present(this.#model.definitions[part.definition]).body);
-        flexible ||= inner.flexible;
-        step ||= inner.step;
-        temporal ||= inner.temporal;
+        const inner = this.#levelOf(present(this.#model.definitions[part.definition]).body);
+        isFlexible ||= inner.isFlexible;
+        isStep ||= inner.isStep;
+        isTemporal ||= inner.isTemporal;
       }
-      flexible ||= part.kind === "variable" || part.kind === "at" || part.kind === "enabled" || part.kind === "prime";
-      step ||= part.kind === "prime";
-      temporal ||= isOperator(part);
+      isFlexible ||= part.kind === "variable" || part.kind === "at" || part.kind === "enabled" || part.kind === "prime";
+      isStep ||= part.kind === "prime";
+      isTemporal ||= isTemporalOperator(part);
     });
-    const level = { flexible, step, temporal };
+    const level = { isFlexible, isStep, isTemporal };
     this.#levels.set(expr, level);
     return level;
   }
 }
 
-function isOperator({ kind }: Expr): boolean {
+function isTemporalOperator({ kind }: Expr): boolean {
   return kind === "always" || kind === "eventually" || kind === "until" || kind === "leadsTo";
 }

@@ -14,17 +14,17 @@ import {
   same,
   type Value,
 } from "../../values/value.js";
-import { applyFunction, elementAt, fieldOf, withElement, withField, withKey } from "./access.js";
+import { evaluateApply, evaluateElement, evaluateField, withElement, withField, withKey } from "./access.js";
 import { evaluateFold, evaluateFunction, evaluateMap, evaluateQuantifier, evaluateThe } from "./comprehensions.js";
 import { noMatch, noneUsed, noSuchProcess, outsideType } from "./errors.js";
 import type { Frame } from "./frame.js";
 import {
-  combineSets,
-  concatenate,
   evaluateArithmetic,
   evaluateBuiltin,
   evaluateComparison,
+  evaluateConcat,
   evaluateMember,
+  evaluateSetOperation,
   evaluateSubset,
 } from "./operators.js";
 import { matches } from "./patterns.js";
@@ -34,11 +34,11 @@ import { isEnabled } from "./successors.js";
 /** Throws an `EvaluationFault` if evaluation fails. */
 export function evaluate(expr: Expr, frame: Frame): Value {
   return isEvaluatedOnce(expr, frame.program.model)
-    ? evaluateOnce(expr, frame, () => evaluateNode(expr, frame))
-    : evaluateNode(expr, frame);
+    ? evaluateOnce(expr, frame, () => evaluateKind(expr, frame))
+    : evaluateKind(expr, frame);
 }
 
-function evaluateNode(expr: Expr, frame: Frame): Value {
+function evaluateKind(expr: Expr, frame: Frame): Value {
   switch (expr.kind) {
     case "literal":
       return expr.value;
@@ -64,11 +64,11 @@ function evaluateNode(expr: Expr, frame: Frame): Value {
     case "builtin":
       return evaluateBuiltin(expr, frame);
     case "apply":
-      return applyFunction(expr, frame);
+      return evaluateApply(expr, frame);
     case "element":
-      return elementAt(expr, frame);
+      return evaluateElement(expr, frame);
     case "field":
-      return fieldOf(expr, frame);
+      return evaluateField(expr, frame);
     case "withField":
       return withField(expr, frame);
     case "withKey":
@@ -90,7 +90,7 @@ function evaluateNode(expr: Expr, frame: Frame): Value {
     case "or":
       return holds(expr.left, frame) || holds(expr.right, frame);
     case "implies":
-      return evaluateImplies(expr, frame);
+      return evaluateImplication(expr, frame);
     case "iff":
       return holds(expr.left, frame) === holds(expr.right, frame);
     case "member":
@@ -100,9 +100,9 @@ function evaluateNode(expr: Expr, frame: Frame): Value {
     case "union":
     case "difference":
     case "intersect":
-      return combineSets(expr, frame);
+      return evaluateSetOperation(expr, frame);
     case "concat":
-      return concatenate(expr, frame);
+      return evaluateConcat(expr, frame);
     case "interval":
     case "domain":
     case "filter":
@@ -149,10 +149,10 @@ function evaluateAll(exprs: readonly Expr[], frame: Frame): readonly Value[] {
   return exprs.map((expr) => evaluate(expr, frame));
 }
 
-function evaluateImplies(expr: ExprNode<"implies">, frame: Frame): boolean {
-  const applies = holds(expr.left, frame);
-  frame.countSite(expr.site, applies);
-  return !applies || holds(expr.right, frame);
+function evaluateImplication(expr: ExprNode<"implies">, frame: Frame): boolean {
+  const isPremiseTrue = holds(expr.left, frame);
+  frame.countSite(expr.site, isPremiseTrue);
+  return !isPremiseTrue || holds(expr.right, frame);
 }
 
 export function bindLet(expr: Pick<ExprNode<"let">, "pattern" | "value" | "span">, frame: Frame): Frame {
@@ -201,8 +201,7 @@ function evaluateOnce(expr: Expr, frame: Frame, evaluate: () => Value): Value {
   const key = sharedKey(expr, program.model);
   const counters = isCounted(key, program.model) ? siteCounters : undefined;
   const outcomes = cached(outcomesByOwner, counters ?? program, (): Outcomes => new Map());
-  const outcome = outcomes.get(key) ?? outcomeOf(evaluate);
-  outcomes.set(key, outcome);
+  const outcome = cached(outcomes, key, () => outcomeOf(evaluate));
   if ("error" in outcome) throw outcome.error;
   return outcome.value;
 }

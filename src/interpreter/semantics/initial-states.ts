@@ -17,13 +17,13 @@ import { runBlock } from "./statements.js";
 export function initialBranches(program: Program, visitor: BranchVisitor, trail?: readonly StepEvent[]): boolean {
   const { model } = program;
   const { initialisations } = model;
-  const from = (at: number, frame: Frame): Progress => {
+  const initialiseFrom = (at: number, frame: Frame): Progress => {
     const initialisation = initialisations[at];
     if (initialisation === undefined) return runBlock(model.init, frame, visitor, visitor.end);
     const point = { kind: "first value", initialisation, span: initialisation.span } as const;
     return alternativesOf(valuesFor(initialisation, frame), point, frame, visitor, ([value]) => {
       const next = frame.assign(initialisation.slot, present(value));
-      return { frame: next, run: () => from(at + 1, next) };
+      return { frame: next, run: () => initialiseFrom(at + 1, next) };
     });
   };
   const blank = new Frame(
@@ -34,7 +34,7 @@ export function initialBranches(program: Program, visitor: BranchVisitor, trail?
     undefined,
     trail,
   );
-  return exploreBranches(blank, visitor, () => from(0, initialFrame(blank)));
+  return exploreBranches(blank, visitor, () => initialiseFrom(0, initialFrame(blank)));
 }
 
 /** Makes the frame in which mailboxes are empty and processes are at their first labels. */
@@ -64,14 +64,14 @@ function* valuesFor(initialisation: Initialisation, frame: Frame): Generator<rea
     return;
   }
   const members = present(frame.program.members[role.process]).map(present);
-  const places = members.map((member) => ({
+  const points = members.map((member) => ({
     elements: () => {
       frame.bind(parameter, member);
       return initialValues(initialisation, type.value, frame);
     },
     accept: () => true,
   }));
-  for (const values of choicesAt(places)) {
+  for (const values of choicesAt(points)) {
     if (values instanceof EvaluationFault) throw values;
     yield [ImmutableMap(members.map((member, at) => [member, present(values[at])]))];
   }

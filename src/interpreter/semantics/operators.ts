@@ -29,15 +29,15 @@ export function evaluateBuiltin(expr: ExprNode<"builtin">, frame: Frame): Value 
     case "len":
       return asSequence(first).size;
     case "min":
-      return findExtreme(expr, first, (order) => order < 0, frame);
+      return evaluateExtreme(expr, first, (order) => order < 0, frame);
     case "max":
-      return findExtreme(expr, first, (order) => order > 0, frame);
+      return evaluateExtreme(expr, first, (order) => order > 0, frame);
     case "least":
       return Math.min(asInteger(first), asInteger(argument(1)));
     case "greatest":
       return Math.max(asInteger(first), asInteger(argument(1)));
     case "sum":
-      return sum(expr, first, frame);
+      return evaluateSum(expr, first, frame);
     case "head":
       return present(requireNonEmpty(expr, first, frame).first());
     case "last":
@@ -47,7 +47,7 @@ export function evaluateBuiltin(expr: ExprNode<"builtin">, frame: Frame): Value 
     case "append":
       return asSequence(first).push(argument(1));
     case "slice":
-      return sliceOf(expr, asSequence(first), [asInteger(argument(1)), asInteger(argument(2))], frame);
+      return evaluateSlice(expr, asSequence(first), [asInteger(argument(1)), asInteger(argument(2))], frame);
     case "range":
       return rangeOf(first);
     case "domain":
@@ -55,7 +55,12 @@ export function evaluateBuiltin(expr: ExprNode<"builtin">, frame: Frame): Value 
   }
 }
 
-function findExtreme(expr: ExprNode<"builtin">, set: Value, isBetter: (order: number) => boolean, frame: Frame): Value {
+function evaluateExtreme(
+  expr: ExprNode<"builtin">,
+  set: Value,
+  isBetter: (order: number) => boolean,
+  frame: Frame,
+): Value {
   const best = requireNoNone(expr, set, frame).reduce<Value | undefined>(
     (found, element) => (found === undefined || isBetter(compare(element, found)) ? element : found),
     undefined,
@@ -64,7 +69,7 @@ function findExtreme(expr: ExprNode<"builtin">, set: Value, isBetter: (order: nu
   return best;
 }
 
-function sum(expr: ExprNode<"builtin">, set: Value, frame: Frame): number {
+function evaluateSum(expr: ExprNode<"builtin">, set: Value, frame: Frame): number {
   const total = requireNoNone(expr, set, frame).reduce((before, element) => before + asInteger(element), 0);
   if (!Number.isSafeInteger(total)) throw overflow(expr, expr.arguments, frame);
   return total;
@@ -84,7 +89,7 @@ function requireNonEmpty(expr: ExprNode<"builtin">, value: Value, frame: Frame):
 }
 
 /** `s[low..high]` */
-function sliceOf(
+function evaluateSlice(
   expr: ExprNode<"builtin">,
   sequence: SequenceValue,
   [low, high]: readonly [number, number],
@@ -121,12 +126,12 @@ export function evaluateSubset(expr: ExprNode<"subset">, frame: Frame): boolean 
   return left.isSubset(asSet(evaluate(expr.right, frame)));
 }
 
-export function concatenate(expr: ExprNode<"concat">, frame: Frame): Value {
+export function evaluateConcat(expr: ExprNode<"concat">, frame: Frame): Value {
   const left = asSequence(evaluate(expr.left, frame));
   return left.concat(asSequence(evaluate(expr.right, frame)));
 }
 
-export function combineSets(expr: ExprNode<"union" | "difference" | "intersect">, frame: Frame): Value {
+export function evaluateSetOperation(expr: ExprNode<"union" | "difference" | "intersect">, frame: Frame): Value {
   const left = asSet(evaluate(expr.left, frame));
   const right = asSet(evaluate(expr.right, frame));
   switch (expr.kind) {
@@ -186,7 +191,7 @@ function evaluateOrdered(side: Expr, frame: Frame): Value {
   return value;
 }
 
-export function hasNone(value: Value): boolean {
+function hasNone(value: Value): boolean {
   return value === null || (value instanceof Product && value.items.includes(null));
 }
 

@@ -52,8 +52,8 @@ export function programOf(model: Model, knownConstants?: ReadonlyMap<string, Val
 
 function evaluateProgram(model: Model, knownConstants: ReadonlyMap<string, Value>): Program {
   const constants: Value[] = [];
-  const unready: Program = { model, constants, members: [], labels: [] };
-  const frame = new Frame(unready, [], newEnvironment(unready));
+  const partial: Program = { model, constants, members: [], labels: [] };
+  const frame = new Frame(partial, [], newEnvironment(partial));
   for (const { name, value } of model.constants) constants.push(knownConstants.get(name) ?? evaluate(value, frame));
   return {
     model,

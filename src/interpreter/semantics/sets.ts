@@ -29,8 +29,8 @@ import { matches } from "./patterns.js";
 
 /*
  * Evaluates sets, if possible without building them. A quantifier takes the elements one after another in canonical
- * order, so `exists f in (K
- * -> V): p` over 2^40 functions stops at the first witness. `x in S` tests the set expression without enumerating it.
+ * order, so `exists f in (K -> V): p` over 2^40 functions stops at the first witness. `x in S` tests the set expression
+ * without enumerating it.
  *
  * An error in the predicate of a filter is observable. If the set is built, the whole filter is evaluated before its
  * first element is used. If it is lazy, the filter is evaluated along with the use of its elements. The text decides
@@ -56,7 +56,7 @@ export function elementsIn(set: Expr, frame: Frame): Elements {
 function enumerateSet(set: Expr, frame: Frame): Elements {
   switch (set.kind) {
     case "interval": {
-      const [low, high] = bounds(set, frame);
+      const [low, high] = evaluateBounds(set, frame);
       return { size: high - low + 1, each: () => eachInteger(low, high) };
     }
     case "domain": {
@@ -71,7 +71,7 @@ function enumerateSet(set: Expr, frame: Frame): Elements {
     }
     case "filter": {
       const all = elementsIn(set.binder.set, frame);
-      const lazy: LazyElements = { size: undefined, each: () => selected(all, set, frame) };
+      const lazy: LazyElements = { size: undefined, each: () => filterElements(all, set, frame) };
       return isLazy(set, frame.program.model) ? lazy : collect(lazy, set, frame);
     }
     case "call":
@@ -108,7 +108,11 @@ export function iterate(elements: Elements): Iterable<Value> {
   return "each" in elements ? elements.each() : elements;
 }
 
-function* selected(elements: Elements, { binder, predicate }: ExprNode<"filter">, frame: Frame): Generator<Value> {
+function* filterElements(
+  elements: Elements,
+  { binder, predicate }: ExprNode<"filter">,
+  frame: Frame,
+): Generator<Value> {
   for (const value of iterate(elements)) {
     if (isSelected(value, binder, predicate, frame)) yield value;
   }
@@ -131,7 +135,7 @@ export function materializeSet(set: Expr, frame: Frame): SetValue {
 
 export function contains(set: Expr, value: Value, frame: Frame): boolean {
   if (set.kind === "interval") {
-    const [low, high] = bounds(set, frame);
+    const [low, high] = evaluateBounds(set, frame);
     return typeof value === "number" && low <= value && value <= high;
   }
   if (set.kind === "domain") return hasType(value, set.of);
@@ -145,7 +149,10 @@ export function contains(set: Expr, value: Value, frame: Frame): boolean {
   return asSet(evaluate(set, frame)).has(value);
 }
 
-function bounds(interval: Extract<Expr, { kind: "interval" }>, frame: Frame): readonly [low: number, high: number] {
+function evaluateBounds(
+  interval: Extract<Expr, { kind: "interval" }>,
+  frame: Frame,
+): readonly [low: number, high: number] {
   const low = asInteger(evaluate(interval.low, frame));
   return [low, asInteger(evaluate(interval.high, frame))];
 }

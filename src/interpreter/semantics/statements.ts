@@ -61,7 +61,7 @@ export function runBlock(
         const inner = statement.kind === "match" ? armOf(statement, frame) : branchOf(statement, frame);
         if (!hasSingleBranch(inner)) return runBlock(inner, frame, visitor, after);
         const here = frame;
-        const next = runSingleBranch((reach) => runBlock(inner, here, visitor, reach));
+        const next = runSingleBranch((onEnd) => runBlock(inner, here, visitor, onEnd));
         if (!(next instanceof Frame)) return next;
         frame = next;
         break;
@@ -158,10 +158,10 @@ function runFor(
     const binder = binders[at];
     if (binder === undefined) return runBlock(body, frame, visitor, after);
     const elements = [...iterate(elementsIn(binder.set, frame))];
-    const fromPattern = (target: number, before: Frame, behind: Continuation): Progress => {
-      const pattern = binder.patterns[target];
-      if (pattern === undefined) return fromBinder(at + 1, before, behind);
-      return runEach(pattern, elements, before, (here, next) => fromPattern(target + 1, here, next), behind);
+    const fromPattern = (position: number, before: Frame, afterPattern: Continuation): Progress => {
+      const pattern = binder.patterns[position];
+      if (pattern === undefined) return fromBinder(at + 1, before, afterPattern);
+      return runEach(pattern, elements, before, (here, next) => fromPattern(position + 1, here, next), afterPattern);
     };
     return fromPattern(0, frame, after);
   };
@@ -181,7 +181,7 @@ function runEachInPlace(
   for (const element of elements) {
     const here = frame;
     matches(pattern, element, here);
-    const next = runSingleBranch((reach) => iteration(here, reach));
+    const next = runSingleBranch((onEnd) => iteration(here, onEnd));
     if (!(next instanceof Frame)) return next;
     frame = next;
   }
@@ -215,14 +215,14 @@ const singleBranchBlocks = new WeakMap<Block, boolean>();
 /** True if the block has at most one branch and does not leave it early. */
 function hasSingleBranch(block: Block): boolean {
   return cached(singleBranchBlocks, block, () => {
-    let chooses = false;
-    eachStatement(block, { statement: ({ kind }) => (chooses ||= CHOOSING.has(kind)) });
-    return !chooses;
+    let hasChoice = false;
+    eachStatement(block, { statement: ({ kind }) => (hasChoice ||= CHOOSING.has(kind)) });
+    return !hasChoice;
   });
 }
 
 /** Runs a block with one branch. Returns the frame after it; if the branch is blocked, whether to continue. */
-function runSingleBranch(run: (reach: Continuation) => Progress): Progress | Frame {
+function runSingleBranch(run: (onEnd: Continuation) => Progress): Progress | Frame {
   let reached: Frame | undefined;
   const progress = runToChoice(
     run((next) => {

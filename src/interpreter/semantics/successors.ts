@@ -22,15 +22,15 @@ export function actionBranches(
   index: number,
   frame: Frame,
   visitor: BranchVisitor,
-  wanted: RequiredArguments = [],
+  required: RequiredArguments = [],
 ): boolean {
   const { parameters, body, span } = present(frame.program.model.actions[index]);
   const point = { kind: "parameters", binders: parameters, span } as const;
   return exploreBranches(frame, visitor, () =>
-    alternativesOf(choicesAt(choicePointsOf(parameters, frame, wanted), true), point, frame, visitor, (values) => {
+    alternativesOf(choicesAt(choicePointsOf(parameters, frame, required), true), point, frame, visitor, (values) => {
       visitor.tried();
-      const acting = frame.record(...values.map((value) => ({ kind: "argument" as const, value })));
-      return { frame: acting, run: () => runBlock(body, acting, visitor, visitor.end) };
+      const start = frame.record(...values.map((value) => ({ kind: "argument" as const, value })));
+      return { frame: start, run: () => runBlock(body, start, visitor, visitor.end) };
     }),
   );
 }
@@ -42,21 +42,21 @@ export function processBranches(
   index: number,
   frame: Frame,
   visitorAt: (label: number, running: RunningProcess) => BranchVisitor,
-  wanted: RequiredArguments = [],
+  required: RequiredArguments = [],
 ): boolean {
   const process = present(frame.program.model.processes[index]);
   const labels = present(frame.program.labels[index]);
   return present(frame.program.members[index]).every((instance) => {
-    const [only] = wanted;
+    const [only] = required;
     if (instance !== undefined && only !== undefined && !same(instance, only)) return true;
     const label = currentLabel(frame, process.pc, instance);
     if (label === labels.length - 1) return true;
     const visitor = visitorAt(label, { process, labels, instance });
     if (instance !== undefined && process.parameter !== undefined) frame.bind(process.parameter, instance);
-    const acting = instance === undefined ? frame.record() : frame.record({ kind: "argument", value: instance });
+    const start = instance === undefined ? frame.record() : frame.record({ kind: "argument", value: instance });
     visitor.tried();
-    return exploreBranches(acting, visitor, () =>
-      runBlock(present(process.labels[label]).body, acting, visitor, visitor.end),
+    return exploreBranches(start, visitor, () =>
+      runBlock(present(process.labels[label]).body, start, visitor, visitor.end),
     );
   });
 }
@@ -67,13 +67,13 @@ export function currentLabel(frame: Frame, pc: number, instance: Value | undefin
 }
 
 export function isEnabled({ step, strict }: Pick<ExprNode<"enabled">, "step" | "strict">, frame: Frame): boolean {
-  const wanted = step.arguments.map((argument) => (argument === undefined ? undefined : evaluate(argument, frame)));
+  const required = step.arguments.map((argument) => (argument === undefined ? undefined : evaluate(argument, frame)));
   for (const slot of frame.values.keys()) frame.accesses?.add("read", slot, undefined);
-  let found = false;
+  let hasBranch = false;
   const visitor: Omit<BranchVisitor, "running"> = {
     tried: () => {},
     end: () => {
-      found = true;
+      hasBranch = true;
       return false;
     },
     fault: (fault) => {
@@ -82,9 +82,9 @@ export function isEnabled({ step, strict }: Pick<ExprNode<"enabled">, "step" | "
     },
   };
   if (step.kind === "action")
-    actionBranches(step.index, frame.withoutBindings(), { ...visitor, running: undefined }, wanted);
-  else processBranches(step.index, frame.withoutBindings(), (_, running) => ({ ...visitor, running }), wanted);
-  return found;
+    actionBranches(step.index, frame.withoutBindings(), { ...visitor, running: undefined }, required);
+  else processBranches(step.index, frame.withoutBindings(), (_, running) => ({ ...visitor, running }), required);
+  return hasBranch;
 }
 
 /** Receives the branches out of a state, each with the index of its transition. */
@@ -104,10 +104,10 @@ export interface TransitionSource {
 
 /** Each action, each label of a process except `done`, and each lossy channel is one transition. */
 export function transitionSources(model: Model): readonly TransitionSource[] {
-  return model.steppers.flatMap((stepper) => originsOfStepper(stepper, model));
+  return model.steppers.flatMap((stepper) => sourcesOfStepper(stepper, model));
 }
 
-function originsOfStepper(stepper: Stepper, model: Model): readonly TransitionSource[] {
+function sourcesOfStepper(stepper: Stepper, model: Model): readonly TransitionSource[] {
   switch (stepper.kind) {
     case "action": {
       const { name, span } = present(model.actions[stepper.action]);

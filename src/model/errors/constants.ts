@@ -19,7 +19,7 @@ export function boundNotConstant(span: Span): Diagnostic {
   return error("E0402", span, `a bound can only use ${allowed}`);
 }
 
-export function isNoArithmetic({ code }: Diagnostic): boolean {
+export function isNonArithmeticBound({ code }: Diagnostic): boolean {
   return code === "E0402";
 }
 

@@ -35,17 +35,17 @@ export function repeatedName(what: string, name: ast.Name, first: Span): Diagnos
   });
 }
 
-interface Hidden {
+interface Shadowing {
   /** True if the name is a part of a pattern that selects, where `== b` was probably meant. */
   readonly mayCompare?: boolean;
   /** True if a `forall` or an `exists` binds the other name. */
   readonly isQuantified?: boolean;
 }
 
-export function nameHides(
+export function nameShadows(
   span: Span,
   other: AnySymbol | LabelName,
-  { mayCompare, isQuantified }: Hidden = {},
+  { mayCompare, isQuantified }: Shadowing = {},
 ): Diagnostic {
   const kind = other.kind === "binding" ? "in use here" : describeKind(other);
   return error("E0202", span, `\`${other.name}\` is already ${kind}`, {
@@ -63,12 +63,12 @@ export function unknownName(span: Span, name: string, suggestion: string | undef
   return error("E0203", span, `\`${name}\` is not declared here`, { hint: advice ?? didYouMean(suggestion, name) });
 }
 
-/** `alone`: the declaration of a type consists of this name only, so it may be meant as an enumeration. */
-export function unknownType(name: ast.Name, suggestion: string | undefined, alone: boolean): Diagnostic {
+/** `isAlone`: the declaration of a type consists of this name only, so it may be meant as an enumeration. */
+export function unknownType(name: ast.Name, suggestion: string | undefined, isAlone: boolean): Diagnostic {
   const variants = `${name.text} | other`;
   const enumeration = `an enumeration needs two variants or more: \`${variants}\`; for one value, write \`1..1\``;
   return error("E0204", name.span, `there is no type \`${name.text}\``, {
-    hint: didYouMean(suggestion, name.text) ?? (alone ? enumeration : undefined),
+    hint: didYouMean(suggestion, name.text) ?? (isAlone ? enumeration : undefined),
   });
 }
 
@@ -157,11 +157,11 @@ export function processUse(process: ProcessSymbol): string {
 export function comparedProcess(
   span: Span,
   process: ProcessSymbol,
-  place: string,
+  instance: string,
   label: string | undefined,
 ): Diagnostic {
   return error("E0207", span, `\`${process.name}\` is a process: to test where it is, use \`at\``, {
-    hint: `write \`${place} at ${label ?? "label"}\``,
+    hint: `write \`${instance} at ${label ?? "label"}\``,
   });
 }
 
@@ -287,9 +287,9 @@ export function targetNotAssignable(span: Span): Diagnostic {
   return error("E0213", span, "only a variable can be assigned, or a part of one: `x`, `m[k]`, `r.f`");
 }
 
-export function assignedFromOutside(span: Span, process: ProcessSymbol, local: string, own: boolean): Diagnostic {
+export function assignedFromOutside(span: Span, process: ProcessSymbol, local: string, isOwn: boolean): Diagnostic {
   return error("E0213", span, `only \`${process.name}\` itself can assign its local variables`, {
-    hint: own
+    hint: isOwn
       ? `inside the process, write just \`${local}\``
       : "if several processes write it, declare it as a `var` of the spec",
   });
@@ -388,8 +388,8 @@ export function macroAsValue(span: Span, symbol: MacroSymbol): Diagnostic {
 
 /** `name`: that of the first use beyond the limit. */
 export function tooManyExpansions(name: ast.Name): Diagnostic {
-  const most = limits.expansions.value.toLocaleString("en-US");
-  return error("E0225", name.span, `macros are used more than ${most} times, counting uses inside other macros`, {
+  const max = limits.expansions.value.toLocaleString("en-US");
+  return error("E0225", name.span, `macros are used more than ${max} times, counting uses inside other macros`, {
     hint: "to run statements for each element, write `for x in S { … }`",
   });
 }

@@ -19,7 +19,6 @@ export function boundText(e: ast.Expr): string {
 function write(e: ast.Expr): string | undefined {
   switch (e.kind) {
     case "int":
-      return String(e.value);
     case "bool":
       return String(e.value);
     case "none":

@@ -131,25 +131,25 @@ export function orderOfSymmetric(span: Span, what: string, type: string, instead
 }
 
 /**
- * `place`: the variable, or part of one, that several iterations write, or that one reads and others write. `name`: the
- * loop variable of the `for`; undefined if it is a pattern.
+ * `target`: the variable, or part of one, that several iterations write, or that one reads and others write. `name`:
+ * the loop variable of the `for`; undefined if it is a pattern.
  */
 export function sharedInSymmetricFor(
-  place: ast.Expr,
-  done: "written" | "read",
+  target: ast.Expr,
+  access: "written" | "read",
   name: string | undefined,
   type: string,
 ): Diagnostic {
   const key = name === undefined ? "a name for the whole value" : `\`${name}\``;
   const why = "otherwise the result could depend on their order";
-  const was = shortText(place) === undefined ? "" : `, as in \`let was = ${shortText(place)}\``;
+  const was = shortText(target) === undefined ? "" : `, as in \`let was = ${shortText(target)}\``;
   const hint =
-    done === "written"
-      ? `${why}: assign ${quoted(place)} once, outside the \`for\``
+    access === "written"
+      ? `${why}: assign ${quoted(target)} once, outside the \`for\``
       : `${why}: read it before the \`for\`${was}`;
   return error(
     "E0314",
-    place.span,
+    target.span,
     `a \`for\` over values of ${type}, which are interchangeable, can only access entries indexed by ${key}`,
     { hint },
   );
@@ -186,9 +186,9 @@ export function wrongKeys(span: Span, are: string, should: string): Diagnostic {
   return error("E0317", span, `the keys here are ${are}, but those of this function are ${should}`);
 }
 
-/** `m[a, b]` where the key is not such a tuple. `nested`: the values of the function are functions. */
-export function keyCount(span: Span, target: ast.Expr, key: string, given: number, nested: boolean): Diagnostic {
-  const hint = nested ? "for a function of functions, write `m[a][b]`" : undefined;
+/** `m[a, b]` where the key is not such a tuple. `isNested`: the values of the function are functions. */
+export function keyCount(span: Span, target: ast.Expr, key: string, given: number, isNested: boolean): Diagnostic {
+  const hint = isNested ? "for a function of functions, write `m[a][b]`" : undefined;
   return error("E0317", span, `a key of ${quoted(target)} is ${key}, not a tuple of ${given}`, { hint });
 }
 

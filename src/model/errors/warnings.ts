@@ -30,14 +30,14 @@ export function nameNeverUsed(span: Span, name: string): Diagnostic {
   });
 }
 
-/** `places`: the variables that one step uses, as the spec writes them. */
-export function stepNotAtomic(label: ast.Name, places: readonly string[], spans: readonly Span[]): Diagnostic {
-  const list = places.map((place) => `\`${place}\``).join(", ");
-  const notes = spans.map((span, i) => ({ message: `\`${places[i] ?? ""}\` is accessed here`, span }));
+/** `variables`: the variables that one step uses, as the spec writes them. */
+export function stepNotAtomic(label: ast.Name, variables: readonly string[], spans: readonly Span[]): Diagnostic {
+  const list = variables.map((variable) => `\`${variable}\``).join(", ");
+  const notes = spans.map((span, i) => ({ message: `\`${variables[i] ?? ""}\` is accessed here`, span }));
   return warning(
     "W0110",
     label.span,
-    `one step from \`${label.text}\` reads or writes ${places.length} shared places: ${list}`,
+    `one step from \`${label.text}\` reads or writes ${variables.length} shared places: ${list}`,
     {
       notes,
       hint: "if these are separate memory operations in the algorithm, put a label between them",

@@ -85,8 +85,8 @@ function symbolOfName(name: ast.Node, context: Context): AnySymbol {
   const own = symbolOf.get(name);
   if (own !== undefined) return own;
   for (const abstract of abstracts.values()) {
-    const there = abstract.symbolOf.get(name);
-    if (there !== undefined) return there.kind === "const" ? (globals.get(there.name) ?? there) : there;
+    const symbol = abstract.symbolOf.get(name);
+    if (symbol !== undefined) return symbol.kind === "const" ? (globals.get(symbol.name) ?? symbol) : symbol;
   }
   throw new ConstantError(undefined);
 }
@@ -106,7 +106,7 @@ function evaluateCall(expr: ast.ExprNode<"call">, context: Context): number {
 export function reportConstantErrors(context: Context, work: () => Diagnostic | undefined): void {
   const report = (diagnostic: Diagnostic | undefined): void => {
     if (diagnostic === undefined) return;
-    if (!context.diagnostics.some((earlier) => sameSpan(earlier.span, diagnostic.span)))
+    if (!context.diagnostics.some((earlier) => isSameSpan(earlier.span, diagnostic.span)))
       context.diagnostics.push(diagnostic);
   };
   try {
@@ -157,6 +157,6 @@ function requirePositive(expr: ast.Expr, what: string, context: Context): Diagno
   return value < 1 ? countTooSmall(expr.span, what, value) : undefined;
 }
 
-function sameSpan(left: Span | undefined, right: Span | undefined): boolean {
+function isSameSpan(left: Span | undefined, right: Span | undefined): boolean {
   return left?.start === right?.start && left?.end === right?.end;
 }

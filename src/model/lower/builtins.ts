@@ -4,9 +4,7 @@ import type { Context } from "./context.js";
 import { lowerExpr, lowerValue, type NodeBase, requireValue } from "./expressions.js";
 import { lowerBinders } from "./patterns.js";
 
-/**
- * Lowers a call of a built-in function. `sum` and `union` of a value for each element have no function of their own.
- */
+/** Lowers a call of a built-in function. `sum(e for …)` and `union(…)` become other forms of the model. */
 export function lowerBuiltin(name: string, expr: ast.ExprNode<"call">, node: NodeBase, context: Context): ir.Expr {
   const [first] = expr.arguments;
   if (name === "union" && first !== undefined) return lowerUnion(first, node, context);

@@ -183,7 +183,7 @@ export class Context {
     return `${id} ${JSON.stringify([...substitution.values()])}`;
   }
 
-  bound(expr: ast.Expr): number {
+  evaluateBound(expr: ast.Expr): number {
     return evaluateBound(expr, this);
   }
 
@@ -202,7 +202,7 @@ export class Context {
       case "int":
         return { kind: type.kind };
       case "range":
-        return { kind: "range", low: this.bound(type.low), high: this.bound(type.high) };
+        return { kind: "range", low: this.evaluateBound(type.low), high: this.evaluateBound(type.high) };
       case "variants":
       case "symmetric":
         return this.#namedType(type.declaration);
@@ -221,7 +221,7 @@ export class Context {
         return {
           kind: "seq",
           of: this.concrete(type.of),
-          max: type.max === undefined ? undefined : this.bound(type.max),
+          max: type.max === undefined ? undefined : this.evaluateBound(type.max),
         };
       case "function":
         return { kind: "function", key: this.concrete(type.key), value: this.concrete(type.value) };
@@ -233,9 +233,7 @@ export class Context {
   }
 
   #namedType(declaration: ast.TypeDeclaration): ir.Type {
-    const cached = this.#named.get(declaration);
-    if (cached !== undefined) return cached;
-    const type = this.#declarationType(declaration);
+    const type = this.#named.get(declaration) ?? this.#declarationType(declaration);
     this.#named.set(declaration, type);
     return type;
   }
@@ -243,7 +241,7 @@ export class Context {
   #declarationType(declaration: ast.TypeDeclaration): ir.Type {
     const { definition, name } = declaration;
     if (definition.kind === "symmetricType")
-      return { kind: "symmetric", name: name.text, size: this.bound(definition.size) };
+      return { kind: "symmetric", name: name.text, size: this.evaluateBound(definition.size) };
     if (definition.kind !== "variantsType")
       throw new Error("lower: a named type that is neither variants nor symmetric");
     return {
@@ -265,7 +263,7 @@ export class Context {
   }
 
   /** Returns the site number of an implication or a quantifier; undefined outside claims. */
-  site(kind: ir.Site["kind"], span: Span): number | undefined {
+  addSite(kind: ir.Site["kind"], span: Span): number | undefined {
     if (this.claim === undefined) return undefined;
     return this.sites.push({ kind, span, claim: this.claim }) - 1;
   }

@@ -4,8 +4,8 @@ import { lowerField, lowerIndex, lowerUpdate } from "./access.js";
 import { lowerBuiltin } from "./builtins.js";
 import type { Context } from "./context.js";
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
-import { fits, mayHoldNone } from "./range-checks.js";
-import { lowerAt, lowerDefinition, lowerName, lowerStepReference, setOf } from "./references.js";
+import { isAlwaysInType, mayHoldNone } from "./range-checks.js";
+import { elementTypeOf, lowerAt, lowerDefinition, lowerName, lowerStepReference } from "./references.js";
 
 /** Lowers an expression and makes its implicit parts explicit. */
 export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
@@ -46,16 +46,11 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
       );
     case "quantifier": {
       const binders = lowerBinders(expr.binders, context);
-      const site = context.site("quantifier", span);
+      const site = context.addSite("quantifier", span);
       return { kind: "quantifier", ...node, quantifier: expr.quantifier, binders, body: value(expr.body), site };
     }
     case "the":
-      return {
-        kind: "the",
-        ...node,
-        binder: lowerBinder(expr, context),
-        body: value(expr.body),
-      };
+      return { kind: "the", ...node, binder: lowerBinder(expr, context), body: value(expr.body) };
     case "let":
       return { kind: "let", ...node, ...lowerLet(expr, context), body: lower(expr.body) };
     case "if":
@@ -63,12 +58,7 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
     case "fold":
       return lowerFold(expr, node, context);
     case "filter":
-      return {
-        kind: "filter",
-        ...node,
-        binder: lowerBinder(expr, context),
-        predicate: value(expr.predicate),
-      };
+      return { kind: "filter", ...node, binder: lowerBinder(expr, context), predicate: value(expr.predicate) };
     case "map": {
       const binders = lowerBinders(expr.binders, context);
       return { kind: "map", ...node, binders, element: lower(expr.element) };
@@ -93,7 +83,7 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
         arms: expr.arms.map((arm) => ({ pattern: lowerPattern(arm.pattern, context), body: lower(arm.body) })),
       };
     case "typeSet":
-      return { kind: "domain", ...node, of: setOf(type) };
+      return { kind: "domain", ...node, of: elementTypeOf(type) };
     default:
       return expr satisfies never;
   }
@@ -115,16 +105,16 @@ export function requireValue(expr: ir.Expr): ir.Expr {
 
 /** Lowers an expression whose value must belong to `type`. */
 export function lowerChecked(expr: ast.Expr, type: ir.Type, context: Context): ir.Expr {
-  return checkType(lowerExpr(expr, context), type);
+  return withTypeCheck(lowerExpr(expr, context), type);
 }
 
 /** Lowers a part of a value that is not stored yet: the ranges of its type count, and those of its ints do not. */
 export function lowerPart(expr: ast.Expr, type: ir.Type, context: Context): ir.Expr {
-  return checkType(lowerExpr(expr, context), ir.withAllInts(type));
+  return withTypeCheck(lowerExpr(expr, context), ir.withAllInts(type));
 }
 
-export function checkType(expr: ir.Expr, type: ir.Type): ir.Expr {
-  return fits(expr, type) ? expr : { kind: "check", type, span: expr.span, operand: expr };
+export function withTypeCheck(expr: ir.Expr, type: ir.Type): ir.Expr {
+  return isAlwaysInType(expr, type) ? expr : { kind: "check", type, span: expr.span, operand: expr };
 }
 
 /** Lowers the value and the pattern of a `let`. A name that inference takes for a T is never bound to `none`. */
@@ -134,8 +124,8 @@ export function lowerLet(
 ): { readonly pattern: ir.Pattern; readonly value: ir.Expr } {
   const value = lowerExpr(written.value, context);
   const pattern = lowerPattern(written.pattern, context);
-  const takesNone = pattern.kind !== "binding" || pattern.binding.type.kind === "option";
-  return { pattern, value: takesNone ? value : requireValue(value) };
+  const mayMatchNone = pattern.kind !== "binding" || pattern.binding.type.kind === "option";
+  return { pattern, value: mayMatchNone ? value : requireValue(value) };
 }
 
 /** Lowers an argument of `type`. Nothing is stored, so its bounds are not checked. */
@@ -249,15 +239,20 @@ export function lowerBinary(expr: ast.ExprNode<"binary">, node: NodeBase, contex
       };
     }
     default:
-      return lowerValues(expr, expr.operator, node, context);
+      return lowerStrictBinary(expr, expr.operator, node, context);
   }
 }
 
-type ValueOperator = Exclude<ast.BinaryOperator, "==" | "!=" | "in" | "not in">;
+type StrictOperator = Exclude<ast.BinaryOperator, "==" | "!=" | "in" | "not in">;
 
 /** Lowers an operator whose operands must not be `none`. */
-function lowerValues(expr: ast.ExprNode<"binary">, operator: ValueOperator, node: NodeBase, context: Context): ir.Expr {
-  const site = operator === "=>" ? context.site("implies", expr.left.span) : undefined;
+function lowerStrictBinary(
+  expr: ast.ExprNode<"binary">,
+  operator: StrictOperator,
+  node: NodeBase,
+  context: Context,
+): ir.Expr {
+  const site = operator === "=>" ? context.addSite("implies", expr.left.span) : undefined;
   const left = lowerValue(expr.left, context);
   const right = lowerValue(expr.right, context);
   const sides = { ...node, left, right };

@@ -12,7 +12,7 @@ export interface ComparedPart {
 }
 
 /**
- * Lowers a pattern. It adds what parts have to equal to `compared`. Without this list, the value is known to match, and
+ * Lowers a pattern. It adds each part with `==` to `compared`. Without this list, the value is known to match, and
  * these parts are ignored.
  */
 export function lowerPattern(pattern: ast.Pattern, context: Context, compared?: ComparedPart[]): ir.Pattern {
@@ -113,7 +113,7 @@ function lowerSelectingBinder({ pattern, set, condition }: SelectingBinder, cont
       (right, left) => (right === undefined ? left : { kind: "and", type: BOOL, span, left, right }),
       undefined,
     );
-    if (alwaysMatches(tested, type.of)) {
+    if (isIrrefutable(tested, type.of)) {
       if (predicate === undefined) return set;
       return filter(set, tested, predicate, span);
     }
@@ -145,7 +145,7 @@ export function lowerComparison({ part, pattern }: ComparedPart, context: Contex
 }
 
 /** True if the pattern matches every value of the type. */
-function alwaysMatches(pattern: ir.Pattern, type: ir.Type): boolean {
+function isIrrefutable(pattern: ir.Pattern, type: ir.Type): boolean {
   switch (pattern.kind) {
     case "wildcard":
     case "binding":
@@ -155,21 +155,21 @@ function alwaysMatches(pattern: ir.Pattern, type: ir.Type): boolean {
     case "variant": {
       const [only, ...others] = type.kind === "variants" ? type.variants : [];
       if (only === undefined || others.length > 0) return false;
-      return allMatch(
+      return isEachIrrefutable(
         pattern.arguments,
         only.fields.map((field) => field.type),
       );
     }
     case "tuple":
-      return type.kind === "tuple" && allMatch(pattern.items, type.items);
+      return type.kind === "tuple" && isEachIrrefutable(pattern.items, type.items);
     case "record":
       return (
         type.kind === "record" &&
-        pattern.fields.every((each) => alwaysMatches(each.pattern, type.fields[each.field]?.type ?? type))
+        pattern.fields.every((each) => isIrrefutable(each.pattern, type.fields[each.field]?.type ?? type))
       );
   }
 }
 
-function allMatch(patterns: readonly ir.Pattern[], types: readonly ir.Type[]): boolean {
-  return patterns.every((pattern, index) => alwaysMatches(pattern, types[index] ?? BOOL));
+function isEachIrrefutable(patterns: readonly ir.Pattern[], types: readonly ir.Type[]): boolean {
+  return patterns.every((pattern, index) => isIrrefutable(pattern, types[index] ?? BOOL));
 }

@@ -53,17 +53,17 @@ export function lowerProcess(declaration: ast.ProcessDeclaration, pc: number, co
 /** Collects the labels of a block and of nested blocks, in source order, with the continuation of each. */
 function collectLabels(block: ast.Block, next: Continuation | undefined, positions: LabelPosition[]): void {
   block.statements.forEach((statement, index) => {
-    const behind = { block, index: index + 1, next };
+    const after = { block, index: index + 1, next };
     switch (statement.kind) {
       case "label":
-        positions.push({ label: statement, after: behind });
+        positions.push({ label: statement, after });
         return;
       case "if":
-        for (const branch of statement.branches) collectLabels(branch.body, behind, positions);
-        if (statement.else !== undefined) collectLabels(statement.else, behind, positions);
+        for (const branch of statement.branches) collectLabels(branch.body, after, positions);
+        if (statement.else !== undefined) collectLabels(statement.else, after, positions);
         return;
       case "either":
-        for (const branch of statement.branches) collectLabels(branch, behind, positions);
+        for (const branch of statement.branches) collectLabels(branch, after, positions);
         return;
       case "while":
         collectLabels(statement.body, { block, index, next }, positions);
@@ -81,7 +81,7 @@ function lowerFrom(after: Continuation, process: ProcessSymbol, end: Span, conte
     if (label !== undefined)
       return [...lowered, { kind: "goto", span: label.span, label: labelIndex(process, label.text) }];
     lowered.push(...lowerBlock(position.block, position.index, process, context));
-    if (endsStep(lowered.at(-1))) return lowered;
+    if (isEndOfStep(lowered.at(-1))) return lowered;
   }
   return [...lowered, { kind: "goto", span: end, label: process.labels.length }];
 }
@@ -94,14 +94,14 @@ function loopLabel(position: Continuation): ast.Name | undefined {
 }
 
 /** True if every branch of the statement ends the step. */
-function endsStep(statement: ir.Statement | undefined): boolean {
+function isEndOfStep(statement: ir.Statement | undefined): boolean {
   switch (statement?.kind) {
     case "goto":
       return true;
     case "if":
-      return endsStep(statement.then.at(-1)) && endsStep(statement.else.at(-1));
+      return isEndOfStep(statement.then.at(-1)) && isEndOfStep(statement.else.at(-1));
     case "either":
-      return statement.branches.every((branch) => endsStep(branch.at(-1)));
+      return statement.branches.every((branch) => isEndOfStep(branch.at(-1)));
     default:
       return false;
   }

@@ -4,14 +4,14 @@ import * as ir from "../ir.js";
  * True if a value of the expression can never lie outside `type`. If in doubt, false: an unnecessary check costs
  * little, but a missing one would allow a wrong value in a state.
  */
-export function fits(expr: ir.Expr, type: ir.Type): boolean {
-  if (expr.kind === "literal") return literalFits(expr.value, type);
+export function isAlwaysInType(expr: ir.Expr, type: ir.Type): boolean {
+  if (expr.kind === "literal") return isLiteralInType(expr.value, type);
   if ((expr.kind === "set" || expr.kind === "seq") && expr.elements.length === 0) return true;
   return isAlwaysWithin(expr.type, type);
 }
 
-function literalFits(value: boolean | number | null, type: ir.Type): boolean {
-  if (type.kind === "option") return value === null || literalFits(value, type.of);
+function isLiteralInType(value: boolean | number | null, type: ir.Type): boolean {
+  if (type.kind === "option") return value === null || isLiteralInType(value, type.of);
   if (typeof value === "boolean") return type.kind === "bool";
   if (value === null) return false;
   return type.kind === "range" && type.low <= value && value <= type.high;

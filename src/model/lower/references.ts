@@ -10,7 +10,7 @@ export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: C
     case "const":
       return { kind: "constant", ...node, index: lowerConstant(symbol, expr, context) };
     case "type":
-      return { kind: "domain", ...node, of: setOf(node.type) };
+      return { kind: "domain", ...node, of: elementTypeOf(node.type) };
     case "variant":
       return { kind: "variant", ...node, variant: symbol.index, arguments: [] };
     case "variable":
@@ -95,7 +95,7 @@ export function lowerStepReference(step: ast.StepReference, context: Context): i
 function parameterTypes(action: ast.ActionDeclaration, context: Context): readonly ir.Type[] {
   return action.parameters.flatMap(({ patterns, set }) => {
     const type = context.typeOf(set);
-    return patterns.map(() => setOf(type.kind === "option" ? type.of : type));
+    return patterns.map(() => elementTypeOf(type.kind === "option" ? type.of : type));
   });
 }
 
@@ -135,7 +135,7 @@ export function lowerDefinition(symbol: DefinitionSymbol, use: ast.Expr, context
   return index;
 }
 
-export function setOf(type: ir.Type): ir.Type {
+export function elementTypeOf(type: ir.Type): ir.Type {
   if (type.kind !== "set") throw new Error("lower: a type that stands for no set");
   return type.of;
 }

@@ -34,23 +34,28 @@ export function lowerRefinement(
   const resolved = context.typed.resolved.abstracts.get(d);
   if (resolved === undefined) return undefined;
   const { typed } = inferTypes(resolved);
-  const there = abstractContext(typed, context);
-  checkTypes(d, there, context);
-  const abstract = lowerSpec(there.typed, undefined, resolved.source ?? new Source(d.file.text, ""), there);
-  const parts = abstract.variables.map((_, slot) => lowerPart(d, slot, abstract, there, context));
+  const abstractSpec = createAbstractContext(typed, context);
+  checkTypes(d, abstractSpec, context);
+  const abstract = lowerSpec(
+    abstractSpec.typed,
+    undefined,
+    resolved.source ?? new Source(d.file.text, ""),
+    abstractSpec,
+  );
+  const parts = abstract.variables.map((_, slot) => lowerMappedPart(d, slot, abstract, abstractSpec, context));
   return { abstract, parts };
 }
 
 /** Makes a context with the values of this spec's constants. Types need those that are numbers. */
-function abstractContext(typed: TypedSpec, context: Context): Context {
+function createAbstractContext(typed: TypedSpec, context: Context): Context {
   const values = new Map<ast.ConstDeclaration, ast.Expr>();
   const typeOf = new Map(typed.typeOf);
-  for (const there of declarationsOf(typed.resolved.spec.declarations, "const")) {
-    const ours = context.typed.resolved.globals.get(there.name.text);
+  for (const constant of declarationsOf(typed.resolved.spec.declarations, "const")) {
+    const ours = context.typed.resolved.globals.get(constant.name.text);
     const value = ours?.kind === "const" ? constantNumber(ours.declaration, context) : undefined;
     if (value === undefined) continue;
-    const written: ast.Expr = { kind: "int", value, span: there.value.span };
-    values.set(there, written);
+    const written: ast.Expr = { kind: "int", value, span: constant.value.span };
+    values.set(constant, written);
     typeOf.set(written, { kind: "int" });
   }
   return new Context({ ...typed, typeOf }, values);
@@ -58,7 +63,7 @@ function abstractContext(typed: TypedSpec, context: Context): Context {
 
 function constantNumber(constant: ast.ConstDeclaration, context: Context): number | undefined {
   try {
-    return context.bound(context.value(constant));
+    return context.evaluateBound(context.value(constant));
   } catch (error) {
     if (error instanceof ConstantError) return undefined;
     throw error;
@@ -71,17 +76,17 @@ function constantNumber(constant: ast.ConstDeclaration, context: Context): numbe
  *
  * @throws ConstantError if they differ
  */
-function checkTypes(d: ast.RefinesDeclaration, there: Context, context: Context): void {
-  const { spec } = there.typed.resolved;
+function checkTypes(d: ast.RefinesDeclaration, abstractSpec: Context, context: Context): void {
+  const { spec } = abstractSpec.typed.resolved;
   const different: { readonly name: string; readonly theirs: string; readonly ours: string }[] = [];
   for (const { name, definition } of declarationsOf(spec.declarations, "type")) {
     const ours = context.typed.resolved.globals.get(name.text);
     const [theirs, own] = [
-      there.typed.writtenType.get(definition),
+      abstractSpec.typed.writtenType.get(definition),
       ours?.kind === "type" ? context.typed.writtenType.get(ours.declaration.definition) : undefined,
     ];
     if (theirs === undefined || own === undefined) continue;
-    const [first, second] = [there.concrete(theirs), context.concrete(own)];
+    const [first, second] = [abstractSpec.concrete(theirs), context.concrete(own)];
     if (JSON.stringify(first) === JSON.stringify(second)) continue;
     different.push({ name: name.text, theirs: declarationText(first), ours: declarationText(second) });
   }
@@ -100,11 +105,11 @@ function declarationText(type: ir.Type): string {
   return type.variants.map((variant) => variant.name + fields(variant.fields)).join(" | ");
 }
 
-function lowerPart(
+function lowerMappedPart(
   d: ast.RefinesDeclaration,
   slot: number,
   abstract: ir.Model,
-  there: Context,
+  abstractSpec: Context,
   context: Context,
 ): ir.MappedPart {
   const variable = abstract.variables[slot];
@@ -118,7 +123,7 @@ function lowerPart(
         : lowerChecked(mapping.value, type, context);
     return { value, parameter: undefined, process: undefined, label: false };
   }
-  const process = abstractProcess(role.process, there);
+  const process = abstractProcess(role.process, abstractSpec);
   const own = type.kind === "function" && process.parameter !== undefined ? type.value : type;
   const name = variable.name.slice(process.name.length + 1);
   const mapping = d.mappings.find((each) => {
@@ -142,10 +147,10 @@ function lowerPart(
   return { value, parameter, ...at };
 }
 
-function abstractProcess(index: number, there: Context): ProcessSymbol {
-  const [declaration] = [...there.processOf].find(([, number]) => number === index) ?? [];
+function abstractProcess(index: number, abstractSpec: Context): ProcessSymbol {
+  const [declaration] = [...abstractSpec.processOf].find(([, number]) => number === index) ?? [];
   if (declaration === undefined) throw new Error("lower: no such process");
-  return there.process(declaration);
+  return abstractSpec.process(declaration);
 }
 
 function refiningProcess(name: string, context: Context): ProcessSymbol {
@@ -176,7 +181,7 @@ function lowerLabels(e: ast.Expr, process: ProcessSymbol, context: Context): ir.
       return { kind: "match", ...node, subject, arms };
     }
     default:
-      throw new Error("lower: a place that is no label");
+      throw new Error("lower: a mapping of `at` that is no label");
   }
 }
 

@@ -40,9 +40,9 @@ function lowerStatement(
     case "skip":
       return [];
     case "label":
-      return { kind: "goto", span, label: labelIndex(owner(process), statement.name.text) };
+      return { kind: "goto", span, label: labelIndex(requireProcess(process), statement.name.text) };
     case "goto":
-      return { kind: "goto", span, label: labelIndex(owner(process), statement.label.text) };
+      return { kind: "goto", span, label: labelIndex(requireProcess(process), statement.label.text) };
     case "assign":
       return lowerAssignment(statement, context);
     case "when":
@@ -65,7 +65,7 @@ function lowerStatement(
         kind: "if",
         span,
         condition,
-        then: lowerIteration(statement, index, block, owner(process), context),
+        then: lowerIteration(statement, index, block, requireProcess(process), context),
         else: [],
       };
     }
@@ -94,7 +94,7 @@ function lowerStatement(
   }
 }
 
-function owner(process: ProcessSymbol | undefined): ProcessSymbol {
+function requireProcess(process: ProcessSymbol | undefined): ProcessSymbol {
   if (process === undefined) throw new Error("lower: a label outside a process");
   return process;
 }
@@ -160,7 +160,7 @@ function lowerTarget(target: ast.Expr, context: Context): Target {
       return lowerRoot(target, context);
     case "index": {
       const outer = lowerTarget(target.target, context);
-      const type = present(outer.type);
+      const type = nonOptional(outer.type);
       const { span } = target;
       if (type.kind === "seq") {
         const index = lowerPosition(target.keys, context);
@@ -174,7 +174,7 @@ function lowerTarget(target: ast.Expr, context: Context): Target {
     }
     case "field": {
       const outer = lowerTarget(target.target, context);
-      const type = present(outer.type);
+      const type = nonOptional(outer.type);
       const field = fieldIndex(type, target.name.text);
       const of = type.kind === "record" ? type.fields[field]?.type : undefined;
       if (of !== undefined) return extend(outer, { kind: "field", field, span: target.span }, of);
@@ -185,7 +185,7 @@ function lowerTarget(target: ast.Expr, context: Context): Target {
   throw new Error("lower: not a place that can be assigned");
 }
 
-function present(type: ir.Type): ir.Type {
+function nonOptional(type: ir.Type): ir.Type {
   return type.kind === "option" ? type.of : type;
 }
 

@@ -81,7 +81,7 @@ function channelType(declaration: ast.ChannelDeclaration, context: Context): Pic
 }
 
 function capacityOf(declaration: ast.ChannelDeclaration, context: Context): number | undefined {
-  return declaration.max === undefined ? undefined : context.bound(declaration.max);
+  return declaration.max === undefined ? undefined : context.evaluateBound(declaration.max);
 }
 
 export function lowerChannel(declaration: ast.ChannelDeclaration, context: Context): ir.Channel {

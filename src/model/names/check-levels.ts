@@ -31,28 +31,23 @@ function isAbove(one: ast.Declaration, other: ast.Declaration, order: Order): bo
 }
 
 function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): readonly Diagnostic[] {
-  const within = (rule: Rule, expressions: readonly ast.Expr[]) => expressions.flatMap((e) => uses.check(e, rule));
+  const check = (rule: Rule, expressions: readonly ast.Expr[]) => expressions.flatMap((e) => uses.check(e, rule));
   switch (d.kind) {
     case "const":
       return [
-        ...within(constantsOnly("the value of a constant"), [d.value]),
-        ...within(boundRule, d.type === undefined ? [] : typeExpressions(d.type)),
+        ...check(constantsOnly("the value of a constant"), [d.value]),
+        ...check(boundRule, d.type === undefined ? [] : typeExpressions(d.type)),
       ];
     case "assume":
-      return within(constantsOnly("an assumption", "to exclude initial states, write `init { when p }`"), [
-        d.condition,
-      ]);
+      return check(constantsOnly("an assumption", "to exclude initial states, write `init { when p }`"), [d.condition]);
     case "type":
-      return within(boundRule, typeExpressions(d.definition));
+      return check(boundRule, typeExpressions(d.definition));
     case "var":
-      return [
-        ...within(boundRule, typeExpressions(d.type)),
-        ...within(initialValueRule(order, d), initialExpression(d)),
-      ];
+      return [...check(boundRule, typeExpressions(d.type)), ...check(initialValueRule(order, d), initialExpression(d))];
     case "init":
-      return within(oneState("a step of `init`", false), blockExpressions(d.body));
+      return check(oneState("a step of `init`", false), blockExpressions(d.body));
     case "def":
-      return within(
+      return check(
         boundRule,
         [...d.parameters.map((p) => p.type), d.result].flatMap((type) =>
           type === undefined ? [] : typeExpressions(type),
@@ -60,14 +55,14 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
       );
     case "macro":
       return [
-        ...within(
+        ...check(
           boundRule,
           d.parameters.flatMap(({ type }) => (type === undefined ? [] : typeExpressions(type))),
         ),
-        ...within(oneState("a `def` with statements", false), blockExpressions(d.body)),
+        ...check(oneState("a `def` with statements", false), blockExpressions(d.body)),
       ];
     case "action":
-      return within(oneState("a step of an action", false), [
+      return check(oneState("a step of an action", false), [
         ...d.parameters.flatMap(binderExpressions),
         ...blockExpressions(d.body),
         ...(d.says === undefined ? [] : templateExpressions(d.says)),
@@ -75,43 +70,43 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
     case "process": {
       const locals = orderOf(d.locals);
       return [
-        ...within(constantsOnly("the set of a process"), d.parameter === undefined ? [] : [d.parameter.set]),
+        ...check(constantsOnly("the set of a process"), d.parameter === undefined ? [] : [d.parameter.set]),
         ...d.locals.flatMap((local) => [
-          ...within(boundRule, typeExpressions(local.type)),
-          ...within(initialLocalRule(locals, local), initialExpression(local)),
+          ...check(boundRule, typeExpressions(local.type)),
+          ...check(initialLocalRule(locals, local), initialExpression(local)),
         ]),
-        ...within(oneState("a step of a process", false), blockExpressions(d.body)),
+        ...check(oneState("a step of a process", false), blockExpressions(d.body)),
       ];
     }
     case "fairness":
       return [
-        ...within(fairnessRule, [
+        ...check(fairnessRule, [
           ...d.binders.flatMap(binderExpressions),
           ...d.group.flatMap((step) => given(step.arguments)),
         ]),
-        ...within(oneState("the `when` of a fairness group", false), given([d.condition])),
+        ...check(oneState("the `when` of a fairness group", false), given([d.condition])),
       ];
     case "channel":
-      return within(boundRule, [
+      return check(boundRule, [
         ...(d.key === undefined ? [] : typeExpressions(d.key)),
         ...typeExpressions(d.message),
         ...(d.max === undefined ? [] : [d.max]),
       ]);
     case "claim":
-      return within(claimRule(d.claim), [d.predicate]);
+      return check(claimRule(d.claim), [d.predicate]);
     case "done":
-      return within(oneState("`done when`", true), [d.condition]);
+      return check(oneState("`done when`", true), [d.condition]);
     case "constraint":
-      return within(oneState("a `constraint`", true), [d.predicate]);
+      return check(oneState("a `constraint`", true), [d.predicate]);
     case "show":
-      return within(oneState("a `show`", true), shownExpressions(d));
+      return check(oneState("a `show`", true), shownExpressions(d));
     case "refines":
-      return within(
+      return check(
         oneState("a refinement mapping", false),
         d.mappings.map((mapping) => mapping.value),
       );
     case "model":
-      return within(
+      return check(
         constantsOnly("the value of a constant"),
         d.constants.map((constant) => constant.value),
       );
@@ -145,7 +140,7 @@ function describeSubject(subject: Subject): string {
     case "channel":
     case "local":
       return `\`${subject.symbol.name}\` is ${describeKind(subject.symbol)}`;
-    case "place":
+    case "label":
       return `\`${subject.process.name}\` moves from label to label`;
     case "enabled":
       return "`enabled` depends on the state";
@@ -160,10 +155,10 @@ function describeSubject(subject: Subject): string {
 function initialValueRule(order: Order, d: ast.VarDeclaration): Rule {
   return (use) => {
     if (use.subject.kind === "variable" && isAbove(use.subject.symbol.declaration, d, order)) return undefined;
-    const self = use.subject.kind === "variable" && use.subject.symbol.declaration === d;
+    const isSelf = use.subject.kind === "variable" && use.subject.symbol.declaration === d;
     const below =
       use.subject.kind === "variable" ? `\`${use.subject.symbol.name}\` is declared below it` : describeUse(use);
-    return usedTooEarly(use.span, self ? "this is the variable itself" : below, d.name.text, use.via);
+    return usedTooEarly(use.span, isSelf ? "this is the variable itself" : below, d.name.text, use.via);
   };
 }
 
@@ -173,12 +168,12 @@ function initialLocalRule(order: Order, d: ast.VarDeclaration): Rule {
     const { subject } = use;
     if (
       subject.kind === "variable" ||
-      (subject.kind === "local" && subject.own && isAbove(subject.symbol.declaration, d, order))
+      (subject.kind === "local" && subject.isOwn && isAbove(subject.symbol.declaration, d, order))
     ) {
       return undefined;
     }
     const what =
-      subject.kind !== "local" || !subject.own
+      subject.kind !== "local" || !subject.isOwn
         ? describeUse(use)
         : subject.symbol.declaration === d
           ? "this is the variable itself"
@@ -187,8 +182,8 @@ function initialLocalRule(order: Order, d: ast.VarDeclaration): Rule {
   };
 }
 
-/** The expression may use one state. `where`: "a `show`". `enabled`: it may contain `enabled`. */
-function oneState(where: string, enabled: boolean): Rule {
+/** The expression may use one state. `where`: "a `show`". `mayUseEnabled`: it may contain `mayUseEnabled`. */
+function oneState(where: string, mayUseEnabled: boolean): Rule {
   return (use) => {
     switch (use.subject.kind) {
       case "prime":
@@ -196,7 +191,7 @@ function oneState(where: string, enabled: boolean): Rule {
       case "temporal":
         return temporalOutside(use.span, use.subject.operator, where, use.via);
       case "enabled":
-        return enabled ? undefined : enabledOutside(use.span, where, use.via);
+        return mayUseEnabled ? undefined : enabledOutside(use.span, where, use.via);
       default:
         return undefined;
     }

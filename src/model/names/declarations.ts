@@ -3,11 +3,11 @@ import type * as ast from "../../syntax/ast.js";
 import { localNamedAt } from "../../syntax/errors.js";
 import { eachStatement, namesIn, repeatedNames, shownExpressions } from "../../syntax/visit.js";
 import { listedTwice, unknownClaim, unknownConstant, unknownConstraint } from "../errors/claims.js";
-import { nameHides, repeatedName } from "../errors/names.js";
+import { nameShadows, repeatedName } from "../errors/names.js";
 import { labelTaken } from "../errors/steps.js";
 import { controlFlowOf, findUnreachable } from "../steps/control-flow.js";
 import { checkProcess, checkSingleStep } from "../steps/labels.js";
-import type { AnySymbol, ProcessSymbol } from "../symbols.js";
+import type { ProcessSymbol } from "../symbols.js";
 import { resolveBinders, resolveExpression } from "./expressions.js";
 import { resolveStep } from "./processes.js";
 import { bind, globalContext, type NameContext, type NameResolver, nestedContext, type Scope } from "./scope.js";
@@ -130,7 +130,7 @@ function resolveProcessBody(r: NameResolver, globals: Scope, process: ProcessSym
 function declareParameter(r: NameResolver, globals: Scope, process: ProcessSymbol): void {
   if (process.parameter === undefined) return;
   const other = globals.find(process.parameter.name);
-  if (other !== undefined) r.reportClash(process.parameter, nameHides(process.parameter.node.span, other));
+  if (other !== undefined) r.reportClash(process.parameter, nameShadows(process.parameter.node.span, other));
   r.symbolOf.set(process.parameter.node, process.parameter);
 }
 
@@ -140,16 +140,16 @@ function declareLocals(r: NameResolver, context: NameContext): void {
     const other = context.scope.find(local.name);
     if (other?.kind === "local")
       r.reportClash(local, repeatedName("local variable", local.declaration.name, other.declaration.name.span));
-    else if (other !== undefined) r.reportClash(local, nameHides(local.declaration.name.span, other));
+    else if (other !== undefined) r.reportClash(local, nameShadows(local.declaration.name.span, other));
     context.scope.add(local);
   }
 }
 
 function resolveLabelSays(r: NameResolver, context: NameContext, d: ast.ProcessDeclaration): void {
-  const reach = controlFlowOf(d);
+  const flow = controlFlowOf(d);
   eachStatement(d.body, (statement) => {
     if (statement.kind !== "label" || statement.says === undefined) return;
-    resolveSays(r, context, statement.says, reach.statements.get(statement.name.text) ?? []);
+    resolveSays(r, context, statement.says, flow.statements.get(statement.name.text) ?? []);
   });
 }
 
@@ -184,7 +184,7 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
       r.symbolOf.set(name, symbol);
       r.read.add(symbol);
     } else if (!r.isAmbiguous(globals.find(name.text))) {
-      r.report(unknownConstant(name, symbol, namesOf(r, "const")));
+      r.report(unknownConstant(name, symbol, r.namesOf("const")));
     }
     resolveExpression(r, globalContext(globals), value);
   }
@@ -205,16 +205,12 @@ function resolveClaim(r: NameResolver, globals: Scope, name: ast.Name): void {
   const symbol = r.globals.get(name.text);
   if (r.isAmbiguous(globals.find(name.text))) return;
   if (symbol?.kind === "claim") r.symbolOf.set(name, symbol);
-  else r.report(unknownClaim(name, symbol, suggest(name.text, namesOf(r, "claim"))));
+  else r.report(unknownClaim(name, symbol, suggest(name.text, r.namesOf("claim"))));
 }
 
 function resolveConstraint(r: NameResolver, globals: Scope, name: ast.Name): void {
   const symbol = r.globals.get(name.text);
   if (r.isAmbiguous(globals.find(name.text))) return;
   if (symbol?.kind === "constraint") r.symbolOf.set(name, symbol);
-  else r.report(unknownConstraint(name, symbol, suggest(name.text, namesOf(r, "constraint"))));
-}
-
-function namesOf(r: NameResolver, kind: AnySymbol["kind"]): readonly string[] {
-  return [...r.globals.values()].filter((symbol) => symbol.kind === kind).map((symbol) => symbol.name);
+  else r.report(unknownConstraint(name, symbol, suggest(name.text, r.namesOf("constraint"))));
 }

@@ -189,12 +189,8 @@ function resolveCall(r: NameResolver, context: NameContext, e: ast.ExprNode<"cal
       const declared = symbol.kind === "definition" ? symbol.declaration.parameters : symbol.declaration.fields;
       r.symbolOf.set(e.callee, symbol);
       r.read.add(symbol);
-      checkArgumentCount(
-        r,
-        e,
-        symbol,
-        declared.map((p) => p.name.text),
-      );
+      const names = declared.map(({ name }) => name.text);
+      checkArgumentCount(r, e, symbol, names);
       return;
     }
     case "builtin":
@@ -228,9 +224,9 @@ export function checkArgumentCount(
 function checkBuiltinCount(r: NameResolver, e: ast.ExprNode<"call">, symbol: AnySymbol): void {
   const builtin = builtins.get(symbol.name);
   if (builtin === undefined) throw new Error(`no built-in ${symbol.name}`);
-  if (e.arguments.length >= builtin.least && e.arguments.length <= builtin.most) return;
-  const expected = builtin.least === builtin.most ? countText(builtin.least) : "one or two arguments";
-  r.report(argumentCount(e.span, symbol, builtin.use, expected, e.arguments.length));
+  if (e.arguments.length >= builtin.min && e.arguments.length <= builtin.max) return;
+  const expected = builtin.min === builtin.max ? countText(builtin.min) : "one or two arguments";
+  r.report(argumentCount(e.span, symbol, builtin.usage, expected, e.arguments.length));
 }
 
 function resolveField(r: NameResolver, context: NameContext, e: ast.ExprNode<"field">): void {
@@ -296,7 +292,7 @@ function resolveBinary(r: NameResolver, context: NameContext, e: ast.ExprNode<"b
     return;
   }
   const names = e.right.kind === "set" ? e.right.elements : [e.right];
-  const areLabels = names.every((name) => process.labelIndices.has(shortText(name) ?? ""));
-  const label = areLabels ? shortText(e.right) : undefined;
+  const isEachLabel = names.every((name) => process.labelIndices.has(shortText(name) ?? ""));
+  const label = isEachLabel ? shortText(e.right) : undefined;
   r.report(comparedProcess(e.span, process, shortText(e.left) ?? processUse(process), label));
 }

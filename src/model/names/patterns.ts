@@ -6,10 +6,10 @@ import { resolveExpression } from "./expressions.js";
 import { bind, type NameContext, type NameResolver } from "./scope.js";
 
 /**
- * Resolves the variants in a pattern and adds its new names to the scope of `context`. `part`: the pattern is a part of
- * one that selects, as in binders and `receive`.
+ * Resolves the variants in a pattern and adds its new names to the scope of `context`. `mayCompare`: the pattern is a
+ * part of one that selects, as in binders and `receive`.
  */
-export function resolvePattern(r: NameResolver, context: NameContext, pattern: ast.Pattern, part = false): void {
+export function resolvePattern(r: NameResolver, context: NameContext, pattern: ast.Pattern, mayCompare = false): void {
   switch (pattern.kind) {
     case "wildcard":
     case "none":
@@ -19,7 +19,7 @@ export function resolvePattern(r: NameResolver, context: NameContext, pattern: a
     case "name": {
       const symbol = context.scope.find(pattern.text);
       if (symbol?.kind === "variant") r.symbolOf.set(pattern, symbol);
-      else bind(r, context, pattern, pattern.text, part);
+      else bind(r, context, pattern, pattern.text, mayCompare);
       return;
     }
     case "equal":
@@ -27,15 +27,15 @@ export function resolvePattern(r: NameResolver, context: NameContext, pattern: a
       return;
     case "variant":
       resolveVariant(r, context, pattern.name);
-      for (const argument of pattern.arguments) resolvePattern(r, context, argument, part);
+      for (const argument of pattern.arguments) resolvePattern(r, context, argument, mayCompare);
       return;
     case "record": {
       reportRepeatedFields(r, pattern.fields);
-      for (const field of pattern.fields) resolvePattern(r, context, field.pattern, part);
+      for (const field of pattern.fields) resolvePattern(r, context, field.pattern, mayCompare);
       return;
     }
     case "tuple":
-      for (const item of pattern.items) resolvePattern(r, context, item, part);
+      for (const item of pattern.items) resolvePattern(r, context, item, mayCompare);
       return;
   }
 }
@@ -52,8 +52,7 @@ function resolveVariant(r: NameResolver, context: NameContext, name: ast.Name): 
     r.symbolOf.set(name, symbol);
     return;
   }
-  const variants = [...r.globals.values()].filter((s) => s.kind === "variant").map((s) => s.name);
-  r.report(unknownName(name.span, name.text, suggest(name.text, variants)));
+  r.report(unknownName(name.span, name.text, suggest(name.text, r.namesOf("variant"))));
 }
 
 export function reportRepeatedFields(r: NameResolver, fields: readonly { readonly name: ast.Name }[]): void {

@@ -25,17 +25,7 @@ export function resolveStep(r: NameResolver, context: NameContext, step: ast.Ste
   const symbol = context.scope.find(step.name.text);
   if (r.isAmbiguous(symbol)) return;
   if (symbol?.kind !== "action" && symbol?.kind !== "process") {
-    const steps = [...r.globals.values()].filter((s) => s.kind === "action" || s.kind === "process");
-    r.report(
-      unknownStep(
-        step.name,
-        suggest(
-          step.name.text,
-          steps.map((s) => s.name),
-        ),
-        symbol,
-      ),
-    );
+    r.report(unknownStep(step.name, suggest(step.name.text, r.namesOf("action", "process")), symbol));
     return;
   }
   r.symbolOf.set(step.name, symbol);
@@ -72,16 +62,8 @@ export function labelIn(r: NameResolver, context: NameContext, name: string): Pr
 export function localOf(r: NameResolver, name: ast.Name, process: ProcessSymbol): LocalSymbol | undefined {
   const local = process.locals.find((l) => l.name === name.text);
   if (local === undefined) {
-    r.report(
-      unknownLocal(
-        name,
-        process,
-        suggest(
-          name.text,
-          process.locals.map((l) => l.name),
-        ),
-      ),
-    );
+    const candidates = process.locals.map((each) => each.name);
+    r.report(unknownLocal(name, process, suggest(name.text, candidates)));
   }
   return local;
 }

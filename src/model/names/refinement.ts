@@ -47,15 +47,15 @@ export function readAbstract(
   return undefined;
 }
 
-const latest = new Map<string, Parsed>();
+const recentTrees = new Map<string, Parsed>();
 
 /** Keeps the last few trees: an editor compiles a spec after every keystroke, and what it refines stays the same. */
 function parseOnce(source: Source): Parsed {
-  const known = latest.get(source.text);
+  const known = recentTrees.get(source.text);
   if (known !== undefined) return known;
   const parsed = parse(source);
-  if (latest.size >= 4) latest.clear();
-  latest.set(source.text, parsed);
+  if (recentTrees.size >= 4) recentTrees.clear();
+  recentTrees.set(source.text, parsed);
   return parsed;
 }
 
@@ -107,11 +107,7 @@ function resolveVariableMapping(
   if (symbol?.kind === "variable" || symbol?.kind === "channel") {
     r.symbolOf.set(mapping.name, symbol);
   } else {
-    const candidates = [...abstract.globals.values()].filter((s) => s.kind === "variable" || s.kind === "channel");
-    const similar = suggest(
-      mapping.name.text,
-      candidates.map((s) => s.name),
-    );
+    const similar = suggest(mapping.name.text, variablesOf(abstract));
     r.report(unknownMapped(mapping.name, "variable", abstract.spec.name.text, similar));
   }
   resolveExpression(r, context, mapping.value);
@@ -184,12 +180,15 @@ function resolveLabels(
 
 /** Returns the parts of the abstract state that need a mapping, each as the left side of one. */
 function abstractParts(abstract: ResolvedSpec): readonly string[] {
-  const variables = [...abstract.globals.values()].filter((s) => s.kind === "variable" || s.kind === "channel");
   const ofProcesses = [...abstract.processes.values()].flatMap((process) => [
     labelPart(process),
     ...process.locals.map((local) => localPart(process, local.name)),
   ]);
-  return [...variables.map((s) => s.name), ...ofProcesses];
+  return [...variablesOf(abstract), ...ofProcesses];
+}
+
+function variablesOf({ globals }: ResolvedSpec): readonly string[] {
+  return [...globals.values()].filter(({ kind }) => kind === "variable" || kind === "channel").map(({ name }) => name);
 }
 
 function labelPart(process: ProcessSymbol): string {

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../diagnostic.js";
 import type * as ast from "../../syntax/ast.js";
-import { nameHides } from "../errors/names.js";
+import { nameShadows } from "../errors/names.js";
 import type { AnySymbol, BindingSymbol, ProcessSymbol } from "../symbols.js";
 
 /** The names visible in one scope: its own, and those of the surrounding scopes. */
@@ -44,6 +44,11 @@ export class NameResolver {
     this.diagnostics.push(diagnostic);
   }
 
+  /** Returns the global names of these kinds. */
+  namesOf(...kinds: readonly AnySymbol["kind"][]): readonly string[] {
+    return [...this.globals.values()].filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name);
+  }
+
   /** Reports that another symbol has the same name. Later diagnostics about this name are suppressed. */
   reportClash(symbol: AnySymbol, diagnostic: Diagnostic): void {
     this.#ambiguous.add(symbol);
@@ -58,7 +63,7 @@ export class NameResolver {
 /** A label that the process may pass between two statements. */
 interface PassedLabel {
   readonly label: ast.Name;
-  /** How many names were bound before it. They are forgotten after it. */
+  /** How many names were bound before it. They go out of scope there. */
   readonly bound: number;
   readonly earlier: PassedLabel | undefined;
 }
@@ -94,7 +99,7 @@ export function labelSinceBinding(r: NameResolver, { passed }: NameContext, symb
   return first;
 }
 
-/** Adds a new name to the scope of a context. Reports it if it would hide another. `mayCompare`: see `nameHides`. */
+/** Adds a new name to the scope of a context. Reports it if it shadows another. `mayCompare`: see `nameShadows`. */
 export function bind(
   r: NameResolver,
   context: NameContext,
@@ -107,9 +112,9 @@ export function bind(
   const label = context.process?.labels[context.process.labelIndices.get(name) ?? -1];
   if (other !== undefined && labelSinceBinding(r, context, other) === undefined) {
     const isQuantified = other.kind === "binding" && r.quantified.has(other.node);
-    r.reportClash(symbol, nameHides(node.span, other, { mayCompare, isQuantified }));
+    r.reportClash(symbol, nameShadows(node.span, other, { mayCompare, isQuantified }));
   } else if (label !== undefined)
-    r.reportClash(symbol, nameHides(node.span, { kind: "label", name, span: label.span }));
+    r.reportClash(symbol, nameShadows(node.span, { kind: "label", name, span: label.span }));
   context.scope.add(symbol);
   r.boundBefore.set(symbol, r.boundBefore.size);
   r.symbolOf.set(node, symbol);

@@ -8,9 +8,9 @@ import type { AnySymbol, ChannelSymbol, DefinitionSymbol, LocalSymbol, ProcessSy
 export type Subject =
   | { readonly kind: "variable"; readonly symbol: Extract<AnySymbol, { kind: "variable" }> }
   | { readonly kind: "channel"; readonly symbol: ChannelSymbol }
-  /** `own`: by its bare name, inside its process. */
-  | { readonly kind: "local"; readonly symbol: LocalSymbol; readonly own: boolean }
-  | { readonly kind: "place"; readonly process: ProcessSymbol }
+  /** `isOwn`: by its bare name, inside its process. */
+  | { readonly kind: "local"; readonly symbol: LocalSymbol; readonly isOwn: boolean }
+  | { readonly kind: "label"; readonly process: ProcessSymbol }
   | { readonly kind: "enabled" }
   | { readonly kind: "prime"; readonly isPrimed: boolean }
   | ({ readonly kind: "temporal"; readonly operator: string } & UseContext);
@@ -47,48 +47,48 @@ export class StateUses {
 
   /** Applies a rule to all uses, and returns at most one diagnostic for each position. */
   check(e: ast.Expr, rule: Rule): readonly Diagnostic[] {
-    const complained = new Set<number>();
+    const reported = new Set<number>();
     return this.of(e).flatMap((use) => {
-      const complaint = complained.has(use.span.start) ? undefined : rule(use);
-      if (complaint === undefined) return [];
-      complained.add(use.span.start);
-      return [complaint];
+      const diagnostic = reported.has(use.span.start) ? undefined : rule(use);
+      if (diagnostic === undefined) return [];
+      reported.add(use.span.start);
+      return [diagnostic];
     });
   }
 
-  #collect(e: ast.Expr, around: UseContext, found: Use[]): void {
-    found.push(...this.directUses(e, around));
+  #collect(e: ast.Expr, context: UseContext, found: Use[]): void {
+    found.push(...this.directUses(e, context));
     const formulas = formulaParts(e);
     for (const part of subexpressions(e)) {
-      const isPrimed = around.isPrimed || e.kind === "prime";
-      this.#collect(part, { isPrimed, isInValue: around.isInValue || !formulas.includes(part) }, found);
+      const isPrimed = context.isPrimed || e.kind === "prime";
+      this.#collect(part, { isPrimed, isInValue: context.isInValue || !formulas.includes(part) }, found);
     }
   }
 
-  directUses(e: ast.Expr, around = TOP_LEVEL): readonly Use[] {
-    const { isPrimed } = around;
-    const speak = (subject: Subject): readonly Use[] => [{ subject, span: e.span, via: undefined }];
+  directUses(e: ast.Expr, context = TOP_LEVEL): readonly Use[] {
+    const { isPrimed } = context;
+    const useOf = (subject: Subject): readonly Use[] => [{ subject, span: e.span, via: undefined }];
     switch (e.kind) {
       case "name":
-        return this.#ofSymbol(this.symbolOf.get(e), e.span, around);
+        return this.#ofSymbol(this.symbolOf.get(e), e.span, context);
       case "call":
-        return this.#ofSymbol(this.symbolOf.get(e.callee), e.callee.span, around);
+        return this.#ofSymbol(this.symbolOf.get(e.callee), e.callee.span, context);
       case "field": {
         const process = this.#process(e.target);
         const symbol = process?.locals.find((local) => local.name === e.name.text);
-        return symbol === undefined ? [] : speak({ kind: "local", symbol, own: false });
+        return symbol === undefined ? [] : useOf({ kind: "local", symbol, isOwn: false });
       }
       case "at": {
         const process = this.#process(e.process);
-        return process === undefined ? [] : speak({ kind: "place", process });
+        return process === undefined ? [] : useOf({ kind: "label", process });
       }
       case "enabled":
-        return speak({ kind: "enabled" });
+        return useOf({ kind: "enabled" });
       case "prime":
-        return speak({ kind: "prime", isPrimed });
+        return useOf({ kind: "prime", isPrimed });
       case "unary":
       case "binary":
-        return isTemporal(e.operator) ? speak({ kind: "temporal", operator: e.operator, ...around }) : [];
+        return isTemporal(e.operator) ? useOf({ kind: "temporal", operator: e.operator, ...context }) : [];
       default:
         return [];
     }
@@ -99,17 +99,17 @@ export class StateUses {
     return symbol?.kind === "process" ? symbol : undefined;
   }
 
-  #ofSymbol(symbol: AnySymbol | undefined, span: Span, around: UseContext): readonly Use[] {
+  #ofSymbol(symbol: AnySymbol | undefined, span: Span, context: UseContext): readonly Use[] {
     switch (symbol?.kind) {
       case "variable":
         return [{ subject: { kind: "variable", symbol }, span, via: undefined }];
       case "channel":
         return [{ subject: { kind: "channel", symbol }, span, via: undefined }];
       case "local":
-        return [{ subject: { kind: "local", symbol, own: true }, span, via: undefined }];
+        return [{ subject: { kind: "local", symbol, isOwn: true }, span, via: undefined }];
       case "definition":
         return this.#definition(symbol).map(({ subject }) => ({
-          subject: inUseContext(subject, around),
+          subject: inUseContext(subject, context),
           span,
           via: symbol,
         }));

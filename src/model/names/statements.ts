@@ -1,7 +1,7 @@
 import { suggest } from "../../suggest.js";
 import type * as ast from "../../syntax/ast.js";
 import { assignedFromOutside, notAChannel, notAssignable, targetNotAssignable, unknownName } from "../errors/names.js";
-import { shortText } from "../errors/quoted-text.js";
+import { quoted } from "../errors/quoted-text.js";
 import { gotoUnknown } from "../errors/steps.js";
 import { pathsOf, pathsThrough } from "../steps/labels.js";
 import { checkArgumentCount, resolveBinders, resolveExpression } from "./expressions.js";
@@ -151,16 +151,8 @@ function resolveAssigned(r: NameResolver, context: NameContext, target: ast.Expr
     const owner = [...r.processes.values()].find((p) => p.locals.some((l) => l.name === target.text));
     if (owner === undefined) {
       const assignable = [...context.scope.visible()].filter((s) => s.kind === "variable" || s.kind === "local");
-      r.report(
-        unknownName(
-          target.span,
-          target.text,
-          suggest(
-            target.text,
-            assignable.map((s) => s.name),
-          ),
-        ),
-      );
+      const candidates = assignable.map(({ name }) => name);
+      r.report(unknownName(target.span, target.text, suggest(target.text, candidates)));
     } else {
       r.report(assignedFromOutside(target.span, owner, target.text, false));
     }
@@ -177,10 +169,8 @@ function resolveChannel(r: NameResolver, context: NameContext, channel: ast.Expr
     if (use === "receive") r.read.add(symbol);
     return;
   }
-  const channels = [...r.globals.values()].filter((s) => s.kind === "channel").map((s) => s.name);
-  const text = shortText(root) === undefined ? "this" : `\`${shortText(root)}\``;
-  const similar = root.kind === "name" && symbol === undefined ? suggest(root.text, channels) : undefined;
-  r.report(notAChannel(root.span, text, symbol, similar));
+  const similar = root.kind === "name" && symbol === undefined ? suggest(root.text, r.namesOf("channel")) : undefined;
+  r.report(notAChannel(root.span, quoted(root), symbol, similar));
 }
 
 /** Resolves `Crash(s)` as a statement. The parser takes only names that are declared with statements. */

@@ -56,11 +56,10 @@ function resolveTypeName(r: NameResolver, context: NameContext, name: ast.Name):
   } else if (symbol !== undefined) {
     r.report(notAType(name, symbol));
   } else {
-    const types = [...r.globals.values()].filter((s) => s.kind === "type").map((s) => s.name);
-    const alone = r.spec.declarations.some(
+    const isAlone = r.spec.declarations.some(
       (each) => each.kind === "type" && each.definition.kind === "namedType" && each.definition.name === name,
     );
-    r.report(unknownType(name, foreignType(name.text) ?? suggest(name.text, types), alone));
+    r.report(unknownType(name, foreignType(name.text) ?? suggest(name.text, r.namesOf("type")), isAlone));
   }
 }
 

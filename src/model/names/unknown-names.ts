@@ -14,31 +14,18 @@ export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast
     }
   }
   const candidates = [...context.scope.visible()].filter((symbol) => isValue(symbol)).map((symbol) => symbol.name);
-  r.report(
-    unknownName(
-      e.span,
-      e.text,
-      foreignValue(e.text) ?? suggest(e.text, [...candidates, "true", "false", "none"]),
-      adviceForEnded(r, context, e.text) ?? adviceForValue(e.text),
-    ),
-  );
+  const suggestion = foreignValue(e.text) ?? suggest(e.text, [...candidates, "true", "false", "none"]);
+  r.report(unknownName(e.span, e.text, suggestion, outOfScopeHint(r, context, e.text) ?? valueHint(e.text)));
 }
 
 export function reportUnknownFunction(r: NameResolver, context: NameContext, e: ast.ExprNode<"call">): void {
   const candidates = [...context.scope.visible()].filter((symbol) => isFunction(symbol)).map((symbol) => symbol.name);
-  const foreign = foreignFunction(e.callee.text);
-  r.report(
-    unknownName(
-      e.callee.span,
-      e.callee.text,
-      foreign ?? suggest(e.callee.text, candidates),
-      adviceForFunction(e.callee.text),
-    ),
-  );
+  const { span, text } = e.callee;
+  r.report(unknownName(span, text, foreignFunction(text) ?? suggest(text, candidates), functionHint(text)));
 }
 
 /** Returns what to write for a function of other languages that has no name here. */
-function adviceForFunction(name: string): string | undefined {
+function functionHint(name: string): string | undefined {
   if (/^(subseq|slice|take|drop)$/i.test(name)) return SLICE_HINT;
   return /^abs$/i.test(name) ? "for the distance of two numbers, write `max(a - b, b - a)`" : undefined;
 }
@@ -69,7 +56,7 @@ function isFunction(symbol: AnySymbol): boolean {
 }
 
 /** Returns what to do if an earlier block of the same process binds the name. */
-function adviceForEnded(r: NameResolver, context: NameContext, name: string): string | undefined {
+function outOfScopeHint(r: NameResolver, context: NameContext, name: string): string | undefined {
   const { start, end } = context.process?.declaration.span ?? { start: 0, end: 0 };
   for (const symbol of r.boundBefore.keys()) {
     if (symbol.kind !== "binding" || symbol.name !== name) continue;
@@ -81,7 +68,7 @@ function adviceForEnded(r: NameResolver, context: NameContext, name: string): st
 }
 
 /** Returns what to write for a name of other languages. */
-function adviceForValue(name: string): string | undefined {
+function valueHint(name: string): string | undefined {
   if (/^(null|nil|undefined)$/i.test(name)) return "for a missing value, write `none`, and declare the type as `T?`";
   if (["Nat", "Int"].includes(name)) return "a set of numbers must be finite: write a range, such as `0..9`";
   return ["self", "pid", "_pid", "this"].includes(name)
@@ -95,7 +82,7 @@ function foreignValue(name: string): string | undefined {
 }
 
 function foreignFunction(name: string): string | undefined {
-  const ours: Readonly<Record<string, string>> = {
+  const equivalents: Readonly<Record<string, string>> = {
     Cardinality: "size",
     card: "size",
     count: "size",
@@ -112,5 +99,5 @@ function foreignFunction(name: string): string | undefined {
     keys: "domain",
     values: "range",
   };
-  return Object.hasOwn(ours, name) ? ours[name] : undefined;
+  return Object.hasOwn(equivalents, name) ? equivalents[name] : undefined;
 }

@@ -11,7 +11,7 @@ import type { NameResolver } from "./scope.js";
  * variants.
  */
 export function findUnusedNames(r: NameResolver): readonly Diagnostic[] {
-  const variants = [...r.globals.values()].filter((s) => s.kind === "variant").map((s) => s.name);
+  const variants = r.namesOf("variant");
   return [
     ...r.spec.declarations.flatMap((d) => unreadState(r, d)),
     ...r.spec.declarations.flatMap((d) => unusedNames(r, d, variants)),

@@ -13,7 +13,7 @@ type SharedVariables = ReadonlyMap<string, Span>;
 
 interface AtomicityAnalysis {
   readonly label: string;
-  readonly places: SharedVariables;
+  readonly variables: SharedVariables;
 }
 
 /**
@@ -22,24 +22,24 @@ interface AtomicityAnalysis {
  * name among its keys counts as several. The process's own locals are not shared.
  */
 export function findNonAtomicSteps(resolved: ResolvedSpec): readonly Diagnostic[] {
-  return [...resolved.processes.values()].flatMap((process) => stepsOf(resolved, process));
+  return [...resolved.processes.values()].flatMap((process) => checkProcess(resolved, process));
 }
 
-function stepsOf(resolved: ResolvedSpec, process: ProcessSymbol): readonly Diagnostic[] {
+function checkProcess(resolved: ResolvedSpec, process: ProcessSymbol): readonly Diagnostic[] {
   const reader = new SharedAccessReader(resolved.symbolOf, process);
   const worst = new Map<string, SharedVariables>();
   followSteps<AtomicityAnalysis>(process.declaration, {
-    start: (label) => ({ label, places: new Map() }),
-    pass: ({ label, places }, _, parts) => ({ label, places: reader.touched(parts, places) }),
+    start: (label) => ({ label, variables: new Map() }),
+    transfer: ({ label, variables }, _, parts) => ({ label, variables: reader.withAccessesOf(parts, variables) }),
     enter: (use) => reader.enter(use),
-    arrive: ({ label, places }) => {
-      if (places.size > (worst.get(label)?.size ?? 1)) worst.set(label, places);
+    arrive: ({ label, variables }) => {
+      if (variables.size > (worst.get(label)?.size ?? 1)) worst.set(label, variables);
     },
-    key: ({ label, places }) => `${label}: ${[...places.keys()].toSorted().join("; ")}`,
+    key: ({ label, variables }) => `${label}: ${[...variables.keys()].toSorted().join("; ")}`,
   });
   return process.labels.flatMap((label) => {
-    const places = worst.get(label.text);
-    return places === undefined ? [] : [stepNotAtomic(label, [...places.keys()], [...places.values()])];
+    const variables = worst.get(label.text);
+    return variables === undefined ? [] : [stepNotAtomic(label, [...variables.keys()], [...variables.values()])];
   });
 }
 
@@ -86,36 +86,36 @@ class SharedAccessReader {
     return symbol && this.#arguments.get(symbol);
   }
 
-  touched(parts: readonly ast.Expr[], before: SharedVariables): SharedVariables {
-    const places = new Map(before);
-    for (const part of parts) this.#collect(part, places);
-    return places;
+  withAccessesOf(parts: readonly ast.Expr[], before: SharedVariables): SharedVariables {
+    const variables = new Map(before);
+    for (const part of parts) this.#collect(part, variables);
+    return variables;
   }
 
-  #collect(e: ast.Expr, places: Map<string, Span>): void {
+  #collect(e: ast.Expr, variables: Map<string, Span>): void {
     const add = (text: string) => {
-      if (!places.has(text)) places.set(text, e.span);
+      if (!variables.has(text)) variables.set(text, e.span);
     };
     const root = rootOf(e);
     if (root !== undefined && this.#isShared(root)) {
       const text = boundText(this.#inCaller(e));
       add(text);
       for (const key of keysOf(e)) {
-        this.#collect(key, places);
+        this.#collect(key, variables);
         if (this.#isBoundInExpression(key)) add(`${text} for other ${boundText(key)}`);
       }
       return;
     }
     for (const use of this.#uses.directUses(e)) {
       const { subject } = use;
-      if (subject.kind === "local" && !subject.own && !this.#isSelf(e)) add(boundText(e));
-      if (subject.kind === "place" && !this.#isSelf(e)) add(`where ${subject.process.name} is`);
+      if (subject.kind === "local" && !subject.isOwn && !this.#isSelf(e)) add(boundText(e));
+      if (subject.kind === "label" && !this.#isSelf(e)) add(`where ${subject.process.name} is`);
       if (use.via !== undefined && (subject.kind === "variable" || subject.kind === "channel"))
         add(subject.symbol.name);
     }
     for (const name of patternsOf(e).flatMap(namesIn))
       if (e.kind !== "let" && e.kind !== "match") this.#binders.add(name);
-    for (const part of subexpressions(e)) this.#collect(part, places);
+    for (const part of subexpressions(e)) this.#collect(part, variables);
   }
 
   #isShared(root: ast.ExprNode<"name">): boolean {

@@ -10,7 +10,7 @@ export interface FlowAnalysis<S> {
   /**
    * Returns the state after a statement whose expressions `parts` are evaluated. Nested blocks are followed separately.
    */
-  readonly pass: (state: S, statement: ast.Statement, parts: readonly ast.Expr[]) => S;
+  readonly transfer: (state: S, statement: ast.Statement, parts: readonly ast.Expr[]) => S;
   /** Returns the body of a macro, which is followed before the next use is entered. */
   readonly enter?: (use: Extract<ast.Statement, { kind: "macro" }>) => ast.Block | undefined;
   /** Called at the end of the step, when it reaches `label`. */
@@ -26,13 +26,13 @@ type States<S> = ReadonlyMap<string, S>;
  * true or false. Of more than a hundred different states at one point, the rest is dropped.
  */
 export function followSteps<S>(process: ast.ProcessDeclaration, analysis: FlowAnalysis<S>): void {
-  const follower = new Follower(analysis);
-  follower.arrive(follower.block(process.body, new Map()), "done");
+  const solver = new FlowSolver(analysis);
+  solver.arrive(solver.followBlock(process.body, new Map()), "done");
 }
 
 const MAX_STATES = 100;
 
-class Follower<S> {
+class FlowSolver<S> {
   constructor(readonly analysis: FlowAnalysis<S>) {}
 
   arrive(from: States<S>, label: string): void {
@@ -40,80 +40,84 @@ class Follower<S> {
   }
 
   /** `from`: the states at the start of the block. Returns those at its end. */
-  block(block: ast.Block, from: States<S>): States<S> {
+  followBlock(block: ast.Block, from: States<S>): States<S> {
     let here = from;
     block.statements.forEach((statement, index) => {
-      here = this.statement(statement, here, block.statements[index - 1]);
+      here = this.followStatement(statement, here, block.statements[index - 1]);
     });
     return here;
   }
 
-  statement(s: ast.Statement, from: States<S>, before: ast.Statement | undefined): States<S> {
+  followStatement(s: ast.Statement, from: States<S>, before: ast.Statement | undefined): States<S> {
     switch (s.kind) {
       case "label":
         this.arrive(from, s.name.text);
         return this.collect([this.analysis.start(s.name.text)]);
       case "goto":
-        this.arrive(this.pass(from, s, []), s.label.text);
+        this.arrive(this.transfer(from, s, []), s.label.text);
         return new Map();
       case "if": {
         let here = from;
         const ends = s.branches.map((branch) => {
-          here = this.pass(here, s, [branch.condition]);
-          return this.block(branch.body, here);
+          here = this.transfer(here, s, [branch.condition]);
+          return this.followBlock(branch.body, here);
         });
-        return this.union([...ends, s.else === undefined ? here : this.block(s.else, here)]);
+        return this.union([...ends, s.else === undefined ? here : this.followBlock(s.else, here)]);
       }
       case "either": {
-        const here = this.pass(from, s, []);
-        return this.union(s.branches.map((branch) => this.block(branch, here)));
+        const here = this.transfer(from, s, []);
+        return this.union(s.branches.map((branch) => this.followBlock(branch, here)));
       }
       case "match": {
-        const here = this.pass(from, s, [s.subject]);
-        return this.union(s.arms.map((arm) => this.block(arm.body, here)));
+        const here = this.transfer(from, s, [s.subject]);
+        return this.union(s.arms.map((arm) => this.followBlock(arm.body, here)));
       }
       case "pick":
       case "for": {
-        const here = this.pass(from, s, s.binders.flatMap(binderExpressions));
-        const end = this.block(s.body, here);
+        const here = this.transfer(from, s, s.binders.flatMap(binderExpressions));
+        const end = this.followBlock(s.body, here);
         return s.kind === "pick" ? end : this.union([here, end]);
       }
       case "while":
-        return this.loop(s, from, before);
+        return this.followLoop(s, from, before);
       case "assign":
-        return this.pass(from, s, [s.target, s.value]);
+        return this.transfer(from, s, [s.target, s.value]);
       case "when":
       case "assert":
-        return this.pass(from, s, [s.condition]);
+        return this.transfer(from, s, [s.condition]);
       case "let":
-        return this.pass(from, s, [s.value]);
+        return this.transfer(from, s, [s.value]);
       case "send":
-        return this.pass(from, s, [s.message, s.channel]);
+        return this.transfer(from, s, [s.message, s.channel]);
       case "receive":
-        return this.pass(from, s, [s.channel, ...comparedIn(s.pattern)]);
+        return this.transfer(from, s, [s.channel, ...comparedIn(s.pattern)]);
       case "macro": {
-        const here = this.pass(from, s, s.arguments);
+        const here = this.transfer(from, s, s.arguments);
         const body = this.analysis.enter?.(s);
-        return body === undefined ? here : this.block(body, here);
+        return body === undefined ? here : this.followBlock(body, here);
       }
       case "skip":
-        return this.pass(from, s, []);
+        return this.transfer(from, s, []);
     }
   }
 
-  loop(s: Extract<ast.Statement, { kind: "while" }>, from: States<S>, before: ast.Statement | undefined): States<S> {
-    const tested = this.pass(from, s, [s.condition]);
-    const afterBody = this.block(s.body, tested);
+  followLoop(
+    s: Extract<ast.Statement, { kind: "while" }>,
+    from: States<S>,
+    before: ast.Statement | undefined,
+  ): States<S> {
+    const tested = this.transfer(from, s, [s.condition]);
+    const afterBody = this.followBlock(s.body, tested);
     if (before?.kind === "label") {
       this.arrive(afterBody, before.name.text);
       return tested;
     }
-    const repeated = this.union([tested, this.pass(afterBody, s, [s.condition])]);
-    return this.union([repeated, this.pass(this.block(s.body, repeated), s, [s.condition])]);
+    const repeated = this.union([tested, this.transfer(afterBody, s, [s.condition])]);
+    return this.union([repeated, this.transfer(this.followBlock(s.body, repeated), s, [s.condition])]);
   }
 
-  pass(from: States<S>, s: ast.Statement, parts: readonly ast.Expr[]): States<S> {
-    return this.collect([...from.values()].map((state) => this.analysis.pass(state, s, parts)));
+  transfer(from: States<S>, s: ast.Statement, parts: readonly ast.Expr[]): States<S> {
+    return this.collect([...from.values()].map((state) => this.analysis.transfer(state, s, parts)));
   }
 
   union(all: readonly States<S>[]): States<S> {
@@ -140,35 +144,35 @@ export function controlFlowOf(process: ast.ProcessDeclaration): ControlFlow {
   const statements = new Map<string, Set<ast.Statement>>();
   followSteps<string>(process, {
     start: (label) => label,
-    pass: (label, statement) => {
-      entry(statements, label).add(statement);
+    transfer: (label, statement) => {
+      entryOf(statements, label).add(statement);
       return label;
     },
-    arrive: (label, end) => entry(next, label).add(end),
+    arrive: (label, end) => entryOf(next, label).add(end),
     key: (label) => label,
   });
   return { next, statements };
 }
 
-function entry<T>(map: Map<string, Set<T>>, key: string): Set<T> {
+function entryOf<T>(map: Map<string, Set<T>>, key: string): Set<T> {
   const found = map.get(key) ?? new Set<T>();
   map.set(key, found);
   return found;
 }
 
-export function reachableLabels(reach: ControlFlow, first: string): ReadonlySet<string> {
+export function reachableLabels(flow: ControlFlow, first: string): ReadonlySet<string> {
   const found = new Set([first]);
   // Iteration over a set includes the elements added meanwhile.
-  for (const label of found) for (const next of reach.next.get(label) ?? []) found.add(next);
+  for (const label of found) for (const next of flow.next.get(label) ?? []) found.add(next);
   return found;
 }
 
 export function findUnreachable(process: ast.ProcessDeclaration): readonly Diagnostic[] {
   const first = process.body.statements[0];
   if (first?.kind !== "label") return [];
-  const reach = controlFlowOf(process);
-  const labels = reachableLabels(reach, first.name.text);
-  const reached = new Set([...labels].flatMap((label) => [...(reach.statements.get(label) ?? [])]));
+  const flow = controlFlowOf(process);
+  const labels = reachableLabels(flow, first.name.text);
+  const reached = new Set([...labels].flatMap((label) => [...(flow.statements.get(label) ?? [])]));
   const isReached = (s: ast.Statement) => (s.kind === "label" ? labels.has(s.name.text) : reached.has(s));
   const found: Diagnostic[] = [];
   eachStatement(process.body, (statement) => {

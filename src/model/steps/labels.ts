@@ -23,7 +23,7 @@ export interface Paths {
 }
 
 const STRAIGHT: Paths = { hasUnlabelled: true, label: undefined };
-const NOWHERE: Paths = { hasUnlabelled: false, label: undefined };
+const NO_PATH: Paths = { hasUnlabelled: false, label: undefined };
 
 export function pathsThrough(block: ast.Block): Paths {
   return block.statements.reduce((before, statement) => followedBy(before, statement), STRAIGHT);
@@ -44,7 +44,7 @@ export function pathsOf(statement: ast.Statement): Paths {
     case "label":
       return { hasUnlabelled: false, label: statement.name };
     case "goto":
-      return NOWHERE;
+      return NO_PATH;
     case "if": {
       const branches = statement.branches.map((branch) => pathsThrough(branch.body));
       return anyOf([...branches, statement.else === undefined ? STRAIGHT : pathsThrough(statement.else)]);
@@ -64,7 +64,10 @@ export function pathsOf(statement: ast.Statement): Paths {
 }
 
 function anyOf(paths: readonly Paths[]): Paths {
-  return { hasUnlabelled: paths.some((w) => w.hasUnlabelled), label: paths.find((w) => w.label !== undefined)?.label };
+  return {
+    hasUnlabelled: paths.some((path) => path.hasUnlabelled),
+    label: paths.find((path) => path.label !== undefined)?.label,
+  };
 }
 
 /** Checks that a process starts at a label, and that labels and loops are where a step can end. */
@@ -116,9 +119,9 @@ function unlabelledPath(block: ast.Block): Span | undefined {
   if (statement?.kind === "if" && statement.else === undefined) {
     return statement.branches[0]?.condition.span;
   }
-  const past =
+  const unlabelled =
     statement === undefined ? undefined : blocksOf(statement).find((inner) => pathsThrough(inner).hasUnlabelled);
-  return past?.span ?? statement?.span;
+  return unlabelled?.span ?? statement?.span;
 }
 
 function hasLabel(statement: ast.Statement): boolean {

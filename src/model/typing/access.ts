@@ -24,13 +24,13 @@ import { ERROR_TYPE, INT, seqOf } from "./unify.js";
 export function inferIndex(t: Inference, e: ast.ExprNode<"index">): Type {
   const target = infer(t, e.target);
   if (rangeIn(e.keys) === undefined) return elementAt(t, e.target, target, e.keys, e.span);
-  const present = t.types.nonOptional(target);
-  if (present.kind === "seq") {
+  const unwrapped = t.types.nonOptional(target);
+  if (unwrapped.kind === "seq") {
     for (const key of e.keys) infer(t, key);
-    return seqOf(present.of);
+    return seqOf(unwrapped.of);
   }
-  if (present.kind !== "unknown" || present === ERROR_TYPE) return elementAt(t, e.target, target, e.keys, e.span);
-  return inferIndexLater(t, e.target, present, e.keys, e.span, seqOf);
+  if (unwrapped.kind !== "unknown" || unwrapped === ERROR_TYPE) return elementAt(t, e.target, target, e.keys, e.span);
+  return inferIndexLater(t, e.target, unwrapped, e.keys, e.span, seqOf);
 }
 
 /** Reports an assignment to something that cannot be assigned: `s[a..b]`, or a field of a variant. */
@@ -50,24 +50,24 @@ function elementAt(
   keys: readonly ast.Expr[],
   span: ast.Node["span"],
 ): Type {
-  const present = t.types.nonOptional(type);
-  if (present.kind === "function") {
-    checkKeys(t, target, keys, present, span);
-    return present.value;
+  const unwrapped = t.types.nonOptional(type);
+  if (unwrapped.kind === "function") {
+    checkKeys(t, target, keys, unwrapped, span);
+    return unwrapped.value;
   }
   const [first, second] = keys;
-  if (present.kind === "seq" && first !== undefined && second === undefined) {
+  if (unwrapped.kind === "seq" && first !== undefined && second === undefined) {
     check(t, first, INT, `a position in ${quoted(target)} is an int`);
-    return present.of;
+    return unwrapped.of;
   }
-  return inferIndexLater(t, target, present, keys, span, (of) => of);
+  return inferIndexLater(t, target, unwrapped, keys, span, (of) => of);
 }
 
 /** Infers `m[k]` when the type of m is known. `read` makes the type of the value from that of a sequence's elements. */
 function inferIndexLater(
   t: Inference,
   target: ast.Expr,
-  present: Type,
+  unwrapped: Type,
   keys: readonly ast.Expr[],
   span: ast.Node["span"],
   read: (of: Type) => Type,
@@ -75,7 +75,7 @@ function inferIndexLater(
   const given = keys.map((key) => infer(t, key));
   const result = t.fresh();
   t.whenKnown(
-    present,
+    unwrapped,
     (resolved) => {
       if (resolved.kind === "function") unifyKey(t, resolved, given, result, span);
       else if (resolved.kind === "seq" && given.length === 1) t.types.unify(result, read(resolved.of));
@@ -132,18 +132,18 @@ function checkKeys(
   } else if (expected.kind === "tuple" && expected.items.length === keys.length) {
     keys.forEach((each, i) => {
       const item = expected.items[i] ?? key;
-      check(t, each, item, `${ordinal(i)} part of a key of ${quoted(target)} is ${t.describe.value(item)}`);
+      check(t, each, item, `${ordinalText(i)} part of a key of ${quoted(target)} is ${t.describe.value(item)}`);
     });
   } else {
     const given = keys.map((each) => infer(t, each));
     if (!t.types.unify(keyOf(given, t), key)) {
-      const nested = t.types.nonOptional(value).kind === "function";
-      t.report(keyCount(span, target, t.describe.value(key), keys.length, nested));
+      const isNested = t.types.nonOptional(value).kind === "function";
+      t.report(keyCount(span, target, t.describe.value(key), keys.length, isNested));
     }
   }
 }
 
-function ordinal(index: number): string {
+function ordinalText(index: number): string {
   return ["the first", "the second", "the third"][index] ?? `the ${index + 1}th`;
 }
 
@@ -192,12 +192,12 @@ export function inferWith(t: Inference, e: ast.ExprNode<"with">, hint: Type | un
   const target = infer(t, e.target, hint);
   for (const update of e.updates) {
     if (update.kind === "index") {
-      const place = elementAt(t, e.target, target, update.keys, update.span);
-      check(t, update.value, place, `${quoted(e.target)} needs ${t.describe.value(place)} there`);
+      const element = elementAt(t, e.target, target, update.keys, update.span);
+      check(t, update.value, element, `${quoted(e.target)} needs ${t.describe.value(element)} there`);
     } else {
-      const present = t.types.nonOptional(target);
-      const field = present.kind === "unknown" ? undefined : fieldOf(t, update.name, e.target, present);
-      if (present.kind === "unknown") {
+      const unwrapped = t.types.nonOptional(target);
+      const field = unwrapped.kind === "unknown" ? undefined : fieldOf(t, update.name, e.target, unwrapped);
+      if (unwrapped.kind === "unknown") {
         t.report(undeterminedType(e.target, quoted(e.target), "declare its type: a record `{f: T}`"));
       }
       if (field === undefined) infer(t, update.value);

@@ -40,7 +40,7 @@ export function inferBuiltin(t: Inference, e: ast.ExprNode<"call">, name: string
       return inferAppend(t, first, second, hint);
     case "range":
     case "domain":
-      return inferPart(t, name, first);
+      return inferRangeOrDomain(t, name, first);
     case "powerset":
       return setOf(setOf(inferElements(t, first, "`powerset` needs a set")));
     default:
@@ -140,7 +140,7 @@ function inferAppend(t: Inference, first: ast.Expr, second: ast.Expr | undefined
 }
 
 /** `range(m)`, `domain(m)` of a function or a sequence. */
-function inferPart(t: Inference, name: "range" | "domain", e: ast.Expr): Type {
+function inferRangeOrDomain(t: Inference, name: "range" | "domain", e: ast.Expr): Type {
   const type = infer(t, e);
   const of = t.fresh();
   t.whenKnown(

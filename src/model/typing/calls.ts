@@ -32,8 +32,8 @@ function instantiate(t: Inference, use: ast.Node, signature: Signature): Omit<Si
   if (signature.parametric.length === 0) return signature;
   const chosen = new Map<TypeVariable, Type>(signature.parametric.map((variable) => [variable, t.fresh()]));
   t.instantiation.set(use, chosen);
-  const put = (type: Type): Type => t.types.substitute(type, (variable) => byNumber(chosen, variable));
-  return { parameters: signature.parameters.map(put), result: put(signature.result) };
+  const substitute = (type: Type): Type => t.types.substitute(type, (variable) => byNumber(chosen, variable));
+  return { parameters: signature.parameters.map(substitute), result: substitute(signature.result) };
 }
 
 function byNumber(chosen: ReadonlyMap<TypeVariable, Type>, variable: TypeVariable): Type {

@@ -106,8 +106,8 @@ function functionOver(
   }
   const body = check(t, e.body, expected.value, `the values of this function are ${t.describe.text(expected.value)}`);
   const value = unbounded(t.types.prune(body));
-  const partial = t.types.prune(expected.value).kind === "option";
-  return { kind: "function", key: expected.key, value: partial ? optional(value) : value };
+  const isPartial = t.types.prune(expected.value).kind === "option";
+  return { kind: "function", key: expected.key, value: isPartial ? optional(value) : value };
 }
 
 function functionOfKeys(t: Inference, e: ast.ExprNode<"function">, key: Type): Type {
@@ -119,11 +119,15 @@ function functionOfKeys(t: Inference, e: ast.ExprNode<"function">, key: Type): T
       t.report(notFinite(e.span, "the key of a function", `\`${t.describe.text(key)}\``, reason, hint));
     }
   });
-  return { kind: "function", key, value: e.binders.every((binder) => coversType(t, binder)) ? value : optional(value) };
+  return {
+    kind: "function",
+    key,
+    value: e.binders.every((binder) => isExhaustiveBinder(t, binder)) ? value : optional(value),
+  };
 }
 
 /** True if a binder evidently takes every value of a type. */
-function coversType(t: Inference, { patterns, set, condition }: ast.Binder): boolean {
+function isExhaustiveBinder(t: Inference, { patterns, set, condition }: ast.Binder): boolean {
   if (condition !== undefined || !isWholeType(t, set)) return false;
   return patterns.every((pattern) => missingCases(t, [pattern], t.patternType.get(pattern) ?? ERROR_TYPE).length === 0);
 }
@@ -168,15 +172,15 @@ const FOLD_EXTENT_HINT = "a `fold` extends as far to the right as possible: put 
  */
 function intendedBody(t: Inference, e: ast.ExprNode<"fold">, type: Type): ast.Expr | undefined {
   const own = new Set([e.accumulator, ...namesIn(e.pattern)].map((node) => t.symbol(node)));
-  const usesOwn = (part: ast.Expr): boolean => {
-    let found = false;
+  const hasOwnName = (part: ast.Expr): boolean => {
+    let isFound = false;
     eachExpression(part, (each) => {
       const symbol = each.kind === "name" ? t.symbol(each) : undefined;
-      if (symbol !== undefined && own.has(symbol)) found = true;
+      if (symbol !== undefined && own.has(symbol)) isFound = true;
     });
-    return found;
+    return isFound;
   };
-  for (let rest = e.body; rest.kind === "binary" && LOOSE_OPERATORS.has(rest.operator) && !usesOwn(rest.right); ) {
+  for (let rest = e.body; rest.kind === "binary" && LOOSE_OPERATORS.has(rest.operator) && !hasOwnName(rest.right); ) {
     rest = rest.left;
     const left = t.typeOf.get(rest);
     if (left !== undefined && t.types.join(type, left) !== undefined) return rest;
@@ -196,15 +200,15 @@ export function inferFold(t: Inference, e: ast.ExprNode<"fold">, hint: Type | un
   const accumulator = t.symbol(e.accumulator);
   let type = infer(t, e.initial, hint);
   for (;;) {
-    const [reported, waiting, final] = [t.diagnostics.length, t.deferred.length, t.finalChecks.length];
+    const [reported, deferred, final] = [t.diagnostics.length, t.deferred.length, t.finalChecks.length];
     if (accumulator?.kind === "binding") t.bindingType.set(accumulator, type);
     const body = infer(t, e.body, type);
     const joined = t.types.join(type, body);
     if (joined === undefined) {
       if (t.diagnostics.length > reported) {
         const first = t.diagnostics[reported];
-        const meant = first?.hint === undefined ? intendedBody(t, e, type) : undefined;
-        if (first !== undefined && meant !== undefined && first.span?.end === meant.span.end) {
+        const intended = first?.hint === undefined ? intendedBody(t, e, type) : undefined;
+        if (first !== undefined && intended !== undefined && first.span?.end === intended.span.end) {
           t.diagnostics[reported] = { ...first, hint: FOLD_EXTENT_HINT };
         }
         return ERROR_TYPE;
@@ -221,10 +225,10 @@ export function inferFold(t: Inference, e: ast.ExprNode<"fold">, hint: Type | un
       );
       return type;
     }
-    if (t.types.same(joined, type)) return joined;
+    if (t.types.isSame(joined, type)) return joined;
     // With a wider accumulator, the body may be wider too. The diagnostics for the narrow one do not count.
     t.diagnostics.length = reported;
-    t.deferred.length = Math.min(t.deferred.length, waiting);
+    t.deferred.length = Math.min(t.deferred.length, deferred);
     t.finalChecks.length = final;
     type = joined;
   }

@@ -161,9 +161,9 @@ export function signatureOf(t: Inference, symbol: DefinitionSymbol | MacroSymbol
   const cached = t.signature.get(symbol);
   if (cached !== undefined || t.inProgress.has(symbol)) return cached;
   t.inProgress.add(symbol);
-  const outerWaiting = t.deferred;
+  const outerDeferred = t.deferred;
   t.deferred = [];
-  const mark = t.types.mark;
+  const firstId = t.types.nextId;
   const { declaration: d } = symbol;
   const parameters = d.parameters.map((parameter) => {
     const type = parameter.type === undefined ? t.fresh() : writtenType(t, parameter.type);
@@ -173,8 +173,8 @@ export function signatureOf(t: Inference, symbol: DefinitionSymbol | MacroSymbol
   });
   const result = inferBody(t, d);
   t.runDeferred();
-  t.deferred = outerWaiting;
-  const signature = generalise(t, parameters, result, mark);
+  t.deferred = outerDeferred;
+  const signature = generalise(t, parameters, result, firstId);
   t.signature.set(symbol, signature);
   return signature;
 }
@@ -190,10 +190,10 @@ function inferBody(t: Inference, d: ast.DefDeclaration | ast.MacroDeclaration): 
 }
 
 /** Makes the remaining type variables of a definition its type parameters. */
-function generalise(t: Inference, parameters: readonly Type[], result: Type, mark: number): Signature {
+function generalise(t: Inference, parameters: readonly Type[], result: Type, firstId: number): Signature {
   const parametric: TypeVariable[] = [];
   const add = (unknown: TypeVariable): void => {
-    if (unknown.id < mark || t.generic.has(unknown.id)) return;
+    if (unknown.id < firstId || t.generic.has(unknown.id)) return;
     t.generic.add(unknown.id);
     parametric.push(unknown);
   };

@@ -28,7 +28,7 @@ export class TypeDescriber {
       case "tuple":
         return `(${t.items.map((item) => this.text(item)).join(", ")})`;
       case "option":
-        return `${this.#beforeMark(t.of)}?`;
+        return `${this.#optionOperand(t.of)}?`;
       case "set":
         return `set of ${this.#operand(t.of)}`;
       case "seq":
@@ -40,7 +40,7 @@ export class TypeDescriber {
     }
   }
 
-  #beforeMark(type: Type): string {
+  #optionOperand(type: Type): string {
     const t = this.types.prune(type);
     return t.kind === "range" && !this.aliases.has(t) ? `(${this.text(t)})` : this.#operand(t);
   }

@@ -32,13 +32,13 @@ export function checkExhaustive(t: Inference, match: MatchNode, subject: Type): 
   t.finalChecks.push(() => {
     if (t.types.nonOptional(subject) === ERROR_TYPE) return;
     const patterns = match.arms.map((arm) => arm.pattern);
-    const wild: Row[] = [];
+    const wildcards: Row[] = [];
     const groups = new Map<string, Row[]>();
     patterns.forEach((pattern, i) => {
-      const isAny = isWild(t, pattern);
-      const group = isAny ? wild : groupOf(pattern, groups);
+      const isAny = isWildcard(t, pattern);
+      const group = isAny ? wildcards : groupOf(pattern, groups);
       // Patterns of other constructors match other values.
-      const earlier = isAny ? patterns.slice(0, i).map((each) => [each]) : [...wild, ...group];
+      const earlier = isAny ? patterns.slice(0, i).map((each) => [each]) : [...wildcards, ...group];
       group.push([pattern]);
       if (earlier.length > 0 && !isUseful(t, earlier, [pattern], [subject])) t.report(armNeverTaken(pattern.span));
     });
@@ -50,7 +50,7 @@ export function checkExhaustive(t: Inference, match: MatchNode, subject: Type): 
 
 /** Returns values that no pattern matches, in the form of patterns; at most one for each constructor. */
 export function missingCases(t: Inference, patterns: readonly ast.Pattern[], type: Type): readonly string[] {
-  return uncovered(
+  return findUncovered(
     t,
     patterns.map((pattern) => [pattern]),
     [type],
@@ -58,24 +58,24 @@ export function missingCases(t: Inference, patterns: readonly ast.Pattern[], typ
 }
 
 /** Returns rows of values that no row of patterns matches. They differ in their first column. */
-function uncovered(t: Inference, rows: readonly Row[], types: readonly Type[]): readonly (readonly string[])[] {
+function findUncovered(t: Inference, rows: readonly Row[], types: readonly Type[]): readonly (readonly string[])[] {
   const [first, ...others] = types;
   if (first === undefined) return rows.length === 0 ? [[]] : [];
   const constructors = constructorsOf(t, first, rows);
-  const used = rows.some((row) => !isWild(t, row[0]));
-  if (constructors === undefined || !used) {
-    const rest = uncovered(t, withoutFirst(t, rows), others)[0];
+  const hasConstructor = rows.some((row) => !isWildcard(t, row[0]));
+  if (constructors === undefined || !hasConstructor) {
+    const rest = findUncovered(t, withoutFirst(t, rows), others)[0];
     return rest === undefined ? [] : [["_", ...rest]];
   }
   const groups = new Map(constructors.map(({ name }): [string, Row[]] => [name, []]));
   for (const row of rows) {
     const [pattern] = row;
-    const groupsOfRow = pattern === undefined || isWild(t, pattern) ? groups.values() : [groupOf(pattern, groups)];
+    const groupsOfRow = pattern === undefined || isWildcard(t, pattern) ? groups.values() : [groupOf(pattern, groups)];
     for (const group of groupsOfRow) group.push(row);
   }
   return constructors.flatMap((shape) => {
     const { name, parts, write } = shape;
-    const below = uncovered(t, specialise(t, groups.get(name) ?? [], shape), [...parts, ...others])[0];
+    const below = findUncovered(t, specialise(t, groups.get(name) ?? [], shape), [...parts, ...others])[0];
     return below === undefined ? [] : [[write(below.slice(0, parts.length)), ...below.slice(parts.length)]];
   });
 }
@@ -93,9 +93,9 @@ function isUseful(t: Inference, rows: readonly Row[], row: Row, types: readonly 
   const [first, ...others] = types;
   if (first === undefined) return rows.length === 0;
   const constructors = constructorsOf(t, first, [...rows, row]) ?? integersIn(t, [...rows, row]);
-  const chosen = isWild(t, row[0]) ? constructors : constructors.filter((c) => matches(row[0], c));
-  const split = rows.some((other) => !isWild(t, other[0])) || !isWild(t, row[0]);
-  if (!split) return isUseful(t, withoutFirst(t, rows), row.slice(1), others);
+  const chosen = isWildcard(t, row[0]) ? constructors : constructors.filter((c) => isOfConstructor(row[0], c));
+  const isSplit = rows.some((other) => !isWildcard(t, other[0])) || !isWildcard(t, row[0]);
+  if (!isSplit) return isUseful(t, withoutFirst(t, rows), row.slice(1), others);
   return chosen.some((c) => {
     const narrowed = specialise(t, [row], c)[0];
     return narrowed !== undefined && isUseful(t, specialise(t, rows, c), narrowed, [...c.parts, ...others]);
@@ -104,21 +104,21 @@ function isUseful(t: Inference, rows: readonly Row[], row: Row, types: readonly 
 
 /** Returns the rows that begin with a wildcard, without it. They match values whose constructor occurs in no row. */
 function withoutFirst(t: Inference, rows: readonly Row[]): readonly Row[] {
-  return rows.filter((row) => isWild(t, row[0])).map((row) => row.slice(1));
+  return rows.filter((row) => isWildcard(t, row[0])).map((row) => row.slice(1));
 }
 
 function specialise(t: Inference, rows: readonly Row[], shape: Constructor): readonly Row[] {
   return rows
-    .filter((row) => isWild(t, row[0]) || matches(row[0], shape))
+    .filter((row) => isWildcard(t, row[0]) || isOfConstructor(row[0], shape))
     .map((row) => [...partsOfPattern(t, row[0], shape), ...row.slice(1)]);
 }
 
-function isWild(t: Inference, pattern: ast.Pattern | undefined): boolean {
+function isWildcard(t: Inference, pattern: ast.Pattern | undefined): boolean {
   if (pattern === undefined || pattern.kind === "wildcard") return true;
   return pattern.kind === "name" && t.symbol(pattern)?.kind !== "variant";
 }
 
-function matches(pattern: ast.Pattern | undefined, shape: Constructor): boolean {
+function isOfConstructor(pattern: ast.Pattern | undefined, shape: Constructor): boolean {
   return pattern !== undefined && constructorName(pattern) === shape.name;
 }
 
@@ -137,7 +137,7 @@ function constructorName(pattern: ast.Pattern): string {
 }
 
 function partsOfPattern(t: Inference, pattern: ast.Pattern | undefined, shape: Constructor): Row {
-  if (pattern === undefined || isWild(t, pattern)) return shape.parts.map(() => undefined);
+  if (pattern === undefined || isWildcard(t, pattern)) return shape.parts.map(() => undefined);
   switch (pattern.kind) {
     case "variant":
       return shape.parts.map((_, i) => pattern.arguments[i]);
@@ -196,6 +196,8 @@ function variantConstructors(t: Inference, type: Extract<Type, { kind: "variants
 
 /** Returns the integers in the first column, and one that is not there. */
 function integersIn(t: Inference, rows: readonly Row[]): readonly Constructor[] {
-  const names = rows.flatMap(([first]) => (first === undefined || isWild(t, first) ? [] : [constructorName(first)]));
+  const names = rows.flatMap(([first]) =>
+    first === undefined || isWildcard(t, first) ? [] : [constructorName(first)],
+  );
   return [...[...new Set(names)].map(constant), { name: "another", parts: [], write: () => "_" }];
 }

@@ -55,37 +55,37 @@ export function sequenceAsSetHint(_: Inference, e: ast.Expr, type: Type): string
 
 /** Returns a hint that converts a value of the one type to the other, if there is a conversion. */
 export function conversionHint(t: Inference, e: ast.Expr, actual: Type, expected: Type): string | undefined {
-  const is = t.types.nonOptional(actual);
+  const given = t.types.nonOptional(actual);
   const needed = t.types.nonOptional(expected);
   const text = shortText(e) ?? "…";
   switch (needed.kind) {
     case "set":
-      return toSetHint(t, e, is, needed.of, text);
+      return toSetHint(t, e, given, needed.of, text);
     case "seq":
       if (e.kind === "set") return `for a sequence, write \`[${text.slice(1, -1)}]\``;
-      if (is.kind === "set" || !t.types.unify(is, needed.of)) return indexHint(t, e, is, needed);
+      if (given.kind === "set" || !t.types.unify(given, needed.of)) return indexHint(t, e, given, needed);
       return `for a sequence with one element, write \`[${text}]\``;
     case "function": {
       const keys = t.describe.text(needed.key);
-      if (is.kind === "seq" || is.kind === "record") return `for a function, write \`[k in ${keys}: …]\``;
-      if (!t.types.unify(is, needed.value)) return undefined;
+      if (given.kind === "seq" || given.kind === "record") return `for a function, write \`[k in ${keys}: …]\``;
+      if (!t.types.unify(given, needed.value)) return undefined;
       return `for a function with this value for each key, write \`[k in ${keys}: ${text}]\``;
     }
     default:
-      if (isNumeric(needed) && is.kind === "set") return `for its number of elements, write \`size(${text})\``;
-      if (isNumeric(needed) && is.kind === "seq") return `for its length, write \`len(${text})\``;
-      return indexHint(t, e, is, needed);
+      if (isNumeric(needed) && given.kind === "set") return `for its number of elements, write \`size(${text})\``;
+      if (isNumeric(needed) && given.kind === "seq") return `for its length, write \`len(${text})\``;
+      return indexHint(t, e, given, needed);
   }
 }
 
-function toSetHint(t: Inference, e: ast.Expr, is: Type, of: Type, text: string): string | undefined {
+function toSetHint(t: Inference, e: ast.Expr, given: Type, of: Type, text: string): string | undefined {
   if (isMadeOfTypes(t, e)) return `to use a type as the set of its values, give it a name: \`type T = ${text}\``;
   if (e.kind === "seq") return `for a set, write \`{${text.slice(1, -1)}}\``;
-  if (is.kind === "seq") return `for the set of its elements, write \`range(${text})\``;
-  if (is.kind === "function")
+  if (given.kind === "seq") return `for the set of its elements, write \`range(${text})\``;
+  if (given.kind === "function")
     return `for the set of its keys, write \`domain(${text})\`; for the set of its values, \`range(${text})\``;
-  if (isNumeric(is) && t.types.prune(of).kind === "unknown") return `for the numbers up to it, write \`1..${text}\``;
-  return t.types.unify(is, of) ? `for a set with one element, write \`{${text}}\`` : undefined;
+  if (isNumeric(given) && t.types.prune(of).kind === "unknown") return `for the numbers up to it, write \`1..${text}\``;
+  return t.types.unify(given, of) ? `for a set with one element, write \`{${text}}\`` : undefined;
 }
 
 /** True for `(A, B)`, `{p: A, q: B}` with names of types, which are probably meant as a type. */
@@ -96,8 +96,8 @@ function isMadeOfTypes(t: Inference, e: ast.Expr): boolean {
 
 /** Returns a hint for a whole function in the position of one of its values. */
 export function indexHint(t: Inference, e: ast.Expr, actual: Type, needed: Type): string | undefined {
-  const is = t.types.nonOptional(actual);
-  if (is.kind !== "function" || !t.types.unify(is.value, needed)) return undefined;
+  const given = t.types.nonOptional(actual);
+  if (given.kind !== "function" || !t.types.unify(given.value, needed)) return undefined;
   return `for its value at a key, write \`${shortText(e) ?? "…"}[…]\``;
 }
 

@@ -41,8 +41,8 @@ export class Inference {
   readonly fieldOrder = new Map<string, readonly string[]>();
   /** Sentences of labels, inferred after the body that contains them. */
   readonly labelTemplates: ast.Template[] = [];
-  /** Deferred checks that wait for a type. Each is retried until it returns true, finally with `force`. */
-  deferred: ((force: boolean) => boolean)[] = [];
+  /** Deferred checks that wait for a type. Each is retried until it returns true, finally with `isForced`. */
+  deferred: ((isForced: boolean) => boolean)[] = [];
   /** Checks that need every type to be known. */
   finalChecks: (() => void)[] = [];
 
@@ -60,14 +60,14 @@ export class Inference {
     return this.types.fresh();
   }
 
-  /** Runs `answer` once a type is known, or `otherwise` if it never is. */
-  whenKnown(type: Type, answer: (resolved: Type) => void, otherwise: () => void): void {
-    const attempt = (force: boolean): boolean => {
-      const present = this.types.nonOptional(type);
-      if (present === ERROR_TYPE) return true;
-      if (present.kind === "unknown" && !force) return false;
-      if (present.kind === "unknown") otherwise();
-      else answer(present);
+  /** Runs `onKnown` once a type is known, or `otherwise` if it never is. */
+  whenKnown(type: Type, onKnown: (resolved: Type) => void, otherwise: () => void): void {
+    const attempt = (isForced: boolean): boolean => {
+      const unwrapped = this.types.nonOptional(type);
+      if (unwrapped === ERROR_TYPE) return true;
+      if (unwrapped.kind === "unknown" && !isForced) return false;
+      if (unwrapped.kind === "unknown") otherwise();
+      else onKnown(unwrapped);
       return true;
     };
     if (!attempt(false)) this.deferred.push(attempt);
@@ -78,10 +78,10 @@ export class Inference {
     for (;;) {
       const pending = this.deferred;
       this.deferred = [];
-      const left = pending.filter((attempt) => !attempt(false));
-      this.deferred = [...left, ...this.deferred];
+      const remaining = pending.filter((attempt) => !attempt(false));
+      this.deferred = [...remaining, ...this.deferred];
       if (this.deferred.length === 0) return;
-      if (left.length === pending.length) this.deferred.shift()?.(true);
+      if (remaining.length === pending.length) this.deferred.shift()?.(true);
     }
   }
 

@@ -12,8 +12,8 @@ export function inferUnary(t: Inference, e: ast.ExprNode<"unary">): Type {
     check(t, e.operand, INT, "`-` negates an int");
     return INT;
   }
-  const takes = e.operator === "not" ? "`not` negates a bool" : `\`${e.operator}\` needs a bool`;
-  check(t, e.operand, BOOL, takes);
+  const but = e.operator === "not" ? "`not` negates a bool" : `\`${e.operator}\` needs a bool`;
+  check(t, e.operand, BOOL, but);
   return BOOL;
 }
 
@@ -23,7 +23,6 @@ export function inferBinary(t: Inference, e: ast.ExprNode<"binary">, hint: Type 
     case "or":
     case "=>":
     case "<=>":
-      return checkBoth(t, e, BOOL, BOOL, `\`${e.operator}\` combines bools`);
     case "~>":
     case "until":
       return checkBoth(t, e, BOOL, BOOL, `\`${e.operator}\` combines bools`);
@@ -156,8 +155,8 @@ function comparisonHint(t: Inference, e: ast.ExprNode<"binary">): string | undef
   const left = t.types.nonOptional(t.typeOf.get(e.left) ?? BOOL);
   if (left.kind === "seq" && right.kind === "set") return sequenceHint(e.left, e.right);
   if (left.kind === "set" && right.kind === "seq") return sequenceHint(e.right, e.left);
-  const one = (set: Type, element: Type) => set.kind === "set" && t.types.unify(set.of, element);
-  if (one(right, left) || one(left, right)) return "to test membership, write `x in S`";
+  const isSetOf = (set: Type, element: Type) => set.kind === "set" && t.types.unify(set.of, element);
+  if (isSetOf(right, left) || isSetOf(left, right)) return "to test membership, write `x in S`";
   return indexHint(t, e.left, left, right) ?? indexHint(t, e.right, right, left);
 }
 
@@ -256,13 +255,13 @@ export function inferElements(t: Inference, e: ast.Expr, but: string, hint?: Typ
 function inferSets(t: Inference, e: ast.ExprNode<"binary">, hint: Type | undefined): Type {
   const expected = hint !== undefined && t.types.nonOptional(hint).kind === "set" ? hint : undefined;
   const but = `\`${e.operator}\` needs two sets`;
-  const literalFirst = isLiteral(e.left) && !isLiteral(e.right);
-  const [one, other] = literalFirst ? [e.right, e.left] : [e.left, e.right];
+  const isLiteralFirst = isLiteral(e.left) && !isLiteral(e.right);
+  const [one, other] = isLiteralFirst ? [e.right, e.left] : [e.left, e.right];
   const first = inferElements(t, one, but, expected);
   const second = inferElements(t, other, but, expected ?? setOf(first));
   const joined = t.types.join(first, second);
   if (joined === undefined) {
-    const [left, right] = literalFirst ? [second, first] : [first, second];
+    const [left, right] = isLiteralFirst ? [second, first] : [first, second];
     t.report(differentElements(e.span, e.operator, t.describe.text(left), t.describe.text(right)));
     return setOf(first);
   }

@@ -66,11 +66,11 @@ export function inferPattern(t: Inference, pattern: ast.Pattern, type: Type): vo
  */
 export function inferArms(t: Inference, match: MatchNode, subject: Type): void {
   const before = t.diagnostics.length;
-  let left = subject;
+  let remaining = subject;
   for (const { pattern } of match.arms) {
-    inferPattern(t, pattern, left);
+    inferPattern(t, pattern, remaining);
     refuseComparison(t, pattern, "match");
-    if (pattern.kind === "none") left = t.types.nonOptional(left);
+    if (pattern.kind === "none") remaining = t.types.nonOptional(remaining);
   }
   if (t.diagnostics.length === before) checkExhaustive(t, match, subject);
 }
@@ -102,32 +102,32 @@ function inferVariantPattern(
 }
 
 function inferTuplePattern(t: Inference, pattern: Extract<ast.Pattern, { kind: "tuple" }>, type: Type): void {
-  const present = t.types.nonOptional(type);
-  if (present.kind === "tuple" && present.items.length !== pattern.items.length) {
+  const unwrapped = t.types.nonOptional(type);
+  if (unwrapped.kind === "tuple" && unwrapped.items.length !== pattern.items.length) {
     t.report(patternMismatch(pattern.span, `a tuple of ${pattern.items.length}`, t.describe.value(type)));
     for (const item of pattern.items) inferPattern(t, item, ERROR_TYPE);
     return;
   }
-  const items = present.kind === "tuple" ? present.items : pattern.items.map(() => t.fresh());
-  if (present.kind !== "tuple") requirePattern(t, pattern, { kind: "tuple", items }, "a tuple", type);
+  const items = unwrapped.kind === "tuple" ? unwrapped.items : pattern.items.map(() => t.fresh());
+  if (unwrapped.kind !== "tuple") requirePattern(t, pattern, { kind: "tuple", items }, "a tuple", type);
   pattern.items.forEach((item, i) => {
     inferPattern(t, item, items[i] ?? t.fresh());
   });
 }
 
 function inferRecordPattern(t: Inference, pattern: Extract<ast.Pattern, { kind: "record" }>, type: Type): void {
-  const present = t.types.nonOptional(type);
-  t.patternType.set(pattern, present);
-  if (present.kind === "unknown") {
-    if (present !== ERROR_TYPE)
+  const unwrapped = t.types.nonOptional(type);
+  t.patternType.set(pattern, unwrapped);
+  if (unwrapped.kind === "unknown") {
+    if (unwrapped !== ERROR_TYPE)
       t.report(undeterminedType(pattern, "this record", "declare the type of the value: a record `{f: T}`"));
-  } else if (present.kind !== "record") {
+  } else if (unwrapped.kind !== "record") {
     t.report(patternMismatch(pattern.span, "a record", t.describe.value(type)));
   }
   for (const { name, pattern: inner } of pattern.fields) {
-    const field = present.kind === "record" ? present.fields.find((each) => each.name === name.text) : undefined;
-    if (field === undefined && present.kind === "record") {
-      const names = present.fields.map((each) => each.name);
+    const field = unwrapped.kind === "record" ? unwrapped.fields.find((each) => each.name === name.text) : undefined;
+    if (field === undefined && unwrapped.kind === "record") {
+      const names = unwrapped.fields.map((each) => each.name);
       t.report(unknownField(name, t.describe.value(type), suggest(name.text, names)));
     }
     inferPattern(t, inner, field?.type ?? ERROR_TYPE);

@@ -18,26 +18,26 @@ export function inferRefines(t: Inference, d: ast.RefinesDeclaration): void {
     t.report(invalidAbstractSpec(d.file.span, d.file.text, errors.length));
     return;
   }
-  const there = new AbstractSpec(t, d, abstract, typed);
-  there.checkConstants();
-  for (const mapping of d.mappings) inferMapping(t, mapping, there);
-  there.checkNamesakes(new Set(d.mappings.flatMap((m) => (m.kind === "variable" ? [m.name.text] : []))));
+  const abstractSpec = new AbstractSpec(t, d, abstract, typed);
+  abstractSpec.checkConstants();
+  for (const mapping of d.mappings) inferMapping(t, mapping, abstractSpec);
+  abstractSpec.checkNamesakes(new Set(d.mappings.flatMap((m) => (m.kind === "variable" ? [m.name.text] : []))));
 }
 
-function inferMapping(t: Inference, mapping: ast.Mapping, there: AbstractSpec): void {
+function inferMapping(t: Inference, mapping: ast.Mapping, abstractSpec: AbstractSpec): void {
   if (mapping.kind === "variable") {
-    const type = there.typeOf(t.symbol(mapping.name));
+    const type = abstractSpec.typeOf(t.symbol(mapping.name));
     checkMapped(t, mapping.value, mapping.name.text, type);
     return;
   }
   const process = t.symbol(mapping.process);
   const binding = mapping.parameter === undefined ? undefined : t.symbol(mapping.parameter);
-  if (binding?.kind === "binding") t.bindingType.set(binding, there.parameterType(process) ?? t.fresh());
+  if (binding?.kind === "binding") t.bindingType.set(binding, abstractSpec.parameterType(process) ?? t.fresh());
   if (mapping.kind === "at") {
     inferLabels(t, mapping.value);
   } else {
     const local = process?.kind === "process" ? process.locals.find((l) => l.name === mapping.name.text) : undefined;
-    checkMapped(t, mapping.value, mapping.name.text, there.typeOf(local));
+    checkMapped(t, mapping.value, mapping.name.text, abstractSpec.typeOf(local));
   }
 }
 
@@ -107,11 +107,11 @@ class AbstractSpec {
     const { text } = type.declaration.name;
     const symbol = this.t.resolved.globals.get(text);
     const own = symbol?.kind === "type" ? this.t.namedType.get(symbol.declaration) : undefined;
-    if (own === undefined) this.#miss("type", text);
+    if (own === undefined) this.#reportMissing("type", text);
     return own ?? this.t.fresh();
   }
 
-  #miss(what: "type" | "constant", name: string): void {
+  #reportMissing(what: "type" | "constant", name: string): void {
     if (this.#missing.has(name)) return;
     this.#missing.add(name);
     this.t.report(noCounterpart(this.d.file.span, what, name, this.resolved.spec.name.text));
@@ -120,7 +120,7 @@ class AbstractSpec {
   checkConstants(): void {
     for (const symbol of this.resolved.globals.values()) {
       if (symbol.kind === "const" && this.t.resolved.globals.get(symbol.name)?.kind !== "const") {
-        this.#miss("constant", symbol.name);
+        this.#reportMissing("constant", symbol.name);
       }
     }
   }

@@ -25,9 +25,9 @@ function inferStatement(t: Inference, s: ast.Statement): void {
     case "goto":
       return;
     case "assign": {
-      const place = infer(t, s.target);
+      const target = infer(t, s.target);
       requireAssignable(t, s.target);
-      check(t, s.value, place, `${quoted(s.target)} is ${t.describe.value(place)}`);
+      check(t, s.value, target, `${quoted(s.target)} is ${t.describe.value(target)}`);
       return;
     }
     case "when":

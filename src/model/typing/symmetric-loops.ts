@@ -25,28 +25,28 @@ function checkPaths(t: Inference, loop: For, pattern: ast.Pattern, type: string)
   const name = pattern.kind === "name" ? pattern.text : undefined;
   const own = t.symbol(pattern);
   const keys = new Set(name === undefined || own === undefined ? [] : [own]);
-  const complained = new Set<AnySymbol | undefined>();
-  const complain = (e: ast.Expr, done: "written" | "read") => {
+  const reported = new Set<AnySymbol | undefined>();
+  const report = (e: ast.Expr, access: "written" | "read") => {
     const root = rootOf(t, e);
-    if (!complained.has(root)) t.report(sharedInSymmetricFor(e, done, name, type));
-    complained.add(root);
+    if (!reported.has(root)) t.report(sharedInSymmetricFor(e, access, name, type));
+    reported.add(root);
   };
   const written = new Set<AnySymbol>();
   eachExpanded(t, loop.body, keys, (statement, own) => {
-    const place = targetOf(statement);
-    if (place === undefined) return;
-    const root = rootOf(t, place);
+    const target = targetOf(statement);
+    if (target === undefined) return;
+    const root = rootOf(t, target);
     if (root !== undefined) written.add(root);
-    if (!hasKey(t, place, own)) complain(place, "written");
+    if (!hasKey(t, target, own)) report(target, "written");
   });
   if (name === undefined) return;
   eachExpanded(t, loop.body, keys, (statement, own) => {
-    const place = targetOf(statement);
+    const target = targetOf(statement);
     for (const whole of statementExpressions(statement)) {
-      if (whole !== place)
+      if (whole !== target)
         eachRead(t, whole, (e) => {
           const root = rootOf(t, e);
-          if (root !== undefined && written.has(root) && !hasKey(t, e, own)) complain(e, "read");
+          if (root !== undefined && written.has(root) && !hasKey(t, e, own)) report(e, "read");
         });
     }
   });

@@ -49,7 +49,7 @@ export class Unifier {
   }
 
   /** All type variables created from now on have at least this number. */
-  get mark(): number {
+  get nextId(): number {
     return this.#next;
   }
 
@@ -95,15 +95,15 @@ export class Unifier {
         return b.kind === "seq" && this.unify(a.of, b.of);
       case "function": {
         if (b.kind !== "function") return false;
-        const keys = this.unify(a.key, b.key);
-        return this.unify(a.value, b.value) && keys;
+        const hasSameKeys = this.unify(a.key, b.key);
+        return this.unify(a.value, b.value) && hasSameKeys;
       }
       case "tuple":
         return b.kind === "tuple" && this.#unifyAll(a.items, b.items);
       case "record":
         return (
           b.kind === "record" &&
-          sameNames(a.fields, b.fields) &&
+          hasSameNames(a.fields, b.fields) &&
           this.#unifyAll(
             a.fields.map((f) => f.type),
             b.fields.map((f) => f.type),
@@ -145,7 +145,7 @@ export class Unifier {
       const of = this.join(this.nonOptional(a), this.nonOptional(b));
       return of === undefined ? undefined : this.#preferOriginal(optional(this.prune(of)), a, b);
     }
-    if (isNumeric(a) && isNumeric(b)) return sameRange(a, b) ? a : INT;
+    if (isNumeric(a) && isNumeric(b)) return isSameRange(a, b) ? a : INT;
     return this.#joinParts(a, b);
   }
 
@@ -157,7 +157,7 @@ export class Unifier {
         const of = this.join(a.of, b.of);
         if (of === undefined) return undefined;
         if (a.kind === "set") return this.#preferOriginal(setOf(of), a, b);
-        const max = b.kind === "seq" && sameBound(a.max, b.max) ? a.max : undefined;
+        const max = b.kind === "seq" && isSameBound(a.max, b.max) ? a.max : undefined;
         return this.#preferOriginal({ kind: "seq", of, max }, a, b);
       }
       case "function": {
@@ -171,7 +171,7 @@ export class Unifier {
         return items === undefined ? undefined : this.#preferOriginal({ kind: "tuple", items }, a, b);
       }
       case "record": {
-        if (b.kind !== "record" || !sameNames(a.fields, b.fields)) return undefined;
+        if (b.kind !== "record" || !hasSameNames(a.fields, b.fields)) return undefined;
         const types = this.#joinAll(
           a.fields.map((f) => f.type),
           b.fields.map((f) => f.type),
@@ -194,22 +194,22 @@ export class Unifier {
 
   /** Returns one of the joined types itself if it equals the join, so that it keeps its name. */
   #preferOriginal(joined: Type, a: Type, b: Type): Type {
-    return this.same(joined, a) ? a : this.same(joined, b) ? b : joined;
+    return this.isSame(joined, a) ? a : this.isSame(joined, b) ? b : joined;
   }
 
   /** True if the types are the same in every part, including ranges. */
-  same(left: Type, right: Type): boolean {
+  isSame(left: Type, right: Type): boolean {
     const a = this.prune(left);
     const b = this.prune(right);
     if (a === b) return true;
     if (a.kind !== b.kind) return false;
-    if (a.kind === "range") return sameRange(a, b);
+    if (a.kind === "range") return isSameRange(a, b);
     if (a.kind === "variants" || a.kind === "symmetric") return this.unify(a, b);
     if (a.kind === "unknown") return false;
-    if (a.kind === "record" && b.kind === "record" && !sameNames(a.fields, b.fields)) return false;
-    if (a.kind === "seq" && b.kind === "seq" && !sameBound(a.max, b.max)) return false;
+    if (a.kind === "record" && b.kind === "record" && !hasSameNames(a.fields, b.fields)) return false;
+    if (a.kind === "seq" && b.kind === "seq" && !isSameBound(a.max, b.max)) return false;
     const [these, those] = [partsOf(a), partsOf(b)];
-    return these.length === those.length && these.every((part, i) => this.same(part, those[i] ?? part));
+    return these.length === those.length && these.every((part, i) => this.isSame(part, those[i] ?? part));
   }
 
   /** Replaces every type variable by its binding, or by `rest`. Returns unchanged types as the same object. */
@@ -226,13 +226,16 @@ export class Unifier {
   }
 }
 
-function sameNames(left: readonly { readonly name: string }[], right: readonly { readonly name: string }[]): boolean {
+function hasSameNames(
+  left: readonly { readonly name: string }[],
+  right: readonly { readonly name: string }[],
+): boolean {
   return left.length === right.length && left.every((field, i) => field.name === right[i]?.name);
 }
 
-function sameRange(a: Type, b: Type): boolean {
+function isSameRange(a: Type, b: Type): boolean {
   if (a.kind !== "range" || b.kind !== "range") return a.kind === b.kind;
-  return sameBound(a.low, b.low) && sameBound(a.high, b.high);
+  return isSameBound(a.low, b.low) && isSameBound(a.high, b.high);
 }
 
 /** Returns the types directly inside a type, in order, without the fields of variants. */
@@ -283,24 +286,24 @@ export function mapParts(type: Type, change: (part: Type) => Type): Type {
 }
 
 /** True if two bounds have the same text, or if both are absent. */
-function sameBound(left: ast.Expr | undefined, right: ast.Expr | undefined): boolean {
+function isSameBound(left: ast.Expr | undefined, right: ast.Expr | undefined): boolean {
   if (left === right) return true;
   if (left === undefined || right === undefined) return false;
-  if (left.kind === "paren") return sameBound(left.inner, right);
-  if (right.kind === "paren") return sameBound(left, right.inner);
+  if (left.kind === "paren") return isSameBound(left.inner, right);
+  if (right.kind === "paren") return isSameBound(left, right.inner);
   switch (left.kind) {
     case "int":
       return right.kind === "int" && right.value === left.value;
     case "name":
       return right.kind === "name" && right.text === left.text;
     case "unary":
-      return right.kind === "unary" && right.operator === left.operator && sameBound(left.operand, right.operand);
+      return right.kind === "unary" && right.operator === left.operator && isSameBound(left.operand, right.operand);
     case "binary":
       return (
         right.kind === "binary" &&
         right.operator === left.operator &&
-        sameBound(left.left, right.left) &&
-        sameBound(left.right, right.right)
+        isSameBound(left.left, right.left) &&
+        isSameBound(left.right, right.right)
       );
     default:
       return false;
