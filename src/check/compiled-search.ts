@@ -135,6 +135,11 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     this.#search.pauseAt = position;
   }
 
+  endAtDiskError(reason: string): void {
+    this.counters.failure = reason;
+    this.#search.end("disk");
+  }
+
   endAtViolation(): void {
     this.#search.end("violation");
   }
@@ -145,9 +150,10 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     semantics: TemporalSemantics<S>,
     stop: (() => boolean) | undefined,
   ): GraphWithPredicates<S> | undefined {
-    const known = this.#graph?.canGrow(this.counters.steps, claims, semantics) ? this.#graph : undefined;
+    const known = this.#graph?.mayGrow(claims, semantics) ? this.#graph : undefined;
     const retained = this.#statesForGraph(known?.finished ?? 0);
     if (retained === undefined) return undefined;
+    if (known === undefined) this.dropGraph();
     const graph = known?.grow(retained, stop) ?? this.#beginGraph(retained, claims, semantics, stop);
     this.#graph = graph;
     return { graph, predicates: graph };
@@ -155,6 +161,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
 
   /** Frees the memory of the graph. */
   dropGraph(): void {
+    this.#graph?.release();
     this.#graph = undefined;
   }
 

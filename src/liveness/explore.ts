@@ -1,7 +1,8 @@
 import type { TransitionSystem } from "../engine/transition-system.js";
 import { type PathState, pathTo } from "../search/path.js";
+import { Arena, Numbers } from "../search/storage/paged-list.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
-import { branchOfStep, type EachStep, type GrowingGraph, Numbers } from "./state-graph.js";
+import { branchOfStep, type EachStep, type GrowingGraph } from "./state-graph.js";
 
 export interface ExploreOptions {
   /** As for a search. States beyond a limit stay open. */
@@ -21,17 +22,15 @@ export class Exploration<S> implements GrowingGraph<S> {
   complete = false;
   cut: "stopped" | undefined;
   readonly initial: number[] = [];
-  /** The steps of every state. Open states have none. Like `targets` and `actors`, filled when the exploration ends. */
-  offsets: Uint32Array = new Uint32Array();
-  targets: Uint32Array = new Uint32Array();
-  actors: Uint32Array = new Uint32Array();
+  readonly arena = new Arena();
+  /** The steps of every state, once the exploration has ended. Open states have none. */
+  readonly offsets = new Numbers(this.arena);
+  readonly targets = new Numbers(this.arena);
+  readonly actors = new Numbers(this.arena);
   readonly #system: TransitionSystem<S>;
   readonly #steps: EachStep<S>;
   readonly #options: ExploreOptions;
   readonly #store: VisitedSet<S>;
-  readonly #offsets = new Numbers();
-  readonly #targets = new Numbers();
-  readonly #actors = new Numbers();
   /** The number of the first state of the next level, and how many levels have begun. */
   #levelEnd = 0;
   #level = 0;
@@ -72,8 +71,8 @@ export class Exploration<S> implements GrowingGraph<S> {
   }
 
   branchOf(from: number, step: number): number {
-    const to = this.state(this.#targets.at(step));
-    return branchOfStep(this.#system, this.#steps, this.state(from), to, this.#actors.at(step));
+    const to = this.state(this.targets.at(step));
+    return branchOfStep(this.#system, this.#steps, this.state(from), to, this.actors.at(step));
   }
 
   advance(count: number): boolean {
@@ -91,7 +90,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   }
 
   #begin(): void {
-    this.#offsets.push(0);
+    this.offsets.push(0);
     let branch = 0;
     this.#system.initial({
       state: (state) => {
@@ -123,10 +122,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   #end(complete: boolean): void {
     this.#ended = true;
     this.complete = complete;
-    for (let state = this.#expanded; state < this.states; state++) this.#offsets.push(this.#targets.length);
-    this.offsets = this.#offsets.all;
-    this.targets = this.#targets.all;
-    this.actors = this.#actors.all;
+    for (let state = this.#expanded; state < this.states; state++) this.offsets.push(this.targets.length);
   }
 
   #find(state: S, predecessor: number, branch: number): number {
@@ -148,31 +144,31 @@ export class Exploration<S> implements GrowingGraph<S> {
 
   #expand(from: number): void {
     const before = this.state(from);
-    const known = this.#targets.length;
+    const known = this.targets.length;
     if (!this.#store.isOutside(from)) {
       this.#steps(before, (after, branch, actor) => {
         const to = this.#find(after, from, branch);
         if (to !== from && !this.#isKnown(from, to, actor)) {
-          this.#targets.push(to);
-          this.#actors.push(actor);
+          this.targets.push(to);
+          this.actors.push(actor);
         }
         return true;
       });
     }
     if (this.states - this.#outside > (this.#options.maxStates ?? Number.POSITIVE_INFINITY)) {
       // A search ends partway through this state, so it stays open.
-      this.#targets.length = known;
-      this.#actors.length = known;
+      this.targets.length = known;
+      this.actors.length = known;
       this.#end(false);
       return;
     }
     this.#expanded += 1;
-    this.#offsets.push(this.#targets.length);
+    this.offsets.push(this.targets.length);
   }
 
   #isKnown(from: number, to: number, actor: number): boolean {
-    for (let step = this.#offsets.at(from); step < this.#targets.length; step++) {
-      if (this.#targets.at(step) === to && this.#actors.at(step) === actor) return true;
+    for (let step = this.offsets.at(from); step < this.targets.length; step++) {
+      if (this.targets.at(step) === to && this.actors.at(step) === actor) return true;
     }
     return false;
   }

@@ -1,4 +1,5 @@
 import type { TimeSliced } from "../engine/time-slices.js";
+import { Arena, Bytes, Numbers, Slice } from "../search/storage/paged-list.js";
 import type { Automaton } from "./buchi.js";
 import type { FairGroups, GroupBits } from "./fairness.js";
 import type { Product } from "./product.js";
@@ -38,7 +39,7 @@ export interface FairComponent {
 const MAX_COMPONENTS = 16;
 
 interface Candidate {
-  readonly component: Uint32Array;
+  readonly component: Slice;
   readonly entry: number;
   /** The least number of states of a run that ends there. */
   readonly states: number;
@@ -52,11 +53,13 @@ export function* fairComponents(
   product: Product,
   bits: GroupBits,
   automaton: Automaton,
+  arena: Arena,
 ): TimeSliced<readonly FairComponent[]> {
-  let best: Candidate[] = [];
+  const best: (Candidate & { readonly copy: Arena })[] = [];
   const acceptance = automaton.acceptance.map((set) => (vertex: number) => set[product.node(vertex)] === true);
-  const candidate = (component: Uint32Array): Candidate => {
-    const entry = component.reduce((least, vertex) => Math.min(least, vertex));
+  const candidate = (component: Slice): Candidate => {
+    let entry = component.at(0);
+    for (let at = 1; at < component.length; at++) entry = Math.min(entry, component.at(at));
     return { component, entry, states: product.leastStates(entry) };
   };
   yield* eachFair(
@@ -71,53 +74,86 @@ export function* fairComponents(
         return isFull && order(last, candidate(component)) < 0;
       },
       found: (component) => {
-        best = [...best, candidate(component.slice())].sort(order);
+        const copy = new Arena(arena);
+        best.push({ ...candidate(component.copyTo(new Numbers(copy))), copy });
+        best.sort(order);
         const stopped = best.findIndex(({ entry }) => product.hasStopped(entry));
-        best.length = Math.min(best.length, MAX_COMPONENTS, stopped < 0 ? best.length : stopped + 1);
+        const kept = Math.min(MAX_COMPONENTS, stopped < 0 ? best.length : stopped + 1);
+        for (const dropped of best.splice(kept)) dropped.copy.release();
       },
     },
+    arena,
   );
-  const marks = new Uint8Array(best.length === 0 ? 0 : product.size);
-  for (const [at, { component }] of best.entries()) for (const vertex of component) marks[vertex] = at + 1;
-  return best.map(({ entry }, at) => ({ entry, vertices: { has: (vertex) => marks[vertex] === at + 1 } }));
+  const marks = new Bytes(arena, product.size);
+  for (const [index, { component, copy }] of best.entries()) {
+    for (let at = 0; at < component.length; at++) marks.set(component.at(at), index + 1);
+    copy.release();
+  }
+  return best.map(({ entry }, at) => ({
+    entry,
+    vertices: { has: (vertex) => vertex >= 0 && marks.at(vertex) === at + 1 },
+  }));
 }
 
 function order(one: Candidate, other: Candidate): number {
   return one.states - other.states || one.entry - other.entry;
 }
 
-/** Receives components. The arrays are valid only during the call. */
+/** Receives components. The slices are valid only during the call. */
 export interface ComponentListener {
-  skips(component: Uint32Array): boolean;
-  found(component: Uint32Array): void;
+  skips(component: Slice): boolean;
+  found(component: Slice): void;
 }
 
 /** Reports each component with a run that meets the demands, in the subgraph of `among` (undefined: all vertices). */
 export function* eachFair(
   vertices: Vertices,
-  among: Uint32Array | undefined,
+  among: Slice | undefined,
   demands: Demands,
   { skips, found }: ComponentListener,
+  within: Arena,
 ): TimeSliced<void> {
-  const components = new Components(vertices);
-  const parts = [among];
-  while (parts.length > 0) {
-    yield* components.each(parts.pop(), (component, number) => {
-      if (skips(component)) return;
-      const result = classify(component, (vertex) => components.isIn(vertex, number), vertices, demands);
-      if (result === "fair") found(component);
-      else if (result !== "none") parts.push(result);
-    });
+  const arena = new Arena(within);
+  const components = new Components(vertices, arena);
+  /** The vertices of the parts that remain to be searched, and a stack of their starts and ends. */
+  const remaining = new Numbers(arena);
+  const bounds = new Numbers(arena);
+  const visit = (component: Slice, number: number): void => {
+    if (skips(component)) return;
+    const result = classify(component, (vertex) => components.isIn(vertex, number), vertices, demands);
+    if (result === "fair") found(component);
+    else if (result !== "none") {
+      bounds.push(remaining.length);
+      component.copyTo(remaining, result);
+      bounds.push(remaining.length);
+    }
+  };
+  yield* components.each(among, visit);
+  while (bounds.length > 0) {
+    remaining.length = bounds.pop();
+    yield* components.each(new Slice(remaining, bounds.pop()), visit);
   }
+  arena.release();
 }
 
-/** Returns whether the component has such a run, or the vertices of it that remain to be searched. */
+/** True if the subgraph of `among` has a run that meets the demands. */
+export function* hasFair(vertices: Vertices, among: Slice, demands: Demands, arena: Arena): TimeSliced<boolean> {
+  let isFound = false;
+  const found = (): void => {
+    isFound = true;
+  };
+  const work = eachFair(vertices, among, demands, { skips: () => isFound, found }, arena);
+  while (!isFound && work.next().done !== true) yield;
+  return isFound;
+}
+
+/** Returns whether the component has such a run, or which of its vertices remain to be searched. */
 function classify(
-  component: Uint32Array,
+  component: Slice,
   isInside: (vertex: number) => boolean,
   vertices: Vertices,
   { bits, acceptance }: Demands,
-): "fair" | "none" | Uint32Array {
+): "fair" | "none" | ((vertex: number) => boolean) {
   if (!acceptance.every((accepts) => component.some(accepts))) return "none";
   const { taken, ever, always } = groupsIn(component, isInside, vertices, bits);
   const starved = (among: Uint32Array, enabled: Uint32Array): Uint32Array =>
@@ -125,10 +161,10 @@ function classify(
   if (!isEmpty(starved(bits.weak, always))) return "none";
   const strong = starved(bits.strong, ever);
   if (isEmpty(strong)) return "fair";
-  return component.filter((vertex) => {
+  return (vertex) => {
     const state = vertices.state(vertex);
     return strong.every((word, at) => (word & bits.enabledIn(state, at)) === 0);
-  });
+  };
 }
 
 function isEmpty(bits: Uint32Array): boolean {
@@ -136,11 +172,12 @@ function isEmpty(bits: Uint32Array): boolean {
 }
 
 /** Returns the groups that take a step inside, and those that are enabled in some vertex and in every vertex. */
-function groupsIn(component: Uint32Array, isInside: (vertex: number) => boolean, vertices: Vertices, bits: GroupBits) {
+function groupsIn(component: Slice, isInside: (vertex: number) => boolean, vertices: Vertices, bits: GroupBits) {
   const [taken, ever, always] = [bits.none(), bits.none(), bits.none()];
   for (let word = 0; word < bits.words; word++) {
     let [inside, some, all] = [0, 0, -1];
-    for (const vertex of component) {
+    for (let at = 0; at < component.length; at++) {
+      const vertex = component.at(at);
       const enabled = bits.enabledIn(vertices.state(vertex), word);
       some |= enabled;
       all &= enabled;
@@ -158,5 +195,5 @@ function groupsIn(component: Uint32Array, isInside: (vertex: number) => boolean,
 }
 
 export function takenBy(step: number, graph: Graph, fair: FairGroups): readonly number[] {
-  return step < 0 ? [] : fair.groupsOf(graph.actors[step] ?? 0);
+  return step < 0 ? [] : fair.groupsOf(graph.actors.at(step));
 }

@@ -1,3 +1,4 @@
+import { Bytes, Numbers, type PagedList } from "../search/storage/paged-list.js";
 import type { Graph } from "./state-graph.js";
 
 export interface FairGroups {
@@ -8,9 +9,9 @@ export interface FairGroups {
 /** Returns the groups that have an enabled step in the state. Stuttering steps do not count. */
 export function enabledIn(state: number, graph: Graph, fair: FairGroups): Set<number> {
   const enabled = new Set<number>();
-  const end = graph.offsets[state + 1] ?? 0;
-  for (let step = graph.offsets[state] ?? 0; step < end; step++) {
-    for (const group of fair.groupsOf(graph.actors[step] ?? 0)) enabled.add(group);
+  const end = graph.offsets.at(state + 1);
+  for (let step = graph.offsets.at(state); step < end; step++) {
+    for (const group of fair.groupsOf(graph.actors.at(step))) enabled.add(group);
   }
   return enabled;
 }
@@ -24,12 +25,12 @@ export class GroupBits {
   readonly weak: Uint32Array;
   readonly strong: Uint32Array;
   readonly #graph: Graph;
-  readonly #actors: ArrayLike<number>;
+  readonly #actors: PagedList;
   /** By actor: `words` words each. */
   readonly #takenBy: Uint32Array;
   readonly #isFair: Uint8Array;
   /** By state: `words` words each. Computed after many calls of `enabledIn`. Until then, each call reads the steps. */
-  #enabled: Uint32Array | undefined;
+  #enabled: Numbers | undefined;
   #calls = 0;
 
   constructor(graph: Graph, fair: FairGroups) {
@@ -39,7 +40,7 @@ export class GroupBits {
     this.#actors = graph.actors;
     this.weak = this.#of(fair.groups.flatMap(({ strength }, group) => (strength === "weak" ? [group] : [])));
     this.strong = this.#of(fair.groups.flatMap(({ strength }, group) => (strength === "strong" ? [group] : [])));
-    const most = greatest(this.#actors, graph.offsets[graph.states] ?? 0);
+    const most = greatest(this.#actors, graph.offsets.at(graph.states));
     this.#takenBy = new Uint32Array((most + 1) * words);
     for (let actor = 0; actor <= most; actor++) this.#takenBy.set(this.#of(fair.groupsOf(actor)), actor * words);
     this.#isFair = Uint8Array.from({ length: most + 1 }, (_, actor) => (fair.groupsOf(actor).length > 0 ? 1 : 0));
@@ -49,24 +50,24 @@ export class GroupBits {
     return new Uint32Array(this.words);
   }
 
-  /** @throws RangeError if there is no memory for a table of all states */
   enabledIn(state: number, word: number): number {
-    if (this.#enabled !== undefined) return this.#enabled[state * this.words + word] ?? 0;
+    if (this.#enabled !== undefined) return this.#enabled.at(state * this.words + word);
     this.#calls += 1;
     if (this.#calls > this.#graph.states >> 3) this.#enabled = this.#inAll();
     return this.#possibleIn(state, word);
   }
 
   takenBy(step: number, word: number): number {
-    return this.#takenBy[(this.#actors[step] ?? 0) * this.words + word] ?? 0;
+    return this.#takenBy[this.#actors.at(step) * this.words + word] ?? 0;
   }
 
   /** True if fairness lets a behaviour stutter in the state forever. */
   mayStop(state: number): boolean {
     const { offsets } = this.#graph;
-    const [actors, isFair] = [this.#actors, this.#isFair];
-    const end = offsets[state + 1] ?? 0;
-    for (let step = offsets[state] ?? 0; step < end; step++) if (isFair[actors[step] ?? 0] !== 0) return false;
+    const actors = this.#actors;
+    const isFair = this.#isFair;
+    const end = offsets.at(state + 1);
+    for (let step = offsets.at(state); step < end; step++) if (isFair[actors.at(step)] !== 0) return false;
     return !this.#graph.isOpen(state);
   }
 
@@ -81,28 +82,28 @@ export class GroupBits {
 
   #possibleIn(state: number, word: number): number {
     const { offsets } = this.#graph;
-    const end = offsets[state + 1] ?? 0;
+    const end = offsets.at(state + 1);
     let groups = 0;
-    for (let step = offsets[state] ?? 0; step < end; step++) groups |= this.takenBy(step, word);
+    for (let step = offsets.at(state); step < end; step++) groups |= this.takenBy(step, word);
     return groups;
   }
 
-  #inAll(): Uint32Array {
+  #inAll(): Numbers {
     const { states } = this.#graph;
-    const enabled = new Uint32Array(states * this.words);
+    const enabled = new Numbers(this.#graph.arena, states * this.words);
     for (let state = 0, at = 0; state < states; state++) {
-      for (let word = 0; word < this.words; word++) enabled[at++] = this.#possibleIn(state, word);
+      for (let word = 0; word < this.words; word++) enabled.set(at++, this.#possibleIn(state, word));
     }
     return enabled;
   }
 }
 
 /** Returns an upper bound of the numbers. */
-function greatest(numbers: ArrayLike<number>, count: number): number {
-  if (numbers instanceof Uint8Array) return 255;
+function greatest(numbers: PagedList, count: number): number {
+  if (numbers instanceof Bytes) return 255;
   let most = 0;
   for (let at = 0; at < count; at++) {
-    const number = numbers[at] ?? 0;
+    const number = numbers.at(at);
     if (number > most) most = number;
   }
   return most;

@@ -1,10 +1,12 @@
 import type { Formula, Formulas } from "../engine/ltl.js";
-import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
-import { eachFair, type Vertices } from "./fair-cycles.js";
+import type { TimeSliced } from "../engine/time-slices.js";
+import type { Arena, Numbers } from "../search/storage/paged-list.js";
+import { type Demands, hasFair, type Vertices } from "./fair-cycles.js";
 import type { GroupBits } from "./fairness.js";
 import type { PredicateTable } from "./product.js";
-import { IN, trimmed } from "./scc.js";
-import { type Graph, Numbers } from "./state-graph.js";
+import { type Predicate, ReachablePart } from "./reachable-part.js";
+import type { Graph } from "./state-graph.js";
+import { trim } from "./trim.js";
 
 /*
  * Most properties are refuted by behaviours that stay in certain states from some state on, or from the start, and
@@ -17,7 +19,7 @@ import { type Graph, Numbers } from "./state-graph.js";
 /** Behaviours of this kind. All formulas are state predicates, and all of each list must be true. */
 export interface Persistence {
   /** True if it may begin in any state, false if only in an initial one. */
-  readonly anywhere: boolean;
+  readonly mayBeginAnywhere: boolean;
   /** True in the state where it begins. */
   readonly from: readonly Formula[];
   /** True from there on. */
@@ -31,13 +33,13 @@ export function persistenceOf(formula: Formula, formulas: Formulas): Persistence
   const node = formulas.node(formula);
   if (node.kind === "until" && node.left === formulas.true) {
     const parts = partsOf(node.right, formulas);
-    return parts && { ...parts, anywhere: true };
+    return parts && { ...parts, mayBeginAnywhere: true };
   }
   const parts = partsOf(formula, formulas);
-  return parts && { ...parts, anywhere: false };
+  return parts && { ...parts, mayBeginAnywhere: false };
 }
 
-type Parts = Omit<Persistence, "anywhere">;
+type Parts = Omit<Persistence, "mayBeginAnywhere">;
 
 function partsOf(formula: Formula, formulas: Formulas): Parts | undefined {
   if (isOfStates(formula, formulas)) return { from: [formula], within: [], often: [] };
@@ -76,99 +78,44 @@ export function isOfStates(formula: Formula, formulas: Formulas): boolean {
   }
 }
 
+/** The most parts that a growing graph keeps. Each takes a byte per state. */
+const MAX_KEPT_PARTS = 16;
+
+/** True if the graph has such a behaviour. `key`: see `refute`. */
 export function* isPersistent(
-  { anywhere, from, within, often }: Persistence,
+  { mayBeginAnywhere, from, within, often }: Persistence,
   formulas: Formulas,
   graph: Graph,
   bits: GroupBits,
   truths: PredicateTable,
+  key: string,
 ): TimeSliced<boolean> {
-  const begins = allOf(from, formulas, truths);
-  const stays = allOf(within, formulas, truths);
+  const mayBegin = allOf(from, formulas, truths);
+  const mayStay = allOf(within, formulas, truths);
   const acceptance = often.map((each) => predicateOf(each, formulas, truths));
-  const mayStop = (state: number): boolean => bits.mayStop(state) && acceptance.every((accepts) => accepts(state));
-  const visited = yield* visitPart(graph, { anywhere, begins, stays, mayStop });
-  if (visited === undefined) return true;
-  const cyclic = yield* trimmed(graph, visited.part, visited.count);
-  if (cyclic.length === 0) return false;
-  let found = false;
-  const work = eachFair(
-    new States(graph),
-    cyclic,
-    { bits, acceptance },
-    {
-      skips: () => found,
-      found: () => {
-        found = true;
-      },
-    },
-  );
-  while (!found && work.next().done !== true) yield;
-  return found;
+  const isAccepting = allOf(often, formulas, truths);
+  const mayStop = (state: number): boolean => bits.mayStop(state) && isAccepting(state);
+  const growth = key === "" ? undefined : graph.growth;
+  const part = growth?.parts.get(key) ?? new ReachablePart((growth ?? graph).arena);
+  // A part cannot be continued if this work is abandoned or throws.
+  growth?.parts.delete(key);
+  const isFound =
+    !(yield* part.extend(graph, { mayBeginAnywhere, mayBegin, mayStay, mayStop })) ||
+    (yield* graph.arena.during((arena) => hasFairCycle(graph, part, { bits, acceptance }, arena)));
+  if (!isFound && growth !== undefined && growth.parts.size < MAX_KEPT_PARTS) growth.parts.set(key, part);
+  else part.arena.release();
+  return isFound;
 }
 
-/** Marks a visited state outside the part that `stretch` returns. `IN` marks those in it, 0 unvisited ones. */
-const NOT_ALLOWED = 2;
-
-interface PartConditions {
-  readonly anywhere: boolean;
-  readonly begins: Predicate;
-  readonly stays: Predicate;
-  /** True if a behaviour that reaches the state may stop there. Then the search ends. */
-  readonly mayStop: Predicate;
-}
-
-/** Returns the states that such a behaviour may visit after it begins. Undefined if it may stop in one of them. */
-function* visitPart(
-  graph: Graph,
-  { anywhere, begins, stays, mayStop }: PartConditions,
-): TimeSliced<{ readonly part: Uint8Array; readonly count: number } | undefined> {
-  const { states, offsets, targets, initial } = graph;
-  const seen = new Uint8Array(states);
-  /** States that were found from a state with a greater number. */
-  const backward = new Numbers();
-  let count = 0;
-  const mark = (state: number): boolean => {
-    const allowed = !graph.isOpen(state) && stays(state);
-    seen[state] = allowed ? IN : NOT_ALLOWED;
-    if (allowed) count += 1;
-    return allowed;
-  };
-  const follow = (from: number, sweeping: boolean): void => {
-    const end = offsets[from + 1] ?? 0;
-    for (let step = offsets[from] ?? 0; step < end; step++) {
-      const target = targets[step] ?? 0;
-      if (seen[target] === 0 && mark(target) && !(sweeping && target > from)) backward.push(target);
-    }
-  };
-  /** Most steps lead to greater numbers, which the sweep reaches itself. Returns false if a behaviour may stop. */
-  const sweep = (from: number, end: number): boolean => {
-    for (let state = from; state < end; state++) {
-      if (anywhere && seen[state] === 0 && !graph.isOpen(state) && begins(state)) mark(state);
-      if (seen[state] !== IN) continue;
-      if (mayStop(state)) return false;
-      follow(state, true);
-    }
-    return true;
-  };
-  if (!anywhere) for (const state of initial) if (!graph.isOpen(state) && begins(state)) mark(state);
-  for (let state = 0; state < states; state += NODES_PER_SLICE) {
-    if (!sweep(state, Math.min(states, state + NODES_PER_SLICE))) return undefined;
-    yield;
-  }
-  for (let at = 0; at < backward.length; at++) {
-    if (mayStop(backward.at(at))) return undefined;
-    follow(backward.at(at), false);
-    if (at % NODES_PER_SLICE === 0) yield;
-  }
-  return { part: seen, count };
+function* hasFairCycle(graph: Graph, { marks }: ReachablePart, demands: Demands, arena: Arena): TimeSliced<boolean> {
+  return yield* hasFair(new States(graph), yield* trim(graph, marks, arena), demands, arena);
 }
 
 /** The states of a graph as vertices. */
 export class States implements Vertices {
   readonly size: number;
-  readonly #offsets: ArrayLike<number>;
-  readonly #targets: ArrayLike<number>;
+  readonly #offsets: Numbers;
+  readonly #targets: Numbers;
 
   constructor({ states, offsets, targets }: Graph) {
     this.size = states;
@@ -181,23 +128,21 @@ export class States implements Vertices {
   }
 
   edges(vertex: number): number {
-    return (this.#offsets[vertex + 1] ?? 0) - (this.#offsets[vertex] ?? 0);
+    return this.#offsets.at(vertex + 1) - this.#offsets.at(vertex);
   }
 
   target(vertex: number, edge: number): number {
-    return this.#targets[(this.#offsets[vertex] ?? 0) + edge] ?? 0;
+    return this.#targets.at(this.#offsets.at(vertex) + edge);
   }
 
   step(vertex: number, edge: number): number {
-    return (this.#offsets[vertex] ?? 0) + edge;
+    return this.#offsets.at(vertex) + edge;
   }
 
   hasLoop(): boolean {
     return false;
   }
 }
-
-type Predicate = (state: number) => boolean;
 
 function allOf(all: readonly Formula[], formulas: Formulas, truths: PredicateTable): Predicate {
   const predicates = all.map((each) => predicateOf(each, formulas, truths));
@@ -217,7 +162,7 @@ function predicateOf(formula: Formula, formulas: Formulas, truths: PredicateTabl
       if (table === undefined) return (state) => truths.ofState(atom, state) !== negated;
       const [no, yes] = negated ? [1, 0] : [0, 1];
       return (state) => {
-        const truth = table[state];
+        const truth = table.at(state);
         return truth === yes || (truth !== no && truths.ofState(atom, state) !== negated);
       };
     }

@@ -1,15 +1,16 @@
 import type { Literal } from "../engine/ltl.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
+import { type Arena, type Bytes, Numbers } from "../search/storage/paged-list.js";
 import type { Automaton } from "./buchi.js";
 import type { Vertices } from "./fair-cycles.js";
 import type { GroupBits } from "./fairness.js";
-import { type Graph, Numbers } from "./state-graph.js";
+import type { Graph } from "./state-graph.js";
 
 /** The values of atomic predicates: of a state, or of a step (by its number in the graph) between two states. */
 export interface PredicateTable {
   ofState(atom: number, state: number): boolean;
   /** Returns for each state 0 for false, 1 for true, or another value if only `ofState` has the answer. */
-  tableOf?(atom: number): Uint8Array;
+  tableOf?(atom: number): Bytes;
   ofStep(atom: number, step: number, from: number, to: number): boolean;
 }
 
@@ -22,25 +23,39 @@ export const STOPPING = -1;
  * numbered in breadth-first order. Edges are not stored, but computed again. The product is complete after `grow`.
  */
 export class Product implements Vertices {
+  readonly arena: Arena;
   readonly #graph: Graph;
   readonly #automaton: Automaton;
   readonly #truths: PredicateTable;
   readonly #bits: GroupBits;
-  readonly #states = new Numbers();
+  readonly #states: Numbers;
   /** Twice the node, plus one if the behaviour has stopped. */
-  readonly #nodes = new Numbers();
-  readonly #parents = new Numbers();
-  readonly #distances = new Numbers();
-  /** Place number plus one by state and node, for vertices that continue and for those that have stopped. 0: none. */
-  readonly #moving: Uint32Array;
-  #stopped: Uint32Array = new Uint32Array();
+  readonly #nodes: Numbers;
+  readonly #parents: Numbers;
+  readonly #distances: Numbers;
+  /** Vertex plus one by state and node, for vertices that continue and for those that have stopped. 0: none. */
+  readonly #moving: Numbers;
+  readonly #stopped: Numbers;
+  /** The vertex whose edges were read last: its state, its steps, and the successors and literals of its node. */
+  #selected = -1;
+  #from = 0;
+  #firstStep = 0;
+  #steps = 0;
+  #nextNodes: readonly number[] = [];
+  #stepLiterals: readonly Literal[] = [];
 
-  constructor(graph: Graph, bits: GroupBits, automaton: Automaton, truths: PredicateTable) {
+  constructor(graph: Graph, bits: GroupBits, automaton: Automaton, truths: PredicateTable, arena: Arena) {
+    this.arena = arena;
+    this.#states = new Numbers(arena);
+    this.#nodes = new Numbers(arena);
+    this.#parents = new Numbers(arena);
+    this.#distances = new Numbers(arena);
     this.#graph = graph;
     this.#automaton = automaton;
     this.#truths = truths;
     this.#bits = bits;
-    this.#moving = new Uint32Array(graph.states * automaton.nodes.length);
+    this.#moving = new Numbers(arena, graph.states * automaton.nodes.length);
+    this.#stopped = new Numbers(arena, this.#moving.length);
     for (const state of graph.initial) for (const node of automaton.initial) this.#find(state, node, false, -1);
   }
 
@@ -93,10 +108,8 @@ export class Product implements Vertices {
 
   /** The number of edges. Some of them may lead nowhere. */
   edges(vertex: number): number {
-    const next = this.#automaton.nodes[this.node(vertex)]?.next.length ?? 0;
-    const state = this.state(vertex);
-    const steps = this.hasStopped(vertex) ? 0 : this.#stepsOf(state);
-    return (steps + (this.#bits.mayStop(state) ? 1 : 0)) * next;
+    this.#select(vertex);
+    return (this.#steps + (this.#bits.mayStop(this.#from) ? 1 : 0)) * this.#nextNodes.length;
   }
 
   hasLoop(vertex: number): boolean {
@@ -111,52 +124,55 @@ export class Product implements Vertices {
   }
 
   step(vertex: number, edge: number): number {
-    const next = this.#automaton.nodes[this.node(vertex)]?.next.length ?? 1;
-    const at = Math.floor(edge / next);
-    const state = this.state(vertex);
-    if (this.hasStopped(vertex) || at >= this.#stepsOf(state)) return STOPPING;
-    return (this.#graph.offsets[state] ?? 0) + at;
+    this.#select(vertex);
+    const at = Math.floor(edge / this.#nextNodes.length);
+    return at < this.#steps ? this.#firstStep + at : STOPPING;
   }
 
-  #stepsOf(state: number): number {
-    return (this.#graph.offsets[state + 1] ?? 0) - (this.#graph.offsets[state] ?? 0);
-  }
-
-  #follow(vertex: number, edge: number, adding: boolean): number {
+  #select(vertex: number): void {
+    if (vertex === this.#selected) return;
+    const { offsets } = this.#graph;
     const node = this.#automaton.nodes[this.node(vertex)];
-    if (node === undefined) return -1;
-    const to = node.next[edge % node.next.length] ?? 0;
-    const from = this.state(vertex);
-    const step = this.step(vertex, edge);
-    const state = step === STOPPING ? from : (this.#graph.targets[step] ?? 0);
-    const stopped = step === STOPPING;
-    if (this.#graph.isOpen(state) || !this.#allows(node.steps, step, from, state)) return -1;
-    return adding ? this.#find(state, to, stopped, vertex) : this.#known(state, to, stopped);
+    this.#from = this.state(vertex);
+    this.#firstStep = offsets.at(this.#from);
+    this.#steps = this.hasStopped(vertex) ? 0 : offsets.at(this.#from + 1) - this.#firstStep;
+    this.#nextNodes = node?.next ?? [];
+    this.#stepLiterals = node?.steps ?? [];
+    this.#selected = vertex;
   }
 
-  #allows(literals: readonly Literal[], step: number, from: number, to: number): boolean {
-    return literals.every(({ atom, negated, stutterValue: rest }) => {
+  #follow(vertex: number, edge: number, mayAdd: boolean): number {
+    const step = this.step(vertex, edge);
+    const to = this.#nextNodes[edge % this.#nextNodes.length] ?? 0;
+    const hasStopped = step === STOPPING;
+    const state = hasStopped ? this.#from : this.#graph.targets.at(step);
+    if (this.#stepLiterals.length > 0 && !this.#isStepAllowed(step, this.#from, state)) return -1;
+    return mayAdd ? this.#find(state, to, hasStopped, vertex) : this.#known(state, to, hasStopped);
+  }
+
+  #isStepAllowed(step: number, from: number, to: number): boolean {
+    if (this.#graph.isOpen(to)) return false;
+    return this.#stepLiterals.every(({ atom, negated, stutterValue: rest }) => {
       if (step === STOPPING) return rest ?? this.#truths.ofStep(atom, step, from, to) !== negated;
       return this.#truths.ofStep(atom, step, from, to) !== negated;
     });
   }
 
-  #known(state: number, node: number, stopped: boolean): number {
+  #known(state: number, node: number, hasStopped: boolean): number {
     const key = state * this.#automaton.nodes.length + node;
-    return ((stopped ? this.#stopped : this.#moving)[key] ?? 0) - 1;
+    return (hasStopped ? this.#stopped : this.#moving).at(key) - 1;
   }
 
-  #find(state: number, node: number, stopped: boolean, parent: number): number {
-    const known = this.#known(state, node, stopped);
+  #find(state: number, node: number, hasStopped: boolean, parent: number): number {
+    const known = this.#known(state, node, hasStopped);
     if (known >= 0 || !this.#isAllowed(state, node)) return known;
     const vertex = this.size;
     this.#states.push(state);
-    this.#nodes.push(2 * node + (stopped ? 1 : 0));
+    this.#nodes.push(2 * node + (hasStopped ? 1 : 0));
     this.#parents.push(parent + 1);
-    this.#distances.push(parent < 0 ? 0 : this.#distances.at(parent) + (stopped ? 0 : 1));
+    this.#distances.push(parent < 0 ? 0 : this.#distances.at(parent) + (hasStopped ? 0 : 1));
     const key = state * this.#automaton.nodes.length + node;
-    if (stopped && this.#stopped.length === 0) this.#stopped = new Uint32Array(this.#moving.length);
-    (stopped ? this.#stopped : this.#moving)[key] = vertex + 1;
+    (hasStopped ? this.#stopped : this.#moving).set(key, vertex + 1);
     return vertex;
   }
 

@@ -1,47 +1,89 @@
-import { type Graph, predecessors } from "./state-graph.js";
+import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
+import { type Arena, Bytes, Numbers } from "../search/storage/paged-list.js";
+import type { Graph } from "./state-graph.js";
 
 /** Whether a goal is reachable from a state. `open`: at most through a state whose steps are missing. */
 export type Reach = "yes" | "open" | "no";
+
+type Steps = Pick<Graph, "offsets" | "targets">;
+
+/** The marks of states that reach a goal, and of other states that reach an open one. All others have 0. */
+const YES = 1;
+const OPEN = 2;
 
 /** Returns the nearest state from which no goal is reachable, else the nearest one for which that is open. */
 export function nearestWithout(
   graph: Graph,
   isGoal: (state: number) => boolean,
-): { readonly state: number; readonly reach: Exclude<Reach, "yes"> } | undefined {
-  const into = predecessors(graph);
-  const reached = backwards(graph.states, into, isGoal);
-  const open = backwards(graph.states, into, (state) => reached[state] === 1 || graph.isOpen(state));
-  const no = open.indexOf(0);
-  if (no >= 0) return { state: no, reach: "no" };
-  for (let state = 0; state < graph.states; state++) {
-    if (reached[state] === 0 && !graph.isOpen(state)) return { state, reach: "open" };
-  }
-  return undefined;
+): TimeSliced<{ readonly state: number; readonly reach: Exclude<Reach, "yes"> } | undefined> {
+  return graph.arena.during(function* (arena) {
+    const marks = new Bytes(arena, graph.states);
+    yield* eachState(graph, (state) => marks.set(state, isGoal(state) ? YES : graph.isOpen(state) ? OPEN : 0));
+    yield* sweepDown(graph, marks);
+    const reversed = yield* reverseUnmarked(graph, marks, arena);
+    for (const mark of [YES, OPEN]) yield* markBackwards(reversed, marks, mark, new Numbers(arena));
+    for (let state = 0; state < graph.states; state++) if (marks.at(state) === 0) return { state, reach: "no" };
+    for (let state = 0; state < graph.states; state++)
+      if (marks.at(state) === OPEN && !graph.isOpen(state)) return { state, reach: "open" };
+    return undefined;
+  });
 }
 
-/** Returns 1 for each state from which a seed is reachable, in zero or more steps, else 0. */
-function backwards(
-  states: number,
-  { offsets, targets }: Pick<Graph, "offsets" | "targets">,
-  isSeed: (state: number) => boolean,
-): Uint8Array {
-  const reached = new Uint8Array(states);
-  const queue = new Uint32Array(states);
-  let end = 0;
+function* eachState({ states }: Graph, visit: (state: number) => void): TimeSliced<void> {
   for (let state = 0; state < states; state++) {
-    if (!isSeed(state)) continue;
-    reached[state] = 1;
-    queue[end++] = state;
+    visit(state);
+    if (state % NODES_PER_SLICE === 0) yield;
   }
-  for (let at = 0; at < end; at++) {
-    const state = queue[at] ?? 0;
-    const last = offsets[state + 1] ?? 0;
-    for (let step = offsets[state] ?? 0; step < last; step++) {
-      const from = targets[step] ?? 0;
-      if (reached[from] === 1) continue;
-      reached[from] = 1;
-      queue[end++] = from;
+}
+
+/** Marks the states that reach a goal by steps to greater numbers, which most steps are. */
+function sweepDown(graph: Graph, marks: Bytes): TimeSliced<void> {
+  const { states, offsets, targets } = graph;
+  return eachState(graph, (passed) => {
+    const state = states - 1 - passed;
+    const end = offsets.at(state + 1);
+    let step = offsets.at(state);
+    while (step < end && marks.at(targets.at(step)) !== YES) step++;
+    if (step < end) marks.set(state, YES);
+  });
+}
+
+/** Returns for each state the unmarked states from which a step leads to it. */
+function* reverseUnmarked(graph: Graph, marks: Bytes, arena: Arena): TimeSliced<Steps> {
+  const eachStep = (visit: (from: number, to: number) => void): TimeSliced<void> =>
+    eachState(graph, (from) => {
+      if (marks.at(from) !== 0) return;
+      const end = graph.offsets.at(from + 1);
+      for (let step = graph.offsets.at(from); step < end; step++) visit(from, graph.targets.at(step));
+    });
+  const offsets = new Numbers(arena, graph.states + 1);
+  yield* eachStep((_, to) => offsets.set(to, offsets.at(to) + 1));
+  yield* eachState(graph, (state) => offsets.set(state + 1, offsets.at(state + 1) + offsets.at(state)));
+  const targets = new Numbers(arena, offsets.at(graph.states));
+  yield* eachStep((from, to) => {
+    offsets.set(to, offsets.at(to) - 1);
+    targets.set(offsets.at(to), from);
+  });
+  return { offsets, targets };
+}
+
+/** Gives a mark to all unmarked states that reach one with it. Only states behind the sweep need the queue. */
+function* markBackwards({ offsets, targets }: Steps, marks: Bytes, mark: number, queue: Numbers): TimeSliced<void> {
+  const markPredecessors = (state: number, behind: number): void => {
+    const end = offsets.at(state + 1);
+    for (let step = offsets.at(state); step < end; step++) {
+      const from = targets.at(step);
+      if (marks.at(from) !== 0) continue;
+      marks.set(from, mark);
+      if (from >= behind) queue.push(from);
     }
+  };
+  for (let state = marks.length - 1; state >= 0; state--) {
+    if (marks.at(state) === mark) markPredecessors(state, state);
+    if (state % NODES_PER_SLICE === 0) yield;
   }
-  return reached;
+  for (let at = 0; at < queue.length; at++) {
+    markPredecessors(queue.at(at), 0);
+    if (at % NODES_PER_SLICE === 0) yield;
+  }
 }

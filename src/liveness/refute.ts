@@ -1,5 +1,6 @@
 import type { Formula, Formulas } from "../engine/ltl.js";
 import type { TimeSliced } from "../engine/time-slices.js";
+import { Arena, Numbers, Slice } from "../search/storage/paged-list.js";
 import { automatonOf } from "./buchi.js";
 import { fairComponents, takenBy } from "./fair-cycles.js";
 import { bitsOf, enabledIn, type FairGroups } from "./fairness.js";
@@ -13,6 +14,8 @@ import type { Graph } from "./state-graph.js";
 /**
  * Returns a fair behaviour of the graph that violates the formula, or undefined if there is none. The definitions of
  * truth and fairness confirm the result, without automata.
+ *
+ * @param key identifies the formula and its predicates, so that a call for a grown graph continues this one
  */
 export function* refute(
   formula: Formula,
@@ -20,22 +23,27 @@ export function* refute(
   graph: Graph,
   fair: FairGroups,
   truths: PredicateTable,
+  key = "",
 ): TimeSliced<Lasso | undefined> {
   const negation = formulas.not(formulas.withStutterValue(formula, true));
   const bits = bitsOf(graph, fair);
   const persistence = persistenceOf(negation, formulas);
-  if (persistence !== undefined && !(yield* isPersistent(persistence, formulas, graph, bits, truths))) return undefined;
+  if (persistence !== undefined && !(yield* isPersistent(persistence, formulas, graph, bits, truths, key)))
+    return undefined;
   const stepPredicate = singleStepPart(negation, formulas);
   if (stepPredicate !== undefined && !(yield* mayViolate(stepPredicate, formulas, graph, bits, truths)))
     return undefined;
   const automaton = automatonOf(negation, formulas);
-  const product = new Product(graph, bits, automaton, truths);
-  yield* product.grow();
-  const components = yield* fairComponents(product, bits, automaton);
-  if (components.length === 0) return undefined;
   const withStutterValue = formulas.withStutterValue(formula, true);
   const refutes = (each: Lasso): boolean => truthsAlong(each, withStutterValue, formulas, truths)[0] === false;
-  const lasso = yield* lassoIn(components, { product, graph, fair, automaton }, refutes);
+  const lasso = yield* graph.arena.during(function* (arena) {
+    const product = new Product(graph, bits, automaton, truths, arena);
+    yield* product.grow();
+    const components = yield* fairComponents(product, bits, automaton, arena);
+    if (components.length === 0) return undefined;
+    return yield* lassoIn(components, { product, graph, fair, automaton }, refutes);
+  });
+  if (lasso === undefined) return undefined;
   if (!refutes(lasso) || !isFair(lasso, graph, fair)) throw new Error("internal error: a lasso that refutes nothing");
   return lasso;
 }
@@ -51,12 +59,12 @@ export function isValid(formula: Formula, formulas: Formulas): boolean {
   };
   const reached = new Set(initial);
   for (const node of reached) for (const next of nodes[node]?.next ?? []) reached.add(next);
-  let runs = false;
-  const work = new Components(edges).each(Uint32Array.from(reached), (component) => {
-    runs ||= acceptance.every((set) => component.some((node) => set[node] === true));
+  let hasRun = false;
+  const work = new Components(edges, new Arena()).each(new Slice(Numbers.from(reached)), (component) => {
+    hasRun ||= acceptance.every((set) => component.some((node) => set[node] === true));
   });
   while (!work.next().done);
-  return !runs;
+  return !hasRun;
 }
 
 /** Why a loop is fair to a group: it takes a step of the group, or no step of it is enabled at `position`. */

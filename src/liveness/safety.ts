@@ -53,9 +53,9 @@ export function* mayViolate(
   const { states, offsets, targets } = graph;
   const isTrueAt = (moment: Moment): boolean => isTrueThen(predicate, moment, formulas, truths);
   const isTrueFrom = (from: number): boolean => {
-    const end = offsets[from + 1] ?? 0;
-    for (let step = offsets[from] ?? 0; step < end; step++) {
-      const to = targets[step] ?? 0;
+    const end = offsets.at(from + 1);
+    for (let step = offsets.at(from); step < end; step++) {
+      const to = targets.at(step);
       if (!graph.isOpen(to) && isTrueAt({ step, from, to })) return true;
     }
     return bits.mayStop(from) && isTrueAt({ step: STOPPING, from, to: from });

@@ -1,5 +1,5 @@
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
-import type { Graph } from "./state-graph.js";
+import { type Arena, Bytes, Numbers, Slice } from "../search/storage/paged-list.js";
 
 /*
  * Strongly connected components: Tarjan ("Depth-first search and linear graph algorithms", SIAM J. Computing 1(2),
@@ -23,43 +23,42 @@ export interface Edges {
 /** The rank of a vertex that was never in a searched part. No component has a greater number. */
 const OUTSIDE = 2 ** 32 - 1;
 
-/** Receives the vertices of a component and its number. The array is valid only during the call. */
-export type Visit = (component: Uint32Array, number: number) => void;
+/** Receives the vertices of a component and its number. The slice is valid only during the call. */
+export type Visit = (component: Slice, number: number) => void;
 
 export class Components {
   readonly #graph: Edges;
-  readonly #rank: Uint32Array;
+  readonly #rank: Numbers;
   /** The depth-first path: its vertices, the edge followed from each, and 1 if it reaches no earlier vertex so far. */
-  readonly #path: Uint32Array;
-  readonly #edge: Uint32Array;
-  readonly #isRoot: Uint8Array;
+  readonly #path: Numbers;
+  readonly #edge: Numbers;
+  readonly #isRoot: Bytes;
   /** Vertices that the search has left and whose component is still unknown. */
-  readonly #open: Uint32Array;
+  readonly #open: Numbers;
   #depth = 0;
   #opened = 0;
   #visits = 1;
   #number = OUTSIDE;
 
-  /** @throws RangeError if memory runs out */
-  constructor(graph: Edges) {
+  constructor(graph: Edges, arena: Arena) {
     const { size } = graph;
     this.#graph = graph;
-    this.#rank = new Uint32Array(size).fill(OUTSIDE);
-    this.#path = new Uint32Array(size);
-    this.#edge = new Uint32Array(size);
-    this.#isRoot = new Uint8Array(size);
-    this.#open = new Uint32Array(size);
+    this.#rank = new Numbers(arena, size, OUTSIDE);
+    this.#path = new Numbers(arena, size);
+    this.#edge = new Numbers(arena, size);
+    this.#isRoot = new Bytes(arena, size);
+    this.#open = new Numbers(arena, size);
   }
 
   /** Calls `visit` with each component that has an edge, in the subgraph of `vertices` (undefined: the whole graph). */
-  *each(vertices: Uint32Array | undefined, visit: Visit): TimeSliced<void> {
+  *each(vertices: Slice | undefined, visit: Visit): TimeSliced<void> {
     const ranks = this.#rank;
     const count = vertices?.length ?? ranks.length;
-    if (vertices === undefined) ranks.fill(0);
-    else for (const vertex of vertices) ranks[vertex] = 0;
+    for (let at = 0; at < count; at++) ranks.set(vertices?.at(at) ?? at, 0);
     for (let at = 0; at < count; at++) {
-      const vertex = vertices === undefined ? at : (vertices[at] ?? 0);
-      if (ranks[vertex] !== 0) continue;
+      const vertex = vertices?.at(at) ?? at;
+      if (at % NODES_PER_SLICE === 0) yield;
+      if (ranks.at(vertex) !== 0) continue;
       this.#enter(vertex);
       while (this.#walk(visit)) yield;
     }
@@ -67,20 +66,20 @@ export class Components {
 
   /** True if the vertex is in the component of this number. Valid until its part is searched again. */
   isIn(vertex: number, number: number): boolean {
-    return this.#rank[vertex] === number;
+    return vertex >= 0 && this.#rank.at(vertex) === number;
   }
 
   #enter(vertex: number): void {
-    this.#rank[vertex] = this.#visits++;
-    this.#isRoot[this.#depth] = 1;
-    this.#edge[this.#depth] = 0;
-    this.#path[this.#depth++] = vertex;
+    this.#rank.set(vertex, this.#visits++);
+    this.#isRoot.set(this.#depth, 1);
+    this.#edge.set(this.#depth, 0);
+    this.#path.set(this.#depth++, vertex);
   }
 
   /** Continues the search for a limited number of visits. Returns false at its end. */
   #walk(visit: Visit): boolean {
     for (let left = NODES_PER_SLICE; this.#depth > 0; ) {
-      const vertex = this.#path[this.#depth - 1] ?? 0;
+      const vertex = this.#path.at(this.#depth - 1);
       const target = this.#unvisited(vertex);
       if (target < 0) this.#leave(vertex, visit);
       else {
@@ -97,13 +96,13 @@ export class Components {
     const graph = this.#graph;
     const ranks = this.#rank;
     const edges = graph.edges(vertex);
-    let least = ranks[vertex] ?? 0;
+    let least = ranks.at(vertex);
     let found = -1;
-    let edge = this.#edge[this.#depth - 1] ?? 0;
+    let edge = this.#edge.at(this.#depth - 1);
     for (; edge < edges; edge++) {
       const target = graph.target(vertex, edge);
       if (target < 0) continue;
-      const rank = ranks[target] ?? 0;
+      const rank = ranks.at(target);
       if (rank === 0) {
         found = target;
         break;
@@ -111,95 +110,43 @@ export class Components {
       if (rank < least) least = rank;
     }
     // The next call starts with the same edge, to read the rank that its target has by then.
-    this.#edge[this.#depth - 1] = edge;
-    if (least < (ranks[vertex] ?? 0)) {
-      ranks[vertex] = least;
-      this.#isRoot[this.#depth - 1] = 0;
+    this.#edge.set(this.#depth - 1, edge);
+    if (least < ranks.at(vertex)) {
+      ranks.set(vertex, least);
+      this.#isRoot.set(this.#depth - 1, 0);
     }
     return found;
   }
 
   #leave(vertex: number, visit: Visit): void {
-    const [ranks, open] = [this.#rank, this.#open];
+    const ranks = this.#rank;
+    const open = this.#open;
     this.#depth -= 1;
-    if (this.#isRoot[this.#depth] === 0) {
-      open[this.#opened++] = vertex;
+    if (this.#isRoot.at(this.#depth) === 0) {
+      open.set(this.#opened++, vertex);
       return;
     }
-    const own = ranks[vertex] ?? 0;
+    const own = ranks.at(vertex);
     this.#number -= 1;
-    if (this.#opened === 0 || own > (ranks[open[this.#opened - 1] ?? 0] ?? 0)) {
+    if (this.#opened === 0 || own > ranks.at(open.at(this.#opened - 1))) {
       this.#leaveSingle(vertex, visit);
       return;
     }
     let first = this.#opened;
-    for (; first > 0 && own <= (ranks[open[first - 1] ?? 0] ?? 0); first--) ranks[open[first - 1] ?? 0] = this.#number;
-    ranks[vertex] = this.#number;
-    open[this.#opened] = vertex;
-    const component = open.subarray(first, this.#opened + 1);
+    for (; first > 0 && own <= ranks.at(open.at(first - 1)); first--) ranks.set(open.at(first - 1), this.#number);
+    ranks.set(vertex, this.#number);
+    open.set(this.#opened, vertex);
+    const component = new Slice(open, first, this.#opened + 1);
     this.#visits -= component.length;
     this.#opened = first;
     visit(component, this.#number);
   }
 
   #leaveSingle(vertex: number, visit: Visit): void {
-    this.#rank[vertex] = this.#number;
+    this.#rank.set(vertex, this.#number);
     this.#visits -= 1;
     if (!this.#graph.hasLoop(vertex)) return;
-    this.#open[this.#opened] = vertex;
-    visit(this.#open.subarray(this.#opened, this.#opened + 1), this.#number);
+    this.#open.set(this.#opened, vertex);
+    visit(new Slice(this.#open, this.#opened, this.#opened + 1), this.#number);
   }
-}
-
-/*
- * Trimming: a state is on no cycle if each of its steps leaves the part or leads to such a state. Sweeps remove these
- * states before the search for components (McLendon, Hendrickson, Plimpton and Rauchwerger, "Finding strongly connected
- * components in distributed graphs", Journal of Parallel and Distributed Computing 65(8), 2005). Most steps lead to
- * greater numbers, so one sweep from the greatest number down removes most of them.
- */
-
-/** The mark of a state in the part. */
-export const IN = 1;
-const OUT = 0;
-
-/** Sweeps continue while each removes at least one in this many states. */
-const MAX_STATES_PER_REMOVAL = 8;
-
-/** Removes states on no cycle from the `count` states marked `IN` in `part`. Returns the others, ascending. */
-export function* trimmed(
-  { states, offsets, targets }: Pick<Graph, "states" | "offsets" | "targets">,
-  part: Uint8Array,
-  count: number,
-): TimeSliced<Uint32Array> {
-  const left = new Uint32Array(count);
-  /** The remaining states are in `left` from this index on. */
-  let first = count;
-  const keepIfOnCycle = (state: number): void => {
-    const last = offsets[state + 1] ?? 0;
-    for (let step = offsets[state] ?? 0; step < last; step++) {
-      if (part[targets[step] ?? 0] !== IN) continue;
-      left[--first] = state;
-      return;
-    }
-    part[state] = OUT;
-  };
-  const sweepAll = (from: number, down: number): void => {
-    for (let state = from; state >= down; state--) if (part[state] === IN) keepIfOnCycle(state);
-  };
-  const sweep = (from: number, down: number): void => {
-    for (let at = from; at >= down; at--) keepIfOnCycle(left[at] ?? 0);
-  };
-  for (let state = states - 1; state >= 0; state -= NODES_PER_SLICE) {
-    sweepAll(state, Math.max(0, state - NODES_PER_SLICE + 1));
-    yield;
-  }
-  for (let before = 0; first < count && (first - before) * MAX_STATES_PER_REMOVAL >= count - before; ) {
-    before = first;
-    first = count;
-    for (let at = count - 1; at >= before; at -= NODES_PER_SLICE) {
-      sweep(at, Math.max(before, at - NODES_PER_SLICE + 1));
-      yield;
-    }
-  }
-  return left.subarray(first);
 }

@@ -1,6 +1,6 @@
+import { Numbers } from "../search/storage/paged-list.js";
 import type { FairComponent } from "./fair-cycles.js";
 import type { Product } from "./product.js";
-import { Numbers } from "./state-graph.js";
 
 /** Vertices of the product, each with the edge that leaves it. */
 export type Walk = { readonly vertex: number; readonly edge: number }[];
@@ -17,20 +17,23 @@ export interface Limits {
   readonly effort: { left: number };
 }
 
-/** Finds shortest walks through the product, breadth first. All searches share its arrays. */
+/** Finds shortest walks through the product, breadth first. All searches share its lists. */
 export class Nearest {
   readonly #product: Product;
   /** By vertex: the number of the latest search that found it. */
-  readonly #found: Uint32Array;
+  readonly #found: Numbers;
   #search = 0;
   /** The vertices that a search found, in order, each with the index of its predecessor and the edge from there. */
-  readonly #vertices = new Numbers();
-  readonly #before = new Numbers();
-  readonly #edges = new Numbers();
+  readonly #vertices: Numbers;
+  readonly #before: Numbers;
+  readonly #edges: Numbers;
 
   constructor(product: Product) {
     this.#product = product;
-    this.#found = new Uint32Array(product.size);
+    this.#found = new Numbers(product.arena, product.size);
+    this.#vertices = new Numbers(product.arena);
+    this.#before = new Numbers(product.arena);
+    this.#edges = new Numbers(product.arena);
   }
 
   /** Returns a shortest walk of at least one edge to a goal. Undefined if there is none within the limits. */
@@ -52,7 +55,7 @@ export class Nearest {
         const target = product.target(vertex, edge);
         if (!vertices.has(target)) continue;
         if (goal.isAlong(vertex, edge)) return [...this.#walkTo(at), { vertex, edge }];
-        if (this.#found[target] !== this.#search) this.#add(target, at, edge);
+        if (this.#found.at(target) !== this.#search) this.#add(target, at, edge);
       }
     }
     throw new Error("internal error: a component in which something is missing");
@@ -65,7 +68,7 @@ export class Nearest {
   }
 
   #add(vertex: number, before: number, edge: number): void {
-    this.#found[vertex] = this.#search;
+    this.#found.set(vertex, this.#search);
     this.#vertices.push(vertex);
     this.#before.push(before);
     this.#edges.push(edge);

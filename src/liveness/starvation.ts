@@ -1,11 +1,12 @@
 import type { FairGroup } from "../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
-import { eachFair } from "./fair-cycles.js";
+import { type Arena, Bytes, Numbers, type Slice } from "../search/storage/paged-list.js";
+import { eachFair, hasFair } from "./fair-cycles.js";
 import { bitsOf, type FairGroups, type GroupBits } from "./fairness.js";
 import { States } from "./persistence.js";
 import type { PredicateTable } from "./product.js";
-import { IN, trimmed } from "./scc.js";
-import { type Graph, Numbers } from "./state-graph.js";
+import type { Graph } from "./state-graph.js";
+import { IN, trim } from "./trim.js";
 
 /*
  * Fairness as a property: which groups do fair behaviours starve? Such a behaviour stops in a state where the group is
@@ -22,55 +23,49 @@ export interface MappedGroups extends PredicateTable {
 }
 
 /** Returns the groups that some fair behaviour starves. */
-export function* starvedGroups(graph: Graph, fair: FairGroups, truths: MappedGroups): TimeSliced<ReadonlySet<number>> {
+export function starvedGroups(graph: Graph, fair: FairGroups, truths: MappedGroups): TimeSliced<ReadonlySet<number>> {
+  return graph.arena.during((arena) => findStarved(graph, fair, truths, arena));
+}
+
+function* findStarved(graph: Graph, fair: FairGroups, truths: MappedGroups, arena: Arena): TimeSliced<Set<number>> {
   const bits = bitsOf(graph, fair);
   const starved = new Set<number>();
-  const part = new Uint8Array(graph.states);
-  let count = 0;
+  const part = new Bytes(arena, graph.states);
   for (let state = 0; state < graph.states; state++) {
     if (state % NODES_PER_SLICE === 0) yield;
     if (graph.isOpen(state)) continue;
-    part[state] = IN;
-    count += 1;
+    part.set(state, IN);
     if (!bits.mayStop(state)) continue;
     truths.findGroups(state);
     for (let group = 0; group < truths.groups.length; group++) if (truths.ofState(group, state)) starved.add(group);
   }
-  const cyclic = yield* trimmed(graph, part, count);
-  const recurring = cyclic.length === 0 ? cyclic : yield* inFairComponents(graph, cyclic, bits);
-  for (const [at, state] of recurring.entries()) {
-    truths.findGroups(state);
+  const recurring = yield* inFairComponents(graph, yield* trim(graph, part, arena), bits, arena);
+  for (let at = 0; at < recurring.length; at++) {
+    truths.findGroups(recurring.at(at));
     if (at % NODES_PER_SLICE === 0) yield;
   }
   for (const [group, { strength }] of truths.groups.entries()) {
     if (starved.has(group)) continue;
     const isEnabled = (state: number): boolean => truths.ofState(group, state);
-    const among = strength === "strong" ? recurring : recurring.filter(isEnabled);
-    if (among.length === 0) continue;
     const untaken = new StatesWithout(graph, (step, from, to) => truths.ofStep(group, step, from, to));
     const demands = { bits, acceptance: strength === "strong" ? [isEnabled] : [] };
-    const listener = { skips: () => starved.has(group), found: () => void starved.add(group) };
-    const search = eachFair(untaken, among, demands, listener);
-    while (!starved.has(group) && search.next().done !== true) yield;
+    const isStarved = yield* arena.during((own) => {
+      const among = strength === "strong" ? recurring : recurring.copyTo(new Numbers(own), isEnabled);
+      return hasFair(untaken, among, demands, own);
+    });
+    if (isStarved) starved.add(group);
   }
   return starved;
 }
 
-/** Returns the states that a fair behaviour can visit infinitely often. */
-function* inFairComponents(graph: Graph, among: Uint32Array, bits: GroupBits): TimeSliced<Uint32Array> {
-  const states = new Numbers();
-  yield* eachFair(
-    new States(graph),
-    among,
-    { bits, acceptance: [] },
-    {
-      skips: () => false,
-      found: (component) => {
-        for (const state of component) states.push(state);
-      },
-    },
-  );
-  return states.all;
+/** Returns the states that a fair behaviour can visit infinitely often. They ascend, like their data on disk. */
+function* inFairComponents(graph: Graph, among: Slice, bits: GroupBits, arena: Arena): TimeSliced<Slice> {
+  const marks = new Bytes(arena, graph.states);
+  const found = (component: Slice): void => {
+    for (let at = 0; at < component.length; at++) marks.set(component.at(at), IN);
+  };
+  yield* eachFair(new States(graph), among, { bits, acceptance: [] }, { skips: () => false, found }, arena);
+  return among.copyTo(new Numbers(arena), (state) => marks.at(state) === IN);
 }
 
 /** The states of a graph, without some of its steps. */

@@ -1,5 +1,7 @@
 import type { TransitionSystem } from "../engine/transition-system.js";
 import type { PathState } from "../search/path.js";
+import type { Arena, Numbers, PagedList } from "../search/storage/paged-list.js";
+import type { ReachablePart } from "./reachable-part.js";
 
 /**
  * The reachable states, and the steps between different ones, for temporal claims. The interpreter and the compiled
@@ -8,13 +10,26 @@ import type { PathState } from "../search/path.js";
 export interface Graph {
   readonly states: number;
   readonly initial: readonly number[];
-  /** The steps of state s are those from `offsets[s]` to `offsets[s + 1] - 1`, in a fixed order, none back to s. */
-  readonly offsets: ArrayLike<number>;
-  readonly targets: ArrayLike<number>;
+  /** The steps of state s are those from offset s up to offset s + 1, in a fixed order, none back to s. */
+  readonly offsets: Numbers;
+  readonly targets: Numbers;
   /** For each step, the number of the process or action that takes it. */
-  readonly actors: ArrayLike<number>;
+  readonly actors: PagedList;
+  /** Holds the lists that are computed from the graph, as long as it does not change. */
+  readonly arena: Arena;
+  /** Undefined unless the graph is one of a series, each of which continues the one before. */
+  readonly growth?: Growth | undefined;
   /** True if steps of the state are missing, because it is outside a constraint or beyond a limit. */
   isOpen(state: number): boolean;
+}
+
+/** The results that stay valid while a graph grows. */
+export interface Growth {
+  /** How many states, the first ones, get no further steps. All others are open. */
+  readonly finished: number;
+  readonly arena: Arena;
+  /** The parts in which no counterexample was found, by the key of their formula. */
+  readonly parts: Map<string, ReachablePart>;
 }
 
 export interface StateGraph<S> extends Graph {
@@ -51,51 +66,4 @@ export function branchOfStep<S>(
   });
   if (found < 0) throw new Error("internal error: a step that is none");
   return found;
-}
-
-/** A growing list of numbers in 0..2^32-1. */
-export class Numbers {
-  #items = new Uint32Array(1 << 10);
-  length = 0;
-
-  push(item: number): void {
-    if (this.length === this.#items.length) {
-      const wider = new Uint32Array(2 * this.#items.length);
-      wider.set(this.#items);
-      this.#items = wider;
-    }
-    this.#items[this.length++] = item;
-  }
-
-  at(index: number): number {
-    return this.#items[index] ?? 0;
-  }
-
-  /** The items pushed so far, without a copy. */
-  get all(): Uint32Array {
-    return this.#items.subarray(0, this.length);
-  }
-}
-
-/** Returns the reversed graph: for each state, the states from which a step leads to it. */
-export function predecessors({ states, offsets, targets }: Graph): Pick<Graph, "offsets" | "targets"> {
-  const into = new Uint32Array(states + 1);
-  const steps = offsets[states] ?? 0;
-  for (let step = 0; step < steps; step++) {
-    const to = (targets[step] ?? 0) + 1;
-    into[to] = (into[to] ?? 0) + 1;
-  }
-  for (let state = 0; state < states; state++) into[state + 1] = (into[state + 1] ?? 0) + (into[state] ?? 0);
-  const next = into.slice();
-  const from = new Uint32Array(steps);
-  for (let state = 0; state < states; state++) {
-    const end = offsets[state + 1] ?? 0;
-    for (let step = offsets[state] ?? 0; step < end; step++) {
-      const to = targets[step] ?? 0;
-      const vertex = next[to] ?? 0;
-      next[to] = vertex + 1;
-      from[vertex] = state;
-    }
-  }
-  return { offsets: into, targets: from };
 }

@@ -31,7 +31,7 @@ function checked(claims: readonly string[], spoil: <S>(search: CompiledSearch<S>
   });
 }
 
-const lost = { status: "undecided", reason: "the states on disk cannot be read (EIO)" };
+const lost = { status: "undecided", reason: "the state graph cannot be kept on disk (EIO)" };
 const cut = { kind: "disk", reason: "EIO" };
 
 describe("a disk that gives nothing back", () => {

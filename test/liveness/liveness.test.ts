@@ -8,6 +8,7 @@ import { isFair, refute } from "../../src/liveness/refute.js";
 import type { Graph } from "../../src/liveness/state-graph.js";
 import { demandsProgress, isImmediate } from "../../src/liveness/vacuity.js";
 import { Random } from "../../src/search/random-walk.js";
+import { Arena, Numbers } from "../../src/search/storage/paged-list.js";
 
 /** A graph from a list of steps `[from, to, actor]`, in any order, without open states. */
 function graphOf(states: number, initial: readonly number[], steps: readonly (readonly number[])[]): Graph {
@@ -18,9 +19,10 @@ function graphOf(states: number, initial: readonly number[], steps: readonly (re
   return {
     states,
     initial,
-    offsets,
-    targets: flat.map(([, to]) => to ?? 0),
-    actors: flat.map(([, , actor]) => actor ?? 0),
+    arena: new Arena(),
+    offsets: Numbers.from(offsets),
+    targets: Numbers.from(flat.map(([, to]) => to ?? 0)),
+    actors: Numbers.from(flat.map(([, , actor]) => actor ?? 0)),
     isOpen: () => false,
   };
 }
@@ -259,8 +261,8 @@ function* lassos(graph: Graph, most: number): Iterable<Lasso> {
   for (const { states, steps } of open) {
     const last = states.at(-1) ?? 0;
     yield { states, steps: [...steps, -1], start: states.length - 1 };
-    for (let step = graph.offsets[last] ?? 0; step < (graph.offsets[last + 1] ?? 0); step++) {
-      const to = graph.targets[step] ?? 0;
+    for (let step = graph.offsets.at(last); step < graph.offsets.at(last + 1); step++) {
+      const to = graph.targets.at(step);
       for (const [start, state] of states.entries()) if (state === to) yield { states, steps: [...steps, step], start };
       if (states.length < most) open.push({ states: [...states, to], steps: [...steps, step] });
     }
@@ -329,7 +331,7 @@ test("what is immediate holds without fairness, and with every step removed", ()
     const settled = formulas.withStutterValue(formula, true);
     if (!demandsProgress(settled, formulas) || !isImmediate(settled, formulas, graph, truths)) continue;
     found += 1;
-    const none = { ...graph, offsets: Array.from({ length: graph.states + 1 }, () => 0), targets: [], actors: [] };
+    const none = { ...graph, offsets: new Numbers(graph.arena, graph.states + 1) };
     for (const each of [graph, none]) {
       const lasso = refuted(formula, each, fairTo(), truths);
       expect(told(lasso), `run ${run} of seed ${seed}: ${JSON.stringify({ formula, graph })}`).toBeUndefined();

@@ -1,23 +1,24 @@
 import { expect, test } from "vitest";
-import { IN, trimmed } from "../../src/liveness/scc.js";
 import type { Graph } from "../../src/liveness/state-graph.js";
+import { IN, trim } from "../../src/liveness/trim.js";
+import { Arena, Bytes, Numbers } from "../../src/search/storage/paged-list.js";
 
 /** `steps`: by state, the targets of its steps. */
 function graphOf(steps: readonly (readonly number[])[]): Graph {
-  const offsets = [0];
-  for (const each of steps) offsets.push((offsets.at(-1) ?? 0) + each.length);
-  const targets = steps.flat();
-  const actors = targets.map(() => 0);
-  return { states: steps.length, initial: [0], offsets, targets, actors, isOpen: () => false };
+  const offsets = Numbers.from([0]);
+  for (const each of steps) offsets.push(offsets.at(offsets.length - 1) + each.length);
+  const targets = Numbers.from(steps.flat());
+  const actors = new Bytes();
+  return { states: steps.length, initial: [0], offsets, targets, actors, arena: new Arena(), isOpen: () => false };
 }
 
 function left(steps: readonly (readonly number[])[], region: readonly number[]): readonly number[] {
-  const part = new Uint8Array(steps.length);
-  for (const state of region) part[state] = IN;
-  const work = trimmed(graphOf(steps), part, region.length);
+  const part = new Bytes();
+  for (const state of region) part.set(state, IN);
+  const work = trim(graphOf(steps), part, new Arena());
   for (;;) {
     const { done, value } = work.next();
-    if (done === true) return [...value];
+    if (done === true) return Array.from({ length: value.length }, (_, at) => value.at(at));
   }
 }
 

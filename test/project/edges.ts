@@ -74,9 +74,11 @@ export const rows: Readonly<Record<string, Row>> = {
   "search/packed": {
     folders: ["texts", "values", "engine", ...compiled, "search/storage", "search/visited", "search/packed/worker"],
   },
-  "search/graph": { folders: ["engine", ...compiled, "search/visited", "search/packed", "search/packed/worker"] },
+  "search/graph": {
+    folders: ["engine", ...compiled, "search/storage", "search/visited", "search/packed", "search/packed/worker"],
+  },
   search: { folders: ["engine", "compiler/wasm", "search/packed/worker", "search/graph"] },
-  liveness: { folders: ["engine", "search"] },
+  liveness: { folders: ["engine", "search", "search/storage"] },
   "check/outcome": { folders: [...contract, "search", "liveness"] },
   "check/temporal": {
     folders: [

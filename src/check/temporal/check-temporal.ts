@@ -72,7 +72,7 @@ async function decideAfterSearch<S>(
     return { ...temporal.results, cut };
   } catch (error) {
     const failure = reasonOf(error);
-    const reason = `the states on disk cannot be read (${failure})`;
+    const reason = `the state graph cannot be kept on disk (${failure})`;
     temporal?.giveUp(reason);
     const outcomes = new Map(claims.map((claim) => [claim, { status: "undecided", reason } as const]));
     return { ...NOTHING, outcomes, ...temporal?.results, cut: "disk", failure };
@@ -98,7 +98,8 @@ async function refuteInPart<S>(
   // The reference interpreter would have to visit all states again.
   if (claims.length === 0 || search.isInterpreted || search.counters.expanded === 0) return NOTHING;
   const temporal = new TemporalClaims(engine, semanticsOf(early, engine), claims, { stop }, search);
-  await decideAll(temporal, [], stop, progress);
+  // If the disk fails, the claims stay undecided, and the stop remains the reason.
+  await decideAll(temporal, [], stop, progress).catch(reasonOf);
   const refuted = [...temporal.results.outcomes].filter(([, { status }]) => status === "fails");
   return { ...NOTHING, outcomes: new Map(refuted) };
 }

@@ -101,7 +101,7 @@ export class TemporalClaims<S> implements Work {
   *#outcomeOf(claim: number, within: readonly string[]): TimeSliced<Outcome> {
     switch (this.#kind(claim)) {
       case "always possible":
-        return this.#checkAlwaysPossible(claim, within) ?? this.#pass(within);
+        return (yield* this.#checkAlwaysPossible(claim, within)) ?? this.#pass(within);
       case "refines":
       case "step refines":
         return yield* this.#checkRefinement(claim, within);
@@ -162,10 +162,10 @@ export class TemporalClaims<S> implements Work {
     return within.length === 0 ? { status: "holds" } : { status: "holds within", within };
   }
 
-  #checkAlwaysPossible(claim: number, within: readonly string[]): Outcome | undefined {
+  *#checkAlwaysPossible(claim: number, within: readonly string[]): TimeSliced<Outcome | undefined> {
     let fault: { readonly fault: Fault; readonly state: number } | undefined;
     const { graph, predicates } = present(this.#source);
-    const found = nearestWithout(graph, (number) => {
+    const found = yield* nearestWithout(graph, (number) => {
       const value = predicates.holdsIn(claim, number);
       if (typeof value !== "boolean") fault ??= { fault: value, state: number };
       return value === true;

@@ -5,11 +5,12 @@ import { type Atom, type Property, type TemporalSemantics, TooManyCases, trueAto
 import { isExhaustion } from "../../engine/time-slices.js";
 import { EvaluationFault, type Truth } from "../../engine/transition-system.js";
 import type { PredicateTable } from "../../liveness/product.js";
-import { branchOfStep, type GrowingGraph } from "../../liveness/state-graph.js";
-import { bytesNeeded, GraphBuilder, MAX_STEPS } from "../../search/graph/build-graph.js";
-import { StepPredicateTable, truthBytes } from "../../search/graph/step-predicates.js";
+import { branchOfStep, type GrowingGraph, type Growth } from "../../liveness/state-graph.js";
+import { GraphBuilder } from "../../search/graph/build-graph.js";
+import { StepPredicateTable } from "../../search/graph/step-predicates.js";
 import type { RetainedStates } from "../../search/packed/retained-states.js";
 import type { PathState } from "../../search/path.js";
+import { Arena, type Bytes, Numbers, type PagedList } from "../../search/storage/paged-list.js";
 import { present } from "../../values/value.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { evaluateAtom } from "./interpreted-predicates.js";
@@ -72,9 +73,13 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   readonly states: number;
   readonly initial: readonly number[];
   /** Available at the end, like `targets` and `actors`. */
-  offsets: Uint32Array = new Uint32Array();
-  targets: Uint32Array = new Uint32Array();
-  actors: ArrayLike<number> = [];
+  offsets = new Numbers();
+  targets = new Numbers();
+  actors: PagedList = new Numbers();
+  readonly arena: Arena;
+  readonly growth: Growth;
+  /** How many states, the first ones, have all their steps. */
+  readonly finished: number;
   readonly #source: CompiledSource<S>;
   readonly #semantics: TemporalSemantics<S>;
   readonly #requested: ReadonlyMap<number, readonly RequestedPredicate[]>;
@@ -88,11 +93,11 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   readonly #builder: GraphBuilder | undefined;
   /** Also undefined if there are no predicates of steps. */
   readonly #stepTable: StepPredicateTable | undefined;
-  readonly #stateTables = new Map<number, Uint8Array>();
+  #isBuilt = false;
   readonly #stateCache = new Map<number, S>();
 
   /**
-   * @param builder has the steps of some states already
+   * @param previous has the steps of some states already
    * @throws Unsupported if a requested predicate is
    */
   constructor(
@@ -100,7 +105,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     requested: ReadonlyMap<number, readonly RequestedPredicate[]>,
     semantics: TemporalSemantics<S>,
     stop: Stop,
-    builder?: GraphBuilder,
+    previous?: CompiledGraph<S>,
   ) {
     const { retained } = source;
     this.complete = retained.isComplete;
@@ -121,24 +126,32 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     this.#conditions = semantics.fairness.conditions.map((condition) => atoms.state.push(condition) - 1);
     this.#ofStates = atoms.state;
     this.#ofSteps = atoms.step;
-    this.#builder = this.#withMemory(() => this.#beginGraph(builder));
-    this.#stepTable = this.#withMemory(() => this.#beginStepTable());
+    this.#builder = previous ? previous.#builder : this.#withMemory(() => this.#beginGraph());
+    this.#stepTable = previous ? previous.#stepTable : this.#withMemory(() => this.#beginStepTable());
+    const arena = this.#builder?.arena ?? new Arena();
+    this.arena = new Arena(arena);
+    this.finished = retained.finished;
+    this.growth = { finished: this.finished, arena, parts: previous?.growth.parts ?? new Map() };
   }
 
-  /** True if `grow` can continue the graph, up to so many steps, for these claims. */
-  canGrow(steps: number, claims: readonly number[], semantics: TemporalSemantics<S>): boolean {
+  /** True if `grow` can continue the graph for these claims. */
+  mayGrow(claims: readonly number[], semantics: TemporalSemantics<S>): boolean {
     const isSame = semantics === this.#semantics && claims.every((each) => this.claims.includes(each));
-    return isSame && this.cut === undefined && steps <= MAX_STEPS;
-  }
-
-  /** How many states, the first ones, have all their steps. */
-  get finished(): number {
-    return this.#source.retained.finished;
+    return isSame && this.cut === undefined;
   }
 
   /** Returns the graph of all states that the same search has found since. This one cannot be used afterwards. */
   grow(retained: RetainedStates, stop: Stop): CompiledGraph<S> {
-    return new CompiledGraph({ ...this.#source, retained }, this.#requested, this.#semantics, stop, this.#builder);
+    this.arena.release();
+    this.#built.grow(retained);
+    this.#stepTable?.grow(retained);
+    return new CompiledGraph({ ...this.#source, retained }, this.#requested, this.#semantics, stop, this);
+  }
+
+  /** Gives up all memory. The graph cannot be used afterwards. */
+  release(): void {
+    this.#builder?.releaseNumbers();
+    this.growth.arena.release();
   }
 
   get unexplored(): number {
@@ -146,32 +159,37 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   }
 
   isOpen(state: number): boolean {
-    return this.#builder?.isOutside(state) === true;
+    return state >= this.finished || this.#builder?.isOutside(state) === true;
   }
 
   advance(pieces: number): boolean {
-    if (this.cut !== undefined) return false;
-    const more = this.#withMemory(() => this.#built.advance(pieces) || this.#stepTable?.advance(pieces)) ?? false;
-    if (more && this.#stop?.()) this.cut = "stopped";
+    if (this.cut !== undefined || this.#isBuilt) return false;
+    const hasMore = this.#withMemory(() => this.#built.advance(pieces) || this.#stepTable?.advance(pieces)) ?? false;
+    if (hasMore && this.#stop?.()) this.cut = "stopped";
     if (this.cut !== undefined) this.#builder?.endWorkers();
-    if (!more && this.cut === undefined) {
+    if (!hasMore && this.cut === undefined) {
       ({ offsets: this.offsets, targets: this.targets, actors: this.actors } = this.#built);
+      this.#isBuilt = true;
+      if (this.#source.retained.memory.hasSearchEnded) this.#built.releaseNumbers();
       if (this.#conditions.length > 0) this.#withMemory(() => this.#applyConditions());
     }
-    return more && this.cut === undefined;
+    return hasMore && this.cut === undefined;
   }
 
   /** Gives each step the actor for the conditions of fairness that are true where it begins. */
   #applyConditions(): void {
     const { fairness } = this.#semantics;
-    const truths = this.#conditions.map((predicate) => this.#stateTableOf(predicate));
-    const actors = new Uint32Array(this.actors.length);
+    const truths = this.#conditions.map((predicate) => this.#built.truths(predicate));
+    const actors = new Numbers(this.arena, this.actors.length);
     for (let state = 0; state < this.states; state++) {
-      const isFaulty = truths.some((table) => (table[state] ?? FAULT) >= FAULT);
+      const isFaulty = truths.some((table) => table.at(state) >= FAULT);
       if (isFaulty && this.#semantics.fairnessFault === undefined) this.#stepsOf(this.state(state), () => true);
-      const end = this.offsets[state + 1] ?? 0;
-      for (let step = this.offsets[state] ?? 0; step < end; step++) {
-        actors[step] = fairness.actorWhere(this.actors[step] ?? 0, (condition) => truths[condition]?.[state] === TRUE);
+      const end = this.offsets.at(state + 1);
+      for (let step = this.offsets.at(state); step < end; step++) {
+        actors.set(
+          step,
+          fairness.actorWhere(this.actors.at(step), (condition) => truths[condition]?.at(state) === TRUE),
+        );
       }
     }
     this.actors = actors;
@@ -189,63 +207,45 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
 
   branchOf(from: number, step: number): number {
     const { system } = this.#source.engine;
-    const to = this.state(this.targets[step] ?? 0);
-    return branchOfStep(system, this.#stepsOf, this.state(from), to, this.actors[step] ?? 0);
+    const to = this.state(this.targets.at(step));
+    return branchOfStep(system, this.#stepsOf, this.state(from), to, this.actors.at(step));
   }
 
   tableFor(claim: number, property: Property<S>): PredicateTable {
     const number = (atom: number): number => present(this.#numbers.get(claim)?.[atom]);
-    const tables: Uint8Array[] = [];
+    const tables: Bytes[] = [];
     return {
       ofState: (atom, state) => {
-        if (tables[atom] === undefined) tables[atom] = this.#stateTableOf(number(atom));
-        const value = tables[atom]?.[state] ?? FAULT;
+        if (tables[atom] === undefined) tables[atom] = this.#built.truths(number(atom));
+        const value = tables[atom]?.at(state) ?? FAULT;
         return value < FAULT ? value === TRUE : evaluateAtom(property, this, atom, state, undefined);
       },
-      tableOf: (atom) => this.#stateTableOf(number(atom)),
+      tableOf: (atom) => this.#built.truths(number(atom)),
       ofStep: (atom, step, from, to) => {
         const { stateTruths: resting, stepTruths: stepping } = present(this.#stepTable);
-        const value = (step < 0 ? resting[number(atom)]?.[from] : stepping[number(atom)]?.[step]) ?? FAULT;
+        const value = (step < 0 ? resting[number(atom)]?.at(from) : stepping[number(atom)]?.at(step)) ?? FAULT;
         return value < FAULT ? value === TRUE : evaluateAtom(property, this, atom, from, to);
       },
     };
   }
 
   holdsIn(claim: number, state: number): Truth {
-    const value = this.#stateTableOf(present(this.#numbers.get(claim)?.[0]))[state] ?? FAULT;
+    const value = this.#built.truths(present(this.#numbers.get(claim)?.[0])).at(state);
     return value < FAULT ? value === TRUE : this.#semantics.holdsIn(claim, this.state(state));
   }
 
   readonly #stepsOf = (from: S, visit: (next: S, branch: number, actor: number) => boolean): void =>
     this.#semantics.steps(from, visit);
 
-  #beginGraph(known: GraphBuilder | undefined): GraphBuilder {
-    if (known !== undefined) {
-      known.grow(this.#statesThatFit());
-      return known;
-    }
+  #beginGraph(): GraphBuilder {
     const { compiledModel } = this.#source;
     const code = compiledModel.statePredicates?.(this.#ofStates);
     if (code === undefined) throw new Unsupported("behaviours", undefined);
-    return new GraphBuilder(this.#statesThatFit(), code, (state) => {
+    return new GraphBuilder(this.#source.retained, code, (state) => {
       const actors: number[] = [];
       this.#semantics.steps(this.state(state), (_, __, actor) => actors.push(actor) > 0);
       return actors;
     });
-  }
-
-  /**
-   * Returns the retained states, without the other workers if memory is short.
-   *
-   * @throws RangeError if nothing fits
-   */
-  #statesThatFit(): RetainedStates {
-    const { retained } = this.#source;
-    const fits = (states: RetainedStates): boolean =>
-      bytesNeeded(states) + truthBytes(states, this.#ofSteps.length) <= states.free;
-    const found = [retained, { ...retained, helpers: undefined }].find(fits);
-    if (found === undefined) throw new RangeError("no memory left");
-    return found;
   }
 
   #beginStepTable(): StepPredicateTable | undefined {
@@ -259,12 +259,6 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   get #built(): GraphBuilder {
     if (this.#builder === undefined) throw new Error("internal error: a graph that is not there");
     return this.#builder;
-  }
-
-  #stateTableOf(predicate: number): Uint8Array {
-    const existing = this.#stateTables.get(predicate) ?? this.#built.truths(predicate);
-    this.#stateTables.set(predicate, existing);
-    return existing;
   }
 
   /** Runs `body`. If memory is exhausted, sets `cut` and returns undefined. */

@@ -1,7 +1,8 @@
 import type { Engine } from "../../engine/engine.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
-import type { TimeSliced, Work } from "../../engine/time-slices.js";
+import { isExhaustion, type TimeSliced, type Work } from "../../engine/time-slices.js";
 import type { Model } from "../../model/ir.js";
+import { reasonOf } from "../../search/storage/memory-budget.js";
 import type { Outcome } from "../outcome/claim-outcome.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import { TemporalClaims } from "./claims.js";
@@ -13,6 +14,7 @@ export interface PausableSearch<S> extends SearchResult<S>, Work {
   /** Lets `advance` do nothing more once the search is at this position. */
   pauseAt(position: number): void;
   endAtViolation(): void;
+  endAtDiskError(reason: string): void;
   /** Frees the memory of the graph. */
   dropGraph(): void;
 }
@@ -57,9 +59,9 @@ export class EarlyRefutation<S> implements Work {
   advance(pieces: number): boolean {
     const search = this.#search;
     if (this.#examination === undefined) {
-      const more = search.advance(pieces);
-      if (more && search.position >= this.#nextPause) this.#examination = this.#examine();
-      return more;
+      const hasMore = search.advance(pieces);
+      if (hasMore && search.position >= this.#nextPause) this.#examination = this.#examine();
+      return hasMore;
     }
     for (let left = pieces; left > 0 && this.#examination !== undefined; left--)
       if (this.#examination.next().done) this.#examination = undefined;
@@ -74,14 +76,18 @@ export class EarlyRefutation<S> implements Work {
   *#examine(): TimeSliced<void> {
     const options = { stop: this.#stop };
     const temporal = new TemporalClaims(this.#engine, this.semantics, this.#claims, options, this.#search);
-    while (temporal.advance(1)) yield;
-    // The final check finds the path to the error.
-    if (this.semantics.fairnessFault !== undefined) return this.#pauseNoMore();
-    if (temporal.cut === undefined) yield* temporal.decide([]);
+    try {
+      while (temporal.advance(1)) yield;
+      // The final check finds the path to the error.
+      if (this.semantics.fairnessFault !== undefined || temporal.cut === "memory") return this.#pauseNoMore();
+      if (temporal.cut === undefined) yield* temporal.decide([]);
+    } catch (error) {
+      if (!isExhaustion(error)) this.#search.endAtDiskError(reasonOf(error));
+      this.#pauseNoMore();
+    }
     const outcomes = [...temporal.results.outcomes];
     this.outcomes = new Map(outcomes.filter(([, { status }]) => status === "fails"));
     if (this.outcomes.size > 0) this.#search.endAtViolation();
-    if (temporal.cut === "memory") this.#pauseNoMore();
     this.#pauseAt(2 * this.#nextPause);
   }
 

@@ -1,6 +1,6 @@
 import type { FairGroup, RefinementMapping, TemporalSemantics } from "../../engine/temporal.js";
 import type { MappedGroups } from "../../liveness/starvation.js";
-import { Numbers } from "../../liveness/state-graph.js";
+import { Numbers } from "../../search/storage/paged-list.js";
 import type { AbstractSteps } from "../outcome/search-result.js";
 
 /*

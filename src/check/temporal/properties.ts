@@ -52,8 +52,8 @@ export function* checkProperty<S>(
     const { model } = engine;
     const property = semantics.property(claim);
     const table = predicates.tableFor(claim, property);
-    for (const conjunct of property.conjuncts) {
-      const lasso = yield* refute(conjunct.formula, property.formulas, graph, fairness, table);
+    for (const [index, conjunct] of property.conjuncts.entries()) {
+      const lasso = yield* refute(conjunct.formula, property.formulas, graph, fairness, table, `${claim} ${index}`);
       if (lasso === undefined) continue;
       const trace = yield* lassoTrace(lasso, engine, fairness, graph);
       const why = explainLasso(claim, conjunct, lasso, { model, semantics, graph }, property, table);
@@ -72,7 +72,7 @@ export function* checkProperty<S>(
 
 function pathTo<S>({ state, next }: FaultAt, graph: StateGraph<S>): readonly PathState<S>[] {
   const path = graph.path(state);
-  const steps = stepsOf(state, graph).filter((step) => graph.targets[step] === next);
+  const steps = stepsOf(state, graph).filter((step) => graph.targets.at(step) === next);
   return [
     ...path,
     ...steps.slice(0, 1).map((step) => ({ state: graph.state(next ?? state), branch: graph.branchOf(state, step) })),
@@ -80,8 +80,8 @@ function pathTo<S>({ state, next }: FaultAt, graph: StateGraph<S>): readonly Pat
 }
 
 function stepsOf(state: number, { offsets }: Graph): readonly number[] {
-  const first = offsets[state] ?? 0;
-  return Array.from({ length: (offsets[state + 1] ?? 0) - first }, (_, at) => first + at);
+  const first = offsets.at(state);
+  return Array.from({ length: offsets.at(state + 1) - first }, (_, at) => first + at);
 }
 
 /** Finds reasons why a property that holds says less than it seems to. */
@@ -248,7 +248,7 @@ export function findIdleFairness(
 
 function actorsIn({ actors, offsets, states }: Graph): Set<number> {
   const found = new Set<number>();
-  const steps = offsets[states] ?? 0;
-  for (let step = 0; step < steps; step++) found.add(actors[step] ?? 0);
+  const steps = offsets.at(states);
+  for (let step = 0; step < steps; step++) found.add(actors.at(step));
   return found;
 }

@@ -30,9 +30,9 @@ export function loadBlock<C extends PlannedCode>(
   retained: RetainedStates,
   write: WriteCode<C>,
   branches: number,
-  shared = false,
+  isShared = false,
 ): LoadedCode<C> {
-  return retained.load((base, most) => write({ words: retained.words, branches }, base, most), shared);
+  return retained.load((base, most) => write({ words: retained.words, branches }, base, most), isShared);
 }
 
 /** Retained states in the memory of compiled code, which enumerates their branches again. */
@@ -101,9 +101,9 @@ export class GraphBlock extends Block<GraphCode> {
     retained: RetainedStates,
     model: CompiledStatePredicates,
     branches: number,
-    shared = false,
+    isShared = false,
   ): LoadedCode<GraphCode> {
-    return loadBlock(retained, (size, base, most) => graphCode(model, size, base, most), branches, shared);
+    return loadBlock(retained, (size, base, most) => graphCode(model, size, base, most), branches, isShared);
   }
 
   /** Returns the targets of the branches, in whole 64-bit words. Valid until the next call. */
@@ -145,9 +145,9 @@ export class GraphBlock extends Block<GraphCode> {
   }
 
   /** Returns the actors of the first `steps` steps, or only the lowest eight bits of each. */
-  actors(steps: number, inBytes: boolean): ArrayLike<number> {
+  actors(steps: number, isInBytes: boolean): Uint8Array | Int32Array {
     const { stepActors, stepBytes } = this.plan;
-    return inBytes ? this.views.bytes.subarray(stepBytes, stepBytes + steps) : this.#words(stepActors, steps);
+    return isInBytes ? this.views.bytes.subarray(stepBytes, stepBytes + steps) : this.#words(stepActors, steps);
   }
 
   /** Evaluates a predicate in the first `count` states. Valid until the next call. */

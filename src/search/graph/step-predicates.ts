@@ -3,25 +3,22 @@ import { heap } from "../../compiler/abi/heap-layout.js";
 import type { Callee, Code, Local } from "../../compiler/wasm/function-builder.js";
 import { MemoryViews } from "../../compiler/wasm/memory.js";
 import type { RetainedStates } from "../packed/retained-states.js";
+import { Bytes } from "../storage/paged-list.js";
 import { BLOCK, BRANCHES, blockModule, type PlannedCode } from "./batch-code.js";
 import type { GraphBuilder } from "./build-graph.js";
-
-export function truthBytes({ states, words, steps }: RetainedStates, predicates: number): number {
-  return predicates === 0 ? 0 : predicates * (states.length + steps) + (BLOCK + BRANCHES) * 4 * words;
-}
 
 /** Evaluates predicates on all steps of a graph. Truths are those of compiler/abi/abi.ts, with 2 for any error. */
 export class StepPredicateTable {
   /** The truths by predicate: for each state if no further step is taken, and for each step. */
-  stateTruths: readonly Uint8Array[] = [];
-  stepTruths: readonly Uint8Array[] = [];
-  readonly #retained: RetainedStates;
+  readonly stateTruths: readonly Bytes[];
+  readonly stepTruths: readonly Bytes[];
+  #retained: RetainedStates;
   readonly #graph: GraphBuilder;
   readonly #code: PredicateTableCode;
   readonly #views: MemoryViews;
   readonly #evaluate: (count: number) => void;
   readonly #rehash: () => void;
-  readonly #predicates: number;
+  readonly #targets = new Uint32Array(BRANCHES);
   #state = 0;
   #step = 0;
 
@@ -41,7 +38,14 @@ export class StepPredicateTable {
     this.#rehash = () => typeof rehash === "function" && void rehash();
     this.#retained = retained;
     this.#graph = graph;
-    this.#predicates = predicates;
+    this.stateTruths = Array.from({ length: predicates }, () => new Bytes(graph.arena));
+    this.stepTruths = Array.from({ length: predicates }, () => new Bytes(graph.arena));
+  }
+
+  /** Continues with all states that the same search has found since. */
+  grow(retained: RetainedStates): void {
+    this.#state = Math.min(this.#state, this.#retained.finished);
+    this.#retained = retained;
   }
 
   get left(): number {
@@ -55,16 +59,8 @@ export class StepPredicateTable {
 
   /** Processes up to `blocks` blocks of states. Returns false at the end. */
   advance(blocks: number): boolean {
-    if (this.#state === 0) this.#begin();
     for (let more = blocks; more > 0 && this.left > 0; more--) this.#evaluateBlock();
     return this.left > 0;
-  }
-
-  #begin(): void {
-    const table = (length: number): readonly Uint8Array[] =>
-      Array.from({ length: this.#predicates }, () => new Uint8Array(length));
-    this.stateTruths = table(this.#retained.states.length);
-    this.stepTruths = table(this.#graph.targets.length);
   }
 
   /** Evaluates as many states as fit, each with all its steps. The last one may be only partly done. */
@@ -75,8 +71,8 @@ export class StepPredicateTable {
     const most = Math.min(BLOCK, this.left);
     const { words } = this.#views;
     let [count, end] = [0, step];
-    while (count < most && (offsets[state + count] ?? 0) - step < plan.steps) {
-      end = Math.min(offsets[state + count + 1] ?? 0, step + plan.steps);
+    while (count < most && offsets.at(state + count) - step < plan.steps) {
+      end = Math.min(offsets.at(state + count + 1), step + plan.steps);
       words[(plan.ends >>> 2) + count++] = end - step;
     }
     this.#load(count, end);
@@ -84,14 +80,16 @@ export class StepPredicateTable {
     this.#copyTruths(count, end);
     if (this.#code.hasHeap) this.#rehash();
     this.#step = end;
-    this.#state += end === offsets[state + count] ? count : count - 1;
+    this.#state += end === offsets.at(state + count) ? count : count - 1;
   }
 
   #load(count: number, end: number): void {
     const { plan } = this.#code;
     const { bytes, words } = this.#views;
     this.#retained.states.read(this.#state, bytes.subarray(plan.states, plan.states + count * plan.state));
-    this.#graph.copyStates(this.#graph.targets.subarray(this.#step, end), words.subarray(plan.targets >>> 2));
+    const targets = this.#targets.subarray(0, end - this.#step);
+    this.#graph.targets.read(this.#step, targets);
+    this.#graph.copyStates(targets, words.subarray(plan.targets >>> 2));
   }
 
   #copyTruths(count: number, end: number): void {
@@ -100,11 +98,12 @@ export class StepPredicateTable {
     const steps = end - this.#step;
     this.stateTruths.forEach((table, predicate) => {
       const from = plan.stateTruths + BLOCK * predicate;
-      table.set(bytes.subarray(from, from + count), this.#state);
+      table.length = this.#state;
+      table.append(bytes.subarray(from, from + count));
     });
     this.stepTruths.forEach((table, predicate) => {
       const from = plan.stepTruths + plan.steps * predicate;
-      table.set(bytes.subarray(from, from + steps), this.#step);
+      table.append(bytes.subarray(from, from + steps));
     });
   }
 }

@@ -2,7 +2,8 @@ import { type Memory, MemoryViews } from "../../compiler/wasm/memory.js";
 import type { LoadedCode } from "../packed/retained-states.js";
 import { GraphBlock } from "./batch.js";
 import { BLOCK, BRANCHES, type GraphCode, TRUTH_AREAS } from "./batch-code.js";
-import { StateIndex, type StateIndexShape } from "./state-index.js";
+import type { StateIndexShape } from "./index-code.js";
+import { StateIndex } from "./state-index.js";
 
 /*
  * A worker that builds the graph of a search together with others, each in its own thread. All workers share one state
@@ -56,8 +57,10 @@ export class GraphWorker {
     const { index, memory, block, outside, predicates, blocks, edges } = setup;
     const { shape, memory: table } = setup.numbers;
     const numbers = new StateIndex(shape, index, table);
+    const size = 8 * shape.words64;
     const states = {
-      read: (row: number, into: Uint8Array): void => into.set(numbers.states(row, into.length / (8 * shape.words64))),
+      read: (row: number, into: Uint8Array): void =>
+        numbers.eachArea(row, row + into.length / size, (first, area) => into.set(area, (first - row) * size)),
     };
     const marks = { read: (row: number, into: Uint8Array): void => into.set(outside.subarray(row, row + into.length)) };
     this.views = new MemoryViews(memory);
@@ -71,7 +74,7 @@ export class GraphWorker {
   run(round: number, index: number, workers: number): void {
     const { views } = this;
     const [first, end] = [views.get(roundCell.first) >>> 0, views.get(roundCell.end) >>> 0];
-    if (round === graphPhases.insert) this.#numbers.insert(...partOf(first, end, index, workers));
+    if (round === graphPhases.insert) this.#numbers.insert(...partOf(first, end, index, workers), true);
     else this.#expandAll(first, end, index);
   }
 
@@ -93,7 +96,7 @@ export class GraphWorker {
     this.#block.load(first, count);
     if (this.#block.expand(count) < count) return false;
     const { states, count: targets } = this.#block.targets;
-    const numbers = hasJumped ? this.#numbers.findAfterJump(states, targets) : this.#numbers.find(states, targets);
+    const numbers = this.#numbers.find(states, targets, hasJumped);
     if (!this.#block.makeSteps(first, count, numbers, () => undefined)) return false;
     for (let predicate = 0; predicate < this.#predicates; predicate++) this.#block.truths(predicate, count);
     return true;
@@ -167,8 +170,8 @@ export class EdgeBuffer implements StepSource {
     return this.#targets.subarray(0, steps);
   }
 
-  actors(steps: number, inBytes: boolean): ArrayLike<number> {
-    return (inBytes ? this.#actorBytes : this.#actors).subarray(0, steps);
+  actors(steps: number, isInBytes: boolean): Uint8Array | Int32Array {
+    return (isInBytes ? this.#actorBytes : this.#actors).subarray(0, steps);
   }
 
   latestTruths(predicate: number, count: number): Uint8Array {

@@ -29,7 +29,7 @@ export class GraphWorkers {
   readonly #maxBlocks: number;
   /** Blocks per worker in the next round. */
   #blocks = 1;
-  #ended = false;
+  #hasEnded = false;
 
   /** @throws RangeError if there is no memory */
   constructor(
@@ -45,7 +45,8 @@ export class GraphWorkers {
     this.#helpers = helpers;
     this.#numbers = numbers;
     this.#views = new MemoryViews(memory);
-    const blocks = Math.max(1, Math.min(MAX_BLOCKS, Math.floor(shape.states / (MIN_ROUNDS * shape.workers * BLOCK))));
+    const states = shape.ends.at(-1) ?? 0;
+    const blocks = Math.max(1, Math.min(MAX_BLOCKS, Math.floor(states / (MIN_ROUNDS * shape.workers * BLOCK))));
     this.#maxBlocks = blocks;
     const setups = loaded.map((block, at) => {
       const edges = new SharedArrayBuffer(EdgeBuffer.bytes(blocks));
@@ -59,11 +60,11 @@ export class GraphWorkers {
 
   /** @throws Error if a thread has failed */
   get isReady(): boolean {
-    if (this.#ended) return false;
-    const ready = Atomics.load(this.#views.words, cell.ready >>> 2) === this.#others.length;
+    if (this.#hasEnded) return false;
+    const isReady = Atomics.load(this.#views.words, cell.ready >>> 2) === this.#others.length;
     const { failure } = this.#helpers.threads;
-    if (failure !== undefined) throw new Error(`a worker ${ready ? "is gone" : "could not be started"}: ${failure}`);
-    return ready;
+    if (failure !== undefined) throw new Error(`a worker ${isReady ? "is gone" : "could not be started"}: ${failure}`);
+    return isReady;
   }
 
   /** The most states per worker in the next round. */
@@ -79,7 +80,7 @@ export class GraphWorkers {
   /** Inserts states into the index, with all workers. The states must be in their places. */
   insert(first: number, end: number): void {
     const workers = this.#others.length + 1;
-    this.#run(graphPhases.insert, first, end, () => this.#numbers.insert(...partOf(first, end, 0, workers)));
+    this.#run(graphPhases.insert, first, end, () => this.#numbers.insert(...partOf(first, end, 0, workers), true));
   }
 
   /**
@@ -104,8 +105,8 @@ export class GraphWorkers {
   }
 
   end(): void {
-    if (this.#ended) return;
-    this.#ended = true;
+    if (this.#hasEnded) return;
+    this.#hasEnded = true;
     startPhase(this.#views, undefined, 0);
     this.#helpers.threads.end();
   }

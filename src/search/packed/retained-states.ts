@@ -1,4 +1,5 @@
 import type { Memory } from "../../compiler/wasm/memory.js";
+import type { GraphMemory } from "../storage/graph-memory.js";
 import type { Rows } from "../storage/row-file.js";
 import type { Threads } from "./worker-threads.js";
 
@@ -9,7 +10,7 @@ export interface RetainedStates {
   /** Packed states by number, in whole 64-bit words. */
   readonly states: Rows;
   /** For each state, a byte that is not zero if the state violates a constraint. */
-  readonly excluded: StateMarks | undefined;
+  readonly excluded: Rows | undefined;
   /** The number of initial states. They come first. */
   readonly initial: number;
   /** How many states, the first ones, were expanded. At a limit of the search, the last one may be in part. */
@@ -19,8 +20,9 @@ export interface RetainedStates {
   /** True if these are all reachable states, and all were expanded. */
   readonly isComplete: boolean;
   readonly steps: number;
-  /** Bytes of memory that may still be used. */
-  readonly free: number;
+  readonly memory: GraphMemory;
+  /** The most workers that may take part, now or later. */
+  readonly workers: number;
   /** Threads that may help. Undefined if there are too few states for that. */
   readonly helpers: MoreThreads | undefined;
   /**
@@ -33,24 +35,9 @@ export interface RetainedStates {
   load<T extends Loadable>(write: (base: number, most: number | undefined) => T, isShared?: boolean): LoadedCode<T>;
 }
 
-/** A byte for each state. */
-export type StateMarks = Pick<Rows, "length" | "read">;
-
-/**
- * Marks the states that were not expanded completely as excluded, so that a graph has no steps from them.
- *
- * @param most how many states the graph may have steps from
- */
+/** Limits the number of states that a graph has steps from. */
 export function withOpenStates(retained: RetainedStates, most = Number.POSITIVE_INFINITY): RetainedStates {
-  const { excluded, states } = retained;
-  const finished = Math.min(retained.finished, most);
-  if (retained.isComplete) return retained;
-  const read = (row: number, into: Uint8Array): void => {
-    if (excluded === undefined) into.fill(0);
-    else excluded.read(row, into);
-    if (row + into.length > finished) into.fill(1, Math.max(0, finished - row));
-  };
-  return { ...retained, finished, excluded: { length: states.length, read } };
+  return { ...retained, finished: Math.min(retained.finished, most) };
 }
 
 /** Threads that can start, `count` at most. */

@@ -2,6 +2,7 @@ import type { CompiledModel } from "../../compiler/abi/abi.js";
 import { type End, SearchCounters } from "../../engine/search-counters.js";
 import { limits } from "../../limits.js";
 import type { Datum } from "../../values/datum.js";
+import type { GraphMemory } from "../storage/graph-memory.js";
 import { MemoryBudget, reasonOf } from "../storage/memory-budget.js";
 import type { Predecessors } from "../storage/predecessors.js";
 import type { Rows } from "../storage/row-file.js";
@@ -189,10 +190,20 @@ export class PackedSearch {
       expanded: end === "max-states" ? Math.min(finished + 1, this.found) : finished,
       isComplete: this.counters.end === "exhausted",
       steps: this.counters.steps,
-      free: this.#budget.free,
+      memory: this.#graphMemory,
+      workers: this.#workers.plan.workers,
       helpers: this.#helpers,
       load: (write, isShared) => this.#workers.load(write, isShared),
     };
+  }
+
+  /** After the search, the graph reuses the memory of the visited set, unless a checkpoint may need that. */
+  get #graphMemory(): GraphMemory {
+    const { graph } = this.#budget;
+    const { end } = this.counters;
+    graph.lists = this.#foundStates.lists;
+    if (end !== undefined) graph.onSearchEnd(end === "stopped" ? [] : this.#workers.shards.map(({ table }) => table));
+    return graph;
   }
 
   /** Threads are free only after the search. */

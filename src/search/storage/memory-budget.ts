@@ -1,4 +1,5 @@
 import { type Disk, DiskError } from "./disk.js";
+import { GraphMemory } from "./graph-memory.js";
 import { Chunks } from "./row-file.js";
 
 /*
@@ -59,7 +60,10 @@ const AVAILABLE_INTERVAL = 100;
 
 export class MemoryBudget {
   readonly chunks = new Chunks();
+  readonly graph: GraphMemory = new GraphMemory(this);
   readonly disk: Disk | undefined;
+  /** Bytes that were free at the start. */
+  readonly total: number;
   readonly #limit: number;
   readonly #resident: (() => number) | undefined;
   readonly #available: (() => number) | undefined;
@@ -67,7 +71,6 @@ export class MemoryBudget {
   /** Resident memory before the search, without what the search holds. */
   readonly #base: number;
   readonly #coming: number;
-  readonly #queues: number;
   #sample = { at: Number.NEGATIVE_INFINITY, resident: 0, held: 0 };
   /** The most bytes that the process may have resident if other processes keep what they have. */
   #latest = { at: Number.NEGATIVE_INFINITY, most: Number.POSITIVE_INFINITY };
@@ -85,7 +88,7 @@ export class MemoryBudget {
     this.#held = held;
     this.disk = disk;
     this.#base = resident === undefined ? 0 : Math.max(0, resident() - this.#all);
-    this.#queues = QUEUE_SHARE * (memory - this.#base);
+    this.total = memory - this.#base;
   }
 
   /** Bytes that the search may still take. Negative if the limit is exceeded. */
@@ -114,16 +117,21 @@ export class MemoryBudget {
    * @throws DiskError
    */
   spillIfNeeded(queues: readonly Movable[]): boolean {
-    const inUse = this.chunks.bytes - this.chunks.spare;
+    const inUse = this.chunks.used - this.graph.pool.bytes;
     const { free } = this;
-    const tight = Math.max(0, free) + this.chunks.spare < Math.min(SLACK * this.#limit, MAX_QUEUE_GROWTH);
-    if (this.disk === undefined) return !tight;
-    if (tight || inUse > this.#queues) this.#move(queues, SPILLED_SHARE * inUse, this.disk);
+    if (this.#isTight(free)) this.graph.pool.spill();
+    const isTight = this.#isTight(free);
+    if (this.disk === undefined) return !isTight;
+    if (isTight || inUse > QUEUE_SHARE * this.total) this.#move(queues, SPILLED_SHARE * inUse, this.disk);
     return free > -EXCESS * this.#limit;
   }
 
+  #isTight(free: number): boolean {
+    return Math.max(0, free) + this.chunks.spare < Math.min(SLACK * this.#limit, MAX_QUEUE_GROWTH);
+  }
+
   get #all(): number {
-    return this.#held() + this.chunks.bytes;
+    return this.#held() + this.chunks.bytes + this.graph.reserved;
   }
 
   #measure(held: number): void {

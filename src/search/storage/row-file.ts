@@ -207,6 +207,7 @@ export const CHUNK = 1 << 20;
 export class Chunks {
   readonly #free: Uint8Array[] = [];
   #allocated = 0;
+  #adopted = 0;
 
   /** Bytes allocated, in use or not. */
   get bytes(): number {
@@ -216,6 +217,18 @@ export class Chunks {
   /** Bytes of the chunks that no queue uses. */
   get spare(): number {
     return this.#free.length * CHUNK;
+  }
+
+  get used(): number {
+    return (this.#allocated + this.#adopted) * CHUNK - this.spare;
+  }
+
+  /** Cuts memory into spare chunks, which `bytes` does not count. */
+  adopt(memory: Uint8Array): void {
+    for (let end = CHUNK; end <= memory.length; end += CHUNK) {
+      this.#free.push(memory.subarray(end - CHUNK, end));
+      this.#adopted += 1;
+    }
   }
 
   take(): Uint8Array {

@@ -95,6 +95,12 @@ export class Shard {
     return this.#get(cell.size);
   }
 
+  /** The memory of all states. If it is used for something else, the shard is lost. */
+  get table(): Uint8Array {
+    const end = this.#end();
+    return this.#bytes.subarray(this.#get(cell.table), end);
+  }
+
   get bytes(): number {
     return this.#get(cell.bytes);
   }

@@ -63,9 +63,9 @@ function truthsOf(
 ) {
   return Array.from({ length: states }, (_, state) => {
     if (!isStep) return [orError(() => truths.ofState(atom, state))];
-    const first = offsets[state] ?? 0;
-    const along = Array.from({ length: (offsets[state + 1] ?? 0) - first }, (_, at) =>
-      orError(() => truths.ofStep(atom, first + at, state, targets[first + at] ?? 0)),
+    const first = offsets.at(state);
+    const along = Array.from({ length: offsets.at(state + 1) - first }, (_, at) =>
+      orError(() => truths.ofStep(atom, first + at, state, targets.at(first + at))),
     );
     return [orError(() => truths.ofStep(atom, -1, state, state)), ...along];
   });

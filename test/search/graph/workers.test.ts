@@ -88,7 +88,7 @@ function told(model: Model, workers: number, { threads = new GraphThreads(), ...
   });
   const { offsets, targets, actors, states } = graph;
   const open = from({ length: states }, (_, state) => (graph.isOpen(state) ? 1 : 0)).join("");
-  const lists: readonly ArrayLike<number>[] = [offsets, targets, actors];
+  const lists: readonly Iterable<number>[] = [offsets, targets, actors];
   return {
     helpers: threads.helpers,
     graph: { states, lists: lists.map((each) => from(each).join(" ")), open, truths },
