@@ -183,7 +183,7 @@ export async function checkWith<S>(
   const searched = elapsed();
   const searchResult = reduction.resultFor(search);
   const temporalOutcomes = await checkTemporalClaims(engine, searchResult, selected, { stop, early, progress });
-  const inductiveOptions = { induct: options.induct, stop };
+  const inductiveOptions = { ...options, isCompiled: used.name === "generated", stop };
   const outcomes = await checkInductiveSteps(temporalOutcomes, engine, searchResult, selected, inductiveOptions, () =>
     progress(0),
   );

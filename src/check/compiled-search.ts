@@ -1,7 +1,7 @@
 import { type CompiledModel, claimKinds, FALSE, FAULT } from "../compiler/abi/abi.js";
 import type { Counters, Engine } from "../engine/engine.js";
 import type { SearchCounters } from "../engine/search-counters.js";
-import type { Induction, RefinedSpec, TemporalSemantics, ViewChange, ViewPart } from "../engine/temporal.js";
+import type { RefinedSpec, TemporalSemantics, ViewChange, ViewPart } from "../engine/temporal.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
 import { MappedSteps } from "../search/graph/mapped-steps.js";
 import { Projection } from "../search/graph/projection.js";
@@ -15,7 +15,6 @@ import { NoSuchBranch, PathReplay, type PathState, stepTo } from "../search/path
 import { type During, type FoundStep, Verdicts } from "../search/verdicts.js";
 import type { Datum } from "../values/datum.js";
 import { present } from "../values/value.js";
-import { compiledInduction } from "./compiled-induction.js";
 import type { Effort } from "./outcome/profile.js";
 import type { AbstractSteps, GraphWithPredicates } from "./outcome/search-result.js";
 import { type CompiledGraph, compiledGraph } from "./temporal/compiled-graph.js";
@@ -187,10 +186,6 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
       state: (state: number) => this.#state(state),
     };
     return compiledGraph(source, claims, semantics, stop);
-  }
-
-  induction(interpreted: Induction<S>): Induction<S> {
-    return compiledInduction(interpreted, this.#compiledModel);
   }
 
   abstractSteps(refined: RefinedSpec): AbstractSteps | undefined {

@@ -1,8 +1,13 @@
+import { asUnsupported } from "../compiler/abi/unsupported.js";
+import { compileInduction } from "../compiler/induction.js";
 import type { Engine } from "../engine/engine.js";
 import type { FaultResult, InductionResult } from "../engine/result.js";
 import type { Induction, TemporalSemantics } from "../engine/temporal.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import type { Fault } from "../engine/transition-system.js";
+import { programOf } from "../interpreter/semantics/program.js";
+import { CompiledInduction } from "../search/induction/compiled-induction.js";
+import type { Threads } from "../search/packed/worker-threads.js";
 import { Random } from "../search/random-walk.js";
 import { locationOf } from "../search/verdicts.js";
 import { claimOf, cuttingConstraints, hasNoViolation, type Outcome } from "./outcome/claim-outcome.js";
@@ -38,6 +43,9 @@ const SAMPLES = 10_000;
 
 export interface InductiveOptions {
   readonly induct?: InductOptions | undefined;
+  readonly isCompiled: boolean;
+  readonly workers?: number | undefined;
+  readonly threads?: Threads | undefined;
   readonly stop?: (() => boolean) | undefined;
 }
 
@@ -77,16 +85,17 @@ async function checkInductiveStep<S>(
   claim: number,
   engine: Engine<S>,
   search: SearchResult<S>,
-  { induct, stop }: InductiveOptions,
+  options: InductiveOptions,
   onSlice: () => void,
 ): Promise<InductiveOutcome> {
+  const { induct, stop } = options;
   const semantics = engine.temporal();
   const seed = induct?.seed ?? 1;
   const random = new Random(seed);
   const sampling = (count: number) => semantics.induction(claim, { samples: { count, below: (n) => random.below(n) } });
   const whole = semantics.induction(claim, {});
   const samples = induct?.samples ?? (whole.possible ? undefined : SAMPLES);
-  const induction = samples === undefined ? (search.induction?.(whole) ?? whole) : sampling(samples);
+  const induction = samples === undefined ? compileIfSupported(whole, engine, options) : sampling(samples);
   const typeCorrect = Number.isFinite(whole.typeCorrect) ? whole.typeCorrect : undefined;
   const progress = (): void => {
     const { satisfying, steps } = induction;
@@ -122,6 +131,23 @@ async function checkInductiveStep<S>(
   return { outcome: broken ?? outcomeWithoutCounterexample(engine, search, result, ended), fault: undefined, stopped };
 }
 
+function compileIfSupported<S>(
+  interpreted: Induction<S>,
+  { model }: Engine<S>,
+  options: InductiveOptions,
+): Induction<S> {
+  const { isCompiled, induct, workers = 1, threads } = options;
+  if (!isCompiled || interpreted.choices === undefined) return interpreted;
+  // Within `MAX_CHOICES` each, more workers would get further, and the verdict could depend on their number.
+  const helpers = induct && threads && workers > 1 ? { threads, count: workers - 1 } : undefined;
+  try {
+    return new CompiledInduction(interpreted, compileInduction(programOf(model), interpreted.choices), helpers);
+  } catch (error) {
+    if (asUnsupported(error) === undefined) throw error;
+    return interpreted;
+  }
+}
+
 type Ended = "complete" | "limit" | "stopped" | "found";
 
 async function run<S>(
@@ -139,7 +165,7 @@ async function run<S>(
     stopped = stop?.() === true;
     return isUnfinished && !stopped && left > 0;
   };
-  await inTimeSlices({ advance }, onSlice);
+  await inTimeSlices({ advance }, onSlice).finally(() => induction.endThreads?.());
   if (!isUnfinished) return induction.found === undefined ? "complete" : "found";
   return stopped ? "stopped" : "limit";
 }

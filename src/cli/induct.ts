@@ -19,6 +19,7 @@ export interface InductCommand extends SpecOptions, TraceDisplay {
   readonly seed: number | undefined;
   /** Maximum number of reachable states visited to find out whether the counterexample begins in one. */
   readonly maxStates: number | undefined;
+  readonly workers: number | undefined;
   readonly seconds: number | undefined;
   readonly format: "text" | "json";
   /** True if progress is shown even without a terminal. */
@@ -34,12 +35,12 @@ export async function runInduct(path: string, command: InductCommand): Promise<E
   const names = invariants.map(({ name }) => name);
   if (!names.includes(command.claim)) throw unknownClaim(command.claim, names, "invariant");
   const interrupt = new Interrupt();
-  const { samples, seed, maxStates = MAX_REACHABLE, seconds } = command;
+  const { samples, seed, maxStates = MAX_REACHABLE, seconds, workers } = command;
   const options = { maxStates, seconds, signal: interrupt.signal };
   const line = command.progress || process.stderr.isTTY ? new InductionLine(command.claim) : undefined;
   const induct = { samples, seed, onProgress: (now: InductionProgress): void => line?.show(now) };
   const settings = { claims: [command.claim], continue: true, induct, ...options };
-  const result = await checkWithin(model, settings, { workers: undefined, memory: undefined, spill: undefined });
+  const result = await checkWithin(model, settings, { workers, memory: undefined, spill: undefined });
   line?.clear();
   interrupt.release();
   const claim = result.claims.find(({ kind, name }) => kind !== "deadlock" && name === command.claim);

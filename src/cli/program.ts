@@ -244,6 +244,7 @@ function test(done: Done): Command {
 }
 
 interface InductFlags extends SpecFlags, TraceFlags {
+  readonly workers?: number;
   readonly claim: string;
   readonly samples?: number;
   readonly seed?: number;
@@ -265,6 +266,7 @@ function induct(done: Done): Command {
     .option("--samples <n>", "draw n states at random instead of visiting all", parseCount)
     .option("--seed <n>", "draw the samples with this seed (default: 1)", parseSeed)
     .option("--max-states <n>", "visit at most n reachable states (default: 1000000)", parseCount)
+    .option("--workers <n>", "search with n threads (default: one for each core)", parseWorkers)
     .option("--time <duration>", "stop after this time: 30s, 5m, 1h", parseDuration)
     .addOption(new Option("-f, --format <format>", "write this format").choices(["text", "json"]).default("text"))
     .option("--progress", "show the progress, even if the output is not a terminal")
@@ -278,7 +280,7 @@ function induct(done: Done): Command {
       const { model, root, claim, samples, maxStates, format } = flags;
       const constants = parseConstants(flags.const ?? []);
       const progress = flags.progress ?? false;
-      const bounds = { samples, seed: flags.seed, maxStates, seconds: flags.time };
+      const bounds = { samples, seed: flags.seed, maxStates, seconds: flags.time, workers: flags.workers };
       done(
         await runInduct(file, { model, constants, root, claim, ...bounds, ...traceDisplayOf(flags), format, progress }),
       );

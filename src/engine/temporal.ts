@@ -76,6 +76,7 @@ export interface Induction<S> {
   readonly fault: { readonly fault: Fault; readonly state: S } | undefined;
   /** Makes so many more choices. Returns false at the end, or if something was found. */
   advance(choices: number): boolean;
+  endThreads?(): void;
   /** How compiled code can make the same choices. Undefined for samples. */
   readonly choices?: InductionChoices | undefined;
 }
@@ -88,12 +89,12 @@ export interface InductionChoices {
   /** Number of values of each cell. */
   readonly sizes: readonly number[];
   /** The predicates that must not be false once a cell has a value, by cell. */
-  readonly parts: readonly (readonly Atom[])[];
-  readonly predicate: Atom;
+  readonly parts: readonly (readonly ViewPart[])[];
+  readonly predicate: Expr;
   /** Returns the values of all variables. */
   valuesAt(choice: readonly number[]): readonly Value[];
-  /** Continues behind this choice, with the numbers counted until then. */
-  continueAfter(choice: readonly number[], counted: Pick<Induction<never>, "satisfying" | "steps">): void;
+  /** Continues at this complete choice, with the numbers counted before it. */
+  continueAt(choice: readonly number[], counted: Pick<Induction<never>, "satisfying" | "steps">): void;
 }
 
 export interface InductionCounterexample<S> {

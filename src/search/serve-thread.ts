@@ -1,11 +1,12 @@
 import type { MemoryViews } from "../compiler/wasm/memory.js";
 import { GraphWorker, type GraphWorkerSetup } from "./graph/worker.js";
+import { type InductionThreadSetup, inductionThread } from "./induction/worker.js";
 import { finishPhase, reportFailure, waitForPhase } from "./packed/worker/barrier.js";
 import { cell, own } from "./packed/worker/memory-map.js";
 import { phases, type SearchThreadSetup, SearchWorker, type WorkerSetup } from "./packed/worker/worker.js";
 
 /** The data with which a thread starts. It can be cloned. */
-export type ThreadSetup = SearchThreadSetup | GraphWorkerSetup;
+export type ThreadSetup = SearchThreadSetup | GraphWorkerSetup | InductionThreadSetup;
 
 interface PhaseWorker {
   readonly views: MemoryViews;
@@ -15,7 +16,7 @@ interface PhaseWorker {
 /** Runs a worker in its own thread until the search ends. Blocks the thread. */
 export function serve(setup: ThreadSetup): void {
   const { index } = setup;
-  const worker = "numbers" in setup ? new GraphWorker(setup) : searchWorker(setup);
+  const worker = createWorker(setup);
   const { views } = worker;
   let last = Atomics.load(views.words, cell.generation >>> 2);
   Atomics.add(views.words, cell.ready >>> 2, 1);
@@ -32,6 +33,11 @@ export function serve(setup: ThreadSetup): void {
     }
     finishPhase(views);
   }
+}
+
+function createWorker(setup: ThreadSetup): PhaseWorker {
+  if ("induction" in setup) return inductionThread(setup);
+  return "numbers" in setup ? new GraphWorker(setup) : searchWorker(setup);
 }
 
 function searchWorker(setup: WorkerSetup): PhaseWorker {

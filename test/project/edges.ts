@@ -77,7 +77,8 @@ export const rows: Readonly<Record<string, Row>> = {
   "search/graph": {
     folders: ["engine", ...compiled, "search/storage", "search/visited", "search/packed", "search/packed/worker"],
   },
-  search: { folders: ["engine", "compiler/wasm", "search/packed/worker", "search/graph"] },
+  "search/induction": { folders: ["engine", ...compiled, "search/packed", "search/packed/worker"] },
+  search: { folders: ["search/induction", "engine", "compiler/wasm", "search/packed/worker", "search/graph"] },
   liveness: { folders: ["engine", "search", "search/storage"] },
   "check/outcome": { folders: [...contract, "search", "liveness"] },
   "check/temporal": {
@@ -104,6 +105,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "search/storage",
       "search/packed",
       "search/graph",
+      "search/induction",
       "check/outcome",
       "check/temporal",
     ],

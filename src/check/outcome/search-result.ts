@@ -1,6 +1,6 @@
 import type { Counters } from "../../engine/engine.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
-import type { Induction, Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
+import type { Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
 import type { Truth } from "../../engine/transition-system.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import type { GrowingGraph } from "../../liveness/state-graph.js";
@@ -60,8 +60,6 @@ export interface SearchResult<S> {
     semantics: TemporalSemantics<S>,
     stop: (() => boolean) | undefined,
   ): GraphWithPredicates<S> | undefined;
-  /** Returns the same check of an inductive step in compiled code, or the given one if that is not supported. */
-  induction?(interpreted: Induction<S>): Induction<S>;
   /** Undefined for the reference interpreter. */
   abstractSteps?(refined: RefinedSpec): AbstractSteps | undefined;
   /** Returns a shortest path to the state. */

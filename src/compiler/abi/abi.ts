@@ -1,6 +1,5 @@
 import type { Atom, RefinedSpec, ViewPart } from "../../engine/temporal.js";
 import type { Datum } from "../../values/datum.js";
-import type { Value } from "../../values/value.js";
 import type { Callee } from "../wasm/function-builder.js";
 import type { Module } from "../wasm/module-builder.js";
 import type { Nodes, Recode, StoredLayout } from "./stored-layout.js";
@@ -113,8 +112,6 @@ export interface StateStorage {
   recoder(layout: StoredLayout, oldNodes: Nodes, newNodes: Nodes): Recode;
   /** Returns the values of a packed state, in the order of `Model.variables`. */
   values(state: Uint32Array, nodes: Nodes): readonly Datum[];
-  /** Packs a state. Undefined if packed states have interned values. */
-  readonly pack: ((values: readonly Value[]) => Uint32Array) | undefined;
 }
 
 /** A spec compiled to evaluate predicates of single steps. */

@@ -19,7 +19,6 @@ import {
 import { keysOf, type Layout } from "./state-layout.js";
 import {
   elementWords,
-  hasInterned,
   headOf,
   imageOf,
   isInterned,
@@ -43,16 +42,6 @@ export function storageOf(program: Program, layout: Layout): StateStorage {
     layout: stored,
     recoder: (before, oldNodes, newNodes) => createRecoder({ program, layout }, before, oldNodes, newNodes),
     values: (state, nodes) => unpackValues(state, layout, stored, program, nodes).map(toDatum),
-    pack:
-      layout.chunks.length > 0 || layout.slots.some(({ type }) => hasInterned(type)) ? undefined : createPacker(layout),
-  };
-}
-
-function createPacker({ slots, words }: Layout): (values: readonly Value[]) => Uint32Array {
-  return (values) => {
-    const packed = new Uint32Array(words);
-    for (const [slot, { type, bit }] of slots.entries()) putBits(packed, bit, imageOf(present(values[slot]), type));
-    return packed;
   };
 }
 

@@ -1,13 +1,11 @@
 import { Map as ImmutableMap } from "immutable";
 import type { Program } from "../../engine/program.js";
-import {
-  type Atom,
-  type Induction,
-  type InductionChoices,
-  type InductionCounterexample,
-  type InductionOptions,
-  trueAtom,
-  type ViewPart,
+import type {
+  Induction,
+  InductionChoices,
+  InductionCounterexample,
+  InductionOptions,
+  ViewPart,
 } from "../../engine/temporal.js";
 import { EvaluationFault, type Fault } from "../../engine/transition-system.js";
 import type { Binding, Expr } from "../../model/ir.js";
@@ -81,23 +79,22 @@ export class InterpretedInduction implements Induction<State> {
   }
 
   #describe(): InductionChoices {
-    const atomOf = ({ expr, names }: ViewPart): Atom => ({ ...trueAtom(expr), names });
     return {
       sizes: this.#cells.map(({ size }) => size),
-      parts: this.#parts.map((parts) => parts.map(atomOf)),
-      predicate: trueAtom(this.#predicate),
+      parts: this.#parts,
+      predicate: this.#predicate,
       valuesAt: (choice) => {
         this.#assignAll(choice);
         return [...this.#values];
       },
-      continueAfter: (choice, { satisfying, steps }) => {
+      continueAt: (choice, { satisfying, steps }) => {
         this.#assignAll(choice);
-        this.#chosen.fill(-1);
         for (const [cell, index] of choice.entries()) {
           this.#chosen[cell] = index;
           this.#holdsSoFar(cell);
         }
-        this.#at = Math.max(0, choice.length - 1);
+        this.#at = choice.length - 1;
+        this.#chosen[this.#at] = present(choice.at(-1)) - 1;
         this.satisfying = satisfying;
         this.steps = steps;
       },

@@ -4,7 +4,7 @@ import { MemoryViews } from "../../compiler/wasm/memory.js";
 import { Shard, type ShardPlan } from "../visited/shard.js";
 import type { Loadable, LoadedCode } from "./retained-states.js";
 import { type Cost, costsOf } from "./transition-costs.js";
-import { runTogether, startPhase } from "./worker/barrier.js";
+import { areReady, runTogether, startPhase } from "./worker/barrier.js";
 import { type Area, cell, own, type Plan, planOf, type Sizes } from "./worker/memory-map.js";
 import { type Phase, phases, type SearchThreadSetup, SearchWorker, type VerdictListener } from "./worker/worker.js";
 import { MAX_PAGES, type WorkerCode, workerCode } from "./worker/worker-code.js";
@@ -107,9 +107,7 @@ export class Workers {
       for (const setup of setups) threads.start(setup);
       this.#started = setups.map(({ code }) => code);
     }
-    const { failure } = threads;
-    const isReady = Atomics.load(this.worker.views.words, cell.ready >>> 2) === others;
-    if (failure !== undefined) throw new Error(`a worker ${isReady ? "is gone" : "could not be started"}: ${failure}`);
+    const isReady = areReady(this.worker.views, others, threads.failure);
     if (isReady && this.#codes.length === 1) {
       this.#codes = [...this.#codes, ...this.#started];
       this.clearRecentStates();

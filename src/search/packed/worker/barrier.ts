@@ -17,6 +17,17 @@ const index = (address: number): number => address >>> 2;
 /** The phase that ends a thread. */
 const END = -1;
 
+/**
+ * True if all `others` threads have started.
+ *
+ * @throws Error if a thread has ended with a `failure`
+ */
+export function areReady(views: MemoryViews, others: number, failure: string | undefined): boolean {
+  const isReady = Atomics.load(views.words, index(cell.ready)) === others;
+  if (failure !== undefined) throw new Error(`a worker ${isReady ? "is gone" : "could not be started"}: ${failure}`);
+  return isReady;
+}
+
 /** Starts a phase, numbered from 0, for this worker and `others` more. If `phase` is undefined, the threads end. */
 export function startPhase(views: MemoryViews, phase: number | undefined, others: number): void {
   const { words } = views;

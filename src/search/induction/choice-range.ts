@@ -1,0 +1,75 @@
+/** `failed`: the range has stopped at a complete state that the interpreter has to explain. */
+export const rangeStatus = { open: 0, done: 1, failed: 2 } as const;
+
+/** Indices into `ChoiceRange.head`. `depth` is the cell to choose next. */
+const field = { status: 0, depth: 1, satisfying: 2, steps: 3 } as const;
+const HEAD_BYTES = 32;
+
+/**
+ * Consecutive type-correct states, as the stack of a depth-first search over the values of cells. It consists of bytes
+ * alone, so that threads can exchange it.
+ */
+export class ChoiceRange {
+  static bytes(cells: number): number {
+    return HEAD_BYTES + 8 * cells;
+  }
+
+  /** Returns the range of all states. */
+  static all(sizes: readonly number[]): ChoiceRange {
+    const range = new ChoiceRange(new Uint8Array(ChoiceRange.bytes(sizes.length)));
+    range.chosen.fill(-1);
+    range.ends.set(sizes);
+    return range;
+  }
+
+  readonly bytes: Uint8Array;
+  readonly head: Float64Array;
+  /** For each cell up to `depth`: the index of the value chosen last or -1, and the index after its last value. */
+  readonly chosen: Int32Array;
+  readonly ends: Int32Array;
+
+  constructor(bytes: Uint8Array) {
+    const { buffer, byteOffset } = bytes;
+    const cells = (bytes.length - HEAD_BYTES) / 8;
+    this.bytes = bytes;
+    this.head = new Float64Array(buffer, byteOffset, HEAD_BYTES / 8);
+    this.chosen = new Int32Array(buffer, byteOffset + HEAD_BYTES, cells);
+    this.ends = new Int32Array(buffer, byteOffset + HEAD_BYTES + 4 * cells, cells);
+  }
+
+  get(name: keyof typeof field): number {
+    return this.head[field[name]] ?? 0;
+  }
+
+  is(status: keyof typeof rangeStatus): boolean {
+    return this.get("status") === rangeStatus[status];
+  }
+
+  close(): void {
+    this.head[field.status] = rangeStatus.done;
+  }
+
+  /** The first cell that has values to give to another range; the number of cells if there is none. */
+  get splitCell(): number {
+    const depth = this.get("depth");
+    for (let cell = 0; cell <= depth; cell++) if (this.#countLeft(cell) > (cell === depth ? 1 : 0)) return cell;
+    return this.chosen.length;
+  }
+
+  /** Removes the later half of the values left for `splitCell`, and returns it as a range. */
+  split(): ChoiceRange | undefined {
+    const cell = this.splitCell;
+    const end = this.ends[cell];
+    if (end === undefined) return undefined;
+    const middle = end - Math.ceil(this.#countLeft(cell) / 2);
+    const later = new ChoiceRange(this.bytes.slice());
+    later.head.set([rangeStatus.open, cell, 0, 0]);
+    later.chosen[cell] = middle - 1;
+    this.ends[cell] = middle;
+    return later;
+  }
+
+  #countLeft(cell: number): number {
+    return (this.ends[cell] ?? 0) - (this.chosen[cell] ?? 0) - 1;
+  }
+}

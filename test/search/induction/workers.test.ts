@@ -1,0 +1,49 @@
+import { expect, test } from "vitest";
+import { compileInduction } from "../../../src/compiler/induction.js";
+import type { Induction } from "../../../src/engine/temporal.js";
+import { interpret } from "../../../src/interpreter/engine.js";
+import { programOf } from "../../../src/interpreter/semantics/program.js";
+import type { State } from "../../../src/interpreter/semantics/state.js";
+import { CompiledInduction } from "../../../src/search/induction/compiled-induction.js";
+import { present } from "../../../src/values/value.js";
+import { modelOf } from "../../support/spec.js";
+import { ReadyThreads } from "../../support/threads.js";
+
+const spec = (invariant: string, more = ""): string => `spec S
+var a: 0..4 = 0
+var f: 1..3 -> 0..3 = [i in 1..3: 0]
+action Lower(i in 1..3) { when f[i] > 0  f[i] := f[i] - 1 }
+${more}
+inductive invariant I: ${invariant}`;
+
+function finish(induction: Induction<State>, choices: number) {
+  while (induction.advance(choices));
+  induction.endThreads?.();
+  const { satisfying, steps, found, fault } = induction;
+  return JSON.parse(JSON.stringify({ satisfying, steps, found, fault }));
+}
+
+test.each([
+  ["holds", spec("forall i in 1..3: f[i] <= a"), undefined],
+  ["is broken in several ranges", spec("a < 2 or f[1] != 2"), "found"],
+  ["is broken in the last state", spec("a + f[1] + f[2] + f[3] != 12 or a < 4"), "found"],
+  ["has a step with an error", spec("true", "action Raise { when a == 3  f[2] := f[2] + 1 }"), "found"],
+  ["has an error", spec("a == 0 or f[a] >= 0"), "fault"],
+  ["guards an error by a later cell", spec("f[3] < a and 4 div a > 0"), undefined],
+  ["interns values", spec("size({f[i] * 100000 for i in 1..3}) <= 3"), undefined],
+  ["reads whether a step is enabled", spec("a == 0 or not enabled Lower(2)"), undefined],
+])("any number of workers agrees with the interpreter on an invariant that %s", (_, text, failure) => {
+  const model = modelOf(text);
+  const begin = (): Induction<State> => interpret(model, []).temporal().induction(0, {});
+  const expected = finish(begin(), 100);
+  expect(["found", "fault"].find((each) => each in expected)).toBe(failure);
+  for (const count of [0, 2]) {
+    const interpreted = begin();
+    const threads = new ReadyThreads();
+    const code = compileInduction(programOf(model), present(interpreted.choices));
+    const compiled = new CompiledInduction(interpreted, code, count > 0 ? { threads, count } : undefined, 0);
+    expect(finish(compiled, 3)).toEqual(expected);
+    expect(threads.started).toBe(count);
+    if (failure === undefined) expect(interpreted.satisfying).toBe(0);
+  }
+});
