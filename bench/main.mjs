@@ -1,27 +1,30 @@
 // Measures the compiled engine, the reference interpreter and other model checkers on models with known numbers of states. Each
 // run is a process of its own, measured from its start to its end. If a number differs from that in models.mjs, nothing is
 // printed. The tables go to standard output, the progress to standard error.
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { models } from "./models.mjs";
 import { largestModule } from "./modules.mjs";
 import { ours } from "./ours.mjs";
-import { clear, peers } from "./peers.mjs";
+import { clear, installed, peers } from "./peers.mjs";
 import { inTurns } from "./rounds.mjs";
 import { about, machine, moduleLine, numbers, table } from "./table.mjs";
+import { tlc } from "./tlc.mjs";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
-const tell = (text) => process.stderr.write(`${text}\n`);
+const report = (text) => process.stderr.write(`${text}\n`);
 
 const usage = `npm run bench                              three rounds of all models but the long ones, and the largest module
 npm run bench -- --only "dij N = 4"        models with this in their name; may be repeated
 npm run bench -- --runs 1 --peers none     one round of our own runs; --peers spin: and those of SPIN
 npm run bench -- --long                    also what takes minutes, and most of 20 GiB
+npm run bench -- --tlc tla2tools.jar       TLC too, on the models with a TLA+ version; needs Java
 npm run bench -- --json bench.json         the figures for programs as well
 npm run bench -- --write docs/performance.md   puts the tables between the two marks in this file`;
 
-/** Told without a stack. */
+/** Reported without a stack. */
 class WrongCall extends Error {}
 
 const options = {
@@ -30,11 +33,12 @@ const options = {
   runs: { type: "string", default: "3" },
   long: { type: "boolean", default: false },
   peers: { type: "string", default: "" },
+  tlc: { type: "string" },
   json: { type: "string" },
   write: { type: "string" },
 };
 
-async function main({ help, only, runs, long, peers: wanted, json, write }) {
+async function main({ help, only, runs, long, peers: wanted, tlc: jar, json, write }) {
   if (help) {
     console.log(usage);
     return;
@@ -43,11 +47,17 @@ async function main({ help, only, runs, long, peers: wanted, json, write }) {
   if (!Number.isInteger(rounds) || rounds < 1) throw new WrongCall("--runs takes a number from 1 on");
   const chosen = models.filter((model) => (long || !model.long) && named(model, only));
   if (chosen.length === 0) throw new WrongCall(`no such model; there are ${models.map(({ name }) => name).join("; ")}`);
+  if (jar !== undefined && !existsSync(jar)) throw new WrongCall(`there is no file ${jar}`);
+  if (jar !== undefined && !installed("java")) throw new WrongCall("--tlc needs java on the PATH");
   const around = write && aroundMarks(write);
   const results = [];
   for (const model of chosen) {
-    const contenders = [...ours(root, model), ...peers(root, model, wanted)];
-    results.push({ model, outcomes: await inTurns(model, contenders, rounds, tell) });
+    const contenders = [
+      ...ours(root, model),
+      ...peers(root, model, wanted),
+      ...(jar ? tlc(root, model, resolve(jar)) : []),
+    ];
+    results.push({ model, outcomes: await inTurns(model, contenders, rounds, report) });
     clear();
   }
   const module = only.length === 0 ? await largestModule(root, "specs") : undefined;
@@ -83,7 +93,7 @@ try {
   await main(parseArgs({ options }).values);
 } catch (error) {
   const wrong = error instanceof WrongCall || error.code?.startsWith("ERR_PARSE_ARGS") === true;
-  tell(wrong ? `${error.message} (npm run bench -- --help)` : error.stack);
+  report(wrong ? `${error.message} (npm run bench -- --help)` : error.stack);
   process.exitCode = wrong ? 2 : 1;
 } finally {
   clear();

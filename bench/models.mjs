@@ -8,13 +8,15 @@
  * @property {Record<string, number>} constants
  * @property {number} states
  * @property {number} steps
- * @property {number} depth
+ * @property {number} [depth]
  * @property {number} [outside] states that a constraint excludes
  * @property {string} source where the numbers are from
  * @property {readonly number[]} workers runs of ours: with so many workers each
  * @property {readonly string[]} peers names of peers.mjs
- * @property {string} [invariant] the claim that is checked where there is a property
- * @property {string} [property] a temporal one that holds, in further runs
+ * @property {string} invariant the claim that every run checks
+ * @property {string} [constraint]
+ * @property {Record<string, string>} [claims] further claims by their kind, each checked in a run of its own
+ * @property {boolean} [isInductive] measure `induct`; `states` are then the type-correct ones that satisfy the invariant
  * @property {boolean} [reference] also measure the reference interpreter
  * @property {boolean} [long] only when asked for: takes minutes or most of the memory
  */
@@ -23,12 +25,18 @@ const conformance = "specs/conformance";
 const tlc = "TLC";
 const rumur = "Rumur; the depth is from Everystep, whose two engines agree at smaller sizes";
 
-const dij = { spec: `${conformance}/dij.steps`, source: "TLC and Rumur" };
-const wide = { spec: "bench/models/dij_wide.steps", source: "the same graph as dij's" };
-const bakery = { spec: `${conformance}/bakery_slide.steps` };
-const request = { spec: `${conformance}/request.steps`, constants: { N: 3 }, peers: [] };
-const counters = { spec: "bench/models/counters.steps", source: "arithmetic", peers: [] };
-const paxos = { spec: "bench/models/paxos.steps", source: rumur };
+const dij = { spec: `${conformance}/dij.steps`, invariant: "Mutex", source: "TLC and Rumur" };
+const wide = { spec: "bench/models/dij_wide.steps", invariant: "Mutex", source: "the same graph as dij's" };
+const bakery = { spec: `${conformance}/bakery_slide.steps`, invariant: "Mutex", constraint: "Bound" };
+const request = {
+  spec: `${conformance}/request.steps`,
+  invariant: "Mutex",
+  constraint: "Bound",
+  constants: { N: 3 },
+  peers: [],
+};
+const counters = { spec: "bench/models/counters.steps", invariant: "Digits", source: "arithmetic", peers: [] };
+const paxos = { spec: "bench/models/paxos.steps", invariant: "Agreement", source: rumur };
 
 /** @type {readonly Model[]} */
 export const models = [
@@ -134,6 +142,7 @@ export const models = [
   {
     name: "twophase M = 7",
     spec: `${conformance}/twophase.steps`,
+    invariant: "Consistent",
     constants: { M: 7 },
     states: 296_448,
     steps: 2_744_705,
@@ -145,7 +154,7 @@ export const models = [
   {
     ...paxos,
     name: "paxos, 3 ballots",
-    constants: { Ballots: 3 },
+    constants: { Ballots: 3, Values: 2 },
     states: 185_369,
     steps: 491_535,
     depth: 25,
@@ -180,10 +189,78 @@ export const models = [
     depth: 330,
     source: "both engines at smaller sizes",
     invariant: "MutualExclusion",
-    property: "Served",
+    claims: { property: "Served" },
     workers: [1, 2],
     peers: [],
-    long: true,
+  },
+  {
+    name: "ticket N = 8",
+    spec: "bench/models/ticket.steps",
+    constants: { N: 8 },
+    states: 1_753_608,
+    steps: 3_507_136,
+    depth: 31,
+    source: "arithmetic",
+    invariant: "Exclusive",
+    claims: {
+      "step invariant": "InTurn",
+      reachable: "AllWait",
+      "always possible": "AllLeave",
+      property: "Served",
+      refines: "Mutex",
+    },
+    workers: [1],
+    peers: [],
+  },
+  {
+    name: "bakery_distributed N = 3",
+    spec: "specs/bakery_distributed.steps",
+    constants: { N: 3, Top: 2 },
+    states: 112_558,
+    steps: 448_726,
+    depth: 65,
+    source: "both engines at smaller sizes",
+    invariant: "MutualExclusion",
+    claims: { refines: "BakeryDeconstructed" },
+    workers: [1],
+    peers: [],
+  },
+  {
+    name: "bakery_clocks N = 3",
+    spec: "specs/bakery_clocks.steps",
+    constants: { N: 3, Top: 3 },
+    states: 903_023,
+    steps: 3_710_230,
+    depth: 77,
+    source: "both engines at smaller sizes",
+    invariant: "MutualExclusion",
+    claims: { refines: "BakeryDistributed" },
+    workers: [1],
+    peers: [],
+  },
+  {
+    name: "teaching N = 8, induction",
+    spec: "specs/teaching.steps",
+    constants: { N: 8 },
+    states: 16_777_215,
+    steps: 100_663_296,
+    source: "arithmetic",
+    invariant: "Kept",
+    isInductive: true,
+    workers: [1, 2],
+    peers: [],
+  },
+  {
+    name: "narrow",
+    spec: "bench/models/narrow.steps",
+    constants: { Depth: 300_000 },
+    states: 3_000_000,
+    steps: 5_999_980,
+    depth: 300_000,
+    source: "arithmetic",
+    invariant: "Bounded",
+    workers: [1, 2],
+    peers: [],
   },
   {
     ...counters,

@@ -1,4 +1,4 @@
-// Other model checkers, on the same algorithm at the same grain: SPIN and Rumur, from the packages of Debian. Nothing is installed
+// Other model checkers, on the same algorithm with the same atomicity: SPIN and Rumur, from the packages of Debian. Nothing is installed
 // here; what is missing is said. Translating and compiling a model takes place before, and is not in the times.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -47,7 +47,7 @@ export function peers(root, model, wanted) {
     });
 }
 
-function installed(program) {
+export function installed(program) {
   return spawnSync(program, [program === "spin" ? "-V" : "--version"]).error === undefined;
 }
 

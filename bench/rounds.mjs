@@ -1,5 +1,5 @@
 // Runs the contenders of a model in turn, so that a slow minute of the machine is shared by all, and compares what each counts
-// with what is known before any time is told.
+// with what is known before any time is reported.
 
 /**
  * @typedef {object} Run
@@ -30,10 +30,10 @@
  * @param {import("./models.mjs").Model} model
  * @param {readonly Contender[]} contenders
  * @param {number} rounds
- * @param {(text: string) => void} tell hears of each run
+ * @param {(text: string) => void} report receives a line for each run
  * @returns {Promise<readonly Outcome[]>}
  */
-export async function inTurns(model, contenders, rounds, tell) {
+export async function inTurns(model, contenders, rounds, report) {
   const entries = contenders.map(({ name, run, missing }) => ({ name, run, skipped: missing, runs: [] }));
   for (let round = 0; round < rounds; round++) {
     for (const entry of entries) {
@@ -42,7 +42,7 @@ export async function inTurns(model, contenders, rounds, tell) {
       if (result.refused === undefined) compare(model, entry.name, result.counts);
       entry.skipped = result.refused;
       entry.runs.push(result);
-      tell(`${model.name}, ${entry.name}: ${result.refused ?? `${result.seconds.toFixed(2)} s`}`);
+      report(`${model.name}, ${entry.name}: ${result.refused ?? `${result.seconds.toFixed(2)} s`}`);
     }
   }
   return entries.map(({ name, skipped, runs }) => (skipped === undefined ? figures(name, runs) : { name, skipped }));

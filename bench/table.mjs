@@ -1,6 +1,6 @@
 // The figures as tables in Markdown.
 import { cpus, totalmem } from "node:os";
-import { name as workersName } from "./ours.mjs";
+import { nameOfRun } from "./ours.mjs";
 import { ratio } from "./rounds.mjs";
 
 /** What the figures were measured on. */
@@ -40,7 +40,7 @@ function row(model, outcomes, outcome) {
   const { name, skipped, seconds, processor, memory } = outcome;
   const title = outcome === outcomes[0] ? model.name : "";
   if (skipped !== undefined) return [title, name, skipped.split("\n")[0], "", "", "", "", "", ""];
-  const ours = outcomes.find(({ name }) => name === workersName(model.workers[0]));
+  const ours = outcomes.find(({ name }) => name === nameOfRun(model.workers[0]));
   return [
     title,
     name,
@@ -78,5 +78,5 @@ export function moduleLine({ name, lines, bytes, model, ready }) {
 }
 
 function grouped(number) {
-  return Math.round(number).toLocaleString("en");
+  return number === undefined ? "" : Math.round(number).toLocaleString("en");
 }

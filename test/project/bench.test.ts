@@ -1,4 +1,7 @@
-import { describe, expect, it } from "vitest";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { builtCommand, root, run } from "../support/command.js";
 
 type Counts = Readonly<Record<string, number>>;
@@ -68,6 +71,28 @@ describe("the benchmark", () => {
     expect(status).toBe(0);
     expect(stdout).toMatch(/^\| twophase M = 7 \| 1 worker \| \d+\.\d\d \| 1\.00 \| \d+\.\d\d \| [\d,]+ \| [\d,]+ \|/m);
     expect(stdout).toContain("| twophase M = 7 | 296,448 | 2,744,705 | 23 | TLC |");
+  });
+
+  it("has a row for each kind of claim, and starts TLC for those that it can check", () => {
+    builtCommand();
+    const folder = mkdtempSync(join(tmpdir(), "everystep-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    // A script stands in for Java. It keeps the configuration, and prints the last lines of TLC.
+    const java = `#!/bin/sh
+      [ -f ticket.tla ] && [ -f mutex.tla ] && cat ticket.cfg >> "$0.log"
+      if grep -qs Served ticket.cfg; then echo "Error: Temporal properties were violated."; exit 13; fi
+      echo "3507137 states generated, 1753608 distinct states found, 0 states left on queue."`;
+    writeFileSync(join(folder, "java"), java, { mode: 0o755 });
+    const args = ["bench/main.mjs", "--only", "ticket", "--runs", "1", "--tlc", join(folder, "java")];
+    const env = { ...process.env, PATH: folder + delimiter + process.env.PATH };
+    const { stdout } = run(process.execPath, args, { cwd: root, env });
+    const timed = [...stdout.matchAll(/\| (TLC, )?1 worker, with `(.*)` \| \d/g)].map(([, by = "", kind]) => by + kind);
+    const kinds = ["step invariant", "reachable", "always possible", "property", "refines"];
+    expect(timed).toEqual([...kinds, "TLC, step invariant", "TLC, refines"]);
+    expect(stdout).toContain("| TLC, 1 worker, with `property` | Error: Temporal properties were violated. |");
+    expect(readFileSync(join(folder, "java.log"), "utf8")).toContain(
+      "CONSTANT N = 8\nSPECIFICATION Spec\nINVARIANT Exclusive\nPROPERTY Mutex\n",
+    );
   });
 
   it("says what there is when asked for another", () => {
