@@ -19,7 +19,7 @@ export async function bundleCommand(cli, workshop) {
       workshop,
     )),
     ...(await bundle(join(cli, "search-thread.js"), { dir: output, codeSplitting: false }, workshop)),
-    // One script of CommonJS, for which src/cli/launch.ts keeps bytecode.
+    // One script of CommonJS, for which src/cli/bytecode-cache.ts keeps bytecode.
     ...(await bundle(
       join(cli, "command.js"),
       { file: join(output, "command.cjs"), format: "cjs", codeSplitting: false },

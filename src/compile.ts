@@ -1,12 +1,12 @@
 import type { Diagnostic } from "./diagnostic.js";
 import { examineConstants } from "./interpreter/semantics/program.js";
 import { isStackOverflow } from "./limits.js";
+import { errorsInRepairedSpec } from "./model/check-repaired-spec.js";
 import { type Chosen, chooseModel, type ModelChoice } from "./model/choose-model.js";
 import { noClaims } from "./model/errors/claims.js";
 import { inferTypes } from "./model/infer-types.js";
 import type { Model } from "./model/ir.js";
 import { boundErrors, lowerToIr } from "./model/lower-to-ir.js";
-import { errorsInRepairedSpec } from "./model/repaired-spec.js";
 import { resolveNames } from "./model/resolve-names.js";
 import { findNonAtomicSteps } from "./model/steps/atomicity.js";
 import type { TypedSpec } from "./model/typed-spec.js";

@@ -1,6 +1,6 @@
 import type { Finding } from "../engine/result.js";
 import type { Binder, Block, Definition, Expr, ExprNode, Model, Statement, Type } from "../model/ir.js";
-import { type IsTaken, type SumParts, sumOfValuesText, sumText } from "../model/typing/hints.js";
+import { type IsTaken, type SumParts, sumOfValuesText, sumText } from "../model/typing/error-hints.js";
 import { eachExpr, eachStatement, eachTemplateExpr } from "../model/visit.js";
 import { isInjective } from "./distinct-elements.js";
 

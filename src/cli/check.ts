@@ -5,7 +5,7 @@ import { formatProfile } from "../report/profile.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { formatVerdictLines } from "../report/verdict.js";
 import { magnitudeOf } from "../values/domain.js";
-import type { CheckFlags } from "./check-settings.js";
+import type { CheckFlags } from "./checkpoint-settings.js";
 import { compileFile, printDiagnostics } from "./compile-file.js";
 import { checkpointMissing, unknownClaim } from "./errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
@@ -15,8 +15,8 @@ import { formatHtml, formatResult, type TimedProfile } from "./format-result.js"
 import { Interrupt } from "./interrupt.js";
 import type { EngineName, Format } from "./options.js";
 import { ProgressLine, showPhase } from "./progress.js";
-import { checkResources, checkWithin, explainDefaultLimit, type Resources } from "./resources.js";
-import type { CheckpointOptions, SavedCheck } from "./saved-check.js";
+import { checkResources, checkWithin, explainDefaultLimit, type Resources } from "./resource-limits.js";
+import type { CheckpointOptions, SavedCheck } from "./resumable-check.js";
 import { err, out, styleFor } from "./terminal.js";
 
 export interface CheckCommand extends CheckFlags, CheckpointOptions, Resources, TraceDisplay {
@@ -38,7 +38,7 @@ export async function runCheck(file: string | undefined, command: CheckCommand):
     if (command.anew) throw checkpointMissing("--anew");
     return checkFile(file ?? "", command, undefined);
   }
-  const { savedCheck } = await import("./saved-check.js");
+  const { savedCheck } = await import("./resumable-check.js");
   const saved = savedCheck(file, command);
   try {
     return await checkFile(saved.file, { ...command, ...saved.flags }, saved);
@@ -85,7 +85,7 @@ async function checkFile(path: string, command: CheckCommand, saved: SavedCheck 
   saved?.printResumeHint(result);
   // The report is already printed, so a run that cannot be saved still has its verdict.
   if (command.out !== undefined) {
-    const { saveRun } = await import("./run-file.js");
+    const { saveRun } = await import("./saved-run.js");
     saveRun(command.out, { result, source });
   }
   saved?.finish(result);

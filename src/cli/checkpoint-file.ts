@@ -2,7 +2,8 @@ import { closeSync, existsSync, fsyncSync, openSync, readSync, writeSync } from 
 import { dirname } from "node:path";
 import { Packr } from "msgpackr";
 import type { Checkpoint, SearchHead, Snapshot } from "../search/packed/checkpoint.js";
-import { BlockReader, BlockWriter, DamagedFile } from "./block-file.js";
+import { replaceFile } from "./atomic-write.js";
+import { BlockReader, BlockWriter, DamagedFile } from "./checksummed-blocks.js";
 import {
   type CallError,
   damagedCheckpoint,
@@ -12,13 +13,12 @@ import {
   notACheckpoint,
 } from "./errors.js";
 import { readError, refuseUnwritable } from "./files.js";
-import { replaceFile } from "./replace-file.js";
-import { describeError, type SavedHead, validators } from "./saved-files.js";
+import { describeError, type SavedHead, validators } from "./saved-file-types.js";
 import { send } from "./supervisor-messages.js";
 
 /*
  * A checkpoint: the text `everystep checkpoint` and a line break, one byte with the version of the format, then blocks
- * (block-file.ts): the length of the head, the head as msgpack, and the bytes of the search. It is written to a
+ * (checksummed-blocks.ts): the length of the head, the head as msgpack, and the bytes of the search. It is written to a
  * temporary file, synced to disk, and renamed, so that a complete one always exists. Its content is validated before
  * use.
  */

@@ -1,5 +1,5 @@
 import { workerData } from "node:worker_threads";
-import { launch } from "./launch.js";
+import { launch } from "./bytecode-cache.js";
 import { type CommandData, send } from "./supervisor-messages.js";
 
 // All output of the command goes through the main thread, so that it stays in order with other messages.

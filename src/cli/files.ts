@@ -15,6 +15,7 @@ import {
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { limits } from "../limits.js";
 import { suggest } from "../suggest.js";
+import { isOpenAs, replaceFile, writeFully } from "./atomic-write.js";
 import {
   binaryFile,
   cannotWrite,
@@ -29,7 +30,6 @@ import {
   tooLarge,
   unreadable,
 } from "./errors.js";
-import { isOpenAs, replaceFile, writeFully } from "./replace-file.js";
 import { send, termination } from "./supervisor-messages.js";
 
 /** Bytes of the first read from a pipe. */

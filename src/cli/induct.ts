@@ -7,7 +7,7 @@ import { unknownClaim } from "./errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { Interrupt } from "./interrupt.js";
 import { InductionLine } from "./progress.js";
-import { checkWithin } from "./resources.js";
+import { checkWithin } from "./resource-limits.js";
 import { out, styleFor } from "./terminal.js";
 
 /** Default limit on reachable states: there may be infinitely many, and the inductive step needs none. */

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 import { endWithParent, isAddressSpaceTooSmall, reservesTooMuch, restartWithFewerAddresses } from "./address-space.js";
+import { launch } from "./bytecode-cache.js";
 import { EDITOR_CHECK, serveEditor } from "./editor-check.js";
 import { status } from "./exit-status.js";
-import { launch } from "./launch.js";
 import { supervise } from "./supervise.js";
 
 /** Commands with long computations. The others start faster without a second thread. */

@@ -26,7 +26,7 @@ import {
   type SpecFlags,
   statusHelp,
 } from "./options.js";
-import type { Resources } from "./resources.js";
+import type { Resources } from "./resource-limits.js";
 import { version } from "./version.js";
 
 /* The commands and their options. The code of a command is imported when it runs, so that help appears at once. */

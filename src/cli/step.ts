@@ -11,7 +11,7 @@ import type { Source } from "../source.js";
 import { compileFile, printDiagnostics, type SpecOptions } from "./compile-file.js";
 import { noTrace, runOfOtherSpec } from "./errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { loadRun, saveRun } from "./run-file.js";
+import { loadRun, saveRun } from "./saved-run.js";
 import { out, styleFor } from "./terminal.js";
 
 export interface StepCommand extends SpecOptions {

@@ -8,7 +8,7 @@ import { findSpecs, isStandardOutput, pathInCheckout, refuseUnwritable, writeOut
 import { Interrupt } from "./interrupt.js";
 import type { EngineName, Shard } from "./options.js";
 import { showPhase } from "./progress.js";
-import { checkResources, checkWithin, explainDefaultLimit, memoryForRetry, type Resources } from "./resources.js";
+import { checkResources, checkWithin, explainDefaultLimit, memoryForRetry, type Resources } from "./resource-limits.js";
 import { continueAfterReport, send, termination } from "./supervisor-messages.js";
 import { err, out, styleFor } from "./terminal.js";
 import { errorsIn, errorText, lineOf, type TestCase, TestFile } from "./test-cases.js";

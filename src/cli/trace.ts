@@ -5,7 +5,7 @@ import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec, splitConstants } from "./explorer-spec.js";
 import { formatHtml, formatResult } from "./format-result.js";
 import type { Format } from "./options.js";
-import { loadRun, type Run } from "./run-file.js";
+import { loadRun, type Run } from "./saved-run.js";
 import { out, styleFor } from "./terminal.js";
 
 export interface TraceCommand extends TraceDisplay {

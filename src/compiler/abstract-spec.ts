@@ -12,7 +12,7 @@ import { evaluate } from "./expressions/expressions.js";
 import { withBounds } from "./layout/bounded-types.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { rowOf } from "./layout/value-encoding.js";
-import { Actors } from "./steps/actors.js";
+import { Actors } from "./steps/actor-numbers.js";
 import { evaluateEnabled } from "./steps/enabled.js";
 import { pushPacked, unpackSource } from "./steps/pack-states.js";
 import { expand } from "./steps/successors.js";

@@ -20,7 +20,7 @@ import { type ConstantName, type PredicateContext, writeTruth } from "./invarian
 import { withBounds } from "./layout/bounded-types.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { partsOf, widthOf } from "./layout/value-encoding.js";
-import { Actors } from "./steps/actors.js";
+import { Actors } from "./steps/actor-numbers.js";
 import { evaluateEnabled } from "./steps/enabled.js";
 import { unpackState } from "./steps/pack-states.js";
 import { expand } from "./steps/successors.js";

@@ -1,8 +1,8 @@
 import type { Diagnostic } from "../diagnostic.js";
 import type { ResolvedSpec } from "./symbols.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
+import { Inference } from "./typing/context.js";
 import { declareState, inferDeclaration } from "./typing/declarations.js";
-import { Inference } from "./typing/inference.js";
 import { orderFields } from "./typing/records.js";
 import { inferTemplate } from "./typing/statements.js";
 import { BOOL } from "./typing/unify.js";

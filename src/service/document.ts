@@ -1,7 +1,7 @@
 import { type Compilation, compileExamined } from "../compile.js";
+import { errorsInRepairedSpec } from "../model/check-repaired-spec.js";
 import { inferTypes } from "../model/infer-types.js";
 import type { Read } from "../model/names/refinement.js";
-import { errorsInRepairedSpec } from "../model/repaired-spec.js";
 import { resolveNames } from "../model/resolve-names.js";
 import type { ResolvedSpec } from "../model/symbols.js";
 import type { TypedSpec } from "../model/typed-spec.js";

@@ -1,10 +1,10 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";
-import { type CheckFlags, savedFlags, specPathOf } from "../../src/cli/check-settings.js";
 import { OpenCheckpoint, saveCheckpoint } from "../../src/cli/checkpoint-file.js";
-import { CheckpointSaver } from "../../src/cli/saved-check.js";
-import type { CheckSettings } from "../../src/cli/saved-files.js";
+import { type CheckFlags, savedFlags, specPathOf } from "../../src/cli/checkpoint-settings.js";
+import { CheckpointSaver } from "../../src/cli/resumable-check.js";
+import type { CheckSettings } from "../../src/cli/saved-file-types.js";
 import type { SearchHead } from "../../src/search/packed/checkpoint.js";
 import { temporaryFolder } from "../support/files.js";
 

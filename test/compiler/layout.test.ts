@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { describeLayout, unpackValues } from "../../src/compiler/layout/decode-states.js";
 import { layoutOf, pack } from "../../src/compiler/layout/state-layout.js";
-import { describeLayout, unpackValues } from "../../src/compiler/layout/stored-states.js";
 import { widthOf } from "../../src/compiler/layout/value-encoding.js";
 import { interpret } from "../../src/interpreter/engine.js";
 import { programOf } from "../../src/interpreter/semantics/program.js";

@@ -64,7 +64,7 @@ describe("a clone of the project", { timeout: 240_000 }, () => {
     it("takes along what belongs to it and no more", (context) => {
       if (!statSync(join(clone, "node_modules"), { throwIfNoEntry: false }))
         context.skip("the clone was not installed");
-      // Bytecode belongs to one release of Node: src/cli/launch.ts.
+      // Bytecode belongs to one release of Node: src/cli/bytecode-cache.ts.
       writeFileSync(join(clone, "dist/cli/command.cjs.v20.0.0-linux-x64.cache"), "");
       const packed: [{ filename: string; files: { path: string }[] }] = JSON.parse(
         succeed(context, clone, "npm", "pack", "--json", "--ignore-scripts"),

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { fileReader } from "../../src/cli/files.js";
-import { loadRun, saveRun } from "../../src/cli/run-file.js";
+import { loadRun, saveRun } from "../../src/cli/saved-run.js";
 import { check, compile } from "../../src/index.js";
 import { formatJson } from "../../src/report/json.js";
 import { root, run } from "../support/command.js";

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Type } from "../../src/model/ir.js";
 import { type Datum, expressionText, fromDatum, toDatum } from "../../src/values/datum.js";
 import { eachValue, sizeOf, valuesOf } from "../../src/values/domain.js";
-import { hasType } from "../../src/values/membership.js";
+import { hasType } from "../../src/values/type-membership.js";
 import { asFunction, compare, elementsOf, hashOf, present, same, type Value } from "../../src/values/value.js";
 import { smallTypes } from "../support/types.js";
 

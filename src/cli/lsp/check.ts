@@ -6,7 +6,7 @@ import { explorerSpec } from "../explorer-spec.js";
 import { useOpenTexts } from "../files.js";
 import { Interrupt } from "../interrupt.js";
 import { ProgressLine } from "../progress.js";
-import { checkWithin } from "../resources.js";
+import { checkWithin } from "../resource-limits.js";
 import { termination } from "../supervisor-messages.js";
 import { out } from "../terminal.js";
 import type { CheckReport } from "./protocol.js";

@@ -10,7 +10,7 @@ import {
 } from "../../model/ir.js";
 import { eachBinding, subpatternsOf } from "../../model/visit.js";
 import { MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
-import { hasType, MAX_STORED_INT } from "../../values/membership.js";
+import { hasType, MAX_STORED_INT } from "../../values/type-membership.js";
 import { cached, itemTypes, present } from "../../values/value.js";
 import { Unsupported } from "../abi/unsupported.js";
 import {

@@ -20,7 +20,7 @@ import {
 } from "../values/set-builder.js";
 import type { Local } from "../wasm/function-builder.js";
 import { evaluate } from "./expressions.js";
-import { allValues, subsetsOf } from "./iterate.js";
+import { allValues, subsetsOf } from "./iterate-sets.js";
 import { evaluateAppend, evaluateHeadOrLast, evaluateSlice, evaluateTail, evaluateView } from "./sequences.js";
 
 export function evaluateBuiltin(expr: ExprNode<"builtin">, f: FunctionContext): Type {

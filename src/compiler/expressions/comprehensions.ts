@@ -13,7 +13,7 @@ import { add, emptySet, finishSet, limitSize, requireSizeLimit } from "../values
 import type { Local } from "../wasm/function-builder.js";
 import { popKeyIndex } from "./access.js";
 import { branchIf, evaluate, evaluateAs } from "./expressions.js";
-import { type Choice, elementsIn, forEachChoice, type SetIteration } from "./iterate.js";
+import { type Choice, elementsIn, forEachChoice, type SetIteration } from "./iterate-sets.js";
 import { bindPattern } from "./patterns.js";
 
 /** `forall` and `exists`: evaluates the body in canonical order until the result is decided. */

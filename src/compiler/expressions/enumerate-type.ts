@@ -24,6 +24,7 @@ import {
   pushLength,
   toSlot,
 } from "../values/heap-nodes.js";
+import { defineNextMask, defineNextNode } from "../values/next-subset.js";
 import {
   element,
   inMemory,
@@ -36,9 +37,8 @@ import {
   readHead,
   write,
 } from "../values/places.js";
-import { defineNextMask, defineNextNode } from "../values/subsets.js";
 import type { Label, Local } from "../wasm/function-builder.js";
-import { pushAllValues } from "./iterate.js";
+import { pushAllValues } from "./iterate-sets.js";
 
 /*
  * Enumerates all values of a type in canonical order, as an odometer does: it replaces the value in a place by the next

@@ -25,7 +25,7 @@ import {
 import { defineChange, defineFind, defineIsSubset, defineMerge } from "../values/set-operations.js";
 import type { Local } from "../wasm/function-builder.js";
 import { evaluate, evaluateAs } from "./expressions.js";
-import { elementsIn, elementsOfInterval, pushAllValues } from "./iterate.js";
+import { elementsIn, elementsOfInterval, pushAllValues } from "./iterate-sets.js";
 import { bindPattern } from "./patterns.js";
 
 /* Evaluates set expressions to masks or heap nodes (compiler/values/set-builder.ts). */

@@ -1,5 +1,5 @@
 import { ALL_INTS, mapComponents, type Type } from "../../model/ir.js";
-import { MAX_STORED_INT, MIN_STORED_INT } from "../../values/membership.js";
+import { MAX_STORED_INT, MIN_STORED_INT } from "../../values/type-membership.js";
 import { cached } from "../../values/value.js";
 
 /*

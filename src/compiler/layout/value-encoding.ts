@@ -1,6 +1,6 @@
 import { componentsOf, type Type } from "../../model/ir.js";
 import { sizeOf, valuesOf } from "../../values/domain.js";
-import { MIN_STORED_INT } from "../../values/membership.js";
+import { MIN_STORED_INT } from "../../values/type-membership.js";
 import {
   asBoolean,
   asFunction,

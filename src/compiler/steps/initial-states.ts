@@ -5,7 +5,7 @@ import { kindOf } from "../context/infer-bounds.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { memberPlace, variablePlace } from "../expressions/access.js";
 import { evaluateAs } from "../expressions/expressions.js";
-import { elementsIn } from "../expressions/iterate.js";
+import { elementsIn } from "../expressions/iterate-sets.js";
 import { pushConstant } from "../values/constants.js";
 import { convert } from "../values/convert.js";
 import { type Place, write } from "../values/places.js";

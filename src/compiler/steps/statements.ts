@@ -6,7 +6,7 @@ import type { FunctionContext } from "../context/function-context.js";
 import { kindOf } from "../context/infer-bounds.js";
 import { findKey, popPositionIndex, requireMember, variablePlace } from "../expressions/access.js";
 import { bindLet, branchIf, evaluate, evaluateAs } from "../expressions/expressions.js";
-import { type Choice, eagerElementsIn, forEachChoice } from "../expressions/iterate.js";
+import { type Choice, eagerElementsIn, forEachChoice } from "../expressions/iterate-sets.js";
 import { matchArms } from "../expressions/patterns.js";
 import { partsOf, payloadOf, rowOf } from "../layout/value-encoding.js";
 import { element, fill, newPlace, type Place, part, pushBuilt, read, readHead, write } from "../values/places.js";

@@ -3,12 +3,12 @@ import type { Part } from "../../engine/transition-system.js";
 import type { Binding, Expr, ExprNode } from "../../model/ir.js";
 import { toDatum } from "../../values/datum.js";
 import { present, same, type Value } from "../../values/value.js";
-import { forEachChoice } from "../semantics/choices.js";
+import { forEachChoice } from "../semantics/enumerate-choices.js";
 import { bindLet, holds, selectArm } from "../semantics/expressions.js";
 import type { Frame } from "../semantics/frame.js";
-import { InformativeParts } from "../semantics/informative-parts.js";
 import { bindingsOf } from "../semantics/patterns.js";
 import { bindArguments } from "../semantics/sets.js";
+import { InformativeParts } from "../semantics/subexpression-values.js";
 
 /*
  * Explains why a predicate is true or false, by the parts that decide it. A false `and` leads to its first false side,

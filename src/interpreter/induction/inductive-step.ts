@@ -11,7 +11,7 @@ import { EvaluationFault, type Fault } from "../../engine/transition-system.js";
 import type { Binding, Expr } from "../../model/ir.js";
 import { MAX_SET_SIZE } from "../../values/domain.js";
 import { asFunction, present, type Value } from "../../values/value.js";
-import { forEachChoice } from "../semantics/choices.js";
+import { forEachChoice } from "../semantics/enumerate-choices.js";
 import { Levels } from "../semantics/expression-levels.js";
 import { evaluate, holds } from "../semantics/expressions.js";
 import { Frame, newEnvironment } from "../semantics/frame.js";

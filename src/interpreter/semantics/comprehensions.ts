@@ -1,9 +1,9 @@
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 import type { ExprNode, Type } from "../../model/ir.js";
 import { MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
-import { hasType } from "../../values/membership.js";
+import { hasType } from "../../values/type-membership.js";
 import { cached, type FunctionValue, present, product, type SetValue, type Value } from "../../values/value.js";
-import { forEachChoice } from "./choices.js";
+import { forEachChoice } from "./enumerate-choices.js";
 import { missingKey, noSuchKey, notExactlyOne, tooLarge } from "./errors.js";
 import { evaluate, holds } from "./expressions.js";
 import type { Frame } from "./frame.js";

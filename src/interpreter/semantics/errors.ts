@@ -3,10 +3,10 @@ import { type Expr, type Type, typeName } from "../../model/ir.js";
 import type { Span } from "../../source.js";
 import { briefText, expressionText, toDatum } from "../../values/datum.js";
 import { MAX_SET_SIZE } from "../../values/domain.js";
-import { findOutsideType, MAX_STORED_INT, MIN_STORED_INT } from "../../values/membership.js";
+import { findOutsideType, MAX_STORED_INT, MIN_STORED_INT } from "../../values/type-membership.js";
 import type { Value } from "../../values/value.js";
 import type { Frame } from "./frame.js";
-import { informativePartsOf } from "./informative-parts.js";
+import { informativePartsOf } from "./subexpression-values.js";
 
 /*
  * The errors of a spec at run time, with one constructor each. `operands` are the sub-expressions whose values explain

@@ -2,7 +2,7 @@ import { Set as ImmutableSet, List } from "immutable";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Expr, ExprNode } from "../../model/ir.js";
 import { isCounted, isEvaluatedOnce, sharedKey } from "../../values/evaluation-rules.js";
-import { hasType } from "../../values/membership.js";
+import { hasType } from "../../values/type-membership.js";
 import {
   asBoolean,
   asFunction,

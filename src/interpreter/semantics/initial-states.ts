@@ -6,7 +6,7 @@ import { MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { present, type Value } from "../../values/value.js";
 import { alternativesOf, type BranchVisitor, exploreBranches, type Progress } from "./branches.js";
 import { emptyMailboxes } from "./channels.js";
-import { choicesAt } from "./choices.js";
+import { choicesAt } from "./enumerate-choices.js";
 import { tooLarge } from "./errors.js";
 import { evaluate } from "./expressions.js";
 import { Frame, newEnvironment, type StepEvent } from "./frame.js";

@@ -11,7 +11,7 @@ import {
   valuesOf,
 } from "../../values/domain.js";
 import { isEvaluatedOnce, isLazy } from "../../values/evaluation-rules.js";
-import { hasType } from "../../values/membership.js";
+import { hasType } from "../../values/type-membership.js";
 import {
   asInteger,
   asSet,

@@ -11,7 +11,7 @@ import {
   runToChoice,
 } from "./branches.js";
 import { receive, send } from "./channels.js";
-import { choicePointsOf, choicesAt } from "./choices.js";
+import { choicePointsOf, choicesAt } from "./enumerate-choices.js";
 import { assertionFailed, noneInPath } from "./errors.js";
 import { bindLet, evaluate, holds } from "./expressions.js";
 import { Frame } from "./frame.js";

@@ -9,7 +9,7 @@ import {
   type RunningProcess,
 } from "./branches.js";
 import { lose } from "./channels.js";
-import { choicePointsOf, choicesAt } from "./choices.js";
+import { choicePointsOf, choicesAt } from "./enumerate-choices.js";
 import { evaluate } from "./expressions.js";
 import type { Frame } from "./frame.js";
 import { runBlock } from "./statements.js";

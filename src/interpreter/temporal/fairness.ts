@@ -4,7 +4,7 @@ import { type Atom, type FairGroup, type Fairness, trueAtom } from "../../engine
 import type { FairnessGroup, Stepper, StepReference } from "../../model/ir.js";
 import { datumText, toDatum } from "../../values/datum.js";
 import { present, same, type Value } from "../../values/value.js";
-import { forEachChoice } from "../semantics/choices.js";
+import { forEachChoice } from "../semantics/enumerate-choices.js";
 import { evaluate } from "../semantics/expressions.js";
 import { Frame, newEnvironment } from "../semantics/frame.js";
 import { bindingsOf } from "../semantics/patterns.js";

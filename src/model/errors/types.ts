@@ -2,7 +2,7 @@ import { type Diagnostic, didYouMean, error, listed, type Note } from "../../dia
 import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { type AnySymbol, declarationNote } from "../symbols.js";
-import { boundText, quoted, shortText } from "./quoted-text.js";
+import { boundText, quoted, shortText } from "./quote-expression.js";
 
 /* E03xx: types. `is` and `has` are descriptions of types: "a set of Proc". */
 

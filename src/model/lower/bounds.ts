@@ -2,7 +2,7 @@ import type { Diagnostic } from "../../diagnostic.js";
 import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { boundDivision, boundNotConstant, boundTooLarge, countTooSmall, emptyRange } from "../errors/constants.js";
-import { boundText } from "../errors/quoted-text.js";
+import { boundText } from "../errors/quote-expression.js";
 import type { AnySymbol } from "../symbols.js";
 import type { Context } from "./context.js";
 

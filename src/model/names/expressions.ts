@@ -13,7 +13,7 @@ import {
   processUse,
   stepCalled,
 } from "../errors/names.js";
-import { quoted, shortText } from "../errors/quoted-text.js";
+import { quoted, shortText } from "../errors/quote-expression.js";
 import { nameAcrossLabel } from "../errors/steps.js";
 import type { AnySymbol, ProcessSymbol } from "../symbols.js";
 import { reportRepeatedFields, resolvePattern, resolveSelectingPattern } from "./patterns.js";

@@ -1,7 +1,7 @@
 import { suggest } from "../../suggest.js";
 import type * as ast from "../../syntax/ast.js";
 import { assignedFromOutside, notAChannel, notAssignable, targetNotAssignable, unknownName } from "../errors/names.js";
-import { quoted } from "../errors/quoted-text.js";
+import { quoted } from "../errors/quote-expression.js";
 import { gotoUnknown } from "../errors/steps.js";
 import { pathsOf, pathsThrough } from "../steps/labels.js";
 import { checkArgumentCount, resolveBinders, resolveExpression } from "./expressions.js";

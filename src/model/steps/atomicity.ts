@@ -2,7 +2,7 @@ import type { Diagnostic } from "../../diagnostic.js";
 import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { namesIn, patternsOf, subexpressions } from "../../syntax/visit.js";
-import { boundText } from "../errors/quoted-text.js";
+import { boundText } from "../errors/quote-expression.js";
 import { stepNotAtomic } from "../errors/warnings.js";
 import { StateUses } from "../names/state-uses.js";
 import type { AnySymbol, ProcessSymbol, ResolvedSpec } from "../symbols.js";

@@ -1,7 +1,7 @@
 import { suggest } from "../../suggest.js";
 import type * as ast from "../../syntax/ast.js";
 import { rangeIn } from "../../syntax/visit.js";
-import { quoted, shortText } from "../errors/quoted-text.js";
+import { quoted, shortText } from "../errors/quote-expression.js";
 import {
   fieldNotShared,
   fieldOfSeveralTypes,
@@ -16,8 +16,8 @@ import {
 } from "../errors/types.js";
 import type { Type } from "../typed-spec.js";
 import { localOfProcess } from "./calls.js";
+import type { Inference } from "./context.js";
 import { check, infer } from "./expressions.js";
-import type { Inference } from "./inference.js";
 import { ERROR_TYPE, INT, seqOf } from "./unify.js";
 
 /** `m[k]` of a function, `s[i]` and `s[a..b]` of a sequence, `c[k]` of a channel. */

@@ -1,10 +1,10 @@
 import type * as ast from "../../syntax/ast.js";
-import { quoted } from "../errors/quoted-text.js";
+import { quoted } from "../errors/quote-expression.js";
 import { mismatch, orderOfSymmetric, undeterminedType } from "../errors/types.js";
 import type { Type } from "../typed-spec.js";
+import type { Inference } from "./context.js";
+import { addEachHint, indexHint } from "./error-hints.js";
 import { check, infer } from "./expressions.js";
-import { addEachHint, indexHint } from "./hints.js";
-import type { Inference } from "./inference.js";
 import { symmetricTypeIn } from "./infinite-types.js";
 import { inferElements, requireOrdered } from "./operators.js";
 import { ERROR_TYPE, INT, seqOf, setOf } from "./unify.js";

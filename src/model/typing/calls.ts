@@ -1,9 +1,9 @@
 import type * as ast from "../../syntax/ast.js";
 import type { DefinitionSymbol, LocalSymbol, MacroSymbol, ProcessSymbol, VariantSymbol } from "../symbols.js";
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
+import type { Inference } from "./context.js";
 import { actionParameters, processParameter, signatureOf } from "./declarations.js";
 import { check, infer } from "./expressions.js";
-import type { Inference } from "./inference.js";
 import { BOOL, ERROR_TYPE } from "./unify.js";
 
 /** `f(a, b)`, or `f` alone. A generic definition or macro gets new types at each use. */

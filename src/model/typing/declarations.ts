@@ -5,8 +5,8 @@ import type { DefinitionSymbol, MacroSymbol, ProcessSymbol } from "../symbols.js
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
 import { checkStep } from "./calls.js";
 import { inferBinders } from "./collections.js";
+import type { Inference } from "./context.js";
 import { check, infer } from "./expressions.js";
-import type { Inference } from "./inference.js";
 import { whyInfinite } from "./infinite-types.js";
 import { inferElements } from "./operators.js";
 import { typesIn } from "./records.js";

@@ -1,4 +1,4 @@
-import { boundText } from "../errors/quoted-text.js";
+import { boundText } from "../errors/quote-expression.js";
 import type { Type } from "../typed-spec.js";
 import type { Unifier } from "./unify.js";
 

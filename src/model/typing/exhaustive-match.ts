@@ -2,7 +2,7 @@ import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { armNeverTaken, notHandled } from "../errors/types.js";
 import type { Type } from "../typed-spec.js";
-import type { Inference } from "./inference.js";
+import type { Inference } from "./context.js";
 import { ERROR_TYPE } from "./unify.js";
 
 /*

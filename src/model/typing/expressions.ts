@@ -14,8 +14,8 @@ import {
   inferSet,
   inferThe,
 } from "./collections.js";
+import type { Inference } from "./context.js";
 import { constantType } from "./declarations.js";
-import type { Inference } from "./inference.js";
 import { whyInfinite } from "./infinite-types.js";
 import { inferBinary, inferUnary } from "./operators.js";
 import { inferArms, inferPattern, refuseComparison } from "./patterns.js";

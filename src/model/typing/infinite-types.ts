@@ -1,5 +1,5 @@
 import type { Type } from "../typed-spec.js";
-import type { Inference } from "./inference.js";
+import type { Inference } from "./context.js";
 import { partsOf } from "./unify.js";
 
 /** Explains why a type has infinitely many values, as a clause after "is not finite". Undefined for a finite type. */

@@ -1,10 +1,10 @@
 import type * as ast from "../../syntax/ast.js";
-import { shortText } from "../errors/quoted-text.js";
+import { shortText } from "../errors/quote-expression.js";
 import { differentElements, incomparable, mismatch, orderOfSymmetric, typeAsValue } from "../errors/types.js";
 import type { Type } from "../typed-spec.js";
+import type { Inference } from "./context.js";
+import { indexHint } from "./error-hints.js";
 import { check, checkComparedToNone, infer } from "./expressions.js";
-import { indexHint } from "./hints.js";
-import type { Inference } from "./inference.js";
 import { BOOL, ERROR_TYPE, INT, isNumeric, seqOf, setOf } from "./unify.js";
 
 export function inferUnary(t: Inference, e: ast.ExprNode<"unary">): Type {

@@ -11,9 +11,9 @@ import {
 } from "../errors/types.js";
 import type { VariantSymbol } from "../symbols.js";
 import type { Type } from "../typed-spec.js";
+import type { Inference } from "./context.js";
 import { checkExhaustive, type MatchNode } from "./exhaustive-match.js";
 import { check } from "./expressions.js";
-import type { Inference } from "./inference.js";
 import { BOOL, ERROR_TYPE, INT } from "./unify.js";
 
 /** Infers the types of the names in a pattern that destructures a value of `type`. */

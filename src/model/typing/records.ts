@@ -3,8 +3,8 @@ import type * as ast from "../../syntax/ast.js";
 import { declarationExpressions, eachExpression, subtypes } from "../../syntax/visit.js";
 import { missingFields, unknownField } from "../errors/types.js";
 import type { Type } from "../typed-spec.js";
+import type { Inference } from "./context.js";
 import { check, infer } from "./expressions.js";
-import type { Inference } from "./inference.js";
 import { unbounded } from "./unify.js";
 
 type Field = Extract<Type, { kind: "record" }>["fields"][number];

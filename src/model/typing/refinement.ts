@@ -3,8 +3,8 @@ import { differentCounterpart, invalidAbstractSpec, noCounterpart } from "../err
 import { inferTypes as inferSpec } from "../infer-types.js";
 import type { AnySymbol, ResolvedSpec } from "../symbols.js";
 import type { Type, TypedSpec } from "../typed-spec.js";
+import type { Inference } from "./context.js";
 import { check, infer } from "./expressions.js";
-import type { Inference } from "./inference.js";
 import { inferArms } from "./patterns.js";
 import { BOOL, channelContents, mapParts } from "./unify.js";
 

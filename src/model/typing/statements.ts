@@ -1,12 +1,12 @@
 import type * as ast from "../../syntax/ast.js";
-import { quoted } from "../errors/quoted-text.js";
+import { quoted } from "../errors/quote-expression.js";
 import { channelKey } from "../errors/types.js";
 import type { Type } from "../typed-spec.js";
 import { requireAssignable } from "./access.js";
 import { inferUse } from "./calls.js";
 import { inferBinders } from "./collections.js";
+import type { Inference } from "./context.js";
 import { check, infer } from "./expressions.js";
-import type { Inference } from "./inference.js";
 import { inferArms, inferPattern, refuseComparison } from "./patterns.js";
 import { checkSymmetricFor } from "./symmetric-loops.js";
 import { BOOL, ERROR_TYPE } from "./unify.js";

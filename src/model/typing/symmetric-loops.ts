@@ -2,7 +2,7 @@ import type * as ast from "../../syntax/ast.js";
 import { eachExpression, eachStatement, statementExpressions } from "../../syntax/visit.js";
 import { sharedInSymmetricFor } from "../errors/types.js";
 import type { AnySymbol } from "../symbols.js";
-import type { Inference } from "./inference.js";
+import type { Inference } from "./context.js";
 import { symmetricTypeIn } from "./infinite-types.js";
 
 type For = Extract<ast.Statement, { kind: "for" }>;

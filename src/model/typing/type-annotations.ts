@@ -1,7 +1,7 @@
 import type * as ast from "../../syntax/ast.js";
 import { notFinite, onlyAfterType, twiceOptional } from "../errors/types.js";
 import type { Type } from "../typed-spec.js";
-import type { Inference } from "./inference.js";
+import type { Inference } from "./context.js";
 import { whyInfinite } from "./infinite-types.js";
 import { recordOf } from "./records.js";
 import { BOOL, ERROR_TYPE, INT, setOf } from "./unify.js";

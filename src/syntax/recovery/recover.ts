@@ -12,8 +12,8 @@ import {
 } from "../errors.js";
 import { TooDeep } from "../grammar.js";
 import { scan, type Token } from "../tokens.js";
+import { repairDraft } from "./choose-repairs.js";
 import { blankEdit, refusedCharacter, repairCharacters } from "./repair-characters.js";
-import { repairDraft } from "./repair-draft.js";
 import {
   applyEdits,
   Draft,

@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import type { OpenCheckpoint } from "./checkpoint-file.js";
 import type { SpecOptions } from "./compile-file.js";
 import { changedSpec, differentOptions } from "./errors.js";
-import type { CheckSettings } from "./saved-files.js";
+import type { CheckSettings } from "./saved-file-types.js";
 
 /** The options on which the result of a check depends. */
 export interface CheckFlags extends SpecOptions {

@@ -5,7 +5,7 @@ import { limits } from "../limits.js";
 import { Source } from "../source.js";
 import { damagedRun, newerRun, notARun } from "./errors.js";
 import { readBytes, writeOutput } from "./files.js";
-import { describeError, type SavedRun, validators } from "./saved-files.js";
+import { describeError, type SavedRun, validators } from "./saved-file-types.js";
 
 /*
  * A saved run: the text `everystep run` and a line break, one byte with the version of the format, then msgpack,

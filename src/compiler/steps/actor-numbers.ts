@@ -6,7 +6,7 @@ import { present } from "../../values/value.js";
 import { Unsupported } from "../abi/unsupported.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
-import type { Choice } from "../expressions/iterate.js";
+import type { Choice } from "../expressions/iterate-sets.js";
 import { hasInterned } from "../layout/value-encoding.js";
 import { toRank } from "../values/rank.js";
 

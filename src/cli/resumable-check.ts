@@ -3,6 +3,8 @@ import { rmSync, statSync } from "node:fs";
 import type { CheckResult } from "../index.js";
 import { sanitize } from "../report/printable-text.js";
 import type { Checkpoint, CheckpointWriter, Snapshot } from "../search/packed/checkpoint.js";
+import { removeDrafts } from "./atomic-write.js";
+import { OpenCheckpoint, refuseForeignFile, saveCheckpoint } from "./checkpoint-file.js";
 import {
   type CheckFlags,
   refuseChangedSpec,
@@ -10,12 +12,10 @@ import {
   savedFlags,
   settingsOf,
   specPathOf,
-} from "./check-settings.js";
-import { OpenCheckpoint, refuseForeignFile, saveCheckpoint } from "./checkpoint-file.js";
+} from "./checkpoint-settings.js";
 import { checkpointsUnsupported } from "./errors.js";
 import type { EngineName } from "./options.js";
-import { removeDrafts } from "./replace-file.js";
-import type { CheckSettings } from "./saved-files.js";
+import type { CheckSettings } from "./saved-file-types.js";
 import { send, termination } from "./supervisor-messages.js";
 import { err } from "./terminal.js";
 import { version } from "./version.js";

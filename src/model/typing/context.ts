@@ -12,7 +12,7 @@ import type {
 } from "../symbols.js";
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
 import { TypeDescriber } from "./describe-types.js";
-import { conversionHint } from "./hints.js";
+import { conversionHint } from "./error-hints.js";
 import { ERROR_TYPE, Unifier } from "./unify.js";
 
 export class Inference {

@@ -1,8 +1,8 @@
 import type * as ast from "../../syntax/ast.js";
 import { patternText } from "../../syntax/print/expressions.js";
-import { shortText } from "../errors/quoted-text.js";
+import { shortText } from "../errors/quote-expression.js";
 import type { Type } from "../typed-spec.js";
-import type { Inference } from "./inference.js";
+import type { Inference } from "./context.js";
 import { symmetricTypeIn } from "./infinite-types.js";
 import { isNumeric } from "./unify.js";
 

@@ -3,7 +3,7 @@ import type { Program } from "../../engine/program.js";
 import type { Type } from "../../model/ir.js";
 import { toDatum } from "../../values/datum.js";
 import { valuesOf } from "../../values/domain.js";
-import { MIN_STORED_INT } from "../../values/membership.js";
+import { MIN_STORED_INT } from "../../values/type-membership.js";
 import { itemTypes, present, product, same, setOfSorted, type Value } from "../../values/value.js";
 import type { StateStorage } from "../abi/abi.js";
 import { NODE_HEADER, WORD_COUNT } from "../abi/heap-layout.js";
