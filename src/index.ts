@@ -51,7 +51,11 @@ export {
 } from "./explore/stepper.js";
 export type { Model } from "./model/ir.js";
 export type {
+  Checkpoint,
+  /** An alias of `Checkpoint`. */
   Checkpoint as Restored,
+  CheckpointWriter,
+  /** An alias of `CheckpointWriter`. */
   CheckpointWriter as Keeper,
   SearchHead,
   Snapshot,

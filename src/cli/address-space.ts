@@ -19,11 +19,11 @@ export function isAddressSpaceTooSmall(): boolean {
 }
 
 /** True if this process should restart with fewer reserved addresses. */
-export function reservesTooMuch(): boolean {
+export function isRestartNeeded(): boolean {
   if (addressSpace() === Infinity) return false;
   const { NODE_OPTIONS = "" } = process.env;
-  const given = process.execArgv.includes(FLAG) || NODE_OPTIONS.includes(FLAG);
-  return !given && process.allowedNodeEnvironmentFlags.has(FLAG);
+  const hasFlag = process.execArgv.includes(FLAG) || NODE_OPTIONS.includes(FLAG);
+  return !hasFlag && process.allowedNodeEnvironmentFlags.has(FLAG);
 }
 
 /** Returns the limit on the address space of this process, in bytes. Only Linux both enforces and shows a limit. */
@@ -53,7 +53,7 @@ export function restartWithFewerAddresses(): void {
   });
 }
 
-/** Ends a process of `startAgain` if its parent is killed. */
+/** Ends a process of `restartWithFewerAddresses` if its parent is killed. */
 export function endWithParent(): void {
   if (!process.execArgv.includes(FLAG) || process.channel === undefined) return;
   process.once("disconnect", () => process.kill(process.pid, "SIGKILL"));

@@ -32,7 +32,7 @@ import { errorCode } from "./errors.js";
 const RETRY_IN_PLACE: ReadonlySet<string | undefined> = new Set(["EACCES", "EPERM", "EBUSY", "EROFS", "EXDEV"]);
 
 /** Milliseconds after which an unchanged draft no longer belongs to a running process. */
-const ABANDONED = 60_000;
+const ABANDONED_MS = 60_000;
 
 /**
  * Writes a complete file, or leaves it unchanged.
@@ -109,7 +109,7 @@ export function removeDrafts(path: string): void {
     if (!name.startsWith(draftStart(target)) || !name.endsWith(".tmp")) continue;
     const draft = join(folder, name);
     const changed = statSync(draft, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-    if (Date.now() - changed > ABANDONED) rmSync(draft, { force: true });
+    if (Date.now() - changed > ABANDONED_MS) rmSync(draft, { force: true });
   }
 }
 
@@ -140,6 +140,6 @@ function followLinks(path: string): string {
   } catch (error) {
     if (errorCode(error) !== "ENOENT") throw error;
   }
-  const link = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-  return link ? followLinks(resolve(realpathSync(dirname(path)), readlinkSync(path))) : path;
+  const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+  return isLink ? followLinks(resolve(realpathSync(dirname(path)), readlinkSync(path))) : path;
 }

@@ -16,7 +16,7 @@ import { Interrupt } from "./interrupt.js";
 import type { EngineName, Format } from "./options.js";
 import { ProgressLine, showPhase } from "./progress.js";
 import { checkResources, checkWithin, explainDefaultLimit, type Resources } from "./resource-limits.js";
-import type { CheckpointOptions, SavedCheck } from "./resumable-check.js";
+import type { CheckpointOptions, ResumableCheck } from "./resumable-check.js";
 import { err, out, styleFor } from "./terminal.js";
 
 export interface CheckCommand extends CheckFlags, CheckpointOptions, Resources, TraceDisplay {
@@ -38,8 +38,8 @@ export async function runCheck(file: string | undefined, command: CheckCommand):
     if (command.anew) throw checkpointMissing("--anew");
     return checkFile(file ?? "", command, undefined);
   }
-  const { savedCheck } = await import("./resumable-check.js");
-  const saved = savedCheck(file, command);
+  const { openResumableCheck } = await import("./resumable-check.js");
+  const saved = openResumableCheck(file, command);
   try {
     return await checkFile(saved.file, { ...command, ...saved.flags }, saved);
   } finally {
@@ -47,10 +47,10 @@ export async function runCheck(file: string | undefined, command: CheckCommand):
   }
 }
 
-async function checkFile(path: string, command: CheckCommand, saved: SavedCheck | undefined): Promise<ExitStatus> {
+async function checkFile(path: string, command: CheckCommand, saved: ResumableCheck | undefined): Promise<ExitStatus> {
   if (command.out !== undefined) refuseUnwritable(command.out);
   checkResources(command.engine, command);
-  if (showsProgress(command)) showPhase(`reading ${sanitize(path)}`);
+  if (isProgressShown(command)) showPhase(`reading ${sanitize(path)}`);
   const start = process.uptime();
   const compilation = compileFile(path, command);
   const compile = process.uptime() - start;
@@ -104,18 +104,18 @@ function refuseUnknownClaims(model: Model, names: readonly string[]): void {
   for (const name of names) if (!known.includes(name)) throw unknownClaim(name, known);
 }
 
-function showsProgress({ progress }: CheckCommand): boolean {
+function isProgressShown({ progress }: CheckCommand): boolean {
   return progress || process.stderr.isTTY;
 }
 
 async function search(
   model: Model,
   command: CheckCommand,
-  saved: SavedCheck | undefined,
+  saved: ResumableCheck | undefined,
 ): Promise<{ readonly result: CheckResult; readonly profile: Profile | undefined }> {
   const interrupt = new Interrupt();
   let profile: Profile | undefined;
-  const progress = showsProgress(command) ? new ProgressLine() : undefined;
+  const progress = isProgressShown(command) ? new ProgressLine() : undefined;
   if (progress !== undefined) showPhase("finding the initial states");
   try {
     const options = {
@@ -154,13 +154,15 @@ export function expectedToFail({ chosen }: Model): ReadonlySet<string> {
   return new Set(names);
 }
 
-/** Returns the exit status. With `strict`, findings count as failures, and a pass within constraints as incomplete. */
-function statusOf(result: CheckResult, strict: boolean): ExitStatus {
+/**
+ * Returns the exit status. With `isStrict`, findings count as failures, and a pass within constraints as incomplete.
+ */
+function statusOf(result: CheckResult, isStrict: boolean): ExitStatus {
   if (result.status === "fails") return status.fails;
   const cutOff = result.findings.filter(({ kind }) => kind === "cut off by a constraint");
-  if (strict && result.findings.length > cutOff.length) return status.fails;
+  if (isStrict && result.findings.length > cutOff.length) return status.fails;
   if (result.status === "incomplete") return status.incomplete;
-  return strict && result.counts.outside > 0 ? status.incomplete : status.holds;
+  return isStrict && result.counts.outside > 0 ? status.incomplete : status.holds;
 }
 
 /** Names the variables and channels that may grow for ever, if the search ended at a limit. */
@@ -168,9 +170,9 @@ function describeGrowth({ cut }: CheckResult, { variables }: Model): string | un
   if (cut === undefined || cut.kind === "max-depth") return undefined;
   const names = variables.filter(({ type }) => magnitudeOf(type) === undefined).map(({ name }) => sanitize(name));
   if (names.length === 0) return undefined;
-  const has = names.length === 1 ? "has" : "have";
+  const verb = names.length === 1 ? "has" : "have";
   return (
-    `${joinWords(names)} ${has} no declared bound. If such a value grows for ever, the search never ends: ` +
+    `${joinWords(names)} ${verb} no declared bound. If such a value grows for ever, the search never ends: ` +
     "declare a range or `max`, or add a `constraint`."
   );
 }

@@ -13,7 +13,7 @@ import {
   notACheckpoint,
 } from "./errors.js";
 import { readError, refuseUnwritable } from "./files.js";
-import { describeError, type SavedHead, validators } from "./saved-file-types.js";
+import { describeError, loadValidators, type SavedHead } from "./saved-file-types.js";
 import { send } from "./supervisor-messages.js";
 
 /*
@@ -23,10 +23,10 @@ import { send } from "./supervisor-messages.js";
  * use.
  */
 
-const magic = Buffer.from("everystep checkpoint\n", "latin1");
-const format = 6;
-/** The format of release c39dd7a. Its search has no checksum, names or layout. */
-const oldestFormat = 5;
+const MAGIC = Buffer.from("everystep checkpoint\n", "latin1");
+const FORMAT = 6;
+/** The format of release 0.1.0. Its search has no checksum, names or layout. */
+const OLDEST_FORMAT = 5;
 
 /** Larger than any head. */
 const MAX_HEAD = 1 << 28;
@@ -64,19 +64,19 @@ export function refuseForeignFile(path: string): boolean {
   refuseUnwritable(path);
   if (!existsSync(path)) return false;
   const file = openForReading(path);
-  const isOne = hasMagic(file);
+  const isCheckpoint = hasMagic(file);
   closeSync(file);
-  if (!isOne) throw notACheckpoint(path);
+  if (!isCheckpoint) throw notACheckpoint(path);
   return true;
 }
 
 function hasMagic(file: number): boolean {
-  const start = Buffer.alloc(magic.length);
-  return readSync(file, start, 0, start.length, null) === start.length && start.equals(magic);
+  const start = Buffer.alloc(MAGIC.length);
+  return readSync(file, start, 0, start.length, null) === start.length && start.equals(MAGIC);
 }
 
 function writeAll(file: number, head: SavedHead, pieces: Iterable<Uint8Array>): void {
-  writeSync(file, Buffer.concat([magic, Buffer.of(format)]));
+  writeSync(file, Buffer.concat([MAGIC, Buffer.of(FORMAT)]));
   const packed = packr.pack(head);
   const length = Buffer.alloc(4);
   length.writeUInt32LE(packed.length);
@@ -148,15 +148,15 @@ export class OpenCheckpoint implements Checkpoint {
     const version = Buffer.alloc(1);
     if (readSync(this.#file, version, 0, 1, null) === 0) throw new DamagedFile("it ends too early");
     const [found = 0] = version;
-    if (found > format) throw newerCheckpoint(this.path, found, format);
-    if (found < oldestFormat) throw new DamagedFile(`no everystep has written format ${found}`);
+    if (found > FORMAT) throw newerCheckpoint(this.path, found, FORMAT);
+    if (found < OLDEST_FORMAT) throw new DamagedFile(`no everystep has written format ${found}`);
     const length = Buffer.alloc(4);
     this.#reader.take(length);
     if (length.readUInt32LE() > MAX_HEAD) throw new DamagedFile("its head is too large");
     const packed = Buffer.alloc(length.readUInt32LE());
     this.#reader.take(packed);
     const head = unpackHead(packed);
-    const { SavedHead: isHead } = validators();
+    const { SavedHead: isHead } = loadValidators();
     if (!isHead(head)) throw new DamagedFile(describeError(isHead));
     return head;
   }

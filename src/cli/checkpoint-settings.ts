@@ -46,10 +46,10 @@ export function specPathOf({ file, path }: CheckSettings, named: string | undefi
  * @throws CallError E0764 if the command gives another value
  */
 export function savedFlags({ path, fileHead: { asked: settings } }: OpenCheckpoint, flags: CheckFlags): CheckFlags {
-  const then = optionsOf(settings);
-  const now = optionsOf(settingsOf(settings.file, "", flags));
-  for (const [name, value] of now) {
-    const before = then.get(name);
+  const saved = optionsOf(settings);
+  const current = optionsOf(settingsOf(settings.file, "", flags));
+  for (const [name, value] of current) {
+    const before = saved.get(name);
     if (value !== undefined && value !== before) throw differentOptions(path, before ?? `no \`${name}\``, value);
   }
   const { root, model, constants, claims, maxStates, maxDepth, symmetry } = settings;
@@ -72,11 +72,11 @@ export function savedFlags({ path, fileHead: { asked: settings } }: OpenCheckpoi
  */
 export function refuseDifferentOptions(
   { path, fileHead: { asked: settings } }: OpenCheckpoint,
-  now: CheckSettings,
+  current: CheckSettings,
 ): void {
-  const then = optionsOf(settings);
-  for (const [name, value] of optionsOf(now)) {
-    const before = then.get(name);
+  const saved = optionsOf(settings);
+  for (const [name, value] of optionsOf(current)) {
+    const before = saved.get(name);
     if (value !== before) throw differentOptions(path, before ?? `no \`${name}\``, value ?? `no \`${name}\``);
   }
 }

@@ -21,14 +21,14 @@ export class BlockWriter {
   }
 
   write(bytes: Uint8Array): void {
-    for (let at = 0; at < bytes.length; at += MAX_BLOCK) this.#block(bytes.subarray(at, at + MAX_BLOCK));
+    for (let at = 0; at < bytes.length; at += MAX_BLOCK) this.#writeBlock(bytes.subarray(at, at + MAX_BLOCK));
   }
 
   end(): void {
-    this.#block(new Uint8Array(0));
+    this.#writeBlock(new Uint8Array(0));
   }
 
-  #block(bytes: Uint8Array): void {
+  #writeBlock(bytes: Uint8Array): void {
     const head = Buffer.alloc(HEADER_BYTES);
     head.writeUInt32LE(bytes.length, 0);
     head.writeUInt32LE(crc32(bytes, this.#number), 4);
@@ -62,7 +62,7 @@ export class BlockReader {
   /** @throws DamagedFile if fewer bytes are left */
   take(into: Uint8Array): void {
     for (let done = 0; done < into.length; ) {
-      if (this.#block.length === 0 && !this.#next()) throw new DamagedFile("it ends too early");
+      if (this.#block.length === 0 && !this.#readBlock()) throw new DamagedFile("it ends too early");
       const count = Math.min(this.#block.length, into.length - done);
       into.set(this.#block.subarray(0, count), done);
       this.#block = this.#block.subarray(count);
@@ -72,10 +72,10 @@ export class BlockReader {
 
   /** @throws DamagedFile if more bytes are left */
   end(): void {
-    if (this.#block.length > 0 || this.#next()) throw new DamagedFile("it goes on after its end");
+    if (this.#block.length > 0 || this.#readBlock()) throw new DamagedFile("it goes on after its end");
   }
 
-  #next(): boolean {
+  #readBlock(): boolean {
     this.#fill(this.#head);
     const length = this.#head.readUInt32LE(0);
     if (length > MAX_BLOCK) throw new DamagedFile("its bytes are not those that were written");

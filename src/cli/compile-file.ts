@@ -66,12 +66,12 @@ function relocateToConst(diagnostic: Diagnostic, text: string, source: Source): 
   const start = source.text.lastIndexOf("\n", span.start - 1) + 1;
   const next = source.text.indexOf("\n", span.start);
   const end = next < 0 ? source.text.length : next;
-  const moved = (from: Span): Span => ({ start: from.start - start, end: from.end - start });
+  const move = (from: Span): Span => ({ start: from.start - start, end: from.end - start });
   const notes = diagnostic.notes.map((note): Note => {
-    const inside = note.span !== undefined && note.span.start >= start && note.span.end <= end;
-    return inside && note.span !== undefined ? { ...note, span: moved(note.span) } : { message: note.message };
+    const isInside = note.span !== undefined && note.span.start >= start && note.span.end <= end;
+    return isInside && note.span !== undefined ? { ...note, span: move(note.span) } : { message: note.message };
   });
-  return { ...diagnostic, source: new Source("--const", source.text.slice(start, end)), span: moved(span), notes };
+  return { ...diagnostic, source: new Source("--const", source.text.slice(start, end)), span: move(span), notes };
 }
 
 /** Prints diagnostics, for people on standard error, for programs on standard output. */

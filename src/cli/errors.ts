@@ -238,12 +238,12 @@ export function checkpointMissing(option: string): CallError {
 }
 
 /** `isDrawn`: true if the format is a picture, not data. */
-export function tooManyNodes(most: number, isProjected: boolean, isDrawn: boolean): CallError {
+export function tooManyNodes(max: number, isProjected: boolean, isDrawn: boolean): CallError {
   const project = "`--by EXPR` merges all states in which the expression has the same value";
   const coarser = "choose an expression with fewer values for `--by`";
   const data = isDrawn ? "; `--format json` allows more" : "";
   const hint = `${isProjected ? coarser : project}${data}, and \`--max-nodes\` raises the limit`;
-  return callError("E0742", `the graph has more than ${most.toLocaleString("en-US")} nodes`, hint);
+  return callError("E0742", `the graph has more than ${max.toLocaleString("en-US")} nodes`, hint);
 }
 
 export function noModels(path: string): CallError {

@@ -13,16 +13,16 @@ export function runExplain(code: string | undefined): ExitStatus {
     .map((name) => name.slice(0, -3))
     .sort();
   if (code === undefined) {
-    out(codes.map((each) => `${titleOf(page(each), each)}\n`).join(""));
+    out(codes.map((each) => `${titleOf(readPage(each), each)}\n`).join(""));
     return status.holds;
   }
   const wanted = code.toUpperCase();
   if (!codes.includes(wanted)) throw unknownCode(code, codes);
-  out(page(wanted));
+  out(readPage(wanted));
   return status.holds;
 }
 
-function page(code: string): string {
+function readPage(code: string): string {
   const text = readFileSync(new URL(`${code}.md`, folder), "utf8");
   return text.endsWith("\n") ? text : `${text}\n`;
 }

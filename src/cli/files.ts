@@ -37,7 +37,7 @@ const BLOCK = 2 ** 16;
 
 let openTexts: ReadonlyMap<string, string> = new Map();
 
-/** Takes the texts of open documents, by path, in place of their files. */
+/** Takes the texts of open documents, by path, instead of their files. */
 export function useOpenTexts(texts: Readonly<Record<string, string>>): void {
   openTexts = new Map(Object.entries(texts).map(([path, text]) => [realPath(path), text]));
 }
@@ -92,12 +92,12 @@ export function readBytes(path: string, limit: number): Buffer {
   }
 }
 
-/** Reads at most `most` bytes of an open file. `size` is an estimate, because a pipe has none. */
-function readUpTo(file: number, most: number, size: number): Buffer {
-  let bytes = Buffer.allocUnsafe(Math.min(most, Math.max(size + 1, BLOCK)));
+/** Reads at most `max` bytes of an open file. `size` is an estimate, because a pipe has none. */
+function readUpTo(file: number, max: number, size: number): Buffer {
+  let bytes = Buffer.allocUnsafe(Math.min(max, Math.max(size + 1, BLOCK)));
   let length = 0;
-  while (length < most) {
-    if (length === bytes.length) bytes = Buffer.concat([bytes], Math.min(most, 2 * length));
+  while (length < max) {
+    if (length === bytes.length) bytes = Buffer.concat([bytes], Math.min(max, 2 * length));
     const count = readSync(file, bytes, length, bytes.length - length, null);
     if (count === 0) break;
     length += count;
@@ -143,8 +143,8 @@ function decodeUtf8(bytes: Buffer, path: string): string {
 
 /** Returns the offset of the first byte that is not valid UTF-8. */
 function firstInvalidByte(bytes: Buffer): number {
-  const again = Buffer.from(bytes.toString("utf8"), "utf8");
-  const at = bytes.findIndex((byte, index) => byte !== again[index]);
+  const reencoded = Buffer.from(bytes.toString("utf8"), "utf8");
+  const at = bytes.findIndex((byte, index) => byte !== reencoded[index]);
   return at < 0 ? bytes.length : at;
 }
 
@@ -210,24 +210,24 @@ export function refuseUnwritable(path: string): void {
   const folder = dirname(path);
   if (path === "") throw cannotWrite(path, "it has no name");
   if (statForWriting(folder, path)?.isDirectory() !== true) throw folderNotFound(path, folder);
-  const there = statForWriting(path, path);
-  if (there?.isDirectory() === true) throw folderGiven(path);
-  if (there === undefined) refuseNoAccess(folder, constants.W_OK | constants.X_OK, path);
+  const existing = statForWriting(path, path);
+  if (existing?.isDirectory() === true) throw folderGiven(path);
+  if (existing === undefined) refuseNoAccess(folder, constants.W_OK | constants.X_OK, path);
   else refuseNoAccess(path, constants.W_OK, path);
 }
 
-function statForWriting(place: string, path: string): Stats | undefined {
+function statForWriting(target: string, path: string): Stats | undefined {
   try {
-    return statSync(place, { throwIfNoEntry: false });
+    return statSync(target, { throwIfNoEntry: false });
   } catch (error) {
     throw cannotWrite(path, errorCode(error) ?? "no access");
   }
 }
 
-/** @param place the file or folder that must allow `access` so that `path` can be written */
-function refuseNoAccess(place: string, access: number, path: string): void {
+/** @param target the file or folder that must allow `access` so that `path` can be written */
+function refuseNoAccess(target: string, access: number, path: string): void {
   try {
-    accessSync(place, access);
+    accessSync(target, access);
   } catch (error) {
     throw cannotWrite(path, errorCode(error) ?? "no access");
   }

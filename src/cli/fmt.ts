@@ -7,7 +7,7 @@ import { type ExitStatus, status } from "./exit-status.js";
 import { findSpecs, readSpec, writeOutput } from "./files.js";
 import { err, out, styleFor } from "./terminal.js";
 
-type Formatting = "as it was" | "changed" | "wrong";
+type Formatting = "unchanged" | "changed" | "invalid";
 
 /**
  * Runs `everystep fmt [PATHS…]`: formats files, or with `check` only lists those that would change. Files with errors
@@ -17,26 +17,26 @@ export function runFmt(paths: readonly string[], { check }: { readonly check: bo
   const files = findSpecs(paths).map((file) => formatFile(file, check));
   const changed = files.filter((each) => each === "changed").length;
   out(`${pluralize(files.length, "file")}, ${changed} ${check ? "not formatted" : "changed"}\n`);
-  if (files.includes("wrong")) return status.wrong;
+  if (files.includes("invalid")) return status.wrong;
   return check && changed > 0 ? status.fails : status.holds;
 }
 
-function formatFile(file: string, check: boolean): Formatting {
+function formatFile(file: string, isDryRun: boolean): Formatting {
   try {
     const text = readSpec(file);
     const source = new Source(file, text);
     const formatted = format(source);
     if ("diagnostics" in formatted) {
       err(formatDiagnostics(formatted.diagnostics, source, styleFor(process.stderr)));
-      return "wrong";
+      return "invalid";
     }
-    if (formatted.text === text) return "as it was";
-    if (!check) writeOutput(file, formatted.text);
-    out(`${check ? "not formatted" : "formatted"}: ${sanitize(file)}\n`);
+    if (formatted.text === text) return "unchanged";
+    if (!isDryRun) writeOutput(file, formatted.text);
+    out(`${isDryRun ? "not formatted" : "formatted"}: ${sanitize(file)}\n`);
     return "changed";
   } catch (error) {
     if (!(error instanceof CallError)) throw error;
     err(formatDiagnostics([error.diagnostic], undefined, styleFor(process.stderr)));
-    return "wrong";
+    return "invalid";
   }
 }

@@ -24,7 +24,7 @@ export interface FreeMemory {
 }
 
 /** Returns the bytes that this process can still use, and the source of the number. */
-export function freeMemory(source: MemorySource = system()): FreeMemory {
+export function freeMemory(source: MemorySource = systemMemory()): FreeMemory {
   const { read, total, available, platform } = source;
   const cached = Number(/^MemAvailable: +(\d+) kB$/m.exec(read("/proc/meminfo") ?? "")?.[1]) * 1024;
   const bytes = Number.isNaN(cached) ? available : cached;
@@ -39,7 +39,7 @@ export function freeMemory(source: MemorySource = system()): FreeMemory {
   return { bytes: total / 2, origin: "half of this machine's memory, as the system does not say how much is free" };
 }
 
-function system(): MemorySource {
+function systemMemory(): MemorySource {
   const read = (path: string): string | undefined => {
     try {
       return readFileSync(path, "latin1");
@@ -76,22 +76,22 @@ function withParents(root: string, path: string): readonly string[] {
  * without a limit.
  */
 function freeInGroup(folder: string, total: number, read: MemorySource["read"]): number | undefined {
-  const number = (...names: readonly string[]): number => {
+  const readNumber = (...names: readonly string[]): number => {
     const text = names.map((name) => read(posix.join(folder, name))).find((found) => found !== undefined);
     return text === undefined || !/^\d+\s*$/.test(text) ? Number.NaN : Number(text);
   };
-  const limit = number("memory.max", "memory.limit_in_bytes");
-  const usage = number("memory.current", "memory.usage_in_bytes");
+  const limit = readNumber("memory.max", "memory.limit_in_bytes");
+  const usage = readNumber("memory.current", "memory.usage_in_bytes");
   if (!(limit < total) || Number.isNaN(usage)) return undefined;
   const stat = new Map(
-    (read(posix.join(folder, "memory.stat")) ?? "").split("\n").map((line) => pair(line.split(" "))),
+    (read(posix.join(folder, "memory.stat")) ?? "").split("\n").map((line) => parseEntry(line.split(" "))),
   );
   // In v1, `total_` numbers include nested groups. In v2, all numbers do.
-  const of = (name: string): number => stat.get(`total_${name}`) ?? stat.get(name) ?? 0;
-  const reclaimable = of("inactive_file") + of("active_file") + of("slab_reclaimable");
+  const bytesOf = (name: string): number => stat.get(`total_${name}`) ?? stat.get(name) ?? 0;
+  const reclaimable = bytesOf("inactive_file") + bytesOf("active_file") + bytesOf("slab_reclaimable");
   return Math.max(0, limit - Math.max(0, usage - reclaimable));
 }
 
-function pair([name = "", value]: readonly string[]): readonly [string, number] {
+function parseEntry([name = "", value]: readonly string[]): readonly [string, number] {
   return [name, Number(value)];
 }

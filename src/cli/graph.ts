@@ -47,7 +47,7 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
       return status.incomplete;
     }
     if (!graph.isComplete) throw tooManyNodes(maxNodes, by.length > 0, format !== "json");
-    out(formatted(graph, format));
+    out(formatGraph(graph, format));
     return status.holds;
   } finally {
     threads.end();
@@ -55,7 +55,7 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
   }
 }
 
-function formatted(graph: StateGraph, format: GraphFormat): string {
+function formatGraph(graph: StateGraph, format: GraphFormat): string {
   switch (format) {
     case "dot":
       return graphDot(graph);

@@ -36,10 +36,10 @@ const MAJOR = constants.NODE_PERFORMANCE_GC_MAJOR;
 class MemoryWatch {
   readonly #observer: PerformanceObserver;
 
-  /** Calls `low` if little memory is free after a full garbage collection. */
-  constructor(low: () => void) {
+  /** Calls `onLow` if little memory is free after a full garbage collection. */
+  constructor(onLow: () => void) {
     this.#observer = new PerformanceObserver((list) => {
-      if (list.getEntries().some(isFullCollection) && isLow()) low();
+      if (list.getEntries().some(isFullCollection) && isLow()) onLow();
     });
     this.#observer.observe({ entryTypes: ["gc"] });
   }

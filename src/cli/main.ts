@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { endWithParent, isAddressSpaceTooSmall, reservesTooMuch, restartWithFewerAddresses } from "./address-space.js";
+import { endWithParent, isAddressSpaceTooSmall, isRestartNeeded, restartWithFewerAddresses } from "./address-space.js";
 import { launch } from "./bytecode-cache.js";
 import { EDITOR_CHECK, serveEditor } from "./editor-check.js";
 import { status } from "./exit-status.js";
@@ -13,7 +13,7 @@ serveEditor();
 if (isAddressSpaceTooSmall() && SUPERVISED.includes(process.argv[2] ?? "")) {
   process.stderr.write("error: the address space is limited (`ulimit -v`) to less than the 3 GB that a search needs\n");
   process.exitCode = status.incomplete;
-} else if (reservesTooMuch()) {
+} else if (isRestartNeeded()) {
   restartWithFewerAddresses();
 } else {
   endWithParent();

@@ -10,8 +10,8 @@ import { out } from "./terminal.js";
 export function runNew(name: string): ExitStatus {
   const plain = name.replace(/\.steps$/, "");
   const text = firstSpec(plain);
-  const usable = /^[A-Za-z][A-Za-z0-9_]*$/.test(plain) && plain.length <= 100;
-  if (!usable || compile(text, { name: plain }).model === undefined) throw invalidName(name);
+  const isValid = /^[A-Za-z][A-Za-z0-9_]*$/.test(plain) && plain.length <= 100;
+  if (!isValid || compile(text, { name: plain }).model === undefined) throw invalidName(name);
   const path = `${plain}.steps`;
   if (existsSync(path)) throw fileExists(path);
   writeOutput(path, text);

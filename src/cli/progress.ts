@@ -12,19 +12,19 @@ class ThrottledLine {
     return seconds - (this.#shown ?? 0) >= (process.stderr.isTTY ? 0.2 : 2);
   }
 
-  write(text: string, seconds: number, timed: boolean): void {
-    send({ kind: "line", line: { text, seconds: timed ? seconds : undefined }, now: true });
+  write(text: string, seconds: number, hasTime: boolean): void {
+    send({ kind: "line", line: { text, seconds: hasTime ? seconds : undefined }, isImmediate: true });
     this.#shown = seconds;
   }
 
   clear(): void {
-    send({ kind: "line", line: undefined, now: false });
+    send({ kind: "line", line: undefined, isImmediate: false });
   }
 }
 
 /** Shows the current phase of a command if it takes longer than a moment. */
 export function showPhase(text: string): void {
-  send({ kind: "line", line: { text, seconds: 0 }, now: false });
+  send({ kind: "line", line: { text, seconds: 0 }, isImmediate: false });
 }
 
 export class ProgressLine extends ThrottledLine {
@@ -51,7 +51,7 @@ function progressText(now: Progress, before: Progress | undefined): string {
 /** Shows the number of type-correct states before an inductive step begins, and then its progress. */
 export class InductionLine extends ThrottledLine {
   readonly #claim: string;
-  #begun = false;
+  #hasBegun = false;
 
   constructor(claim: string) {
     super();
@@ -60,13 +60,13 @@ export class InductionLine extends ThrottledLine {
 
   show(progress: InductionProgress): void {
     const seconds = performance.now() / 1000;
-    if (this.#begun && !this.isDue(seconds)) return;
-    this.write(this.#begun ? inductionText(progress, this.#claim) : beginningText(progress), seconds, false);
-    this.#begun = true;
+    if (this.#hasBegun && !this.isDue(seconds)) return;
+    this.write(this.#hasBegun ? inductionText(progress, this.#claim) : beginningText(progress), seconds, false);
+    this.#hasBegun = true;
   }
 }
 
-/** `144 type-correct states`, `endlessly many type-correct states, of which 10,000 are drawn at random` */
+/** `144 type-correct states`, `infinitely many type-correct states, of which 10,000 are drawn at random` */
 function beginningText({ typeCorrect, samples }: InductionProgress): string {
   const drawn = samples === undefined ? "" : `, of which ${groupDigits(samples)} are drawn at random`;
   return formatTypeCorrect(typeCorrect) + drawn;

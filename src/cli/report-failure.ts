@@ -19,18 +19,19 @@ import { err, hasWritten, out, styleFor } from "./terminal.js";
  */
 export function reportFailure(error: unknown, args: readonly string[] = process.argv.slice(2)): ExitStatus {
   const style = styleFor(process.stderr);
-  const wrong = (diagnostic: Diagnostic): ExitStatus => {
-    if (wantsJson(args) && !hasWritten()) out(formatDiagnosticsJson([diagnostic], undefined));
+  const reportInvalid = (diagnostic: Diagnostic): ExitStatus => {
+    if (isJsonRequested(args) && !hasWritten()) out(formatDiagnosticsJson([diagnostic], undefined));
     return status.wrong;
   };
-  if (error instanceof CommanderError) return error.exitCode === 0 ? status.holds : wrong(usageError(error.message));
+  if (error instanceof CommanderError)
+    return error.exitCode === 0 ? status.holds : reportInvalid(usageError(error.message));
   if (error instanceof CallError) {
     err(`${formatDiagnostic(error.diagnostic, undefined, style)}\n`);
-    return wrong(error.diagnostic);
+    return reportInvalid(error.diagnostic);
   }
   if (isStackOverflow(error)) {
     err(`${formatDiagnostic(stackTooSmall(), undefined, style)}\n`);
-    return wrong(stackTooSmall());
+    return reportInvalid(stackTooSmall());
   }
   if (isDiskError(error)) {
     err(`${formatDiskError(error, style)}\n`);
@@ -42,7 +43,7 @@ export function reportFailure(error: unknown, args: readonly string[] = process.
   }
   if (errorCode(error) !== undefined) {
     err(`${style.bad("error")}: ${sanitize(String(error))}\n`);
-    return wrong(systemError(String(error)));
+    return reportInvalid(systemError(String(error)));
   }
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
   err(`${stack}\n\nThis is a bug of everystep, not of your spec. Please report it, with the spec and the command.\n`);
@@ -57,15 +58,15 @@ function isOutOfMemory(error: unknown): boolean {
 }
 
 function formatOutOfMemory(style: Style): string {
-  const limited = addressSpace() < Infinity;
-  const hint = limited
+  const isLimited = addressSpace() < Infinity;
+  const hint = isLimited
     ? "The address space is limited (`ulimit -v`): everystep needs 3 GB of it, with Node 22.0 and 22.1 far more."
     : "With --workers 1, it needs less.";
   return `${style.bad("error")}: the system does not give this process more memory\n  ${hint}`;
 }
 
 /** True if the last `--format` is `json`. The rest of the command line may be invalid, so it cannot be parsed. */
-function wantsJson(args: readonly string[]): boolean {
+function isJsonRequested(args: readonly string[]): boolean {
   const formats = args.join("\0").matchAll(/(?:^|\0)(?:-f\0?|--format[=\0])([^\0]*)/g);
   return [...formats].at(-1)?.[1] === "json";
 }

@@ -2,12 +2,12 @@ import { availableParallelism } from "node:os";
 import { selectClaims } from "../check/select-claims.js";
 import {
   type CheckOptions,
+  type Checkpoint,
   type CheckResult,
   type ClaimResult,
   check,
   type Model,
   type Progress,
-  type Restored,
   Unsupported,
 } from "../index.js";
 import { addressSpace } from "./address-space.js";
@@ -57,12 +57,12 @@ export function checkResources(engine: EngineName | undefined, { workers, memory
 
 /** Returns the number of workers that fit into memory, at most `wanted`. It does not affect the result. */
 function workersWithin(memory: number, wanted: number): number {
-  const most = Math.min(
+  const max = Math.min(
     MAX_WORKERS,
     Math.floor((memory - BASE_MEMORY) / MEMORY_PER_WORKER),
     Math.floor(addressSpace() / ADDRESSES_PER_WORKER),
   );
-  return Math.max(1, Math.min(wanted, most));
+  return Math.max(1, Math.min(wanted, max));
 }
 
 /** Returns the default of `--memory` and its source. */
@@ -86,11 +86,11 @@ export async function checkWithin(
 ): Promise<CheckResult> {
   const ended = termination();
   if (ended !== undefined) return undecidedResult(model, options, ended);
-  send({ kind: "begun", seconds: options.seconds, restores: options.from !== undefined });
+  send({ kind: "begun", seconds: options.seconds, isResumed: options.from !== undefined });
   if (options.from !== undefined) send({ kind: "progress", progress: savedProgress(options.from) });
   const disk = spill === false ? undefined : new SpillFiles(spill);
   const threads = new NodeThreads();
-  const most = memory ?? defaultMemory().bytes;
+  const limit = memory ?? defaultMemory().bytes;
   const resident = (): number => process.memoryUsage.rss() + (disk?.resident ?? 0);
   // Another search may have started at the same time. Each takes half of the free memory, so that both can grow. An
   // eighth stays free for JavaScript heaps, which vary.
@@ -103,9 +103,9 @@ export async function checkWithin(
         send({ kind: "progress", progress });
         options.onProgress?.(progress);
       },
-      workers: workersWithin(most, workers ?? availableParallelism()),
+      workers: workersWithin(limit, workers ?? availableParallelism()),
       threads,
-      memory: most,
+      memory: limit,
       resident,
       available,
       disk,
@@ -120,7 +120,7 @@ export async function checkWithin(
 }
 
 /** Returns the progress of a saved search, to be shown while its checkpoint is read. */
-function savedProgress({ head, seconds }: Restored): Progress {
+function savedProgress({ head, seconds }: Checkpoint): Progress {
   const { counts, shards, next } = head.search;
   const found = shards.reduce((sum, size) => sum + size, 0);
   return { states: counts.states, steps: counts.steps, depth: counts.depth, queue: found - next, seconds };
@@ -133,9 +133,9 @@ export function explainDefaultLimit({ cut }: CheckResult, { memory }: Resources)
 }
 
 /** Returns more memory for a search that ran out of it, if the system now has more free than the default. */
-export function memoryForRetry(result: CheckResult, room: Resources): number | undefined {
+export function memoryForRetry(result: CheckResult, resources: Resources): number | undefined {
   const { cut } = result;
-  if (explainDefaultLimit(result, room) === undefined || cut?.kind !== "memory") return undefined;
+  if (explainDefaultLimit(result, resources) === undefined || cut?.kind !== "memory") return undefined;
   const all = Math.min(0.95 * freeMemory().bytes + process.memoryUsage.rss(), addressSpace() / 4);
   return all > 1.1 * (cut.limit ?? all) ? all : undefined;
 }

@@ -31,7 +31,7 @@ export interface CheckpointOptions {
 }
 
 /** A check that is saved, or resumed from a checkpoint, or both. */
-export interface SavedCheck {
+export interface ResumableCheck {
   /** The path of the spec, and the options of the check. */
   readonly file: string;
   readonly flags: CheckFlags;
@@ -43,7 +43,7 @@ export interface SavedCheck {
    * @throws CallError E0763
    */
   begin(texts: readonly string[]): void;
-  /** Tells the user how to resume the check, or that it cannot be resumed. */
+  /** Prints how to resume the check, or that it cannot be resumed. */
   printResumeHint(result: CheckResult): void;
   /** Removes the checkpoint if the check is complete. */
   finish(result: CheckResult): void;
@@ -59,13 +59,13 @@ const DEFAULT_INTERVAL = 60;
  * @param file undefined if the checkpoint names it
  * @throws CallError
  */
-export function savedCheck(file: string | undefined, command: CheckFlags & CheckpointOptions): SavedCheck {
+export function openResumableCheck(file: string | undefined, command: CheckFlags & CheckpointOptions): ResumableCheck {
   const { checkpoint, resume, anew, every = DEFAULT_INTERVAL } = command;
   if (command.engine === "reference") throw checkpointsUnsupported();
-  const exists = checkpoint !== undefined && refuseForeignFile(checkpoint);
+  const hasCheckpoint = checkpoint !== undefined && refuseForeignFile(checkpoint);
   const path = checkpoint ?? resume ?? "";
   const resumed = resume === undefined ? undefined : new OpenCheckpoint(resume);
-  const from = exists && !anew ? new OpenCheckpoint(path) : resumed;
+  const from = hasCheckpoint && !anew ? new OpenCheckpoint(path) : resumed;
   const flags = resumed === undefined ? flagsOf(command) : savedFlags(resumed, command);
   const spec = resumed === undefined ? (file ?? "") : specPathOf(resumed.fileHead.asked, file);
   let writer: CheckpointSaver | undefined;
@@ -90,7 +90,7 @@ export function savedCheck(file: string | undefined, command: CheckFlags & Check
     printResumeHint({ cut }) {
       if (cut === undefined || writer === undefined) return;
       const ended = termination();
-      const isSaved = ended !== undefined && (ended.saved || from?.path === path);
+      const isSaved = ended !== undefined && (ended.isSaved || from?.path === path);
       if (writer.hasSaved || isSaved) err(`To resume the search: everystep check --resume ${sanitize(path)}\n`);
       else if (!writer.hasFailed)
         err(`Nothing was saved in ${sanitize(path)}: a search that ends like this cannot be resumed.\n`);
@@ -106,8 +106,8 @@ export function savedCheck(file: string | undefined, command: CheckFlags & Check
 }
 
 function flagsOf(flags: CheckFlags): CheckFlags {
-  const { root, model, constants, claims, continue: goesOn, maxStates, maxDepth, symmetry } = flags;
-  return { root, model, constants, claims, continue: goesOn, maxStates, maxDepth, symmetry };
+  const { root, model, constants, claims, continue: mayContinue, maxStates, maxDepth, symmetry } = flags;
+  return { root, model, constants, claims, continue: mayContinue, maxStates, maxDepth, symmetry };
 }
 
 /** The next checkpoint waits this many times as long as the last one took. */
@@ -131,7 +131,7 @@ export class CheckpointSaver implements CheckpointWriter {
     this.#every = 1000 * every;
     this.#head = head;
     this.#next = performance.now() + this.#every;
-    this.#identity = identity(path);
+    this.#identity = identityOf(path);
     removeDrafts(path);
   }
 
@@ -142,32 +142,32 @@ export class CheckpointSaver implements CheckpointWriter {
   /** Saves a checkpoint. The first failure is reported, and the search continues. */
   keep(search: Snapshot, seconds: number): void {
     const begun = performance.now();
-    send({ kind: "saving", saved: undefined });
+    send({ kind: "saving", isSaved: undefined });
     const reason = this.#save(search, seconds);
     const ended = performance.now();
     this.#next = ended + Math.max(this.#every, PAUSE_FACTOR * (ended - begun));
     this.hasSaved = reason === undefined;
-    send({ kind: "saving", saved: this.hasSaved });
+    send({ kind: "saving", isSaved: this.hasSaved });
     if (reason === undefined) return;
     if (!this.hasFailed) err(`The checkpoint \`${this.path}\` cannot be written (${reason}); the search goes on.\n`);
     this.hasFailed = true;
   }
 
   remove(): void {
-    if (identity(this.path) === this.#identity) rmSync(this.path, { force: true });
+    if (identityOf(this.path) === this.#identity) rmSync(this.path, { force: true });
   }
 
   /** Returns the reason if nothing was saved. */
   #save(search: Snapshot, seconds: number): string | undefined {
-    if (identity(this.path) !== this.#identity) return "another check has written it";
+    if (identityOf(this.path) !== this.#identity) return "another check has written it";
     const reason = saveCheckpoint(this.path, { ...this.#head, seconds }, search);
-    this.#identity = identity(this.path);
+    this.#identity = identityOf(this.path);
     return reason;
   }
 }
 
 /** Returns a text that changes if another process replaces or removes the file. */
-function identity(path: string): string | undefined {
+function identityOf(path: string): string | undefined {
   const file = statSync(path, { throwIfNoEntry: false, bigint: true });
   return file && `${file.dev} ${file.ino} ${file.mtimeNs} ${file.size}`;
 }

@@ -56,11 +56,11 @@ interface Validators {
 }
 
 /** Loads the generated module. Few commands need it, so it is not in the bundle. */
-export function validators(): Validators {
+export function loadValidators(): Validators {
   return createRequire(import.meta.url)("./validators.cjs");
 }
 
-/** Says which member a validator has refused: `claims[0].status`. */
+/** Names the member that a validator has refused: `claims[0].status`. */
 export function describeError({ errors }: Validator<unknown>): string {
   const { instancePath = "", params } = errors?.at(-1) ?? {};
   const names = [instancePath.slice(1), params?.missingProperty].filter(Boolean).join("/");

@@ -5,7 +5,7 @@ import { limits } from "../limits.js";
 import { Source } from "../source.js";
 import { damagedRun, newerRun, notARun } from "./errors.js";
 import { readBytes, writeOutput } from "./files.js";
-import { describeError, type SavedRun, validators } from "./saved-file-types.js";
+import { describeError, loadValidators, type SavedRun } from "./saved-file-types.js";
 
 /*
  * A saved run: the text `everystep run` and a line break, one byte with the version of the format, then msgpack,
@@ -13,10 +13,10 @@ import { describeError, type SavedRun, validators } from "./saved-file-types.js"
  * shown without the spec. Its content is validated before use.
  */
 
-const magic = Buffer.from("everystep run\n", "latin1");
+const MAGIC = Buffer.from("everystep run\n", "latin1");
 /** In version 2, variants have the names of their fields, and the variables of a trace their types. */
-const version = 2;
-const largest = limits.runSize.value;
+const FORMAT = 2;
+const MAX_BYTES = limits.runSize.value;
 
 export interface Run {
   readonly result: CheckResult;
@@ -28,34 +28,34 @@ const packr = new Packr({ useRecords: false });
 /** @throws CallError if the file cannot be written */
 export function saveRun(path: string, { result, source }: Run): void {
   const content: SavedRun = { result, source: { name: source.name, text: source.text } };
-  writeOutput(path, Buffer.concat([magic, Buffer.of(version), gzipSync(packr.pack(content))]));
+  writeOutput(path, Buffer.concat([MAGIC, Buffer.of(FORMAT), gzipSync(packr.pack(content))]));
 }
 
 /** @throws CallError if the file does not exist, is no saved run, is too new or damaged */
 export function loadRun(path: string): Run {
-  const bytes = readBytes(path, largest);
-  if (!bytes.subarray(0, magic.length).equals(magic)) throw notARun(path);
-  const found = bytes[magic.length];
+  const bytes = readBytes(path, MAX_BYTES);
+  if (!bytes.subarray(0, MAGIC.length).equals(MAGIC)) throw notARun(path);
+  const found = bytes[MAGIC.length];
   if (found === undefined) throw damagedRun(path, "it ends too early");
-  if (found > version) throw newerRun(path, found, version);
-  const content = unpacked(path, bytes.subarray(magic.length + 1));
-  const { SavedRun: isRun } = validators();
+  if (found > FORMAT) throw newerRun(path, found, FORMAT);
+  const content = unpack(path, bytes.subarray(MAGIC.length + 1));
+  const { SavedRun: isRun } = loadValidators();
   if (!isRun(content)) throw damagedRun(path, describeError(isRun));
-  const wrong = inconsistentTrace(content.result);
+  const wrong = findInconsistentTrace(content.result);
   if (wrong !== undefined) throw damagedRun(path, `\`result.${wrong}\` is invalid`);
   return { result: content.result, source: new Source(content.source.name, content.source.text) };
 }
 
-function unpacked(path: string, bytes: Uint8Array): unknown {
+function unpack(path: string, bytes: Uint8Array): unknown {
   try {
-    return packr.unpack(gunzipSync(bytes, { maxOutputLength: largest }));
+    return packr.unpack(gunzipSync(bytes, { maxOutputLength: MAX_BYTES }));
   } catch {
     throw damagedRun(path, "its bytes are not those that were saved");
   }
 }
 
 /** Finds a trace with a state that lacks values, or a loop that begins nowhere. */
-function inconsistentTrace({ claims, faults, constraints }: CheckResult): string | undefined {
+function findInconsistentTrace({ claims, faults, constraints }: CheckResult): string | undefined {
   const traces: readonly (readonly [string, Trace | undefined])[] = [
     ...claims.map(({ trace }, at) => [`claims[${at}].trace`, trace] as const),
     ...faults.map(({ trace }, at) => [`faults[${at}].trace`, trace] as const),

@@ -39,9 +39,9 @@ export class SpillFiles implements Disk {
   create(name: string): DiskFile {
     const file = new OpenFile(
       orDiskError(() => openUnnamed(this.#folder, name)),
-      (bytes, more) => {
+      (bytes, growth) => {
         this.written += bytes;
-        if (this.#isInMemory) this.resident += more;
+        if (this.#isInMemory) this.resident += growth;
       },
       (length) => {
         this.#open.delete(file);
@@ -60,11 +60,11 @@ export class SpillFiles implements Disk {
 class OpenFile implements DiskFile {
   #length = 0;
 
-  /** @param wrote is called with the number of bytes written, and the number by which the file has grown */
+  /** @param onWrite is called with the number of bytes written, and the number by which the file has grown */
   constructor(
     private readonly file: number,
-    private readonly wrote: (bytes: number, more: number) => void,
-    private readonly removed: (length: number) => void,
+    private readonly onWrite: (bytes: number, growth: number) => void,
+    private readonly onRemove: (length: number) => void,
   ) {}
 
   write(at: number, bytes: Uint8Array): void {
@@ -72,7 +72,7 @@ class OpenFile implements DiskFile {
       const count = orDiskError(() => writeSync(this.file, bytes, done, bytes.length - done, at + done));
       done += count;
       const length = Math.max(this.#length, at + done);
-      this.wrote(count, length - this.#length);
+      this.onWrite(count, length - this.#length);
       this.#length = length;
     }
   }
@@ -87,7 +87,7 @@ class OpenFile implements DiskFile {
 
   remove(): void {
     orDiskError(() => closeSync(this.file));
-    this.removed(this.#length);
+    this.onRemove(this.#length);
   }
 }
 

@@ -40,15 +40,15 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
 }
 
 async function runPiped(walk: Walk): Promise<ExitStatus> {
-  let wrong = false;
+  let hasError = false;
   for await (const line of createInterface({ input: process.stdin })) {
     out(`\n${PROMPT}${line.trim()}\n`);
     const { text, isError, isEnd } = await walk.answer(line);
     out(text);
-    wrong ||= isError;
+    hasError ||= isError;
     if (isEnd) break;
   }
-  return wrong ? status.wrong : status.holds;
+  return hasError ? status.wrong : status.holds;
 }
 
 async function runInteractively(walk: Walk): Promise<ExitStatus> {

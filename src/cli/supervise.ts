@@ -13,21 +13,21 @@ import type { CommandData, CommandMessage, ShownLine, SupervisorRequest, Termina
  */
 
 /** Stack of the command's thread in MiB, enough for long chains of definitions. Unused pages take no memory. */
-const STACK = 64;
+const STACK_MIB = 64;
 
 /** Milliseconds for the command to answer a request to stop, and then for its report. */
-const ANSWER = 1200;
-const REPORT = 10_000;
+const ANSWER_MS = 1200;
+const REPORT_MS = 10_000;
 
 /** Milliseconds for the command to notice a time limit, and then to answer. */
-const NOTICE = 100;
-const OVERTIME = 2000;
+const NOTICE_MS = 100;
+const OVERTIME_MS = 2000;
 
 /** Milliseconds in which one key press can arrive twice: from the terminal, and again from npx. */
-const SAME_PRESS = 100;
+const SAME_PRESS_MS = 100;
 
 /** Milliseconds without news after which the line is repeated with the current time: on a terminal, and elsewhere. */
-const STALE = { terminal: 1000, elsewhere: 4000 };
+const STALE_MS = { terminal: 1000, elsewhere: 4000 };
 
 export function supervise(script: URL): void {
   new Supervisor(script).run(undefined);
@@ -47,46 +47,46 @@ class Supervisor {
   readonly #line = new StatusLine();
   #worker: Worker | undefined;
   /** Data from the command for the report, in case it has to be terminated. */
-  #begun: number | undefined;
+  #startTime: number | undefined;
   #progress: Progress | undefined;
-  #saved = false;
+  #hasSaved = false;
   readonly #texts = new Map<string, string>();
   readonly #tested: unknown[] = [];
   /** Time of the request to stop. */
-  #stopRequested: number | undefined;
-  #restoring = false;
-  #saving = false;
+  #stopRequestTime: number | undefined;
+  #isRestoring = false;
+  #isSaving = false;
   /** True if the command was terminated. Another thread then reports. */
-  #ended = false;
-  #force: NodeJS.Timeout | undefined;
-  #time: NodeJS.Timeout | undefined;
+  #isTerminated = false;
+  #terminationTimer: NodeJS.Timeout | undefined;
+  #timeLimitTimer: NodeJS.Timeout | undefined;
 
   constructor(script: URL) {
     this.#script = script;
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => this.#stop(signal));
   }
 
-  run(ending: Termination | undefined): void {
+  run(termination: Termination | undefined): void {
     const terminals = { stdout: process.stdout.isTTY === true, stderr: process.stderr.isTTY === true };
-    const workerData: CommandData = { terminals, termination: ending };
+    const workerData: CommandData = { terminals, termination };
     const worker = new Worker(this.#script, {
       argv: process.argv.slice(2),
       workerData,
-      resourceLimits: { stackSizeMb: STACK },
+      resourceLimits: { stackSizeMb: STACK_MIB },
     });
     this.#worker = worker;
     worker.on("message", (message: CommandMessage) => {
       // A terminated command may have sent its report already, and another thread reports now.
       if (worker === this.#worker) this.#receive(message);
     });
-    worker.on("error", (error) => this.#failed(error));
+    worker.on("error", (error) => this.#onError(error));
     worker.on("exit", (code) => {
       if (worker !== this.#worker) return;
-      clearTimeout(this.#force);
+      clearTimeout(this.#terminationTimer);
       this.#line.set(undefined, false);
       process.exitCode ??= code;
       // A terminated thread that is deep in one evaluation may not end.
-      if (ending !== undefined) process.exit();
+      if (termination !== undefined) process.exit();
       for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.removeAllListeners(signal);
     });
   }
@@ -96,41 +96,41 @@ class Supervisor {
       case "print":
         this.#line.clear();
         process[message.stream].write(message.text);
-        if (message.stream === "stdout") this.#reported();
+        if (message.stream === "stdout") this.#onReport();
         return;
       case "progress":
         this.#progress = message.progress;
         return;
       case "line":
-        this.#line.set(message.line, message.now);
+        this.#line.set(message.line, message.isImmediate);
         return;
       case "read":
         this.#texts.set(message.path, message.text);
         return;
       case "begun":
-        this.#begun = performance.now();
+        this.#startTime = performance.now();
         this.#progress = undefined;
-        this.#restoring = message.restores;
+        this.#isRestoring = message.isResumed;
         // The thread that reported for a terminated check continues with the next one.
-        this.#ended = false;
-        this.#unlimit();
-        if (message.seconds !== undefined) this.#limit(message.seconds);
+        this.#isTerminated = false;
+        this.#clearTimeLimit();
+        if (message.seconds !== undefined) this.#setTimeLimit(message.seconds);
         return;
       case "restored":
-        this.#restoring = false;
+        this.#isRestoring = false;
         return;
       case "answer":
         // A command that answers observes the time limit itself.
-        if (this.#stopRequested === undefined) clearTimeout(this.#force);
-        else this.#endAfter(REPORT, "interrupted");
+        if (this.#stopRequestTime === undefined) clearTimeout(this.#terminationTimer);
+        else this.#terminateAfter(REPORT_MS, "interrupted");
         return;
       case "saving":
-        this.#saving = message.saved === undefined;
-        this.#saved ||= message.saved === true;
-        if (!this.#saving && this.#stopRequested !== undefined) this.#endAfter(REPORT, "interrupted");
+        this.#isSaving = message.isSaved === undefined;
+        this.#hasSaved ||= message.isSaved === true;
+        if (!this.#isSaving && this.#stopRequestTime !== undefined) this.#terminateAfter(REPORT_MS, "interrupted");
         return;
       case "tested":
-        this.#unlimit();
+        this.#clearTimeLimit();
         this.#tested.push(message.outcome);
     }
   }
@@ -142,11 +142,11 @@ class Supervisor {
       process.once("exit", closeStreams);
     }
     const now = performance.now();
-    if (this.#stopRequested === undefined) {
-      this.#stopRequested = now;
+    if (this.#stopRequestTime === undefined) {
+      this.#stopRequestTime = now;
       this.#request("stop");
-      this.#endAfter(ANSWER, "interrupted");
-    } else if (now - this.#stopRequested > SAME_PRESS) {
+      this.#terminateAfter(ANSWER_MS, "interrupted");
+    } else if (now - this.#stopRequestTime > SAME_PRESS_MS) {
       this.#line.clear();
       process.removeAllListeners(signal);
       process.kill(process.pid, signal);
@@ -158,58 +158,58 @@ class Supervisor {
   }
 
   /** Terminates a search that does not observe the time limit. Reading a checkpoint may take longer than the limit. */
-  #limit(seconds: number): void {
-    const over = (): void => {
-      if (this.#restoring) {
-        this.#limit(1);
-      } else if (this.#stopRequested === undefined) {
+  #setTimeLimit(seconds: number): void {
+    const onTimeout = (): void => {
+      if (this.#isRestoring) {
+        this.#setTimeLimit(1);
+      } else if (this.#stopRequestTime === undefined) {
         this.#request("time");
-        this.#endAfter(OVERTIME, "time");
+        this.#terminateAfter(OVERTIME_MS, "time");
       }
     };
-    this.#time = setTimeout(over, 1000 * seconds + NOTICE).unref();
+    this.#timeLimitTimer = setTimeout(onTimeout, 1000 * seconds + NOTICE_MS).unref();
   }
 
   /** A command that reports has finished its computation: it is no longer terminated for the time limit. */
-  #reported(): void {
-    this.#unlimit();
-    if (this.#stopRequested !== undefined && !this.#ended) this.#endAfter(REPORT, "interrupted");
+  #onReport(): void {
+    this.#clearTimeLimit();
+    if (this.#stopRequestTime !== undefined && !this.#isTerminated) this.#terminateAfter(REPORT_MS, "interrupted");
   }
 
-  #unlimit(): void {
-    clearTimeout(this.#time);
-    if (this.#stopRequested === undefined) clearTimeout(this.#force);
+  #clearTimeLimit(): void {
+    clearTimeout(this.#timeLimitTimer);
+    if (this.#stopRequestTime === undefined) clearTimeout(this.#terminationTimer);
   }
 
-  #endAfter(milliseconds: number, cut: Termination["cut"]): void {
-    clearTimeout(this.#force);
-    this.#force = setTimeout(() => {
-      if (!this.#saving && !this.#ended) this.#end(cut);
+  #terminateAfter(milliseconds: number, cut: Termination["cut"]): void {
+    clearTimeout(this.#terminationTimer);
+    this.#terminationTimer = setTimeout(() => {
+      if (!this.#isSaving && !this.#isTerminated) this.#terminate(cut);
     }, milliseconds);
   }
 
   /** Terminates the command, and reports its progress instead. */
-  #end(cut: Termination["cut"]): void {
-    this.#ended = true;
+  #terminate(cut: Termination["cut"]): void {
+    this.#isTerminated = true;
     void this.#worker?.terminate();
     this.#worker = undefined;
     this.#line.set(undefined, false);
-    if (this.#begun === undefined) {
+    if (this.#startTime === undefined) {
       process.stderr.write("Interrupted before the search began, so there is no result.\n");
       process.exit(status.incomplete);
     }
-    const seconds = (performance.now() - this.#begun) / 1000;
-    const known = { progress: this.#progress, saved: this.#saved, texts: this.#texts, tested: this.#tested };
+    const seconds = (performance.now() - this.#startTime) / 1000;
+    const known = { progress: this.#progress, isSaved: this.#hasSaved, texts: this.#texts, tested: this.#tested };
     this.run({ cut, seconds, ...known });
   }
 
-  async #failed(error: Error & { readonly code?: string }): Promise<void> {
-    if (error.code === "ERR_WORKER_OUT_OF_MEMORY" && this.#begun !== undefined && !this.#ended) {
-      this.#end("memory");
+  async #onError(error: Error & { readonly code?: string }): Promise<void> {
+    if (error.code === "ERR_WORKER_OUT_OF_MEMORY" && this.#startTime !== undefined && !this.#isTerminated) {
+      this.#terminate("memory");
     } else {
       this.#line.clear();
-      const { reportFailure: failed } = await import("./report-failure.js");
-      process.exit(failed(error));
+      const { reportFailure } = await import("./report-failure.js");
+      process.exit(reportFailure(error));
     }
   }
 }
@@ -219,29 +219,29 @@ class StatusLine {
   #line: ShownLine | undefined;
   #since = 0;
   #timer: NodeJS.Timeout | undefined;
-  #visible = false;
+  #isVisible = false;
 
-  set(line: ShownLine | undefined, now: boolean): void {
+  set(line: ShownLine | undefined, isImmediate: boolean): void {
     this.#line = line;
     this.#since = performance.now();
     clearInterval(this.#timer);
     if (line === undefined) {
       this.clear();
     } else {
-      this.#timer = setInterval(() => this.#write(), process.stderr.isTTY ? STALE.terminal : STALE.elsewhere);
-      if (now) this.#write();
+      this.#timer = setInterval(() => this.#write(), process.stderr.isTTY ? STALE_MS.terminal : STALE_MS.elsewhere);
+      if (isImmediate) this.#write();
     }
   }
 
   clear(): void {
-    if (this.#visible) process.stderr.write("\r\u001b[K");
-    this.#visible = false;
+    if (this.#isVisible) process.stderr.write("\r\u001b[K");
+    this.#isVisible = false;
   }
 
   #write(): void {
     const { text, seconds } = this.#line ?? { text: "", seconds: undefined };
-    const so = seconds === undefined ? "" : `, ${formatDuration(seconds + (performance.now() - this.#since) / 1000)}`;
-    process.stderr.write(process.stderr.isTTY ? `\r${text}${so}\u001b[K` : `${text}${so}\n`);
-    this.#visible = process.stderr.isTTY;
+    const time = seconds === undefined ? "" : `, ${formatDuration(seconds + (performance.now() - this.#since) / 1000)}`;
+    process.stderr.write(process.stderr.isTTY ? `\r${text}${time}\u001b[K` : `${text}${time}\n`);
+    this.#isVisible = process.stderr.isTTY;
   }
 }

@@ -11,18 +11,18 @@ export type CommandMessage =
   | { readonly kind: "print"; readonly stream: "stdout" | "stderr"; readonly text: string | Uint8Array }
   | { readonly kind: "read"; readonly path: string; readonly text: string }
   /**
-   * A check begins, with a time limit in seconds. If it `restores`, it first reads a checkpoint, and then sends
+   * A check begins, with a time limit in seconds. If `isResumed`, it first reads a checkpoint, and then sends
    * `restored`.
    */
-  | { readonly kind: "begun"; readonly seconds: number | undefined; readonly restores: boolean }
+  | { readonly kind: "begun"; readonly seconds: number | undefined; readonly isResumed: boolean }
   | { readonly kind: "restored" }
   | { readonly kind: "progress"; readonly progress: Progress }
-  /** The progress line. `now`: shown at once, not only after a while without other output. */
-  | { readonly kind: "line"; readonly line: ShownLine | undefined; readonly now: boolean }
+  /** The progress line. `isImmediate`: shown at once, not only after a while without other output. */
+  | { readonly kind: "line"; readonly line: ShownLine | undefined; readonly isImmediate: boolean }
   /** A request has arrived. */
   | { readonly kind: "answer" }
-  /** A checkpoint is being written, or was written: `saved` is true if it is complete. */
-  | { readonly kind: "saving"; readonly saved: boolean | undefined }
+  /** A checkpoint is being written, or was written: `isSaved` is true if it is complete. */
+  | { readonly kind: "saving"; readonly isSaved: boolean | undefined }
   /** `test` has checked one of several models. */
   | { readonly kind: "tested"; readonly outcome: unknown };
 
@@ -50,7 +50,7 @@ export interface Termination {
   readonly progress: Progress | undefined;
   /** Duration of the check. */
   readonly seconds: number;
-  readonly saved: boolean;
+  readonly isSaved: boolean;
   /** The texts of the specs by path, because a pipe can be read only once, and a file may have changed. */
   readonly texts: ReadonlyMap<string, string>;
   readonly tested: readonly unknown[];
@@ -71,15 +71,15 @@ export function onStop(stop: () => void): () => void {
   return () => void parentPort?.off("message", answer);
 }
 
-let reported = false;
+let hasReported = false;
 
 /** Returns the result to report if the command was terminated in the middle of a computation. */
 export function termination(): Termination | undefined {
-  const data: CommandData | undefined = isMainThread || reported ? undefined : workerData;
+  const data: CommandData | undefined = isMainThread || hasReported ? undefined : workerData;
   return data?.termination;
 }
 
 /** Continues with the next check after the terminated one is reported. */
 export function continueAfterReport(): void {
-  reported = true;
+  hasReported = true;
 }

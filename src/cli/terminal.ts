@@ -1,14 +1,14 @@
 import { coloured, plain, type Style } from "../report/style.js";
 
-let written = false;
+let hasOutput = false;
 
 export function hasWritten(): boolean {
-  return written;
+  return hasOutput;
 }
 
 /** Writes to standard output. The stream buffers what a slow reader has not read. */
 export function out(text: string): void {
-  written = true;
+  hasOutput = true;
   process.stdout.write(text);
 }
 

@@ -65,10 +65,11 @@ export class TestFile {
     if (typeof this.#text !== "string") throw this.#text;
     const compile = fileCompiler(file, this.#text, root);
     const first = compile({});
-    const wrong = errorsIn(first);
-    const same = (model: string): boolean => errorsIn(compile({ model })) === wrong;
+    const errors = errorsIn(first);
+    const hasSameErrors = (model: string): boolean => errorsIn(compile({ model })) === errors;
     // An error that occurs with every model is reported once.
-    if (wrong !== undefined && first.models.slice(1).every(same)) return [errorCase(file, wrong, lineOf(first))];
+    if (errors !== undefined && first.models.slice(1).every(hasSameErrors))
+      return [errorCase(file, errors, lineOf(first))];
     if (first.models.length === 0) throw noModels(file);
     return first.models.map((model) => {
       return { file, model, line: undefined, compilation: () => compile({ model }), error: undefined };
@@ -76,8 +77,8 @@ export class TestFile {
   }
 }
 
-function errorCase(file: string, wrong: string, line: number | undefined): TestCase {
-  return { file, model: undefined, line, compilation: undefined, error: wrong };
+function errorCase(file: string, errors: string, line: number | undefined): TestCase {
+  return { file, model: undefined, line, compilation: undefined, error: errors };
 }
 
 function orCallError<T>(act: () => T): T | CallError {

@@ -28,19 +28,19 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
   checkResources(command.engine, command);
   const files = TestFile.all(findSpecs(paths), command.shard);
   // If the JUnit report goes to standard output, nothing else is printed there.
-  const junitIsPrinted = command.junit !== undefined && isStandardOutput(command.junit);
-  const print = junitIsPrinted ? err : out;
-  const style = styleFor(junitIsPrinted ? process.stderr : process.stdout);
+  const isJunitPrinted = command.junit !== undefined && isStandardOutput(command.junit);
+  const print = isJunitPrinted ? err : out;
+  const style = styleFor(isJunitPrinted ? process.stderr : process.stdout);
   const column = measureNames(files.flatMap(({ names }) => names));
   const interrupt = new Interrupt();
   const outcomes: TestOutcome[] = [];
   /** The claims that no model checks, by file. */
   const unchecked = new Map<string, readonly string[]>();
-  let invalid = false;
-  let failing = false;
+  let hasInvalidSpec = false;
+  let hasFailure = false;
   /** True if this thread has reported for a terminated one. */
-  let ended = false;
-  const isOver = (): boolean => ended || interrupt.signal.aborted;
+  let isTerminated = false;
+  const isOver = (): boolean => isTerminated || interrupt.signal.aborted;
   /** The results of a terminated thread. */
   const before = (termination()?.tested ?? []) as readonly CaseResult[];
   let notRunCount = 0;
@@ -57,16 +57,21 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
       }
       const previous = before[outcomes.length];
       if (process.stderr.isTTY) showPhase(`${sanitize(each.file)} ${each.model ?? ""}`);
-      const { outcome, ran, undecided, unnamed = [] } = previous ?? (await tryCase(each, command, interrupt.signal));
-      invalid ||= !ran;
-      failing ||= outcome.failures.length > 0 && !undecided;
+      const {
+        outcome,
+        hasRun,
+        isUndecided,
+        unnamed = [],
+      } = previous ?? (await tryCase(each, command, interrupt.signal));
+      hasInvalidSpec ||= !hasRun;
+      hasFailure ||= outcome.failures.length > 0 && !isUndecided;
       if (unnamed.length > 0) unchecked.set(each.file, unnamed);
       outcomes.push(outcome);
       if (previous !== undefined) continue;
-      send({ kind: "tested", outcome: { outcome, ran, undecided, unnamed } });
+      send({ kind: "tested", outcome: { outcome, hasRun, isUndecided, unnamed } satisfies CaseResult });
       print(`${formatOutcome(outcome, column, style)}\n`);
       if (termination()?.cut === "time") continueAfterReport();
-      else ended = termination() !== undefined;
+      else isTerminated = termination() !== undefined;
     }
   }
   interrupt.release();
@@ -80,17 +85,17 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
     const reported = outcomes.map((outcome) => ({ ...outcome, file: pathInCheckout(outcome.file) }));
     writeOutput(command.junit, formatJunit(reported));
   }
-  if (invalid) return status.wrong;
-  if (failing) return status.fails;
+  if (hasInvalidSpec) return status.wrong;
+  if (hasFailure) return status.fails;
   return isOver() ? status.incomplete : status.holds;
 }
 
 interface CaseResult {
   readonly outcome: TestOutcome;
   /** False if the spec has errors. */
-  readonly ran: boolean;
+  readonly hasRun: boolean;
   /** True if the check ended before it could decide the expectations. */
-  readonly undecided: boolean;
+  readonly isUndecided: boolean;
   /** Claims of the spec that no model checks. */
   readonly unnamed?: readonly string[];
 }
@@ -108,8 +113,8 @@ async function tryCase(each: TestCase, command: TestCommand, signal: AbortSignal
 function notRun({ file, model, line }: Omit<TestCase, "compilation" | "error">, failure: string): CaseResult {
   return {
     outcome: { file, model, line, failures: [failure], counts: undefined, seconds: 0 },
-    ran: false,
-    undecided: false,
+    hasRun: false,
+    isUndecided: false,
   };
 }
 
@@ -130,7 +135,7 @@ async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal
   if (failures.length > 0 && origin !== undefined) failures.push(`memory was full. ${origin}`);
   const unnamed = compilation.model.claims.flatMap((claim) => (claim.unnamed ? [claim.name] : []));
   const outcome = { file, model, line, failures, counts: result.counts, seconds: result.seconds };
-  return { outcome, ran: true, undecided: end !== undefined && result.cut?.kind !== "time", unnamed };
+  return { outcome, hasRun: true, isUndecided: end !== undefined && result.cut?.kind !== "time", unnamed };
 }
 
 /** Returns what ended a check before it could decide the expectations; undefined if nothing did. */

@@ -1,6 +1,6 @@
 import { Source } from "../source.js";
 import { isReserved } from "../syntax/errors.js";
-import { scan, startsLine, type Token } from "../syntax/tokens.js";
+import { isFirstOnLine, scan, type Token } from "../syntax/tokens.js";
 import { type Bracket, bracketAt, OPEN, openBracket } from "./brackets.js";
 import { WORDS } from "./semantic-tokens.js";
 
@@ -65,7 +65,7 @@ const LITERALS = ["true", "false", "none", "bool", "int"];
 export function expectedAt(before: readonly Token[], source: Source, start: number): Expected {
   const last = before.at(-1)?.text ?? "";
   const kind = before.find(({ text }) => !MODIFIERS.includes(text))?.text ?? "";
-  const first = startsLine(source, start);
+  const first = isFirstOnLine(source, start);
   const open = openBracket(before);
   const beginsDeclaration = !first && source.text[(before.at(-1)?.span.start ?? 0) - 1] === "\n";
   const words = beginsDeclaration ? SECOND[last] : undefined;
@@ -195,7 +195,7 @@ function isLabel(before: readonly Token[], source: Source): boolean {
   const index = before.at(-2)?.kind === "string" ? -4 : -2;
   const name = before.at(index);
   if (name?.kind !== "word") return false;
-  return startsLine(source, name.span.start) || ["{", "}", ";"].includes(before.at(index - 1)?.text ?? "");
+  return isFirstOnLine(source, name.span.start) || ["{", "}", ";"].includes(before.at(index - 1)?.text ?? "");
 }
 
 /** True if a label of the process stands in front of the place. Only locals without labels can stand before it. */

@@ -1,6 +1,6 @@
 import type { Source } from "../source.js";
 import type { Comment } from "../syntax/ast.js";
-import { startsLine, type Token } from "../syntax/tokens.js";
+import { isFirstOnLine, type Token } from "../syntax/tokens.js";
 import type { ParsedText } from "./incremental-parser.js";
 import { positionAt } from "./positions.js";
 import type { FoldingRange } from "./protocol.js";
@@ -33,7 +33,7 @@ function comments(
 ): readonly FoldingRange[] {
   const found: { startLine: number; endLine: number; kind: "comment" }[] = [];
   for (const { span } of all) {
-    if (!startsLine(source, span.start)) continue;
+    if (!isFirstOnLine(source, span.start)) continue;
     const line = lineOf(span.start);
     const last = found.at(-1);
     if (last?.endLine === line - 1) last.endLine = line;

@@ -85,7 +85,7 @@ function nodeErrors(node: Checked, labels: Set<object>): readonly Diagnostic[] {
     case "binary":
       return binaryErrors(node);
     case "unary":
-      return node.operator === "-" ? underMinus(node) : [];
+      return node.operator === "-" ? negationErrors(node) : [];
     case "at":
       if ("value" in node) {
         addLabels(node.value, labels);
@@ -108,9 +108,9 @@ function binaryErrors({ operator, left, right, span }: ExprNode<"binary">): read
   return found;
 }
 
-function underMinus({ operand }: ExprNode<"unary">): readonly Diagnostic[] {
-  const looser = operand.kind === "unary" && operand.operator !== "-";
-  return looser ? [prefixNeedsParentheses(operand.span, operand.operator, "-")] : [];
+function negationErrors({ operand }: ExprNode<"unary">): readonly Diagnostic[] {
+  const isLooser = operand.kind === "unary" && operand.operator !== "-";
+  return isLooser ? [prefixNeedsParentheses(operand.span, operand.operator, "-")] : [];
 }
 
 /** Reports two adjacent operators of a non-associative level. Folding has put the earlier one to the left. */

@@ -52,8 +52,8 @@ export function nestedTooDeeply(span: Span, levels: number = limits.nesting.valu
 
 /** @param span of the first name beyond the limit */
 export function bindsTooManyNames(span: Span): Diagnostic {
-  const most = limits.names.value.toLocaleString("en-US");
-  return error("E0105", span, `more than ${most} names are bound here, each within the one before`, {
+  const max = limits.names.value.toLocaleString("en-US");
+  return error("E0105", span, `more than ${max} names are bound here, each within the one before`, {
     hint: "bind one function instead of many names",
   });
 }
@@ -179,14 +179,18 @@ export function numberTooLarge(span: Span): Diagnostic {
   return error("E0121", span, "this number is too large: integers are exact up to 2^53 - 1");
 }
 
-/** A symbol of mathematics or of another language; `ours`: its equivalent here. */
-export function foreignSymbol(span: Span, text: string, ours: string): Diagnostic {
-  return error("E0107", span, `write ${quoted(ours)}, not ${quoted(text)}`);
+/** A symbol of mathematics or of another language; `replacement`: its equivalent here. */
+export function foreignSymbol(span: Span, text: string, replacement: string): Diagnostic {
+  return error("E0107", span, `write ${quoted(replacement)}, not ${quoted(text)}`);
 }
 
 /** The first sign of a list of TLA+, in which each line begins with `/\\` or `\\/`. */
-export function leadingJunction(span: Span, sign: string, ours: string): Diagnostic {
-  return error("E0107", span, `leave out this ${quoted(sign)}, and write ${quoted(ours)} between the conditions`);
+export function leadingJunction(span: Span, sign: string, replacement: string): Diagnostic {
+  return error(
+    "E0107",
+    span,
+    `leave out this ${quoted(sign)}, and write ${quoted(replacement)} between the conditions`,
+  );
 }
 
 /** A list within a list. There, its columns say what belongs together. */
@@ -196,9 +200,9 @@ export function nestedJunction(span: Span, sign: string): Diagnostic {
   });
 }
 
-/** A sign at the start of a statement. `ours`: the word to write instead, if any. */
-export function statementJunction(span: Span, sign: string, ours: string): Diagnostic {
-  if (ours !== "") return foreignSymbol(span, sign, ours);
+/** A sign at the start of a statement. `replacement`: the word to write instead, if any. */
+export function statementJunction(span: Span, sign: string, replacement: string): Diagnostic {
+  if (replacement !== "") return foreignSymbol(span, sign, replacement);
   const hint = sign === "\\/" ? "for a choice between steps, write `either { … } or { … }`" : undefined;
   return error("E0107", span, `leave out this ${quoted(sign)}: a step is a list of statements`, { hint });
 }
@@ -226,8 +230,8 @@ export function symmetricValueByName(span: Span, text: string, type: string, siz
 
 export function doesNotAssociate(span: Span, first: string, second: string): Diagnostic {
   const comparisons = ["<", "<=", ">", ">=", "==", "!="];
-  const comparison = comparisons.includes(first) && comparisons.includes(second);
-  const hint = comparison
+  const isComparison = comparisons.includes(first) && comparisons.includes(second);
+  const hint = isComparison
     ? `write \`a ${first} b and b ${second} c\``
     : "add parentheses to show what belongs together";
   const pair = first === second ? quoted(first) : `${quoted(first)} and ${quoted(second)}`;
@@ -356,9 +360,9 @@ export function missing(span: Span, what: string, where: string): Diagnostic {
 }
 
 /** `sign`: the token directly before the gap. */
-export function missingBehind({ end }: Span, sign: string): Diagnostic {
-  const name = ["goto", "to", "from", "holds", "fails", "within", "at"].includes(sign);
-  return error("E0114", { start: end, end }, `a ${name ? "name" : "value"} is missing after ${quoted(sign)}`);
+export function missingAfter({ end }: Span, sign: string): Diagnostic {
+  const isName = ["goto", "to", "from", "holds", "fails", "within", "at"].includes(sign);
+  return error("E0114", { start: end, end }, `a ${isName ? "name" : "value"} is missing after ${quoted(sign)}`);
 }
 
 export function missingBraces(span: Span, word: string): Diagnostic {

@@ -9,7 +9,7 @@ export default grammar;
 /**
  * The part of Ohm's parsing expressions and of their state that its types leave out (ohm-js 17.5.0, pexprs-eval.js).
  */
-interface Evaluated {
+interface ParsingExpression {
   eval(state: State): boolean;
 }
 
@@ -17,17 +17,17 @@ interface State {
   readonly inputStream: { readonly pos: number; readonly source: string };
 }
 
-function isEvaluated(body: object): body is Evaluated {
+function isParsingExpression(body: object): body is ParsingExpression {
   return "eval" in body && typeof body.eval === "function";
 }
 
 /** Replaces how a rule is matched. `match` matches it as the grammar says. */
-function intercept(rule: string, matched: (state: State, match: () => boolean) => boolean): void {
+function intercept(rule: string, replacement: (state: State, match: () => boolean) => boolean): void {
   const body: object | undefined = grammar.rules[rule]?.body;
-  if (body === undefined || !isEvaluated(body)) throw new Error(`the grammar has no rule ${rule}`);
+  if (body === undefined || !isParsingExpression(body)) throw new Error(`the grammar has no rule ${rule}`);
   const evaluate = body.eval;
   body.eval = function (state) {
-    return matched(state, () => evaluate.call(this, state));
+    return replacement(state, () => evaluate.call(this, state));
   };
 }
 

@@ -87,8 +87,8 @@ export function foldOperators(items: readonly FlatItem[]): Expr {
   const operands: Expr[] = [];
   const pending: PendingOperator[] = [];
 
-  function applyPending(until: (level: number, top: PendingOperator) => boolean): void {
-    for (let top = pending.at(-1); top !== undefined && !until(levelOfPending(top), top); top = pending.at(-1)) {
+  function applyPending(isDone: (level: number, top: PendingOperator) => boolean): void {
+    for (let top = pending.at(-1); top !== undefined && !isDone(levelOfPending(top), top); top = pending.at(-1)) {
       pending.pop();
       if (top.kind === "prefix") operands.push(unary(top, takeOperand(operands)));
       else if (ASSOCIATIVE.has(top.operator)) applyPendingRow(top.operator);
@@ -106,7 +106,7 @@ export function foldOperators(items: readonly FlatItem[]): Expr {
       pending.pop();
       count += 1;
     }
-    operands.push(row(operator, operands.splice(-count)));
+    operands.push(foldRow(operator, operands.splice(-count)));
   }
 
   for (const item of items) {
@@ -120,8 +120,10 @@ export function foldOperators(items: readonly FlatItem[]): Expr {
       case "infix": {
         const level = levelOf(item.operator);
         const { operator } = item;
-        const waits = operator === "=>" || ASSOCIATIVE.has(operator);
-        applyPending((below, top) => below < level || (waits && top.kind === "infix" && top.operator === operator));
+        const isDeferred = operator === "=>" || ASSOCIATIVE.has(operator);
+        applyPending(
+          (below, top) => below < level || (isDeferred && top.kind === "infix" && top.operator === operator),
+        );
         pending.push(item);
         break;
       }
@@ -155,10 +157,10 @@ function binary(operator: BinaryOperator, left: Expr, right: Expr): Expr {
   return { kind: "binary", operator, left, right, span: cover(left.span, right.span) };
 }
 
-function row(operator: BinaryOperator, operands: readonly Expr[]): Expr {
+function foldRow(operator: BinaryOperator, operands: readonly Expr[]): Expr {
   if (operands.length <= MIN_BALANCED) return operands.reduce((left, right) => binary(operator, left, right));
   const middle = Math.ceil(operands.length / 2);
-  return binary(operator, row(operator, operands.slice(0, middle)), row(operator, operands.slice(middle)));
+  return binary(operator, foldRow(operator, operands.slice(0, middle)), foldRow(operator, operands.slice(middle)));
 }
 
 function takeOperand(operands: Expr[]): Expr {

@@ -10,7 +10,7 @@ import grammar, { macrosIn, TooDeep, withMacros } from "./grammar.js";
 import { type Recovery, recover } from "./recovery/recover.js";
 import { refusedCharacter } from "./recovery/repair-characters.js";
 import { inOriginal, isInBrokenPiece, type RepairedText, tracedText } from "./recovery/repaired-text.js";
-import { scan, startsLine } from "./tokens.js";
+import { isFirstOnLine, scan } from "./tokens.js";
 
 export interface Parsed {
   /** The tree; undefined if there are errors. */
@@ -20,7 +20,7 @@ export interface Parsed {
   readonly repaired: RepairedSpec | undefined;
 }
 
-/** A tree of a text with errors, parsed after mending it. Its spans refer to the mended text. */
+/** A tree of a text with errors, parsed after its repair. Its spans refer to the repaired text. */
 export interface RepairedSpec {
   readonly spec: Spec;
   readonly text: RepairedText;
@@ -72,9 +72,9 @@ function repairedErrors(
 function repairedSpec(
   spec: Spec,
   text: Omit<RepairedText, "broken"> & Partial<RepairedText>,
-  wrong: readonly Diagnostic[],
+  errors: readonly Diagnostic[],
 ): RepairedSpec {
-  const spans = wrong.flatMap(({ span }): readonly Span[] => (span === undefined ? [] : [span]));
+  const spans = errors.flatMap(({ span }): readonly Span[] => (span === undefined ? [] : [span]));
   return { spec, text: { ...text, broken: [...(text.broken ?? []), ...spans] } };
 }
 
@@ -110,15 +110,15 @@ function matchRule<Tree extends Spec | Expr>(
 ): ParsedRule<Tree> {
   try {
     const control = refusedCharacter(source.text);
-    if (control !== undefined) return refused(control);
+    if (control !== undefined) return refuse(control);
     const match = grammar.match(withoutCommentLines(source.text), rule);
     if (match.failed()) return { tree: undefined, ...repair(source) };
     const tree = build(match);
     const { diagnostics, tooDeep } = structureErrors(tree);
-    return tooDeep === undefined ? { tree, diagnostics, repaired: undefined } : refused(tooDeep);
+    return tooDeep === undefined ? { tree, diagnostics, repaired: undefined } : refuse(tooDeep);
   } catch (problem) {
-    if (problem instanceof TooDeep) return refused(nestedTooDeeply(characterAt(problem.offset)));
-    if (isStackOverflow(problem)) return refused(stackTooSmall());
+    if (problem instanceof TooDeep) return refuse(nestedTooDeeply(characterAt(problem.offset)));
+    if (isStackOverflow(problem)) return refuse(stackTooSmall());
     throw problem;
   }
 }
@@ -141,7 +141,7 @@ function withoutCommentLines(text: string): string {
   return text.replace(/^[ \t]*\/\/.*$/gm, (line) => " ".repeat(line.length));
 }
 
-function refused(diagnostic: Diagnostic): ParsedRule<never> {
+function refuse(diagnostic: Diagnostic): ParsedRule<never> {
   return { tree: undefined, diagnostics: [diagnostic], repaired: undefined };
 }
 
@@ -151,23 +151,23 @@ function characterAt(offset: number): Span {
 
 /** Attaches the comments to a spec, and to each declaration the `///` lines directly above it. */
 export function attachComments(spec: Spec, comments: readonly Comment[], source: Source): Spec {
-  const docs = documentation(comments, source);
-  const documented = <T extends { readonly span: Span; readonly doc: string | undefined }>(node: T): T => {
+  const docs = docsByLine(comments, source);
+  const withDoc = <T extends { readonly span: Span; readonly doc: string | undefined }>(node: T): T => {
     const doc = docs.get(source.lineOf(node.span.start));
-    return doc === undefined || !startsLine(source, node.span.start) ? node : { ...node, doc };
+    return doc === undefined || !isFirstOnLine(source, node.span.start) ? node : { ...node, doc };
   };
   const declarations = spec.declarations.map((declaration): Declaration => {
-    const outer = documented(declaration);
-    return outer.kind === "process" ? { ...outer, locals: outer.locals.map(documented) } : outer;
+    const outer = withDoc(declaration);
+    return outer.kind === "process" ? { ...outer, locals: outer.locals.map(withDoc) } : outer;
   });
-  return { ...documented(spec), declarations, comments };
+  return { ...withDoc(spec), declarations, comments };
 }
 
 /** Maps the number of the line below each block of `///` lines to its text. */
-function documentation(comments: readonly Comment[], source: Source): ReadonlyMap<number, string> {
+function docsByLine(comments: readonly Comment[], source: Source): ReadonlyMap<number, string> {
   const docs = new Map<number, string>();
   for (const comment of comments) {
-    if (!comment.text.startsWith("///") || !startsLine(source, comment.span.start)) continue;
+    if (!comment.text.startsWith("///") || !isFirstOnLine(source, comment.span.start)) continue;
     const line = source.lineOf(comment.span.start);
     const above = docs.get(line);
     docs.delete(line);

@@ -40,23 +40,23 @@ export type Formatted = { readonly text: string } | { readonly diagnostics: read
  */
 export function format(pasted: Source): Formatted {
   try {
-    return formatted(pasted);
+    return formatSource(pasted);
   } catch (problem) {
     if (!isStackOverflow(problem)) throw problem;
     return { diagnostics: [stackTooSmall()] };
   }
 }
 
-function formatted(pasted: Source): Formatted {
+function formatSource(pasted: Source): Formatted {
   const source = withPlainBlanks(pasted);
   const { spec, diagnostics } = parse(source);
   if (spec !== undefined) return { text: withLineEndsOf(pasted, print(spec, source)) };
-  const ours = refusedCharacter(source.text) === undefined ? replaceForeignSigns(source.text) : undefined;
-  if (ours === undefined) return { diagnostics };
-  const plain = new Source(source.name, ours.text);
-  const again = parse(plain);
-  if (again.spec !== undefined) return { text: withLineEndsOf(pasted, print(again.spec, plain)) };
-  return { diagnostics: again.diagnostics.map((diagnostic) => inOriginal(ours, diagnostic)) };
+  const replaced = refusedCharacter(source.text) === undefined ? replaceForeignSigns(source.text) : undefined;
+  if (replaced === undefined) return { diagnostics };
+  const plain = new Source(source.name, replaced.text);
+  const reparsed = parse(plain);
+  if (reparsed.spec !== undefined) return { text: withLineEndsOf(pasted, print(reparsed.spec, plain)) };
+  return { diagnostics: reparsed.diagnostics.map((diagnostic) => inOriginal(replaced, diagnostic)) };
 }
 
 function withLineEndsOf(source: Source, text: string): string {

@@ -74,7 +74,18 @@ function kindOf(groups: Readonly<Record<string, string | undefined>>): TokenKind
   return groups.symbol !== undefined ? "symbol" : "unknown";
 }
 
-export function startsLine(source: Source, offset: number): boolean {
+/** Returns 1 for an opening bracket, -1 for a closing one, and 0 for any other token. */
+export function nestingOf({ kind, text }: Token): number {
+  if (kind !== "symbol") return 0;
+  return "([{".includes(text) ? 1 : ")]}".includes(text) ? -1 : 0;
+}
+
+export function lineEnd(text: string, offset: number): number {
+  const end = text.indexOf("\n", offset);
+  return end < 0 ? text.length : end;
+}
+
+export function isFirstOnLine(source: Source, offset: number): boolean {
   const lineStart = source.lineStart(source.lineOf(offset));
   return source.text.slice(lineStart, offset).trim() === "";
 }

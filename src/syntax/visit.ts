@@ -10,7 +10,7 @@ export function subexpressions(e: ast.Expr): readonly ast.Expr[] {
     case "call":
       return e.arguments;
     case "enabled":
-      return given(e.step.arguments);
+      return definedOnly(e.step.arguments);
     case "index":
       return [e.target, ...e.keys];
     case "field":
@@ -103,7 +103,7 @@ export function patternsOf(e: ast.Expr): readonly ast.Pattern[] {
 }
 
 /** Returns the arguments of a step reference that are expressions. */
-export function given(items: readonly (ast.Expr | undefined)[]): readonly ast.Expr[] {
+export function definedOnly(items: readonly (ast.Expr | undefined)[]): readonly ast.Expr[] {
   return items.filter((item) => item !== undefined);
 }
 
@@ -250,8 +250,8 @@ export function declarationExpressions(d: ast.Declaration): readonly ast.Expr[] 
     case "fairness":
       return [
         ...d.binders.flatMap(binderExpressions),
-        ...d.group.flatMap((step) => given(step.arguments)),
-        ...given([d.condition]),
+        ...d.group.flatMap((step) => definedOnly(step.arguments)),
+        ...definedOnly([d.condition]),
       ];
     case "channel":
       return [...optionalType(d.key), ...typeExpressions(d.message), ...(d.max === undefined ? [] : [d.max])];

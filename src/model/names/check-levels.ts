@@ -3,7 +3,7 @@ import type * as ast from "../../syntax/ast.js";
 import {
   binderExpressions,
   blockExpressions,
-  given,
+  definedOnly,
   shownExpressions,
   templateExpressions,
   typeExpressions,
@@ -82,9 +82,9 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
       return [
         ...check(fairnessRule, [
           ...d.binders.flatMap(binderExpressions),
-          ...d.group.flatMap((step) => given(step.arguments)),
+          ...d.group.flatMap((step) => definedOnly(step.arguments)),
         ]),
-        ...check(oneState("the `when` of a fairness group", false), given([d.condition])),
+        ...check(oneState("the `when` of a fairness group", false), definedOnly([d.condition])),
       ];
     case "channel":
       return check(boundRule, [

@@ -1,5 +1,6 @@
 import { suggest } from "../../suggest.js";
 import type * as ast from "../../syntax/ast.js";
+import { subtypes } from "../../syntax/visit.js";
 import { notAType, unknownType } from "../errors/names.js";
 import { resolveExpression } from "./expressions.js";
 import { reportRepeatedFields } from "./patterns.js";
@@ -7,9 +8,6 @@ import type { NameContext, NameResolver } from "./scope.js";
 
 export function resolveType(r: NameResolver, context: NameContext, type: ast.TypeExpr): void {
   switch (type.kind) {
-    case "boolType":
-    case "intType":
-      return;
     case "namedType":
       resolveTypeName(r, context, type.name);
       return;
@@ -25,27 +23,12 @@ export function resolveType(r: NameResolver, context: NameContext, type: ast.Typ
       if (type.max !== undefined) resolveExpression(r, context, type.max);
       return;
     case "variantsType":
-      for (const variant of type.variants) {
-        reportRepeatedFields(r, variant.fields);
-        for (const field of variant.fields) resolveType(r, context, field.type);
-      }
-      return;
+      for (const variant of type.variants) reportRepeatedFields(r, variant.fields);
+      break;
     case "recordType":
       reportRepeatedFields(r, type.fields);
-      for (const field of type.fields) resolveType(r, context, field.type);
-      return;
-    case "tupleType":
-      for (const item of type.items) resolveType(r, context, item);
-      return;
-    case "optionType":
-    case "setType":
-      resolveType(r, context, type.of);
-      return;
-    case "functionType":
-      resolveType(r, context, type.key);
-      resolveType(r, context, type.value);
-      return;
   }
+  for (const part of subtypes(type)) resolveType(r, context, part);
 }
 
 function resolveTypeName(r: NameResolver, context: NameContext, name: ast.Name): void {

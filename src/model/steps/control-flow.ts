@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../diagnostic.js";
 import type * as ast from "../../syntax/ast.js";
-import { binderExpressions, blocksOf, comparedIn, eachStatement } from "../../syntax/visit.js";
+import { binderExpressions, blocksOf, eachStatement, statementExpressions } from "../../syntax/visit.js";
 import { labelNeverReached, statementNeverReached } from "../errors/warnings.js";
 
 /** The callbacks of a data-flow analysis over the steps of a process; `S` is the state of the analysis. */
@@ -80,24 +80,19 @@ class FlowSolver<S> {
       }
       case "while":
         return this.followLoop(s, from, before);
-      case "assign":
-        return this.transfer(from, s, [s.target, s.value]);
-      case "when":
-      case "assert":
-        return this.transfer(from, s, [s.condition]);
-      case "let":
-        return this.transfer(from, s, [s.value]);
-      case "send":
-        return this.transfer(from, s, [s.message, s.channel]);
-      case "receive":
-        return this.transfer(from, s, [s.channel, ...comparedIn(s.pattern)]);
       case "macro": {
         const here = this.transfer(from, s, s.arguments);
         const body = this.analysis.enter?.(s);
         return body === undefined ? here : this.followBlock(body, here);
       }
+      case "assign":
+      case "when":
+      case "assert":
+      case "let":
+      case "send":
+      case "receive":
       case "skip":
-        return this.transfer(from, s, []);
+        return this.transfer(from, s, statementExpressions(s));
     }
   }
 

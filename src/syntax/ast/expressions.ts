@@ -55,7 +55,7 @@ export interface ExprOf {
   bool: { readonly value: boolean };
   none: object;
   name: { readonly text: string };
-  /** A definition, a built-in, a variant, or a process if it stands left of `.` or `at`. */
+  /** A definition, a built-in, a variant, or a process if it is left of `.` or `at`. */
   call: { readonly callee: Name; readonly arguments: readonly Expr[] };
   enabled: { readonly step: StepReference };
   /** `m[k]`; several keys are one tuple key. */

@@ -26,14 +26,14 @@ import {
   typeOf,
 } from "./ohm-nodes.js";
 
-/** `comments.ts` attaches the documentation later. */
-function declared(source: Node) {
+/** `attachComments` adds the documentation later. */
+function baseOf(source: Node) {
   return { span: spanOf(source), doc: undefined };
 }
 
 function fairnessOf(phrase: Node): Fairness {
-  const weak = (form: Node): Fairness => (form.child(0).ctorName === "Fairness_weak" ? "weak" : "strong");
-  return optional(phrase, weak) ?? "none";
+  const strengthOf = (form: Node): Fairness => (form.child(0).ctorName === "Fairness_weak" ? "weak" : "strong");
+  return optional(phrase, strengthOf) ?? "none";
 }
 
 function initialOf(phrase: Node): Initial {
@@ -51,7 +51,7 @@ function initialOf(phrase: Node): Initial {
 function varOf(phrase: Node): VarDeclaration {
   const [, name, type, initial] = phrase.children;
   if (name === undefined || type === undefined || initial === undefined) throw new Error("a variable has three parts");
-  return { kind: "var", name: nameOf(name), type: typeOf(type), initial: initialOf(initial), ...declared(phrase) };
+  return { kind: "var", name: nameOf(name), type: typeOf(type), initial: initialOf(initial), ...baseOf(phrase) };
 }
 
 function parametersOf(phrase: Node): readonly Parameter[] {
@@ -109,17 +109,17 @@ function holdsOf(form: Node): readonly Holds[] {
   let { start } = spanOf(form);
   const close = (within: readonly Name[], end: number): void => {
     const before = found.at(-1);
-    const same = before !== undefined && textOf(before.within) === textOf(within);
-    if (same) found.pop();
-    const all = same ? [...before.claims, ...claims] : claims;
-    found.push({ kind: "holds", claims: all, within, span: { start: same ? before.span.start : start, end } });
+    const isContinued = before !== undefined && textOf(before.within) === textOf(within);
+    if (isContinued) found.pop();
+    const all = isContinued ? [...before.claims, ...claims] : claims;
+    found.push({ kind: "holds", claims: all, within, span: { start: isContinued ? before.span.start : start, end } });
     claims = [];
   };
-  for (const held of listOf(form.child(1))) {
-    if (claims.length === 0 && found.length > 0) start = spanOf(held).start;
-    claims.push(nameOf(held.child(0)));
-    const within = optional(held.child(1), (phrase) => listOf(phrase.child(1)).map(nameOf));
-    if (within !== undefined) close(within, spanOf(held).end);
+  for (const claim of listOf(form.child(1))) {
+    if (claims.length === 0 && found.length > 0) start = spanOf(claim).start;
+    claims.push(nameOf(claim.child(0)));
+    const within = optional(claim.child(1), (phrase) => listOf(phrase.child(1)).map(nameOf));
+    if (within !== undefined) close(within, spanOf(claim).end);
   }
   if (claims.length > 0) close([], spanOf(form).end);
   return found;
@@ -157,19 +157,19 @@ function modelConstantOf(constant: Node): ModelDeclaration["constants"][number] 
 
 export const declarations: EverystepActionDict<Declaration> = {
   Const(_const, name, type, _equals, value) {
-    return { kind: "const", name: nameOf(name), type: optional(type, typeOf), value: exprOf(value), ...declared(this) };
+    return { kind: "const", name: nameOf(name), type: optional(type, typeOf), value: exprOf(value), ...baseOf(this) };
   },
   Assume(_assume, condition) {
-    return { kind: "assume", condition: exprOf(condition), ...declared(this) };
+    return { kind: "assume", condition: exprOf(condition), ...baseOf(this) };
   },
   TypeDefinition(_type, name, _equals, definition) {
-    return { kind: "type", name: nameOf(name), definition: typeOf(definition), ...declared(this) };
+    return { kind: "type", name: nameOf(name), definition: typeOf(definition), ...baseOf(this) };
   },
   Var(_var, _name, _type, _initial) {
     return varOf(this);
   },
   Init(_init, body) {
-    return { kind: "init", body: blockOf(body), ...declared(this) };
+    return { kind: "init", body: blockOf(body), ...baseOf(this) };
   },
   Def(_def, name, parameters, result, _equals, body) {
     return {
@@ -178,7 +178,7 @@ export const declarations: EverystepActionDict<Declaration> = {
       parameters: parametersOf(parameters),
       result: optional(result, typeOf),
       body: exprOf(body),
-      ...declared(this),
+      ...baseOf(this),
     };
   },
   Macro(_def, name, parameters, body) {
@@ -187,7 +187,7 @@ export const declarations: EverystepActionDict<Declaration> = {
       name: nameOf(name),
       parameters: parametersOf(parameters),
       body: blockOf(body),
-      ...declared(this),
+      ...baseOf(this),
     };
   },
   Action(fairness, _action, name, parameters, says, body) {
@@ -198,7 +198,7 @@ export const declarations: EverystepActionDict<Declaration> = {
       parameters: optional(parameters, bindersOf) ?? [],
       says: optional(says, templateOf),
       body: blockOf(body),
-      ...declared(this),
+      ...baseOf(this),
     };
   },
   Process(fairness, _process, name, parameter, open, locals, _semicolons, statements, _separators, close) {
@@ -212,7 +212,7 @@ export const declarations: EverystepActionDict<Declaration> = {
         statements: statements.children.map(statementOf),
         span: { start: spanOf(open).start, end: spanOf(close).end },
       },
-      ...declared(this),
+      ...baseOf(this),
     };
   },
   FairnessGroup(_fairness, strength, binders, _colon, group, condition) {
@@ -222,7 +222,7 @@ export const declarations: EverystepActionDict<Declaration> = {
       binders: optional(binders, bindersOf) ?? [],
       group: listOf(group).map(stepReferenceOf),
       condition: optional(condition, conditionOf),
-      ...declared(this),
+      ...baseOf(this),
     };
   },
   Channel(_channel, name, key, _of, message, options) {
@@ -238,7 +238,7 @@ export const declarations: EverystepActionDict<Declaration> = {
       fifo: words.includes("fifo"),
       lossy: words.includes("lossy"),
       duplicating: words.includes("duplicating"),
-      ...declared(this),
+      ...baseOf(this),
     };
   },
   Claim(claim, name, _colon, predicate) {
@@ -247,20 +247,20 @@ export const declarations: EverystepActionDict<Declaration> = {
       claim: claimKindOf(claim),
       name: nameOf(name),
       predicate: exprOf(predicate),
-      ...declared(this),
+      ...baseOf(this),
     };
   },
   DoneWhen(_done, _when, condition) {
-    return { kind: "done", condition: exprOf(condition), ...declared(this) };
+    return { kind: "done", condition: exprOf(condition), ...baseOf(this) };
   },
   Constraint(_constraint, name, _colon, predicate) {
-    return { kind: "constraint", name: nameOf(name), predicate: exprOf(predicate), ...declared(this) };
+    return { kind: "constraint", name: nameOf(name), predicate: exprOf(predicate), ...baseOf(this) };
   },
   Show_value(_show, name, _equals, value) {
-    return { kind: "show", name: nameOf(name), value: exprOf(value), says: undefined, ...declared(this) };
+    return { kind: "show", name: nameOf(name), value: exprOf(value), says: undefined, ...baseOf(this) };
   },
   Show_sentence(_show, name, says) {
-    return { kind: "show", name: nameOf(name), value: undefined, says: templateOf(says), ...declared(this) };
+    return { kind: "show", name: nameOf(name), value: undefined, says: templateOf(says), ...baseOf(this) };
   },
   Refines(step, _refines, name, _from, file, mappings) {
     return {
@@ -269,7 +269,7 @@ export const declarations: EverystepActionDict<Declaration> = {
       name: nameOf(name),
       file: { text: file.sourceString.slice(1, -1), span: spanOf(file) },
       mappings: optional(mappings, (phrase) => listOf(phrase.child(2)).map(mappingOf)) ?? [],
-      ...declared(this),
+      ...baseOf(this),
     };
   },
   Model(_model, name, constants, _open, expectations, _semicolons, _close) {
@@ -278,7 +278,7 @@ export const declarations: EverystepActionDict<Declaration> = {
       name: nameOf(name),
       constants: optional(constants, (phrase) => listOf(phrase.child(1)).map(modelConstantOf)) ?? [],
       expectations: expectations.children.flatMap(expectationsOf),
-      ...declared(this),
+      ...baseOf(this),
     };
   },
 };

@@ -75,7 +75,7 @@ export function expressionOf(prefixes: Node, operand: Node, tails: Node): Expr {
   return foldOperators([...operandItems(prefixes, operand), ...tails.children.flatMap(tailItems)]);
 }
 
-function postfixed(target: Expr, postfix: Node): Expr {
+function applyPostfix(target: Expr, postfix: Node): Expr {
   const form = postfix.child(0);
   const span = cover(target.span, spanOf(form));
   switch (form.ctorName) {
@@ -114,7 +114,7 @@ export const expressions: EverystepActionDict<Expr> = {
   Expr: expressionOf,
   Bound: expressionOf,
   Operand(primary, postfixes, withs) {
-    const target = postfixes.children.reduce(postfixed, exprOf(primary));
+    const target = postfixes.children.reduce(applyPostfix, exprOf(primary));
     return withs.children.reduce(withUpdates, target);
   },
   Primary_true(_word) {

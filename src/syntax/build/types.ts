@@ -43,8 +43,8 @@ export const types: EverystepActionDict<TypeExpr> = {
     const max = optional(bound, (node) => exprOf(node.child(1)));
     const span = { start: spanOf(seq).start, end: (max ?? typeOf(type)).span.end };
     const sequence: TypeExpr = { kind: "seqType", of: typeOf(type), max, span };
-    const optioned = optional(bound, (node) => node.child(2).numChildren > 0) ?? false;
-    return optioned ? { kind: "optionType", of: sequence, span: spanOf(this) } : sequence;
+    const isOptional = optional(bound, (node) => node.child(2).numChildren > 0) ?? false;
+    return isOptional ? { kind: "optionType", of: sequence, span: spanOf(this) } : sequence;
   },
   PrefixType_option(type, mark) {
     return mark.numChildren === 0 ? typeOf(type) : { kind: "optionType", of: typeOf(type), span: spanOf(this) };

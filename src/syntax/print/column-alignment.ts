@@ -33,14 +33,14 @@ export function restoreColumnAlignment(formatted: string, original: string): str
 function wideLines(lines: readonly string[], sources: readonly string[]): readonly WideLine[] {
   const indices = new Map<string, number[]>();
   lines.forEach((line, index) => {
-    const key = skeleton(line);
+    const key = collapseBlanks(line);
     indices.set(key, [...(indices.get(key) ?? []), index]);
   });
   const found: WideLine[] = [];
   let last = -1;
   sources.forEach((source, original) => {
     if (!/\S {2,}\S/.test(source)) return;
-    const formatted = indices.get(skeleton(source))?.find((index) => index > last);
+    const formatted = indices.get(collapseBlanks(source))?.find((index) => index > last);
     const columns = formatted === undefined ? undefined : wideColumns(source, lines[formatted] ?? "");
     if (formatted === undefined || columns === undefined || columns.length === 0) return;
     found.push({ formatted, original, columns });
@@ -51,16 +51,16 @@ function wideLines(lines: readonly string[], sources: readonly string[]): readon
 
 /** Returns the columns after gaps wider than formatted. Undefined if the lines differ in more than blanks. */
 function wideColumns(source: string, formatted: string): readonly Column[] | undefined {
-  const theirs = words(source);
-  const ours = words(formatted);
+  const originalWords = wordsOf(source);
+  const formattedWords = wordsOf(formatted);
   const columns: Column[] = [];
   let shift = 0;
-  for (const [index, { text, column }] of theirs.entries()) {
-    const our = ours[index];
-    if (our === undefined || our.text !== text || column - our.column < shift) return undefined;
-    if (column - our.column > shift && index === 0) return undefined;
-    if (column - our.column > shift && !text.startsWith("//")) columns.push({ column, index });
-    shift = column - our.column;
+  for (const [index, { text, column }] of originalWords.entries()) {
+    const word = formattedWords[index];
+    if (word === undefined || word.text !== text || column - word.column < shift) return undefined;
+    if (column - word.column > shift && index === 0) return undefined;
+    if (column - word.column > shift && !text.startsWith("//")) columns.push({ column, index });
+    shift = column - word.column;
   }
   return columns;
 }
@@ -74,24 +74,24 @@ function isAligned(
   const neighbours = [-1, 1].flatMap((step) => {
     const source = sources[wide.original + step];
     if (source === undefined) return [];
-    const unchanged = lines[wide.formatted + step] === source;
-    const back = kept.some(
+    const isUnchanged = lines[wide.formatted + step] === source;
+    const isRestored = kept.some(
       ({ formatted, original }) => formatted === wide.formatted + step && original === wide.original + step,
     );
-    return unchanged || back ? [source] : [];
+    return isUnchanged || isRestored ? [source] : [];
   });
-  const others = neighbours.map(words);
+  const others = neighbours.map(wordsOf);
   return wide.columns.every(({ column, index }) => others.some((line) => line[index]?.column === column));
 }
 
-function skeleton(line: string): string {
-  return words(line)
+function collapseBlanks(line: string): string {
+  return wordsOf(line)
     .map(({ text }) => text)
     .join(" ");
 }
 
 /** Splits a line at blanks, with strings and comments in one piece. */
-function words(line: string): readonly { readonly text: string; readonly column: number }[] {
+function wordsOf(line: string): readonly { readonly text: string; readonly column: number }[] {
   return [...line.matchAll(/\/\/.*|(?:"[^"]*"|[^\s"/]|\/(?!\/)|")+/g)].map((match) => ({
     text: match[0],
     column: match.index,

@@ -1,6 +1,6 @@
 import type { Source, Span } from "../../source.js";
 import type { Comment } from "../ast.js";
-import { startsLine } from "../tokens.js";
+import { isFirstOnLine } from "../tokens.js";
 import type { CommentDoc } from "./pretty-printer.js";
 
 /**
@@ -63,25 +63,25 @@ export class PrintContext {
   }
 
   #isOnOwnLine({ span }: Comment): boolean {
-    return this.source === undefined || startsLine(this.source, span.start);
+    return this.source === undefined || isFirstOnLine(this.source, span.start);
   }
 
   #takeOne(): CommentDoc {
     const comment = this.comments[this.#next++];
     if (comment === undefined) throw new Error("no comment is left");
     const { text, span } = comment;
-    const own = this.#isOnOwnLine(comment);
+    const isOnOwnLine = this.#isOnOwnLine(comment);
     this.#lastEnd = span.end;
     return {
       kind: "comment",
       text,
-      isOnOwnLine: own,
-      blank: own && this.#blankAbove(span.start),
+      isOnOwnLine,
+      hasBlankLine: isOnOwnLine && this.#hasBlankLineAbove(span.start),
       column: this.#columnOf(comment),
     };
   }
 
-  /** The column of a comment that the author placed more than two blanks behind the code. */
+  /** The column of a comment that the author placed more than two blanks after the code. */
   #columnOf({ span }: Comment): number | undefined {
     if (this.source === undefined) return undefined;
     const column = this.column(span.start);
@@ -89,7 +89,7 @@ export class PrintContext {
     return code !== "" && column > code.length + 2 ? column : undefined;
   }
 
-  #blankAbove(offset: number): boolean {
+  #hasBlankLineAbove(offset: number): boolean {
     if (this.source === undefined) return false;
     const { line } = this.source.position(offset);
     return line > 2 && this.source.line(line - 1).trim() === "";

@@ -17,7 +17,7 @@ import { bindersDoc, conditionDoc, exprDoc, stepReferenceDoc, templateText, valu
 import { bracketed, commaSeparated, type SequenceItem, sequence } from "./lists.js";
 import { type Doc, group, hardLine, join, line, nest } from "./pretty-printer.js";
 import { blockGroup, bodyIndent, inside, statementItems } from "./statements.js";
-import { parenthesised, takesMax, typeDoc } from "./types.js";
+import { mayTakeMax, parenthesised, typeDoc } from "./types.js";
 
 const FAIRNESS = { none: "", weak: "fair ", strong: "strongly fair " };
 
@@ -47,8 +47,8 @@ export function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc
       const head: Doc[] = [`${FAIRNESS[fairness]}action ${name.text}`];
       if (parameters.length > 0) head.push("(", bindersDoc(parameters, ctx), ")");
       if (says !== undefined) {
-        const broken = ctx.hasLineBreak(parameters.at(-1)?.span.end ?? name.span.end, says.span.start);
-        head.push(group(broken, nest(4, line, "says ", templateText(says))));
+        const hasBreak = ctx.hasLineBreak(parameters.at(-1)?.span.end ?? name.span.end, says.span.start);
+        head.push(group(hasBreak, nest(4, line, "says ", templateText(says))));
       }
       return [head, " ", blockGroup(body, ctx)];
     }
@@ -123,7 +123,7 @@ function processDoc(process: ProcessDeclaration, ctx: PrintContext): Doc {
   const { fairness, name, parameter, locals, body } = process;
   const scope: Doc = parameter === undefined ? "" : [`(${parameter.name.text} in `, exprDoc(parameter.set, ctx), ")"];
   const head: Doc = [`${FAIRNESS[fairness]}process ${name.text}`, scope, " {"];
-  const flat = ctx.source !== undefined && ctx.isOnOneLine(body.span) && !ctx.hasComments(body.span.end);
+  const isFlat = ctx.source !== undefined && ctx.isOnOneLine(body.span) && !ctx.hasComments(body.span.end);
   const declared = locals.map(
     (local): SequenceItem => ({
       span: local.span,
@@ -133,7 +133,13 @@ function processDoc(process: ProcessDeclaration, ctx: PrintContext): Doc {
   );
   const indent = bodyIndent(body.statements) - 2;
   const items = [...declared, ...statementItems(body.statements, ctx).map((item) => ({ ...item, indent }))];
-  return group(!flat, head, nest(2, sequence(items, inside(body.span), ctx, flat)), flat ? line : hardLine(), "}");
+  return group(
+    !isFlat,
+    head,
+    nest(2, sequence(items, inside(body.span), ctx, isFlat)),
+    isFlat ? line : hardLine(),
+    "}",
+  );
 }
 
 function channelDoc(channel: ChannelDeclaration, ctx: PrintContext): Doc {
@@ -143,7 +149,7 @@ function channelDoc(channel: ChannelDeclaration, ctx: PrintContext): Doc {
   docs.push(" of ");
   if (max === undefined) docs.push(typeDoc(message, ctx));
   else {
-    docs.push(takesMax(message) ? parenthesised(message, ctx) : typeDoc(message, ctx), " max ", exprDoc(max, ctx));
+    docs.push(mayTakeMax(message) ? parenthesised(message, ctx) : typeDoc(message, ctx), " max ", exprDoc(max, ctx));
   }
   for (const option of ["fifo", "lossy", "duplicating"] as const) if (channel[option]) docs.push(`, ${option}`);
   return docs;
@@ -174,7 +180,7 @@ function modelDoc({ name, constants, expectations, span }: ModelDeclaration, ctx
     );
   }
   const open = constants.at(-1)?.value.span.end ?? name.span.end;
-  const flat = ctx.source === undefined ? expectations.length <= 1 : !ctx.hasLineBreak(open, span.end);
+  const isFlat = ctx.source === undefined ? expectations.length <= 1 : !ctx.hasLineBreak(open, span.end);
   const items = expectations.map(
     (expectation): SequenceItem => ({
       span: expectation.span,
@@ -187,10 +193,10 @@ function modelDoc({ name, constants, expectations, span }: ModelDeclaration, ctx
     head,
     " ",
     group(
-      !flat,
+      !isFlat,
       "{",
-      nest(2, sequence(items, { start: open, end: span.end - 1 }, ctx, flat)),
-      flat ? line : hardLine(),
+      nest(2, sequence(items, { start: open, end: span.end - 1 }, ctx, isFlat)),
+      isFlat ? line : hardLine(),
       "}",
     ),
   ];

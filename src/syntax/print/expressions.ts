@@ -45,32 +45,37 @@ function uncommentedDoc(expr: Expr, ctx: PrintContext): Doc {
     case "with":
       return withDoc(expr, ctx);
     case "quantifier":
-      return scoped([expr.quantifier, " ", bindersDoc(expr.binders, ctx)], expr.binders.at(-1)?.span, expr.body, ctx);
+      return scopeDoc([expr.quantifier, " ", bindersDoc(expr.binders, ctx)], expr.binders.at(-1)?.span, expr.body, ctx);
     case "the":
-      return scoped(["the ", patternText(expr.pattern), " in ", exprDoc(expr.set, ctx)], expr.set.span, expr.body, ctx);
+      return scopeDoc(
+        ["the ", patternText(expr.pattern), " in ", exprDoc(expr.set, ctx)],
+        expr.set.span,
+        expr.body,
+        ctx,
+      );
     case "let": {
       const head = ["let ", patternText(expr.pattern), " = ", exprDoc(expr.value, ctx), ":"];
       const comments = ctx.takeComments(expr.body.span.start);
-      const broken = ctx.hasLineBreak(expr.value.span.end, expr.body.span.start);
-      return group(broken, align(head, ...comments, line, exprDoc(expr.body, ctx)));
+      const hasBreak = ctx.hasLineBreak(expr.value.span.end, expr.body.span.start);
+      return group(hasBreak, align(head, ...comments, line, exprDoc(expr.body, ctx)));
     }
     case "fold": {
       const start = ["fold ", expr.accumulator.text, " = ", exprDoc(expr.initial, ctx), " for "];
       const range = [patternText(expr.pattern), " in ", exprDoc(expr.set, ctx), conditionDoc(expr.condition, ctx)];
-      return scoped([start, range], (expr.condition ?? expr.set).span, expr.body, ctx);
+      return scopeDoc([start, range], (expr.condition ?? expr.set).span, expr.body, ctx);
     }
     case "if":
       return ifDoc(expr, ctx);
     case "filter": {
       const head = ["{", patternText(expr.pattern), " in ", exprDoc(expr.set, ctx)];
-      return [scoped(head, expr.set.span, expr.predicate, ctx), ...ctx.takeComments(expr.span.end - 1), "}"];
+      return [scopeDoc(head, expr.set.span, expr.predicate, ctx), ...ctx.takeComments(expr.span.end - 1), "}"];
     }
     case "map": {
       const doc = [exprDoc(expr.element, ctx), " for ", bindersDoc(expr.binders, ctx)];
       return expr.braces ? ["{", doc, "}"] : doc;
     }
     case "function":
-      return [scoped(["[", bindersDoc(expr.binders, ctx)], expr.binders.at(-1)?.span, expr.body, ctx), "]"];
+      return [scopeDoc(["[", bindersDoc(expr.binders, ctx)], expr.binders.at(-1)?.span, expr.body, ctx), "]"];
     case "set":
       return bracketed("{", expr.elements, "}", expr.span, ctx, exprDoc);
     case "seq":
@@ -92,23 +97,23 @@ export function keysDoc(keys: readonly Expr[], span: Span, ctx: PrintContext): D
   return bracketed("[", keys, "]", span, ctx, exprDoc);
 }
 
-function scoped(head: Doc, last: Span | undefined, body: Expr, ctx: PrintContext): Doc {
+function scopeDoc(head: Doc, last: Span | undefined, body: Expr, ctx: PrintContext): Doc {
   return [head, valueAfterSign(":", last?.end ?? body.span.start, body, ctx)];
 }
 
 /**
- * Prints a value behind a sign such as `=` or `:`. It goes on the next line if the author put it there or there is no
+ * Prints a value after a sign such as `=` or `:`. It goes on the next line if the author put it there or there is no
  * room. Brackets whose elements have lines of their own open on the line of the sign.
  */
 export function valueAfterSign(sign: string, from: number, value: Expr, ctx: PrintContext): Doc {
   const comments = ctx.takeComments(value.span.start);
-  const broken = ctx.hasLineBreak(from, value.span.start);
+  const hasBreak = ctx.hasLineBreak(from, value.span.start);
   const doc = (): Doc => exprDoc(value, ctx);
-  if (!broken && comments.length === 0 && opensOnSameLine(value, ctx)) return [sign, " ", doc()];
-  return group(broken, sign, ...comments, nest(2, line, doc()));
+  if (!hasBreak && comments.length === 0 && isOpenedOnSameLine(value, ctx)) return [sign, " ", doc()];
+  return group(hasBreak, sign, ...comments, nest(2, line, doc()));
 }
 
-function opensOnSameLine(expr: Expr, ctx: PrintContext): boolean {
+function isOpenedOnSameLine(expr: Expr, ctx: PrintContext): boolean {
   switch (expr.kind) {
     case "set":
     case "seq":
@@ -139,16 +144,16 @@ function binaryDoc(expr: ExprNode<"binary">, ctx: PrintContext): Doc {
   const docs: Doc[] = [exprDoc(first.operand, ctx)];
   let previous = first.operand;
   // If an operand breaks its lines, the operators around it break theirs.
-  let broken = docs.some(isBroken);
+  let hasBreak = docs.some(isBroken);
   for (const { operator, operand } of rest) {
-    broken ||= ctx.hasLineBreak(previous.span.end, operand.span.start);
+    hasBreak ||= ctx.hasLineBreak(previous.span.end, operand.span.start);
     const comments = ctx.takeComments(operand.span.start);
     const doc = exprDoc(operand, ctx);
-    broken ||= isBroken(doc);
+    hasBreak ||= isBroken(doc);
     docs.push(...comments, line, `${operator} `, align(doc));
     previous = operand;
   }
-  return group(broken, align(...docs));
+  return group(hasBreak, align(...docs));
 }
 
 interface Link {
@@ -172,19 +177,19 @@ function chainOf(expr: ExprNode<"binary">): readonly Link[] {
 
 function ifDoc(expr: ExprNode<"if">, ctx: PrintContext): Doc {
   const docs: Doc[] = [];
-  let broken = ctx.hasComments(expr.span.end);
+  let hasBreak = ctx.hasComments(expr.span.end);
   let rest: Expr = expr;
   while (rest.kind === "if") {
     const condition = exprDoc(rest.condition, ctx);
     const then: Expr = rest.then;
     const otherwise: Expr = rest.else;
     docs.push("if ", condition, valueAfterSign(" then", rest.condition.span.end, then, ctx));
-    broken ||= ctx.hasLineBreak(then.span.end, otherwise.span.start) || !ctx.isOnOneLine(then.span);
-    broken ||= ctx.hasLineBreak(rest.condition.span.end, then.span.start);
+    hasBreak ||= ctx.hasLineBreak(then.span.end, otherwise.span.start) || !ctx.isOnOneLine(then.span);
+    hasBreak ||= ctx.hasLineBreak(rest.condition.span.end, then.span.start);
     docs.push(...ctx.takeComments(otherwise.span.start), line, "else ");
     rest = otherwise;
   }
-  return group(broken, align(...docs, align(exprDoc(rest, ctx))));
+  return group(hasBreak, align(...docs, align(exprDoc(rest, ctx))));
 }
 
 function withDoc({ target, updates, span }: ExprNode<"with">, ctx: PrintContext): Doc {

@@ -3,7 +3,7 @@ import type { PrintContext } from "./context.js";
 import { align, type CommentDoc, type Doc, group, hardLine, line, nest, softLine } from "./pretty-printer.js";
 
 /**
- * Prints elements between brackets. Each has its own line if the author broke the line behind the opening bracket, or
+ * Prints elements between brackets. Each has its own line if the author broke the line after the opening bracket, or
  * if they are too long. Otherwise the author's breaks between elements stay, and the lines begin in one column.
  */
 export function bracketed<Item extends { readonly span: Span }>(
@@ -17,30 +17,30 @@ export function bracketed<Item extends { readonly span: Span }>(
 ): Doc {
   const first = items[0];
   if (first === undefined) return `${open}${close}`;
-  const opened = isOpened(items, span, ctx, pad !== softLine);
-  if (!opened && isBroken(items, ctx)) return [open, align(...separated(items, ctx, itemDoc)), close];
+  const hasOwnLines = isOpened(items, span, ctx, pad !== softLine);
+  if (!hasOwnLines && isBroken(items, ctx)) return [open, align(...separate(items, ctx, itemDoc)), close];
   const docs = items.map((item, index): Doc => {
     const comments = ctx.takeComments(item.span.start);
     const lead = index === 0 ? [...comments, pad] : [",", ...comments, line];
     return [...lead, itemDoc(item, ctx)];
   });
-  return group(opened, open, nest(2, docs, ctx.takeComments(span.end - 1)), pad, close);
+  return group(hasOwnLines, open, nest(2, docs, ctx.takeComments(span.end - 1)), pad, close);
 }
 
 /**
- * True if the elements have lines of their own: the author broke the line behind the opening bracket or put comments
+ * True if the elements have lines of their own: the author broke the line after the opening bracket or put comments
  * in. For brackets padded with blanks, a break anywhere counts.
  */
 export function isOpened(
   items: readonly { readonly span: Span }[],
   span: Span,
   ctx: PrintContext,
-  padded = false,
+  isPadded = false,
 ): boolean {
   const first = items[0];
   if (first === undefined) return false;
   return (
-    ctx.hasLineBreak(span.start, first.span.start) || ctx.hasComments(span.end) || (padded && isBroken(items, ctx))
+    ctx.hasLineBreak(span.start, first.span.start) || ctx.hasComments(span.end) || (isPadded && isBroken(items, ctx))
   );
 }
 
@@ -50,10 +50,10 @@ export function commaSeparated<Item extends { readonly span: Span }>(
   ctx: PrintContext,
   itemDoc: (item: Item, ctx: PrintContext) => Doc,
 ): Doc {
-  return group(false, align(...separated(items, ctx, itemDoc)));
+  return group(false, align(...separate(items, ctx, itemDoc)));
 }
 
-function separated<Item extends { readonly span: Span }>(
+function separate<Item extends { readonly span: Span }>(
   items: readonly Item[],
   ctx: PrintContext,
   itemDoc: (item: Item, ctx: PrintContext) => Doc,
@@ -62,8 +62,8 @@ function separated<Item extends { readonly span: Span }>(
     const previous = items[index - 1];
     if (previous === undefined) return itemDoc(item, ctx);
     const comments = ctx.takeComments(item.span.start);
-    const broken = ctx.hasLineBreak(previous.span.end, item.span.start);
-    return [",", ...comments, broken ? hardLine() : line, itemDoc(item, ctx)];
+    const hasBreak = ctx.hasLineBreak(previous.span.end, item.span.start);
+    return [",", ...comments, hasBreak ? hardLine() : line, itemDoc(item, ctx)];
   });
 }
 
@@ -85,7 +85,7 @@ export interface SequenceItem {
 }
 
 /**
- * Prints items below each other, or beside each other if `flat`, with the comments between and after them. The result
+ * Prints items below each other, or beside each other if `isFlat`, with the comments between and after them. The result
  * begins with a line break. The author's empty lines stay, at most one at a time. `within` spans from the first item to
  * the text that follows the last one.
  */
@@ -93,7 +93,7 @@ export function sequence(
   items: readonly SequenceItem[],
   within: Span,
   ctx: PrintContext,
-  flat: boolean,
+  isFlat: boolean,
   between = "  ",
 ): readonly Doc[] {
   const docs: Doc[] = [];
@@ -104,18 +104,19 @@ export function sequence(
     const left = ctx.takeComments(above);
     const trailing = ctx.takeTrailing(item.span.start);
     const own = ctx.takeComments(item.span.start);
-    const apart = left.some(({ text }) => text.startsWith("///"));
+    const isApart = left.some(({ text }) => text.startsWith("///"));
     const comments = [...left, ...trailing, ...own].map((comment, index): CommentDoc => {
-      if (index === 0 && previous === undefined) return { ...comment, blank: false };
-      return apart && comment === own[0] ? { ...comment, blank: true } : comment;
+      if (index === 0 && previous === undefined) return { ...comment, hasBlankLine: false };
+      return isApart && comment === own[0] ? { ...comment, hasBlankLine: true } : comment;
     });
-    const doc: Doc[] = [...comments, ...undocumented(item, own)];
+    const doc: Doc[] = [...comments, ...documentationDoc(item, own)];
     if (previous?.joins === "if it fits" && comments.length === 0) doc.push(group(false, softLine));
     else if (previous?.joins !== "always" || comments.length > 0) {
       const last = comments.length > 0 ? ctx.lastEnd : above;
-      const first = previous === undefined && comments.length === 0;
-      const blank = (apart && own.length === 0) || (!first && ctx.hasBlankLineBetween(last, item.span.start));
-      doc.push(flat ? { kind: "line", flat: previous === undefined ? " " : between } : hardLine(blank));
+      const isFirst = previous === undefined && comments.length === 0;
+      const hasBlankLine =
+        (isApart && own.length === 0) || (!isFirst && ctx.hasBlankLineBetween(last, item.span.start));
+      doc.push(isFlat ? { kind: "line", flat: previous === undefined ? " " : between } : hardLine(hasBlankLine));
     }
     docs.push(nest(item.indent ?? 0, doc, item.doc()));
     previous = item;
@@ -125,7 +126,7 @@ export function sequence(
 }
 
 /** Prints the documentation of a declaration whose comments are missing in the tree. */
-function undocumented({ documentation }: SequenceItem, comments: readonly CommentDoc[]): readonly Doc[] {
+function documentationDoc({ documentation }: SequenceItem, comments: readonly CommentDoc[]): readonly Doc[] {
   if (documentation === undefined) return [];
   const lines = documentation.split("\n").map((text) => (text === "" ? "///" : `/// ${text}`));
   const above = comments.slice(-lines.length).map(({ text }) => text.replace(/^\/\/\/ ?/, "/// ").trimEnd());

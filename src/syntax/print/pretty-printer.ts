@@ -8,26 +8,26 @@
 export type Doc =
   | string
   | readonly Doc[]
-  /** A line break, or `flat` if its group is on one line. */
+  /** A line break, or `isFlat` if its group is on one line. */
   | { readonly kind: "line"; readonly flat: string }
-  /** An unconditional line break, with an empty line before it if `blank`. */
-  | { readonly kind: "hard"; readonly blank: boolean }
+  /** An unconditional line break, with an empty line before it if `hasBlankLine`. */
+  | { readonly kind: "hard"; readonly hasBlankLine: boolean }
   | { readonly kind: "nest"; readonly by: number; readonly doc: Doc }
   /** Lines inside begin in the column where this begins, unless that is far to the right. */
   | { readonly kind: "align"; readonly doc: Doc }
-  | { readonly kind: "group"; readonly broken: boolean; readonly doc: Doc }
+  | { readonly kind: "group"; readonly isBroken: boolean; readonly doc: Doc }
   | RowsDoc
-  /** Stands in its column at the start of a line. The text after it starts at the line's own indentation. */
+  /** Printed in its column at the start of a line. The text after it starts at the line's own indentation. */
   | { readonly kind: "label"; readonly text: string; readonly column: number }
   | CommentDoc;
 
 export interface CommentDoc {
   readonly kind: "comment";
   readonly text: string;
-  /** On a line of its own, with an empty line above if `blank`. */
+  /** On a line of its own, with an empty line above if `hasBlankLine`. */
   readonly isOnOwnLine: boolean;
-  readonly blank: boolean;
-  /** The column of a comment behind code in the original. The comment keeps it if the code leaves room. */
+  readonly hasBlankLine: boolean;
+  /** The column of a comment after code in the original. The comment keeps it if the code leaves room. */
   readonly column: number | undefined;
 }
 
@@ -48,8 +48,8 @@ const MAX_ALIGNED_COLUMN = 28;
 export const line: Doc = { kind: "line", flat: " " };
 export const softLine: Doc = { kind: "line", flat: "" };
 
-export function hardLine(blank = false): Doc {
-  return { kind: "hard", blank };
+export function hardLine(hasBlankLine = false): Doc {
+  return { kind: "hard", hasBlankLine };
 }
 
 export function nest(by: number, ...docs: readonly Doc[]): Doc {
@@ -61,12 +61,12 @@ export function align(...docs: readonly Doc[]): Doc {
 }
 
 /** Makes a group. A comment directly in it breaks it, because nothing can follow the comment on its line. */
-export function group(broken: boolean, ...docs: readonly Doc[]): Doc {
-  return { kind: "group", broken: broken || hasComment(docs), doc: docs };
+export function group(hasBreak: boolean, ...docs: readonly Doc[]): Doc {
+  return { kind: "group", isBroken: hasBreak || hasComment(docs), doc: docs };
 }
 
 export function isBroken(doc: Doc): boolean {
-  return typeof doc !== "string" && !isList(doc) && doc.kind === "group" && doc.broken;
+  return typeof doc !== "string" && !isList(doc) && doc.kind === "group" && doc.isBroken;
 }
 
 function hasComment(doc: Doc): boolean {
@@ -77,10 +77,10 @@ function hasComment(doc: Doc): boolean {
   return doc.kind === "comment";
 }
 
-export function rowsDoc(rows: readonly Row[], apart: boolean): Doc {
+export function rowsDoc(rows: readonly Row[], isStacked: boolean): Doc {
   return rows.map(({ comments, doc }, index) => {
     if (index === 0) return doc;
-    return [comments.length > 0 ? [...comments, hardLine()] : apart ? hardLine() : " ", doc];
+    return [comments.length > 0 ? [...comments, hardLine()] : isStacked ? hardLine() : " ", doc];
   });
 }
 
@@ -91,7 +91,7 @@ export function join(docs: readonly Doc[], separator: Doc): Doc {
 interface Piece {
   readonly doc: Doc;
   readonly indent: number;
-  readonly flat: boolean;
+  readonly isFlat: boolean;
 }
 
 /** Renders a document without trailing blanks. */
@@ -99,94 +99,95 @@ export function render(root: Doc, width: number = WIDTH): string {
   const lines: string[] = [];
   let current = "";
   /** True while the line has only indentation. */
-  let fresh = true;
+  let isLineEmpty = true;
   let indent = 0;
-  let commented = false;
-  const stack: Piece[] = [{ doc: root, indent: 0, flat: false }];
+  let isAfterComment = false;
+  const stack: Piece[] = [{ doc: root, indent: 0, isFlat: false }];
 
-  function newline(nextIndent: number, blank: boolean): void {
-    if (!fresh) {
+  function newline(nextIndent: number, hasBlankLine: boolean): void {
+    if (!isLineEmpty) {
       lines.push(current.trimEnd());
     }
-    if (blank && lines.length > 0 && lines.at(-1) !== "") lines.push("");
+    if (hasBlankLine && lines.length > 0 && lines.at(-1) !== "") lines.push("");
     current = "";
-    fresh = true;
-    commented = false;
+    isLineEmpty = true;
+    isAfterComment = false;
     indent = nextIndent;
   }
 
   function write(text: string, at: number): void {
     if (text === "") return;
-    if (commented) {
+    if (isAfterComment) {
       newline(at, false);
       if (text.trim() === "") return;
     }
-    if (fresh) current = current.padEnd(indent);
+    if (isLineEmpty) current = current.padEnd(indent);
     current += text;
-    fresh = false;
+    isLineEmpty = false;
   }
 
-  function comment({ text, isOnOwnLine: own, blank, column }: CommentDoc, at: number): void {
-    if (own || commented) {
-      newline(fresh ? indent : at, blank);
+  function writeComment({ text, isOnOwnLine, hasBlankLine, column }: CommentDoc, at: number): void {
+    if (isOnOwnLine || isAfterComment) {
+      newline(isLineEmpty ? indent : at, hasBlankLine);
       current = " ".repeat(indent) + text;
-    } else if (fresh) current = current.padEnd(indent) + text;
+    } else if (isLineEmpty) current = current.padEnd(indent) + text;
     else {
       const code = current.trimEnd();
       current = `${code.padEnd(Math.max(code.length + 2, column ?? 0))}${text}`;
     }
-    fresh = false;
-    commented = true;
+    isLineEmpty = false;
+    isAfterComment = true;
   }
 
   for (let piece = stack.pop(); piece !== undefined; piece = stack.pop()) {
-    const { doc, flat } = piece;
+    const { doc, isFlat } = piece;
     if (typeof doc === "string") write(doc, piece.indent);
     else if (isList(doc)) {
       for (let index = doc.length - 1; index >= 0; index--) stack.push({ ...piece, doc: doc[index] ?? "" });
     } else {
       switch (doc.kind) {
         case "line":
-          if (flat && !commented) write(doc.flat, piece.indent);
+          if (isFlat && !isAfterComment) write(doc.flat, piece.indent);
           else newline(piece.indent, false);
           break;
         case "hard":
-          newline(piece.indent, doc.blank);
+          newline(piece.indent, doc.hasBlankLine);
           break;
         case "nest":
           stack.push({ ...piece, indent: piece.indent + doc.by, doc: doc.doc });
           break;
         case "align": {
-          const column = fresh ? indent : current.length;
+          const column = isLineEmpty ? indent : current.length;
           const indentation = column > piece.indent + MAX_ALIGNED_COLUMN ? piece.indent + 2 : column;
           stack.push({ ...piece, indent: indentation, doc: doc.doc });
           break;
         }
         case "group": {
-          const start = fresh ? indent : current.length;
-          const fits = !doc.broken && (flat || fitsIn(width - start, { ...piece, flat: true, doc: doc.doc }, stack));
-          stack.push({ ...piece, flat: fits, doc: doc.doc });
+          const start = isLineEmpty ? indent : current.length;
+          const isGroupFlat =
+            !doc.isBroken && (isFlat || hasRoom(width - start, { ...piece, isFlat: true, doc: doc.doc }, stack));
+          stack.push({ ...piece, isFlat: isGroupFlat, doc: doc.doc });
           break;
         }
         case "rows": {
           const { rows } = doc;
-          const start = fresh ? indent : current.length;
-          const fit = rows.every((row, index) => {
+          const start = isLineEmpty ? indent : current.length;
+          const isEachRowFlat = rows.every((row, index) => {
             const room = width - (index === 0 ? start : piece.indent);
-            return fitsIn(room, { ...piece, flat: true, doc: row.doc }, index === rows.length - 1 ? stack : []);
+            return hasRoom(room, { ...piece, isFlat: true, doc: row.doc }, index === rows.length - 1 ? stack : []);
           });
-          stack.push({ ...piece, flat: fit, doc: rowsDoc(rows, fit) });
+          stack.push({ ...piece, isFlat: isEachRowFlat, doc: rowsDoc(rows, isEachRowFlat) });
           break;
         }
         case "label":
-          if (fresh && !flat) {
+          if (isLineEmpty && !isFlat) {
             current = " ".repeat(doc.column) + doc.text;
             current = indent > current.length ? current.padEnd(indent) : `${current} `;
-            fresh = false;
+            isLineEmpty = false;
           } else write(`${doc.text} `, piece.indent);
           break;
         case "comment":
-          comment(doc, piece.indent);
+          writeComment(doc, piece.indent);
           break;
       }
     }
@@ -200,21 +201,21 @@ function isList(doc: Exclude<Doc, string>): doc is readonly Doc[] {
 }
 
 /** True if the rest of the line fits, up to the first break that is certain. */
-function fitsIn(room: number, first: Piece, rest: readonly Piece[]): boolean {
+function hasRoom(room: number, first: Piece, rest: readonly Piece[]): boolean {
   const stack: Piece[] = [first];
   let below = rest.length;
   let left = room;
   while (left >= 0) {
     const piece = stack.pop() ?? rest[--below];
     if (piece === undefined) return true;
-    const { doc, flat } = piece;
+    const { doc, isFlat } = piece;
     if (typeof doc === "string") left -= doc.length;
     else if (isList(doc)) {
       for (let index = doc.length - 1; index >= 0; index--) stack.push({ ...piece, doc: doc[index] ?? "" });
     } else {
       switch (doc.kind) {
         case "line":
-          if (!flat) return true;
+          if (!isFlat) return true;
           left -= doc.flat.length;
           break;
         case "hard":
@@ -225,10 +226,10 @@ function fitsIn(room: number, first: Piece, rest: readonly Piece[]): boolean {
           stack.push({ ...piece, doc: doc.doc });
           break;
         case "group":
-          stack.push({ ...piece, flat: flat && !doc.broken, doc: doc.doc });
+          stack.push({ ...piece, isFlat: isFlat && !doc.isBroken, doc: doc.doc });
           break;
         case "rows":
-          stack.push({ ...piece, flat: false, doc: doc.rows[0]?.doc ?? "" });
+          stack.push({ ...piece, isFlat: false, doc: doc.rows[0]?.doc ?? "" });
           break;
         case "label":
           left -= doc.text.length + 1;

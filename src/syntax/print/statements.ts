@@ -31,16 +31,16 @@ export function statementItems(statements: readonly Statement[], ctx: PrintConte
     span: statement.span,
     documentation: undefined,
     doc: () => statementDoc(statement, ctx),
-    ...joining(statement, statements[index + 1], ctx),
+    ...joinOf(statement, statements[index + 1], ctx),
   }));
 }
 
 /** A short label has its statement beside it; a longer one only if the author put it there. */
-function joining(statement: Statement, next: Statement | undefined, ctx: PrintContext): Pick<SequenceItem, "joins"> {
+function joinOf(statement: Statement, next: Statement | undefined, ctx: PrintContext): Pick<SequenceItem, "joins"> {
   if (statement.kind !== "label" || next === undefined || next.kind === "label") return {};
   if (!isLong(statement)) return { joins: "always" };
-  const beside = ctx.source !== undefined && !ctx.hasLineBreak(statement.span.end, next.span.start);
-  return beside ? { joins: "if it fits" } : {};
+  const isBeside = ctx.source !== undefined && !ctx.hasLineBreak(statement.span.end, next.span.start);
+  return isBeside ? { joins: "if it fits" } : {};
 }
 
 function isLong({ name, says }: { readonly name: Name; readonly says: Template | undefined }): boolean {
@@ -48,7 +48,7 @@ function isLong({ name, says }: { readonly name: Name; readonly says: Template |
 }
 
 /** True if the author wrote the block on one line. Without a source, true if it is short. */
-export function isFlat(block: Block, ctx: PrintContext): boolean {
+function isOneLiner(block: Block, ctx: PrintContext): boolean {
   if (ctx.source === undefined) return block.statements.length <= 1;
   return ctx.isOnOneLine(block.span);
 }
@@ -58,9 +58,9 @@ export function inside({ start, end }: Span): Span {
 }
 
 /** Prints a block inside a group that breaks all its braces or none. */
-function blockDoc(block: Block, ctx: PrintContext, flat: boolean): Doc {
-  const docs = sequence(statementItems(block.statements, ctx), inside(block.span), ctx, flat);
-  return ["{", nest(2, docs), flat ? line : hardLine(), "}"];
+function blockDoc(block: Block, ctx: PrintContext, isFlat: boolean): Doc {
+  const docs = sequence(statementItems(block.statements, ctx), inside(block.span), ctx, isFlat);
+  return ["{", nest(2, docs), isFlat ? line : hardLine(), "}"];
 }
 
 function withBody(head: Doc, block: Block, ctx: PrintContext): Doc {
@@ -68,8 +68,8 @@ function withBody(head: Doc, block: Block, ctx: PrintContext): Doc {
 }
 
 export function blockGroup(block: Block, ctx: PrintContext): Doc {
-  const flat = isFlat(block, ctx) && !ctx.hasComments(block.span.end);
-  return group(!flat, blockDoc(block, ctx, flat));
+  const isFlat = isOneLiner(block, ctx) && !ctx.hasComments(block.span.end);
+  return group(!isFlat, blockDoc(block, ctx, isFlat));
 }
 
 function statementDoc(statement: Statement, ctx: PrintContext): Doc {
@@ -137,15 +137,15 @@ interface Branch {
 
 /** Prints `if … else …` and `either … or …`: all branches on one line, each on its own, or all braces broken. */
 function branchesDoc(branches: readonly Branch[], ctx: PrintContext): Doc {
-  // A comment before the first brace moves behind it, where it ends the line.
-  const commented = ctx.hasComments(branches[0]?.body.span.start ?? 0);
-  const flat = !commented && branches.every(({ body }) => isFlat(body, ctx));
-  const stacked = flat && branches.some(({ body }, index) => isBelow(branches[index - 1], body, ctx));
+  // A comment before the first brace moves after it, where it ends the line.
+  const hasComment = ctx.hasComments(branches[0]?.body.span.start ?? 0);
+  const isFlat = !hasComment && branches.every(({ body }) => isOneLiner(body, ctx));
+  const isStacked = isFlat && branches.some(({ body }, index) => isBelow(branches[index - 1], body, ctx));
   const rows = branches.map(({ head, body }, index) => ({
     comments: index === 0 ? [] : ctx.takeComments(body.span.start),
-    doc: [head(), blockDoc(body, ctx, flat)],
+    doc: [head(), blockDoc(body, ctx, isFlat)],
   }));
-  return stacked ? { kind: "rows", rows } : group(!flat, rowsDoc(rows, false));
+  return isStacked ? { kind: "rows", rows } : group(!isFlat, rowsDoc(rows, false));
 }
 
 function isBelow(previous: Branch | undefined, body: Block, ctx: PrintContext): boolean {
@@ -153,13 +153,13 @@ function isBelow(previous: Branch | undefined, body: Block, ctx: PrintContext): 
 }
 
 function matchDoc(head: Doc, arms: readonly Arm<Block>[], span: Span, ctx: PrintContext): Doc {
-  const flat = ctx.isOnOneLine(span);
+  const isFlat = ctx.isOnOneLine(span);
   const items = arms.map((arm, index) => ({
     span: arm.span,
     documentation: undefined,
     doc: (): Doc => [patternText(arm.pattern), ": ", blockGroup(arm.body, ctx), index < arms.length - 1 ? "," : ""],
   }));
   const start = arms[0]?.span.start ?? span.end;
-  const docs = sequence(items, { start, end: span.end - 1 }, ctx, flat, " ");
-  return group(!flat, head, nest(2, docs), flat ? line : hardLine(), "}");
+  const docs = sequence(items, { start, end: span.end - 1 }, ctx, isFlat, " ");
+  return group(!isFlat, head, nest(2, docs), isFlat ? line : hardLine(), "}");
 }

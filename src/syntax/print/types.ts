@@ -23,7 +23,7 @@ export function typeDoc(type: TypeExpr, ctx: PrintContext): Doc {
     case "variantsType":
       return variantsDoc(type.variants, ctx);
     case "optionType":
-      return [needsParenthesesBeforeMark(type.of) ? parenthesised(type.of, ctx) : typeDoc(type.of, ctx), "?"];
+      return [isLooserThanOption(type.of) ? parenthesised(type.of, ctx) : typeDoc(type.of, ctx), "?"];
     case "setType":
       return ["set of ", elementDoc(type.of, ctx)];
     case "seqType":
@@ -39,7 +39,7 @@ export function typeDoc(type: TypeExpr, ctx: PrintContext): Doc {
 
 function seqDoc({ of, max }: Extract<TypeExpr, { kind: "seqType" }>, ctx: PrintContext): Doc {
   if (max === undefined) return ["seq of ", elementDoc(of, ctx)];
-  const element = takesMax(of) ? parenthesised(of, ctx) : elementDoc(of, ctx);
+  const element = mayTakeMax(of) ? parenthesised(of, ctx) : elementDoc(of, ctx);
   return ["seq of ", element, " max ", exprDoc(max, ctx)];
 }
 
@@ -48,19 +48,19 @@ function elementDoc(type: TypeExpr, ctx: PrintContext): Doc {
   return type.kind === "functionType" ? parenthesised(type, ctx) : typeDoc(type, ctx);
 }
 
-function needsParenthesesBeforeMark({ kind }: TypeExpr): boolean {
+function isLooserThanOption({ kind }: TypeExpr): boolean {
   return kind === "setType" || kind === "seqType" || kind === "functionType" || kind === "optionType";
 }
 
 /** True if the type ends in a `seq of` without bound, which would take a following `max`. */
-export function takesMax(type: TypeExpr): boolean {
+export function mayTakeMax(type: TypeExpr): boolean {
   switch (type.kind) {
     case "seqType":
-      return type.max === undefined || takesMax(type.of);
+      return type.max === undefined || mayTakeMax(type.of);
     case "setType":
-      return takesMax(type.of);
+      return mayTakeMax(type.of);
     case "functionType":
-      return takesMax(type.value);
+      return mayTakeMax(type.value);
     default:
       return false;
   }

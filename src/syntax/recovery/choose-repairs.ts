@@ -1,11 +1,11 @@
 import type { Diagnostic } from "../../diagnostic.js";
 import * as errors from "../errors.js";
-import type { Token } from "../tokens.js";
+import { lineEnd, type Token } from "../tokens.js";
 import { reportExpected } from "./expected-phrases.js";
 import { headWithoutBrace, missingBody } from "./mistakes/structure.js";
 import { ParseFailure, type Repair, replace } from "./parse-failure.js";
 import { proposeRepairs } from "./propose-repairs.js";
-import { lineEnd } from "./repair-characters.js";
+
 import { applyEdits, Draft, type Edit, inOriginal, type TracedText } from "./repaired-text.js";
 import { findUnmatchedBracket, neverClosed, type UnmatchedBracket } from "./unmatched-brackets.js";
 
@@ -15,9 +15,9 @@ import { findUnmatchedBracket, neverClosed, type UnmatchedBracket } from "./unma
  * the words and signs there proposes a repair: a diagnostic with edits. The repair with which parsing gets furthest
  * wins.
  *
- * A wrong guess causes more errors further down. The repairs for a line are therefore tested against a harmless line in
- * its place. If parsing gets further with the harmless line, they were wrong: it stays, and only what the language
- * expects there is reported. The same applies to a line for which no repair helps.
+ * A wrong guess causes more errors further down. The repairs for a line are therefore tested against a placeholder line
+ * in its place. If parsing gets further with the placeholder line, they were wrong: it stays, and only what the
+ * language expects there is reported. The same applies to a line for which no repair helps.
  */
 
 const MAX_LINES = 12;
@@ -72,23 +72,28 @@ function repairLine(draft: Draft): RepairedLine {
   const before = draft.traced;
   const start = failureAt(draft, draft.failureOffset() ?? 0);
   const incomplete = findIncompleteLineAbove(start);
-  const completed = incomplete && furthest(draft, before, incomplete.edits, originalFailure(draft));
+  const completed = incomplete && applyBestEdit(draft, before, incomplete.edits, originalFailure(draft));
   if (incomplete !== undefined && completed !== undefined) {
     draft.restart(completed);
-    const diagnostic = errors.missingBehind(incomplete.sign.span, incomplete.sign.text);
+    const diagnostic = errors.missingAfter(incomplete.sign.span, incomplete.sign.text);
     return { diagnostics: [inOriginal(before, diagnostic)], isStuck: false };
   }
   const { diagnostics, isStuck } = applyRepairs(draft);
   const reached = originalFailure(draft);
-  const doubtful = diagnostics.length >= MIN_DOUBTFUL_ERRORS && !diagnostics.every(isForeign);
-  if (reached === Number.POSITIVE_INFINITY && !doubtful) return { diagnostics, isStuck };
-  const least = doubtful ? Math.min(reached, Number.MAX_SAFE_INTEGER) - 1 : reached;
-  const harmless = furthest(draft, before, draft.rule === "Expr" ? [] : harmlessLines(start), least);
+  const isDoubtful = diagnostics.length >= MIN_DOUBTFUL_ERRORS && !diagnostics.every(isForeign);
+  if (reached === Number.POSITIVE_INFINITY && !isDoubtful) return { diagnostics, isStuck };
+  const least = isDoubtful ? Math.min(reached, Number.MAX_SAFE_INTEGER) - 1 : reached;
+  const replaced = applyBestEdit(
+    draft,
+    before,
+    draft.rule === "Expr" ? [] : placeholdersFor(lineAt(start, start.index)),
+    least,
+  );
   const read = isStuck ? [...diagnostics, ...expectationErrors(draft)] : diagnostics;
-  if (harmless === undefined) return { diagnostics: read, isStuck };
-  draft.restart(harmless);
-  const understood = isStuck && diagnostics.length < 2;
-  if (understood) return { diagnostics: read, isStuck: false };
+  if (replaced === undefined) return { diagnostics: read, isStuck };
+  draft.restart(replaced);
+  const isUnderstood = isStuck && diagnostics.length < 2;
+  if (isUnderstood) return { diagnostics: read, isStuck: false };
   const [first] = diagnostics;
   const certain =
     first !== undefined && isCertain(first)
@@ -135,15 +140,20 @@ function applyRepairs(draft: Draft): RepairedLine {
  * Returns the text after the edit with which parsing gets furthest, if that is beyond `least`, an offset of the
  * original.
  */
-function furthest(draft: Draft, before: TracedText, edits: readonly Edit[], least: number): TracedText | undefined {
+function applyBestEdit(
+  draft: Draft,
+  before: TracedText,
+  edits: readonly Edit[],
+  least: number,
+): TracedText | undefined {
   const trial = new Draft(before, draft.rule, draft.declaredNames);
-  let most = least;
+  let furthest = least;
   let found: Edit | undefined;
   for (const edit of edits) {
     const offset = trial.reach([edit]);
     const reach = offset === Number.POSITIVE_INFINITY ? offset : trial.original({ start: offset, end: offset }).start;
-    if (reach <= most) continue;
-    most = reach;
+    if (reach <= furthest) continue;
+    furthest = reach;
     found = edit;
     if (reach === Number.POSITIVE_INFINITY) break;
   }
@@ -199,8 +209,8 @@ function bestRepair(failure: ParseFailure, draft: Draft): Repair | undefined {
   return found;
 }
 
-/** Harmless lines, by the number of outer braces that a line closes and the number that it leaves open. */
-const HARMLESS_LINES: Readonly<Record<string, readonly string[]>> = {
+/** Placeholder lines, by the number of outer braces that a line closes and the number that it leaves open. */
+const PLACEHOLDER_LINES: Readonly<Record<string, readonly string[]>> = {
   "0 0": ["", "skip", "x: skip", "true"],
   "0 1": [
     "if true {",
@@ -222,12 +232,7 @@ const SIGNS_BEFORE_VALUES = (
   "holds fails within at"
 ).split(" ");
 
-/** Returns edits that replace the line of the failing token by a harmless one. */
-function harmlessLines(failure: ParseFailure): readonly Edit[] {
-  return harmless(lineAt(failure, failure.index));
-}
-
-/** An incomplete line: the sign after which it ends, and harmless lines to replace it. */
+/** An incomplete line: the sign after which it ends, and placeholder lines to replace it. */
 interface IncompleteLine {
   readonly sign: Token;
   readonly edits: readonly Edit[];
@@ -243,24 +248,23 @@ function findIncompleteLineAbove(failure: ParseFailure): IncompleteLine | undefi
   const [first] = line;
   const above = first === undefined ? [] : lineAt(failure, failure.tokens.indexOf(first) - 1);
   const [beforeLast, last] = [above.at(-2), above.at(-1)];
-  const atStart = line.indexOf(failure.token) <= 1 || first?.text === "if";
-  const sign = last?.text === "{" ? beforeLast : atStart ? last : undefined;
+  const isAtStart = line.indexOf(failure.token) <= 1 || first?.text === "if";
+  const sign = last?.text === "{" ? beforeLast : isAtStart ? last : undefined;
   if (sign === undefined || !SIGNS_BEFORE_VALUES.includes(sign.text)) return undefined;
   // `m.at`, `m.from`: the name of a field.
   if (above[above.indexOf(sign) - 1]?.text === ".") return undefined;
-  return { sign, edits: harmless(above) };
+  return { sign, edits: placeholdersFor(above) };
 }
 
 function lineAt(failure: ParseFailure, index: number): readonly Token[] {
   const token = failure.tokens[index];
   if (token === undefined) return [];
   const start = failure.text.lastIndexOf("\n", token.span.start - 1) + 1;
-  const breakAt = failure.text.indexOf("\n", token.span.start);
-  const end = breakAt < 0 ? failure.text.length : breakAt;
+  const end = lineEnd(failure.text, token.span.start);
   return failure.tokens.filter(({ kind, span }) => kind !== "end" && span.start >= start && span.end <= end);
 }
 
-function harmless(line: readonly Token[]): readonly Edit[] {
+function placeholdersFor(line: readonly Token[]): readonly Edit[] {
   const [first, last] = [line[0], line.at(-1)];
   if (first === undefined || last === undefined) return [];
   let closed = 0;
@@ -274,6 +278,6 @@ function harmless(line: readonly Token[]): readonly Edit[] {
     else if (text === "}" && open > 0) open -= 1;
     else if (text === "}") closed += 1;
   }
-  const texts = inner === 0 ? (HARMLESS_LINES[`${closed} ${open}`] ?? []) : [];
+  const texts = inner === 0 ? (PLACEHOLDER_LINES[`${closed} ${open}`] ?? []) : [];
   return texts.map((text) => replace({ start: first.span.start, end: last.span.end }, text));
 }

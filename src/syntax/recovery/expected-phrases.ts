@@ -46,7 +46,7 @@ export function missingSigns(failure: ParseFailure): readonly Repair[] {
 }
 
 function missingPart(failure: ParseFailure, text: string): Diagnostic {
-  const where = failure.before.kind === "end" ? "here" : `after ${named(failure.before)}`;
+  const where = failure.before.kind === "end" ? "here" : `after ${describeToken(failure.before)}`;
   return errors.missing(failure.gap, `\`${text}\``, where);
 }
 
@@ -91,34 +91,34 @@ const POSSIBLE_WORDS = [
 /** Reports what the language would allow at the failing token. This is the last resort. */
 export function reportExpected(failure: ParseFailure, draft: Draft): Diagnostic {
   const offset = failure.gap.end;
-  const allowed = (phrase: string): boolean => draft.reach([insert(offset, ` ${phrase} `)]) > offset;
-  const kind = SAMPLE_PHRASES.find(([phrase]) => allowed(phrase));
+  const isAllowed = (phrase: string): boolean => draft.reach([insert(offset, ` ${phrase} `)]) > offset;
+  const kind = SAMPLE_PHRASES.find(([phrase]) => isAllowed(phrase));
   const wanted =
     kind === undefined
-      ? firstTwo(POSSIBLE_WORDS, (word) => isExpected(word, failure) && allowed(word))
+      ? firstTwo(POSSIBLE_WORDS, (word) => isExpected(word, failure) && isAllowed(word))
       : [kindAfter(failure, kind[1])];
   if (failure.token.kind === "end") return errors.expected(failure.gap, wanted, undefined);
-  const amid = kind?.[1] === "a declaration" && !failure.beginsLine(0);
-  if ((wanted.length === 0 || amid) && allowed("=="))
-    return errors.missing(failure.gap, "an operator", `before ${named(failure.token)}`);
-  const below =
+  const isWithinLine = kind?.[1] === "a declaration" && !failure.isFirstOnLine(0);
+  if ((wanted.length === 0 || isWithinLine) && isAllowed("=="))
+    return errors.missing(failure.gap, "an operator", `before ${describeToken(failure.token)}`);
+  const isOnNextLine =
     failure.before.kind !== "end" && failure.text.slice(failure.gap.end, failure.token.span.start).includes("\n");
-  if (below && kind?.[1] !== "a statement" && kind?.[1] !== "a declaration" && wanted.length > 0)
-    return errors.missing(failure.gap, wanted.join(" or "), `after ${named(failure.before)}`);
-  return errors.expected(failure.token.span, wanted, named(failure.token));
+  if (isOnNextLine && kind?.[1] !== "a statement" && kind?.[1] !== "a declaration" && wanted.length > 0)
+    return errors.missing(failure.gap, wanted.join(" or "), `after ${describeToken(failure.before)}`);
+  return errors.expected(failure.token.span, wanted, describeToken(failure.token));
 }
 
 /** Returns the first two allowed words in backquotes, and tests no more than necessary. */
-function firstTwo(words: readonly string[], allowed: (word: string) => boolean): readonly string[] {
+function firstTwo(words: readonly string[], isAllowed: (word: string) => boolean): readonly string[] {
   const found: string[] = [];
   for (const word of words) {
-    if (allowed(word)) found.push(`\`${word}\``);
+    if (isAllowed(word)) found.push(`\`${word}\``);
     if (found.length === 2) break;
   }
   return found;
 }
 
-/** False for words that may follow any value, unless little else may stand there. */
+/** False for words that may follow any value, unless little else is allowed there. */
 function isExpected(word: string, failure: ParseFailure): boolean {
   if (word === "or") return failure.before.text === "}";
   if (word === "with") return failure.at(-2).text === "model" || failure.before.kind === "string";
@@ -129,7 +129,7 @@ function kindAfter(failure: ParseFailure, what: string): string {
   return ["goto", "at"].includes(failure.before.text) ? "a label" : what;
 }
 
-function named(token: Token): string {
+function describeToken(token: Token): string {
   if (token.kind === "string") return "a string";
   return `\`${token.text}\``;
 }

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../diagnostic.js";
 import { isReserved, leadingJunction, nestedJunction, statementJunction } from "../errors.js";
-import type { Token } from "../tokens.js";
+import { nestingOf, type Token } from "../tokens.js";
 import type { Edit } from "./repaired-text.js";
 
 /*
@@ -22,11 +22,14 @@ export function repairJunction(text: string, tokens: readonly Token[], index: nu
   if (token === undefined || before === undefined || !JUNCTIONS.has(token.text)) return undefined;
   const { span } = token;
   if (isStatement(text, tokens, index)) {
-    const assigns = assignsAfter(text, tokens, index);
-    const ours = token.text === "/\\" && !assigns ? "when" : "";
-    return { diagnostic: statementJunction(span, token.text, ours), edits: [{ ...span, text: ours.padEnd(2) }] };
+    const isAssignment = isBeforeAssignment(text, tokens, index);
+    const replacement = token.text === "/\\" && !isAssignment ? "when" : "";
+    return {
+      diagnostic: statementJunction(span, token.text, replacement),
+      edits: [{ ...span, text: replacement.padEnd(2) }],
+    };
   }
-  if (endsValue(before)) return undefined;
+  if (isEndOfValue(before)) return undefined;
   const diagnostic = JUNCTIONS.has(before.text)
     ? nestedJunction(span, token.text)
     : leadingJunction(span, token.text, token.text === "/\\" ? "and" : "or");
@@ -39,7 +42,7 @@ function isStatement(text: string, tokens: readonly Token[], index: number): boo
   const [sign, first] = [tokens[open], tokens[open + 1]];
   if (sign?.text !== "{" || first === undefined || !JUNCTIONS.has(first.text)) return false;
   const head = tokens[open - 1];
-  if (head === undefined || !(endsValue(head) || ["else", "either", "or", "init"].includes(head.text))) return false;
+  if (head === undefined || !(isEndOfValue(head) || ["else", "either", "or", "init"].includes(head.text))) return false;
   const column = (token: Token | undefined): number =>
     token === undefined ? -1 : token.span.start - text.lastIndexOf("\n", token.span.start);
   return first === tokens[index] || column(first) === column(tokens[index]);
@@ -47,22 +50,20 @@ function isStatement(text: string, tokens: readonly Token[], index: number): boo
 
 /** Returns the index of the bracket that encloses a token, or -1. */
 function openerOf(tokens: readonly Token[], index: number): number {
-  let closed = 0;
-  return tokens.findLastIndex(({ kind, text }, at) => {
-    if (at >= index || kind !== "symbol") return false;
-    if (")]}".includes(text)) closed += 1;
-    else if ("([{".includes(text)) closed -= 1;
-    return closed < 0;
+  let depth = 0;
+  return tokens.findLastIndex((token, at) => {
+    if (at < index) depth += nestingOf(token);
+    return depth > 0;
   });
 }
 
 /** True if `x' = e`, `x := e` or `UNCHANGED x` follows on the line. */
-function assignsAfter(text: string, tokens: readonly Token[], index: number): boolean {
+function isBeforeAssignment(text: string, tokens: readonly Token[], index: number): boolean {
   const start = tokens[index]?.span.end ?? 0;
   return /^[^\S\n]*(?:UNCHANGED\b|\w+(?:\[[^\]\n]*\])*\s*(?:'\s*(?:=(?!=)|\\in\b)|:=))/.test(text.slice(start));
 }
 
-function endsValue({ kind, text }: Token): boolean {
+function isEndOfValue({ kind, text }: Token): boolean {
   if (kind === "word") return !isReserved(text) || ["true", "false", "none", "done", "any"].includes(text);
   return kind === "int" || kind === "string" || [")", "]", "}", "'", ">>"].includes(text);
 }

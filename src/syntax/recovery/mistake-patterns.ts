@@ -1,7 +1,7 @@
 import { type Diagnostic, error } from "../../diagnostic.js";
 import type { Span } from "../../source.js";
 import { isReserved } from "../errors.js";
-import { scan } from "../tokens.js";
+import { nestingOf, scan } from "../tokens.js";
 import type { ParseFailure, Repair } from "./parse-failure.js";
 import type { Edit } from "./repaired-text.js";
 
@@ -17,7 +17,7 @@ import type { Edit } from "./repaired-text.js";
  *     …  ⋮              any tokens with balanced brackets: on one line, on several
  *     $x  $w=pick/for  $p…   a name, a token, tokens that the other fields may repeat; `$p|`: with bars for commas
  *     ^  ^^             zero tokens, at the start of a statement, of a declaration
- *     !                 zero tokens, where parsing fails; otherwise it fails in the phrase or directly behind it
+ *     !                 zero tokens, where parsing fails; otherwise it fails in the phrase or directly after it
  *     «…»               the message is about this part of the phrase
  *
  * After ` ‖ ` the replacement has other texts to try, which no message shows. In the message, `$0` is the part in
@@ -87,8 +87,8 @@ function parsePattern(pattern: string): TokenPattern {
 function partsOf(piece: string): readonly PatternPart[] {
   const { name, tie, rest = "" } = /^(?:\$(?<name>\w+)=?)?(?<tie>~?)(?<rest>.*)$/u.exec(piece)?.groups ?? {};
   const part = { texts: ["x"], name, isAttached: tie === "~" };
-  const zero = ANCHORS[piece];
-  if (zero !== undefined) return [{ ...part, kind: zero }];
+  const anchor = ANCHORS[piece];
+  if (anchor !== undefined) return [{ ...part, kind: anchor }];
   if (rest === "") return [{ ...part, kind: "token" }];
   if (rest === "…" || rest === "⋮") return [{ ...part, kind: rest === "…" ? "line" : "lines" }];
   const texts = rest.split("/");
@@ -103,8 +103,9 @@ function partsOf(piece: string): readonly PatternPart[] {
 export function repairsOf(failure: ParseFailure, mistake: CommonMistake): readonly Repair[] {
   const [first] = mistake.pattern.parts;
   for (let start = failure.index; start >= 0; start--) {
-    if (first?.kind === "token" && !first.texts.some((text) => fits(text, failure, start - failure.index))) continue;
-    const found = [...matches(failure, mistake.pattern.parts, 0, start)];
+    if (first?.kind === "token" && !first.texts.some((text) => isTokenMatch(text, failure, start - failure.index)))
+      continue;
+    const found = [...findMatches(failure, mistake.pattern.parts, 0, start)];
     if (found.length > 0) {
       return found.flatMap((starts) => {
         const phrase = new MatchedPhrase(failure, mistake.pattern, starts);
@@ -117,7 +118,7 @@ export function repairsOf(failure: ParseFailure, mistake: CommonMistake): readon
 }
 
 /** Yields the index of the first token of each part and the end, if the parts from `at` on match from a token on. */
-function* matches(
+function* findMatches(
   failure: ParseFailure,
   parts: readonly PatternPart[],
   at: number,
@@ -129,7 +130,7 @@ function* matches(
     return;
   }
   for (const end of endsOf(failure, part, index, at === parts.length - 1)) {
-    for (const rest of matches(failure, parts, at + 1, end)) yield [index, ...rest];
+    for (const rest of findMatches(failure, parts, at + 1, end)) yield [index, ...rest];
   }
 }
 
@@ -138,16 +139,16 @@ function endsOf(failure: ParseFailure, part: PatternPart, index: number, isLast:
   const distance = index - failure.index;
   switch (part.kind) {
     case "statement":
-      return failure.beginsLine(distance) || ["{", "}", ";", ":"].includes(failure.at(distance - 1).text)
+      return failure.isFirstOnLine(distance) || ["{", "}", ";", ":"].includes(failure.at(distance - 1).text)
         ? [index]
         : [];
     case "declaration":
-      return failure.beginsLine(distance) && failure.depthAt(distance) === 0 ? [index] : [];
+      return failure.isFirstOnLine(distance) && failure.depthAt(distance) === 0 ? [index] : [];
     case "failure":
       return distance === 0 ? [index] : [];
     case "token":
-      return part.texts.some((wanted) => fits(wanted, failure, distance)) &&
-        !(part.isAttached && !failure.touches(distance - 1))
+      return part.texts.some((wanted) => isTokenMatch(wanted, failure, distance)) &&
+        !(part.isAttached && !failure.isAttachedToNext(distance - 1))
         ? [index + 1]
         : [];
     default: {
@@ -158,7 +159,7 @@ function endsOf(failure: ParseFailure, part: PatternPart, index: number, isLast:
 }
 
 /** Words of other languages also match in capitals, but not where the author declares them. */
-function fits(wanted: string, failure: ParseFailure, distance: number): boolean {
+function isTokenMatch(wanted: string, failure: ParseFailure, distance: number): boolean {
   const { kind, text } = failure.at(distance);
   if (wanted === "x") return kind === "word" && !isReserved(text);
   if (wanted === "1") return kind === "int";
@@ -170,11 +171,11 @@ function fits(wanted: string, failure: ParseFailure, distance: number): boolean 
 function balancedRunEnds(failure: ParseFailure, start: number, isOverLines: boolean): readonly number[] {
   const ends = [start];
   for (let index = start; ; ) {
-    const { kind, text } = failure.at(index - failure.index);
-    if (kind === "end" || (!isOverLines && index > start && failure.beginsLine(index - failure.index))) return ends;
-    if (kind === "symbol" && ")]}".includes(text)) return ends;
-    const close =
-      kind === "symbol" && "([{".includes(text) ? failure.partner(index - failure.index) : index - failure.index;
+    const token = failure.at(index - failure.index);
+    if (token.kind === "end" || (!isOverLines && index > start && failure.isFirstOnLine(index - failure.index)))
+      return ends;
+    if (nestingOf(token) < 0) return ends;
+    const close = nestingOf(token) > 0 ? failure.partner(index - failure.index) : index - failure.index;
     if (close === undefined) return ends;
     index = failure.index + close + 1;
     ends.push(index);
@@ -197,7 +198,7 @@ class MatchedPhrase {
     const span = isBelow ? { start: next, end: next } : this.#span(from, to);
     const wanted = /«(.*)»/.exec(ours)?.[1] ?? ours;
     const fill = (text: string): string =>
-      this.#filled(text.replace("$ours", () => wanted)).replace("$0", () =>
+      this.#fill(text.replace("$ours", () => wanted)).replace("$0", () =>
         this.failure.slice(span).replace(/\s+/g, " "),
       );
     return error(code, span, fill(message), { hint: hint === undefined ? undefined : fill(hint) });
@@ -211,8 +212,8 @@ class MatchedPhrase {
     let text = "";
     let from = start;
     for (const piece of pieces) {
-      const span = piece.startsWith("$") ? this.#named(piece.slice(1)) : undefined;
-      if (span === undefined || span.start < from || this.failure.text[span.start] === '"') text += this.#filled(piece);
+      const span = piece.startsWith("$") ? this.#spanOfName(piece.slice(1)) : undefined;
+      if (span === undefined || span.start < from || this.failure.text[span.start] === '"') text += this.#fill(piece);
       else {
         edits.push({ start: from, end: span.start, text });
         from = span.end;
@@ -220,11 +221,11 @@ class MatchedPhrase {
       }
     }
     edits.push({ start: from, end, text });
-    return edits.flatMap((edit) => this.#shortened(edit));
+    return edits.flatMap((edit) => this.#shorten(edit));
   }
 
   /** Leaves out what the replacement has in common with the text, and adds blanks between words. */
-  #shortened({ start, end, text }: Edit): readonly Edit[] {
+  #shorten({ start, end, text }: Edit): readonly Edit[] {
     const old = this.failure.text.slice(start, end);
     if (old.trim() === text.trim()) return [];
     const isWord = (sign: string | undefined): boolean => sign !== undefined && /[\p{L}\p{N}_]/u.test(sign);
@@ -234,16 +235,16 @@ class MatchedPhrase {
   }
 
   /** Fills in what the pattern names: `$x|` with bars for commas, and a string without its quotes. */
-  #filled(template: string): string {
+  #fill(template: string): string {
     return template.replace(/\$(\w+)(\|?)/g, (whole, name: string, bar: string) => {
-      const span = this.#named(name);
+      const span = this.#spanOfName(name);
       if (span === undefined) return whole;
       const text = this.failure.slice(span).replace(/^"(.*)"$/, "$1");
       return bar === "" ? text : text.replace(/\s*,\s*/g, " | ");
     });
   }
 
-  #named(name: string): Span | undefined {
+  #spanOfName(name: string): Span | undefined {
     const at = this.pattern.parts.findIndex((part) => part.name === name);
     return at < 0 ? undefined : this.#span(at, at + 1);
   }

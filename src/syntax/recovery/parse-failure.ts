@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../diagnostic.js";
 import { cover, type Span } from "../../source.js";
-import type { Token } from "../tokens.js";
+import { lineEnd, nestingOf, type Token } from "../tokens.js";
 import type { Edit } from "./repaired-text.js";
 
 /** A guess at the cause of a failure: the diagnostic, and the edits with which parsing should continue. */
@@ -48,11 +48,11 @@ export class ParseFailure {
   }
 
   /** True if no blank separates the token at a distance from the next one. */
-  touches(distance: number): boolean {
+  isAttachedToNext(distance: number): boolean {
     return this.at(distance).span.end === this.at(distance + 1).span.start;
   }
 
-  beginsLine(distance: number): boolean {
+  isFirstOnLine(distance: number): boolean {
     const { start } = this.at(distance).span;
     return this.text.slice(this.text.lastIndexOf("\n", start - 1) + 1, start).trim() === "";
   }
@@ -65,7 +65,7 @@ export class ParseFailure {
     return this.text.slice(start, end);
   }
 
-  /** The empty span directly behind the token before the failing one. */
+  /** The empty span directly after the token before the failing one. */
   get gap(): Span {
     const { end } = this.before.span;
     return { start: end, end };
@@ -73,8 +73,7 @@ export class ParseFailure {
 
   /** Returns the end of the offset's line, without a comment. */
   lineEnd(offset: number): number {
-    const lineBreak = this.text.indexOf("\n", offset);
-    const limit = lineBreak < 0 ? this.text.length : lineBreak;
+    const limit = lineEnd(this.text, offset);
     return this.tokens.findLast(({ span }) => span.end <= limit && span.start >= offset)?.span.end ?? offset;
   }
 
@@ -83,12 +82,11 @@ export class ParseFailure {
     const limit = this.lineEnd(offset);
     let depth = 0;
     let end = offset;
-    for (const { kind, text, span } of this.tokens) {
-      if (span.start < offset || span.end > limit) continue;
-      if (kind === "symbol" && "([{".includes(text)) depth += 1;
-      else if (kind === "symbol" && ")]}".includes(text)) depth -= 1;
+    for (const token of this.tokens) {
+      if (token.span.start < offset || token.span.end > limit) continue;
+      depth += nestingOf(token);
       if (depth < 0) break;
-      end = span.end;
+      end = token.span.end;
     }
     return end;
   }
@@ -97,11 +95,11 @@ export class ParseFailure {
   get head(): Token | undefined {
     return this.tokens.findLast(
       ({ kind, text }, index) =>
-        index < this.index && kind === "word" && DECLARATION_WORDS.has(text) && this.#isFirst(index),
+        index < this.index && kind === "word" && DECLARATION_WORDS.has(text) && this.#isTopLevel(index),
     );
   }
 
-  #isFirst(index: number): boolean {
+  #isTopLevel(index: number): boolean {
     return depthOf(this.tokens.slice(0, index)) === 0;
   }
 
@@ -109,10 +107,7 @@ export class ParseFailure {
   partner(distance: number): number | undefined {
     let depth = 0;
     for (let index = this.index + distance; index < this.tokens.length; index++) {
-      const { text, kind } = this.tokens[index] ?? END;
-      if (kind !== "symbol") continue;
-      if ("([{".includes(text)) depth += 1;
-      else if (")]}".includes(text)) depth -= 1;
+      depth += nestingOf(this.tokens[index] ?? END);
       if (depth === 0) return index - this.index;
     }
     return undefined;
@@ -121,10 +116,9 @@ export class ParseFailure {
   /** Returns the distance of the bracket that closes the innermost one around the token at a distance. */
   closing(distance: number): number | undefined {
     for (let index = this.index + distance; index < this.tokens.length; index++) {
-      const { text, kind } = this.tokens[index] ?? END;
-      if (kind !== "symbol") continue;
-      if (")]}".includes(text)) return index - this.index;
-      if ("([{".includes(text)) index = this.index + (this.partner(index - this.index) ?? Number.POSITIVE_INFINITY);
+      const nesting = nestingOf(this.tokens[index] ?? END);
+      if (nesting < 0) return index - this.index;
+      if (nesting > 0) index = this.index + (this.partner(index - this.index) ?? Number.POSITIVE_INFINITY);
     }
     return undefined;
   }
@@ -145,13 +139,7 @@ export class ParseFailure {
 }
 
 function depthOf(tokens: readonly Token[]): number {
-  let depth = 0;
-  for (const { kind, text } of tokens) {
-    if (kind !== "symbol") continue;
-    if ("([{".includes(text)) depth += 1;
-    else if (")]}".includes(text)) depth -= 1;
-  }
-  return depth;
+  return tokens.reduce((depth, token) => depth + nestingOf(token), 0);
 }
 
 export function replace(span: Span, text: string): Edit {

@@ -11,7 +11,7 @@ import {
   secondSpecLine,
 } from "../errors.js";
 import { TooDeep } from "../grammar.js";
-import { scan, type Token } from "../tokens.js";
+import { nestingOf, scan, type Token } from "../tokens.js";
 import { repairDraft } from "./choose-repairs.js";
 import { blankEdit, refusedCharacter, repairCharacters } from "./repair-characters.js";
 import {
@@ -50,18 +50,18 @@ export function recover(source: Source, rule: "Spec" | "Expr", declared?: Readon
   const { text, diagnostics, doubts } = repairCharacters(source.text, rule === "Spec");
   const doubtful = new Set(doubts.map((offset) => source.position(offset).line));
   const tokens = scan(text.text).tokens;
-  const deepest = tooManyOpen(tokens);
+  const deepest = findTooDeepBracket(tokens);
   if (deepest !== undefined)
     return { diagnostics: [nestedTooDeeply(originalSpan(text, deepest.span))], repaired: undefined };
   if (tokens.length === 1) {
     const nothing = rule === "Spec" ? emptyFile() : expected({ start: 0, end: 0 }, ["a value"], undefined);
     return { diagnostics: diagnostics.length > 0 ? diagnostics : [nothing], repaired: undefined };
   }
-  const own = declared ?? declaredNames(tokens);
-  const apart = rule === "Expr" ? [] : repairSpec(text, tokens, own);
+  const names = declared ?? declaredNames(tokens);
+  const apart = rule === "Expr" ? [] : repairSpec(text, tokens, names);
   // If each piece parses on its own but the whole text does not, the whole text is repaired at once.
-  const together = diagnostics.length === 0 && apart.every((piece) => piece.diagnostics.length === 0);
-  const pieces = together ? [repairPiece(text, rule, own)] : apart;
+  const isEachPieceValid = diagnostics.length === 0 && apart.every((piece) => piece.diagnostics.length === 0);
+  const pieces = isEachPieceValid ? [repairPiece(text, rule, names)] : apart;
   const certain = pieces
     .flatMap((piece) => piece.diagnostics)
     .filter(({ span }) => span === undefined || !doubtful.has(source.position(span.start).line));
@@ -74,12 +74,10 @@ export function recover(source: Source, rule: "Spec" | "Expr", declared?: Readon
  * Returns the bracket at which more than twice the allowed number are open. To repair such a text bracket by bracket
  * would take minutes.
  */
-function tooManyOpen(tokens: readonly Token[]): Token | undefined {
+function findTooDeepBracket(tokens: readonly Token[]): Token | undefined {
   let open = 0;
-  return tokens.find(({ kind, text }) => {
-    if (kind !== "symbol") return false;
-    if ("([{".includes(text)) open += 1;
-    else if (")]}".includes(text)) open = Math.max(0, open - 1);
+  return tokens.find((token) => {
+    open = Math.max(0, open + nestingOf(token));
     return open > 2 * limits.nesting.value;
   });
 }
@@ -120,10 +118,10 @@ function joinPieces(pieces: readonly Piece[], characters: readonly Diagnostic[])
   for (const { text, diagnostics } of pieces) {
     const span = { start, end: start + text.text.length };
     const inOriginal = originalSpan(text, { start: 0, end: text.text.length });
-    const hit = characters.some(
+    const hasWrongCharacter = characters.some(
       ({ span: at }) => at !== undefined && at.start >= inOriginal.start && at.start < inOriginal.end,
     );
-    if (diagnostics.length > 0 || hit) broken.push(span);
+    if (diagnostics.length > 0 || hasWrongCharacter) broken.push(span);
     start = span.end;
   }
   return { ...joinTexts(pieces.map(({ text }) => text)), broken };
@@ -131,16 +129,16 @@ function joinPieces(pieces: readonly Piece[], characters: readonly Diagnostic[])
 
 type Names = ReadonlySet<string>;
 
-function repairSpec(text: TracedText, tokens: readonly Token[], own: Names): readonly Piece[] {
+function repairSpec(text: TracedText, tokens: readonly Token[], names: Names): readonly Piece[] {
   const [first, ...rest] = splitDeclarations(text.text, tokens);
   if (first === undefined) return [];
   const [one, two, three] = tokens;
   if (one?.text === "spec" && two?.kind === "word" && three?.text === "{")
-    return repairWithoutBraces(text, tokens, three, own);
+    return repairWithoutBraces(text, tokens, three, names);
   if (one?.text === "spec") {
     return [
-      repairPiece(sliceText(text, first), "Spec", own),
-      ...rest.map((piece) => repairDeclarations(sliceText(text, piece), own)),
+      repairPiece(sliceText(text, first), "Spec", names),
+      ...rest.map((piece) => repairDeclarations(sliceText(text, piece), names)),
     ];
   }
   const heading = headingOf(text.text, tokens);
@@ -151,23 +149,25 @@ function repairSpec(text: TracedText, tokens: readonly Token[], own: Names): rea
       ? repairPiece(
           sliceText(heading === undefined ? text : applyEdits(text, [blankEdit(text.text, heading)]), first),
           "Declarations",
-          own,
+          names,
         )
       : { diagnostics: [], text: sliceText(text, first) };
   const others = rest.map((piece) =>
-    piece === late ? repairPiece(sliceText(text, piece), "Spec", own) : repairDeclarations(sliceText(text, piece), own),
+    piece === late
+      ? repairPiece(sliceText(text, piece), "Spec", names)
+      : repairDeclarations(sliceText(text, piece), names),
   );
   return [{ ...opening, diagnostics: [missing, ...opening.diagnostics], isComplete: false }, ...others];
 }
 
 /** `spec X { … }` */
-function repairWithoutBraces(text: TracedText, tokens: readonly Token[], open: Token, own: Names): readonly Piece[] {
+function repairWithoutBraces(text: TracedText, tokens: readonly Token[], open: Token, names: Names): readonly Piece[] {
   const close = tokens.findLast((token) => token.text === "}");
   const edits = [blankEdit(text.text, open.span), ...(close === undefined ? [] : [blankEdit(text.text, close.span)])];
   const [first, ...rest] = repairSpec(
     applyEdits(text, edits),
     tokens.filter((token) => token !== open && token !== close),
-    own,
+    names,
   );
   if (first === undefined) return rest;
   return [{ ...first, diagnostics: [bracesAroundSpec(originalSpan(text, open.span)), ...first.diagnostics] }, ...rest];
@@ -176,16 +176,16 @@ function repairWithoutBraces(text: TracedText, tokens: readonly Token[], open: T
 /** Finds a first line such as `module M`, which replaces `spec M`. */
 function headingOf(text: string, [one, two, three]: readonly Token[]): Span | undefined {
   if (one?.kind !== "word" || two?.kind !== "word" || beginsDeclaration(one, two)) return undefined;
-  const alone =
+  const isAlone =
     three === undefined || text.slice(two.span.end, three.span.start).includes("\n") || three.kind === "end";
-  return alone ? { start: one.span.start, end: two.span.end } : undefined;
+  return isAlone ? { start: one.span.start, end: two.span.end } : undefined;
 }
 
-function repairDeclarations(part: TracedText, own: Names): Piece {
+function repairDeclarations(part: TracedText, names: Names): Piece {
   const head = specLine(part.text);
-  if (head === null) return repairPiece(part, "Declarations", own);
+  if (head === null) return repairPiece(part, "Declarations", names);
   const span = { start: 0, end: head[0].length };
-  const rest = repairPiece(applyEdits(part, [blankEdit(part.text, span)]), "Declarations", own);
+  const rest = repairPiece(applyEdits(part, [blankEdit(part.text, span)]), "Declarations", names);
   return { ...rest, diagnostics: [secondSpecLine(originalSpan(part, span)), ...rest.diagnostics], isComplete: false };
 }
 
@@ -194,8 +194,8 @@ function specLine(text: string): RegExpExecArray | null {
 }
 
 /** Repairs one piece; it has no errors if it matches. */
-function repairPiece(text: TracedText, rule: StartRule, own: Names): Piece {
-  const draft = new Draft(text, rule, own);
+function repairPiece(text: TracedText, rule: StartRule, names: Names): Piece {
+  const draft = new Draft(text, rule, names);
   try {
     const diagnostics = repairDraft(draft);
     return { diagnostics, text: draft.traced, isComplete: draft.failureOffset() === undefined && !draft.isIncomplete };

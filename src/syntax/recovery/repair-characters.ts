@@ -23,7 +23,7 @@ import {
   unterminatedString,
 } from "../errors.js";
 import grammar from "../generated/everystep.ohm-bundle.js";
-import { scan, type Token } from "../tokens.js";
+import { lineEnd, scan, type Token } from "../tokens.js";
 import { nativeSign } from "./foreign-signs.js";
 import { repairJunction } from "./junction-lists.js";
 import { applyEdits, type Edit, type TracedText, tracedText } from "./repaired-text.js";
@@ -54,12 +54,12 @@ export function refusedCharacter(text: string): Diagnostic | undefined {
 }
 
 /** Reports and replaces the characters that are wrong in any context. */
-export function repairCharacters(text: string, inFile: boolean): RepairedCharacters {
+export function repairCharacters(text: string, isFile: boolean): RepairedCharacters {
   const tokens = repairTokens(text);
   const fence = tokens.find(({ diagnostic }) => isCodeBlock(diagnostic));
   const reported = tokens.filter((token) => token === fence || !isCodeBlock(token.diagnostic));
   const first = reported.find(
-    ({ diagnostic, isTypographic }) => inFile && isTypographic === true && diagnostic.hint === undefined,
+    ({ diagnostic, isTypographic }) => isFile && isTypographic === true && diagnostic.hint === undefined,
   );
   return {
     text: applyEdits(
@@ -126,12 +126,12 @@ function repairToken(text: string, token: Token): RepairedToken | undefined {
   const { start, end } = token.span;
   if (token.kind === "open string") {
     return {
-      diagnostic: unterminatedString(trimmed(text, token)),
-      edits: [closedString(text, token)],
+      diagnostic: unterminatedString(trimmedSpan(text, token)),
+      edits: [closeString(text, token)],
       isDoubtful: true,
     };
   }
-  if (startsComment(text, token)) {
+  if (isCommentStart(text, token)) {
     const sign = text.startsWith("--", start) ? "--" : token.text;
     const define = /^#define\b/.exec(text.slice(start, lineEnd(text, start)))?.[0];
     const diagnostic = define
@@ -146,7 +146,11 @@ function repairToken(text: string, token: Token): RepairedToken | undefined {
   }
   if (token.kind !== "unknown") return undefined;
   if (/^(?:```|~~~)/.test(token.text)) {
-    return { diagnostic: codeBlock(trimmed(text, token)), edits: [blankEdit(text, token.span)], isTypographic: true };
+    return {
+      diagnostic: codeBlock(trimmedSpan(text, token)),
+      edits: [blankEdit(text, token.span)],
+      isTypographic: true,
+    };
   }
   if (QUOTE.test(token.text)) return repairQuotes(text, start);
   if (/^\p{Cf}/u.test(token.text)) {
@@ -174,30 +178,30 @@ function repairToken(text: string, token: Token): RepairedToken | undefined {
   if (token.text === "||" && ASSIGNS.test(text.slice(end, lineEnd(text, end)))) {
     return { diagnostic: joinedAssignments(token.span), edits: [{ start, end, text: "; " }] };
   }
-  const variants = token.text === "||" && /^\s*type\s/.test(lineBefore(text, start));
-  const ours = variants ? { text: "|", isTypographic: false } : nativeSign(token.text);
-  if (ours === undefined) {
+  const isInType = token.text === "||" && /^\s*type\s/.test(lineBefore(text, start));
+  const replacement = isInType ? { text: "|", isTypographic: false } : nativeSign(token.text);
+  if (replacement === undefined) {
     const diagnostic = unknownCharacter(token.span, token.text);
     return { diagnostic, edits: [{ start, end, text: " " }], isDoubtful: true };
   }
-  const diagnostic = foreignSymbol(token.span, token.text, ours.text);
+  const diagnostic = foreignSymbol(token.span, token.text, replacement.text);
   return {
     diagnostic,
-    edits: [{ start, end, text: spaced(text, token.span, ours.text) }],
-    isTypographic: ours.isTypographic,
+    edits: [{ start, end, text: withBlanks(text, token.span, replacement.text) }],
+    isTypographic: replacement.isTypographic,
   };
 }
 
 /** Adds blanks around a word where it would touch its neighbours. Signs get none, because two may belong together. */
-function spaced(text: string, { start, end }: Span, ours: string): string {
-  if (!/^[a-z]/.test(ours)) return ours;
+function withBlanks(text: string, { start, end }: Span, replacement: string): string {
+  if (!/^[a-z]/.test(replacement)) return replacement;
   const before = /[\p{L}\p{M}\p{N}_'")\]}]$/u.test(text.slice(Math.max(0, start - 1), start)) ? " " : "";
   const after = /^[\s)\]},;:]/.test(text.slice(end, end + 1)) ? "" : " ";
-  return `${before}${ours}${after}`;
+  return `${before}${replacement}${after}`;
 }
 
 /** True for `#`, `%` or `--` at the start of a line, and for `--` before words that are no value. */
-function startsComment(text: string, { text: sign, span: { start } }: Token): boolean {
+function isCommentStart(text: string, { text: sign, span: { start } }: Token): boolean {
   const before = lineBefore(text, start);
   if (sign === "#" || sign === "%") return before.trim() === "";
   if (sign !== "-" || text[start + 1] !== "-") return false;
@@ -205,7 +209,7 @@ function startsComment(text: string, { text: sign, span: { start } }: Token): bo
   if (before.trim() === "") return !/^--[\d(]/.test(rest);
   if (!/\s$/.test(before) || !/^--+\s/.test(rest)) return false;
   const match = grammar.match(rest, "Expr");
-  // Behind a value, another statement may begin or a bracket may close.
+  // After a value, another statement may begin or a bracket may close.
   return (
     match.failed() &&
     /^(?:$|\p{L}[\p{L}\d_]*(?!\s*[:[.]|[\p{L}\d_]))/u.test(rest.slice(match.getRightmostFailurePosition()))
@@ -251,12 +255,12 @@ function operandsEnd(text: string, offset: number): number {
 }
 
 /** Empties an unterminated string. A `{` at the end of its line begins a block and is not part of it. */
-function closedString(text: string, { span: { start, end } }: Token): Edit {
+function closeString(text: string, { span: { start, end } }: Token): Edit {
   const block = /\s*\{\s*$/.exec(text.slice(start, end));
   return { start, end: block === null ? end : start + block.index, text: '""' };
 }
 
-function trimmed(text: string, { span }: Token) {
+function trimmedSpan(text: string, { span }: Token) {
   return { start: span.start, end: span.start + text.slice(span.start, span.end).trimEnd().length };
 }
 
@@ -265,14 +269,14 @@ const QUOTE = /^[“”„‟«»＂]$/;
 function repairQuotes(text: string, start: number): RepairedToken {
   const inside = /^[^“”„‟«»＂"\n]*/.exec(text.slice(start + 1, lineEnd(text, start)))?.[0] ?? "";
   const close = start + 1 + inside.length;
-  const closed = /^[“”„‟«»＂"]/.test(text.slice(close, close + 1));
-  const end = closed ? close + 1 : close;
+  const isClosed = /^[“”„‟«»＂"]/.test(text.slice(close, close + 1));
+  const end = isClosed ? close + 1 : close;
   const edits = [
     { start, end: start + 1, text: '"' },
     ...repairTemplate(inside, start + 1).flatMap((hole) => (hole.isTypographic === true ? hole.edits : [])),
     { start: close, end, text: '"' },
   ];
-  return { diagnostic: curlyQuotes({ start, end }), edits, isTypographic: closed, isDoubtful: !closed };
+  return { diagnostic: curlyQuotes({ start, end }), edits, isTypographic: isClosed, isDoubtful: !isClosed };
 }
 
 function repairBlockComment(text: string, token: Token): RepairedToken {
@@ -287,11 +291,6 @@ function repairBlockComment(text: string, token: Token): RepairedToken {
 
 function lineBefore(text: string, offset: number): string {
   return text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset);
-}
-
-export function lineEnd(text: string, offset: number): number {
-  const end = text.indexOf("\n", offset);
-  return end < 0 ? text.length : end;
 }
 
 /** Replaces a piece by blanks and keeps its line breaks. */

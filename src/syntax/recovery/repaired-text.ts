@@ -93,7 +93,7 @@ export class Draft {
   #traced: TracedText;
   #scan: Scan;
   #isIncomplete = false;
-  /** Cached results of `failure` and `reach` for the present text. */
+  /** Cached results of `failureOffset` and `reach` for the present text. */
   #failure: { readonly offset: number | undefined } | undefined;
   readonly #reached = new Map<string, number>();
 
@@ -158,15 +158,15 @@ export class Draft {
   apply(edits: readonly Edit[]): void {
     // After inserting a made-up name or removing two words, the rest of the spec may refer to something that is
     // missing.
-    const guesses = edits.some(
+    const isGuess = edits.some(
       ({ start, end, text }) =>
         /^\s*[xX]:?\s*$/.test(text) || (text.trim() === "" && /\S\s+\S/.test(this.text.slice(start, end))),
     );
-    this.#forget();
+    this.#clearCaches();
     this.#traced = applyEdits(this.#traced, edits);
     this.#scan = scan(this.#traced.text);
     for (const { start, end, text } of backToFront(edits)) this.#matcher.replaceInputRange(start, end, text);
-    if (guesses) this.#isIncomplete = true;
+    if (isGuess) this.#isIncomplete = true;
   }
 
   /** Continues with another text, from which something was left out. */
@@ -174,7 +174,7 @@ export class Draft {
     this.#matcher.replaceInputRange(0, this.text.length, text.text);
     this.#traced = text;
     this.#scan = scan(text.text);
-    this.#forget();
+    this.#clearCaches();
     this.#isIncomplete = true;
   }
 
@@ -183,7 +183,7 @@ export class Draft {
     return this.#isIncomplete;
   }
 
-  #forget(): void {
+  #clearCaches(): void {
     this.#reached.clear();
     this.#failure = undefined;
   }

@@ -1,6 +1,6 @@
 import type { Span } from "../../source.js";
 import { isReserved } from "../errors.js";
-import type { Token } from "../tokens.js";
+import { nestingOf, type Token } from "../tokens.js";
 
 /*
  * Splits a text that does not match into declarations, so that an error in one, such as an unclosed brace, does not
@@ -54,29 +54,27 @@ export function splitDeclarations(text: string, tokens: readonly Token[]): reado
   let depth = 0;
   let lineEnd = -1;
   /** True after a `}` in the first column, which closes any declaration. */
-  let closed = false;
+  let isClosed = false;
   /** True between the head of a process and its `{`. The `var`s there are its locals, even if the `{` never follows. */
-  let local = false;
+  let isInProcess = false;
   tokens.forEach((token, index) => {
-    const firstOnLine = token.span.start > lineEnd;
-    if (firstOnLine) {
+    const isFirstOnLine = token.span.start > lineEnd;
+    if (isFirstOnLine) {
       const lineStart = text.lastIndexOf("\n", token.span.start - 1) + 1;
       const lineBreak = text.indexOf("\n", token.span.start);
       lineEnd = lineBreak < 0 ? text.length : lineBreak;
-      const inFirstColumn = lineStart === token.span.start;
-      const free = token.text !== "var" || !local || inFirstColumn;
-      const outside = (depth === 0 && free) || (inFirstColumn && (token.text !== "var" || closed));
-      if (index > 0 && outside && beginsDeclaration(token, tokens[index + 1])) {
+      const isInFirstColumn = lineStart === token.span.start;
+      const mayBeGlobal = token.text !== "var" || !isInProcess || isInFirstColumn;
+      const isTopLevel = (depth === 0 && mayBeGlobal) || (isInFirstColumn && (token.text !== "var" || isClosed));
+      if (index > 0 && isTopLevel && beginsDeclaration(token, tokens[index + 1])) {
         starts.push(token.span.start);
         depth = 0;
       }
     }
-    if (token.text === "process") local = true;
-    else if (token.text === "}") local = false;
-    closed = token.text === "}" && text[token.span.start - 1] === "\n";
-    if (token.kind !== "symbol") return;
-    if ("([{".includes(token.text)) depth += 1;
-    else if (")]}".includes(token.text)) depth = Math.max(0, depth - 1);
+    if (token.text === "process") isInProcess = true;
+    else if (token.text === "}") isInProcess = false;
+    isClosed = token.text === "}" && text[token.span.start - 1] === "\n";
+    depth = Math.max(0, depth + nestingOf(token));
   });
   return starts.map((start, index) => ({ start, end: starts[index + 1] ?? text.length }));
 }

@@ -1,7 +1,7 @@
 import type { Diagnostic } from "../../diagnostic.js";
 import type { Span } from "../../source.js";
 import { closerOf, strayBracket, unclosedBracket } from "../errors.js";
-import type { Token } from "../tokens.js";
+import { lineEnd, nestingOf, type Token } from "../tokens.js";
 import type { Edit } from "./repaired-text.js";
 
 export interface UnmatchedBracket {
@@ -33,19 +33,19 @@ export function findUnmatchedBracket(text: string, tokens: readonly Token[]): Un
   let column = 0;
   let margin = 0;
   for (const [index, token] of tokens.entries()) {
-    const first = previous === undefined || text.slice(previous.span.end, token.span.start).includes("\n");
-    if (first) {
+    const isFirstOnLine = previous === undefined || text.slice(previous.span.end, token.span.start).includes("\n");
+    if (isFirstOnLine) {
       column = statementColumn(text, tokens, index);
       margin = columnOf(text, token);
       const top = open.at(-1);
-      const closes = token.kind === "symbol" && ")]}".includes(token.text);
-      const outdented = top !== undefined && (closes ? margin < top.margin : column <= top.column);
-      if (suspect === undefined && top?.token.text === "{" && outdented && token.kind !== "end") {
+      const isClosing = nestingOf(token) < 0;
+      const isOutdented = top !== undefined && (isClosing ? margin < top.margin : column <= top.column);
+      if (suspect === undefined && top?.token.text === "{" && isOutdented && token.kind !== "end") {
         suspect = { open: top, before: previous?.span.end ?? 0 };
       }
     }
-    if (token.kind === "symbol" && "([{".includes(token.text)) open.push({ token, column, margin });
-    else if (token.kind === "symbol" && ")]}".includes(token.text)) {
+    if (nestingOf(token) > 0) open.push({ token, column, margin });
+    else if (nestingOf(token) < 0) {
       const top = open.at(-1);
       if (top !== undefined && closerOf(top.token.text) === token.text) open.pop();
       else if (!open.some(({ token: { text: opener } }) => closerOf(opener) === token.text)) return stray(token);
@@ -55,16 +55,14 @@ export function findUnmatchedBracket(text: string, tokens: readonly Token[]): Un
   }
   const last = open.at(-1);
   if (last === undefined) return undefined;
-  const inner = last.token.text !== "{";
-  if (inner) return neverClosed(last.token, lineOf(text, last.token.span.end));
+  if (last.token.text !== "{") return neverClosed(last.token, endOfCode(text, last.token.span.end));
   return suspect === undefined
     ? neverClosed(last.token, previous?.span.end ?? text.length)
     : neverClosed(suspect.open.token, suspect.before);
 }
 
-function lineOf(text: string, offset: number): number {
-  const end = text.indexOf("\n", offset);
-  const line = text.slice(offset, end < 0 ? text.length : end).replace(/\/\/.*$/, "");
+function endOfCode(text: string, offset: number): number {
+  const line = text.slice(offset, lineEnd(text, offset)).replace(/\/\/.*$/, "");
   return offset + line.trimEnd().length;
 }
 
@@ -88,7 +86,7 @@ function stray(token: Token): UnmatchedBracket {
   };
 }
 
-/** Makes the fault of a bracket that is never closed and is best closed at `offset`. */
+/** Describes a bracket that is never closed and is best closed at `offset`. */
 export function neverClosed(opener: Token, offset: number): UnmatchedBracket {
   const span: Span = { start: offset, end: offset };
   return {

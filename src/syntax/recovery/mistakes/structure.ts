@@ -1,7 +1,7 @@
 import { error } from "../../../diagnostic.js";
 import type { Span } from "../../../source.js";
 import * as errors from "../../errors.js";
-import type { Token } from "../../tokens.js";
+import { lineEnd, nestingOf, type Token } from "../../tokens.js";
 import { insert, type ParseFailure, type Repair, remove, replace } from "../parse-failure.js";
 import { DECLARATION_WORDS } from "./words.js";
 
@@ -31,20 +31,21 @@ export function headWithoutBrace(failure: ParseFailure): Repair | undefined {
 export function misplacedWords(failure: ParseFailure): readonly Repair[] {
   const repairs: Repair[] = [];
   const { before } = failure;
-  const inside = failure.depth > 0;
-  if (inside && DECLARATION_WORDS.includes(before.text)) {
+  const isInside = failure.depth > 0;
+  if (isInside && DECLARATION_WORDS.includes(before.text)) {
     const span = { start: before.span.start, end: failure.phraseEnd(before.span.start) };
     repairs.push({ diagnostic: errors.declarationInside(before.span, before.text), edits: [remove(span)] });
   }
-  if (inside) return repairs;
+  if (isInside) return repairs;
   for (const distance of [0, -1]) {
     const { text, kind, span } = failure.at(distance);
-    const named = kind === "word" && !DECLARATION_WORDS.includes(text);
-    const assigns = named && [":=", "[", ":"].includes(failure.at(distance + 1).text);
-    const declares =
+    const isName = kind === "word" && !DECLARATION_WORDS.includes(text);
+    const isAssignment = isName && [":=", "[", ":"].includes(failure.at(distance + 1).text);
+    const isDeclaration =
       failure.at(distance + 1).text === ":" &&
       failure.tokens.some((other) => other.text === "=" && isOnLine(failure, other, span));
-    if (declares || !failure.beginsLine(distance) || !(assigns || STATEMENT_WORDS.includes(text))) continue;
+    if (isDeclaration || !failure.isFirstOnLine(distance) || !(isAssignment || STATEMENT_WORDS.includes(text)))
+      continue;
     const edits = [remove({ start: span.start, end: failure.lineEnd(span.start) })];
     repairs.push({ diagnostic: errors.statementOutside(span), edits });
   }
@@ -68,8 +69,9 @@ export function missingBody(failure: ParseFailure): Repair | undefined {
   if (failure.tokens.slice(head, failure.index).some(({ text }) => text === "{")) return undefined;
   const line = failure.slice({ start: failure.token.span.start, end: failure.lineEnd(failure.token.span.start) });
   if (failure.token.text === "when" && line.includes("{") && failure.balance === 0) return undefined;
-  const begins = STATEMENT_WORDS.includes(failure.token.text) || [":=", "[", ":"].includes(failure.after.text);
-  if (!begins) return undefined;
+  const isStatementStart =
+    STATEMENT_WORDS.includes(failure.token.text) || [":=", "[", ":"].includes(failure.after.text);
+  if (!isStatementStart) return undefined;
   const owner = word.text === "init" ? "init" : `${word.text} ${name.text}`;
   const end = failure.text.trimEnd().length;
   const closed = failure.balance < 0 ? [] : [insert(Math.max(end, failure.gap.end), " }")];
@@ -115,8 +117,8 @@ export function calledSteps(failure: ParseFailure): readonly Repair[] {
   const isStep = ({ kind, text }: Token) => kind === "word" && /^\p{Lu}/u.test(text) && failure.declaredNames.has(text);
   return [0, -1].flatMap((distance) => {
     const { text, span } = failure.at(distance);
-    const begins = failure.beginsLine(distance) || ["{", ";", ":"].includes(failure.at(distance - 1).text);
-    if (!isStep(failure.at(distance)) || !begins || failure.depthAt(distance) === 0) return [];
+    const isStatementStart = failure.isFirstOnLine(distance) || ["{", ";", ":"].includes(failure.at(distance - 1).text);
+    if (!isStep(failure.at(distance)) || !isStatementStart || failure.depthAt(distance) === 0) return [];
     let end = failure.at(distance + 1).text === "(" ? (failure.partner(distance + 1) ?? distance) : distance;
     while (isStep(failure.at(end + 1))) end += 1;
     return [{ diagnostic: errors.stepAsStatement(span, text), edits: [replace(failure.span(distance, end), "skip")] }];
@@ -138,7 +140,7 @@ export function incompleteMessages(failure: ParseFailure): readonly Repair[] {
 /** `}` in the position of a value, in a draft that closes more braces than it opens. */
 export function strayBrackets(failure: ParseFailure): readonly Repair[] {
   const { token } = failure;
-  if (failure.balance >= 0 || !")]}".includes(token.text) || token.kind !== "symbol") return [];
+  if (failure.balance >= 0 || nestingOf(token) >= 0) return [];
   const opener = { ")": "(1", "]": "[", "}": "{" }[token.text] ?? "";
   return [{ diagnostic: errors.strayBracket(token.span, token.text), edits: [insert(token.span.start, opener)] }];
 }
@@ -148,8 +150,7 @@ export function foreignComments(failure: ParseFailure): readonly Repair[] {
   return [-1, 0].flatMap((first) => {
     const span = failure.span(first, first + 1);
     const sign = failure.slice(span);
-    const lineBreak = failure.text.indexOf("\n", span.start);
-    const line = { start: span.start, end: lineBreak < 0 ? failure.text.length : lineBreak };
+    const line = { start: span.start, end: lineEnd(failure.text, span.start) };
     if (sign === "\\*" || sign === "--") {
       return [{ diagnostic: errors.foreignComment(span, sign), edits: [remove(line)] }];
     }

@@ -42,10 +42,10 @@ export function misspeltKeywords(failure: ParseFailure): readonly Repair[] {
     if (kind !== "word" || isAuthorDefined(failure, distance)) return [];
     const lower = text.toLowerCase();
     const isNew = !errors.isReserved(text);
-    const atTop = failure.depth === 0;
+    const isTopLevel = failure.depth === 0;
     const statement = text.length >= 3 && isNew ? suggest(text, INNER_WORDS) : undefined;
-    const isFormula = ["always", "eventually"].includes(text) && atTop && failure.beginsLine(distance);
-    const declaration = isFormula ? "property" : atTop && isNew ? suggest(text, DECLARATION_WORDS) : undefined;
+    const isFormula = ["always", "eventually"].includes(text) && isTopLevel && failure.isFirstOnLine(distance);
+    const declaration = isFormula ? "property" : isTopLevel && isNew ? suggest(text, DECLARATION_WORDS) : undefined;
     const repairs: (readonly [string | undefined, (word: string) => Repair["diagnostic"]])[] = [
       [isNew && errors.isReserved(lower) ? lower : undefined, (word) => errors.foreignSymbol(span, text, word)],
       [statement, (word) => errors.misspeltWord(span, text, word)],
@@ -57,11 +57,11 @@ export function misspeltKeywords(failure: ParseFailure): readonly Repair[] {
   });
 }
 
-/** True if the author declares this word, or if only a name or a label may stand here. */
+/** True if the author declares this word, or if only a name or a label is allowed here. */
 function isAuthorDefined(failure: ParseFailure, distance: number): boolean {
   const { text } = failure.at(distance);
-  const label = failure.at(distance + 1).text === ":" && failure.beginsLine(distance);
-  return failure.declaredNames.has(text) || label || [".", "goto", "at"].includes(failure.at(distance - 1).text);
+  const isLabel = failure.at(distance + 1).text === ":" && failure.isFirstOnLine(distance);
+  return failure.declaredNames.has(text) || isLabel || [".", "goto", "at"].includes(failure.at(distance - 1).text);
 }
 
 /** Keywords that may be missing before the first name of a line, outside all braces. */
@@ -71,7 +71,12 @@ const OFTEN_MISSING = "const type var def action process model channel invariant
 export function missingKeywords(failure: ParseFailure): readonly Repair[] {
   return [0, -1, -2].flatMap((distance) => {
     const { kind, text, span } = failure.at(distance);
-    if (kind !== "word" || !failure.beginsLine(distance) || errors.isReserved(text) || DECLARATION_WORDS.includes(text))
+    if (
+      kind !== "word" ||
+      !failure.isFirstOnLine(distance) ||
+      errors.isReserved(text) ||
+      DECLARATION_WORDS.includes(text)
+    )
       return [];
     const isTyped = failure.at(distance + 1).text === ":";
     const words = failure.depth > 0 ? ["var"] : isTyped ? ["var", ...OFTEN_MISSING] : OFTEN_MISSING;
@@ -108,8 +113,8 @@ export function unknownOptions(failure: ParseFailure): readonly Repair[] {
 /** A reserved word in the position of a name. */
 export function reservedWordsAsNames(failure: ParseFailure): readonly Repair[] {
   const { token, before } = failure;
-  const endsLabel = token.text === ":" || (token.text === "says" && errors.isReserved(before.text));
-  const word = endsLabel && before.text !== "done" ? before : token;
+  const isLabelEnd = token.text === ":" || (token.text === "says" && errors.isReserved(before.text));
+  const word = isLabelEnd && before.text !== "done" ? before : token;
   if (!errors.isReserved(word.text)) return [];
   const diagnostic = errors.reservedWord(word.span, word.text);
   const close = word === token && ["(", ","].includes(before.text) ? failure.closing(0) : undefined;
@@ -156,7 +161,7 @@ export function reservedWordsDeclared(failure: ParseFailure): readonly Repair[] 
  * to in S}`.
  */
 function bindingOf(failure: ParseFailure, distance: number): Token | undefined {
-  if (binds(failure, distance)) return failure.at(distance);
+  if (isBinding(failure, distance)) return failure.at(distance);
   const { text, span } = failure.at(distance);
   const end = failure.lineEnd(span.start);
   return failure.tokens.find(
@@ -164,11 +169,11 @@ function bindingOf(failure: ParseFailure, distance: number): Token | undefined {
       token.text === text &&
       token.span.start > span.start &&
       token.span.end <= end &&
-      binds(failure, index - failure.index),
+      isBinding(failure, index - failure.index),
   );
 }
 
-function binds(failure: ParseFailure, distance: number): boolean {
+function isBinding(failure: ParseFailure, distance: number): boolean {
   const [before, after] = [failure.at(distance - 1), failure.at(distance + 1)];
   if (DECLARING.has(before.text) && AFTER_DECLARED.has(after.text)) return true;
   if (failure.head?.text === "type" && (before.text === "|" || after.text === "|")) return true;
@@ -184,7 +189,7 @@ function isBeforeSet(failure: ParseFailure, distance: number): boolean {
   return failure.at(next).text === "in";
 }
 
-/** True if the word stands between `receive` and its `from`, or between `let` and its `=`. */
+/** True if the word is between `receive` and its `from`, or between `let` and its `=`. */
 function isInPattern(failure: ParseFailure, distance: number): boolean {
   let first = distance - 1;
   while (
@@ -202,8 +207,8 @@ function isInPattern(failure: ParseFailure, distance: number): boolean {
 /** True if the word is in the position of a value, and no value follows it. */
 function isOperand(failure: ParseFailure, distance: number): boolean {
   const [before, after] = [failure.at(distance - 1), failure.at(distance + 1)];
-  const begins = before.kind === "symbol" ? ![")", "]", "}"].includes(before.text) : errors.isReserved(before.text);
+  const isAtStart = before.kind === "symbol" ? ![")", "]", "}"].includes(before.text) : errors.isReserved(before.text);
   const line = failure.text.slice(failure.at(distance).span.end, after.span.start);
-  const ends = after.kind === "symbol" ? !["(", "{"].includes(after.text) : errors.isReserved(after.text);
-  return begins && (ends || after.kind === "end" || line.includes("\n") || line.length > 1);
+  const isAtEnd = after.kind === "symbol" ? !["(", "{"].includes(after.text) : errors.isReserved(after.text);
+  return isAtStart && (isAtEnd || after.kind === "end" || line.includes("\n") || line.length > 1);
 }
