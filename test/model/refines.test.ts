@@ -35,8 +35,19 @@ function refining(mappings: string, file = "mutex.steps", spec = concrete): read
 }
 
 describe("refines", () => {
-  it("says that a definition does not stand for its namesake", () => {
-    const ours = 'spec I\nvar n: int = 0\ndef x = n\naction A { n := 1 }\nrefines X from "x.steps"\n';
+  it.each([
+    ["bool = false", "0..1 = 0", "", ["E0617 X"]],
+    ["set of bool = {}", "set of 0..1 = {}", "", ["E0617 X"]],
+    ["bool = false", "0..1 = 0", " with { P.v = P.v == 1 }", []],
+    ["int? = 0", "0..1 = 0", "", []],
+  ])("compares the types of locals of the same name: %s and %s%s", (there, here, mapping, problems) => {
+    const process = (local: string) => `process P { var v: ${local}  l: v := v }\n`;
+    const ours = `spec I\n${process(here)}refines X from "x.steps"${mapping}\n`;
+    expect(problemsIn(ours, () => `spec X\n${process(there)}`)).toEqual(problems);
+  });
+
+  it.each(["def x = n", "const x = 1"])("says that `%s` does not stand for its namesake", (namesake) => {
+    const ours = `spec I\nvar n: int = 0\n${namesake}\naction A { n := 1 }\nrefines X from "x.steps"\n`;
     const theirs = "spec X\nvar x: int = 0\naction A { x := 1 }\ninvariant J: x >= 0\n";
     const { found } = examine(treeOf(ours), () => theirs);
     expect(found.map(({ hint }) => hint)).toEqual([

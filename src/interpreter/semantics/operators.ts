@@ -70,7 +70,8 @@ function evaluateExtreme(
 }
 
 function evaluateSum(expr: ExprNode<"builtin">, set: Value, frame: Frame): number {
-  const total = requireNoNone(expr, set, frame).reduce((before, element) => before + asInteger(element), 0);
+  // A partial sum may exceed the safe integers, although the total does not.
+  const total = Number(requireNoNone(expr, set, frame).reduce((sum, element) => sum + BigInt(asInteger(element)), 0n));
   if (!Number.isSafeInteger(total)) throw overflow(expr, expr.arguments, frame);
   return total;
 }

@@ -93,7 +93,7 @@ export function resolveMappings(
   }
   const missing = abstractParts(abstract).filter((part) => !mapped.has(part) && !hasNamesake(r, part, abstract));
   if (missing.length === 0) return;
-  const defined = missing.filter((name) => ["definition", "constant"].includes(r.globals.get(name)?.kind ?? ""));
+  const defined = missing.filter((name) => ["definition", "const"].includes(r.globals.get(name)?.kind ?? ""));
   r.report(unmapped(d.name.span, abstract.spec.name.text, missing, defined));
 }
 

@@ -1,12 +1,12 @@
 import type * as ast from "../../syntax/ast.js";
 import { differentCounterpart, invalidAbstractSpec, noCounterpart } from "../errors/claims.js";
 import { inferTypes as inferSpec } from "../infer-types.js";
-import type { AnySymbol, ResolvedSpec } from "../symbols.js";
+import type { AnySymbol, ProcessSymbol, ResolvedSpec } from "../symbols.js";
 import type { Type, TypedSpec } from "../typed-spec.js";
 import type { Inference } from "./context.js";
 import { check, infer } from "./expressions.js";
 import { inferArms } from "./patterns.js";
-import { BOOL, channelContents, mapParts } from "./unify.js";
+import { BOOL, channelContents, ERROR_TYPE, isNumeric, mapParts, partsOf } from "./unify.js";
 
 /** Checks the types of the mappings of a `refines`, and of variables that map to the one of the same name. */
 export function inferRefines(t: Inference, d: ast.RefinesDeclaration): void {
@@ -22,6 +22,7 @@ export function inferRefines(t: Inference, d: ast.RefinesDeclaration): void {
   abstractSpec.checkConstants();
   for (const mapping of d.mappings) inferMapping(t, mapping, abstractSpec);
   abstractSpec.checkNamesakes(new Set(d.mappings.flatMap((m) => (m.kind === "variable" ? [m.name.text] : []))));
+  for (const process of abstract.processes.values()) abstractSpec.checkLocals(process);
 }
 
 function inferMapping(t: Inference, mapping: ast.Mapping, abstractSpec: AbstractSpec): void {
@@ -63,6 +64,15 @@ function inferLabels(t: Inference, e: ast.Expr): void {
       return;
     default:
   }
+}
+
+/** True if two declared types differ at most in bounds, in `?` and in names. */
+function hasSameShape(left: Type, right: Type): boolean {
+  if (left.kind === "option") return hasSameShape(left.of, right);
+  if (right.kind === "option") return hasSameShape(left, right.of);
+  if (left.kind !== right.kind) return right === ERROR_TYPE || (isNumeric(left) && isNumeric(right));
+  const [these, those] = [partsOf(left), partsOf(right)];
+  return these.length === those.length && these.every((part, at) => hasSameShape(part, those[at] ?? part));
 }
 
 /** The abstract spec, with its types translated to those of this one. */
@@ -134,6 +144,20 @@ class AbstractSpec {
       if (there === undefined || here === undefined || this.t.types.unify(there, here)) continue;
       const { describe } = this.t;
       this.t.report(differentCounterpart(this.d.name.span, symbol.name, describe.value(there), describe.value(here)));
+    }
+  }
+
+  /** Checks abstract locals without a mapping against those of the same name in the process of the same name here. */
+  checkLocals({ name, locals }: ProcessSymbol): void {
+    const { t, d } = this;
+    const process = t.resolved.globals.get(name);
+    const mapped = d.mappings.flatMap((m) => (m.kind === "local" && m.process.text === name ? [m.name.text] : []));
+    for (const local of process?.kind === "process" ? process.locals : []) {
+      const namesake = locals.find((each) => each.name === local.name && !mapped.includes(each.name));
+      const [there, here] = [namesake && this.typed.localType.get(namesake), t.localType.get(local)];
+      if (there === undefined || here === undefined || hasSameShape(there, here)) continue;
+      const part = `${name}.${local.name}`;
+      t.report(differentCounterpart(d.name.span, part, t.describe.value(there), t.describe.value(here)));
     }
   }
 
