@@ -1,5 +1,5 @@
 ---- MODULE mutex ----
-\* specs/mutex.steps
+\* bench/models/mutex.steps
 EXTENDS Integers
 CONSTANT N
 VARIABLE inside

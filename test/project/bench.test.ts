@@ -84,7 +84,7 @@ describe("the benchmark", () => {
       echo "3507137 states generated, 1753608 distinct states found, 0 states left on queue."`;
     writeFileSync(join(folder, "java"), java, { mode: 0o755 });
     const args = ["bench/main.mjs", "--only", "ticket", "--runs", "1", "--tlc", join(folder, "java")];
-    const env = { ...process.env, PATH: folder + delimiter + process.env.PATH };
+    const env = { PATH: folder + delimiter + process.env.PATH };
     const { stdout } = run(process.execPath, args, { cwd: root, env });
     const timed = [...stdout.matchAll(/\| (TLC, )?1 worker, with `(.*)` \| \d/g)].map(([, by = "", kind]) => by + kind);
     const kinds = ["step invariant", "reachable", "always possible", "property", "refines"];
