@@ -7,7 +7,7 @@ export type State = readonly bigint[];
 
 /** A shard with a memory of its own. */
 export function shardOf(plan: Partial<ShardPlan> = {}): Shard {
-  const whole = { words64: 1, most: 2 ** 32, shared: false, ...plan };
+  const whole = { words64: 1, maxBytes: 2 ** 32, isShared: false, ...plan };
   return new Shard(whole, Shard.memory(whole));
 }
 

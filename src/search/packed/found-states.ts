@@ -63,7 +63,7 @@ export class FoundStates {
   #copy({ plan, worker }: Workers, count: number, hasWideBranch: boolean): void {
     const { bytes, words } = worker.views;
     const first = this.length;
-    this.#states.append(bytes.subarray(plan.rows, plan.rows + count * plan.state));
+    this.#states.append(bytes.subarray(plan.newStates, plan.newStates + count * plan.state));
     this.#excluded?.append(bytes.subarray(plan.newExcluded, plan.newExcluded + count));
     this.#sleepSets?.append(bytes.subarray(plan.newSleepSets, plan.newSleepSets + count));
     this.#predecessors.append(bytes.subarray(plan.predecessors, plan.predecessors + count * STEP));

@@ -15,9 +15,9 @@ export class HeapNodes implements Nodes {
     if (words.length === 0) return 0;
     const { plan, worker } = this.#workers;
     if (words.byteLength > plan.shardRecords * plan.record * plan.shards) throw new RangeError("no memory for a node");
-    worker.views.words.set(words, plan.fresh >>> 2);
+    worker.views.words.set(words, plan.newRecords >>> 2);
     try {
-      return worker.call.intern(plan.fresh, words.length) >>> 0;
+      return worker.call.intern(plan.newRecords, words.length) >>> 0;
     } catch (error) {
       throw this.#workers.heapIsFull ? new RangeError("no memory for a node") : error;
     }

@@ -39,16 +39,16 @@ export function rebuild(
 
 function rebuildFrom(parts: SearchParts, saved: SavedSearch, from: SavedBytes, relieveMemory: RelieveMemory): boolean {
   const { model, workers, foundStates, delayed } = parts;
-  const storing = model.storage?.();
-  if (storing === undefined) throw from.damaged("its search is stored in another form");
+  const storage = model.storage?.();
+  if (storage === undefined) throw from.damaged("its search is stored in another form");
   const take: Take = (into) => from.take(into);
-  const { layout = storing.layout, heap } = saved;
+  const { layout = storage.layout, heap } = saved;
   const { state: width, batch } = workers.plan;
   if (saved.state !== 8 * Math.ceil(layout.packed / 2)) throw new Unreadable("its states have another length");
   const now = workers.heapStart === undefined ? noNodes : new HeapNodes(workers);
-  const isSame = now === noNodes && heap === undefined && JSON.stringify(layout) === JSON.stringify(storing.layout);
+  const isSame = now === noNodes && heap === undefined && JSON.stringify(layout) === JSON.stringify(storage.layout);
   const packer = (then: Nodes): ((states: Uint8Array) => Uint8Array) =>
-    isSame ? (states) => states : packWith(storing.recoder(layout, then, now), saved.state, width);
+    isSame ? (states) => states : packWith(storage.recoder(layout, then, now), saved.state, width);
   const block = Math.min(BLOCK, batch);
 
   // These states may refer to interned values, which come later in the checkpoint.

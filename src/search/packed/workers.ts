@@ -71,7 +71,7 @@ export class Workers {
     const end = plan.end + workers * size;
     this.heapStart = code.hasHeap ? end : undefined;
     this.#memory = memoryFor(end, code.hasHeap, isShared);
-    const shardPlan: ShardPlan = { words64: plan.words64, most: 0, shared: isShared };
+    const shardPlan: ShardPlan = { words64: plan.words64, maxBytes: 0, isShared };
     const memories = Array.from({ length: shards }, () => Shard.memory(shardPlan));
     const setup = { plan, shardPlan, memory: this.#memory, shards: memories };
     this.area = code.area;
@@ -155,8 +155,7 @@ export class Workers {
   setMemoryLimits(shard: number, bytes: number): void {
     const pages = Math.floor(bytes / PAGE);
     this.worker.views.put(this.plan.memoryLimits + 4 * shard, pages);
-    const mine = this.shards[shard];
-    if (mine !== undefined) mine.most = pages * PAGE;
+    this.worker.shardAt(shard).maxBytes = pages * PAGE;
   }
 
   /** Stops the evaluation of an invariant. The reachables follow the invariants. */

@@ -46,7 +46,7 @@ export function asideBytes(longest: number, factor: number): number {
 function writeMove(code: Code<["i32"]>, words64: number): void {
   const [count] = code.parameters;
   const size = slotBytes(words64);
-  const { slots, table, to, aim, put, end } = moverOf(code, words64);
+  const { slots, table, to, findHome, put, end } = moverOf(code, words64);
   const walk = loadLocal(code, cell.walk);
   const aside = loadLocal(code, cell.aside);
   code.repeat((out, again) => {
@@ -54,7 +54,7 @@ function writeMove(code: Code<["i32"]>, words64: number): void {
     code.add(count, -1);
     code.add(walk, -size);
     slots.isFree(walk).brIf(again);
-    aim(walk);
+    findHome(walk);
     code.block("none", (over) => {
       code.get(to).get(walk).op("i32.le_u").brIf(over);
       code.loop("none", (next) => {
@@ -77,13 +77,13 @@ function writeMove(code: Code<["i32"]>, words64: number): void {
 }
 
 function writePutAside(code: Code, words64: number): void {
-  const { table, to, aim, put, end } = moverOf(code, words64);
+  const { table, to, findHome, put, end } = moverOf(code, words64);
   const aside = loadLocal(code, cell.aside);
   const start = loadLocal(code, cell.asideStart);
   code.repeat((exit, next) => {
     code.get(aside).get(start).op("i32.le_u").brIf(exit);
     code.add(aside, -slotBytes(words64));
-    aim(aside);
+    findHome(aside);
     code.loop("none", (again) => {
       put(aside, () => code.br(next));
       writeNextBucket(code, to, table).br(again);
@@ -99,7 +99,7 @@ interface Mover {
   /** The bucket to try. */
   readonly to: Local;
   /** Sets `to` to the home bucket of the state in a slot. */
-  aim(from: Local): void;
+  findHome(from: Local): void;
   /** Moves the state of a slot to the bucket `to` if that has a free slot. */
   put(from: Local, done: () => void): void;
   end(): void;
@@ -114,14 +114,14 @@ function moverOf(code: Code, words64: number): Mover {
     slots,
     table,
     to,
-    aim(from) {
+    findHome(from) {
       slots.hashOf(from);
       code.set(hashed);
       homeBucket(code, hashed, table).tee(begin).set(to);
     },
     put(from, done) {
       slots
-        .used(to)
+        .countUsed(to)
         .tee(slot)
         .i32(BUCKET / slotBytes(words64))
         .op("i32.ne")
@@ -129,7 +129,7 @@ function moverOf(code: Code, words64: number): Mover {
           slotIn(code.get(slot), to, words64).set(slot);
           slots.move(slot, from);
           slots.erase(from);
-          longest.note(to, begin);
+          longest.record(to, begin);
           done();
         });
     },

@@ -33,14 +33,14 @@ export function slotIn(code: Code, bucket: Local, words64: number): Code {
 /** Emits the code for slots, and for a wanted state, which it keeps in locals. */
 export interface Slots {
   /** Makes the state at an address the wanted one. The high half of `probe` is the high half of its hash. */
-  want(state: Local, probe: Local): void;
+  setWanted(state: Local, probe: Local): void;
   /** Emits 1 if the wanted state is the all-zero state, which has no slot. Undefined if every state has a slot. */
   readonly isZero?: () => Code;
   /** Emits 0 if no slot of a bucket holds the wanted state, otherwise bits that identify the slot. */
-  holding(bucket: Local): Code;
+  matchSlots(bucket: Local): Code;
   /** Replaces such bits, on the stack, by the index of the slot. */
-  numbered(): Code;
-  used(bucket: Local): Code;
+  toSlotIndex(): Code;
+  countUsed(bucket: Local): Code;
   isFree(slot: Local): Code;
   /**
    * Puts the wanted state into a slot. The slot is free if the state is new, and holds the state otherwise. `number` is
@@ -61,8 +61,11 @@ export function slotsOf(code: Code, words64: number): Slots {
 }
 
 /** Returns the emitters that all slots share. `width`: 64-bit words per slot. */
-function sharedEmitters(code: Code, width: number): Pick<Slots, "numbered" | "used" | "isFree" | "move" | "erase"> {
-  const used = (at: Local, offset: number): Code => {
+function sharedEmitters(
+  code: Code,
+  width: number,
+): Pick<Slots, "toSlotIndex" | "countUsed" | "isFree" | "move" | "erase"> {
+  const isUsed = (at: Local, offset: number): Code => {
     code.get(at).memory("i64.load", offset);
     for (let word = 1; word < width; word++)
       code
@@ -72,15 +75,15 @@ function sharedEmitters(code: Code, width: number): Pick<Slots, "numbered" | "us
     return code.i64(0).op("i64.ne");
   };
   return {
-    numbered: () => code.op("i32.ctz"),
-    used(bucket) {
+    toSlotIndex: () => code.op("i32.ctz"),
+    countUsed(bucket) {
       for (let offset = 0; offset < BUCKET; offset += 8 * width) {
-        used(bucket, offset);
+        isUsed(bucket, offset);
         if (offset > 0) code.op("i32.add");
       }
       return code;
     },
-    isFree: (slot) => used(slot, 0).op("i32.eqz"),
+    isFree: (slot) => isUsed(slot, 0).op("i32.eqz"),
     move: (to, from) => void copyWords(code, to, from, width),
     erase(slot) {
       for (let word = 0; word < width; word++)
@@ -125,13 +128,13 @@ function singleWordSlots(code: Code): Slots {
   const wanted = code.local("i64");
   return {
     ...slots,
-    want(state, probe) {
-      slots.want(state, probe);
+    setWanted(state, probe) {
+      slots.setWanted(state, probe);
       code.get(state).memory("i64.load").set(wanted);
     },
-    holding: (bucket) => equalWords(code, bucket, () => code.get(wanted)),
-    numbered: () => code.op("i32.ctz").i32(1).op("i32.shr_u"),
-    used(bucket) {
+    matchSlots: (bucket) => equalWords(code, bucket, () => code.get(wanted)),
+    toSlotIndex: () => code.op("i32.ctz").i32(1).op("i32.shr_u"),
+    countUsed(bucket) {
       code.i32(BUCKET / 8);
       return equalWords(code, bucket, () => code.i64(0))
         .op("i32.popcnt")
@@ -146,7 +149,7 @@ function inlineSlots(code: Code, words64: number): Slots {
   const plain = sharedEmitters(code, words64);
   return {
     ...plain,
-    want(state) {
+    setWanted(state) {
       for (const [at, word] of wanted.entries())
         code
           .get(state)
@@ -160,7 +163,7 @@ function inlineSlots(code: Code, words64: number): Slots {
       }
       return code.op("i64.eqz");
     },
-    holding: (bucket) =>
+    matchSlots: (bucket) =>
       bitsOfSlots(code, 8 * words64, (offset) => {
         for (const [at, word] of wanted.entries()) {
           code
@@ -188,11 +191,11 @@ function taggedSlots(code: Code, words64: number): Slots {
   const find = (from: Local): Code => addressInStore(code.get(from).memory("i32.load").i32(1).op("i32.sub"), words64);
   return {
     ...sharedEmitters(code, 1),
-    want(at, probe) {
+    setWanted(at, probe) {
       code.get(at).set(state);
       code.get(probe).i64(HIGH_HALF).op("i64.and").set(tag);
     },
-    holding(bucket) {
+    matchSlots(bucket) {
       bitsOfSlots(code, 8, (offset) => {
         code.get(bucket).memory("i64.load", offset).i64(HIGH_HALF).op("i64.and").get(tag).op("i64.eq");
         code.get(bucket).memory("i32.load", offset).i32(0).op("i32.ne", "i32.and");
@@ -289,7 +292,7 @@ export function writeNextBucket(code: Code, bucket: Local, { start, end }: Table
 
 /** Records the greatest distance of a state from its home bucket, in bytes. */
 export interface Distances {
-  note(bucket: Local, begin: Local): void;
+  record(bucket: Local, begin: Local): void;
   end(): void;
 }
 
@@ -297,7 +300,7 @@ export function distances(code: Code, { start, end }: Table): Distances {
   const longest = loadLocal(code, cell.longest);
   const distance = code.local("i32");
   return {
-    note(bucket, begin) {
+    record(bucket, begin) {
       code.get(bucket).get(begin).op("i32.sub").tee(distance);
       code.get(end).get(start).op("i32.sub").get(distance).op("i32.add").get(bucket).get(begin);
       code.op("i32.ge_u", "select").tee(distance);

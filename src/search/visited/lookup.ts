@@ -17,7 +17,7 @@ import {
 import { BATCH, CHUNK, cell, load, loadLocal, PROBES, store } from "./memory-map.js";
 
 /*
- * Looks up the states in the batch area, in order. States are taken in chunks. `touch` hashes a chunk, then reads the
+ * Looks up the states in the batch area, in order. States are taken in chunks. `prefetch` hashes a chunk, then reads the
  * home bucket of each state, so that the waits for memory overlap. Then each state of the chunk is looked up, bucket
  * after bucket, until the state or a free slot is found.
  *
@@ -31,9 +31,9 @@ import { BATCH, CHUNK, cell, load, loadLocal, PROBES, store } from "./memory-map
 export function writeLookUps(module: Module, words64: number): void {
   const state = 8 * words64;
   const record = state + 8;
-  const touch = writeTouch(module, words64);
+  const prefetch = writePrefetch(module, words64);
   const write = (name: string, stride: number, lookUp: LookUp): void =>
-    writeBatch(module, touch, { name, stride, lookUp });
+    writeBatch(module, prefetch, { name, stride, lookUp });
   write("probe", record, (code, wanted) => addStates(code, words64, wanted, record));
   write("add", state, (code, wanted) => addStates(code, words64, wanted, undefined));
   write("mark", state, (code, wanted) =>
@@ -69,8 +69,8 @@ interface Each {
   end(): void;
 }
 
-/** Emits touch(at, end, stride), which writes the probes of the states from `at` up to `end`, at least one. */
-function writeTouch(module: Module, words64: number): Callee {
+/** Emits prefetch(at, end, stride), which writes the probes of the states from `at` up to `end`, at least one. */
+function writePrefetch(module: Module, words64: number): Callee {
   const defined = module.function({ parameters: ["i32", "i32", "i32"], results: [] });
   const { code } = defined;
   const [at, end, stride] = code.parameters;
@@ -118,7 +118,7 @@ interface Batch {
   readonly lookUp: LookUp;
 }
 
-function writeBatch(module: Module, touch: Callee, { name, stride, lookUp }: Batch): void {
+function writeBatch(module: Module, prefetch: Callee, { name, stride, lookUp }: Batch): void {
   const { code } = module.function({ parameters: ["i32"], results: [] }, name);
   const [count] = code.parameters;
   const [state, probe, fresh, end, stop, from] = code.locals("i32", "i64", "i32", "i32", "i32", "i32");
@@ -133,7 +133,7 @@ function writeBatch(module: Module, touch: Callee, { name, stride, lookUp }: Bat
       .op("i32.add")
       .tee(stop);
     code.get(end).get(stop).op("i32.lt_u", "select").set(stop);
-    code.get(state).get(stop).i32(stride).call(touch);
+    code.get(state).get(stop).i32(stride).call(prefetch);
     code.i32(PROBES).set(from);
     code.loop("none", (next) => {
       code.get(from).memory("i64.load").set(probe);
@@ -150,7 +150,7 @@ function writeBatch(module: Module, touch: Callee, { name, stride, lookUp }: Bat
 function addStates(code: Code, words64: number, wanted: Wanted, record: number | undefined): Each {
   const slots = slotsOf(code, words64);
   const table = tableOf(code);
-  const [begin, bucket, slot, holding, isNew] = code.locals("i32", "i32", "i32", "i32", "i32");
+  const [begin, bucket, slot, matches, isNew] = code.locals("i32", "i32", "i32", "i32", "i32");
   const size = loadLocal(code, cell.size);
   const longest = distances(code, table);
   /** Always writes the record, and keeps it only if the state is new: a mispredicted branch would take longer. */
@@ -169,20 +169,20 @@ function addStates(code: Code, words64: number, wanted: Wanted, record: number |
   const others = (done: Label): void => {
     code.get(wanted.probe).op("i32.wrap_i64").tee(begin).set(bucket);
     code.loop("none", (again) => {
-      slots.holding(bucket).tee(holding).op("i32.eqz").set(isNew);
-      slots.used(bucket).tee(slot);
+      slots.matchSlots(bucket).tee(matches).op("i32.eqz").set(isNew);
+      slots.countUsed(bucket).tee(slot);
       code
         .i32(BUCKET / slotBytes(words64))
         .op("i32.eq")
         .get(isNew)
         .op("i32.and");
       code.if("none", () => writeNextBucket(code, bucket, table).br(again));
-      code.get(slot).get(holding);
-      slots.numbered().get(isNew).op("select");
+      code.get(slot).get(matches);
+      slots.toSlotIndex().get(isNew).op("select");
       slotIn(code, bucket, words64).set(slot);
       slots.put(slot, size, isNew);
       code.get(bucket).get(begin).op("i32.ne");
-      code.if("none", () => longest.note(bucket, begin));
+      code.if("none", () => longest.record(bucket, begin));
       addRecord();
       code.br(done);
     });
@@ -197,12 +197,12 @@ function addStates(code: Code, words64: number, wanted: Wanted, record: number |
 }
 
 /** Emitters for known and missing states. `slot` is undefined for the all-zero state, which has no slot. */
-interface Finding {
+interface LookUpCases {
   known(slot: Local | undefined): unknown;
   missing(): unknown;
 }
 
-function findStates(code: Code, words64: number, wanted: Wanted, { known, missing }: Finding): Each {
+function findStates(code: Code, words64: number, wanted: Wanted, { known, missing }: LookUpCases): Each {
   const slots = slotsOf(code, words64);
   const table = tableOf(code);
   const bucket = code.local("i32");
@@ -216,16 +216,16 @@ function findStates(code: Code, words64: number, wanted: Wanted, { known, missin
   const others = (done: Label): void => {
     code.get(wanted.probe).op("i32.wrap_i64").set(bucket);
     code.loop("none", (again) => {
-      slots.holding(bucket).tee(slot);
+      slots.matchSlots(bucket).tee(slot);
       code.if("none", () => {
         code.get(slot);
-        slots.numbered();
+        slots.toSlotIndex();
         slotIn(code, bucket, words64).set(slot);
         known(slot);
         code.br(done);
       });
       slots
-        .used(bucket)
+        .countUsed(bucket)
         .i32(BUCKET / slotBytes(words64))
         .op("i32.ne");
       code.if("none", () => {
@@ -246,7 +246,7 @@ function lookUpOne(
   others: (done: Label) => void,
 ): void {
   code.block("none", (done) => {
-    slots.want(state, probe);
+    slots.setWanted(state, probe);
     slots.isZero?.().if("none", () => {
       zero();
       code.br(done);

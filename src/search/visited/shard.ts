@@ -17,9 +17,9 @@ import { BATCH, cell, NOTES, NOTES_BYTES } from "./memory-map.js";
 export interface ShardPlan {
   readonly words64: number;
   /** The most bytes that it may use. */
-  readonly most: number;
+  readonly maxBytes: number;
   /** True if several threads use it, one at a time. */
-  readonly shared: boolean;
+  readonly isShared: boolean;
 }
 
 /** A range of high halves of hashes, both ends included. */
@@ -58,11 +58,11 @@ const SLOTS_PER_MOVE = 1 << 16;
  */
 export class Shard {
   /** @throws RangeError if there is no memory */
-  static memory({ words64, shared }: ShardPlan): Memory {
+  static memory({ words64, isShared }: ShardPlan): Memory {
     const initial = Math.ceil((tableAfter(words64, INITIAL_RECORDS) + INITIAL_SLOTS * slotBytes(words64)) / PAGE);
     for (let maximum = PAGES; ; maximum = Math.floor(maximum / 2)) {
       try {
-        return new WebAssembly.Memory({ initial, maximum, shared });
+        return new WebAssembly.Memory({ initial, maximum, shared: isShared });
       } catch (error) {
         if (!(error instanceof RangeError) || maximum < 2 * initial) throw error;
       }
@@ -70,7 +70,7 @@ export class Shard {
   }
 
   /** May be changed at any time. */
-  most: number;
+  maxBytes: number;
 
   readonly #words64: number;
   readonly #memory: Memory;
@@ -78,11 +78,11 @@ export class Shard {
   #bytes: Uint8Array = new Uint8Array(0);
   #words: Int32Array = new Int32Array(0);
 
-  constructor({ words64, most, shared }: ShardPlan, memory: Memory) {
-    this.most = most;
+  constructor({ words64, maxBytes, isShared }: ShardPlan, memory: Memory) {
+    this.maxBytes = maxBytes;
     this.#words64 = words64;
     this.#memory = memory;
-    this.#call = instantiateKernel(words64, shared, memory);
+    this.#call = instantiateKernel(words64, isShared, memory);
     if (this.#get(cell.buckets) === 0) this.#begin();
   }
 
@@ -362,7 +362,7 @@ export class Shard {
   }
 
   #limit(): number {
-    return Math.min(PAGES, Math.floor(this.most / PAGE)) * PAGE;
+    return Math.min(PAGES, Math.floor(this.maxBytes / PAGE)) * PAGE;
   }
 
   #dropMarks(): void {

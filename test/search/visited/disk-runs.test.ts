@@ -72,7 +72,7 @@ describe("a shard that has no memory for all states", () => {
       it(`finds the new ones of ${words64} lanes, in order, ${noted ? "by notes" : "reading all"}`, () => {
         const seed = Math.floor(Math.random() * 2 ** 32);
         const random = seeded(seed);
-        const visited = new Delayed(shardOf({ words64, most: MEMORY }), words64, noted);
+        const visited = new Delayed(shardOf({ words64, maxBytes: MEMORY }), words64, noted);
         const plain = new Plain();
         for (let level = 0; level < 12; level++) {
           const found: State[] = [];
@@ -100,7 +100,7 @@ describe("a shard that has no memory for all states", () => {
 
   it("has no state in two runs", () => {
     const random = seeded(3);
-    const visited = new Delayed(shardOf({ most: MEMORY }), 1, false);
+    const visited = new Delayed(shardOf({ maxBytes: MEMORY }), 1, false);
     const plain = new Plain();
     for (let round = 0; round < 120; round++) {
       const states = someStates(random, 1, 1500, 100_000);
@@ -131,7 +131,7 @@ describe("a shard that has no memory for all states", () => {
   it("saves what another one loads", () => {
     for (const words64 of [1, 3]) {
       const random = seeded(9);
-      const visited = new Delayed(shardOf({ words64, most: MEMORY }), words64, false);
+      const visited = new Delayed(shardOf({ words64, maxBytes: MEMORY }), words64, false);
       const plain = new Plain();
       for (let round = 0; round < 80; round++) {
         const states = someStates(random, words64, 1000, 80_000);
@@ -142,7 +142,7 @@ describe("a shard that has no memory for all states", () => {
       const count = visited.runs.size + visited.shard.size;
       const bytes = Buffer.concat(Array.from(visited.runs.save(), (piece) => piece.slice()));
       expect(bytes.length).toBe(count * 8 * words64);
-      const other = new Delayed(shardOf({ words64, most: MEMORY }), words64, false);
+      const other = new Delayed(shardOf({ words64, maxBytes: MEMORY }), words64, false);
       let at = 0;
       other.runs.load(count, (into) => {
         into.set(bytes.subarray(at, at + into.length));

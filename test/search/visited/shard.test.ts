@@ -103,7 +103,7 @@ describe("a shard of the visited set", () => {
   it("adds nothing when memory ends, and all that is there stays", () => {
     for (const words64 of [1, 2, 4]) {
       const random = seeded(7);
-      const shard = shardOf({ words64, most: 1 << 20 });
+      const shard = shardOf({ words64, maxBytes: 1 << 20 });
       const plain = new Plain();
       let states: readonly State[] = [];
       let fresh: readonly number[] | undefined = [];
@@ -118,7 +118,7 @@ describe("a shard of the visited set", () => {
       // States fill at least this much of the memory.
       expect(shard.size * 8 * words64).toBeGreaterThan(0.7 * (1 << 20));
       expect(saved(shard, words64)).toEqual([...plain.known].sort());
-      shard.most = 4 << 20;
+      shard.maxBytes = 4 << 20;
       expect(probed(shard, states)).toEqual(plain.probed(states));
     }
   });
@@ -154,12 +154,12 @@ describe("a shard of the visited set", () => {
       });
       expect(taken).toBe(true);
       expect(saved(other, words64)).toEqual(saved(shard, words64));
-      expect(shardOf({ words64, most: 1 << 16 }).load(shard.size, () => {})).toBe(false);
+      expect(shardOf({ words64, maxBytes: 1 << 16 }).load(shard.size, () => {})).toBe(false);
     }
   });
 
   it("is one and the same for all instances over a shared memory", () => {
-    const plan = { words64: 2, most: 2 ** 32, shared: true };
+    const plan = { words64: 2, maxBytes: 2 ** 32, isShared: true };
     const memory = Shard.memory(plan);
     const instances = [new Shard(plan, memory), new Shard(plan, memory), new Shard(plan, memory)];
     const plain = new Plain();

@@ -42,7 +42,7 @@ export function startPhase(views: MemoryViews, phase: number | undefined, others
 export function waitForOthers(views: MemoryViews, hasFailed: () => boolean): boolean {
   const { words } = views;
   const at = index(cell.busy);
-  for (let looks = 0; looks < SPINS; looks++) if (Atomics.load(words, at) === 0) return true;
+  for (let spins = 0; spins < SPINS; spins++) if (Atomics.load(words, at) === 0) return true;
   for (;;) {
     const working = Atomics.load(words, at);
     if (working === 0) return true;
@@ -88,7 +88,7 @@ export interface PhaseStart {
 export function waitForPhase(views: MemoryViews, last: number): PhaseStart {
   const { words } = views;
   const at = index(cell.generation);
-  for (let looks = 0; looks < SPINS && Atomics.load(words, at) === last; looks++);
+  for (let spins = 0; spins < SPINS && Atomics.load(words, at) === last; spins++);
   while (Atomics.load(words, at) === last) Atomics.wait(words, at, last);
   const phase = words[index(cell.phase)] ?? END;
   return {

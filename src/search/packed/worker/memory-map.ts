@@ -158,13 +158,13 @@ export interface Plan extends PlanOptions {
   /** A word for each shard: the most memory that it may take, in pages of 64 KiB. */
   readonly memoryLimits: number;
   /** New records of the first shard. Each shard has room for `shardRecords`. */
-  readonly fresh: number;
+  readonly newRecords: number;
   readonly shardRecords: number;
   /** Bits of the first shard. Each shard has one for each of the `positions`. */
   readonly bits: number;
   /** A word for each position. */
   readonly recordAt: number;
-  readonly rows: number;
+  readonly newStates: number;
   readonly predecessors: number;
   readonly newExcluded: number;
   readonly newSleepSets: number;
@@ -239,10 +239,10 @@ export function planOf(needs: PlanOptions): Plan {
     entries: address(blocks * entry),
     newCounts: address(4 * shards),
     memoryLimits: address(4 * shards),
-    fresh: address(room * record * shards),
+    newRecords: address(room * record * shards),
     bits: address((positions / 8) * shards),
     recordAt: address(4 * positions),
-    rows: address(records * state),
+    newStates: address(records * state),
     predecessors: address(5 * records),
     newExcluded: address(constraints > 0 ? records : 0),
     newSleepSets: address(hasSleepSets ? records : 0),

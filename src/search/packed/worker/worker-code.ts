@@ -161,7 +161,7 @@ function acceptRecord(
 ): void {
   const row = code.local("i32");
   const branch = code.local("i32");
-  code.get(at).elementAddress(plan.state, plan.rows).set(row);
+  code.get(at).elementAddress(plan.state, plan.newStates).set(row);
   copyWords(code, row, record, plan.words64);
   code.get(at).i32(5).op("i32.mul");
   code

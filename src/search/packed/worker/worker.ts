@@ -118,7 +118,7 @@ export class SearchWorker {
     const { plan } = this.#setup;
     const { views } = this;
     const shard = this.shardAt(index);
-    shard.most = (views.get(plan.memoryLimits + 4 * index) >>> 0) * PAGE;
+    shard.maxBytes = (views.get(plan.memoryLimits + 4 * index) >>> 0) * PAGE;
     const count = this.countRecords(index);
     let found = count === 0 ? 0 : -1;
     if (count > 0 && shard.reserve(count) && (isResolved || this.#makeRoom(shard, count))) {
@@ -217,7 +217,7 @@ export class SearchWorker {
   /** The address of a shard's new records, which are consecutive. */
   newRecordsOf(shard: number): number {
     const { plan } = this.#setup;
-    return plan.fresh + shard * plan.shardRecords * plan.record;
+    return plan.newRecords + shard * plan.shardRecords * plan.record;
   }
 
   get blocks(): number {
