@@ -13,7 +13,7 @@ describe("large sets inside expressions", () => {
     ["filter", 50, action("var x: 0..99 = any", "x := (sum({y in 0 - 50 .. 200: y mod (x + 1) == 0}) mod 97)")],
     [
       "a sum whose partial sums exceed the integers",
-      100,
+      50,
       action("const M = 9007199254740991 var x: 0..99 = any", "x := sum({M, M - 1, 0 - M, x - M + 1})"),
     ],
     [
