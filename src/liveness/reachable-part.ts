@@ -36,7 +36,8 @@ export class ReachablePart {
   *extend(graph: Graph, conditions: PartConditions): TimeSliced<boolean> {
     const finished = graph.growth?.finished ?? graph.states;
     this.marks.length = graph.states;
-    this.#restorePending();
+    // Trimmed states that may be on a new cycle are put back.
+    this.marks.replace(PENDING, IN, this.#swept);
     if (!conditions.mayBeginAnywhere) {
       for (const state of graph.initial)
         if (state >= this.#swept && !graph.isOpen(state) && conditions.mayBegin(state)) this.marks.set(state, PENDING);
@@ -51,12 +52,6 @@ export class ReachablePart {
     }
     this.#queue.length = 0;
     return true;
-  }
-
-  /** Puts back the trimmed states that may be on a new cycle. */
-  #restorePending(): void {
-    const { marks } = this;
-    for (let state = 0; state < this.#swept; state++) if (marks.at(state) === PENDING) marks.set(state, IN);
   }
 
   #sweep(end: number, graph: Graph, conditions: PartConditions): boolean {

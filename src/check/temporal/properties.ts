@@ -233,22 +233,14 @@ export function findIdleFairness(
   graph: Graph,
   source: { slice(span: Finding["span"]): string },
 ): Finding[] {
-  if (fairness.groups.every(({ declared }) => declared === undefined)) return [];
-  const busy = new Set<number>();
-  for (const actor of actorsIn(graph)) for (const group of fairness.groupsOf(actor)) busy.add(group);
-  const groups = fairness.groups.flatMap(({ declared }, group) =>
-    declared === undefined ? [] : [{ declared, group }],
-  );
-  const declarations = new Map(groups.map(({ declared }) => [declared.start, declared]));
-  return [...declarations.values()].flatMap((span): Finding[] => {
-    const isBusy = groups.some(({ declared, group }) => declared.start === span.start && busy.has(group));
-    return isBusy ? [] : [{ kind: "fair to nothing", name: source.slice(span), span }];
-  });
-}
-
-function actorsIn({ actors, offsets, states }: Graph): Set<number> {
-  const found = new Set<number>();
-  const steps = offsets.at(states);
-  for (let step = 0; step < steps; step++) found.add(actors.at(step));
-  return found;
+  const idle = new Map(fairness.groups.flatMap(({ declared }) => (declared ? [[declared.start, declared] as const] : [])));
+  const isSeen: boolean[] = [];
+  const steps = graph.offsets.at(graph.states);
+  for (let step = 0; step < steps && idle.size > 0; step++) {
+    const actor = graph.actors.at(step);
+    if (isSeen[actor]) continue;
+    isSeen[actor] = true;
+    for (const group of fairness.groupsOf(actor)) idle.delete(fairness.groups[group]?.declared?.start ?? -1);
+  }
+  return [...idle.values()].map((span) => ({ kind: "fair to nothing", name: source.slice(span), span }));
 }

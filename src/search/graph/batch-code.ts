@@ -4,7 +4,7 @@ import { type DefinedFunction, Module } from "../../compiler/wasm/module-builder
 import type { ValueType } from "../../compiler/wasm/opcodes.js";
 import type { Loadable } from "../packed/retained-states.js";
 import { loadPacked } from "../packed/worker/emit.js";
-import { hashOf, inMemory, sameWords, storeWords } from "../visited/hash.js";
+import { highestOf, mixOf, inMemory, sameWords, storeWords } from "../visited/hash.js";
 
 /*
  * Compiled code, and the loops that run it on a block of states. After the search, the branches of each state are
@@ -37,8 +37,8 @@ export const TRUTH_AREAS = 4;
 export const BRANCH = 8;
 
 /** Number of the latest targets among which a branch looks for its own. */
-const LATEST_TARGETS = 1 << 12;
-const LATEST_MASK = LATEST_TARGETS - 1;
+const LATEST_BITS = 12;
+const LATEST_TARGETS = 1 << LATEST_BITS;
 
 export interface BlockPlan {
   readonly words: number;
@@ -182,8 +182,8 @@ export function writeEmit(code: Code<["i32", "i32"]>, second: number | Instances
   code.i32(0).memory("i32.load", plan.next).tee(branch);
   code.i32(plan.out + plan.branches * BRANCH).op("i32.ge_u");
   code.if("none", () => code.i32(0).i32(0).memory("i32.store", plan.next).i32(1).op("return"));
-  hashOf(code, load, words64);
-  code.op("i32.wrap_i64").i32(LATEST_MASK).op("i32.and").i32(2).op("i32.shl").tee(slot);
+  mixOf(code, load, words64);
+  highestOf(code, LATEST_BITS).i32(2).op("i32.shl").tee(slot);
   code.memory("i32.load", latest).tee(target).op("i32.eqz");
   addressOf(code, target, plan).set(at);
   sameWords(code, load, inMemory(code, at), words64).op("i32.eqz", "i32.or");

@@ -2,6 +2,7 @@ import type { Memory } from "../../compiler/wasm/memory.js";
 import { bytesOf, instantiate, MAX_PAGES, plansOf, type Segment, type StateIndexShape } from "./index-code.js";
 
 const PAGE = 65536;
+const SYSTEM_PAGE = 4096;
 
 /** Number of states to look up first if the next expected state is not known. */
 const FIRST_LOOKUP = 64;
@@ -50,8 +51,11 @@ export class StateIndex implements StateNumbering {
     this.shape = shape;
     this.#bytes = new Uint8Array(memory.buffer);
     this.#words = new Uint32Array(memory.buffer);
-    for (const plan of plansOf(shape, this.#worker).slice(this.#segments.length))
+    for (const plan of plansOf(shape, this.#worker).slice(this.#segments.length)) {
       this.#segments.unshift(instantiate(plan, memory));
+      // A page that is read before its first write causes two faults.
+      if (this.#worker === 0) for (let at = plan.table; at < plan.states; at += SYSTEM_PAGE) this.#bytes[at] = 0;
+    }
   }
 
   /** Visits the memory of the states from number `first` up to `end`, in pieces. It must be filled before `insert`. */

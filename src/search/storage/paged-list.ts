@@ -81,6 +81,13 @@ export abstract class PagedList<Page extends Items = Items> implements PageOwner
     this.#eachPiece(first, into.length, false, (piece, at) => into.set(piece, at));
   }
 
+  /** Replaces one value by another in the items below the index `end`. */
+  replace(old: number, item: number, end: number): void {
+    this.#eachPiece(0, end, true, (piece) => {
+      for (let at = 0; at < piece.length; at++) if (piece[at] === old) piece[at] = item;
+    });
+  }
+
   *[Symbol.iterator](): Iterator<number> {
     for (let index = 0; index < this.length; index++) yield this.at(index);
   }
@@ -134,11 +141,10 @@ export abstract class PagedList<Page extends Items = Items> implements PageOwner
   }
 }
 
-/* Each kind of list has its own accessors, so that the runtime compiles them for one kind of page. */
-
-const NUMBER_BITS = PAGE_BITS - 2;
-const NUMBER_MASK = (1 << NUMBER_BITS) - 1;
-const BYTE_MASK = (1 << PAGE_BITS) - 1;
+/*
+ * Each kind of list has its own accessors, so that the runtime compiles them for one kind of page. They have the size
+ * of a page, 2^14 bytes, as literals: a constant of the module would be loaded at each access.
+ */
 
 /** Numbers in 0..2^32-1. */
 export class Numbers extends PagedList<Uint32Array> {
@@ -149,13 +155,13 @@ export class Numbers extends PagedList<Uint32Array> {
   }
 
   at(index: number): number {
-    const page = index >>> NUMBER_BITS;
-    return (this.readable[page] ?? this.map(page, false))[index & NUMBER_MASK] ?? 0;
+    const page = index >>> 12;
+    return (this.readable[page] ?? this.map(page, false))[index & 0xfff] ?? 0;
   }
 
   set(index: number, item: number): void {
-    const page = index >>> NUMBER_BITS;
-    (this.writable[page] ?? this.map(page, true))[index & NUMBER_MASK] = item;
+    const page = index >>> 12;
+    (this.writable[page] ?? this.map(page, true))[index & 0xfff] = item;
   }
 
   push(item: number): void {
@@ -167,7 +173,7 @@ export class Numbers extends PagedList<Uint32Array> {
   }
 
   protected get bits(): number {
-    return NUMBER_BITS;
+    return PAGE_BITS - 2;
   }
 
   protected pageOf({ words }: Frame): Uint32Array {
@@ -178,13 +184,13 @@ export class Numbers extends PagedList<Uint32Array> {
 /** Numbers in 0..255. */
 export class Bytes extends PagedList<Uint8Array> {
   at(index: number): number {
-    const page = index >>> PAGE_BITS;
-    return (this.readable[page] ?? this.map(page, false))[index & BYTE_MASK] ?? 0;
+    const page = index >>> 14;
+    return (this.readable[page] ?? this.map(page, false))[index & 0x3fff] ?? 0;
   }
 
   set(index: number, item: number): void {
-    const page = index >>> PAGE_BITS;
-    (this.writable[page] ?? this.map(page, true))[index & BYTE_MASK] = item;
+    const page = index >>> 14;
+    (this.writable[page] ?? this.map(page, true))[index & 0x3fff] = item;
   }
 
   protected get bits(): number {

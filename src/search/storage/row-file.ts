@@ -200,6 +200,9 @@ export class Rows {
 /** Bytes of a chunk. */
 export const CHUNK = 1 << 20;
 
+/** The most chunks per allocation. With small allocations, V8 collects all garbage after each 64 MiB. */
+const MAX_SLAB = 256;
+
 /**
  * Memory for queues, in chunks of 1 MiB. Chunks that a queue returns are reused before new ones are allocated. So the
  * process never holds more than the queues needed at once.
@@ -208,6 +211,8 @@ export class Chunks {
   readonly #free: Uint8Array[] = [];
   #allocated = 0;
   #adopted = 0;
+  /** Memory for the next new chunks. It is not resident until it is written to. */
+  #slab = new Uint8Array();
 
   /** Bytes allocated, in use or not. */
   get bytes(): number {
@@ -234,8 +239,11 @@ export class Chunks {
   take(): Uint8Array {
     const free = this.#free.pop();
     if (free !== undefined) return free;
+    if (this.#slab.length === 0) this.#slab = new Uint8Array(Math.min(this.#allocated + 1, MAX_SLAB) * CHUNK);
+    const chunk = this.#slab.subarray(0, CHUNK);
+    this.#slab = this.#slab.subarray(CHUNK);
     this.#allocated += 1;
-    return new Uint8Array(CHUNK);
+    return chunk;
   }
 
   give(chunk: Uint8Array): void {
