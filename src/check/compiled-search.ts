@@ -80,6 +80,8 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
       ...options,
       from,
       retainStates: options.retainStates || uncheckedSteps,
+      hasMappedStates:
+        options.retainStates && options.refinements?.some((claim) => engine.model.claims[claim]?.kind === "refines"),
       hasUncheckedSteps: uncheckedSteps,
     });
     if (from !== undefined) this.#restore(from);

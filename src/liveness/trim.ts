@@ -76,7 +76,8 @@ class Sweep {
     const targets = this.#targets;
     const end = this.#offsets.at(state + 1);
     let ahead = 0;
-    for (let step = this.#offsets.at(state); step < end && (ahead & IN) === 0; step++) ahead |= marks.at(targets.at(step));
+    for (let step = this.#offsets.at(state); step < end && (ahead & IN) === 0; step++)
+      ahead |= marks.at(targets.at(step));
     if ((ahead & IN) !== 0) this.kept.set(--this.first, state);
     else {
       marks.set(state, ahead & PENDING || OUT);

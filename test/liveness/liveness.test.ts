@@ -1,9 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { type Formula, Formulas } from "../../src/engine/ltl.js";
+import type { TimeSliced } from "../../src/engine/time-slices.js";
 import { type Fault, FaultAt } from "../../src/engine/transition-system.js";
 import type { FairGroups } from "../../src/liveness/fairness.js";
 import { type Lasso, truthsAlong } from "../../src/liveness/lasso.js";
 import type { PredicateTable } from "../../src/liveness/product.js";
+import { nearestWithout } from "../../src/liveness/reachability.js";
 import { isFair, refute } from "../../src/liveness/refute.js";
 import type { Graph } from "../../src/liveness/state-graph.js";
 import { demandsProgress, isImmediate } from "../../src/liveness/vacuity.js";
@@ -46,7 +48,10 @@ const p = formulas.literal("state", 0);
 const q = formulas.literal("state", 1);
 const intoQ = formulas.literal("step", 1);
 function refuted(formula: Formula, graph: Graph, fair: FairGroups, truths: PredicateTable): Lasso | undefined {
-  const work = refute(formula, formulas, graph, fair, truths);
+  return resultOf(refute(formula, formulas, graph, fair, truths));
+}
+
+function resultOf<T>(work: TimeSliced<T>): T {
   for (;;) {
     const { done, value } = work.next();
     if (done) return value;
@@ -338,4 +343,59 @@ test("what is immediate holds without fairness, and with every step removed", ()
     }
   }
   expect(found).toBeGreaterThan(100);
+});
+
+/** Each of the states has steps, and is reached from the one before. */
+function drawSteps(random: Random, states: number): readonly (readonly [number, number, number])[] {
+  const pairs = Array.from({ length: states }, (_, state) => [state, (state + 1) % states]);
+  for (let more = random.below(states); more > 0; more--) pairs.push([random.below(states), random.below(states)]);
+  return pairs.flatMap(([from = 0, to = 0]) => (from === to ? [] : [[from, to, 1 + random.below(2)] as const]));
+}
+
+test("a growing graph has a counterexample as soon as the product with an automaton has one", () => {
+  const random = new Random(7);
+  const states = 12;
+  const all = [formulas.leadsTo(p, q), formulas.eventually(q), formulas.always(formulas.eventually(q))];
+  let continued = 0;
+  for (let run = 0; run < 600; run++) {
+    const steps = drawSteps(random, states);
+    const subset = () => Array.from({ length: 3 }, () => random.below(states));
+    const [truths, fair, formula] = [truthsOf(subset(), subset()), fairTo("weak", "strong"), all[run % 3] ?? p];
+    // The second operand is never true. With it, the formula needs an automaton.
+    const general = formulas.or(formula, formulas.until(p, formulas.literal("step", 2)));
+    const growth = { arena: new Arena(), parts: new Map() };
+    for (const finished of [3, 6, 9, states]) {
+      const known = graphOf(
+        states,
+        [0],
+        steps.filter(([from]) => from < finished),
+      );
+      const graph = { ...known, isOpen: (state: number) => state >= finished, growth: { ...growth, finished } };
+      const isContinued = growth.parts.size > 0;
+      const isRefuted = resultOf(refute(formula, formulas, graph, fair, truths, "key")) !== undefined;
+      expect(isRefuted, `run ${run}`).toBe(refuted(general, graph, fair, truths) !== undefined);
+      if (isRefuted && isContinued) continued += 1;
+    }
+  }
+  expect(continued).toBeGreaterThan(30);
+});
+
+test("the nearest state that reaches no goal is the one that a search from each state finds", () => {
+  const random = new Random(8);
+  const all = Array.from({ length: 10 }, (_, state) => state);
+  const kinds = new Set<string | undefined>();
+  for (let run = 0; run < 500; run++) {
+    const [goal, open] = [random.below(10), random.below(15)];
+    const steps = drawSteps(random, 10).filter(([from]) => from !== open && random.below(20) > 0);
+    const reaches = all.map((state) => {
+      const reached = new Set([state]);
+      for (const each of reached) for (const [from, to] of steps) if (from === each) reached.add(to);
+      return { state, reach: reached.has(goal) || state === open ? "yes" : reached.has(open) ? "open" : "no" };
+    });
+    const expected = reaches.find(({ reach }) => reach === "no") ?? reaches.find(({ reach }) => reach === "open");
+    const graph = { ...graphOf(10, [0], steps), isOpen: (state: number) => state === open };
+    expect(resultOf(nearestWithout(graph, (state) => state === goal))).toEqual(expected);
+    kinds.add(expected?.reach);
+  }
+  expect(kinds.size).toBe(3);
 });

@@ -233,7 +233,9 @@ export function findIdleFairness(
   graph: Graph,
   source: { slice(span: Finding["span"]): string },
 ): Finding[] {
-  const idle = new Map(fairness.groups.flatMap(({ declared }) => (declared ? [[declared.start, declared] as const] : [])));
+  const idle = new Map(
+    fairness.groups.flatMap(({ declared }) => (declared ? [[declared.start, declared] as const] : [])),
+  );
   const isSeen: boolean[] = [];
   const steps = graph.offsets.at(graph.states);
   for (let step = 0; step < steps && idle.size > 0; step++) {

@@ -1,6 +1,9 @@
 import type { CompiledMappedSteps } from "../../compiler/abi/abi.js";
+import { heap } from "../../compiler/abi/heap-layout.js";
 import type { Code } from "../../compiler/wasm/function-builder.js";
 import type { RetainedStates } from "../packed/retained-states.js";
+import type { GraphMemory } from "../storage/graph-memory.js";
+import { Arena, Numbers } from "../storage/paged-list.js";
 import { Block } from "./batch.js";
 import { BLOCK, blockModule, eachState, type PlannedCode, planOf } from "./batch-code.js";
 
@@ -77,11 +80,18 @@ function writeEmit(
   code.i32(0);
 }
 
+/** Bytes of mapped states between two checks of memory. */
+const BYTES_PER_CHECK = 1 << 20;
+
 export class MappedSteps {
   readonly #block: Block<MappedStepsCode>;
   /** The number of the mapped state of each state, once its block is computed. */
-  readonly #numbers: Uint32Array;
+  readonly #numbers: Numbers;
   readonly #isKnown: Uint8Array;
+  readonly #memory: GraphMemory;
+  /** The end of the heap before the first mapped state, and when memory was last checked. */
+  readonly #heapStart: number;
+  #checkedEnd: number;
 
   /** @throws Unsupported; RangeError if there is no memory */
   constructor(retained: RetainedStates, model: CompiledMappedSteps) {
@@ -90,7 +100,10 @@ export class MappedSteps {
       retained,
       retained.load((base, most) => mappedStepsCode(model, words, base, most)),
     );
-    this.#numbers = new Uint32Array(states.length);
+    this.#numbers = new Numbers(new Arena(retained.memory.pool), states.length);
+    this.#memory = retained.memory;
+    this.#heapStart = this.#heapEnd;
+    this.#checkedEnd = this.#heapStart;
     this.#isKnown = new Uint8Array(Math.ceil(states.length / BLOCK));
   }
 
@@ -98,7 +111,7 @@ export class MappedSteps {
   numberOf(state: number): number {
     const block = Math.floor(state / BLOCK);
     if (this.#isKnown[block] === 0) this.#map(block);
-    return this.#numbers[state] ?? 0;
+    return this.#numbers.at(state);
   }
 
   /** Returns the steps of the mapped state with a number: two words each, the successor's number and the actor. */
@@ -124,12 +137,21 @@ export class MappedSteps {
     this.#block.load(first, count);
     this.#block.call("map", count);
     const from = this.#block.code.numbers >>> 2;
-    this.#numbers.set(this.#block.views.words.subarray(from, from + count), first);
+    this.#numbers.write(first, this.#block.views.words.subarray(from, from + count));
     this.#isKnown[block] = 1;
     this.#rehash();
   }
 
+  get #heapEnd(): number {
+    return this.#block.views.get(heap.next) >>> 0;
+  }
+
+  /** @throws RangeError if there is no memory for more mapped states and a larger hash table of them */
   #rehash(): void {
+    if (this.#heapEnd - this.#checkedEnd > BYTES_PER_CHECK) {
+      this.#checkedEnd = this.#heapEnd;
+      this.#memory.require(BYTES_PER_CHECK + (this.#checkedEnd - this.#heapStart) / 2);
+    }
     if (this.#block.code.hasHeap) this.#block.call("rehash");
   }
 }

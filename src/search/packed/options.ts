@@ -1,9 +1,9 @@
-import type { Bounds } from "../storage/memory-budget.js";
+import type { Bounds, Purpose } from "../storage/memory-budget.js";
 import type { SavedBytes, SavedSearch } from "./checkpoint.js";
 import type { Sizes } from "./worker/memory-map.js";
 import type { Threads } from "./worker-threads.js";
 
-export interface PackedOptions extends Bounds {
+export interface PackedOptions extends Bounds, Purpose {
   readonly maxStates?: number | undefined;
   readonly maxDepth?: number | undefined;
   /** Called after every batch. Returns true to end the search. */
@@ -16,8 +16,6 @@ export interface PackedOptions extends Bounds {
   readonly sizes?: Sizes | undefined;
   /** Called for each shard and batch. Returns true to move the shard to disk although it is not full. */
   readonly spillNow?: (() => boolean) | undefined;
-  /** Keep all states to the end, for temporal claims. */
-  readonly retainStates?: boolean | undefined;
   /** A saved search of the same spec, to resume. */
   readonly from?: (SavedBytes & { readonly head: { readonly search: SavedSearch } }) | undefined;
   /** True if step invariants are to be checked on the steps that `from` has taken. This needs `retainStates`. */

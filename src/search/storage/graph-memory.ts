@@ -38,6 +38,11 @@ export class GraphMemory implements PageSource {
     return this.hasSearchEnded ? room : Math.min(room, GRAPH_SHARE * total - this.#taken);
   }
 
+  /** @throws RangeError unless the process may grow by so many bytes */
+  require(bytes: number): void {
+    if (this.#budget.unused < bytes) throw new RangeError("no memory left");
+  }
+
   /** Counts memory outside the pool. */
   reserve(bytes: number): void {
     this.reserved += bytes;
@@ -62,7 +67,7 @@ export class GraphMemory implements PageSource {
     if (this.room < CHUNK) {
       if (disk !== undefined && this.lists.some((list) => list.spill(disk, CHUNK) > 0)) return chunks.take();
       if (held >= MIN_POOL_BYTES) return undefined;
-      if (this.#budget.free < CHUNK) throw new RangeError("no memory left");
+      this.require(CHUNK);
     }
     this.#taken += CHUNK;
     return chunks.take();

@@ -29,6 +29,14 @@ export interface Bounds {
   readonly disk?: Disk | undefined;
 }
 
+/** What a check does besides the search. */
+export interface Purpose {
+  /** Keep all states to the end, for temporal claims. */
+  readonly retainStates?: boolean | undefined;
+  /** True if the mapped states of a refinement are interned after the search. */
+  readonly hasMappedStates?: boolean | undefined;
+}
+
 /** Data that can move to disk, like `Rows`. */
 export interface Movable {
   readonly bytes: number;
@@ -46,6 +54,13 @@ const EXCESS = 0.1;
 /** The share of the memory free at the start that queues may take. */
 const QUEUE_SHARE = 0.25;
 
+/** The runtime's heap and code grow during the work on a state graph. So many bytes, or this share, are left free. */
+const RUNTIME_BYTES = 48 * 2 ** 20;
+const RUNTIME_SHARE = 0.4;
+
+/** The share that is left for mapped states, which cannot move to disk. */
+const MAPPED_SHARE = 1 / 3;
+
 /** The share of the queues that moves at once, so that this is rarely needed. */
 const SPILLED_SHARE = 0.25;
 
@@ -62,7 +77,7 @@ export class MemoryBudget {
   readonly chunks = new Chunks();
   readonly graph: GraphMemory = new GraphMemory(this);
   readonly disk: Disk | undefined;
-  /** Bytes that were free at the start. */
+  /** Bytes for the search and its graph. */
   readonly total: number;
   readonly #limit: number;
   readonly #resident: (() => number) | undefined;
@@ -71,6 +86,8 @@ export class MemoryBudget {
   /** Resident memory before the search, without what the search holds. */
   readonly #base: number;
   readonly #coming: number;
+  /** Bytes of the limit that the accounted memory leaves free. */
+  readonly #setAside: number;
   #sample = { at: Number.NEGATIVE_INFINITY, resident: 0, held: 0 };
   /** The most bytes that the process may have resident if other processes keep what they have. */
   #latest = { at: Number.NEGATIVE_INFINITY, most: Number.POSITIVE_INFINITY };
@@ -79,26 +96,37 @@ export class MemoryBudget {
    * @param held returns the bytes that the search holds in memory, without `chunks`
    * @param coming bytes that it will take besides
    */
-  constructor(bounds: Bounds, held: () => number, coming = 0) {
+  constructor(bounds: Bounds & Purpose, held: () => number, coming = 0) {
     const { memory = Number.POSITIVE_INFINITY, resident, available, disk } = bounds;
     this.#available = available;
-    this.#coming = coming;
     this.#limit = memory;
     this.#resident = resident;
     this.#held = held;
     this.disk = disk;
     this.#base = resident === undefined ? 0 : Math.max(0, resident() - this.#all);
-    this.total = memory - this.#base;
+    const initial = Math.max(0, memory - this.#base);
+    const runtime = bounds.retainStates && resident ? Math.min(RUNTIME_BYTES, RUNTIME_SHARE * initial) : 0;
+    const mapped = bounds.hasMappedStates && disk && Number.isFinite(memory) ? MAPPED_SHARE * (initial - runtime) : 0;
+    this.#coming = coming;
+    this.#setAside = runtime + mapped;
+    this.total = initial - this.#setAside;
   }
 
   /** Bytes that the search may still take. Negative if the limit is exceeded. */
   get free(): number {
     if (this.#limit === Number.POSITIVE_INFINITY) return this.#limit;
+    const { unused } = this;
+    const most = Math.min((1 - SLACK) * this.#limit - this.#setAside, this.#latest.most);
+    return Math.min(unused, most - (this.#base + this.#coming + this.#all));
+  }
+
+  /** Like `free`, by the measured estimate alone. It includes what is left free for other purposes. */
+  get unused(): number {
+    if (this.#limit === Number.POSITIVE_INFINITY) return this.#limit;
     const all = this.#all;
     this.#measure(all);
     const { resident, held } = this.#sample;
-    const most = Math.min((1 - SLACK) * this.#limit, this.#latest.most);
-    return most - Math.max(this.#base + this.#coming + all, resident + (all - held));
+    return Math.min((1 - SLACK) * this.#limit, this.#latest.most) - (resident + (all - held));
   }
 
   /** Bytes that the visited set may still take. */
@@ -123,7 +151,7 @@ export class MemoryBudget {
     const isTight = this.#isTight(free);
     if (this.disk === undefined) return !isTight;
     if (isTight || inUse > QUEUE_SHARE * this.total) this.#move(queues, SPILLED_SHARE * inUse, this.disk);
-    return free > -EXCESS * this.#limit;
+    return Math.min(free + this.#setAside, this.unused) > -EXCESS * this.#limit;
   }
 
   #isTight(free: number): boolean {

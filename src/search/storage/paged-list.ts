@@ -71,8 +71,12 @@ export abstract class PagedList<Page extends Items = Items> implements PageOwner
   protected abstract get bits(): number;
   protected abstract pageOf(frame: Frame): Page;
 
+  write(first: number, items: Items): void {
+    this.#eachPiece(first, items.length, true, (piece, at) => piece.set(items.subarray(at, at + piece.length)));
+  }
+
   append(items: Items): void {
-    this.#eachPiece(this.length, items.length, true, (piece, at) => piece.set(items.subarray(at, at + piece.length)));
+    this.write(this.length, items);
     this.length += items.length;
   }
 
