@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os";
-import { selectClaims } from "../check/select-claims.js";
+import { graphClaims, selectClaims } from "../check/select-claims.js";
 import {
   type CheckOptions,
   type Checkpoint,
@@ -32,6 +32,7 @@ export interface Resources {
 
 /** Bytes for everything but the workers. */
 const BASE_MEMORY = 96 * 2 ** 20;
+const GRAPH_MEMORY = 32 * 2 ** 20;
 const MEMORY_PER_WORKER = 16 * 2 ** 20;
 
 /** Addresses for each worker under a limit: V8 reserves 4 GiB for a part of the visited set, and more for a thread. */
@@ -97,13 +98,14 @@ export async function checkWithin(
   const heaps = freeMemory().bytes / 8;
   const available = memory === undefined ? () => Math.max(0, freeMemory().bytes - heaps) / 2 : undefined;
   try {
+    const hasGraph = graphClaims(model, selectClaims(model, options.claims)).length > 0;
     return await check(model, {
       ...options,
       onProgress(progress) {
         send({ kind: "progress", progress });
         options.onProgress?.(progress);
       },
-      workers: workersWithin(limit, workers ?? availableParallelism()),
+      workers: workersWithin(hasGraph ? limit - GRAPH_MEMORY : limit, workers ?? availableParallelism()),
       threads,
       memory: limit,
       resident,
