@@ -120,6 +120,7 @@ export function* eachFair(
   const bounds = new Numbers(arena);
   const visit = (component: Slice, number: number): void => {
     if (skips(component)) return;
+    components.sortIfLarge(component, number);
     const result = classify(component, (vertex) => components.isIn(vertex, number), vertices, demands);
     if (result === "fair") found(component);
     else if (result !== "none") {
@@ -155,43 +156,44 @@ function classify(
   { bits, acceptance }: Demands,
 ): "fair" | "none" | ((vertex: number) => boolean) {
   if (!acceptance.every((accepts) => component.some(accepts))) return "none";
-  const { taken, ever, always } = groupsIn(component, isInside, vertices, bits);
-  const starved = (among: Uint32Array, enabled: Uint32Array): Uint32Array =>
-    among.map((word, at) => word & (enabled[at] ?? 0) & ~(taken[at] ?? 0));
-  if (!isEmpty(starved(bits.weak, always))) return "none";
-  const strong = starved(bits.strong, ever);
-  if (isEmpty(strong)) return "fair";
+  const strong: number[] = [];
+  for (let word = 0; word < bits.words; word++) {
+    const starved = findStarved(component, isInside, vertices, bits, word);
+    if ((starved & (bits.weak[word] ?? 0)) !== 0) return "none";
+    strong.push(starved);
+  }
+  if (strong.every((word) => word === 0)) return "fair";
   return (vertex) => {
     const state = vertices.state(vertex);
     return strong.every((word, at) => (word & bits.enabledIn(state, at)) === 0);
   };
 }
 
-function isEmpty(bits: Uint32Array): boolean {
-  return bits.every((word) => word === 0);
-}
-
-/** Returns the groups that take a step inside, and those that are enabled in some vertex and in every vertex. */
-function groupsIn(component: Slice, isInside: (vertex: number) => boolean, vertices: Vertices, bits: GroupBits) {
-  const [taken, ever, always] = [bits.none(), bits.none(), bits.none()];
-  for (let word = 0; word < bits.words; word++) {
-    let [inside, some, all] = [0, 0, -1];
-    for (let at = 0; at < component.length; at++) {
-      const vertex = component.at(at);
-      const enabled = bits.enabledIn(vertices.state(vertex), word);
-      some |= enabled;
-      all &= enabled;
-      // A group takes no step here if it is not enabled here.
-      if ((enabled & ~inside) === 0) continue;
-      const edges = vertices.edges(vertex);
-      for (let edge = 0; edge < edges; edge++) {
-        const step = vertices.step(vertex, edge);
-        if (step >= 0 && isInside(vertices.target(vertex, edge))) inside |= bits.takenBy(step, word);
-      }
+/** Returns a word of the groups without a step inside: weak ones enabled in every vertex, and strong ones in some. */
+function findStarved(
+  component: Slice,
+  isInside: (vertex: number) => boolean,
+  vertices: Vertices,
+  bits: GroupBits,
+  word: number,
+): number {
+  const strong = bits.strong[word] ?? 0;
+  let candidates = (bits.weak[word] ?? 0) | strong;
+  let everEnabled = 0;
+  for (let at = 0; at < component.length && candidates !== 0; at++) {
+    const vertex = component.at(at);
+    const enabled = bits.enabledIn(vertices.state(vertex), word);
+    everEnabled |= enabled;
+    candidates &= enabled | strong;
+    // A group takes no step here if it is not enabled here.
+    const edges = (candidates & enabled) === 0 ? 0 : vertices.edges(vertex);
+    for (let edge = 0; edge < edges; edge++) {
+      const step = vertices.step(vertex, edge);
+      const taken = step < 0 ? 0 : bits.takenBy(step, word) & candidates;
+      if (taken !== 0 && isInside(vertices.target(vertex, edge))) candidates &= ~taken;
     }
-    [taken[word], ever[word], always[word]] = [inside, some, all];
   }
-  return { taken, ever, always };
+  return candidates & everEnabled;
 }
 
 export function takenBy(step: number, graph: Graph, fair: FairGroups): readonly number[] {

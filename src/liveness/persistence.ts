@@ -116,6 +116,9 @@ export class States implements Vertices {
   readonly size: number;
   readonly #offsets: Numbers;
   readonly #targets: Numbers;
+  /** The vertex whose steps were read last, and the first of them. */
+  #selected = -1;
+  #firstStep = 0;
 
   constructor({ states, offsets, targets }: Graph) {
     this.size = states;
@@ -128,15 +131,19 @@ export class States implements Vertices {
   }
 
   edges(vertex: number): number {
-    return this.#offsets.at(vertex + 1) - this.#offsets.at(vertex);
+    return this.#offsets.at(vertex + 1) - this.step(vertex, 0);
   }
 
   target(vertex: number, edge: number): number {
-    return this.#targets.at(this.#offsets.at(vertex) + edge);
+    return this.#targets.at(this.step(vertex, edge));
   }
 
   step(vertex: number, edge: number): number {
-    return this.#offsets.at(vertex) + edge;
+    if (vertex !== this.#selected) {
+      this.#firstStep = this.#offsets.at(vertex);
+      this.#selected = vertex;
+    }
+    return this.#firstStep + edge;
   }
 
   hasLoop(): boolean {

@@ -29,7 +29,7 @@ export class Product implements Vertices {
   readonly #truths: PredicateTable;
   readonly #bits: GroupBits;
   readonly #states: Numbers;
-  /** Twice the node, plus one if the behaviour has stopped. */
+  /** Four times the node, plus two if the behaviour may stop, plus one if it has stopped. */
   readonly #nodes: Numbers;
   readonly #parents: Numbers;
   readonly #distances: Numbers;
@@ -41,6 +41,7 @@ export class Product implements Vertices {
   #from = 0;
   #firstStep = 0;
   #steps = 0;
+  #edges = 0;
   #nextNodes: readonly number[] = [];
   #stepLiterals: readonly Literal[] = [];
 
@@ -76,7 +77,7 @@ export class Product implements Vertices {
   }
 
   node(vertex: number): number {
-    return this.#nodes.at(vertex) >> 1;
+    return this.#nodes.at(vertex) >> 2;
   }
 
   hasStopped(vertex: number): boolean {
@@ -108,8 +109,8 @@ export class Product implements Vertices {
 
   /** The number of edges. Some of them may lead nowhere. */
   edges(vertex: number): number {
-    this.#select(vertex);
-    return (this.#steps + (this.#bits.mayStop(this.#from) ? 1 : 0)) * this.#nextNodes.length;
+    if (vertex !== this.#selected) this.#select(vertex);
+    return this.#edges;
   }
 
   hasLoop(vertex: number): boolean {
@@ -124,20 +125,21 @@ export class Product implements Vertices {
   }
 
   step(vertex: number, edge: number): number {
-    this.#select(vertex);
+    if (vertex !== this.#selected) this.#select(vertex);
     const at = Math.floor(edge / this.#nextNodes.length);
     return at < this.#steps ? this.#firstStep + at : STOPPING;
   }
 
   #select(vertex: number): void {
-    if (vertex === this.#selected) return;
     const { offsets } = this.#graph;
-    const node = this.#automaton.nodes[this.node(vertex)];
+    const word = this.#nodes.at(vertex);
+    const node = this.#automaton.nodes[word >> 2];
     this.#from = this.state(vertex);
     this.#firstStep = offsets.at(this.#from);
-    this.#steps = this.hasStopped(vertex) ? 0 : offsets.at(this.#from + 1) - this.#firstStep;
+    this.#steps = (word & 1) === 1 ? 0 : offsets.at(this.#from + 1) - this.#firstStep;
     this.#nextNodes = node?.next ?? [];
     this.#stepLiterals = node?.steps ?? [];
+    this.#edges = (this.#steps + ((word >> 1) & 1)) * this.#nextNodes.length;
     this.#selected = vertex;
   }
 
@@ -168,7 +170,7 @@ export class Product implements Vertices {
     if (known >= 0 || !this.#isAllowed(state, node)) return known;
     const vertex = this.size;
     this.#states.push(state);
-    this.#nodes.push(2 * node + (hasStopped ? 1 : 0));
+    this.#nodes.push(4 * node + (this.#bits.mayStop(state) ? 2 : 0) + (hasStopped ? 1 : 0));
     this.#parents.push(parent + 1);
     this.#distances.push(parent < 0 ? 0 : this.#distances.at(parent) + (hasStopped ? 0 : 1));
     const key = state * this.#automaton.nodes.length + node;

@@ -11,6 +11,10 @@ type Steps = Pick<Graph, "offsets" | "targets">;
 const YES = 1;
 const OPEN = 2;
 
+/** Sweeps continue while each marks one in so many of the remaining states, or twice as many as the one before. */
+const MAX_STATES_PER_MARK = 4;
+const MAX_SWEEPS = 16;
+
 /** Returns the nearest state from which no goal is reachable, else the nearest one for which that is open. */
 export function nearestWithout(
   graph: Graph,
@@ -19,9 +23,12 @@ export function nearestWithout(
   return graph.arena.during(function* (arena) {
     const marks = new Bytes(arena, graph.states);
     yield* eachState(graph, (state) => marks.set(state, isGoal(state) ? YES : graph.isOpen(state) ? OPEN : 0));
-    yield* sweepDown(graph, marks);
-    const reversed = yield* reverseUnmarked(graph, marks, arena);
-    for (const mark of [YES, OPEN]) yield* markBackwards(reversed, marks, mark, new Numbers(arena));
+    let reversed: Steps | undefined;
+    for (const mark of [YES, OPEN]) {
+      if (yield* sweepWhilePaying(graph, marks, mark)) continue;
+      reversed ??= yield* reverseUnmarked(graph, marks, arena);
+      yield* markBackwards(reversed, marks, mark, new Numbers(arena));
+    }
     for (let state = 0; state < graph.states; state++) if (marks.at(state) === 0) return { state, reach: "no" };
     for (let state = 0; state < graph.states; state++)
       if (marks.at(state) === OPEN && !graph.isOpen(state)) return { state, reach: "open" };
@@ -36,16 +43,44 @@ function* eachState({ states }: Graph, visit: (state: number) => void): TimeSlic
   }
 }
 
-/** Marks the states that reach a goal by steps to greater numbers, which most steps are. */
-function sweepDown(graph: Graph, marks: Bytes): TimeSliced<void> {
-  const { states, offsets, targets } = graph;
-  return eachState(graph, (passed) => {
-    const state = states - 1 - passed;
-    const end = offsets.at(state + 1);
+/**
+ * Gives a mark to unmarked states that reach one with it. Returns true if it has found all of them. Sweeps descend,
+ * because most steps lead to greater numbers.
+ */
+function* sweepWhilePaying(graph: Graph, marks: Bytes, mark: number): TimeSliced<boolean> {
+  for (let sweeps = 0, before = 0; sweeps < MAX_SWEEPS; sweeps++) {
+    const counts = { marked: 0, left: 0 };
+    for (let end = graph.states; end > 0; end -= NODES_PER_SLICE) {
+      sweepSlice(graph, marks, mark, end, counts);
+      yield;
+    }
+    const { marked, left } = counts;
+    if (marked === 0 || left === 0) return true;
+    if (marked < 2 * before && marked * MAX_STATES_PER_MARK < left) break;
+    before = marked;
+  }
+  return false;
+}
+
+function sweepSlice(
+  { offsets, targets }: Steps,
+  marks: Bytes,
+  mark: number,
+  end: number,
+  counts: { marked: number; left: number },
+): void {
+  const first = Math.max(0, end - NODES_PER_SLICE);
+  for (let state = end - 1; state >= first; state--) {
+    if (marks.at(state) !== 0) continue;
+    const last = offsets.at(state + 1);
     let step = offsets.at(state);
-    while (step < end && marks.at(targets.at(step)) !== YES) step++;
-    if (step < end) marks.set(state, YES);
-  });
+    while (step < last && marks.at(targets.at(step)) !== mark) step++;
+    if (step === last) counts.left += 1;
+    else {
+      marks.set(state, mark);
+      counts.marked += 1;
+    }
+  }
 }
 
 /** Returns for each state the unmarked states from which a step leads to it. */

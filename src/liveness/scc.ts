@@ -1,5 +1,5 @@
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
-import { type Arena, Bytes, Numbers, Slice } from "../search/storage/paged-list.js";
+import { type Arena, Numbers, Slice } from "../search/storage/paged-list.js";
 
 /*
  * Strongly connected components: Tarjan ("Depth-first search and linear graph algorithms", SIAM J. Computing 1(2),
@@ -23,19 +23,24 @@ export interface Edges {
 /** The rank of a vertex that was never in a searched part. No component has a greater number. */
 const OUTSIDE = 2 ** 32 - 1;
 
+/** A component is sorted by a pass over all vertices, if it has at least one in so many. */
+const MAX_VERTICES_PER_SORTED = 16;
+
 /** Receives the vertices of a component and its number. The slice is valid only during the call. */
 export type Visit = (component: Slice, number: number) => void;
 
 export class Components {
   readonly #graph: Edges;
   readonly #rank: Numbers;
-  /** The depth-first path: its vertices, the edge followed from each, and 1 if it reaches no earlier vertex so far. */
+  /** The depth-first path without its last vertex: the next four fields of each vertex. */
   readonly #path: Numbers;
-  readonly #edge: Numbers;
-  readonly #isRoot: Bytes;
+  /** The last vertex of the path, its visit number, its next edge and its number of edges. */
+  #vertex = 0;
+  #own = 0;
+  #edge = 0;
+  #edges = 0;
   /** Vertices that the search has left and whose component is still unknown. */
   readonly #open: Numbers;
-  #depth = 0;
   #opened = 0;
   #visits = 1;
   #number = OUTSIDE;
@@ -44,9 +49,7 @@ export class Components {
     const { size } = graph;
     this.#graph = graph;
     this.#rank = new Numbers(arena, size, OUTSIDE);
-    this.#path = new Numbers(arena, size);
-    this.#edge = new Numbers(arena, size);
-    this.#isRoot = new Bytes(arena, size);
+    this.#path = new Numbers(arena);
     this.#open = new Numbers(arena, size);
   }
 
@@ -69,64 +72,66 @@ export class Components {
     return vertex >= 0 && this.#rank.at(vertex) === number;
   }
 
+  /** Makes a component that is being visited ascend, so that passes over it read memory and disk in order. */
+  sortIfLarge(component: Slice, number: number): void {
+    if (component.length * MAX_VERTICES_PER_SORTED < this.#rank.length) return;
+    for (let vertex = 0, at = 0; at < component.length; vertex++)
+      if (this.isIn(vertex, number)) component.set(at++, vertex);
+  }
+
   #enter(vertex: number): void {
-    this.#rank.set(vertex, this.#visits++);
-    this.#isRoot.set(this.#depth, 1);
-    this.#edge.set(this.#depth, 0);
-    this.#path.set(this.#depth++, vertex);
+    this.#vertex = vertex;
+    this.#own = this.#visits++;
+    this.#edge = 0;
+    this.#edges = this.#graph.edges(vertex);
+    this.#rank.set(vertex, this.#own);
   }
 
   /** Continues the search for a limited number of visits. Returns false at its end. */
   #walk(visit: Visit): boolean {
-    for (let left = NODES_PER_SLICE; this.#depth > 0; ) {
-      const vertex = this.#path.at(this.#depth - 1);
-      const target = this.#unvisited(vertex);
-      if (target < 0) this.#leave(vertex, visit);
-      else {
+    const path = this.#path;
+    for (let left = NODES_PER_SLICE; left > 0; left--) {
+      const target = this.#findUnvisited();
+      if (target >= 0) {
+        path.push(this.#vertex);
+        path.push(this.#own);
+        path.push(this.#edge);
+        path.push(this.#edges);
         this.#enter(target);
-        left -= 1;
-        if (left === 0) return true;
+        continue;
       }
+      const rank = this.#rank.at(this.#vertex);
+      if (rank < this.#own) this.#open.set(this.#opened++, this.#vertex);
+      else this.#leaveRoot(this.#vertex, rank, visit);
+      if (path.length === 0) return false;
+      this.#edges = path.pop();
+      this.#edge = path.pop();
+      this.#own = path.pop();
+      this.#vertex = path.pop();
+      this.#lowerRank(rank);
     }
-    return false;
+    return true;
   }
 
   /** Returns the next unvisited successor, or -1. Updates the rank from the successors before it. */
-  #unvisited(vertex: number): number {
-    const graph = this.#graph;
-    const ranks = this.#rank;
-    const edges = graph.edges(vertex);
-    let least = ranks.at(vertex);
-    let found = -1;
-    let edge = this.#edge.at(this.#depth - 1);
-    for (; edge < edges; edge++) {
-      const target = graph.target(vertex, edge);
+  #findUnvisited(): number {
+    while (this.#edge < this.#edges) {
+      const target = this.#graph.target(this.#vertex, this.#edge++);
       if (target < 0) continue;
-      const rank = ranks.at(target);
-      if (rank === 0) {
-        found = target;
-        break;
-      }
-      if (rank < least) least = rank;
+      const rank = this.#rank.at(target);
+      if (rank === 0) return target;
+      this.#lowerRank(rank);
     }
-    // The next call starts with the same edge, to read the rank that its target has by then.
-    this.#edge.set(this.#depth - 1, edge);
-    if (least < ranks.at(vertex)) {
-      ranks.set(vertex, least);
-      this.#isRoot.set(this.#depth - 1, 0);
-    }
-    return found;
+    return -1;
   }
 
-  #leave(vertex: number, visit: Visit): void {
+  #lowerRank(rank: number): void {
+    if (rank < this.#own && rank < this.#rank.at(this.#vertex)) this.#rank.set(this.#vertex, rank);
+  }
+
+  #leaveRoot(vertex: number, own: number, visit: Visit): void {
     const ranks = this.#rank;
     const open = this.#open;
-    this.#depth -= 1;
-    if (this.#isRoot.at(this.#depth) === 0) {
-      open.set(this.#opened++, vertex);
-      return;
-    }
-    const own = ranks.at(vertex);
     this.#number -= 1;
     if (this.#opened === 0 || own > ranks.at(open.at(this.#opened - 1))) {
       this.#leaveSingle(vertex, visit);

@@ -188,7 +188,7 @@ function cycleFrom(
   limits: Limits | undefined,
 ): Walk | undefined {
   const { product, nearest } = context;
-  const home: Goal = { isThere: () => false, isAlong: (vertex, edge) => product.target(vertex, edge) === start };
+  const home: Goal = { isThere: () => false, isAlong: (_vertex, _edge, target) => target === start };
   const straight = nearest.walk(start, vertices, home, limits);
   if (straight === undefined || unmetAfter(straight, context).isEmpty) return straight;
   const missing = new UnmetDemands(context);

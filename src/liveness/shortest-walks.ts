@@ -8,7 +8,7 @@ export type Walk = { readonly vertex: number; readonly edge: number }[];
 /** Where a walk may end: at a vertex, or with an edge. */
 export interface Goal {
   isThere(vertex: number): boolean;
-  isAlong(vertex: number, edge: number): boolean;
+  isAlong(vertex: number, edge: number, target: number): boolean;
 }
 
 /** The most edges of a walk, and the edges that the search may still follow. */
@@ -54,7 +54,7 @@ export class Nearest {
       for (let edge = 0; edge < edges; edge++) {
         const target = product.target(vertex, edge);
         if (!vertices.has(target)) continue;
-        if (goal.isAlong(vertex, edge)) return [...this.#walkTo(at), { vertex, edge }];
+        if (goal.isAlong(vertex, edge, target)) return [...this.#walkTo(at), { vertex, edge }];
         if (this.#found.at(target) !== this.#search) this.#add(target, at, edge);
       }
     }

@@ -222,6 +222,10 @@ export class Slice {
     return this.#list.at(this.#first + index);
   }
 
+  set(index: number, item: number): void {
+    this.#list.set(this.#first + index, item);
+  }
+
   some(isWanted: (item: number) => boolean): boolean {
     for (let index = 0; index < this.length; index++) if (isWanted(this.at(index))) return true;
     return false;
