@@ -18,6 +18,7 @@ import { findPointsOfNoReturn, NO_CHOICES } from "./point-of-no-return.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
 import { type Reduction, reductionOf } from "./symmetry-reduction.js";
 import { checkTemporalClaims } from "./temporal/check-temporal.js";
+import type { TemporalOutcomes } from "./temporal/claims.js";
 import { EarlyRefutation, type PausableSearch, refutable } from "./temporal/early-refutation.js";
 
 /** Options of a check. The memory limits apply to the compiled engine. */
@@ -106,10 +107,12 @@ export type StartSearch<S> = (
 ) => StartedSearch<S>;
 
 interface FinishedSearch<S> extends StartedSearch<S> {
-  readonly early: EarlyRefutation<S> | undefined;
+  readonly searchResult: SearchResult<S>;
+  readonly temporalOutcomes: TemporalOutcomes;
   readonly reduction: Reduction<S>;
-  /** Seconds until it began. */
+  /** Seconds until it began, and until it ended. */
   readonly prepared: number;
+  readonly searched: number;
 }
 
 export async function checkWith<S>(
@@ -135,7 +138,7 @@ export async function checkWith<S>(
   const reportProgress = ({ counters: { states, steps, depth } }: SearchResult<S>, queue: number): void =>
     options.onProgress?.({ states, steps, depth, queue, seconds: totalSeconds() });
   const toRefute = refutable(model, selected);
-  /** Searches, and searches again without symmetry if the results of the first search do not count. */
+  /** Searches and decides the temporal claims. Does so again without symmetry if the results do not count. */
   const explore = async (reduction: Reduction<S>, from: Checkpoint | undefined): Promise<FinishedSearch<S>> => {
     let search: Search<S> | undefined;
     const isDiscarded = (): boolean => search !== undefined && reduction.retryAfter(search) !== undefined;
@@ -170,22 +173,20 @@ export async function checkWith<S>(
     const retry = reduction.retryAfter(search);
     if (retry !== undefined) return explore(retry, undefined);
     if (search.counters.end === "stopped") saveSnapshot();
-    return { ...started, early, reduction, prepared };
+    const searched = elapsed();
+    const searchResult = reduction.resultFor(search);
+    const progress = (queue: number): void => reportProgress(searchResult, queue);
+    const temporalOutcomes = await checkTemporalClaims(engine, searchResult, selected, { stop, early, progress });
+    const unreduced = reduction.retryAfter(search, temporalOutcomes.inconclusive);
+    if (unreduced === undefined) return { ...started, searchResult, temporalOutcomes, reduction, prepared, searched };
+    pausable?.dropGraph();
+    return explore(unreduced, undefined);
   };
-  const {
-    search,
-    early,
-    engine: used,
-    reduction,
-    prepared,
-  } = await explore(reductionOf(engine, selected, options), options.from);
-  const progress = (queue: number): void => reportProgress(search, queue);
-  const searched = elapsed();
-  const searchResult = reduction.resultFor(search);
-  const temporalOutcomes = await checkTemporalClaims(engine, searchResult, selected, { stop, early, progress });
+  const finished = await explore(reductionOf(engine, selected, options), options.from);
+  const { search, searchResult, temporalOutcomes, engine: used, reduction, prepared, searched } = finished;
   const inductiveOptions = { ...options, isCompiled: used.name === "generated", stop };
   const outcomes = await checkInductiveSteps(temporalOutcomes, engine, searchResult, selected, inductiveOptions, () =>
-    progress(0),
+    reportProgress(search, 0),
   );
   const cut = cutOf(outcomes.cut ?? search.counters.end, options, {
     states: search.counters.states,

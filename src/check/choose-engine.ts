@@ -10,8 +10,8 @@ import { present } from "../values/value.js";
 import type { CheckOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
 import { CompiledSearch } from "./compiled-search.js";
 import { ReferenceSearch } from "./reference-search.js";
-import { graphClaims } from "./select-claims.js";
 import { requestedPredicates } from "./temporal/compiled-graph.js";
+import { graphClaims } from "./temporal/graph-claims.js";
 import { refinementChecks } from "./temporal/refinement.js";
 
 /*
@@ -45,7 +45,8 @@ export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
       if (refused === undefined) throw error;
       // These options refuse an unsupported spec, but not an unsupported claim about steps or behaviours.
       const ofStates = [...engine.invariants, ...engine.reachables];
-      if (isRequired && !isSupported(() => compileModel(program, ofStates, { isReduced }))) throw refused;
+      const hasOthers = limits.selected.length > ofStates.length;
+      if (isRequired && !(hasOthers && isSupported(() => compileModel(program, ofStates)))) throw refused;
       return { ...startReference(engine, limits), engine: { name: "reference", refused: refused.construct } };
     }
   };
@@ -63,8 +64,9 @@ function requireGraphCode<S>(engine: Engine<S>, compiled: CompiledModel, claims:
   const atomsOf = (kind: string) => requested.flatMap(({ atom, about }) => (about === kind ? [atom] : []));
   const [ofStates, ofSteps] = [[...atomsOf("state"), ...semantics.fairness.conditions], atomsOf("step")];
   const size = { words: compiled.words, branches: 1, steps: 1, predicates: ofSteps.length };
-  const modules = [graphCode(present(compiled.statePredicates?.(ofStates)), size, 0, undefined).code];
-  if (ofSteps.length > 0)
+  const steps = engine.reducedBy ? compiled.labelledSteps?.(ofStates, ofSteps) : compiled.statePredicates?.(ofStates);
+  const modules = [graphCode(present(steps), size, 0, undefined).code];
+  if (ofSteps.length > 0 && !engine.reducedBy)
     modules.push(predicateTableCode(present(compiled.stepPredicates?.(ofSteps)), size, 0, undefined).code);
   for (const { isFair, mapping } of refinementChecks(engine, claims)) {
     if (!isFair) continue;

@@ -5,6 +5,7 @@ import type { RefinedSpec, TemporalSemantics, ViewChange, ViewPart } from "../en
 import type { Fault, Truth } from "../engine/transition-system.js";
 import { MappedSteps } from "../search/graph/mapped-steps.js";
 import { Projection } from "../search/graph/projection.js";
+import { OrbitSystem } from "../search/orbit-system.js";
 import type { Checkpoint, Names, SearchEvent, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
 import type { PackedOptions } from "../search/packed/options.js";
 import { type RetainedStates, withOpenStates } from "../search/packed/retained-states.js";
@@ -19,6 +20,7 @@ import type { Effort } from "./outcome/profile.js";
 import type { AbstractSteps, GraphWithPredicates } from "./outcome/search-result.js";
 import { type CompiledGraph, compiledGraph } from "./temporal/compiled-graph.js";
 import type { PausableSearch } from "./temporal/early-refutation.js";
+import { StepLabels } from "./temporal/step-labels.js";
 
 /*
  * Adapts a compiled search to `SearchResult`. Compiled code only reports that something is false, or that evaluation
@@ -107,6 +109,10 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     return this.#search.evaluations;
   }
 
+  get symmetry() {
+    return this.#engine.reducedBy;
+  }
+
   get spilled(): number {
     return this.#search.spilled;
   }
@@ -157,7 +163,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     if (known === undefined) this.dropGraph();
     const graph = known?.grow(retained, stop) ?? this.#beginGraph(retained, claims, semantics, stop);
     this.#graph = graph;
-    return { graph, predicates: graph };
+    return { graph, predicates: graph, labels: graph.labels };
   }
 
   /** Frees the memory of the graph. */
@@ -184,6 +190,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
       engine: this.#engine,
       compiledModel: this.#compiledModel,
       retained,
+      labels: this.symmetry && new StepLabels(this.#engine, semantics, this.symmetry, claims),
       path: (state: number) => this.path(state),
       state: (state: number) => this.#state(state),
     };
@@ -238,7 +245,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     if (value >= FAULT) {
       const evaluate = (): Truth => {
         const before = this.#state(from);
-        const step = stepTo(system, before, branch);
+        const step = stepTo(system instanceof OrbitSystem ? system.original : system, before, branch);
         return step !== undefined && "state" in step && system.stepInvariant(index, before, step.state);
       };
       this.#addFault({ kind: "step invariant", index, branch }, value - FAULT, from, evaluate, event);

@@ -1,7 +1,8 @@
 import type { CheckResult, ClaimResult, Trace } from "../engine/result.js";
 import type { ChosenModel, Expectation } from "../model/ir.js";
 import type { Span } from "../source.js";
-import { DISABLED } from "./symmetry-reduction.js";
+import type { CheckOptions } from "./check.js";
+import { DISABLED, isAboutSteps } from "./symmetry-reduction.js";
 
 /** The outcome of an expectation. Some expectations apply to every model and are not written. */
 export interface ExpectationOutcome {
@@ -17,13 +18,49 @@ export interface ExpectationOutcome {
 /**
  * Compares a result with the expectations of a model. The search must have continued after violations (`continue`). An
  * unexpected deadlock and every failed assertion or error of the spec are failed outcomes of their own.
+ *
+ * @param unreduced the same check without symmetry. Its counts and the lengths of its lassos are accepted, too. Without
+ *   it, a reduced check of claims about steps or behaviours passes if only that check could show a mismatch
  */
-export function compareExpectations(result: CheckResult, model: ChosenModel): readonly ExpectationOutcome[] {
+export function compareExpectations(
+  result: CheckResult,
+  model: ChosenModel,
+  unreduced?: CheckResult,
+): readonly ExpectationOutcome[] {
+  const hasStepClaims = result.claims.some((claim) => isAboutSteps(claim) && claim.status !== "not selected");
+  const isAccepted = (expected: Expectation): boolean =>
+    mayBeUnreduced(expected, result) &&
+    (unreduced === undefined
+      ? hasStepClaims
+      : findMismatch(expected, { ...unreduced, symmetry: undefined }) === undefined);
   const written = model.expectations.map((expected) =>
-    outcome(textOf(expected), expected.span, findMismatch(expected, result)),
+    outcome(textOf(expected), expected.span, isAccepted(expected) ? undefined : findMismatch(expected, result)),
   );
   const all = model.expectations.length === 0 ? expectEveryClaim(result) : [];
   return [...written, ...all, ...implicitExpectations(result, model)];
+}
+
+/** Returns the options of the check without symmetry that some expectations need; undefined if none does. */
+export function unreducedOptions(result: CheckResult, { expectations }: ChosenModel): CheckOptions | undefined {
+  const open = expectations.filter((expected) => mayBeUnreduced(expected, result));
+  if (open.length === 0) return undefined;
+  const claims = open.flatMap((expected) => (expected.kind === "fails" ? [expected.claim] : []));
+  // A wrong count must not cause a much larger search. Every state but the initial ones takes a step.
+  const initial = result.counts.initial * (result.symmetry?.permutations ?? 1);
+  const counts = open.map((expected) => ("count" in expected ? expected.count : 0));
+  return { symmetry: false, claims, maxStates: claims.length > 0 ? undefined : Math.max(...counts) + initial };
+}
+
+/** True if the expectation differs from a result with symmetry reduction as that of a search of all states may. */
+function mayBeUnreduced(expected: Expectation, result: CheckResult): boolean {
+  const { symmetry, exact, counts } = result;
+  if (symmetry === undefined || symmetry.unreduced !== undefined || !exact) return false;
+  if (expected.kind === "fails")
+    return (
+      claimNamed(expected.claim, result)?.trace?.loop !== undefined && findMismatch(expected, result) !== undefined
+    );
+  if (expected.kind !== "states" && expected.kind !== "steps") return false;
+  return counts[expected.kind] < expected.count && expected.count <= counts[expected.kind] * symmetry.permutations;
 }
 
 /** Returns the expectations of a model that writes none: every claim holds, if need be within constraints. */

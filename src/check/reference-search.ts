@@ -6,6 +6,7 @@ import type { FoundStep } from "../search/verdicts.js";
 import type { GraphWithPredicates, SearchResult } from "./outcome/search-result.js";
 import { InterpretedPredicates } from "./temporal/interpreted-predicates.js";
 import { type RefinementCheck, refinementChecks } from "./temporal/refinement.js";
+import { StepLabels } from "./temporal/step-labels.js";
 
 /** The search of the reference interpreter, with refinements and the state graph. */
 export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<S> {
@@ -24,6 +25,10 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
     this.refinedSteps = new Map(this.#refinements.map(({ claim }) => [claim, undefined]));
   }
 
+  get symmetry() {
+    return this.#engine.reducedBy;
+  }
+
   override checkStep(before: S, after: S, from: number, branch: number): void {
     for (const refinement of this.#refinements) {
       if (this.refinedSteps.get(refinement.claim) !== undefined || refinement.isStep(before, after)) continue;
@@ -34,12 +39,13 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
   }
 
   buildGraph(
-    _claims: readonly number[],
+    claims: readonly number[],
     semantics: TemporalSemantics<S>,
     stop: (() => boolean) | undefined,
   ): GraphWithPredicates<S> {
-    const options = { ...this.#options, stop };
-    const graph = new Exploration(this.#engine.system, (state, visit) => semantics.steps(state, visit), options);
-    return { graph, predicates: new InterpretedPredicates(semantics, graph) };
+    const labels = this.symmetry && new StepLabels(this.#engine, semantics, this.symmetry, claims);
+    const options = { ...this.#options, stop, hasOrbits: labels !== undefined };
+    const graph = new Exploration(this.#engine.system, labels?.steps ?? semantics.steps.bind(semantics), options);
+    return { graph, labels, predicates: new InterpretedPredicates(semantics, graph) };
   }
 }

@@ -1,5 +1,7 @@
 import type { Claim, ClaimKind, Model } from "../model/ir.js";
 
+export { graphClaims } from "./temporal/graph-claims.js";
+
 const SEARCHED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "reachable", "step invariant"]);
 
 /**
@@ -21,22 +23,6 @@ export function selectClaims(model: Model, names: readonly string[] | undefined)
 /** Returns those of the selected claims that a search decides: single states and steps suffice. */
 export function searchedClaims(model: Model, selected: readonly number[]): number[] {
   return indicesOf(model, ({ kind }, index) => selected.includes(index) && SEARCHED.has(kind));
-}
-
-/** Returns those of the selected claims that need the state graph. It also shows if a `fairness` has no effect. */
-export function graphClaims(model: Model, selected: readonly number[]): number[] {
-  const needsGraph = (claim: Claim): boolean =>
-    claim.kind === "refines"
-      ? hasAbstractFairness(claim) || model.fairness.length > 0
-      : claim.kind === "property" || claim.kind === "always possible";
-  return indicesOf(model, (claim, index) => selected.includes(index) && needsGraph(claim));
-}
-
-/** True for a refinement that has to preserve some fairness of its abstract spec. */
-export function hasAbstractFairness({ kind, refinement }: Claim): boolean {
-  if (kind !== "refines" || refinement === undefined) return false;
-  const { actions, processes, fairness } = refinement.abstract;
-  return fairness.length > 0 || [...actions, ...processes].some((each) => each.fairness !== "none");
 }
 
 function namesOf({ chosen }: Model): string[] | undefined {

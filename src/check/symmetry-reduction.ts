@@ -1,18 +1,24 @@
 import type { Counters, Engine, Symmetry } from "../engine/engine.js";
 import type { SymmetryUsed } from "../engine/result.js";
-import type { Fault, TransitionSystem, Truth } from "../engine/transition-system.js";
+import type { RefinedSpec, TemporalSemantics } from "../engine/temporal.js";
+import { TooManyCases } from "../engine/temporal.js";
+import { EvaluationFault, type Fault, type TransitionSystem, type Truth } from "../engine/transition-system.js";
 import type { Claim } from "../model/ir.js";
-import { OrbitSystem, unpermuted } from "../search/orbit-system.js";
+import { findStep, OrbitSystem, unpermuted } from "../search/orbit-system.js";
 import type { Checkpoint, SymmetryNote } from "../search/packed/checkpoint.js";
 import { type PathState, stepTo } from "../search/path.js";
 import type { FoundFault, Verdicts } from "../search/verdicts.js";
+import { Permutations } from "../symmetry/permutations.js";
+import { present } from "../values/value.js";
+import { claimOf } from "./outcome/claim-outcome.js";
 import type { SearchResult } from "./outcome/search-result.js";
-import { isTemporal } from "./temporal/check-temporal.js";
+import { propertyOrbits } from "./temporal/orbit-claims.js";
 
 /*
  * Searches one state of each orbit (symmetry/orbits.ts), if that is sufficient. A predicate of single states has the
- * same value in all states of an orbit. Claims about steps and behaviours follow members from state to state, and
- * inductive steps are counted from type-correct states, so a check of one of these visits every state.
+ * same value in all states of an orbit. A step is checked before its successor is permuted. Claims about behaviours
+ * follow members along the steps (temporal/orbit-claims.ts). Inductive steps are counted from type-correct states, so a
+ * check of one visits every state.
  *
  * Everything that a search finds is reported with a trace of the spec itself. The trace follows the orbits that the
  * search visited, and the finding is confirmed in its last state.
@@ -30,16 +36,16 @@ export interface Reduction<S> {
   /** See `BreadthOptions`. */
   readonly patient: boolean;
   readonly symmetryNote: SymmetryNote;
-  /** Returns how to search again; undefined if the results of the search count. */
-  retryAfter(search: SearchResult<S>): Reduction<S> | undefined;
+  /** Returns how to search again; undefined if the results count. `inconclusive`: see `TemporalOutcomes`. */
+  retryAfter(search: SearchResult<S>, inconclusive?: number): Reduction<S> | undefined;
   /** Translates the results of the search to states of the spec itself. */
   resultFor(search: SearchResult<S>): SearchResult<S>;
 }
 
 export function reductionOf<S>(engine: Engine<S>, selected: readonly number[], wanted: ReductionOptions): Reduction<S> {
-  const symmetry = engine.symmetry();
+  const symmetry = engine.symmetry(selected);
   if (symmetry === undefined) return unreduced(engine, () => undefined);
-  const { types, permutations } = symmetry;
+  const [types, { permutations }] = [symmetry.types.map(({ name }) => name), symmetry];
   const all = (why: string): Reduction<S> => unreduced(engine, () => ({ types, permutations, unreduced: why }));
   const afterError = (text: string): Reduction<S> =>
     unreduced(engine, (search) => ({ types, permutations, unreduced: describeError(text, search) }), text);
@@ -48,17 +54,20 @@ export function reductionOf<S>(engine: Engine<S>, selected: readonly number[], w
   const saved = wanted.from?.head;
   if (saved?.after !== undefined) return afterError(saved.after);
   const isOld = saved !== undefined && saved.reduced === undefined;
-  if (isOld && !symmetry.wasReducedBefore()) return all("because the checkpoint contains all states");
+  const wasReduced = (): boolean =>
+    !selected.some((claim) => isAboutSteps(claimOf(claim, engine.model))) && symmetry.wasReducedBefore();
+  if (saved !== undefined && !(saved.reduced ?? wasReduced())) return all("because the checkpoint contains all states");
   const eager = isOld ? undefined : symmetry.eager;
   const searched = eager ?? engine;
   return {
-    engine: { ...searched, system: new OrbitSystem(searched.system, symmetry.representative) },
+    engine: { ...searched, system: new OrbitSystem(searched.system, symmetry.representative), reducedBy: symmetry },
     isReduced: true,
     describe: () => ({ types, permutations, unreduced: undefined }),
     patient: eager !== undefined,
     symmetryNote: { reduced: true },
-    retryAfter: ({ verdicts }) => {
-      const [found] = eager === undefined ? [] : verdicts.faults;
+    retryAfter: ({ verdicts }, inconclusive) => {
+      if (inconclusive !== undefined) return all(mayFailText(claimOf(inconclusive, engine.model)));
+      const found = verdicts.faults.find(({ during }) => eager !== undefined || during.kind === "step invariant");
       return found && afterError(textOf(found.fault, engine));
     },
     resultFor: (search) => new OrbitSearchResult(search, engine, symmetry, searched.counters),
@@ -103,31 +112,45 @@ export const DISABLED = "because it was disabled";
 
 /** Returns the reason not to reduce the search, as a clause. */
 function whyUnreduced<S>(
-  { model }: Engine<S>,
+  engine: Engine<S>,
   selected: readonly number[],
   wanted: ReductionOptions,
-  { obstacle }: Symmetry<S>,
+  { obstacle, eager, types }: Symmetry<S>,
 ): string | undefined {
   if (wanted.induct !== undefined) return "because the inductive step is checked";
-  const whyNot = (claim: Claim): string | undefined => {
-    if (claim.kind === "inductive invariant") return `because the inductive step of ${claim.name} is checked`;
-    return claim.kind === "step invariant" || isTemporal(claim)
-      ? `because ${claim.name} is a claim about steps or behaviours`
-      : undefined;
-  };
-  for (const index of selected) {
-    const claim = model.claims[index];
-    const why = claim && whyNot(claim);
-    if (why !== undefined) return why;
-  }
+  const claims = selected.map((claim) => claimOf(claim, engine.model));
+  const inductive = claims.find(({ kind }) => kind === "inductive invariant");
+  if (inductive !== undefined) return `because the inductive step of ${inductive.name} is checked`;
   if (obstacle !== undefined) return `because ${obstacle}`;
-  return wanted.symmetry === false ? DISABLED : undefined;
+  const [why] = selected.flatMap((claim) => obstacleInProperty(claim, eager ?? engine, new Permutations(types)) ?? []);
+  return why ?? (wanted.symmetry === false ? DISABLED : undefined);
+}
+
+function obstacleInProperty<S>(index: number, engine: Engine<S>, permutations: Permutations): string | undefined {
+  const claim = claimOf(index, engine.model);
+  if (claim.kind !== "property") return undefined;
+  try {
+    if (propertyOrbits(engine.temporal().property(index), permutations) !== undefined) return undefined;
+  } catch (error) {
+    if (error instanceof EvaluationFault) return mayFailText(claim);
+    if (!(error instanceof TooManyCases)) throw error;
+  }
+  return `because ${claim.name} follows too many values at once`;
+}
+
+function mayFailText({ name }: Claim): string {
+  return `because the evaluation of ${name} may end in an error`;
+}
+
+/** True for claims about steps and behaviours. For these, everystep 0.1.0 visited every state. */
+export function isAboutSteps({ kind }: { readonly kind: string }): boolean {
+  return ["step invariant", "property", "always possible", "refines", "step refines"].includes(kind);
 }
 
 class OrbitSearchResult<S> implements SearchResult<S> {
   readonly #search: SearchResult<S>;
   readonly #system: TransitionSystem<S>;
-  readonly #symmetry: Symmetry<S>;
+  readonly symmetry: Symmetry<S>;
   readonly #paths = new Map<number, readonly PathState<S>[]>();
   readonly verdicts: Verdicts<S, number>;
   readonly evaluations: Counters;
@@ -136,7 +159,7 @@ class OrbitSearchResult<S> implements SearchResult<S> {
     this.#search = search;
     this.evaluations = search.evaluations ?? counted;
     this.#system = system;
-    this.#symmetry = symmetry;
+    this.symmetry = symmetry;
     const { verdicts } = search;
     verdicts.violations.forEach((number, index) => {
       this.#verify(number, (state) => system.invariant(index, state) === false);
@@ -149,6 +172,13 @@ class OrbitSearchResult<S> implements SearchResult<S> {
     });
     this.#verify(verdicts.deadlock, (state) => stepTo(system, state, 0) === undefined);
     this.verdicts = verdicts.mapFaults((found) => this.#translateFault(found));
+    for (const [index, found] of verdicts.violatingSteps.entries()) {
+      if (found === undefined) continue;
+      const { state } = present(this.path(found.from).at(-1));
+      const step = findStep(system, state, (next) => system.stepInvariant(index, state, next) === false);
+      if (step === undefined) throw orbitMismatch();
+      this.verdicts.violatingSteps[index] = { from: found.from, branch: step.branch };
+    }
   }
 
   get counters() {
@@ -171,14 +201,30 @@ class OrbitSearchResult<S> implements SearchResult<S> {
     return this.#search.effort;
   }
 
+  get isInterpreted() {
+    return this.#search.isInterpreted;
+  }
+
+  get refinedSteps() {
+    return this.#search.refinedSteps;
+  }
+
+  buildGraph(claims: readonly number[], semantics: TemporalSemantics<S>, stop: (() => boolean) | undefined) {
+    return this.#search.buildGraph?.(claims, semantics, stop);
+  }
+
+  abstractSteps(refined: RefinedSpec) {
+    return this.#search.abstractSteps?.(refined);
+  }
+
   get orderDependentSites() {
-    return this.#symmetry.orderDependentSites;
+    return this.symmetry.orderDependentSites;
   }
 
   path(number: number): readonly PathState<S>[] {
     const existing = this.#paths.get(number);
     if (existing !== undefined) return existing;
-    const path = unpermuted(this.#system, this.#symmetry.representative, this.#search.path(number));
+    const path = unpermuted(this.#system, this.symmetry.representative, this.#search.path(number));
     this.#paths.set(number, path);
     return path;
   }

@@ -1,3 +1,4 @@
+import { unreducedOptions } from "../check/expectations.js";
 import { type CheckResult, compareExpectations, type Model } from "../index.js";
 import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
@@ -129,13 +130,16 @@ async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal
   const first = await checkWithin(compilation.model, options, command);
   const memory = memoryForRetry(first, command);
   const result = memory === undefined ? first : await checkWithin(compilation.model, options, { ...command, memory });
-  const end = reasonForEnd(result, signal);
-  const failures = end === undefined ? failuresOf(result, compilation.model) : [end];
+  const more = compilation.model.chosen && unreducedOptions(result, compilation.model.chosen);
+  const unreduced = more && (await checkWithin(compilation.model, { ...options, ...more }, command));
+  const last = unreduced ?? result;
+  const end = reasonForEnd(last, signal);
+  const failures = end === undefined ? failuresOf(result, compilation.model, unreduced) : [end];
   const origin = explainDefaultLimit(result, command);
   if (failures.length > 0 && origin !== undefined) failures.push(`memory was full. ${origin}`);
   const unnamed = compilation.model.claims.flatMap((claim) => (claim.unnamed ? [claim.name] : []));
   const outcome = { file, model, line, failures, counts: result.counts, seconds: result.seconds };
-  return { outcome, hasRun: true, isUndecided: end !== undefined && result.cut?.kind !== "time", unnamed };
+  return { outcome, hasRun: true, isUndecided: end !== undefined && last.cut?.kind !== "time", unnamed };
 }
 
 /** Returns what ended a check before it could decide the expectations; undefined if nothing did. */
@@ -145,9 +149,9 @@ function reasonForEnd({ cut }: CheckResult, signal: AbortSignal): string | undef
   return signal.reason === "memory" || termination()?.cut === "memory" ? "memory ran out" : "interrupted";
 }
 
-function failuresOf(result: CheckResult, { chosen }: Model): string[] {
+function failuresOf(result: CheckResult, { chosen }: Model, unreduced: CheckResult | undefined): string[] {
   if (chosen === undefined) return [];
-  return compareExpectations(result, chosen)
+  return compareExpectations(result, chosen, unreduced)
     .filter(({ passed }) => !passed)
     .map(({ text, message }) => `expected \`${text}\`, but ${message}`);
 }

@@ -44,14 +44,18 @@ export interface AbstractSpec {
   readonly heap: ModuleContext["heap"]["functions"];
   /** The actor of the emitted successor. Undefined if actors are not needed. */
   readonly actors: Actors | undefined;
+  readonly conditions: readonly DefinedFunction[];
 }
 
-/** @param emit receives the successors: `emit(state, transition) → stop` */
+/**
+ * @param emit receives the successors: `emit(state, transition) → stop`
+ * @param writeConditions writes the conditions of fairness. Without it, steps have no actors
+ */
 export function writeAbstractSpec(
   refined: RefinedSpec,
   context: ModuleContext,
   emit: HostFunctions["emit"],
-  hasActors = false,
+  writeConditions?: (abstract: ModuleContext) => readonly DefinedFunction[],
 ): AbstractSpec {
   const from = context.allocate(context.frames.bytes);
   const mapped = context.allocate(8);
@@ -61,7 +65,7 @@ export function writeAbstractSpec(
   const host = { emit, fault, verdict: context.host.verdict };
   const layout = layoutOf(refined.program);
   const abstract = new ModuleContext(refined.program, layout, { module, host, base: context.end }, evaluateEnabled);
-  const actors = hasActors ? new Actors(abstract) : undefined;
+  const actors = writeConditions && new Actors(abstract);
   const steps = expand({
     context: abstract,
     frames: abstract.frames,
@@ -70,10 +74,11 @@ export function writeAbstractSpec(
   });
   const frame = abstract.allocate(abstract.frames.bytes);
   const pack = writePack(frame, abstract);
+  const conditions = writeConditions?.(abstract) ?? [];
   // Both contexts allocate memory upwards. From here on, only this spec's does.
   context.allocate(abstract.end - context.end);
   const map = writeMap(refined, abstract, { from, frame, mapped, pack }, context);
-  return { words: layout.packed, expand: steps, map, mapped, from, heap: abstract.heap.functions, actors };
+  return { words: layout.packed, expand: steps, map, mapped, from, heap: abstract.heap.functions, actors, conditions };
 }
 
 /** `pack(isSource) → state` packs the state in the frame. */

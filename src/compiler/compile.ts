@@ -5,6 +5,7 @@ import { present } from "../values/value.js";
 import type { CompiledModel, EmittedFunctions } from "./abi/abi.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { type ClaimIndices, writeCheckState, writeCheckStep, writeMayTerminate } from "./invariants.js";
+import { labelledSteps } from "./labelled-steps.js";
 import { storageOf } from "./layout/decode-states.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { mappedSteps } from "./mapped-steps.js";
@@ -58,7 +59,8 @@ export function compileModel(
     statePredicates: (atoms) => statePredicates(program, atoms),
     stepPredicates: (atoms) => stepPredicates(program, atoms),
     view: (parts) => stateView(program, parts),
-    mappedSteps: (refined) => mappedSteps(program, refined),
+    mappedSteps: (refined) => mappedSteps(program, refined, symmetry),
+    labelledSteps: (ofStates, ofSteps) => labelledSteps(program, ofStates, ofSteps),
     write: (target) =>
       emitFunctions(
         new ModuleContext(program, layout, target, evaluateEnabled, symmetry),

@@ -56,7 +56,7 @@ function emitStatePredicates(context: ModuleContext, atoms: readonly Atom[]): Em
 }
 
 /** `truth(state)`: see compiler/abi/abi.ts. */
-function writeStateTruth(atom: Atom, evaluation: PredicateContext): DefinedFunction {
+export function writeStateTruth(atom: Atom, evaluation: PredicateContext): DefinedFunction {
   const { context } = evaluation;
   const predicate = writeAtom(atom, evaluation);
   const defined = context.function(["i32"], ["i32"]);
@@ -67,7 +67,7 @@ function writeStateTruth(atom: Atom, evaluation: PredicateContext): DefinedFunct
   return defined;
 }
 
-function writeAtom(atom: Atom, evaluation: PredicateContext): DefinedFunction {
+export function writeAtom(atom: Atom, evaluation: PredicateContext): DefinedFunction {
   const names: ConstantName[] = atom.names.map(({ binding, value }) => ({
     binding,
     type: withBounds(binding.type),

@@ -1,5 +1,6 @@
 import type { Model } from "../model/ir.js";
 import type { Datum } from "../values/datum.js";
+import type { Permutation } from "../values/permute.js";
 import type { Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
 import type { TemporalSemantics } from "./temporal.js";
 import type { TransitionSystem } from "./transition-system.js";
@@ -26,13 +27,19 @@ export interface Engine<S> {
   blocked(state: S): readonly Wait[];
   whyNoInitialState(): readonly Wait[];
   temporal(): TemporalSemantics<S>;
-  /** Returns the symmetry of the states; undefined if they hold no symmetric values, or only types with one value. */
-  symmetry(): Symmetry<S> | undefined;
+  /**
+   * Returns the symmetry of the states; undefined if they hold no symmetric values, or only types with one value.
+   *
+   * @param selected all claims that are checked. Default: those of `system`
+   */
+  symmetry(selected?: readonly number[]): Symmetry<S> | undefined;
+  /** Defined if the states of `system` are the representatives of this symmetry. */
+  readonly reducedBy?: Symmetry<S> | undefined;
   readonly counters: Counters;
 }
 
 export interface Symmetry<S> {
-  readonly types: readonly string[];
+  readonly types: readonly { readonly name: string; readonly size: number }[];
   /** Number of permutations, which is the maximum size of an orbit. */
   readonly permutations: number;
   /** The reason why permuted states are not equivalent, as a clause; undefined if they are. */
@@ -44,6 +51,9 @@ export interface Symmetry<S> {
   readonly orderDependentSites: ReadonlySet<number>;
   /** Returns the representative of the state's orbit: the same for all states of the orbit. */
   representative(state: S): S;
+  /** Returns a permutation that maps the state to its representative. */
+  toRepresentative(state: S): Permutation;
+  permute(state: S, by: Permutation): S;
 }
 
 export interface Counters {

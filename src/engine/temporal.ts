@@ -1,6 +1,7 @@
 import type { Action, Binding, Expr, Refinement } from "../model/ir.js";
 import type { Span } from "../source.js";
 import { sizeOf } from "../values/domain.js";
+import type { Permutation } from "../values/permute.js";
 import type { Value } from "../values/value.js";
 import type { Engine } from "./engine.js";
 import type { Formula, Formulas } from "./ltl.js";
@@ -15,6 +16,8 @@ export interface TemporalSemantics<S> {
   readonly fairness: Fairness;
   /** The first error in a condition of fairness that `steps` found, where the condition counts as false. */
   readonly fairnessFault: { readonly fault: Fault; readonly state: S } | undefined;
+  /** Evaluates one of `Fairness.conditions`. */
+  conditionIn(state: S, condition: number): Truth;
   stepInvariant(claim: number, before: S, after: S): Truth;
   /** Evaluates an invariant or the predicate of an `always possible` in a state. */
   holdsIn(claim: number, state: S): Truth;
@@ -48,6 +51,8 @@ export interface Fairness {
    * step from any state.
    */
   actorWhere(actor: number, isTrue: (condition: number) => boolean): number;
+  /** Returns the group with permuted arguments. It is added if it is new. */
+  permuteGroup(group: number, by: Permutation): number;
 }
 
 export interface FairGroup {
@@ -108,6 +113,8 @@ export interface InductionCounterexample<S> {
 /** A refinement with the program of its abstract spec, to compile it. */
 export interface RefinedSpec extends Refinement {
   readonly program: Program;
+  /** Returns `Fairness.conditions` of the abstract spec. */
+  conditions(): readonly Atom[];
 }
 
 /** Maps the states of a spec to those of the abstract spec that it refines. */
@@ -146,6 +153,8 @@ export interface Property<S> {
   /** True if the predicate is about steps. Then `truth` needs the state after the step. */
   isStep(atom: number): boolean;
   truth(atom: number, before: S, after: S | undefined): Truth;
+  /** Returns the atom that says the same about permuted members, if the property has it. */
+  permuteAtom(atom: number, by: Permutation): number | undefined;
 }
 
 /** An atomic predicate: a condition on the value of an expression in a state or along a step. */

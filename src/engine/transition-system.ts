@@ -59,10 +59,10 @@ export type Truth = boolean | Fault;
 /** Receives the successors of one state in their fixed order. */
 export interface StepVisitor<S> {
   /**
-   * Receives a step by an index into `TransitionSystem.transitions`. `changes`: whether it leads to another state, if
-   * states stand for orbits. Returns false to stop.
+   * Receives a step by an index into `TransitionSystem.transitions`. If states stand for orbits, `next` is the
+   * representative of `successor`. Returns false to stop.
    */
-  step(next: S, transition: number, changes?: boolean): boolean;
+  step(next: S, transition: number, successor?: S): boolean;
   /** Receives a branch that ends in an error. It has a branch index like any other. Returns false to stop. */
   fault(fault: Fault, transition: number): boolean;
 }

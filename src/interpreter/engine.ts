@@ -5,19 +5,20 @@ import { EvaluationFault } from "../engine/transition-system.js";
 import type { Model, Show, Type, Variable } from "../model/ir.js";
 import { eagerModel } from "../symmetry/eager-evaluation.js";
 import { countPermutations, stateSymmetryOf } from "../symmetry/orbits.js";
-import { obstacleTo, orderDependentSites, searchedOrbits } from "../symmetry/order-dependence.js";
+import { obstacleInAbstract, obstacleTo, orderDependentSites, searchedOrbits } from "../symmetry/order-dependence.js";
 import { toDatum } from "../values/datum.js";
 import { symmetricIn } from "../values/permute.js";
 import { present } from "../values/value.js";
 import { blockedAtStart, blockedIn } from "./explain/deadlock.js";
 import { explainPredicate } from "./explain/predicate.js";
 import { describeBranch, formatTemplate } from "./explain/step.js";
-import { representative } from "./semantics/canonicalize.js";
+import { permuteState, representative, toRepresentative } from "./semantics/canonicalize.js";
 import { evaluate } from "./semantics/expressions.js";
 import type { Frame } from "./semantics/frame.js";
 import { Interpreter } from "./semantics/interpreter.js";
 import { programOf } from "./semantics/program.js";
 import type { State } from "./semantics/state.js";
+import { abstractProgramOf } from "./temporal/refinement.js";
 import { InterpretedSemantics } from "./temporal/semantics.js";
 
 /** Makes the reference interpreter, which defines the language. The model's constants have been checked. */
@@ -46,7 +47,7 @@ export function engineOf(program: Program, claims: readonly number[]): Engine<St
     blocked: (state) => blockedIn(system.frame(state)),
     whyNoInitialState: () => blockedAtStart(program),
     temporal: () => new InterpretedSemantics(system, engineOf),
-    symmetry: () => symmetryOf(program, claims),
+    symmetry: (selected = claims) => symmetryOf(program, selected),
     counters: { tried: system.tried, ...system.siteCounters },
   };
 }
@@ -54,18 +55,26 @@ export function engineOf(program: Program, claims: readonly number[]): Engine<St
 function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State> | undefined {
   const symmetry = stateSymmetryOf(program);
   if (symmetry === undefined) return undefined;
-  const types = symmetry.types.map(({ name }) => name);
-  const hasSymmetricValues = (type: Type): boolean => types.some((name) => symmetricIn(type).has(name));
-  const evaluated = { program, claims, hasSymmetricValues };
+  const { types } = symmetry;
+  const hasSymmetricValues = (type: Type): boolean => types.some(({ name }) => symmetricIn(type).has(name));
+  const hasFairness = claims.some((claim) => ["property", "refines"].includes(program.model.claims[claim]?.kind ?? ""));
+  const evaluated = { program, claims, hasFairness, hasSymmetricValues };
   const model = eagerModel(evaluated);
+  const inAbstractSpecs = claims.flatMap((index) => {
+    const claim = present(program.model.claims[index]);
+    const abstract = claim.refinement && abstractProgramOf(claim.refinement, program);
+    return (abstract && obstacleInAbstract(symmetry, claim, abstract, evaluated)) ?? [];
+  });
   return {
     types,
     permutations: countPermutations(symmetry),
-    obstacle: obstacleTo(symmetry, evaluated),
+    obstacle: obstacleTo(symmetry, evaluated) ?? inAbstractSpecs[0],
     eager: model && engineOf({ ...program, model }, claims),
     wasReducedBefore: () => searchedOrbits(symmetry, evaluated),
     orderDependentSites: orderDependentSites(program.model),
     representative: (state) => representative(state, symmetry, program),
+    toRepresentative: (state) => toRepresentative(state, symmetry, program),
+    permute: (state, by) => permuteState(state, by, symmetry.slots, program),
   };
 }
 

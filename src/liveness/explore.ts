@@ -4,12 +4,16 @@ import { Arena, Numbers } from "../search/storage/paged-list.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
 import { branchOfStep, type EachStep, type GrowingGraph } from "./state-graph.js";
 
-export interface ExploreOptions {
+export interface ExploreOptions<S> {
   /** As for a search. States beyond a limit stay open. */
   readonly maxStates?: number | undefined;
   readonly maxDepth?: number | undefined;
   /** Called regularly. If it returns true, the exploration stops. */
   readonly stop?: (() => boolean) | undefined;
+  /** True if the steps are between orbits. A step back to its own orbit is then no stuttering step. */
+  readonly hasOrbits?: boolean | undefined;
+  /** Limits the graph to one initial state, and to the steps of some states. */
+  readonly part?: { readonly initial: S; has(state: S): boolean } | undefined;
 }
 
 const STATES_BETWEEN_STOP_CHECKS = 64;
@@ -29,7 +33,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   readonly actors = new Numbers(this.arena);
   readonly #system: TransitionSystem<S>;
   readonly #steps: EachStep<S>;
-  readonly #options: ExploreOptions;
+  readonly #options: ExploreOptions<S>;
   readonly #store: VisitedSet<S>;
   /** The number of the first state of the next level, and how many levels have begun. */
   #levelEnd = 0;
@@ -39,7 +43,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   #outside = 0;
   #ended = false;
 
-  constructor(system: TransitionSystem<S>, steps: EachStep<S>, options: ExploreOptions) {
+  constructor(system: TransitionSystem<S>, steps: EachStep<S>, options: ExploreOptions<S>) {
     this.#system = system;
     this.#steps = steps;
     this.#options = options;
@@ -91,13 +95,15 @@ export class Exploration<S> implements GrowingGraph<S> {
 
   #begin(): void {
     this.offsets.push(0);
+    const { part } = this.#options;
     let branch = 0;
     this.#system.initial({
       state: (state) => {
+        if (part !== undefined && !this.#system.equals(state, part.initial)) return branch++ >= 0;
         const known = this.states;
         const number = this.#find(state, NOWHERE, branch++);
         if (number === known) this.initial.push(number);
-        return true;
+        return part === undefined;
       },
       fault: () => {
         branch += 1;
@@ -139,7 +145,7 @@ export class Exploration<S> implements GrowingGraph<S> {
     for (let index = 0; index < this.#system.constraints; index++) {
       if (this.#system.constraint(index, state) !== true) return false;
     }
-    return true;
+    return this.#options.part?.has(state) ?? true;
   }
 
   #expand(from: number): void {
@@ -148,7 +154,7 @@ export class Exploration<S> implements GrowingGraph<S> {
     if (!this.#store.isOutside(from)) {
       this.#steps(before, (after, branch, actor) => {
         const to = this.#find(after, from, branch);
-        if (to !== from && !this.#isKnown(from, to, actor)) {
+        if ((to !== from || this.#options.hasOrbits) && !this.#isKnown(from, to, actor)) {
           this.targets.push(to);
           this.actors.push(actor);
         }

@@ -8,6 +8,8 @@ import type { Graph } from "./state-graph.js";
  * tried. Otherwise its negation becomes an automaton. If that could be too large, the answer is no.
  */
 
+type States = Pick<Graph, "states" | "initial">;
+
 const MAX_PREDICATES = 8;
 
 /** The most operators in a formula with temporal operators. Each one may double the automaton. */
@@ -86,18 +88,18 @@ export function demandsProgress(formula: Formula, formulas: Formulas): boolean {
  * True if all that the formula demands eventually is true at once, whenever it is demanded. Then all behaviours satisfy
  * it, even without any steps. False if that depends on the steps.
  */
-export function isImmediate(formula: Formula, formulas: Formulas, graph: Graph, truths: PredicateTable): boolean {
+export function isImmediate(formula: Formula, formulas: Formulas, graph: States, truths: PredicateTable): boolean {
   const immediate = new Immediate(formulas, graph, truths);
   return graph.initial.every((state) => immediate.in(formula, state));
 }
 
 class Immediate {
   readonly #formulas: Formulas;
-  readonly #graph: Graph;
+  readonly #graph: States;
   readonly #truths: PredicateTable;
   readonly #everywhere = new Map<Formula, boolean>();
 
-  constructor(formulas: Formulas, graph: Graph, truths: PredicateTable) {
+  constructor(formulas: Formulas, graph: States, truths: PredicateTable) {
     this.#formulas = formulas;
     this.#graph = graph;
     this.#truths = truths;

@@ -46,7 +46,7 @@ export class BreadthFirst<S> {
   readonly taken: Float64Array;
   readonly changed: Float64Array;
 
-  readonly #system: TransitionSystem<S>;
+  readonly system: TransitionSystem<S>;
   readonly #options: BreadthOptions;
   /** The next number to expand, and the first number of the next level. */
   #next = 0;
@@ -55,7 +55,7 @@ export class BreadthFirst<S> {
   readonly #expansion: Expansion<S>;
 
   constructor(system: TransitionSystem<S>, options: BreadthOptions) {
-    this.#system = system;
+    this.system = system;
     this.#options = options;
     this.store = new VisitedSet(system);
     this.verdicts = new Verdicts(system, options.patient);
@@ -106,7 +106,7 @@ export class BreadthFirst<S> {
 
   #begin(): void {
     let branch = 0;
-    this.#system.initial({
+    this.system.initial({
       state: (state) => this.addState(state, NOWHERE, branch++) !== undefined,
       fault: (fault) => this.addError(fault, NOWHERE, branch++, 0),
     });
@@ -147,7 +147,7 @@ export class BreadthFirst<S> {
   #expand(id: number): void {
     const state = this.store.state(id);
     const expansion = this.#expansion.of(id, state);
-    this.#system.successors(state, expansion);
+    this.system.successors(state, expansion);
     if (this.counters.end !== undefined) return;
     if (expansion.branches === 0) this.verdicts.checkDeadlock(state, id);
     this.counters.expanded += 1;
@@ -184,13 +184,15 @@ class Expansion<S> implements StepVisitor<S> {
     return this;
   }
 
-  step(next: S, transition: number, changes?: boolean): boolean {
+  step(next: S, transition: number, successor?: S): boolean {
     const search = this.#search;
     search.counters.steps += 1;
     search.taken[transition] = (search.taken[transition] ?? 0) + 1;
-    if (this.#state !== undefined) search.checkStep(this.#state, next, this.#from, this.branches);
+    if (this.#state !== undefined) search.checkStep(this.#state, successor ?? next, this.#from, this.branches);
     const to = search.addState(next, this.#from, this.branches++);
-    if (changes ?? to !== this.#from) search.changed[transition] = (search.changed[transition] ?? 0) + 1;
+    const isChange =
+      successor === undefined ? to !== this.#from : !search.system.equals(successor, search.store.state(this.#from));
+    if (isChange) search.changed[transition] = (search.changed[transition] ?? 0) + 1;
     return to !== undefined;
   }
 

@@ -13,11 +13,11 @@ export class OrbitSystem<S> implements TransitionSystem<S> {
   readonly reachables: number;
   readonly constraints: number;
   readonly stepInvariants: number;
-  readonly #system: TransitionSystem<S>;
+  readonly original: TransitionSystem<S>;
   readonly #representative: Representative<S>;
 
   constructor(system: TransitionSystem<S>, representative: Representative<S>) {
-    this.#system = system;
+    this.original = system;
     this.#representative = representative;
     this.transitions = system.transitions;
     this.invariants = system.invariants;
@@ -27,43 +27,42 @@ export class OrbitSystem<S> implements TransitionSystem<S> {
   }
 
   initial({ state, fault }: Parameters<TransitionSystem<S>["initial"]>[0]): void {
-    this.#system.initial({ state: (first) => state(this.#representative(first)), fault });
+    this.original.initial({ state: (first) => state(this.#representative(first)), fault });
   }
 
   successors(from: S, visitor: StepVisitor<S>): void {
-    const system = this.#system;
-    system.successors(from, {
-      step: (next, transition) => visitor.step(this.#representative(next), transition, !system.equals(next, from)),
+    this.original.successors(from, {
+      step: (next, transition) => visitor.step(this.#representative(next), transition, next),
       fault: (fault, transition) => visitor.fault(fault, transition),
     });
   }
 
   hash(state: S): number {
-    return this.#system.hash(state);
+    return this.original.hash(state);
   }
 
   equals(left: S, right: S): boolean {
-    return this.#system.equals(left, right);
+    return this.original.equals(left, right);
   }
 
   invariant(index: number, state: S): Truth {
-    return this.#system.invariant(index, state);
+    return this.original.invariant(index, state);
   }
 
   reachable(index: number, state: S): Truth {
-    return this.#system.reachable(index, state);
+    return this.original.reachable(index, state);
   }
 
   constraint(index: number, state: S): Truth {
-    return this.#system.constraint(index, state);
+    return this.original.constraint(index, state);
   }
 
   stepInvariant(index: number, before: S, after: S): Truth {
-    return this.#system.stepInvariant(index, before, after);
+    return this.original.stepInvariant(index, before, after);
   }
 
   mayTerminate(state: S): Truth {
-    return this.#system.mayTerminate(state);
+    return this.original.mayTerminate(state);
   }
 }
 
@@ -80,7 +79,7 @@ export function unpermuted<S>(
 ): PathState<S>[] {
   const behaviour: PathState<S>[] = [];
   for (const { state } of path) {
-    const next = stepsTo(system, behaviour.at(-1)?.state, (reached) => system.equals(representative(reached), state));
+    const next = findStep(system, behaviour.at(-1)?.state, (reached) => system.equals(representative(reached), state));
     if (next === undefined) throw new Error("internal error: a behaviour found up to symmetry is none of the spec");
     behaviour.push(next);
   }
@@ -88,7 +87,7 @@ export function unpermuted<S>(
 }
 
 /** Returns the first branch of a state, or of the initial states, to a wanted state. */
-function stepsTo<S>(
+export function findStep<S>(
   system: TransitionSystem<S>,
   from: S | undefined,
   wanted: (state: S) => boolean,

@@ -160,6 +160,7 @@ export class Verdicts<S, W> {
     copy.violations.splice(0, copy.violations.length, ...this.violations);
     copy.witnesses.splice(0, copy.witnesses.length, ...this.witnesses);
     copy.constraints.splice(0, copy.constraints.length, ...this.constraints);
+    copy.violatingSteps.splice(0, copy.violatingSteps.length, ...this.violatingSteps);
     copy.deadlock = this.deadlock;
     copy.failed = this.failed;
     copy.faults.push(...this.faults.map(word));

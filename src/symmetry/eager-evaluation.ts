@@ -1,8 +1,8 @@
 import type { Program } from "../engine/program.js";
-import type { Binding, Block, Definition, Expr, ExprNode, Model, Statement, Type } from "../model/ir.js";
-import { withChildren, withParts } from "../model/visit.js";
+import type { Binding, Block, Claim, Definition, Expr, ExprNode, Model, Statement, Type } from "../model/ir.js";
+import { eachChild, withChildren, withParts } from "../model/visit.js";
 import { isLazy } from "../values/evaluation-rules.js";
-import { present } from "../values/value.js";
+import { cached, present } from "../values/value.js";
 import { mayEndAndFail } from "./loop-order.js";
 import { isTotal } from "./totality.js";
 
@@ -30,6 +30,8 @@ import { isTotal } from "./totality.js";
 export interface EvaluatedParts {
   readonly program: Program;
   readonly claims: readonly number[];
+  /** True if the conditions of fairness are evaluated. */
+  readonly hasFairness?: boolean;
   readonly hasSymmetricValues: (type: Type) => boolean;
 }
 
@@ -42,7 +44,20 @@ export function eagerModel(evaluated: EvaluatedParts): Model | undefined {
 
 /** True if evaluating the quantifier may stop before an error, for some order of symmetric values. */
 export function mayHideError(expr: ExprNode<"quantifier">, { program, hasSymmetricValues }: EvaluatedParts): boolean {
-  return expr.binders.some(({ set }) => hasSymmetricValues(set.type)) && !isTotal(expr, program);
+  const isOverMembers = expr.binders.some(({ set }) => hasSymmetricValues(set.type));
+  return isOverMembers && !isTotal(expr, program) && !isTemporal(expr, program.model);
+}
+
+const TEMPORAL_KINDS: ReadonlySet<Expr["kind"]> = new Set(["always", "eventually", "until", "leadsTo"]);
+const levels = new WeakMap<Expr, { readonly isTemporal: boolean }>();
+
+/** A temporal quantifier hides no error: all of its cases become predicates, and each is evaluated in every state. */
+function isTemporal(expr: Expr, model: Model): boolean {
+  return cached(levels, expr, () => {
+    const parts = expr.kind === "call" ? [present(model.definitions[expr.definition]).body] : [];
+    eachChild(expr, (child) => parts.push(child));
+    return { isTemporal: TEMPORAL_KINDS.has(expr.kind) || parts.some((part) => isTemporal(part, model)) };
+  }).isTemporal;
 }
 
 class EagerRewriter {
@@ -57,7 +72,7 @@ class EagerRewriter {
   }
 
   model(): Model {
-    const { program, claims } = this.#evaluated;
+    const { program, claims, hasFairness } = this.#evaluated;
     const { model } = program;
     const rewritten = {
       initialisations: model.initialisations.map((each) => {
@@ -80,16 +95,22 @@ class EagerRewriter {
         ...process,
         labels: process.labels.map((label) => ({ ...label, body: this.#block(label.body) })),
       })),
-      claims: model.claims.map((claim, index) =>
-        claims.includes(index) && claim.predicate !== undefined
-          ? { ...claim, predicate: this.#expr(claim.predicate) }
-          : claim,
+      claims: model.claims.map((claim, index) => (claims.includes(index) ? this.#claim(claim) : claim)),
+      fairness: model.fairness.map((each) =>
+        hasFairness && each.condition ? { ...each, condition: this.#expr(each.condition) } : each,
       ),
       constraints: model.constraints.map((each) => ({ ...each, predicate: this.#expr(each.predicate) })),
       done: model.done && this.#expr(model.done),
     };
     const definitions = model.definitions.map((definition, index) => this.#definitions[index] ?? definition);
     return { ...model, ...rewritten, definitions, bindings: this.#bindings };
+  }
+
+  #claim(claim: Claim): Claim {
+    const { predicate, refinement } = claim;
+    if (refinement === undefined) return { ...claim, predicate: predicate && this.#expr(predicate) };
+    const parts = refinement.parts.map((part) => ({ ...part, value: this.#expr(part.value) }));
+    return { ...claim, refinement: { ...refinement, parts } };
   }
 
   #expr(expr: Expr): Expr {

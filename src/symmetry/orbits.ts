@@ -1,6 +1,6 @@
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import type { Program } from "../engine/program.js";
-import { componentsOf, type Type, type Variable } from "../model/ir.js";
+import { componentsOf, type Model, type Type, type Variable } from "../model/ir.js";
 import { toDatum } from "../values/datum.js";
 import { sizeOf, valuesOf } from "../values/domain.js";
 import { eachMember, type Permutation, permute, symmetricIn } from "../values/permute.js";
@@ -71,7 +71,9 @@ export function stateSymmetryOf({ model }: Program): StateSymmetry | undefined {
   const marks = types.map((): Mark[] => []);
   const combinedSizes = types.map(() => 1);
   const undetermined = slots.filter((slot) => {
-    const variableMarks = marksOf(sketchType(present(model.variables[slot])), types);
+    const variable = present(model.variables[slot]);
+    if (isSortedMailbox(variable, model)) return true;
+    const variableMarks = marksOf(sketchType(variable), types);
     let isDetermined = variableMarks.isComplete;
     for (const { type, ...mark } of variableMarks.marks) {
       const size = mark.size * (combinedSizes[type] ?? 1);
@@ -84,6 +86,11 @@ export function stateSymmetryOf({ model }: Program): StateSymmetry | undefined {
     return !isDetermined;
   });
   return { types, slots, undetermined, marks };
+}
+
+/** True for a single unordered mailbox. It is sorted again after a permutation, so its positions are no marks. */
+function isSortedMailbox({ type, role }: Variable, { channels }: Model): boolean {
+  return role.kind === "channel" && !present(channels[role.channel]).fifo && type.kind === "seq" && type.max !== 1;
 }
 
 const mailboxes = new WeakMap<Type, Type>();

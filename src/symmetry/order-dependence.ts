@@ -1,5 +1,5 @@
 import type { Program } from "../engine/program.js";
-import type { Binder, Block, Claim, Expr, Model, Type } from "../model/ir.js";
+import type { Binder, Block, Claim, Expr, Model, Refinement, Type } from "../model/ir.js";
 import { eachChild, eachStatement, ownExpressions } from "../model/visit.js";
 import type { Span } from "../source.js";
 import { sizeOf } from "../values/domain.js";
@@ -22,6 +22,20 @@ export function obstacleTo(symmetry: StateSymmetry, evaluated: EvaluatedParts): 
   return (
     findFixedValue(symmetry, evaluated.program) ?? new ObstacleFinder(evaluated).find() ?? tooManyPermutations(symmetry)
   );
+}
+
+/** The same for the abstract spec of a refinement. Its errors only leave out steps, so no search would find them. */
+export function obstacleInAbstract(
+  symmetry: StateSymmetry,
+  { kind, name }: Claim,
+  program: Program,
+  { hasSymmetricValues }: EvaluatedParts,
+): string | undefined {
+  const model = { ...program.model, constraints: [], done: undefined };
+  const evaluated = { program: { ...program, model }, claims: [], hasFairness: kind === "refines", hasSymmetricValues };
+  const obstacle = findFixedValue(symmetry, program) ?? new ObstacleFinder(evaluated).find();
+  if (obstacle !== undefined) return `in ${name}, ${obstacle}`;
+  return eagerModel(evaluated) && `an error in ${name} may depend on the order of its values`;
 }
 
 /** Maximum number of permutations that may all have to be tried for one state. */
@@ -89,12 +103,24 @@ class ObstacleFinder {
     }
     for (const { labels } of model.processes) for (const { body } of labels) this.#visitBlock(body);
     for (const claim of this.#evaluated.claims) {
-      const { predicate } = present(model.claims[claim]);
+      const { predicate, refinement } = present(model.claims[claim]);
+      if (refinement !== undefined) this.#visitMapping(refinement);
       if (predicate !== undefined) this.#visitExpr(predicate);
     }
+    for (const { condition } of this.#evaluated.hasFairness ? model.fairness : [])
+      if (condition !== undefined) this.#visitExpr(condition);
     for (const { predicate } of model.constraints) this.#visitExpr(predicate);
     if (model.done !== undefined) this.#visitExpr(model.done);
     return this.#found;
+  }
+
+  /** The messages of an unordered abstract channel are in canonical order. Only another such channel keeps that. */
+  #visitMapping({ abstract, parts }: Refinement): void {
+    for (const [slot, { value }] of parts.entries()) {
+      if (!this.#isUnorderedSlot(slot, abstract)) this.#visitExpr(value);
+      else if (!this.#isUnordered(value.kind === "check" ? value.operand : value))
+        this.#add(value.span, (text) => `${text} gives the messages of an unordered channel an order`);
+    }
   }
 
   #visitBlock(block: Block): void {
@@ -187,19 +213,25 @@ class ObstacleFinder {
   }
 
   #isMailbox(expr: Expr): boolean {
+    if (expr.kind === "prime") return this.#isMailbox(expr.operand);
     return expr.kind === "apply" ? this.#isUnordered(expr.target) : expr.type.kind === "seq" && this.#isUnordered(expr);
   }
 
   /** True for a channel whose messages are in canonical order and contain symmetric values. */
   #isUnordered(expr: Expr): boolean {
-    if (expr.kind !== "variable") return false;
-    const { role } = present(this.#program.model.variables[expr.slot]);
+    if (expr.kind === "prime") return this.#isUnordered(expr.operand);
+    return expr.kind === "variable" && this.#isUnorderedSlot(expr.slot, this.#program.model);
+  }
+
+  #isUnorderedSlot(slot: number, { variables, channels }: Model): boolean {
+    const { role } = present(variables[slot]);
     if (role.kind !== "channel") return false;
-    const { fifo, message } = present(this.#program.model.channels[role.channel]);
+    const { fifo, message } = present(channels[role.channel]);
     return !fifo && this.#hasSymmetricValues(message);
   }
 
   #visitKey(mailbox: Expr): void {
+    if (mailbox.kind === "prime") this.#visitKey(mailbox.operand);
     if (mailbox.kind === "apply") this.#visitExpr(mailbox.key);
   }
 
@@ -273,7 +305,7 @@ export function orderDependentSites({ claims, definitions }: Model): ReadonlySet
     if (site !== undefined && stops) found.add(site);
   };
   for (const { kind, predicate } of claims) {
-    if (predicate !== undefined) visit(predicate, kind === "invariant", false);
+    if (predicate !== undefined) visit(predicate, kind === "invariant" || kind === "step invariant", false);
   }
   return found;
 }

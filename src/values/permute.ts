@@ -43,6 +43,18 @@ export function permute(value: Value, type: Type, by: Permutation): Value {
   }
 }
 
+/** Like `permute`, for a value of any type. It finds symmetric values by their names, which is slower. */
+export function permuteUntyped(value: Value, by: Permutation): Value {
+  const image = (part: Value): Value => permuteUntyped(part, by);
+  if (ImmutableMap.isMap(value)) return value.mapEntries(([key, item]) => [image(key), image(item)]);
+  if (ImmutableSet.isSet(value) || List.isList(value)) return value.map(image);
+  if (!(value instanceof Product)) return value;
+  const [name = "", member] = value.shape.name.split("#");
+  const to = member === undefined ? undefined : by.get(name);
+  if (to === undefined) return new Product(value.shape, value.items.map(image));
+  return product({ kind: "symmetric", name, size: to.length }, present(to[value.shape.index]), []);
+}
+
 function permuteProduct(value: Product, type: Type, by: Permutation): Product {
   const types = itemTypes(type, value.shape.index);
   const items = value.items.map((item, at) => permute(item, present(types[at]), by));

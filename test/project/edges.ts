@@ -64,6 +64,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "compiler/context",
       "compiler/values",
       "compiler/expressions",
+      "compiler/symmetry",
       "compiler/steps",
     ],
   },
@@ -75,15 +76,24 @@ export const rows: Readonly<Record<string, Row>> = {
     folders: ["texts", "values", "engine", ...compiled, "search/storage", "search/visited", "search/packed/worker"],
   },
   "search/graph": {
-    folders: ["engine", ...compiled, "search/storage", "search/visited", "search/packed", "search/packed/worker"],
+    folders: [
+      "values",
+      "engine",
+      ...compiled,
+      "search/storage",
+      "search/visited",
+      "search/packed",
+      "search/packed/worker",
+    ],
   },
   "search/induction": { folders: ["engine", ...compiled, "search/packed", "search/packed/worker"] },
   search: { folders: ["search/induction", "engine", "compiler/wasm", "search/packed/worker", "search/graph"] },
   liveness: { folders: ["engine", "search", "search/storage"] },
-  "check/outcome": { folders: [...contract, "search", "liveness"] },
+  "check/outcome": { folders: [...contract, "symmetry", "search", "liveness"] },
   "check/temporal": {
     folders: [
       ...contract,
+      "symmetry",
       ...compiled,
       "search",
       "search/storage",
@@ -96,6 +106,7 @@ export const rows: Readonly<Record<string, Row>> = {
   check: {
     folders: [
       ...contract,
+      "symmetry",
       "interpreter",
       "interpreter/semantics",
       "compiler",
@@ -106,6 +117,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "search/packed",
       "search/graph",
       "search/induction",
+      "liveness",
       "check/outcome",
       "check/temporal",
     ],

@@ -84,7 +84,14 @@ function drawnBehaviours(
       });
     },
     fairnessFault: undefined,
-    fairness: { groups: [], groupsOf: () => [], conditions: [], actorWhere: (actor) => actor },
+    conditionIn: () => true,
+    fairness: {
+      groups: [],
+      groupsOf: () => [],
+      conditions: [],
+      actorWhere: (actor) => actor,
+      permuteGroup: (group) => group,
+    },
     stepInvariant: (claim, _, after) => {
       const truth = among(claim, after);
       return typeof truth === "boolean" ? !truth : truth;

@@ -120,16 +120,14 @@ describe("every state is visited", () => {
     expect([reduced(result), result.counts.states]).toEqual(["because it was disabled", 8]);
   });
 
-  it.each([
-    ["step invariant Grow: size(s') >= size(s)", "because Grow is a claim about steps or behaviours"],
-    ["property Full: eventually s == A", "because Full is a claim about steps or behaviours"],
-    ["always possible Empty: s == A", "because Empty is a claim about steps or behaviours"],
-    ["inductive invariant Few: size(s) < 4", "because the inductive step of Few is checked"],
-  ])("for %s", async (claim, why) => {
-    const result = await checked([...plain, claim]);
-    expect([reduced(result), result.counts.states]).toEqual([why, 8]);
-    expect(reduced(await checked([...plain, claim], { claims: ["I"] }))).toBe(true);
-  });
+  it.each([["inductive invariant Few: size(s) < 4", "because the inductive step of Few is checked"]])(
+    "for %s",
+    async (claim, why) => {
+      const result = await checked([...plain, claim]);
+      expect([reduced(result), result.counts.states]).toEqual([why, 8]);
+      expect(reduced(await checked([...plain, claim], { claims: ["I"] }))).toBe(true);
+    },
+  );
 
   it.each([
     [

@@ -1,11 +1,14 @@
-import type { Counters } from "../../engine/engine.js";
+import type { Counters, Symmetry } from "../../engine/engine.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
-import type { Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
+import type { FairGroup, Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
 import type { Truth } from "../../engine/transition-system.js";
+import type { Labels } from "../../liveness/orbit-product.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import type { GrowingGraph } from "../../liveness/state-graph.js";
 import type { PathState } from "../../search/path.js";
 import type { FoundStep, Verdicts } from "../../search/verdicts.js";
+import type { Permutations } from "../../symmetry/permutations.js";
+import type { Permutation } from "../../values/permute.js";
 import type { Effort } from "./profile.js";
 
 /** The predicates of claims, evaluated in the states and along the steps of a graph. */
@@ -20,13 +23,29 @@ export interface Predicates<S> {
 export interface GraphWithPredicates<S> {
   readonly graph: GrowingGraph<S>;
   readonly predicates: Predicates<S>;
+  /** Defined for a graph of orbits, whose steps have labels in place of actors. */
+  readonly labels?: OrbitLabels<S> | undefined;
+}
+
+export interface OrbitLabels<S> extends Labels {
+  readonly symmetry: Symmetry<S>;
+  readonly permutations: Permutations;
+  readonly groups: readonly FairGroup[];
+  /** Returns a function that looks up a step predicate of the claim in a label. */
+  truthsOf(claim: number): (atom: number, label: number) => boolean;
+  /** True if a step predicate of the claim, or a condition of fairness, has an error on some step. */
+  hasFault(claim: number): boolean;
 }
 
 /** The steps of an abstract spec between the mapped states of a search. */
 export interface AbstractSteps {
-  /** Returns the number of a state's mapped state, the same for equal ones. */
+  /** Returns the number of a state's mapped state, the same for equal ones. It is 0 if the mapping fails. */
   numberOf(state: number): number;
-  /** Returns the steps of a mapped state: two words each, the successor's number and the compiled code's actor. */
+  /** The same for a permutation of the state. Only for a search of orbits. */
+  numberOfPermuted(state: number, by: Permutation): number;
+  /** Evaluates a condition of fairness in a mapped state; undefined for an error. */
+  conditionIn(number: number, condition: number): boolean | undefined;
+  /** Returns the steps of a mapped state: two words each, the successor's number and the actor. */
   stepsOf(number: number): Int32Array;
 }
 
@@ -45,6 +64,8 @@ export interface SearchResult<S> {
   readonly orderDependentSites?: ReadonlySet<number>;
   /** True for a search of the reference interpreter. */
   readonly isInterpreted?: boolean | undefined;
+  /** Defined if states stand for their orbits. */
+  readonly symmetry?: Symmetry<S> | undefined;
   readonly effort?: Effort | undefined;
   /**
    * The refinements whose steps the search checks, by index into `Model.claims`. Each has the first step that is not

@@ -36,7 +36,8 @@ export async function checkTemporalClaims<S>(
   const refuted = new RefutedRefinements(engine, search, () => options.stop?.() === true);
   const ended = await runToEnd(refuted.find(), options.stop, () => options.progress(0));
   const cut = refuted.isStopped ? "stopped" : ended;
-  const { outcomes, faults } = refuted;
+  const { outcomes, faults, inconclusive } = refuted;
+  if (inconclusive !== undefined) return { ...NOTHING, inconclusive };
   const others = selected.filter((claim) => !outcomes.has(claim));
   const decided = await decideAfterSearch(engine, search, others, options);
   return {
@@ -66,7 +67,13 @@ async function decideAfterSearch<S>(
   if (claims.length === 0) return NOTHING;
   let temporal: TemporalClaims<S> | undefined;
   try {
-    temporal = new TemporalClaims(engine, semanticsOf(early, engine), claims, options, search);
+    temporal = new TemporalClaims(
+      engine,
+      semanticsOf(early, search.symmetry?.eager ?? engine),
+      claims,
+      options,
+      search,
+    );
     const cut = await decideAll(temporal, cuttingConstraints(engine.model, search), options.stop, progress);
     if (cut === "memory") temporal.giveUp("there is not enough memory for the state graph");
     return { ...temporal.results, cut };
@@ -97,7 +104,13 @@ async function refuteInPart<S>(
   const claims = refutable(engine.model, selected);
   // The reference interpreter would have to visit all states again.
   if (claims.length === 0 || search.isInterpreted || search.counters.expanded === 0) return NOTHING;
-  const temporal = new TemporalClaims(engine, semanticsOf(early, engine), claims, { stop }, search);
+  const temporal = new TemporalClaims(
+    engine,
+    semanticsOf(early, search.symmetry?.eager ?? engine),
+    claims,
+    { stop },
+    search,
+  );
   // If the disk fails, the claims stay undecided, and the stop remains the reason.
   await decideAll(temporal, [], stop, progress).catch(reasonOf);
   const refuted = [...temporal.results.outcomes].filter(([, { status }]) => status === "fails");

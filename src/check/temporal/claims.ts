@@ -10,8 +10,9 @@ import { present } from "../../values/value.js";
 import { claimOf, howToDecide, type Outcome, whyNoInitialState } from "../outcome/claim-outcome.js";
 import type { GraphWithPredicates, SearchResult } from "../outcome/search-result.js";
 import { faultIn, traceOf } from "../outcome/trace.js";
-import { graphClaims } from "../select-claims.js";
 import { checkAbstractFairness } from "./abstract-fairness.js";
+import { graphClaims } from "./graph-claims.js";
+import { MAY_FAIL, OrbitClaims } from "./orbit-claims.js";
 import { checkProperty, findIdleFairness } from "./properties.js";
 import { refinementChecks } from "./refinement.js";
 
@@ -20,6 +21,8 @@ export interface TemporalOutcomes {
   readonly outcomes: ReadonlyMap<number, Outcome>;
   readonly faults: readonly FaultResult[];
   readonly findings: readonly Finding[];
+  /** A claim whose evaluation may fail in some state of an orbit. Then the search has to visit every state. */
+  readonly inconclusive?: number | undefined;
   /** What ended it early: `stop`, exhausted memory, or a disk that could not be read. */
   readonly cut: "stopped" | "memory" | "disk" | undefined;
   readonly failure?: string | undefined;
@@ -38,6 +41,9 @@ export class TemporalClaims<S> implements Work {
   readonly #source: GraphWithPredicates<S> | undefined;
   /** True if the search ran out of memory while it made its states available. */
   readonly #isGraphLost: boolean;
+  /** Defined for a graph of orbits. */
+  readonly #orbits: OrbitClaims<S> | undefined;
+  #inconclusive: number | undefined;
   readonly #outcomes = new Map<number, Outcome>();
   readonly #faults: FaultResult[] = [];
   readonly #findings: Finding[] = [];
@@ -58,6 +64,7 @@ export class TemporalClaims<S> implements Work {
     this.#noInitialState = whyNoInitialState(engine.model, search);
     const onGraph = graphClaims(engine.model, claims);
     this.#source = onGraph.length === 0 ? undefined : search.buildGraph?.(onGraph, semantics, options.stop);
+    this.#orbits = this.#source?.labels && new OrbitClaims(engine, this.#source, this.#source.labels);
     this.#isGraphLost = onGraph.length > 0 && this.#source === undefined;
   }
 
@@ -80,8 +87,9 @@ export class TemporalClaims<S> implements Work {
     }
     const isTemporal = (claim: number): boolean => ["property", "refines"].includes(this.#kind(claim) ?? "");
     const graph = this.#claims.some(isTemporal) ? this.#source?.graph : undefined;
+    const fairness = this.#source?.labels ?? this.#semantics.fairness;
     if (graph?.complete && this.#noInitialState === undefined)
-      this.#findings.push(...findIdleFairness(this.#semantics.fairness, graph, this.#engine.model.source));
+      this.#findings.push(...findIdleFairness(fairness, graph, this.#engine.model.source));
   }
 
   giveUp(reason: string): void {
@@ -91,7 +99,12 @@ export class TemporalClaims<S> implements Work {
   }
 
   get results(): Omit<TemporalOutcomes, "cut"> {
-    return { outcomes: this.#outcomes, faults: this.#faults, findings: this.#findings };
+    return {
+      outcomes: this.#outcomes,
+      faults: this.#faults,
+      findings: this.#findings,
+      inconclusive: this.#inconclusive,
+    };
   }
 
   #kind(claim: number): Claim["kind"] | undefined {
@@ -120,14 +133,15 @@ export class TemporalClaims<S> implements Work {
     if (fault !== undefined) return fault;
     const { graph } = present(this.#source);
     const mapped = this.#search.abstractSteps?.(check.mapping.spec);
-    const fairness = checkAbstractFairness(check, this.#engine, graph, this.#semantics.fairness, mapped);
-    return (yield* fairness) ?? this.#passOnBehaviours(within);
+    const found = yield* this.#orbits?.checkAbstractFairness(check, mapped) ??
+      checkAbstractFairness(check, this.#engine, graph, this.#semantics.fairness, mapped);
+    return found === MAY_FAIL ? this.#addInconclusive(claim) : (found ?? this.#passOnBehaviours(within));
   }
 
   /** Reports an error in the `when` of a fairness group. It is met while the graph is built. */
   #faultOfFairness(claim: number): Outcome | undefined {
     const found = this.#semantics.fairnessFault;
-    if (found === undefined) return undefined;
+    if (found === undefined || this.#orbits !== undefined) return undefined;
     const { graph } = present(this.#source);
     let state = 0;
     while (state < graph.states && !this.#engine.system.equals(graph.state(state), found.state)) state++;
@@ -138,10 +152,12 @@ export class TemporalClaims<S> implements Work {
     const fault = this.#faultOfFairness(claim);
     if (fault !== undefined) return fault;
     const { graph, predicates } = present(this.#source);
-    const found = yield* checkProperty(claim, this.#engine, this.#semantics, graph, predicates);
+    const found = yield* this.#orbits?.checkProperty(claim, this.#semantics.property(claim)) ??
+      checkProperty(claim, this.#engine, this.#semantics, graph, predicates);
+    if (found === MAY_FAIL) return this.#addInconclusive(claim);
     if ("status" in found) return found;
     if ("findings" in found) {
-      if (graph.complete) this.#findings.push(...found.findings);
+      this.#findings.push(...found.findings);
       return undefined;
     }
     return this.#addFault(claim, found.fault, found.path);
@@ -178,11 +194,18 @@ export class TemporalClaims<S> implements Work {
       const advice = howToDecide(within, this.#engine, this.#search);
       return { status: "undecided", reason: `${open} outside ${within.join(" and ")}. ${advice}` };
     }
-    const why = this.#semantics.explain(claim, graph.state(found.state), undefined);
-    return { status: "fails", trace: traceOf(this.#engine, graph.path(found.state)), why };
+    const path = (this.#orbits ?? graph).path(found.state);
+    const why = this.#engine.temporal().explain(claim, present(path.at(-1)).state, undefined);
+    return { status: "fails", trace: traceOf(this.#engine, path), why };
+  }
+
+  #addInconclusive(claim: number): Outcome {
+    this.#inconclusive ??= claim;
+    return { status: "undecided", reason: "its evaluation may end in an error" };
   }
 
   #addFault(claim: number, fault: Fault, path: readonly PathState<S>[]): Outcome {
+    if (this.#orbits !== undefined) return this.#addInconclusive(claim);
     const { kind, name } = claimOf(claim, this.#engine.model);
     this.#faults.push(faultIn(this.#engine, fault, `${kind} ${name}`, path));
     const outcome: Outcome = { status: "undecided", reason: "its evaluation ended in an error" };

@@ -14,6 +14,7 @@ import { Arena, type Bytes, Numbers, type PagedList } from "../../search/storage
 import { present } from "../../values/value.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { evaluateAtom } from "./interpreted-predicates.js";
+import type { StepLabels } from "./step-labels.js";
 
 /*
  * The graph of a compiled search, for claims about behaviours. States are numbers, and the values of predicates are
@@ -24,6 +25,8 @@ export interface CompiledSource<S> {
   readonly engine: Engine<S>;
   readonly compiledModel: CompiledModel;
   readonly retained: RetainedStates;
+  /** Defined for a graph of orbits. They include the predicates of steps and the conditions of fairness. */
+  readonly labels: StepLabels<S> | undefined;
   path(number: number): readonly PathState<S>[];
   state(number: number): S;
 }
@@ -123,9 +126,10 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
         each.map(({ atom, about }) => atoms[about].push(atom) - 1),
       );
     }
-    this.#conditions = semantics.fairness.conditions.map((condition) => atoms.state.push(condition) - 1);
+    const conditions = source.labels ? [] : semantics.fairness.conditions;
+    this.#conditions = conditions.map((condition) => atoms.state.push(condition) - 1);
     this.#ofStates = atoms.state;
-    this.#ofSteps = atoms.step;
+    this.#ofSteps = source.labels ? [] : atoms.step;
     this.#builder = previous ? previous.#builder : this.#withMemory(() => this.#beginGraph());
     this.#stepTable = previous ? previous.#stepTable : this.#withMemory(() => this.#beginStepTable());
     const arena = this.#builder?.arena ?? new Arena();
@@ -152,6 +156,10 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   release(): void {
     this.#builder?.releaseNumbers();
     this.growth.arena.release();
+  }
+
+  get labels(): StepLabels<S> | undefined {
+    return this.#source.labels;
   }
 
   get unexplored(): number {
@@ -238,14 +246,17 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     this.#semantics.steps(from, visit);
 
   #beginGraph(): GraphBuilder {
-    const { compiledModel } = this.#source;
-    const code = compiledModel.statePredicates?.(this.#ofStates);
+    const { compiledModel, labels } = this.#source;
+    const code = labels
+      ? compiledModel.labelledSteps?.(this.#ofStates, labels.atoms)
+      : compiledModel.statePredicates?.(this.#ofStates);
     if (code === undefined) throw new Unsupported("behaviours", undefined);
-    return new GraphBuilder(this.#source.retained, code, (state) => {
+    const actorsOf = (state: number): number[] => {
       const actors: number[] = [];
       this.#semantics.steps(this.state(state), (_, __, actor) => actors.push(actor) > 0);
       return actors;
-    });
+    };
+    return new GraphBuilder(this.#source.retained, code, actorsOf, labels);
   }
 
   #beginStepTable(): StepPredicateTable | undefined {

@@ -46,7 +46,7 @@ export class EarlyRefutation<S> implements Work {
     firstPause = FIRST_PAUSE,
   ) {
     this.#engine = engine;
-    this.semantics = engine.temporal();
+    this.semantics = (search.symmetry?.eager ?? engine).temporal();
     this.#search = search;
     this.#claims = claims;
     this.#stop = stop;

@@ -1,7 +1,11 @@
-import type { FairGroup, RefinementMapping, TemporalSemantics } from "../../engine/temporal.js";
+import type { FairGroup, Fairness, RefinementMapping, TemporalSemantics } from "../../engine/temporal.js";
+import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
+import type { Fault } from "../../engine/transition-system.js";
 import type { MappedGroups } from "../../liveness/starvation.js";
+import type { StateGraph } from "../../liveness/state-graph.js";
 import { Numbers } from "../../search/storage/paged-list.js";
 import type { AbstractSteps } from "../outcome/search-result.js";
+import { isFault } from "./refinement.js";
 
 /*
  * The fairness of an abstract spec as predicates of the spec that refines it. A group is enabled in a state if the
@@ -9,35 +13,41 @@ import type { AbstractSteps } from "../outcome/search-result.js";
  * of the group does.
  */
 
-/** Evaluates these predicates by compiled code. The interpreter finds the groups of each actor once. */
-export class CompiledMappedFairness<S> implements MappedGroups {
-  /** Only conditions of fairness can fail, and there are none. */
-  readonly fault = undefined;
+/** Evaluates these predicates. The interpreter finds the groups of each actor once. */
+export class MappedFairness<S> implements MappedGroups {
   readonly #semantics: TemporalSemantics<S>;
   readonly #mapped: AbstractSteps;
-  readonly #mappedState: (state: number) => S;
-  /** The groups of each actor of the compiled code. */
-  readonly #groupsOf: (readonly number[] | undefined)[] = [];
+  readonly #mapping: RefinementMapping<S>;
+  readonly #graph: StateGraph<S>;
+  /** The interpreter's actor for each actor of `AbstractSteps`. */
+  readonly #knownActors: number[] = [];
   /** The indices of mapped states, by their numbers. */
   readonly #indices = new Map<number, number>();
   /** For each state, the index of its mapped state plus one, or 0 if it is not known. */
-  readonly #indexOf: Uint32Array;
+  readonly #indexOf: Numbers;
   /** By index: the number of steps up to its last one. Each step has a successor and an actor with a group. */
-  readonly #ends = new Numbers();
-  readonly #successors = new Numbers();
-  readonly #actors = new Numbers();
+  readonly #ends: Numbers;
+  readonly #successors: Numbers;
+  readonly #actors: Numbers;
 
-  /** @param mappedState returns the mapped state of a state */
-  constructor(
-    { engine }: RefinementMapping<S>,
-    mapped: AbstractSteps,
-    states: number,
-    mappedState: (state: number) => S,
-  ) {
-    this.#semantics = engine.temporal();
+  constructor(mapping: RefinementMapping<S>, mapped: AbstractSteps, graph: StateGraph<S>) {
+    this.#semantics = mapping.engine.temporal();
+    this.#mapping = mapping;
     this.#mapped = mapped;
-    this.#indexOf = new Uint32Array(states);
-    this.#mappedState = mappedState;
+    this.#graph = graph;
+    this.#indexOf = new Numbers(graph.arena, graph.states);
+    this.#ends = new Numbers(graph.arena);
+    this.#successors = new Numbers(graph.arena);
+    this.#actors = new Numbers(graph.arena);
+  }
+
+  get fairness(): Fairness {
+    return this.#semantics.fairness;
+  }
+
+  /** The first error in a condition of fairness so far. */
+  get fault(): Fault | undefined {
+    return this.#semantics.fairnessFault?.fault;
   }
 
   get groups(): readonly FairGroup[] {
@@ -48,19 +58,30 @@ export class CompiledMappedFairness<S> implements MappedGroups {
     this.#find(state);
   }
 
+  *findAllGroups(): TimeSliced<void> {
+    for (let state = 0; state < this.#graph.states; state++) {
+      this.#find(state);
+      if (state % NODES_PER_SLICE === 0) yield;
+    }
+  }
+
   ofState(group: number, state: number): boolean {
     const index = this.#find(state);
     const end = this.#ends.at(index);
-    for (let step = this.#startOf(index); step < end; step++) if (this.#takes(step, group)) return true;
+    for (let step = this.#startOf(index); step < end; step++) if (this.#isOfGroup(step, group)) return true;
     return false;
   }
 
   ofStep(group: number, _step: number, from: number, to: number): boolean {
+    return this.isTaken(group, from, this.#mapped.numberOf(to));
+  }
+
+  /** True if a step of the group leads from the mapped state of a state to the mapped state with a number. */
+  isTaken(group: number, from: number, successor: number): boolean {
     const index = this.#find(from);
-    const successor = this.#mapped.numberOf(to);
     const end = this.#ends.at(index);
     for (let step = this.#startOf(index); step < end; step++)
-      if (this.#successors.at(step) === successor && this.#takes(step, group)) return true;
+      if (this.#successors.at(step) === successor && this.#isOfGroup(step, group)) return true;
     return false;
   }
 
@@ -68,29 +89,35 @@ export class CompiledMappedFairness<S> implements MappedGroups {
     return index === 0 ? 0 : this.#ends.at(index - 1);
   }
 
-  #takes(step: number, group: number): boolean {
-    return this.#groupsOf[this.#actors.at(step)]?.includes(group) === true;
+  #isOfGroup(step: number, group: number): boolean {
+    return this.fairness.groupsOf(this.#actors.at(step)).includes(group);
   }
 
   /** Returns the index of the mapped state of a state, and expands it if it is new. */
   #find(state: number): number {
-    const known = this.#indexOf[state] ?? 0;
+    const known = this.#indexOf.at(state);
     if (known > 0) return known - 1;
     const number = this.#mapped.numberOf(state);
     const index = this.#indices.get(number) ?? this.#expand(number, state);
-    this.#indexOf[state] = index + 1;
+    this.#indexOf.set(state, index + 1);
     return index;
   }
 
   /** Stores the steps that belong to groups and change the mapped state. */
   #expand(number: number, state: number): number {
     const index = this.#ends.length;
-    const steps = this.#mapped.stepsOf(number);
+    const steps = number === 0 ? [] : this.#mapped.stepsOf(number);
     for (let step = 0; step < steps.length; step += 2) {
       const successor = (steps[step] ?? 0) >>> 0;
-      const actor = steps[step + 1] ?? 0;
-      this.#groupsOf[actor] ??= this.#findGroupsOf(state, step / 2);
-      if (successor === number || this.#groupsOf[actor].length === 0) continue;
+      const given = steps[step + 1] ?? 0;
+      this.#knownActors[given] ??= this.#findActor(state, step / 2);
+      const actor = this.fairness.actorWhere(this.#knownActors[given], (condition) => {
+        const isTrue = this.#mapped.conditionIn(number, condition);
+        // The interpreter meets the same error, and describes it.
+        if (isTrue === undefined && this.fault === undefined) this.#findActor(state, step / 2);
+        return isTrue === true;
+      });
+      if (successor === number || this.fairness.groupsOf(actor).length === 0) continue;
       this.#successors.push(successor);
       this.#actors.push(actor);
     }
@@ -99,12 +126,13 @@ export class CompiledMappedFairness<S> implements MappedGroups {
     return index;
   }
 
-  /** Returns the groups of a step, given by its index among those of the mapped state of a state. */
-  #findGroupsOf(state: number, step: number): readonly number[] {
+  /** Returns the actor of a step, given by its index among those of the mapped state of a state. */
+  #findActor(state: number, step: number): number {
     const actors: number[] = [];
-    this.#semantics.steps(this.#mappedState(state), (_, __, actor) => actors.push(actor) <= step);
+    const mapped = this.#mapping.mapped(this.#graph.state(state));
+    if (!isFault(mapped)) this.#semantics.steps(mapped, (_, __, actor) => actors.push(actor) <= step);
     const actor = actors[step];
     if (actor === undefined) throw new Error("internal error: a step that only compiled code takes");
-    return this.#semantics.fairness.groupsOf(actor);
+    return actor;
   }
 }

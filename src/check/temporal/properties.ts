@@ -1,5 +1,5 @@
 import type { Engine } from "../../engine/engine.js";
-import type { Formulas } from "../../engine/ltl.js";
+import type { Formula } from "../../engine/ltl.js";
 import type { Explanation, Finding, Loop, LoopFairness, Trace } from "../../engine/result.js";
 import {
   type Conjunct,
@@ -16,7 +16,7 @@ import type { PredicateTable } from "../../liveness/product.js";
 import { isValid, refute, treatment } from "../../liveness/refute.js";
 import type { Graph, StateGraph } from "../../liveness/state-graph.js";
 import { demandsProgress, isImmediate, isTautology } from "../../liveness/vacuity.js";
-import type { Claim, Model } from "../../model/ir.js";
+import type { Model } from "../../model/ir.js";
 import type { PathState } from "../../search/path.js";
 import type { Span } from "../../source.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
@@ -59,9 +59,9 @@ export function* checkProperty<S>(
       const why = explainLasso(claim, conjunct, lasso, { model, semantics, graph }, property, table);
       return { status: "fails", trace, why };
     }
-    const text = (at: Span): string => model.source.slice(at);
-    const empty = isTautologyClaim(claim, semantics);
-    return { findings: findVacuity(claimOf(claim, model), text, property, empty, graph, table) };
+    const areImmediate = (all: readonly Formula[]): boolean =>
+      all.every((formula) => isImmediate(formula, property.formulas, graph, table));
+    return { findings: graph.complete ? findVacuity(claim, engine, property, graph, table, areImmediate) : [] };
   } catch (error) {
     if (error instanceof TooManyCases) return { status: "not checked yet", reason: error.message };
     if (error instanceof FaultAt) return { fault: error.fault, path: pathTo(error, graph) };
@@ -85,16 +85,18 @@ function stepsOf(state: number, { offsets }: Graph): readonly number[] {
 }
 
 /** Finds reasons why a property that holds says less than it seems to. */
-function findVacuity<S>(
-  { name, predicate, span }: Claim,
-  text: (at: Span) => string,
+export function findVacuity<S>(
+  claim: number,
+  engine: Engine<S>,
   { formulas, conjuncts, antecedents }: Property<S>,
-  isEmpty: boolean,
   graph: StateGraph<S>,
   table: PredicateTable,
+  areImmediate: (conjuncts: readonly Formula[]) => boolean,
 ): Finding[] {
+  const { name, predicate, span } = claimOf(claim, engine.model);
+  const text = (at: Span): string => engine.model.source.slice(at);
   const claimSpan = predicate?.span ?? span;
-  if (isEmpty || conjuncts.every(({ formula }) => isValid(formula, formulas))) {
+  if (isTautologyClaim(claim, engine.temporal()) || conjuncts.every(({ formula }) => isValid(formula, formulas))) {
     return [{ kind: "true of every behaviour", claim: name, text: text(claimSpan), span: claimSpan }];
   }
   const bySpan = new Map(antecedents.map((each) => [`${each.span.start} ${each.span.end}`, each]));
@@ -104,7 +106,8 @@ function findVacuity<S>(
     const kind = operator === "leadsTo" ? "leads from nowhere" : "left side never true";
     return [{ kind, claim: name, text: text(at), span: at }];
   });
-  if (idle.length > 0 || !holdsWithoutSteps(conjuncts, formulas, graph, table)) return idle;
+  const demanding = conjuncts.map(({ formula }) => formula).filter((formula) => demandsProgress(formula, formulas));
+  if (idle.length > 0 || demanding.length === 0 || !isTrueWithoutError(() => areImmediate(demanding))) return idle;
   return [{ kind: "needs no step", claim: name, text: text(claimSpan), span: claimSpan }];
 }
 
@@ -114,19 +117,6 @@ export function isTautologyClaim<S>(claim: number, semantics: TemporalSemantics<
   if (finest === undefined) return false;
   const { formulas, conjuncts } = finest;
   return conjuncts.every(({ formula }) => isTautology(formula, formulas));
-}
-
-function holdsWithoutSteps<S>(
-  conjuncts: readonly Conjunct[],
-  formulas: Formulas,
-  graph: StateGraph<S>,
-  table: PredicateTable,
-): boolean {
-  const demanding = conjuncts.filter(({ formula }) => demandsProgress(formula, formulas));
-  return (
-    demanding.length > 0 &&
-    isTrueWithoutError(() => demanding.every(({ formula }) => isImmediate(formula, formulas, graph, table)))
-  );
 }
 
 function isEverTrue<S>(atom: number, graph: StateGraph<S>, table: PredicateTable): boolean {
@@ -229,7 +219,7 @@ interface PropertyContext<S> {
  * recipe for real time", TOPLAS 16(5), 1994, proposition 1).
  */
 export function findIdleFairness(
-  fairness: Fairness,
+  fairness: Pick<Fairness, "groups" | "groupsOf">,
   graph: Graph,
   source: { slice(span: Finding["span"]): string },
 ): Finding[] {

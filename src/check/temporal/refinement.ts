@@ -8,7 +8,7 @@ import { VisitedSet } from "../../search/visited-set.js";
 import { datumText } from "../../values/datum.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import { stepName, traceOf } from "../outcome/trace.js";
-import { hasAbstractFairness } from "../select-claims.js";
+import { hasAbstractFairness } from "./graph-claims.js";
 import type { FoundError } from "./properties.js";
 
 /*
@@ -82,8 +82,6 @@ export class RefinementCheck<S> {
     }
     const [first = 0, second] = mapped.filter((each) => typeof each === "number");
     if (second === undefined) return fail(`the initial state maps to no initial state of ${name}`);
-    if (first === second || this.#successorsOf(first).has(second))
-      throw new Error("internal error: a step that only the search finds to violate a refinement");
     const changes = `this step changes the mapped state of ${name}, but no step of ${name} does that`;
     return fail(`${changes}: ${this.#describeAlternatives(first, second)}`);
   }

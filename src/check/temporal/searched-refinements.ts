@@ -1,9 +1,11 @@
 import type { Engine } from "../../engine/engine.js";
 import type { FaultResult } from "../../engine/result.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
+import { findStep } from "../../search/orbit-system.js";
+import { present } from "../../values/value.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import type { SearchResult } from "../outcome/search-result.js";
-import { faultIn, pathOfStep } from "../outcome/trace.js";
+import { faultIn } from "../outcome/trace.js";
 import type { FoundError } from "./properties.js";
 import { type RefinementCheck, refinementChecks } from "./refinement.js";
 
@@ -15,6 +17,8 @@ export class RefutedRefinements<S> {
   readonly faults: FaultResult[] = [];
   /** True if `stop` ended the check of the initial states. */
   isStopped = false;
+  /** See `TemporalOutcomes`. */
+  inconclusive: number | undefined;
   readonly #engine: Engine<S>;
   readonly #search: SearchResult<S>;
   readonly #stop: () => boolean;
@@ -36,10 +40,22 @@ export class RefutedRefinements<S> {
       if (this.isStopped) return;
       yield;
       const step = refinedSteps?.get(check.claim);
-      const found = initial ?? (step && check.explain(pathOfStep(engine, this.#search.path(step.from), step.branch)));
+      const found = initial ?? (step && this.#explainStep(check, step.from));
       if (found === undefined) this.outcomes.delete(check.claim);
       else this.outcomes.set(check.claim, "status" in found ? found : this.#addFault(check.claim, found));
     }
+  }
+
+  /** Explains the first wrong step of a state. In a search of orbits, an error may be that of another state. */
+  #explainStep(check: RefinementCheck<S>, from: number): Outcome | FoundError<S> | undefined {
+    const path = this.#search.path(from);
+    const { state } = present(path.at(-1));
+    const step = findStep(this.#engine.system, state, (next) => !check.isStep(state, next));
+    const found = step && check.explain([...path, step]);
+    const isReduced = this.#search.symmetry !== undefined;
+    if (isReduced && (found === undefined || "fault" in found)) this.inconclusive ??= check.claim;
+    else if (found === undefined) throw new Error("internal error: a step that only the search finds to be wrong");
+    return found;
   }
 
   #addFault(claim: number, { fault, path }: FoundError<S>): Outcome {

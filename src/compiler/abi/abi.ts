@@ -97,7 +97,15 @@ export interface CompiledModel {
   view?(parts: readonly ViewPart[]): CompiledView;
   /** Compiles a refinement mapping and the steps of the abstract spec. */
   mappedSteps?(refined: RefinedSpec): CompiledMappedSteps;
+  /** Like `statePredicates`, for orbits. Successors are representatives, and the actor is the node of a label. */
+  labelledSteps?(ofStates: readonly Atom[], ofSteps: readonly Atom[]): CompiledStatePredicates;
 }
+
+/**
+ * The words of a step's label: its actor, whether it changes the state, and the truth of each predicate of steps. The
+ * members of the symmetric types follow, in the order that makes the successor a representative.
+ */
+export const labelWords = { actor: 0, isChanging: 1, truths: 2 } as const;
 
 /** Converts packed states to values and to other layouts. */
 export interface StateStorage {
@@ -184,8 +192,12 @@ export interface CompiledMappedSteps {
 }
 
 export interface EmittedMappedSteps extends Pick<EmittedFunctions, "end" | "heap"> {
-  /** `map(state) → number`: the number of the mapped state, the same for equal ones, or 0 if the mapping fails. */
+  /** `map(state, isPermuted) → number`: the same for equal mapped states, or 0 if the mapping fails. */
   readonly map: Callee;
+  /** By symmetric type, the address of the permutation that `map` may apply first: the image of each member. */
+  readonly permutation: ReadonlyMap<string, number>;
+  /** `truth(state) → truth` for each condition of fairness. A mapped state is in the heap node of its number. */
+  readonly conditions: readonly Callee[];
   /** `expand(number)` emits the successors of a mapped state: `emit(number, actor) → stop`. */
   readonly expand: Callee;
 }

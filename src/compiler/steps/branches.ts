@@ -91,7 +91,7 @@ function noteOrbitChange({ code, context, frame }: FunctionContext, transition: 
 }
 
 /** `differs(state)` returns whether a state differs from the expanded one. */
-function defineDiffers(context: ModuleContext): DefinedFunction {
+export function defineDiffers(context: ModuleContext): DefinedFunction {
   return context.define("differs", ["i32"], ["i32"], ({ code }, state) => {
     const from = context.frames.at(0);
     for (let word = 0; word < context.layout.words; word++) {

@@ -35,8 +35,16 @@ interface Ordering {
   readonly to: number;
 }
 
-/** `representative(state)` returns the address of the representative. Neither state is packed. */
-export function defineRepresentative(context: ModuleContext, symmetry: StateSymmetry): DefinedFunction {
+/**
+ * `representative(state)` returns the address of the representative. Neither state is packed.
+ *
+ * @param chosen the address to which it writes the order of the members, type by type. The first call decides this
+ */
+export function defineRepresentative(
+  context: ModuleContext,
+  symmetry: StateSymmetry,
+  chosen?: number,
+): DefinedFunction {
   return context.define("representative", ["i32"], ["i32"], (f, state) => {
     const permuter = new ValuePermuter(context, symmetry);
     const orderings = symmetry.types.map((type) => ({
@@ -54,7 +62,7 @@ export function defineRepresentative(context: ModuleContext, symmetry: StateSymm
       ),
       computePermutation: writePermutation(orderings, permuter),
     };
-    writeCanonicalize(state, symmetry, orderings, functions, f);
+    writeCanonicalize(state, symmetry, orderings, functions, chosen, f);
   });
 }
 
@@ -72,6 +80,7 @@ function writeCanonicalize(
   symmetry: StateSymmetry,
   orderings: readonly Ordering[],
   { permuteUndetermined, permuteDetermined, computePermutation }: Functions,
+  chosen: number | undefined,
   f: FunctionContext,
 ): void {
   const { code, context } = f;
@@ -83,6 +92,7 @@ function writeCanonicalize(
     callForType(ordering, defineSortMembers(context), f);
     code.op("i32.or").set(flags);
   });
+  storeOrders(orderings, chosen, f);
   code.get(flags);
   if (symmetry.undetermined.length === 0) code.i32(MOVED).op("i32.and");
   code.op("i32.eqz").if("none", () => code.get(state).op("return"));
@@ -100,12 +110,26 @@ function writeCanonicalize(
         code.op("i32.eqz").brIf(last);
         code.call(computePermutation).get(state).get(candidate).call(permuteUndetermined);
         testBefore(symmetry.undetermined, candidate, best, f);
-        code.if("none", () => code.get(best).set(previous).get(candidate).set(best).get(previous).set(candidate));
+        code.if("none", () => {
+          code.get(best).set(previous).get(candidate).set(best).get(previous).set(candidate);
+          storeOrders(orderings, chosen, f);
+        });
       });
     });
   }
   // These variables are the same for every order of members with equal marks.
   code.get(state).get(best).call(permuteDetermined).get(best);
+}
+
+function storeOrders(orderings: readonly Ordering[], into: number | undefined, { code }: FunctionContext): void {
+  if (into === undefined) return;
+  const cells = orderings.flatMap(({ type, order }) => Array.from({ length: type.size }, (_, at) => order + 4 * at));
+  for (const [at, cell] of cells.entries())
+    code
+      .i32(into)
+      .i32(cell)
+      .memory("i32.load")
+      .memory("i32.store", 4 * at);
 }
 
 function callForType({ marks, order, type }: Ordering, callee: DefinedFunction, { code }: FunctionContext): void {
@@ -142,7 +166,7 @@ function placeIn(state: Local, slot: number, context: ModuleContext): Place {
 }
 
 /** Returns a function that permutes variables from one state into another. */
-function permuteVariables(slots: readonly number[], permuter: ValuePermuter): DefinedFunction {
+export function permuteVariables(slots: readonly number[], permuter: ValuePermuter): DefinedFunction {
   const { context } = permuter;
   const defined = context.function(["i32", "i32"], []);
   const [from, into] = defined.code.parameters;

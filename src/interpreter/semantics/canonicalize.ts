@@ -8,9 +8,14 @@ import { State } from "./state.js";
 
 /** Returns the representative of a state's orbit: see symmetry/orbits.ts. */
 export function representative(state: State, symmetry: StateSymmetry, program: Program): State {
+  return permuteState(state, toRepresentative(state, symmetry, program), symmetry.slots, program);
+}
+
+/** Returns the first permutation that maps a state to its representative, in the order of compiled code. */
+export function toRepresentative(state: State, symmetry: StateSymmetry, program: Program): Permutation {
   const orders = symmetry.types.map((type, index) => orderOf(state, type, present(symmetry.marks[index]), program));
   if (symmetry.undetermined.length === 0 || orders.every(({ tied }) => tied.length === 0)) {
-    return permuteState(state, permutationOf(symmetry, orders), symmetry.slots, program);
+    return permutationOf(symmetry, orders);
   }
   let least: { readonly values: readonly Value[]; readonly by: Permutation } | undefined;
   eachTieOrder(orders, (candidate) => {
@@ -18,7 +23,7 @@ export function representative(state: State, symmetry: StateSymmetry, program: P
     const values = symmetry.undetermined.map((slot) => permuteSlot(state, slot, by, program));
     if (least === undefined || compareAll(values, least.values) < 0) least = { values, by };
   });
-  return permuteState(state, present(least).by, symmetry.slots, program);
+  return present(least).by;
 }
 
 /** The members of a type in the order of their marks, and the ranges of positions with equal marks. */
@@ -73,14 +78,14 @@ function eachTieOrder(orders: readonly Order[], visit: (orders: readonly Order[]
   const [first, ...others] = orders;
   if (first === undefined) visit([]);
   else {
-    for (const members of tieOrders(first.members, first.tied)) {
-      eachTieOrder(others, (rest) => visit([{ members, tied: first.tied }, ...rest]));
-    }
+    eachTieOrder(others, (rest) => {
+      for (const members of tieOrders(first.members, first.tied)) visit([{ members, tied: first.tied }, ...rest]);
+    });
   }
 }
 
 function* tieOrders(members: readonly number[], tied: Order["tied"]): Generator<readonly number[]> {
-  const [run, ...others] = tied;
+  const [run, others] = [tied.at(-1), tied.slice(0, -1)];
   if (run === undefined) yield members;
   else {
     for (const inner of ordersOf(members.slice(run.from, run.to))) {
@@ -108,7 +113,7 @@ function permutationOf({ types }: StateSymmetry, orders: readonly Order[]): Perm
   );
 }
 
-function permuteState(state: State, by: Permutation, slots: readonly number[], program: Program): State {
+export function permuteState(state: State, by: Permutation, slots: readonly number[], program: Program): State {
   if ([...by.values()].every((to) => to.every((position, member) => position === member))) return state;
   const values = [...state.values];
   for (const slot of slots) values[slot] = permuteSlot(state, slot, by, program);

@@ -1,8 +1,9 @@
-import { List } from "immutable";
+import { Map as ImmutableMap, List } from "immutable";
 import type { Program } from "../../engine/program.js";
 import { type Atom, type FairGroup, type Fairness, trueAtom } from "../../engine/temporal.js";
 import type { FairnessGroup, Stepper, StepReference } from "../../model/ir.js";
 import { datumText, toDatum } from "../../values/datum.js";
+import { type Permutation, permuteUntyped } from "../../values/permute.js";
 import { present, same, type Value } from "../../values/value.js";
 import { forEachChoice } from "../semantics/enumerate-choices.js";
 import { evaluate } from "../semantics/expressions.js";
@@ -31,6 +32,12 @@ interface ActorVariants {
   readonly byGroups: Map<string, number>;
 }
 
+/** A group among those of the same action, process or declaration. `groupFor` returns the one with other values. */
+interface GroupInstance {
+  readonly values: readonly Value[];
+  groupFor(values: readonly Value[]): number | undefined;
+}
+
 export const NO_ACTOR = 0;
 
 /**
@@ -45,6 +52,7 @@ export class Actors implements Fairness {
   readonly #groupsOf: (readonly number[])[] = [[]];
   readonly conditions: Atom[] = [];
   readonly #variants = new Map<number, ActorVariants>();
+  readonly #instances: GroupInstance[] = [];
 
   constructor(program: Program) {
     this.#program = program;
@@ -90,6 +98,16 @@ export class Actors implements Fairness {
     return variant;
   }
 
+  permuteGroup(group: number, by: Permutation): number {
+    const { values, groupFor } = present(this.#instances[group]);
+    return present(groupFor(values.map((value) => permuteUntyped(value, by))));
+  }
+
+  #addGroup(group: FairGroup, instance: GroupInstance): number {
+    this.#instances.push(instance);
+    return this.groups.push(group) - 1;
+  }
+
   #add({ always, conditional }: Pick<ActorVariants, "always" | "conditional">): number {
     const actor = this.#groupsOf.push(always) - 1;
     if (conditional.length > 0)
@@ -113,8 +131,10 @@ export class Actors implements Fairness {
         ({ kind, index: other, wanted }) => kind === stepper.kind && other === index && fits(values, wanted),
       ),
     );
+    // The own group of an actor is its first one.
+    const instance: GroupInstance = { values, groupFor: (others) => this.groupsOf(this.actor(stepper, others))[0] };
     const own =
-      fairness === "none" ? [] : [this.groups.push({ strength: fairness, name: groupName(name, values) }) - 1];
+      fairness === "none" ? [] : [this.#addGroup({ strength: fairness, name: groupName(name, values) }, instance)];
     const always = named.filter(({ condition }) => condition === undefined);
     return {
       always: [...own, ...always.map(({ group }) => group)],
@@ -125,14 +145,17 @@ export class Actors implements Fairness {
   #declare({ strength, binders, group, condition, span }: FairnessGroup): DeclaredGroup[] {
     const frame = new Frame(this.#program, [], newEnvironment(this.#program));
     const declared: DeclaredGroup[] = [];
-    forEachChoice(binders, frame, () => {
+    const groups = ImmutableMap<List<Value>, number>().asMutable();
+    forEachChoice(binders, frame, (values) => {
+      groups.set(List(values), this.groups.length);
+      const instance: GroupInstance = { values: [...values], groupFor: (others) => groups.get(List(others)) };
       const members = group.map((step) => memberOf(step, frame));
       const steps = members.map((member) => groupName(this.#nameOf(member), member.wanted)).join(" or ");
       const name = condition === undefined ? steps : `${steps} when ${frame.text(condition.span)}`;
       const bound = binders.flatMap(({ patterns }) => patterns.flatMap(bindingsOf));
       const names = bound.map((binding) => ({ binding, value: frame.lookUp(binding) }));
       declared.push({
-        group: this.groups.push({ strength, name, declared: span }) - 1,
+        group: this.#addGroup({ strength, name, declared: span }, instance),
         members,
         condition: condition && this.conditions.push({ ...trueAtom(condition), names }) - 1,
       });

@@ -9,16 +9,17 @@ import {
   TooManyCases,
   withBindings,
 } from "../../engine/temporal.js";
-import { EvaluationFault, type Truth } from "../../engine/transition-system.js";
+import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Binder, Expr, ExprNode, Pattern, Type } from "../../model/ir.js";
 import { toDatum } from "../../values/datum.js";
-import { asBoolean, present, same, type Value } from "../../values/value.js";
+import { present, type Value } from "../../values/value.js";
 import { Levels } from "../semantics/expression-levels.js";
 import { evaluate } from "../semantics/expressions.js";
 import { Frame, newEnvironment } from "../semantics/frame.js";
 import { bindingsOf, matches } from "../semantics/patterns.js";
-import { contains, type Elements, elementsIn, iterate, valuesIn } from "../semantics/sets.js";
+import { type Elements, elementsIn, iterate, valuesIn } from "../semantics/sets.js";
 import type { State } from "../semantics/state.js";
+import { Atoms } from "./atoms.js";
 import { type BoundCall, type ClauseSource, clauseOf } from "./property-clauses.js";
 
 /*
@@ -28,12 +29,6 @@ import { type BoundCall, type ClauseSource, clauseOf } from "./property-clauses.
  * the formula applies. If they depend on the state, the formula has one case for each value of the type, and an atomic
  * predicate selects the case.
  */
-
-interface BoundAtom extends Atom {
-  readonly environment: readonly Value[];
-  /** The values of all names in the expression, as far as they are bound. */
-  readonly values: readonly (Value | undefined)[];
-}
 
 const MAX_CASES = 1000;
 const MAX_PARTS = 5000;
@@ -55,9 +50,8 @@ class PropertyTranslator {
   readonly #program: Program;
   readonly #levels: Levels;
   readonly #formulas = new Formulas();
-  readonly #atoms: BoundAtom[] = [];
+  readonly #atoms: Atoms;
   readonly #antecedents: Antecedent[] = [];
-  readonly #atomsByText = new Map<string, readonly number[]>();
   /** Evaluates what depends on constants alone, and holds the bound names. */
   readonly #frame: Frame;
   /** True if `and`, `or` and `forall` of predicates are divided, too. This shows that `p or not p` is a tautology. */
@@ -72,6 +66,7 @@ class PropertyTranslator {
 
   constructor(program: Program, isFine: boolean) {
     this.#program = program;
+    this.#atoms = new Atoms(program);
     this.#isFinest = isFine;
     this.#levels = new Levels(program.model);
     this.#frame = new Frame(program, [], newEnvironment(program));
@@ -83,22 +78,11 @@ class PropertyTranslator {
       formulas: this.#formulas,
       conjuncts,
       antecedents: this.#antecedents,
-      atoms: this.#atoms,
-      isStep: (atom) => this.#levels.isStep(present(this.#atoms[atom]).expr),
-      truth: (atom, before, after) => this.#evaluate(present(this.#atoms[atom]), before, after),
+      atoms: this.#atoms.all,
+      isStep: (atom) => this.#levels.isStep(present(this.#atoms.all[atom]).expr),
+      truth: (atom, before, after) => this.#atoms.evaluate(atom, before, after),
+      permuteAtom: (atom, by) => this.#atoms.permute(atom, by),
     };
-  }
-
-  #evaluate({ expr, environment, is, has }: BoundAtom, before: State, after: State | undefined): Truth {
-    const frame = new Frame(this.#program, before.values, [...environment], after?.values);
-    try {
-      if (has !== undefined) return contains(expr, has, frame);
-      const value = evaluate(expr, frame);
-      return is === undefined ? asBoolean(value) : same(value, is);
-    } catch (error) {
-      if (error instanceof EvaluationFault) return error.fault;
-      throw error;
-    }
   }
 
   /** Divides a property into conjuncts, each with the bindings that identify it. */
@@ -357,33 +341,19 @@ class PropertyTranslator {
     throw new TooManyCases(this.#frame.text(at.span), MAX_CASES);
   }
 
-  /** Predicates with the same text are one atom if their names have the same values: no name shadows another. */
   #atom({ expr, is, has }: Pick<Atom, "expr" | "is" | "has">, text = this.#frame.text(expr.span)): Formula {
     const environment = this.#frame.environment.slice();
     // The text may have the sides of `==` swapped, so names are compared in alphabetical order.
     const bindings = [...this.#levels.namesIn(expr)].sort((one, other) => (one.name < other.name ? -1 : 1));
     const values = bindings.map(({ number }) => environment[number]);
     const about = this.#levels.isStep(expr) ? "step" : "state";
-    const sameText = this.#atomsByText.get(text) ?? [];
-    const existing = sameText.find((number) => {
-      const atom = present(this.#atoms[number]);
-      const same = values.every((value, at) => sameValue(value, atom.values[at]));
-      return same && sameValue(atom.is, is) && sameValue(atom.has, has);
-    });
-    if (existing !== undefined) return this.#formulas.literal(about, existing);
     const names = bindings.flatMap((binding, at) => {
       const value = values[at];
       return value === undefined ? [] : [{ binding, value }];
     });
-    const atom = this.#atoms.push({ expr, environment, names, values, is, has }) - 1;
-    this.#atomsByText.set(text, [...sameText, atom]);
+    const atom = this.#atoms.add({ text, expr, environment, names, values, is, has });
     return this.#formulas.literal(about, atom);
   }
-}
-
-function sameValue(left: Value | undefined, right: Value | undefined): boolean {
-  if (left === undefined || right === undefined) return left === right;
-  return same(left, right);
 }
 
 function elementType(set: Expr): Type {

@@ -19,8 +19,7 @@ export function refinementOf(
   program: Program,
   engineOf: EngineOfProgram,
 ): RefinementMapping<State> {
-  const constants = new Map(program.model.constants.map(({ name }, at) => [name, present(program.constants[at])]));
-  const abstractProgram = programOf(abstract, constants);
+  const abstractProgram = abstractProgramOf({ abstract, parts }, program);
   const engine = engineOf(abstractProgram, []);
   const environment = newEnvironment(program);
   const evaluatePart = (part: MappedPart, frame: Frame): Value => {
@@ -39,7 +38,7 @@ export function refinementOf(
   };
   return {
     engine,
-    spec: { abstract, parts, program: abstractProgram },
+    spec: { abstract, parts, program: abstractProgram, conditions: () => engine.temporal().fairness.conditions },
     outsideType: ({ kind, span }) => {
       if (kind !== "range") return undefined;
       const at = parts.findIndex((part) => typeCheckedSpans(part.value).some((each) => each === span));
@@ -55,6 +54,11 @@ export function refinementOf(
       }
     },
   };
+}
+
+export function abstractProgramOf({ abstract }: Refinement, program: Program): Program {
+  const constants = new Map(program.model.constants.map(({ name }, at) => [name, present(program.constants[at])]));
+  return programOf(abstract, constants);
 }
 
 function membersOf(process: number, { members }: Program): readonly Value[] {

@@ -45,23 +45,25 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
   #actorsIn(state: State): (actor: number) => number {
     const { conditions } = this.fairness;
     if (conditions.length === 0) return (actor) => actor;
-    const truths: (boolean | undefined)[] = [];
+    const truths: (Truth | undefined)[] = [];
     const isTrue = (condition: number): boolean => {
-      truths[condition] ??= this.#isFairIn(state, present(conditions[condition]));
-      return truths[condition];
+      truths[condition] ??= this.conditionIn(state, condition);
+      const truth = truths[condition];
+      if (typeof truth !== "boolean") this.fairnessFault ??= { fault: truth, state };
+      return truth === true;
     };
     return (actor) => this.fairness.actorWhere(actor, isTrue);
   }
 
-  #isFairIn(state: State, { expr, names }: ViewPart): boolean {
+  conditionIn(state: State, condition: number): Truth {
+    const { expr, names } = present(this.fairness.conditions[condition]);
     const frame = this.#system.frame(state).withoutBindings();
     for (const { binding, value } of names) frame.bind(binding, value);
     try {
       return holds(expr, frame);
     } catch (error) {
       if (!(error instanceof EvaluationFault)) throw error;
-      this.fairnessFault ??= { fault: error.fault, state };
-      return false;
+      return error.fault;
     }
   }
 

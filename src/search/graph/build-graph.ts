@@ -5,6 +5,7 @@ import { Arena, Bytes, Numbers, type PagedList } from "../storage/paged-list.js"
 import { GraphBlock } from "./batch.js";
 import { BLOCK, BRANCHES, type GraphCode, TRUTH_AREAS } from "./batch-code.js";
 import { bytesOf } from "./index-code.js";
+import { type LabelDecoder, LabelledBlock } from "./labelled-block.js";
 import { StateIndex, type StateNumbering } from "./state-index.js";
 import { StateJoin } from "./state-join.js";
 import type { StepSource } from "./worker.js";
@@ -30,6 +31,8 @@ export class GraphBuilder {
   #retained: RetainedStates;
   readonly #model: CompiledStatePredicates;
   readonly #actorsOf: (state: number) => readonly number[];
+  /** Defined for a graph of orbits. Only this thread builds it. */
+  readonly #labels: LabelDecoder | undefined;
   #block: GraphBlock;
   /** A byte per state if the spec has constraints: nonzero outside. */
   readonly #outside: Bytes;
@@ -59,7 +62,9 @@ export class GraphBuilder {
     retained: RetainedStates,
     model: CompiledStatePredicates,
     actorsOf: (state: number) => readonly number[],
+    labels?: LabelDecoder,
   ) {
+    this.#labels = labels;
     this.#retained = retained;
     this.#model = model;
     this.#actorsOf = actorsOf;
@@ -68,7 +73,7 @@ export class GraphBuilder {
     this.arena = arena;
     this.offsets = new Numbers(arena);
     this.targets = new Numbers(arena);
-    this.actors = new Bytes(arena);
+    this.actors = labels === undefined ? new Bytes(arena) : new Numbers(arena);
     this.#outside = new Bytes(arena);
     this.#truths = Array.from({ length: this.#block.code.predicates }, () => new Bytes(arena));
     this.#eagerTruths = this.#truths.length <= TRUTH_AREAS ? this.#truths : [];
@@ -222,16 +227,14 @@ export class GraphBuilder {
 
   #createBlock(branches: number): GraphBlock {
     const retained = this.#retained;
-    return new GraphBlock(
-      retained,
-      GraphBlock.compile(retained, this.#model, branches, retained.helpers !== undefined),
-    );
+    const code = GraphBlock.compile(retained, this.#model, branches, retained.helpers !== undefined);
+    return this.#labels ? new LabelledBlock(retained, code, this.#labels) : new GraphBlock(retained, code);
   }
 
   /** Starts the other workers. If there is no memory for them, this thread works alone. */
   #startWorkers(index: StateIndex): GraphWorkers | undefined {
     const { helpers, memory } = this.#retained;
-    if (helpers === undefined) return undefined;
+    if (helpers === undefined || this.#labels !== undefined) return undefined;
     const bytes = helpers.count * BYTES_PER_WORKER + this.#outside.length;
     if (bytes > memory.room) return undefined;
     memory.reserve(bytes);

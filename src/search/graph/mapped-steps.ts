@@ -1,6 +1,7 @@
-import type { CompiledMappedSteps } from "../../compiler/abi/abi.js";
-import { heap } from "../../compiler/abi/heap-layout.js";
+import { type CompiledMappedSteps, type EmittedMappedSteps, FAULT, TRUE } from "../../compiler/abi/abi.js";
+import { heap, NODE_HEADER } from "../../compiler/abi/heap-layout.js";
 import type { Code } from "../../compiler/wasm/function-builder.js";
+import type { Permutation } from "../../values/permute.js";
 import type { RetainedStates } from "../packed/retained-states.js";
 import type { GraphMemory } from "../storage/graph-memory.js";
 import { Arena, Numbers } from "../storage/paged-list.js";
@@ -12,6 +13,8 @@ import { BLOCK, blockModule, eachState, type PlannedCode, planOf } from "./batch
  * computed on demand. The module exports, besides `rehash`:
  *
  *   map(count)              writes the numbers of the mapped states of the first `count` states of the block
+ *   mapOne(state, isPermuted) → number
+ *   conditionN(state) → truth
  *   expand(number, skipped) → steps
  *                           writes the steps of a mapped state after the first `skipped` ones: two words each, the
  *                           number of the successor and the actor. Returns how many it has written, `STEPS` at most
@@ -21,7 +24,7 @@ import { BLOCK, blockModule, eachState, type PlannedCode, planOf } from "./batch
 const STEPS = 1 << 12;
 const STEP = 8;
 
-interface MappedStepsCode extends PlannedCode {
+interface MappedStepsCode extends PlannedCode, Pick<EmittedMappedSteps, "permutation"> {
   /** Addresses of the numbers that `map` writes, and of the steps that `expand` writes. */
   readonly numbers: number;
   readonly steps: number;
@@ -43,7 +46,7 @@ export function mappedStepsCode(
   const map = module.function({ parameters: ["i32"], results: [] }, "map").code;
   const at = map.local("i32");
   eachState(map, at, plan, (address) => {
-    map.get(at).i32(2).op("i32.shl").get(address).call(written.map).memory("i32.store", numbers);
+    map.get(at).i32(2).op("i32.shl").get(address).i32(0).call(written.map).memory("i32.store", numbers);
   });
   const { code } = module.function({ parameters: ["i32", "i32"], results: ["i32"] }, "expand");
   const [number, before] = code.parameters;
@@ -52,7 +55,18 @@ export function mappedStepsCode(
   code.get(number).call(written.expand);
   code.i32(next).memory("i32.load").i32(steps).op("i32.sub").i32(STEP).op("i32.div_u");
   if (written.heap !== undefined) module.export("rehash", written.heap.rehash);
-  return { plan, code: module.encode(), numbers, steps, end: skipped + 4, hasHeap: written.heap !== undefined };
+  module.export("mapOne", written.map);
+  for (const [at, truth] of written.conditions.entries()) module.export(`condition${at}`, truth);
+  const { permutation } = written;
+  return {
+    plan,
+    code: module.encode(),
+    permutation,
+    numbers,
+    steps,
+    end: skipped + 4,
+    hasHeap: written.heap !== undefined,
+  };
 }
 
 /** `emit(number, actor) → stop` stores a step, unless it is one of those to skip. It stops if there is no room. */
@@ -112,6 +126,20 @@ export class MappedSteps {
     const block = Math.floor(state / BLOCK);
     if (this.#isKnown[block] === 0) this.#map(block);
     return this.#numbers.at(state);
+  }
+
+  numberOfPermuted(state: number, by: Permutation): number {
+    const { code, views } = this.#block;
+    for (const [name, address] of code.permutation) views.words.set(by.get(name) ?? [], address >>> 2);
+    this.#block.load(state, 1);
+    const number = this.#block.call("mapOne", code.plan.states, 1) >>> 0;
+    this.#rehash();
+    return number;
+  }
+
+  conditionIn(number: number, condition: number): boolean | undefined {
+    const truth = this.#block.call(`condition${condition}`, 4 * number + NODE_HEADER);
+    return truth < FAULT ? truth === TRUE : undefined;
   }
 
   /** Returns the steps of the mapped state with a number: two words each, the successor's number and the actor. */
