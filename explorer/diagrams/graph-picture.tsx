@@ -1,9 +1,12 @@
 import { useSignal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
-import type { DrawnGraph } from "../engine/graph.js";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { pluralize } from "../../src/report/phrases.js";
+import { moveFocus, rovingItem } from "../page/roving-focus.js";
+import type { DrawnGraph } from "../worker/graph.js";
 
-/** A picture that is scaled down more than this cannot be read. */
-const SMALLEST = 0.75;
+/* Limits of the initial zoom. Labels need more space than dots to be readable. */
+const MIN_ZOOM = { labels: 0.9, dots: 0.4 };
+const MAX_ZOOM = 1.4;
 /* As in the layout. */
 const PADDING = 8;
 const FONT = 12;
@@ -12,62 +15,84 @@ const LINE = 1.35 * FONT;
 export interface PictureProps {
   readonly graph: DrawnGraph;
   /** The node of each state of the walk. */
-  readonly here: readonly number[];
+  readonly path: readonly number[];
   readonly position: number;
   go(node: number): void;
 }
 
-export function Picture({ graph, here, position, go }: PictureProps) {
-  const { nodes, edges, layout, states } = graph;
+export function Picture({ graph, path, position, go }: PictureProps) {
+  const { nodes, edges, layout, states, hasLabels } = graph;
   const frame = useRef<HTMLDivElement>(null);
   const zoom = useSignal(1);
   const changeZoom = (factor: number) => () => {
     zoom.value = Math.min(2, Math.max(0.1, zoom.value * factor));
   };
-  useEffect(() => {
-    const { clientWidth = 0, clientHeight = 0 } = frame.current ?? {};
-    const fitting = Math.min(clientWidth / layout.width, clientHeight / layout.height);
-    zoom.value = Math.min(1, Math.max(SMALLEST, fitting));
-  }, [layout, zoom]);
-  const node = here[position];
+  const zoomToFit = (least: number): void => {
+    const { offsetWidth = 0, offsetHeight = 0 } = frame.current ?? {};
+    const fitting = Math.min((offsetWidth - PADDING) / layout.width, (offsetHeight - PADDING) / layout.height);
+    zoom.value = Math.min(MAX_ZOOM, Math.max(least, fitting));
+  };
+  useLayoutEffect(() => zoomToFit(hasLabels ? MIN_ZOOM.labels : MIN_ZOOM.dots), [layout]);
+  const node = path[position];
   useEffect(() => {
     if (node !== undefined) bringIntoView(frame.current, `[data-node="${node}"]`);
   }, [node, layout, zoom.value]);
-  const before = here.slice(0, position + 1);
+  const before = path.slice(0, position + 1);
   const taken = new Set(before.map((to, at) => `${before[at - 1]} ${to}`));
   return (
     <>
       <div class="tools">
         <p class="muted">
-          {nodes.length === states ? `${states} states.` : `${states} states in ${nodes.length} nodes.`} Choose one to
-          go there by a shortest path.
+          {pluralize(states, "state")}
+          {nodes.length < states && ` in ${pluralize(nodes.length, "group")}`}. Choose one to go there.
+          {nodes.some(isFailure) && <span class="bad"> Red marks a failure.</span>}
         </p>
-        <button type="button" aria-label="Smaller" onClick={changeZoom(0.8)}>
+        <button type="button" onClick={() => zoomToFit(0)}>
+          Fit
+        </button>
+        <button type="button" aria-label="Zoom out" onClick={changeZoom(0.8)}>
           −
         </button>
-        <button type="button" aria-label="Larger" onClick={changeZoom(1.25)}>
+        <button type="button" aria-label="Zoom in" onClick={changeZoom(1.25)}>
           +
         </button>
       </div>
       <div class="picture" ref={frame}>
-        <svg viewBox={`0 0 ${layout.width} ${layout.height}`} width={layout.width * zoom.value}>
+        <svg
+          class={hasLabels ? "" : "dots"}
+          onKeyDown={moveFocus}
+          viewBox={`0 0 ${layout.width} ${layout.height}`}
+          width={layout.width * zoom.value}
+        >
           <title>State graph</title>
           <defs>
-            <marker id="step-end" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="7" markerHeight="7" orient="auto">
+            <marker
+              id="step-end"
+              viewBox="0 0 8 8"
+              refX="7"
+              refY="4"
+              markerWidth="10"
+              markerHeight="10"
+              markerUnits="userSpaceOnUse"
+              orient="auto"
+            >
               <path d="M0 0L8 4L0 8z" />
             </marker>
           </defs>
-          {edges.map(({ from, to }, at) => {
+          {edges.map(({ from, to, steps }, at) => {
             const { x, y, path, lines } = layout.edges[at] ?? { x: 0, y: 0, path: "", lines: [] };
+            const isBack = (layout.nodes[to]?.y ?? 0) <= (layout.nodes[from]?.y ?? 0);
+            const kind = taken.has(`${from} ${to}`) ? "taken" : isBack && from !== node ? "back" : "";
             return (
-              <g key={`${from} ${to}`} class={`edge${taken.has(`${from} ${to}`) ? " taken" : ""}`}>
+              <g key={`${from} ${to}`} class={`edge ${kind}`}>
+                <title>{steps.join("\n")}</title>
                 <path d={path} marker-end="url(#step-end)" />
                 <Lines lines={lines} x={x} y={y - (lines.length * LINE) / 2} />
               </g>
             );
           })}
           {nodes.map((_, at) => (
-            <Node key={at} graph={graph} node={at} isVisited={before.includes(at)} isHere={at === node} go={go} />
+            <Node key={at} graph={graph} node={at} visit={before.lastIndexOf(at)} isCurrent={at === node} go={go} />
           ))}
         </svg>
       </div>
@@ -90,20 +115,21 @@ function bringIntoView(frame: HTMLElement | null, selector: string): void {
 interface NodeProps {
   readonly graph: DrawnGraph;
   readonly node: number;
-  readonly isVisited: boolean;
-  readonly isHere: boolean;
+  /** Index of the last state of the walk in this node; -1 if there is none. */
+  readonly visit: number;
+  readonly isCurrent: boolean;
   go(node: number): void;
 }
 
-function Node({ graph: { nodes, layout }, node, isVisited, isHere, go }: NodeProps) {
+function Node({ graph: { nodes, layout, labels, hasLabels }, node, visit, isCurrent, go }: NodeProps) {
   const [data, box] = [nodes[node], layout.nodes[node]];
   if (data === undefined || box === undefined) return null;
   const { x, y, width, height, lines } = box;
+  const radius = hasLabels ? 6 : height / 2;
   const marks = {
-    bad: data.isDeadlock || data.breaks.length > 0,
+    bad: isFailure(data),
     outside: data.outside.length > 0,
-    visited: isVisited,
-    here: isHere,
+    visited: visit >= 0,
   };
   const classes = Object.entries(marks).flatMap(([name, isSet]) => (isSet ? [name] : []));
   return (
@@ -112,8 +138,8 @@ function Node({ graph: { nodes, layout }, node, isVisited, isHere, go }: NodePro
       data-node={node}
       class={`node ${classes.join(" ")}`}
       role="button"
-      tabindex={0}
-      aria-current={isHere ? "step" : undefined}
+      {...rovingItem(isCurrent)}
+      tabindex={isCurrent || node === 0 ? 0 : -1}
       onClick={() => go(node)}
       onKeyDown={(event) => {
         if (event.key !== "Enter" && event.key !== " ") return;
@@ -121,12 +147,23 @@ function Node({ graph: { nodes, layout }, node, isVisited, isHere, go }: NodePro
         go(node);
       }}
     >
-      {data.isEnd && <rect x={x - 3} y={y - 3} width={width + 6} height={height + 6} rx="8" />}
-      <rect x={x} y={y} width={width} height={height} rx="6" />
-      <Lines lines={lines} x={x + PADDING} y={y + PADDING} />
+      <title>{labels[node]?.join("\n")}</title>
+      {data.isEnd && <rect x={x - 3} y={y - 3} width={width + 6} height={height + 6} rx={radius + 3} />}
+      <rect x={x} y={y} width={width} height={height} rx={radius} />
+      {hasLabels ? (
+        <Lines lines={lines} x={x + PADDING} y={y + PADDING} />
+      ) : (
+        <text x={x + width / 2} y={y + height / 2}>
+          {marks.bad ? "✗" : marks.visited && visit + 1}
+        </text>
+      )}
       {data.isInitial && <path class="start" d={`M${x - 11} ${y + height / 2 - 6}l9 6l-9 6z`} />}
     </g>
   );
+}
+
+function isFailure({ isDeadlock, breaks, stepBreaks }: DrawnGraph["nodes"][number]): boolean {
+  return isDeadlock || breaks.length + stepBreaks.length > 0;
 }
 
 function Lines({ lines, x, y }: { readonly lines: readonly string[]; readonly x: number; readonly y: number }) {

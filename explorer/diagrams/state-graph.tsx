@@ -1,132 +1,95 @@
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
-import { WorkerEngine } from "../engine/engine.js";
-import type { DrawnGraph, Projection } from "../engine/graph.js";
-import { startWorker } from "../engine/start-worker.js";
-import type { Session } from "../page/session.js";
-import type { SpecProps } from "../props.js";
+import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { isSameDatum } from "../../src/explore/find-step.js";
+import { Prose } from "../page/prose.jsx";
+import type { Session, Shown } from "../page/session.js";
+import { useReply } from "../page/use-reply.js";
+import { WorkerClient } from "../worker/client.js";
+import type { Projection } from "../worker/graph.js";
 import { Picture } from "./graph-picture.jsx";
 import "./diagram.css";
 import "./state-graph.css";
 
-/*
- * The state graph of a spec, or a projection of it. Nodes are buttons: each goes to a state behind it by a shortest path.
- */
+/** A layout cannot be interrupted, so graphs have a worker of their own. */
+const worker = new WorkerClient();
+const EVERY_STATE: readonly string[] = [];
 
-type Drawing =
-  | { readonly kind: "working"; readonly cancel: () => void }
-  | { readonly kind: "cancelled" }
-  | { readonly kind: "error"; readonly message: string }
-  | { readonly kind: "done"; readonly graph: DrawnGraph; readonly by: readonly string[] };
-
-/** Drawing takes long, so it has a worker of its own. */
-const engine = new WorkerEngine(startWorker());
-
-/** The state graph of the spec that is shown, beside its run. */
-export function GraphPart({ session }: { readonly session: Session }) {
+/** The state graph of the spec, or a projection of it. */
+export function GraphTab({ session }: { readonly session: Session }) {
   const shown = session.shown.value;
   if (shown === undefined) return <p class="diagram muted">The spec has no state to show.</p>;
-  const { spec, position } = shown;
-  return (
-    <div class="diagram">
-      <StateGraph
-        spec={spec}
-        engine={engine}
-        path={session.path.value}
-        position={position}
-        show={(walk) => session.show(walk)}
-      />
-    </div>
-  );
+  return <StateGraph key={shown.spec} session={session} shown={shown} />;
 }
 
-function StateGraph({ spec, engine, path, position, show }: SpecProps) {
-  const proposals = useSignal<readonly Projection[]>([]);
-  const by = useSignal<readonly string[]>([]);
-  const isChosen = useSignal(false);
-  const drawing = useSignal<Drawing>({ kind: "working", cancel: () => {} });
-  const here = useSignal<{ readonly drawn: Drawing; readonly nodes: readonly number[] } | undefined>(undefined);
-  const expressions = by.value;
-  const drawn = drawing.value;
+function StateGraph({ session, shown: { spec, position } }: { readonly session: Session; readonly shown: Shown }) {
+  const proposals = useReply(() => worker.call("projections", spec), [spec])?.value ?? [];
+  const [fallback, setFallback] = useState(0);
+  const [withLabels, setWithLabels] = useState<boolean>();
+  const [isCancelled, setCancelled] = useState(false);
+  const by = session.groupBy.value ?? (fallback > 0 ? proposals[fallback]?.by : undefined) ?? EVERY_STATE;
+  const isAutomatic = fallback > 0 && session.groupBy.value === undefined;
+  const reply = useReply(
+    async (signal) =>
+      isCancelled ? undefined : worker.call("drawGraph", { spec, by, withLabels, isAutomatic }, { signal }),
+    [by, withLabels, isAutomatic, isCancelled],
+  );
+  const drawing = reply?.value;
+  const graph = drawing?.kind === "done" ? drawing.graph : undefined;
+  const error = drawing?.kind === "error" ? drawing.message : reply?.error;
 
+  // Until the user chooses a projection, the tab shows the first one that is small enough.
+  const isSkipped = drawing?.kind === "too large" && !session.groupBy.value && fallback + 1 < proposals.length;
   useEffect(() => {
-    engine.call("projections", spec).then((found) => {
-      proposals.value = found;
-    });
-  }, [spec, engine, proposals]);
+    if (isSkipped) setFallback(fallback + 1);
+  }, [isSkipped, fallback]);
 
+  const path = session.path.value;
+  const [located, setLocated] = useState({ graph, nodes: [] as readonly number[] });
   useEffect(() => {
-    const controller = new AbortController();
-    const cancel = (): void => {
-      controller.abort();
-      drawing.value = { kind: "cancelled" };
-    };
-    drawing.value = { kind: "working", cancel };
-    const set = (next: Drawing): void => {
-      if (!controller.signal.aborted) drawing.value = next;
-    };
-    engine.call("drawGraph", { spec, by: expressions }, { signal: controller.signal }).then(
-      (graph) =>
-        set("error" in graph ? { kind: "error", message: graph.error } : { kind: "done", graph, by: expressions }),
-      (error) => set({ kind: "error", message: String(error.message) }),
-    );
-    return () => controller.abort();
-  }, [spec, engine, expressions, drawing]);
-
-  useEffect(() => {
-    if (drawn.kind !== "done") return;
-    engine.call("nodesOf", { spec, by: drawn.by, path }).then((nodes) => {
-      here.value = { drawn, nodes };
-    });
-  }, [spec, engine, path, drawn, here]);
-
-  // If there are too many states for a picture, the first projection is shown, until a person chooses.
-  const first = proposals.value[1]?.by;
-  useEffect(() => {
-    const isTooLarge = drawn.kind === "done" && drawn.by.length === 0 && !drawn.graph.isComplete;
-    if (isTooLarge && !isChosen.value && first !== undefined) by.value = first;
-  }, [drawn, first, by, isChosen]);
+    if (graph === undefined) return;
+    worker.call("nodesOf", { spec, by, path }).then((nodes) => setLocated({ graph, nodes }), session.reportError);
+  }, [graph, path]);
 
   const go = async (node: number): Promise<void> => {
-    const walk = await engine.call("walkToNode", { spec, by: expressions, node });
-    if (walk !== undefined) show(walk);
+    const walk = await worker.call("walkToNode", { spec, by, node }).catch(session.reportError);
+    if (walk && spec === session.shown.peek()?.spec) await session.show(walk);
+  };
+  const choose = (next: readonly string[]): void => {
+    session.groupBy.value = next;
+    setCancelled(false);
   };
   return (
-    <div class="state-graph">
-      <GroupBy
-        proposals={proposals.value}
-        by={expressions}
-        choose={(next) => {
-          isChosen.value = true;
-          by.value = next;
-        }}
-      />
-      {drawn.kind === "working" && (
+    <div class="diagram state-graph">
+      <GroupBy proposals={proposals} by={by} choose={choose}>
+        <label>
+          <input
+            type="checkbox"
+            checked={withLabels ?? graph?.hasLabels ?? false}
+            onChange={({ currentTarget }) => setWithLabels(currentTarget.checked)}
+          />{" "}
+          Labels
+        </label>
+      </GroupBy>
+      {isCancelled && <p role="status">Cancelled. A smaller model takes less time.</p>}
+      {!isCancelled && (reply === undefined || isSkipped) && (
         <p role="status">
           Drawing …{" "}
-          <button type="button" onClick={drawn.cancel}>
+          <button type="button" onClick={() => setCancelled(true)}>
             Cancel
           </button>
         </p>
       )}
-      {drawn.kind === "cancelled" && <p role="status">Cancelled. A smaller model may be drawn sooner.</p>}
-      {drawn.kind === "error" && (
+      {error && (
         <p class="bad" role="alert">
-          {drawn.message}
+          <Prose text={error} />
         </p>
       )}
-      {drawn.kind === "done" && !drawn.graph.isComplete && (
-        <p role="status">
-          That has more than 300 nodes, more than a picture can show. Choose an expression with fewer values.
-        </p>
+      {drawing?.kind === "too large" && !isSkipped && (
+        <p role="status">This graph is too large to read. Group the states by an expression with fewer values.</p>
       )}
-      {drawn.kind === "done" && drawn.graph.isComplete && (
-        <Picture
-          graph={drawn.graph}
-          here={here.value?.drawn === drawn ? here.value.nodes : []}
-          position={position}
-          go={go}
-        />
+      {graph && (
+        <Picture graph={graph} path={located.graph === graph ? located.nodes : []} position={position} go={go} />
       )}
     </div>
   );
@@ -135,41 +98,47 @@ function StateGraph({ spec, engine, path, position, show }: SpecProps) {
 interface GroupByProps {
   readonly proposals: readonly Projection[];
   readonly by: readonly string[];
+  readonly children: ComponentChildren;
   choose(by: readonly string[]): void;
 }
 
-/** Chooses the expressions by which states are grouped. */
-function GroupBy({ proposals, by, choose }: GroupByProps) {
-  const isSame = (projection: Projection): boolean => JSON.stringify(projection.by) === JSON.stringify(by);
-  const chosen = proposals.findIndex(isSame);
+/** Lets the user choose the expressions by which states are grouped. */
+function GroupBy({ proposals, by, children, choose }: GroupByProps) {
+  const chosen = proposals.findIndex((projection) => isSameDatum(projection.by, by));
+  const typed = useSignal<string | undefined>(undefined);
+  const text = typed.value ?? (chosen < 0 ? by.join("; ") : "");
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    const field = new FormData(event.currentTarget as HTMLFormElement).get("by");
-    choose(
-      String(field)
-        .split(";")
-        .map((each) => each.trim())
-        .filter((each) => each !== ""),
-    );
+    choose(text.split(";").flatMap((each) => each.trim() || []));
+  };
+  const select = (index: number): void => {
+    typed.value = undefined;
+    choose(proposals[index]?.by ?? []);
   };
   return (
     <form class="group-by" onSubmit={submit}>
       <label>
-        One node for{" "}
-        <select value={chosen} onChange={(event) => choose(proposals[Number(event.currentTarget.value)]?.by ?? [])}>
+        Group by{" "}
+        <select value={chosen} onChange={({ currentTarget }) => select(Number(currentTarget.value))}>
           {proposals.map(({ title }, at) => (
             <option key={title} value={at}>
-              {at < 1 ? "every state" : title}
+              {title}
             </option>
           ))}
-          {chosen < 0 && <option value={-1}>own expressions</option>}
+          {chosen < 0 && <option value={-1}>expressions</option>}
         </select>
       </label>
-      <label class="own">
-        or each value of{" "}
-        <input name="by" value={chosen < 0 ? by.join("; ") : ""} placeholder="x > 0; y" spellcheck={false} />
-      </label>
+      <input
+        type="text"
+        aria-label="Expressions of the projection"
+        value={text}
+        placeholder="or by: x > 0; y"
+        spellcheck={false}
+        autocapitalize="off"
+        onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
+      />
       <button type="submit">Draw</button>
+      {children}
     </form>
   );
 }

@@ -1,36 +1,49 @@
-import { useSignalEffect } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
-import { openBeside } from "../page/layout.js";
+import { EditorView } from "@codemirror/view";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { activeTab, isTabVisible, openTab } from "../page/layout.js";
 import type { Session } from "../page/session.js";
-import { createEditor, type SpecEditor } from "./create-editor.js";
+import { createEditorState } from "./editor-state.js";
+import { markState } from "./walk-markers.js";
 
 /** The source of the spec. The editor has a shadow root of its own, so that its styles need no inline style sheet. */
 export function Editor({ session }: { readonly session: Session }) {
   const host = useRef<HTMLDivElement>(null);
-  const editor = useRef<SpecEditor | undefined>(undefined);
+  const [editor, setEditor] = useState<EditorView>();
+  const { text } = session.spec.value;
+  const shown = session.shown.value?.spec.text === text ? session.shown.value : undefined;
+  const request = session.line.value;
+  const isVisible = isTabVisible.value && activeTab.value === "Spec";
 
+  // The editor starts empty and gets its text in the next frame, which splits a long task in two.
   useEffect(() => {
-    if (host.current === null) return undefined;
-    const root = host.current.shadowRoot ?? host.current.attachShadow({ mode: "open" });
-    const created = createEditor(root, session);
-    editor.current = created;
-    created.setText(session.spec.peek().text);
-    return () => created.destroy();
+    const root = host.current?.attachShadow({ mode: "open" });
+    const created = root && new EditorView({ root, parent: root, state: createEditorState("", session) });
+    setEditor(created);
+    return () => created?.destroy();
   }, [session]);
 
-  useSignalEffect(() => editor.current?.setText(session.spec.value.text));
-  useSignalEffect(() => {
-    const shown = session.shown.value;
-    const isCurrent = shown?.spec.text === session.spec.value.text;
-    editor.current?.setWalk(isCurrent ? shown.view : undefined);
-  });
+  useEffect(() => {
+    // Effects are deferred, so the user may have typed since the render.
+    const latest = session.spec.peek().text;
+    if (editor === undefined || editor.state.doc.eq(editor.state.toText(latest))) return;
+    editor.setState(createEditorState(latest, session));
+    editor.scrollDOM.scrollTop = 0;
+  }, [editor, text]);
 
-  useSignalEffect(() => {
-    const asked = session.line.value;
-    if (asked !== undefined) openBeside("Spec");
-    if (asked?.line === 0) editor.current?.focus();
-    else if (asked !== undefined) editor.current?.goToLine(asked.line);
-  });
+  useEffect(() => {
+    if (editor !== undefined && isVisible) markState(editor, shown);
+  }, [editor, shown, isVisible]);
+
+  useEffect(() => {
+    if (editor === undefined || request === undefined) return;
+    openTab("Spec");
+    if (!isVisible) return;
+    session.line.value = undefined;
+    editor.focus();
+    if (request.line === 0) return;
+    const { from } = editor.state.doc.line(Math.min(request.line, editor.state.doc.lines));
+    editor.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: "center" }) });
+  }, [editor, request, isVisible]);
 
   return <div class="editor" ref={host} />;
 }

@@ -1,9 +1,9 @@
 import { RangeSetBuilder, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
-import type { Token } from "../engine/editing.js";
 import type { Session } from "../page/session.js";
+import type { Token } from "../worker/language-service.js";
 
-/* Colours words by what they mean. The worker finds that out; until it answers, colours move along with the text. */
+/* Colours the semantic tokens of the language service. Until the worker replies, colours move along with the text. */
 
 const setTokens = StateEffect.define<readonly Token[]>();
 
@@ -28,25 +28,25 @@ function decorations(tokens: readonly Token[], text: Text): DecorationSet {
   return builder.finish();
 }
 
-/** Milliseconds without a change after which the worker is asked. */
-const PAUSE = 120;
+/** Milliseconds without a change after which the tokens are requested. */
+const DELAY_MS = 120;
 
 export function highlighting(session: Session) {
-  const asker = ViewPlugin.define((view) => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const ask = async (): Promise<void> => {
+  const plugin = ViewPlugin.define((view) => {
+    const refresh = async (): Promise<void> => {
       const text = view.state.doc;
-      const tokens = await session.quick.call("tokens", { ...session.spec.peek(), text: text.toString() });
+      const tokens = await session.workers.service.call("tokens", { ...session.spec.peek(), text: text.toString() });
       if (view.state.doc.eq(text)) view.dispatch({ effects: setTokens.of(tokens) });
     };
+    let timer = setTimeout(refresh);
     return {
-      update({ docChanged, startState }: ViewUpdate) {
+      update({ docChanged }: ViewUpdate) {
         if (!docChanged) return;
         clearTimeout(timer);
-        timer = setTimeout(ask, startState.doc.length === 0 ? 0 : PAUSE);
+        timer = setTimeout(refresh, DELAY_MS);
       },
       destroy: () => clearTimeout(timer),
     };
   });
-  return [field, asker];
+  return [field, plugin];
 }

@@ -1,7 +1,7 @@
 import type { Text } from "@codemirror/state";
 import type { TextPosition } from "everystep";
 
-/* Places in the terms of the language service and of the editor. */
+/* Converts between positions of the language service and offsets of the editor. */
 
 export function offsetOf(text: Text, { line, character }: TextPosition): number {
   if (line >= text.lines) return text.length;

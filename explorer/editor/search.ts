@@ -2,12 +2,12 @@ import { openSearchPanel, searchKeymap } from "@codemirror/search";
 import { StateEffect } from "@codemirror/state";
 import { type EditorView, keymap } from "@codemirror/view";
 
-/* Search and replace. The page loads it when it is first asked for. */
+/* Search and replace. The page loads it on first use. */
 
-const known = new WeakSet<EditorView>();
+const keys = keymap.of(searchKeymap);
 
 export function openSearch(view: EditorView): void {
-  if (!known.has(view)) view.dispatch({ effects: StateEffect.appendConfig.of(keymap.of(searchKeymap)) });
-  known.add(view);
+  // CodeMirror ignores an extension that it already has.
+  view.dispatch({ effects: StateEffect.appendConfig.of(keys) });
   openSearchPanel(view);
 }

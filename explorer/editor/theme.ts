@@ -6,7 +6,12 @@ const actors = Object.fromEntries(
 
 /** The editor's part of theme.css: style sheets of the page do not reach into its shadow root. */
 export const theme = EditorView.theme({
-  "&": { height: "100%", color: "var(--text)", backgroundColor: "var(--panel)", fontSize: "0.875rem" },
+  "&": {
+    height: "100%",
+    color: "var(--text)",
+    backgroundColor: "var(--panel)",
+    fontSize: "clamp(0.75rem, 1.3vw, 0.875rem)",
+  },
   "&.cm-focused": { outline: "2px solid var(--accent)", outlineOffset: "-2px" },
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.55" },
   ".cm-content": { caretColor: "var(--text)", padding: "0.5rem 0" },
@@ -50,13 +55,16 @@ export const theme = EditorView.theme({
   ".explanation p": { margin: "0.4rem 0 0" },
 
   ".taken": { backgroundColor: "var(--accent-soft)", boxShadow: "inset 3px 0 var(--accent)" },
-  ".processes": { marginLeft: "1.5ch" },
+  ".cm-line": { paddingLeft: "calc(6px + var(--hanging))", textIndent: "calc(-1 * var(--hanging))" },
+  ".cm-gutter-lint": { width: "1.1em" },
+  ".cm-lineNumbers .cm-gutterElement": { paddingLeft: "0" },
+  ".processes": { width: "calc(var(--marker-width) * 1ch)", textAlign: "end", whiteSpace: "nowrap" },
   ".process": {
     color: "var(--panel)",
     backgroundColor: "var(--actor)",
-    borderRadius: "1em",
-    padding: "0 0.6em",
-    marginRight: "0.4em",
+    borderRadius: "4px",
+    padding: "1px 0.45ch",
+    marginRight: "2px",
     fontWeight: "600",
     fontSize: "0.9em",
     whiteSpace: "nowrap",

@@ -1,13 +1,18 @@
-import { type Range, StateEffect, StateField, type Text } from "@codemirror/state";
-import { Decoration, type DecorationSet, EditorView, WidgetType } from "@codemirror/view";
-import type { View } from "../engine/looking.js";
+import { RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
+import { Decoration, type DecorationSet, EditorView, GutterMarker, gutter } from "@codemirror/view";
+import { Source } from "../../src/source.js";
 import { actorClass } from "../page/actors.js";
+import type { Shown } from "../page/session.js";
 
-/* Shows a walk in the source: each process at the line where it is, and the statements of the last step. */
+/* Shows a state in the source: each process in the gutter at its label, and the statements of the last step. */
 
-export const setView = StateEffect.define<View | undefined>();
+/** Maximum width of the gutter, in characters. Each marker takes one more than its text. */
+const MAX_WIDTH = 12;
 
-class Processes extends WidgetType {
+const widthOf = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + text.length + 1, 0);
+
+/** The processes at one line. If their names do not fit, it shows their arguments, their initials, or their number. */
+class ProcessMarker extends GutterMarker {
   constructor(
     readonly names: readonly string[],
     readonly actors: readonly string[],
@@ -15,45 +20,78 @@ class Processes extends WidgetType {
     super();
   }
 
-  override eq(other: Processes): boolean {
-    return this.names.join("\n") === other.names.join("\n") && this.actors.length === other.actors.length;
-  }
-
-  toDOM(): HTMLElement {
+  override toDOM(): HTMLElement {
+    const { names, actors } = this;
+    const short = names.map((name) => /\((.*)\)/.exec(name)?.[1] ?? name);
+    const length = Math.max(1, Math.floor(MAX_WIDTH / names.length) - 1);
+    const cut = short.map((name) => name.slice(0, length));
+    const texts = [names, short, cut].find((each) => widthOf(each) <= MAX_WIDTH) ?? [`${names.length} here`];
     const all = document.createElement("span");
-    all.className = "processes";
-    for (const name of this.names) {
-      const marker = document.createElement("span");
-      marker.className = `process ${actorClass(name, this.actors)}`;
-      marker.textContent = name;
-      all.append(marker);
+    all.title = names.join(", ");
+    for (const [at, text] of texts.entries()) {
+      const marker = all.appendChild(document.createElement("span"));
+      marker.className = `process ${actorClass(names[at] ?? "", actors)}`;
+      marker.textContent = text;
     }
     return all;
   }
 }
 
-export const walkMarkers = StateField.define<DecorationSet>({
-  create: () => Decoration.none,
-  update(markers, transaction) {
-    for (const effect of transaction.effects)
-      if (effect.is(setView)) return decorations(effect.value, transaction.state.doc);
-    return markers.map(transaction.changes);
+interface Marks {
+  readonly processes: RangeSet<GutterMarker>;
+  readonly taken: DecorationSet;
+  /** Width of the gutter in characters. It is the same in all states, so that the text stays in place. */
+  readonly width: number;
+}
+
+const noMarks = { processes: RangeSet.empty, taken: Decoration.none };
+const setMarks = StateEffect.define<Partial<Marks>>();
+
+const marks = StateField.define<Marks>({
+  create: () => ({ ...noMarks, width: 0 }),
+  update(old, { effects, docChanged }) {
+    for (const effect of effects) if (effect.is(setMarks)) return { ...old, ...effect.value };
+    return docChanged ? { ...old, ...noMarks } : old;
   },
-  provide: (self) => EditorView.decorations.from(self),
 });
 
-function decorations(view: View | undefined, text: Text): DecorationSet {
-  if (view === undefined) return Decoration.none;
-  const found: Range<Decoration>[] = [];
-  const lines = new Map<number, string[]>();
-  for (const { process, start } of view.markers) {
-    const { to } = text.lineAt(Math.min(start, text.length));
-    lines.set(to, [...(lines.get(to) ?? []), process]);
+export const walkMarkers = [
+  marks,
+  EditorView.decorations.from(marks, ({ taken }) => taken),
+  EditorView.editorAttributes.from(marks, ({ width }) => ({ style: `--marker-width: ${width}` })),
+  gutter({ class: "processes", markers: ({ state }) => state.field(marks).processes }),
+];
+
+/** Marks a state of the editor's text. Scrolls to the process that moved, unless the user is editing. */
+export function markState(editor: EditorView, shown: Shown | undefined): void {
+  if (shown === undefined) {
+    editor.dispatch({ effects: setMarks.of(noMarks) });
+    return;
   }
-  for (const [end, names] of lines)
-    found.push(Decoration.widget({ widget: new Processes(names, view.actors), side: 1 }).range(end));
-  const { start = 0, end = 0 } = view.taken ?? {};
-  for (let at = start; at < Math.min(end, text.length); at = text.lineAt(at).to + 1)
-    found.push(Decoration.line({ class: "taken" }).range(text.lineAt(at).from));
-  return Decoration.set(found, true);
+  const { doc } = editor.state;
+  const { markers, taken, actors, processes } = shown.view;
+  // Offsets differ if the file has CRLF line ends, but lines do not.
+  const source = new Source("", shown.spec.text);
+  const lineStart = (offset: number): number => doc.line(Math.min(source.position(offset).line, doc.lines)).from;
+  const byLine = new Map<number, string[]>();
+  for (const { process, start } of markers)
+    byLine.set(lineStart(start), [...(byLine.get(lineStart(start)) ?? []), process]);
+  const ranges = [...byLine].map(([from, names]) => new ProcessMarker(names, actors).range(from));
+  const effect = setMarks.of({
+    processes: RangeSet.of(ranges, true),
+    taken: taken ? highlightLines(doc, lineStart(taken.start), lineStart(taken.end)) : Decoration.none,
+    width: Math.min(MAX_WIDTH, widthOf(processes)),
+  });
+  const actor = shown.walk.steps[shown.position - 1]?.actor;
+  const target = editor.hasFocus ? undefined : (markers.find(({ process }) => process === actor) ?? taken);
+  const yMargin = editor.scrollDOM.clientHeight / 4;
+  const scroll = target ? [EditorView.scrollIntoView(lineStart(target.start), { yMargin })] : [];
+  editor.dispatch({ effects: [effect, ...scroll] });
+}
+
+function highlightLines(doc: Text, first: number, last: number): DecorationSet {
+  const lines = [];
+  for (let at = first; at <= last; at = doc.lineAt(at).to + 1)
+    lines.push(Decoration.line({ class: "taken" }).range(at));
+  return Decoration.set(lines);
 }

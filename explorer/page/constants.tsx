@@ -4,14 +4,14 @@ import type { Session } from "./session.js";
 /** The constants of the spec. A value that is typed in replaces that of the model. */
 export function Constants({ session }: { readonly session: Session }) {
   const { constants: typed } = session.spec.value;
-  const { constants, errors } = session.choices.value;
+  const { constants, errors } = session.settings.value;
   // With an error there, the spec has no constants; those that were typed in can still be corrected.
   const listed = constants.length > 0 ? constants : Object.entries(typed).map(([name, value]) => ({ name, value }));
   if (listed.length === 0) return null;
   const set = (name: string, value: string): void => {
     if (value === listed.find((each) => each.name === name)?.value) return;
     const { [name]: _, ...others } = typed;
-    void session.choose({ constants: value.trim() === "" ? others : { ...others, [name]: value } });
+    void session.configure({ constants: value.trim() === "" ? others : { ...others, [name]: value } });
   };
   return (
     <form class="constants" aria-label="Constants" onSubmit={(event) => event.preventDefault()}>
@@ -28,7 +28,7 @@ export function Constants({ session }: { readonly session: Session }) {
         </label>
       ))}
       {Object.keys(typed).length > 0 && (
-        <button type="button" onClick={() => session.choose({ constants: {} })}>
+        <button type="button" onClick={() => session.configure({ constants: {} })}>
           Reset
         </button>
       )}

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 
 const open = signal<string | undefined>(undefined);
 
@@ -14,15 +14,15 @@ export function closeDialog(): void {
 
 interface DialogProps {
   readonly title: string;
-  /** Called when the dialog is opened, so that nothing is made before. */
+  /** Called only while the dialog is open. */
   content(): ComponentChildren;
 }
 
-/** A dialog that its title opens. */
+/** A modal dialog. `openDialog` identifies it by its title. */
 export function Dialog({ title, content }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const isOpen = open.value === title;
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (isOpen) dialog.current?.showModal();
     else dialog.current?.close();
   }, [isOpen]);

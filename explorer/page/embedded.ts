@@ -1,8 +1,8 @@
 import { effect } from "@preact/signals";
 import type { Trace } from "everystep";
 import { Source } from "../../src/source.js";
-import type { SpecChoice } from "../props.js";
-import { messageOf, type Session } from "./session.js";
+import type { SpecInput } from "../types.js";
+import type { Session } from "./session.js";
 
 /*
  * Lets another page show the explorer beside its own editor: in a webview of VS Code, or in a frame whose address ends
@@ -30,11 +30,11 @@ declare const acquireVsCodeApi: (() => Host) | undefined;
 /** True if another page shows this one beside its own editor. */
 export const isEmbedded = typeof acquireVsCodeApi === "function" || location.search === "?embedded";
 
-interface Open extends Pick<SpecChoice, "text" | "files"> {
+interface Open extends Pick<SpecInput, "text" | "files"> {
   readonly type: "everystep:open";
   readonly path: string;
   readonly model?: string;
-  readonly constants?: SpecChoice["constants"];
+  readonly constants?: SpecInput["constants"];
   readonly trace?: Trace | NamedTrace;
 }
 
@@ -45,7 +45,7 @@ interface NamedTrace extends Omit<Trace, "states"> {
   })[];
 }
 
-/** Opens what the host sends, and tells it where the processes are. */
+/** Opens the specs that the host sends, and reports the positions of their processes. */
 export function followHost(session: Session): void {
   const host = hostOf();
   const send = (type: string, content: object = {}): void =>
@@ -53,10 +53,8 @@ export function followHost(session: Session): void {
   addEventListener("message", ({ data }: MessageEvent<unknown>) => {
     if (!isOpen(data)) return;
     const { text, path: file, model, constants = {}, files, trace } = data;
-    const spec: SpecChoice = { file, text, model, constants, files };
-    session.open(spec, trace && withLists(trace)).catch((error) => {
-      session.notice.value = messageOf(error);
-    });
+    const spec: SpecInput = { file, text, model, constants, files };
+    session.open(spec, { walk: trace && withLists(trace) }).catch(session.reportError);
   });
   effect(() => {
     const shown = session.shown.value;
@@ -71,13 +69,13 @@ export function followHost(session: Session): void {
     send("positions", { positions, taken: taken && placed(taken) });
   });
   effect(() => {
-    const asked = session.line.value;
-    if (asked !== undefined) send("line", asked);
+    const requested = session.line.value;
+    if (requested !== undefined) send("line", requested);
   });
   send("ready");
 }
 
-/** VS Code says by a class of the body which theme it has. */
+/** VS Code sets its theme as a class of the body. */
 function followTheme(): void {
   const { body, documentElement: root } = document;
   const read = (): void => {
@@ -92,7 +90,7 @@ function hostOf(): Host {
     followTheme();
     return acquireVsCodeApi();
   }
-  // The host knows the text, so that it may know where its processes are.
+  // Any origin may receive positions: they refer to a text that the host sent.
   return { postMessage: (message) => parent.postMessage(message, "*") };
 }
 

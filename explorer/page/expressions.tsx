@@ -1,9 +1,9 @@
 import { useSignal, useSignalEffect } from "@preact/signals";
-import type { Watched } from "../engine/asking.js";
+import type { ExpressionValues } from "../worker/queries.js";
 import { Prose } from "./prose.jsx";
 import { messageOf, type Session } from "./session.js";
 
-/** Expressions that a person typed in, with their values in the state that is shown. */
+/** The user's expressions, with their values in the state that is shown. */
 export function Expressions({ session }: { readonly session: Session }) {
   const typed = useSignal("");
   const add = (event: Event): void => {
@@ -15,7 +15,7 @@ export function Expressions({ session }: { readonly session: Session }) {
   };
   return (
     <div class="expressions">
-      <h3>Own expressions</h3>
+      <h3>Your expressions</h3>
       <ul>
         {session.expressions.value.map((expression) => (
           <li key={expression}>
@@ -25,6 +25,8 @@ export function Expressions({ session }: { readonly session: Session }) {
       </ul>
       <form onSubmit={add}>
         <input
+          id="expression"
+          autocapitalize="off"
           aria-label="Expression to show in every state"
           placeholder="an expression"
           value={typed.value}
@@ -39,19 +41,19 @@ export function Expressions({ session }: { readonly session: Session }) {
 }
 
 function Expression({ session, expression }: { readonly session: Session; readonly expression: string }) {
-  const watched = useSignal<Watched>({ values: [], error: undefined });
+  const evaluated = useSignal<ExpressionValues>({ values: [], error: undefined });
   useSignalEffect(() => {
-    const spec = session.shown.value?.spec;
+    const spec = session.shown.peek()?.spec;
     const path = session.path.value;
     if (spec === undefined) return;
-    session.quick.call("evaluate", { spec, path, expression }).then(
+    session.workers.stepper.call("evaluate", { spec, path, expression }).then(
       (result) => {
-        if (path === session.path.peek()) watched.value = result;
+        if (path === session.path.peek()) evaluated.value = result;
       },
-      (error) => (watched.value = { values: [], error: messageOf(error) }),
+      (error) => (evaluated.value = { values: [], error: messageOf(error) }),
     );
   });
-  const { values, error } = watched.value;
+  const { values, error } = evaluated.value;
   const position = session.shown.value?.position ?? 0;
   return (
     <div class="expression">
@@ -95,7 +97,7 @@ interface SameValue {
   last: number;
 }
 
-/** More values than these, before and after the present one, are left out. */
+/** More values than these, before and after the current one, are left out. */
 const MAX_AROUND = 30;
 
 function near(runs: readonly SameValue[], position: number): readonly SameValue[] {

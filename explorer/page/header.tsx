@@ -2,15 +2,22 @@ import { useSignal } from "@preact/signals";
 import { openDialog } from "./dialog.jsx";
 import { isEmbedded } from "./embedded.js";
 import { HELP } from "./keys.js";
+import { openRun } from "./layout.js";
 import { linkTo } from "./link.js";
+import { download } from "./local-files.js";
+import { isFileEntry, takeSnapshot } from "./navigation.js";
 import type { Session } from "./session.js";
 import { MENU } from "./spec-menu.jsx";
 import { toggleTheme } from "./theme.js";
 
 export function Header({ session }: { readonly session: Session }) {
   const { file, model } = session.spec.value;
-  const { models } = session.choices.value;
+  const { models } = session.settings.value;
   const isRunning = session.run.value.kind === "running";
+  const check = (): void => {
+    openRun();
+    void session.check();
+  };
   return (
     <header>
       <h1>Everystep</h1>
@@ -26,8 +33,9 @@ export function Header({ session }: { readonly session: Session }) {
         <label>
           Model{" "}
           <select
+            id="model"
             value={model ?? models[0]}
-            onChange={({ currentTarget }) => session.choose({ model: currentTarget.value, constants: {} })}
+            onChange={({ currentTarget }) => session.configure({ model: currentTarget.value, constants: {} })}
           >
             {models.map((name) => (
               <option key={name} value={name}>
@@ -42,16 +50,26 @@ export function Header({ session }: { readonly session: Session }) {
           Cancel
         </button>
       ) : (
-        <button type="button" class="main" onClick={() => session.check()} title="Check the spec (Ctrl+Enter)">
+        <button type="button" class="main" onClick={check} title="Check the spec (Ctrl+Enter)">
           Check
         </button>
       )}
       <span class="space" />
+      {!isEmbedded && (
+        <button
+          type="button"
+          class="wide-only"
+          onClick={() => download(session.spec.value)}
+          title="Save the spec as a file"
+        >
+          Download
+        </button>
+      )}
       {!isEmbedded && <CopyLink session={session} />}
       <button type="button" onClick={toggleTheme} aria-label="Light or dark" title="Light or dark">
         <span aria-hidden="true">◐</span>
       </button>
-      <button type="button" class="keys" onClick={() => openDialog(HELP)} title="Keys (?)">
+      <button type="button" class="wide-only" onClick={() => openDialog(HELP)} title="Keys (?)">
         Keys
       </button>
     </header>
@@ -59,27 +77,28 @@ export function Header({ session }: { readonly session: Session }) {
 }
 
 /** Milliseconds for which the button says that the link was copied. */
-const TOLD = 2000;
+const CONFIRMATION_MS = 2000;
 
 function CopyLink({ session }: { readonly session: Session }) {
-  const told = useSignal("");
+  const confirmation = useSignal("");
   const copy = async (): Promise<void> => {
-    const link = await linkTo(session);
-    history.replaceState(null, "", link);
-    const isCopied = await navigator.clipboard.writeText(link).then(
+    const link = await linkTo(takeSnapshot(session));
+    // A page that is served over plain HTTP has no clipboard.
+    const isCopied = await navigator.clipboard?.writeText(link).then(
       () => true,
       () => false,
     );
-    told.value = isCopied ? "Link copied" : "The link is in the address bar";
-    setTimeout(() => (told.value = ""), TOLD);
+    if (!isCopied || !isFileEntry()) history.replaceState(history.state, "", link);
+    confirmation.value = isCopied ? "Link copied" : "The link is in the address bar";
+    setTimeout(() => (confirmation.value = ""), CONFIRMATION_MS);
   };
   return (
     <>
       <button type="button" onClick={copy} title="Copy a link to this spec and this state">
-        {told.value || "Copy link"}
+        {confirmation.value || "Copy link"}
       </button>
       <span class="hidden" role="status">
-        {told.value}
+        {confirmation.value}
       </span>
     </>
   );

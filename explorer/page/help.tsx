@@ -7,42 +7,35 @@ export function Help() {
   return <Dialog title={HELP} content={() => <KeyTable />} />;
 }
 
+/** Each row has the keys, separated by blanks, and their effect. */
+const rows = [
+  ["Ctrl Enter", "check the spec"],
+  ...keys.map(({ keys: [first = "", ...others], help }) => [
+    others.length > 0 ? `${first}–${others.at(-1)}` : (names[first] ?? first),
+    help,
+  ]),
+  ["↑ ↓", "move within a trace or a diagram"],
+  ["Escape", "leave the editor or a field"],
+  ["Ctrl Space", "editor: complete a word"],
+  ["Ctrl Shift M", "editor: list the errors with their corrections"],
+  ["Ctrl /", "editor: comment lines out or in"],
+  ["Shift Alt F", "editor: format the spec"],
+];
+
 function KeyTable() {
   return (
     <table class="keys">
       <tbody>
-        <tr>
-          <th scope="row">
-            <kbd>Ctrl</kbd> <kbd>Enter</kbd>
-          </th>
-          <td>check the spec, also in the editor</td>
-        </tr>
-        {keys.map(({ keys: [first = "", ...others], help }) => (
-          <tr key={first}>
+        {rows.map(([pressed = "", help]) => (
+          <tr key={pressed}>
             <th scope="row">
-              <kbd>{names[first] ?? first}</kbd>
-              {others.length > 0 && (
-                <>
-                  {" "}
-                  to <kbd>{others.at(-1)}</kbd>
-                </>
-              )}
+              {pressed.split(" ").map((key) => (
+                <kbd key={key}>{key}</kbd>
+              ))}
             </th>
             <td>{help}</td>
           </tr>
         ))}
-        <tr>
-          <th scope="row">
-            <kbd>Ctrl</kbd> <kbd>Space</kbd>
-          </th>
-          <td>in the editor: complete a word</td>
-        </tr>
-        <tr>
-          <th scope="row">
-            <kbd>Shift</kbd> <kbd>Alt</kbd> <kbd>F</kbd>
-          </th>
-          <td>in the editor: format the text</td>
-        </tr>
       </tbody>
     </table>
   );

@@ -1,39 +1,32 @@
-import { useSignal, useSignalEffect } from "@preact/signals";
-import type { Beginnings } from "../engine/walks.js";
+import { isSameDatum } from "../../src/explore/find-step.js";
+import type { SpecInput } from "../types.js";
 import type { Session } from "./session.js";
+import { useReply } from "./use-reply.js";
 
-/** Chooses among several initial states. */
-export function InitialStates({ session }: { readonly session: Session }) {
-  const beginnings = useSignal<Beginnings>({ states: [], count: 0 });
-  useSignalEffect(() => {
-    const spec = session.shown.value?.spec;
-    if (spec === undefined) return;
-    void session.quick.call("beginnings", spec).then((found) => {
-      if (session.shown.peek()?.spec === spec) beginnings.value = found;
-    });
-  });
-  const { states, count } = beginnings.value;
-  if (count < 2) return null;
-  const [start] = session.path.value;
-  const at = states.findIndex(({ values }) => JSON.stringify(values) === JSON.stringify(start?.values));
+/** Lets the user choose among several initial states. */
+export function InitialStates({ session, spec }: { readonly session: Session; readonly spec: SpecInput }) {
+  const list = useReply(() => session.workers.stepper.call("listInitialStates", spec), [spec])?.value;
+  if (list === undefined || list.states.length < 2) return null;
+  const { states, isComplete } = list;
+  const at = states.findIndex(({ state }) => isSameDatum(state.values, session.path.value[0]?.values));
   return (
     <label class="initial">
-      Initial state{" "}
+      Initial state
       <select
         value={at}
         onChange={({ currentTarget }) => {
-          const chosen = states[Number(currentTarget.value)];
-          if (chosen !== undefined) void session.begin(chosen);
+          const start = states[Number(currentTarget.value)]?.state;
+          if (start !== undefined) void session.show({ start, steps: [] });
         }}
       >
         {at < 0 && <option value={-1}>–</option>}
-        {states.map((state, index) => (
-          <option key={JSON.stringify(state.values)} value={index}>
-            {index + 1}
+        {states.map(({ label }, index) => (
+          <option key={label} value={index}>
+            {label}
           </option>
         ))}
-      </select>{" "}
-      of {count}
+        {!isComplete && <option disabled>Only the first {states.length} are listed</option>}
+      </select>
     </label>
   );
 }

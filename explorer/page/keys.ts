@@ -1,11 +1,13 @@
 import { openDialog } from "./dialog.jsx";
-import type { Session } from "./session.js";
+import { isEmbedded } from "./embedded.js";
+import { openRun, openTab } from "./layout.js";
+import type { Session, Shown } from "./session.js";
 import { MENU } from "./spec-menu.jsx";
 
 /** The title of the dialog that lists the keys. */
 export const HELP = "Keys";
 
-/** A key, what it does in words, and the action. A test compares the list with the help. */
+/** A keyboard shortcut, with its line in the help. */
 export interface Key {
   readonly keys: readonly string[];
   readonly help: string;
@@ -15,47 +17,57 @@ export interface Key {
 const digits = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
 export const keys: readonly Key[] = [
-  { keys: ["ArrowLeft"], help: "back by one step", run: (session) => session.go(positionOf(session) - 1) },
-  { keys: ["ArrowRight"], help: "forward by one step", run: (session) => session.go(positionOf(session) + 1) },
-  { keys: ["Home"], help: "to the first state", run: (session) => session.go(0) },
-  { keys: ["End"], help: "to the last state", run: (session) => session.go(session.path.peek().length - 1) },
+  { keys: ["ArrowLeft"], help: "go back one step", run: goTo(({ position }) => position - 1) },
+  { keys: ["ArrowRight"], help: "go forward one step", run: goTo(({ position }) => position + 1) },
+  { keys: ["Home"], help: "go to the first state", run: goTo(() => 0) },
+  { keys: ["End"], help: "go to the last state", run: goTo(({ walk }) => walk.steps.length) },
   {
     keys: digits,
     help: "take the next step with this number",
-    run: (session, key) => {
-      const step = session.shown.peek()?.view.steps[Number(key) - 1];
-      return step && session.take(step);
-    },
+    run: (session, key) =>
+      session.enqueue(({ view }) => {
+        const step = view.steps[Number(key) - 1];
+        return step && session.take(step);
+      }),
   },
-  { keys: ["e"], help: "into the editor; Escape leaves it", run: (session) => session.focusEditor() },
-  { keys: ["o"], help: "open another spec", run: () => openDialog(MENU) },
+  { keys: ["s"], help: "show the spec", run: () => openTab("Spec") },
+  { keys: ["t"], help: "show the space-time diagram", run: () => openTab("Space-time") },
+  { keys: ["g"], help: "show the state graph", run: () => openTab("State graph") },
+  { keys: ["e"], help: "edit the spec", run: (session) => session.focusEditor() },
+  { keys: ["m"], help: "choose a model", run: () => focusField("model") },
+  { keys: ["x"], help: "add an expression", run: () => focusField("expression") },
+  { keys: ["n"], help: "find the nearest state where a condition is true", run: () => focusField("condition") },
+  { keys: ["o"], help: "open another spec", run: () => isEmbedded || openDialog(MENU) },
   { keys: ["?"], help: "show these keys", run: () => openDialog(HELP) },
 ];
 
-function positionOf(session: Session): number {
-  return session.shown.peek()?.position ?? 0;
+function goTo(target: (shown: Shown) => number): Key["run"] {
+  return (session) => session.enqueue((shown) => session.go(target(shown)));
 }
 
-/** Returns a function that ends listening. */
-export function listenToKeys(session: Session): () => void {
-  const listen = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || isTyping(event) || document.querySelector("dialog[open]") !== null) return;
-    if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) void session.check();
-    else if (event.ctrlKey || event.metaKey || event.altKey) return;
-    else {
-      const found = keys.find((each) => each.keys.includes(event.key));
-      if (found === undefined) return;
-      found.run(session, event.key);
-    }
+function focusField(id: string): void {
+  openRun();
+  // The field is visible after the next render.
+  queueMicrotask(() => document.getElementById(id)?.focus());
+}
+
+export function listenToKeys(session: Session): void {
+  addEventListener("keydown", (event) => {
+    if (event.defaultPrevented || document.querySelector("dialog[open]") !== null) return;
+    const field = textFieldOf(event);
+    const shortcut = keys.find((each) => each.keys.includes(event.key));
+    const hasControl = event.ctrlKey || event.metaKey;
+    if (event.key === "Enter" && hasControl) {
+      field?.blur();
+      void session.check();
+    } else if (event.key === "Escape" && field) field.blur();
+    else if (shortcut && !field && !hasControl && !event.altKey) shortcut.run(session, event.key);
+    else return;
     event.preventDefault();
-  };
-  addEventListener("keydown", listen);
-  return () => removeEventListener("keydown", listen);
+  });
 }
 
-function isTyping(event: KeyboardEvent): boolean {
+function textFieldOf(event: KeyboardEvent): HTMLElement | undefined {
   const [target] = event.composedPath();
-  return (
-    target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|SELECT|TEXTAREA)$/.test(target.tagName))
-  );
+  return target instanceof HTMLElement && target.matches(":read-write") ? target : undefined;
 }

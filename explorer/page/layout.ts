@@ -1,29 +1,29 @@
 import { computed, signal } from "@preact/signals";
 import { isEmbedded } from "./embedded.js";
 
-/*
- * What is visible. The spec or a diagram stands beside the run. A narrow screen has place for one of these, or for the
- * run.
- */
+/* A wide screen shows the active tab beside the run. A narrow screen shows one of the two. */
+
+export type Tab = "Spec" | "Space-time" | "State graph";
+export const TABS: readonly Tab[] = isEmbedded ? ["Space-time", "State graph"] : ["Spec", "Space-time", "State graph"];
 
 const narrow = matchMedia("(max-width: 50rem)");
-const narrowness = signal(narrow.matches);
-narrow.addEventListener("change", ({ matches }) => {
-  narrowness.value = matches;
-});
 const isRunOpen = signal(true);
 
-export const isNarrow = computed(() => narrowness.value);
-/** `Spec`, or the name of a diagram. */
-export const beside = signal(isEmbedded ? "Space-time" : "Spec");
+export const isNarrow = signal(narrow.matches);
+export const activeTab = signal<Tab>(isEmbedded ? "Space-time" : "Spec");
 export const isRunVisible = computed(() => !isNarrow.value || isRunOpen.value);
-export const isBesideVisible = computed(() => !isNarrow.value || !isRunOpen.value);
+export const isTabVisible = computed(() => !isNarrow.value || !isRunOpen.value);
+
+narrow.addEventListener("change", ({ matches }) => {
+  isNarrow.value = matches;
+});
 
 export function openRun(): void {
   isRunOpen.value = true;
 }
 
-export function openBeside(name: string): void {
-  beside.value = name;
+export function openTab(tab: Tab): void {
+  if (!TABS.includes(tab)) return;
+  activeTab.value = tab;
   isRunOpen.value = false;
 }

@@ -1,62 +1,57 @@
-import type { SpecChoice } from "../props.js";
-import type { Session } from "./session.js";
+import type { SpecInput } from "../types.js";
 
 /*
- * A link has all that is shown after `#`, so that no server sees it: either the path of a spec that the page comes with,
- * like `#specs/bakery.steps`, or a version, a full stop, and compressed JSON. What a link holds is data from
- * strangers: it is checked here, and reaches the page only as text.
+ * A link keeps its content after `#`, so that no server sees it: either the path of a bundled spec, such as
+ * `#specs/bakery.steps`, or a version, a full stop, and a snapshot as compressed JSON. Links are untrusted data.
  */
 
 const VERSION = "1";
-/** Characters of a spec in a link. A larger text is no spec that a person wrote. */
-const MAX_TEXT = 1_000_000;
+/** Maximum number of characters of a spec. */
+export const MAX_TEXT = 1_000_000;
 
-/** A walk by the names of its initial state and steps, and the state that is shown. */
 export interface LinkedWalk {
+  /** The fingerprints of the first state and of each step. */
   readonly names: readonly number[];
+  /** Index of the current state. */
   readonly position: number;
 }
 
-export interface Linked {
-  readonly spec: SpecChoice;
-  readonly walk: LinkedWalk | undefined;
+/** Everything that is needed to restore the page. */
+export interface Snapshot {
+  readonly spec: SpecInput;
+  readonly walk?: LinkedWalk | undefined;
+  readonly tab?: string | undefined;
+  readonly expressions?: readonly string[] | undefined;
+  readonly groupBy?: readonly string[] | undefined;
 }
 
-/** Returns the address of the page with what it shows. */
-export async function linkTo(session: Session): Promise<string> {
-  const shown = session.shown.peek();
-  const spec = session.isStale.peek() || shown === undefined ? session.spec.peek() : shown.spec;
-  const isShown = shown !== undefined && spec === shown.spec;
-  const names = isShown ? await session.quick.call("namesOf", { spec, walk: shown.walk }) : undefined;
-  const walk = isShown && names !== undefined ? { names, position: shown.position } : undefined;
-  const { origin, pathname, search } = location;
-  return `${origin === "null" ? location.protocol : origin}${pathname}${search}#${await pack({ spec, walk })}`;
+export async function linkTo(snapshot: Snapshot): Promise<string> {
+  return new URL(`#${await pack(snapshot)}`, location.href).href;
 }
 
-/** Returns what a link shows: the path of a spec, or the spec itself; undefined if there is neither. */
-export async function readLink(hash: string): Promise<string | Linked | undefined> {
+/** Returns the path of a bundled spec, or a snapshot; undefined for an empty fragment. */
+export async function readLink(hash: string): Promise<string | Snapshot | undefined> {
   const text = hash.replace(/^#/, "");
   if (text === "") return undefined;
   if (text.endsWith(".steps")) return decodeURIComponent(text);
   const [version, packed] = text.split(".");
-  if (version !== VERSION || packed === undefined)
-    throw new Error("This link is not one that this version of Everystep can open.");
+  if (version !== VERSION || packed === undefined) throw new Error("This version of Everystep cannot open this link.");
   try {
-    return checked(JSON.parse(await unpacked(packed)));
+    return parseSnapshot(JSON.parse(await unpack(packed)));
   } catch {
     throw new Error("This link is damaged. A part of it may be missing.");
   }
 }
 
-async function pack(linked: Linked): Promise<string> {
-  const stream = new Blob([JSON.stringify(linked)]).stream().pipeThrough(new CompressionStream("deflate-raw"));
+async function pack(snapshot: Snapshot): Promise<string> {
+  const stream = new Blob([JSON.stringify(snapshot)]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
   const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
   return `${VERSION}.${btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
 }
 
 /** Decompresses no more than a spec can have: a short link could hold gigabytes. */
-async function unpacked(text: string): Promise<string> {
+async function unpack(text: string): Promise<string> {
   const bytes = Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (each) => each.charCodeAt(0));
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw")).getReader();
   const decoder = new TextDecoder();
@@ -69,20 +64,56 @@ async function unpacked(text: string): Promise<string> {
   }
 }
 
-function checked({ spec, walk }: Partial<Record<keyof Linked, unknown>>): Linked {
-  const { file, text, model, constants } = record(spec);
-  if (typeof file !== "string" || typeof text !== "string" || text.length > MAX_TEXT) throw new TypeError("no spec");
-  if (model !== undefined && typeof model !== "string") throw new TypeError("no model");
-  const values = Object.entries(record(constants ?? {})).map(([name, value]) => [name, String(value)]);
-  const own: SpecChoice = { file, text, model, constants: Object.fromEntries(values) };
-  if (walk === undefined) return { spec: own, walk: undefined };
-  const { names, position } = record(walk);
-  if (!Array.isArray(names) || !names.every(isCount) || !isCount(position)) throw new TypeError("no walk");
-  return { spec: own, walk: { names, position } };
+/** @throws TypeError if the data is not a snapshot */
+export function parseSnapshot(data: unknown): Snapshot {
+  const { spec, walk, tab, expressions, groupBy } = record(data);
+  return {
+    spec: parseSpec(spec),
+    walk: optional(walk, parseWalk),
+    tab: optional(tab, string),
+    expressions: optional(expressions, strings),
+    groupBy: optional(groupBy, strings),
+  };
+}
+
+/** @throws TypeError if the data is not a spec */
+export function parseSpec(data: unknown): SpecInput {
+  const { file, text, model, constants = {}, allClaims, files } = record(data);
+  return {
+    file: string(file),
+    text: string(text),
+    model: optional(model, string),
+    constants: stringsByName(constants),
+    allClaims: allClaims === true,
+    files: optional(files, stringsByName),
+  };
+}
+
+function parseWalk(data: unknown): LinkedWalk {
+  const { names, position } = record(data);
+  if (!Array.isArray(names) || !names.every(isCount) || !isCount(position)) throw new TypeError("not a walk");
+  return { names, position };
+}
+
+function optional<Value>(value: unknown, parse: (value: unknown) => Value): Value | undefined {
+  return value === undefined ? undefined : parse(value);
+}
+
+function string(value: unknown): string {
+  if (typeof value !== "string" || value.length > MAX_TEXT) throw new TypeError("not a string");
+  return value;
+}
+
+function strings(value: unknown): readonly string[] {
+  return Object.values(stringsByName(value));
+}
+
+function stringsByName(value: unknown): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(record(value)).map(([name, each]) => [name, string(each)]));
 }
 
 function record(value: unknown): Readonly<Record<string, unknown>> {
-  if (typeof value !== "object" || value === null) throw new TypeError("no record");
+  if (typeof value !== "object" || value === null) throw new TypeError("not a record");
   return value as Record<string, unknown>;
 }
 

@@ -1,7 +1,10 @@
-import { startWorker } from "../engine/start-worker.js";
+import { startWorker } from "../worker/start-worker.js";
 import "../theme.css";
 import "./page.css";
+import "./layout.css";
+import "./dialog.css";
 import "./run.css";
+import "./state.css";
 
 /* The checker takes longest to start, so it starts before the page. */
 

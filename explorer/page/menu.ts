@@ -1,4 +1,4 @@
-/* The list of specs that the page comes with. The build makes it: see menu-plugin.ts. */
+/* The list of bundled specs, which menu-plugin.ts generates. */
 
 export interface MenuItem {
   /** `specs/bakery.steps`, the address beside the page */

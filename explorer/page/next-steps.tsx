@@ -1,14 +1,19 @@
 import { useSignal } from "@preact/signals";
 import type { Ending, StepperStep } from "everystep";
-import type { View } from "../engine/looking.js";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import type { View } from "../worker/describe-state.js";
 import { actorClass } from "./actors.js";
+import { Avoidability } from "./avoidability.jsx";
+import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
-import { textWithoutActor } from "./words.js";
+import { textWithoutActor } from "./step-text.js";
 
 /** More steps than these are shown on request. */
 const MAX_LISTED = 60;
+/** A longer list of blocked steps starts collapsed, except in a deadlock. */
+const MAX_BLOCKED = 4;
 
-/** The steps that are enabled, by process, and what the others wait for. */
+/** The steps that are enabled, by process, and the conditions that block the others. */
 export function NextSteps({ session, view }: { readonly session: Session; readonly view: View }) {
   const all = useSignal(false);
   const { steps, blocked, actors, ending, claims } = view;
@@ -17,10 +22,21 @@ export function NextSteps({ session, view }: { readonly session: Session; readon
   const groups = new Map<string, { readonly step: StepperStep; readonly number: number }[]>();
   for (const [at, step] of listed.entries())
     groups.set(step.actor, [...(groups.get(step.actor) ?? []), { step, number: at + 1 }]);
+  const list = useRef<HTMLDivElement>(null);
+  // Taking a step can remove its button. The focus then stays in the list.
+  const hadFocus = list.current?.contains(document.activeElement);
+  useLayoutEffect(() => {
+    if (!hadFocus || document.activeElement !== document.body) return;
+    list.current?.querySelector<HTMLElement>(".step:enabled, summary")?.focus({ preventScroll: true });
+  });
   return (
-    <div class="next">
+    <div class="next" ref={list}>
       <h3>Next steps</h3>
-      {ending && <p class={ending === "deadlock" ? "ending bad" : "ending"}>{endingText(ending)}</p>}
+      {ending && (
+        <p class={ending === "deadlock" ? "ending bad" : "ending"}>
+          <Prose text={endingText(ending)} />
+        </p>
+      )}
       {[...groups].map(([actor, group]) => (
         <div key={actor} class={`group ${actorClass(actor, actors)}`}>
           <h4>{actor}</h4>
@@ -38,15 +54,18 @@ export function NextSteps({ session, view }: { readonly session: Session; readon
           Show {steps.length - listed.length} more
         </button>
       )}
+      <Avoidability session={session} />
       {blocked.length > 0 && (
-        <>
-          <h4 class="waiting">Waiting</h4>
-          <ul class="blocked">
-            {blocked.map(({ description }) => (
-              <li key={description}>{description}</li>
+        <details class="blocked" open={blocked.length <= MAX_BLOCKED || steps.length === 0}>
+          <summary>Waiting</summary>
+          <ul>
+            {blocked.map(({ text, values }) => (
+              <li key={text + values}>
+                {text} <span class="change">{values}</span>
+              </li>
             ))}
           </ul>
-        </>
+        </details>
       )}
     </div>
   );

@@ -1,10 +1,10 @@
 import { formatDuration, pluralize } from "../../src/report/phrases.js";
-import type { Checked, Outcome } from "../engine/checking.js";
-import type { SpecChoice } from "../props.js";
+import type { SpecInput } from "../types.js";
+import type { CheckReport, Outcome } from "../worker/check.js";
 import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
 
-/** What the check found: the verdict, its basis, and each claim with its trace. */
+/** The result of the check: the verdict, its basis, and each claim with its trace. */
 export function Result({ session }: { readonly session: Session }) {
   const run = session.run.value;
   return (
@@ -15,7 +15,7 @@ export function Result({ session }: { readonly session: Session }) {
       {run.kind === "running" && <Running run={run} />}
       {run.kind === "failed" && (
         <p class="verdict bad" role="alert">
-          The check ended with an error: {run.message}
+          The check has no result. {run.message}
         </p>
       )}
       {run.kind === "done" && session.isStale.value && (
@@ -31,33 +31,30 @@ export function Result({ session }: { readonly session: Session }) {
 function Running({ run }: { readonly run: Extract<Session["run"]["value"], { kind: "running" }> }) {
   const { progress } = run;
   return (
-    <div class="verdict" role="status">
-      <strong>Checking …</strong>
+    <div class="verdict running">
+      <strong role="status">Checking …</strong>
       {progress && (
         <p class="basis">
           {pluralize(progress.states, "state")}, depth {progress.depth}, {formatDuration(progress.seconds)}
         </p>
       )}
-      <progress aria-label="The check is running" />
     </div>
   );
 }
 
 interface DoneProps {
   readonly session: Session;
-  readonly spec: SpecChoice;
-  readonly checked: Checked;
-  /** The time limit that the check had. */
-  readonly seconds?: number | undefined;
+  readonly spec: SpecInput;
+  readonly report: CheckReport;
 }
 
-function Done({ session, spec, checked, seconds }: DoneProps) {
-  if (checked.errors !== undefined) {
+function Done({ session, spec, report }: DoneProps) {
+  if (report.errors !== undefined) {
     return (
       <div class="verdict bad" role="status">
-        <strong>{checked.errors.length === 1 ? "The spec has an error" : "The spec has errors"}</strong>
+        <strong>{report.errors.length === 1 ? "The spec has an error" : "The spec has errors"}</strong>
         <ul class="errors">
-          {checked.errors.map(({ message, line }) => (
+          {report.errors.map(({ message, line }) => (
             <li key={`${line} ${message}`}>
               {line === undefined ? (
                 <Prose text={message} />
@@ -69,29 +66,42 @@ function Done({ session, spec, checked, seconds }: DoneProps) {
             </li>
           ))}
         </ul>
+        {spec.model !== undefined && !session.settings.value.models.includes(spec.model) && (
+          <button type="button" onClick={() => session.configure({ model: undefined, constants: {} })}>
+            Use the default model
+          </button>
+        )}
       </div>
     );
   }
-  const { result, headline, basis, outcomes, findings } = checked;
-  const tone = { holds: "good", fails: "bad", incomplete: "warn" }[result.status];
-  const named = [
-    ...outcomes.filter(({ status }) => status === "fails"),
-    ...outcomes.filter(({ status }) => status !== "fails" && status !== "not selected"),
-  ];
+  const { status, isTimedOut, noStart, headline, basis, outcomes, findings } = report;
+  const tone = { holds: "good", fails: "bad", incomplete: "warn" }[status];
+  const selected = outcomes.filter((outcome) => outcome.status !== "not selected");
+  const omitted = outcomes.filter((outcome) => outcome.status === "not selected").map(({ name }) => name);
+  const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");
   return (
     <>
       <div class={`verdict ${tone}`} role="status">
         <strong>{headline}</strong>
         <p class="basis">{basis}</p>
-        {result.status === "incomplete" && seconds !== undefined && (
+        {noStart.map((line) => (
+          <p key={line}>{line}</p>
+        ))}
+        {omitted.length > 0 && <p class="basis omitted">Not checked in this model: {omitted.join(", ")}.</p>}
+        {(spec.allClaims || omitted.length > 0 || isStoppedEarly) && (
+          <button type="button" class="link basis" onClick={() => session.configure({ allClaims: !spec.allClaims })}>
+            {spec.allClaims ? "Return to the default check" : "Check all claims"}
+          </button>
+        )}
+        {isTimedOut && (
           <p class="basis">
             <b>Check</b> searches without a time limit.
           </p>
         )}
       </div>
       <ul class="outcomes" aria-label="Claims">
-        {named.map((outcome) => (
-          <OutcomeLine key={outcome.name} session={session} spec={spec} outcome={outcome} />
+        {mergeUndecided(selected).map((outcome) => (
+          <OutcomeLine key={outcome.name + outcome.reasons[0]} session={session} spec={spec} outcome={outcome} />
         ))}
       </ul>
       {findings.length > 0 && (
@@ -110,6 +120,15 @@ function Done({ session, spec, checked, seconds }: DoneProps) {
   );
 }
 
+/** Joins the claims that are undecided for the same reason into one line. */
+function mergeUndecided(outcomes: readonly Outcome[]): readonly Outcome[] {
+  return outcomes.flatMap((outcome) => {
+    if (outcome.status !== "undecided") return [outcome];
+    const same = outcomes.filter(({ text }) => text === outcome.text);
+    return same[0] === outcome ? [{ ...outcome, name: same.map(({ name }) => name).join(", ") }] : [];
+  });
+}
+
 const signs = {
   holds: ["✓", "good"],
   "holds within": ["✓", "good"],
@@ -121,7 +140,7 @@ const signs = {
 
 interface OutcomeProps {
   readonly session: Session;
-  readonly spec: SpecChoice;
+  readonly spec: SpecInput;
   readonly outcome: Outcome;
 }
 

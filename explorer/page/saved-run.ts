@@ -1,13 +1,13 @@
 import type { CheckResult } from "everystep";
-import type { SpecChoice } from "../props.js";
+import type { SpecInput } from "../types.js";
 
-/** What `everystep check --format html` writes into the page. */
+/** The data that `everystep check --format html` writes into the page. */
 export interface SavedRun {
-  readonly spec: SpecChoice;
+  readonly spec: SpecInput;
   readonly result: CheckResult;
 }
 
-/** Returns the run that the page comes with, if any. */
+/** Returns the run that is embedded in the page, if any. */
 export function savedRun(): SavedRun | undefined {
   const text = document.getElementById("run")?.textContent;
   return text === undefined || text === null ? undefined : JSON.parse(text);

@@ -1,30 +1,25 @@
 import { batch, computed, signal } from "@preact/signals";
 import type { CheckResult, Progress, StepperState, StepperStep, Trace } from "everystep";
-import type { Checked, Outcome } from "../engine/checking.js";
-import type { Choices } from "../engine/editing.js";
-import type { Engine } from "../engine/engine.js";
-import type { View } from "../engine/looking.js";
-import { ownText } from "../engine/texts.js";
-import type { SpecChoice, Walk } from "../props.js";
+import { isSameDatum } from "../../src/explore/find-step.js";
+import { stateFingerprint, stepFingerprint } from "../fingerprints.js";
+import type { SpecInput, Walk } from "../types.js";
+import type { CheckReport, Outcome } from "../worker/check.js";
+import type { Settings } from "../worker/compile.js";
+import type { View } from "../worker/describe-state.js";
+import type { Workers } from "../worker/workers.js";
 import type { LinkedWalk } from "./link.js";
-import type { SavedRun } from "./saved-run.js";
 
-/* What the page shows, and what can be done with it. Components read the signals and call the methods. */
+/* The state of the page. Components read the signals and call the methods. */
 
 export type Run =
   | { readonly kind: "none" }
   | { readonly kind: "running"; readonly progress: Progress | undefined; readonly cancel: () => void }
-  | {
-      readonly kind: "done";
-      readonly spec: SpecChoice;
-      readonly checked: Checked;
-      readonly seconds?: number | undefined;
-    }
+  | { readonly kind: "done"; readonly spec: SpecInput; readonly report: CheckReport }
   | { readonly kind: "failed"; readonly message: string };
 
 /** A walk with the state that is shown. */
 export interface Shown {
-  readonly spec: SpecChoice;
+  readonly spec: SpecInput;
   readonly walk: Walk;
   readonly position: number;
   readonly view: View;
@@ -35,37 +30,27 @@ export interface Shown {
 /** The time limit of a check that starts by itself, in seconds. */
 const AUTOMATIC_CHECK_SECONDS = 10;
 /** Milliseconds after which the page shows an initial state, although the check has not ended. */
-const LONG = 1500;
-/** A spec to begin with. */
-const NEW = `spec New
+const LONG_CHECK_MS = 1500;
 
-var light: bool = false
-
-action Switch {
-  light := not light
-}
-
-reachable Lit: light
-`;
-const nothing: Choices = { models: [], constants: [], errors: [] };
-
-interface CheckRequest {
-  readonly seconds?: number;
-  readonly keep?: boolean;
-  /** That of a check that was run elsewhere, which is only described. */
-  readonly result?: CheckResult;
+interface OpenOptions {
+  /** The walk to show instead of the first failure. */
+  readonly walk?: LinkedWalk | Trace | undefined;
+  /** A saved result, which replaces the check. */
+  readonly result?: CheckResult | undefined;
 }
 
 export class Session {
-  readonly spec = signal<SpecChoice>({ file: "new.steps", text: "", model: undefined, constants: {} });
-  readonly choices = signal<Choices>(nothing);
+  readonly spec = signal<SpecInput>({ file: "new.steps", text: "", model: undefined, constants: {} });
+  readonly settings = signal<Settings>({ models: [], constants: [], errors: [] });
   readonly run = signal<Run>({ kind: "none" });
   readonly shown = signal<Shown | undefined>(undefined);
-  /** What went wrong with something that was asked. */
+  /** An error message above the page. */
   readonly notice = signal<string | undefined>(undefined);
-  /** Expressions whose values stand beside every state. */
+  /** Expressions whose values are shown in every state. */
   readonly expressions = signal<readonly string[]>([]);
-  /** The line that the editor has to show. */
+  /** The projection of the state graph; undefined until the user chooses one. */
+  readonly groupBy = signal<readonly string[] | undefined>(undefined);
+  /** The line that the editor has to show. 0 only moves the focus there. */
   readonly line = signal<{ readonly line: number } | undefined>(undefined);
 
   readonly #walk = computed(() => this.shown.value?.walk);
@@ -78,123 +63,95 @@ export class Session {
   readonly isStale = computed(() => {
     const run = this.run.value;
     const of = run.kind === "done" ? run.spec : this.shown.value?.spec;
-    return of !== undefined && !isSameSpec(of, this.spec.value);
+    return of !== undefined && !isSameDatum(of, this.spec.value);
   });
 
-  #latest = 0;
-  #latestChoices = 0;
+  readonly #fingerprints = computed(() => {
+    const walk = this.#walk.value;
+    return walk === undefined ? [] : [stateFingerprint(walk.start), ...walk.steps.map(stepFingerprint)];
+  });
+  /** The walk as a link stores it; undefined if it belongs to an earlier text. */
+  readonly linkedWalk = computed<LinkedWalk | undefined>(() => {
+    const shown = this.shown.value;
+    if (shown === undefined || !isSameDatum(shown.spec, this.spec.value)) return undefined;
+    return { names: this.#fingerprints.value, position: shown.position };
+  });
 
-  /** `quick` answers at once, `thorough` searches. */
-  constructor(
-    readonly quick: Engine,
-    readonly thorough: Engine,
-  ) {}
+  /** True if the user has changed the text since it was opened. */
+  isEdited = false;
+  /** The spec of the latest check. Late replies about other specs are dropped. */
+  #checkedSpec: SpecInput | undefined;
+  #lastViewId = 0;
+  #moves: Promise<unknown> = Promise.resolve();
 
-  /** Opens a spec that the page comes with. */
-  async openOwn(path: string): Promise<void> {
-    const text = await ownText(path);
-    if (text === undefined) this.notice.value = `There is no spec ${path}.`;
-    else await this.open({ file: path, text, model: undefined, constants: {} });
-  }
+  constructor(readonly workers: Workers) {}
 
-  /** Opens a spec and checks it. With a walk or a trace, shows that and not the failure. */
-  async open(spec: SpecChoice, walk?: LinkedWalk | Trace): Promise<void> {
+  readonly reportError = (error: unknown): void => {
+    this.notice.value = messageOf(error);
+  };
+
+  /** Opens a spec, checks it, and shows its first failure. */
+  async open(spec: SpecInput, { walk, result }: OpenOptions = {}): Promise<void> {
+    this.isEdited = false;
     batch(() => {
       this.spec.value = spec;
       this.shown.value = undefined;
       this.notice.value = undefined;
     });
-    const checked = this.check({ seconds: AUTOMATIC_CHECK_SECONDS, keep: walk !== undefined });
-    // If the spec has errors, the check says so.
-    const timer = setTimeout(() => this.#showMeanwhile(spec).catch(() => {}), LONG);
-    if (walk !== undefined) await this.#replay(spec, walk);
-    await checked;
-    clearTimeout(timer);
-    await this.#recognise();
-  }
-
-  /** Opens a spec with the result of a check that was run elsewhere. */
-  async openRun({ spec, result }: SavedRun): Promise<void> {
-    this.spec.value = spec;
-    await this.check({ result });
-  }
-
-  async openNew(): Promise<void> {
-    await this.open({ file: "new.steps", text: NEW, model: undefined, constants: {} });
-    this.focusEditor();
+    if (walk === undefined) return this.check(AUTOMATIC_CHECK_SECONDS, result);
+    // If the spec has errors, the replay throws, and the check reports them.
+    const [outcomes, isShown] = await Promise.all([
+      this.#runCheck(spec, AUTOMATIC_CHECK_SECONDS),
+      this.#replay(spec, walk, []).catch(() => false),
+    ]);
+    if (outcomes === undefined) return;
+    const starts = outcomes.flatMap(({ trace }) => trace?.states[0] ?? []);
+    if (isShown || (await this.#replay(spec, walk, starts))) return this.#attachOutcome(spec, outcomes);
+    this.notice.value = "The link starts in a state that was not found among the initial states of this spec.";
+    await this.#showResult(spec, outcomes);
   }
 
   focusEditor(): void {
     this.line.value = { line: 0 };
   }
 
-  /** Replaces the text. What was found out about the old one stays until the next check. */
+  /** Replaces the text. The result for the old text stays until the next check. */
   edit(text: string): void {
-    if (text === this.spec.peek().text) return;
+    this.isEdited = true;
     this.spec.value = { ...this.spec.peek(), text };
   }
 
-  async choose(change: Partial<Pick<SpecChoice, "model" | "constants">>): Promise<void> {
+  async configure(change: Partial<Pick<SpecInput, "model" | "constants" | "allClaims">>): Promise<void> {
     this.spec.value = { ...this.spec.peek(), ...change };
-    await this.check({ seconds: AUTOMATIC_CHECK_SECONDS });
+    await this.check(AUTOMATIC_CHECK_SECONDS);
   }
 
-  /** Checks the spec and shows its first failure, or with `keep` leaves what is shown. */
-  async check({ seconds, keep = false, result }: CheckRequest = {}): Promise<void> {
-    this.cancel();
+  /** Checks the spec and shows its first failure. */
+  async check(seconds?: number, result?: CheckResult): Promise<void> {
     const spec = this.spec.peek();
-    const controller = new AbortController();
-    const cancel = (): void => controller.abort();
-    const running = (progress?: Progress): Run => ({ kind: "running", progress, cancel });
-    const isCurrent = (): boolean => {
-      const run = this.run.peek();
-      return run.kind === "running" && run.cancel === cancel;
-    };
-    this.run.value = running();
-    try {
-      const answer = this.thorough.call(
-        "check",
-        { spec, seconds, result },
-        {
-          signal: controller.signal,
-          onProgress: (progress) => {
-            if (isCurrent()) this.run.value = running(progress);
-          },
-        },
-      );
-      void this.readChoices();
-      const checked = await answer;
-      if (!isCurrent()) return;
-      this.run.value = { kind: "done", spec, checked, seconds };
-      if (checked.errors !== undefined) this.shown.value = undefined;
-      else if (!keep) await this.#showResult(spec, checked.outcomes);
-    } catch (error) {
-      if (isCurrent()) this.run.value = { kind: "failed", message: messageOf(error) };
-    }
+    // If the spec has errors, the check reports them.
+    const timer = setTimeout(() => this.#showStart(spec).catch(() => {}), LONG_CHECK_MS);
+    const outcomes = await this.#runCheck(spec, seconds, result);
+    clearTimeout(timer);
+    if (outcomes !== undefined) await this.#showResult(spec, outcomes).catch(this.reportError);
   }
 
-  /** Ends a running check; its result is what is known by then. */
+  /** Stops a running check, which then reports its partial result. */
   cancel(): void {
     const run = this.run.peek();
     if (run.kind === "running") run.cancel();
   }
 
-  async readChoices(): Promise<void> {
-    const mine = ++this.#latestChoices;
-    const choices = await this.quick.call("choices", this.spec.peek());
-    if (mine === this.#latestChoices) this.choices.value = choices;
+  /** Runs a move after the earlier ones, so that each of several quick key presses starts from the right state. */
+  enqueue(move: (shown: Shown) => unknown): void {
+    this.#moves = this.#moves.then(() => this.shown.value && move(this.shown.value)).catch(this.reportError);
   }
 
   /** Shows the trace of an outcome at its last state. */
-  async showOutcome(spec: SpecChoice, outcome: Outcome): Promise<void> {
+  async showOutcome(spec: SpecInput, outcome: Outcome): Promise<void> {
     if (outcome.trace === undefined) return;
-    const walk = await this.quick.call("follow", { spec, trace: outcome.trace });
+    const walk = await this.workers.stepper.call("replayTrace", { spec, trace: outcome.trace });
     await this.#show(spec, walk, walk.steps.length, outcome);
-  }
-
-  /** Shows an initial state. */
-  async begin(start: StepperState): Promise<void> {
-    await this.#show(this.shown.peek()?.spec ?? this.spec.peek(), { start, steps: [] }, 0);
   }
 
   /** Shows another state of the walk. */
@@ -205,13 +162,13 @@ export class Session {
     await this.#show(shown.spec, shown.walk, position, shown.outcome);
   }
 
-  /** Takes a step out of the state that is shown. Other steps that were taken from there are forgotten. */
+  /** Takes a step out of the state that is shown. A new branch replaces the rest of the walk. */
   async take(step: StepperStep): Promise<void> {
     const shown = this.shown.peek();
     if (shown === undefined || step.state === undefined) return;
     const { spec, walk, position } = shown;
     const next = walk.steps[position];
-    if (next?.description === step.description && isSame(next.state?.values, step.state.values))
+    if (next?.description === step.description && isSameDatum(next.state?.values, step.state.values))
       return this.go(position + 1);
     const steps = [...walk.steps.slice(0, position), step];
     await this.#show(spec, { start: walk.start, steps }, steps.length);
@@ -231,77 +188,94 @@ export class Session {
     await this.#show(spec, walk, walk.steps.length);
   }
 
-  async #showResult(spec: SpecChoice, outcomes: readonly Outcome[]): Promise<void> {
+  /** Returns undefined if the spec has errors, or if a later check has replaced this one. */
+  async #runCheck(spec: SpecInput, seconds?: number, result?: CheckResult): Promise<readonly Outcome[] | undefined> {
+    this.cancel();
+    this.#checkedSpec = spec;
+    const controller = new AbortController();
+    const cancel = (): void => controller.abort();
+    const isCurrent = (): boolean => {
+      const run = this.run.peek();
+      return run.kind === "running" && run.cancel === cancel;
+    };
+    const onProgress = (progress: Progress): void => {
+      if (isCurrent()) this.run.value = { kind: "running", progress, cancel };
+    };
+    this.run.value = { kind: "running", progress: undefined, cancel };
+    this.#readSettings(spec).catch(this.reportError);
+    try {
+      const options = { signal: controller.signal, onProgress };
+      const report = await this.workers.search.call("checkSpec", { spec, seconds, result }, options);
+      if (!isCurrent()) return undefined;
+      this.run.value = { kind: "done", spec, report };
+      if (report.errors === undefined) return report.outcomes;
+      this.shown.value = undefined;
+    } catch (error) {
+      if (isCurrent()) this.run.value = { kind: "failed", message: messageOf(error) };
+    }
+    return undefined;
+  }
+
+  async #readSettings(spec: SpecInput): Promise<void> {
+    const settings = await this.workers.stepper.call("readSettings", spec);
+    if (spec === this.#checkedSpec) this.settings.value = settings;
+  }
+
+  async #showResult(spec: SpecInput, outcomes: readonly Outcome[]): Promise<void> {
     const failure = outcomes.find(({ status, trace }) => status === "fails" && trace !== undefined);
-    if (failure !== undefined) return this.showOutcome(spec, failure);
-    await this.#showStart(spec);
+    await (failure === undefined ? this.#showStart(spec) : this.showOutcome(spec, failure));
   }
 
-  /** Shows an initial state, unless there is a result by then. */
-  async #showMeanwhile(spec: SpecChoice): Promise<void> {
-    const [start] = (await this.quick.call("beginnings", spec)).states;
-    const isOpen = this.spec.peek() === spec && this.run.peek().kind === "running" && this.shown.peek() === undefined;
-    if (isOpen && start !== undefined) await this.#show(spec, { start, steps: [] }, 0);
+  /** Shows an initial state, unless the page already shows a state of this spec. */
+  async #showStart(spec: SpecInput): Promise<void> {
+    const viewId = this.#lastViewId;
+    const start = await this.workers.stepper.call("firstState", spec);
+    if (spec !== this.#checkedSpec || spec === this.shown.peek()?.spec || viewId !== this.#lastViewId) return;
+    if (start === undefined) this.shown.value = undefined;
+    else await this.#show(spec, { start, steps: [] }, 0);
   }
 
-  async #showStart(spec: SpecChoice): Promise<void> {
-    const [start] = (await this.quick.call("beginnings", spec)).states;
-    if (start !== undefined) await this.#show(spec, { start, steps: [] }, 0);
-    else this.shown.value = undefined;
+  /** Shows a stored walk as far as its steps are enabled. Returns false if its first state is not found. */
+  async #replay(spec: SpecInput, stored: LinkedWalk | Trace, starts: readonly StepperState[]): Promise<boolean> {
+    const { stepper } = this.workers;
+    const isTrace = "states" in stored;
+    const walk = isTrace
+      ? await stepper.call("replayTrace", { spec, trace: stored })
+      : await stepper.call("replayLink", { spec, fingerprints: stored.names, starts });
+    if (walk === undefined) return false;
+    const last = walk.steps.length;
+    await this.#show(spec, walk, isTrace ? last : Math.min(stored.position, last));
+    if (last + 1 < (isTrace ? stored.states : stored.names).length)
+      this.notice.value = `This spec has no such step after state ${last + 1}, so the rest of the trace is left out.`;
+    return true;
   }
 
-  async #replay(spec: SpecChoice, asked: LinkedWalk | Trace): Promise<void> {
-    const [walk, position, length] =
-      "states" in asked
-        ? [await this.quick.call("follow", { spec, trace: asked }), asked.states.length - 1, asked.states.length]
-        : [await this.quick.call("walkOf", { spec, names: asked.names }), asked.position, asked.names.length];
-    const found = walk === undefined ? 0 : walk.steps.length + 1;
-    if (walk !== undefined) await this.#show(spec, walk, Math.min(position, walk.steps.length));
-    if (found === length) return;
-    this.notice.value =
-      found === 0
-        ? "This spec has no such initial state, so it cannot show the steps of the link."
-        : `This spec has no such step after state ${found}, so the other steps of the link are left out.`;
+  /** If the walk is the trace of an outcome, adds its explanation and its loop. */
+  async #attachOutcome(spec: SpecInput, outcomes: readonly Outcome[]): Promise<void> {
+    const shown = this.shown.peek();
+    const valuesOf = (states: readonly StepperState[] = []) => states.map(({ values }) => values);
+    const outcome = outcomes.find(({ trace }) => isSameDatum(valuesOf(trace?.states), valuesOf(this.path.peek())));
+    if (outcome?.trace === undefined || shown?.spec !== spec) return;
+    const walk = await this.workers.stepper.call("replayTrace", { spec, trace: outcome.trace });
+    this.enqueue((now) => now.walk === shown.walk && this.#show(spec, walk, now.position, outcome));
   }
 
-  /** Finds the claim whose trace is shown, to say why it fails. */
-  async #recognise(): Promise<void> {
-    const [run, shown] = [this.run.peek(), this.shown.peek()];
-    if (run.kind !== "done" || run.checked.errors !== undefined || shown?.spec !== run.spec) return;
-    const walked = this.path.peek().map(({ values }) => values);
-    const isWalked = ({ trace }: Outcome): boolean =>
-      isSame(
-        trace?.states.map(({ values }) => values),
-        walked,
-      );
-    const outcome = run.checked.outcomes.find(isWalked);
-    if (outcome?.trace === undefined || shown.outcome !== undefined) return;
-    const walk = await this.quick.call("follow", { spec: run.spec, trace: outcome.trace });
-    if (shown === this.shown.peek()) this.shown.value = { ...shown, walk, outcome };
-  }
-
-  async #show(spec: SpecChoice, walk: Walk, position: number, outcome?: Outcome): Promise<void> {
-    const mine = ++this.#latest;
+  async #show(spec: SpecInput, walk: Walk, position: number, outcome?: Outcome): Promise<void> {
+    if (spec !== this.#checkedSpec) return;
+    const viewId = ++this.#lastViewId;
     const step = walk.steps[position - 1];
     const state = step?.state ?? walk.start;
     const before = position < 2 ? walk.start : walk.steps[position - 2]?.state;
     try {
-      const view = await this.quick.call("look", { spec, state, before: step && before, step });
-      if (mine === this.#latest) this.shown.value = { spec, walk, position, view, outcome };
+      const view = await this.workers.stepper.call("describeState", { spec, state, before: step && before, step });
+      if (viewId === this.#lastViewId && spec === this.#checkedSpec)
+        this.shown.value = { spec, walk, position, view, outcome };
     } catch (error) {
-      this.notice.value = messageOf(error);
+      this.reportError(error);
     }
   }
 }
 
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
-}
-
-function isSameSpec(one: SpecChoice, other: SpecChoice): boolean {
-  return one.text === other.text && one.model === other.model && isSame(one.constants, other.constants);
-}
-
-function isSame(one: unknown, other: unknown): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
 }

@@ -1,12 +1,23 @@
 import groups from "virtual:menu";
 import { useSignal } from "@preact/signals";
+import { useRef } from "preact/hooks";
+import type { SpecInput } from "../types.js";
 import { closeDialog, Dialog } from "./dialog.jsx";
+import { readDrafts } from "./drafts.js";
+import { newSpec, readFiles, stemOf } from "./local-files.js";
 import type { MenuItem } from "./menu.js";
+import { navigate } from "./navigation.js";
+import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
+
+interface Group {
+  readonly title: string;
+  readonly items: readonly (MenuItem & { readonly draft?: SpecInput })[];
+}
 
 export const MENU = "Open a spec";
 
-/** The dialog with all specs that the page comes with. */
+/** The dialog that opens a bundled spec, a draft, a file or a new spec. */
 export function SpecMenu({ session }: { readonly session: Session }) {
   return <Dialog title={MENU} content={() => <Specs session={session} />} />;
 }
@@ -16,23 +27,29 @@ function Specs({ session }: { readonly session: Session }) {
   const words = typed.value.toLowerCase().split(/\s+/);
   const isListed = ({ path, line }: MenuItem): boolean =>
     words.every((word) => `${path} ${line}`.toLowerCase().includes(word));
-  const found = groups
+  const picker = useRef<HTMLInputElement>(null);
+  const drafts = readDrafts().map((draft) => ({ path: draft.file, line: "Edited in this browser.", draft }));
+  const all: readonly Group[] = [{ title: "Your drafts", items: drafts }, ...groups];
+  const found = all
     .map(({ title, items }) => ({ title, items: items.filter(isListed) }))
     .filter(({ items }) => items.length > 0);
-  const open = (path: string): void => {
+  const open = (spec: SpecInput | string | undefined): void => {
+    if (spec === undefined) return;
     closeDialog();
-    history.pushState(null, "", `#${path}`);
-    void session.openOwn(path);
+    navigate(session, spec);
   };
-  const empty = (): void => {
+  const openNew = (): void => {
+    open(newSpec());
+    session.focusEditor();
+  };
+  const openFiles = (): void => {
+    readFiles([...(picker.current?.files ?? [])]).then(open, session.reportError);
     closeDialog();
-    history.pushState(null, "", location.pathname + location.search);
-    void session.openNew();
   };
   const openFirst = (event: Event): void => {
     event.preventDefault();
-    const path = found[0]?.items[0]?.path;
-    if (path !== undefined) open(path);
+    const first = found[0]?.items[0];
+    open(first?.draft ?? first?.path);
   };
   return (
     <div class="specs">
@@ -45,25 +62,26 @@ function Specs({ session }: { readonly session: Session }) {
           value={typed.value}
           onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
         />
-        <button type="button" onClick={empty}>
-          Write a new one
+        <button type="button" onClick={openNew}>
+          New spec
         </button>
+        <button type="button" onClick={() => picker.current?.click()}>
+          Open file …
+        </button>
+        <input ref={picker} type="file" accept=".steps" multiple hidden onChange={openFiles} />
       </form>
       {found.length === 0 && <p>No spec has these words.</p>}
       {found.map(({ title, items }) => (
         <section key={title}>
           <h3>{title}</h3>
           <ul>
-            {items.map(({ path, line }) => (
+            {items.map(({ path, line, draft }) => (
               <li key={path}>
-                <button type="button" onClick={() => open(path)}>
-                  <span class="file">
-                    {path
-                      .split("/")
-                      .at(-1)
-                      ?.replace(/\.steps$/, "")}
+                <button type="button" onClick={() => open(draft ?? path)}>
+                  <span class="file">{stemOf(path)}</span>
+                  <span class="line">
+                    <Prose text={line} />
                   </span>
-                  <span class="line">{line}</span>
                 </button>
               </li>
             ))}

@@ -1,10 +1,10 @@
 import { useEffect, useRef } from "preact/hooks";
-import type { View } from "../engine/looking.js";
-import { ClaimsHere } from "./claims-here.jsx";
+import type { View } from "../worker/describe-state.js";
+import { ClaimValues } from "./claim-values.jsx";
 import { Expressions } from "./expressions.jsx";
+import { FindState } from "./find-state.jsx";
 import { InitialStates } from "./initial-states.jsx";
 import { NextSteps } from "./next-steps.jsx";
-import { Questions } from "./questions.jsx";
 import type { Session } from "./session.js";
 import { Why } from "./why.jsx";
 
@@ -13,38 +13,20 @@ export function StateView({ session }: { readonly session: Session }) {
   const shown = session.shown.value;
   const section = useRef<HTMLElement>(null);
   // Another trace is read from its top.
-  useEffect(() => section.current?.parentElement?.scrollTo(0, 0), [shown?.spec, shown?.outcome]);
+  useEffect(() => {
+    if (shown?.outcome !== undefined) section.current?.parentElement?.scrollTo(0, 0);
+  }, [shown?.outcome]);
   if (shown === undefined) return <section class="state empty" aria-label="State" />;
-  const { position, view, walk } = shown;
-  const count = session.path.value.length;
+  const { position, view } = shown;
   return (
     <section class="state" aria-labelledby="state-title" ref={section}>
-      <div class="walk">
-        <h2 id="state-title" aria-live="polite">
-          State {position + 1} <small>of {count}</small>
-        </h2>
-        <button type="button" disabled={position === 0} onClick={() => session.go(position - 1)} title="Back (←)">
-          Back
-        </button>
-        <button
-          type="button"
-          disabled={position + 1 >= count && walk.back === undefined}
-          onClick={() => session.go(position + 1)}
-          title="Forward (→)"
-        >
-          Forward
-        </button>
-        <button type="button" disabled={position === 0} onClick={() => session.go(0)} title="First state (Home)">
-          Start
-        </button>
-      </div>
-      {position === 0 && <InitialStates session={session} />}
-      <Values view={view} />
+      {position === 0 && <InitialStates session={session} spec={shown.spec} />}
       <Why session={session} />
-      <ClaimsHere claims={view.claims} />
+      <Values view={view} />
+      <ClaimValues claims={view.claims} />
       <NextSteps session={session} view={view} />
       <Expressions session={session} />
-      <Questions session={session} />
+      <FindState session={session} />
     </section>
   );
 }

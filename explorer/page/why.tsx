@@ -1,29 +1,34 @@
 import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
 
-/** Why a claim fails, if no single state shows it: the loop of an infinite behaviour, or an error. */
+/** Names the failure of the current trace, and explains it if no single state shows it. */
 export function Why({ session }: { readonly session: Session }) {
   const outcome = session.shown.value?.outcome;
   const loop = outcome?.trace?.loop;
-  if (outcome === undefined || (loop === undefined && outcome.reasons.length === 0)) return null;
+  if (outcome?.status !== "fails" || (loop === undefined && !outcome.doc && outcome.reasons.length === 0)) return null;
   const last = session.path.value.length;
   return (
-    <div class="why">
-      <h3>
+    <details class="why" open>
+      <summary>
         {outcome.name} {outcome.text}
-      </h3>
+      </summary>
+      {outcome.doc && (
+        <p>
+          <Prose text={outcome.doc} />
+        </p>
+      )}
       <ul>
         {loop && (
           <li>
             {loop.back === undefined ? (
-              `In state ${last} it stays for ever.`
+              `the behaviour stays in state ${last} forever`
             ) : (
               <>
-                ↺ From state {last} it returns to{" "}
+                after state {last}, the behaviour returns to{" "}
                 <button type="button" class="link" onClick={() => session.go(loop.start)}>
                   state {loop.start + 1}
-                </button>
-                , for ever.
+                </button>{" "}
+                and repeats forever
               </>
             )}
           </li>
@@ -34,6 +39,6 @@ export function Why({ session }: { readonly session: Session }) {
           </li>
         ))}
       </ul>
-    </div>
+    </details>
   );
 }

@@ -1,46 +1,23 @@
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { deflateRawSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { chromium, openBrowser } from "./open-browser.js";
-
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-
-/** Waits for long: other tests may take the processor meanwhile. */
-const poll = <Value>(value: () => Value) => expect.poll(value, { timeout: 20_000 });
+import { axeViolations, chromium, expectState, expectText, linkTo, openBrowser, poll } from "./open-browser.js";
 
 describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeout: 60_000 }, () => {
   const opened = openBrowser("/");
 
   async function open(spec: string, diagram: string): Promise<Page> {
-    const page = await opened.browser.newPage({ viewport: { width: 1600, height: 900 } });
-    page.setDefaultTimeout(20_000);
-    page.on("pageerror", (error) => expect.soft(error.stack).toBeUndefined());
-    page.on("console", (message) => {
-      if (message.type() === "error") expect.soft(message.text()).toBe("");
-    });
-    await page.goto(`${opened.address}#${spec}`);
+    const page = await opened.open(spec);
     await page.locator("#state-title").waitFor();
     await page.getByRole("button", { name: diagram }).click();
     return page;
   }
 
-  async function findingsOf(page: Page): Promise<readonly string[]> {
-    await page.evaluate(axe);
-    const { violations } = await page.evaluate<{ violations: { id: string; nodes: { html: string }[] }[] }>(
-      "axe.run()",
-    );
-    return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join("\n")}`);
-  }
-
-  const state = (page: Page) => page.locator("#state-title").textContent();
-
   it("mark what is before, after and concurrent with a step", async () => {
-    const page = await open("specs/request_queue.steps", "Space-time");
+    const page = await open("#specs/request_queue.steps", "Space-time");
     await page.getByRole("button", { name: /Unheard/ }).click();
     const rows = page.locator(".space-time li");
     await poll(() => rows.count()).toBe(9);
+    expect(await page.locator(".arrow text").first().textContent()).toBe("Ask(1)");
     await rows.nth(5).getByRole("button").focus();
     const relations = page.locator(".space-time .relation");
     await poll(() => relations.allTextContents()).toEqual([
@@ -55,20 +32,18 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeou
     expect(await page.locator(".space-time [role=status]").textContent()).toContain("concurrent: 4");
     await page.keyboard.press("ArrowUp");
     await page.keyboard.press("Enter");
-    await poll(() => state(page)).toBe("State 5 of 9");
-    expect(await findingsOf(page)).toEqual([]);
-    await page.close();
+    await expectState(page).toBe("State 5 of 9");
+    expect(await axeViolations(page)).toEqual([]);
   });
 
   it("show where an infinite behaviour returns", async () => {
-    const page = await open("specs/dijkstra.steps", "Space-time");
+    const page = await open("#specs/dijkstra.steps", "Space-time");
     const rows = page.locator(".space-time li");
     await poll(() => rows.count()).toBe(16);
     expect(await rows.last().textContent()).toContain("↺ 2P(2): rest → Li0");
-    expect(await page.locator(".trace li").last().textContent()).toContain("back to state 2, for ever");
+    expect(await page.locator(".trace li").last().textContent()).toContain("back to state 2, forever");
     await page.getByRole("button", { name: "Forward" }).click();
-    await poll(() => state(page)).toBe("State 2 of 15");
-    await page.close();
+    await expectState(page).toBe("State 2 of 15");
   });
 
   it("stop drawing a graph of 10^8 states", async () => {
@@ -78,43 +53,40 @@ var digits: 1..8 -> Digit = [i in 1..8: 0]
 action Set(i in 1..8, to in Digit) { digits[i] := to }
 invariant Small: digits[1] < 10
 `;
-    const spec = deflateRawSync(JSON.stringify({ spec: { file: "large.steps", text } })).toString("base64url");
-    const page = await open(`1.${spec}`, "State graph");
-    await page.getByLabel("or each value of").fill("digits[1]");
+    const page = await open(linkTo(text), "State graph");
+    await page.getByLabel("Expressions of the projection").fill("digits[1]");
     await page.keyboard.press("Enter");
     const graph = page.locator(".state-graph");
     await graph.getByRole("button", { name: "Cancel" }).click();
     await poll(() => graph.getByRole("status").textContent()).toContain("Cancelled");
-    await page.getByLabel("or each value of").fill("digits[1] == digits[1]");
+    await page.getByLabel("Expressions of the projection").fill("digits[1] == digits[1]");
     await page.keyboard.press("Enter");
     await poll(() => graph.getByRole("status").textContent()).toContain("Drawing");
-    await page.close();
   });
 
   it("draw all states, and go to one by a shortest path", async () => {
-    const page = await open("examples/04-peterson.steps", "State graph");
+    const page = await open("#examples/04-peterson.steps", "State graph");
     const nodes = page.locator(".state-graph .node");
     await poll(() => nodes.count()).toBe(42);
     await nodes.filter({ hasText: "P(0), P(1) at wait" }).first().click();
-    await poll(() => state(page)).toBe("State 7 of 7");
+    await expectState(page).toBe("State 7 of 7");
     await poll(() => page.locator(".state-graph .edge.taken").count()).toBe(6);
-    expect(await findingsOf(page)).toEqual([]);
-    await page.close();
+    await expectText(page, ".node[aria-current] text").toBe("7");
+    expect(await axeViolations(page)).toEqual([]);
   });
 
   it("group states by expressions, and say what is wrong with one", async () => {
-    const page = await open("examples/04-peterson.steps", "State graph");
-    const field = page.getByLabel("or each value of");
+    const page = await open("#examples/04-peterson.steps", "State graph");
+    const field = page.getByLabel("Expressions of the projection");
     await field.fill("{i in Proc: P(i) at cs}; turn");
     await page.keyboard.press("Enter");
     const nodes = page.locator(".state-graph .node");
     await poll(() => nodes.count()).toBe(6);
     await nodes.filter({ hasText: "{1}" }).first().focus();
     await page.keyboard.press("Enter");
-    await poll(() => page.locator(".present").textContent()).toContain("P(1) at cs");
+    await expectText(page, ".current").toContain("P(1) at cs");
     await field.fill("turm");
     await page.keyboard.press("Enter");
     await poll(() => page.locator(".state-graph [role=alert]").textContent()).toContain("turm");
-    await page.close();
   });
 });

@@ -8,7 +8,7 @@ import type { Browser, Page } from "playwright-core";
 import { findChromium, launch } from "./browser.js";
 import { serve } from "./serve.js";
 
-/* Measures what a person waits for. Medians, on the machine as it is. */
+/* Measures the size of the page and its waiting times. Run it on an idle machine. */
 
 const TIMES = 5;
 /** 10^6 states. */
@@ -18,6 +18,18 @@ var digits: 1..6 -> Digit = [i in 1..6: 0]
 action Set(i in 1..6, to in Digit) { digits[i] := to }
 invariant Small: forall i in 1..6: digits[i] < 10
 `;
+
+/**
+ * Resolves `window.verdict` with the time from the start of the navigation to the paint of the verdict. The page takes
+ * the time itself, because Playwright polls for a selector only every 500 ms.
+ */
+const TIME_VERDICT = `window.verdict = new Promise((resolve) => {
+  new MutationObserver((_, observer) => {
+    if (document.querySelector(".verdict.good") === null) return;
+    observer.disconnect();
+    requestAnimationFrame(() => setTimeout(() => resolve(performance.now())));
+  }).observe(document, { subtree: true, childList: true, attributes: true });
+})`;
 
 export async function measure(): Promise<void> {
   const chromium = findChromium();
@@ -39,20 +51,13 @@ async function measureOpening(browser: Browser, address: string): Promise<void> 
   let sizes: readonly (readonly [string, number])[] = [];
   for (let time = 0; time < TIMES; time++) {
     const page = await newPage(browser);
-    const scripts = new Map<string, Promise<number>>();
-    page.on("response", (response) => {
-      if (response.url().endsWith(".js"))
-        scripts.set(
-          response.url(),
-          response.body().then((body) => gzipSync(body, { level: 9 }).length),
-        );
-    });
-    const start = performance.now();
+    const scripts = new Set<string>();
+    page.on("request", (request) => request.url().endsWith(".js") && scripts.add(request.url()));
+    await page.addInitScript(TIME_VERDICT);
     await page.goto(address);
-    await page.waitForSelector(".verdict.good");
-    times.push(performance.now() - start);
+    times.push(await page.evaluate<number>("window.verdict"));
     await page.waitForSelector(".token-keyword");
-    sizes = await Promise.all([...scripts].map(async ([url, size]) => [url, await size] as const));
+    sizes = await Promise.all([...scripts].map(async (url) => [url, await gzipSize(url)] as const));
     await page.context().close();
   }
   const total = (all: typeof sizes): string => `${Math.round(all.reduce((sum, [, size]) => sum + size, 0) / 1000)} kB`;
@@ -122,6 +127,10 @@ async function measureCheck(browser: Browser, address: string): Promise<void> {
   rmSync(folder, { recursive: true });
   print("a check of 10^6 states, against the command", `${(inPage / secondsIn(stdout)).toFixed(2)} ×`, "1.5 ×");
   print("longest block of the page meanwhile", `${Math.round(longest)} ms`, "50 ms");
+}
+
+async function gzipSize(url: string): Promise<number> {
+  return gzipSync(await (await fetch(url)).arrayBuffer(), { level: 9 }).length;
 }
 
 async function newPage(browser: Browser): Promise<Page> {

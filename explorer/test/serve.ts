@@ -20,9 +20,9 @@ export interface Served {
 /** Serves the built site under a path, as any static host does: no special headers. */
 export async function serve(path: string): Promise<Served> {
   const server = createServer(async (request, response) => {
-    const asked = new URL(request.url ?? "", "http://localhost").pathname;
-    const name = asked === path ? "index.html" : asked.slice(path.length);
-    const file = asked.startsWith(path) ? await readFile(site + name).catch(() => undefined) : undefined;
+    const requested = new URL(request.url ?? "", "http://localhost").pathname;
+    const name = requested === path ? "index.html" : requested.slice(path.length);
+    const file = requested.startsWith(path) ? await readFile(site + name).catch(() => undefined) : undefined;
     response.writeHead(file === undefined ? 404 : 200, { "content-type": types[extname(name)] ?? "text/plain" });
     response.end(file);
   });

@@ -210,9 +210,9 @@ class ChoiceAnalysis<S> {
 }
 
 /** Returns the distinct initial states. */
-export function initialStates<S>(system: TransitionSystem<S>): readonly S[] {
+export function initialStates<S>(system: TransitionSystem<S>, limit = Number.POSITIVE_INFINITY): readonly S[] {
   const store = new VisitedSet(system);
-  system.initial({ state: (state) => store.add(state, NOWHERE, 0) >= 0, fault: () => true });
+  system.initial({ state: (state) => store.size < limit && store.add(state, NOWHERE, 0) >= 0, fault: () => true });
   return Array.from({ length: store.size }, (_, number) => store.state(number));
 }
 

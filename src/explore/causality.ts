@@ -61,7 +61,7 @@ export interface CausalityOptions {
 /**
  * Returns the order of causality among the steps of a trace.
  *
- * @throws RangeError if the trace is none of this model
+ * @throws RangeError if the trace does not belong to this model
  */
 export function causality(trace: Trace, model: Model, options: CausalityOptions = {}): Causality {
   const { participants: columns, steps, inTransit } = drawSpaceTime(trace, options.failing);

@@ -3,9 +3,9 @@ import type { Signal } from "../engine/time-slices.js";
 import { interpret } from "../interpreter/engine.js";
 import { compileQueries } from "../model/compile-queries.js";
 import type { Model } from "../model/ir.js";
+import { decodeState } from "./decode-state.js";
 import { findNearest } from "./find-nearest.js";
 import { NodeLabels } from "./graph-builder.js";
-import { stateFrom } from "./state-from.js";
 import type { StateGraph } from "./state-graph.js";
 import type { StepperState } from "./stepper.js";
 
@@ -20,12 +20,12 @@ export interface GraphPlaces {
 /** `model` is that of the graph. */
 export function graphPlaces(model: Model, graph: Pick<StateGraph, "nodes" | "by">): GraphPlaces {
   const { model: copy, expressions } = compileQueries(model, graph.by);
-  if (copy === undefined) throw new RangeError("the graph is none of this model");
+  if (copy === undefined) throw new RangeError("the graph does not belong to this model");
   const engine = interpret(model, []);
   const labels = new NodeLabels(interpret(copy, []), graph.by, expressions);
   const nodes = new Map(graph.nodes.map(({ label }, node) => [JSON.stringify(label), node]));
   return {
-    nodeOf: ({ values }) => nodes.get(JSON.stringify(labels.of(stateFrom(values, model)))) ?? -1,
+    nodeOf: ({ values }) => nodes.get(JSON.stringify(labels.of(decodeState(values, model)))) ?? -1,
     pathTo: async (node, signal) => {
       const wanted = JSON.stringify(graph.nodes[node]?.label);
       const isThere = {

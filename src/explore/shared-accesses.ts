@@ -6,7 +6,7 @@ import type { Model } from "../model/ir.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatArguments, formatDatum, formatKey } from "../report/values.js";
 import { type Datum, toDatum } from "../values/datum.js";
-import { stateFrom } from "./state-from.js";
+import { decodeState } from "./decode-state.js";
 
 /** A variable, one element of it, or the label of a process, which a step of a trace reads or writes. */
 export interface SharedAccess {
@@ -22,7 +22,7 @@ export interface SharedAccess {
  * Returns what each step of a trace reads and writes: one list for each state after the first, then one for the step
  * after the last state. The steps are taken again by the reference interpreter.
  *
- * @throws RangeError if the trace is none of this model
+ * @throws RangeError if the trace does not belong to this model
  */
 export function sharedAccesses(
   trace: Trace,
@@ -32,7 +32,7 @@ export function sharedAccesses(
   const system = new Interpreter(programOf(model));
   const steps = [...trace.states.slice(1).map(({ step }) => step), ...(after === undefined ? [] : [after])];
   return steps.map((step, at) => {
-    const state = stateFrom(trace.states[at]?.values ?? [], model);
+    const state = decodeState(trace.states[at]?.values ?? [], model);
     const next = trace.states[at + 1]?.values ?? (trace.loop && trace.states[trace.loop.start]?.values);
     const branch = describeBranches(system, state).find((each) => step !== undefined && isTaken(each, step, next));
     if (branch === undefined || step === undefined) throw new RangeError(`step ${at + 1} is none of ${model.name}`);

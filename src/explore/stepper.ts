@@ -29,9 +29,9 @@ import { formatArguments, formatDatum } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import { type Datum, toDatum } from "../values/datum.js";
 import { present } from "../values/value.js";
+import { decodeState } from "./decode-state.js";
 import { findNearest } from "./find-nearest.js";
 import { QueryCompiler } from "./queries.js";
-import { stateFrom } from "./state-from.js";
 
 /*
  * Walks through a model by hand. States and steps are plain data that survive JSON: a state that was stored can be
@@ -59,7 +59,7 @@ export interface StepperStep {
 
 /** A process or action without an enabled step. */
 export interface BlockedStep extends Wait {
-  /** What it waits for: `P(1) at wait, line 20: when not flag[0] — flag[0] is true`. */
+  /** The condition that blocks it: `P(1) at wait, line 20: when not flag[0] — flag[0] is true`. */
   readonly description: string;
 }
 
@@ -77,7 +77,7 @@ export interface ClaimValue {
 export type Evaluation =
   | { readonly kind: "value"; readonly value: Datum; readonly text: string }
   | { readonly kind: "fault"; readonly fault: Fault }
-  /** The text is no expression, or not one about the states of this spec. */
+  /** The text is not an expression about the states of this spec. */
   | { readonly kind: "invalid"; readonly diagnostics: readonly Diagnostic[] };
 
 export type Found =
@@ -109,7 +109,8 @@ export interface Stepper {
   /** The names of the spec, its file and its model, and the values of its constants. */
   readonly about: Pick<CheckResult, "spec" | "file" | "model" | "constants">;
   readonly variables: readonly TraceVariable[];
-  initialStates(): readonly StepperState[];
+  /** The initial states in their fixed order, at most `limit` of them. */
+  initialStates(limit?: number): readonly StepperState[];
   /** The steps out of a state, in their fixed order. Those with the same description and effect appear once. */
   steps(state: StepperState): readonly StepperStep[];
   blocked(state: StepperState): readonly BlockedStep[];
@@ -132,7 +133,7 @@ export interface Stepper {
   trace(start: StepperState, steps: readonly StepperStep[]): Trace;
 }
 
-/** Makes a stepper of the reference interpreter, which defines the language. */
+/** Returns a stepper that uses the reference interpreter, which defines the language. */
 export function createStepper(model: Model): Stepper {
   return new InterpretedStepper(model);
 }
@@ -140,7 +141,6 @@ export function createStepper(model: Model): Stepper {
 /** Number of states after which a search gives up. */
 const MAX_STATES = 200_000;
 
-/** Makes the steps by the reference interpreter. */
 class InterpretedStepper implements Stepper {
   readonly #engine: Engine<State>;
   readonly #interpreter: Interpreter;
@@ -166,8 +166,8 @@ class InterpretedStepper implements Stepper {
     return this.#engine.variables;
   }
 
-  initialStates(): readonly StepperState[] {
-    return initialStates(this.#engine.system).map((state) => this.#toPlain(state));
+  initialStates(limit?: number): readonly StepperState[] {
+    return initialStates(this.#engine.system, limit).map((state) => this.#toPlain(state));
   }
 
   steps(state: StepperState): readonly StepperStep[] {
@@ -183,10 +183,10 @@ class InterpretedStepper implements Stepper {
 
   blocked(state: StepperState): readonly BlockedStep[] {
     const from = this.#stateOf(state);
-    const enabled = new Set(describeBranches(this.#interpreter, from).map(({ step }) => takerOf(step)));
+    const enabled = new Set(describeBranches(this.#interpreter, from).map(({ step }) => actorKey(step)));
     return this.#engine
       .blocked(from)
-      .filter((wait) => !enabled.has(takerOf({ ...wait, arguments: wait.ways[0]?.arguments ?? [] })))
+      .filter((wait) => !enabled.has(actorKey({ ...wait, arguments: wait.ways[0]?.arguments ?? [] })))
       .map((wait) => ({ ...wait, description: formatBlocked([wait]).join("; ") }));
   }
 
@@ -268,7 +268,7 @@ class InterpretedStepper implements Stepper {
   }
 
   #stateOf(state: StepperState): State {
-    const known = this.#states.get(state) ?? stateFrom(state.values, this.model);
+    const known = this.#states.get(state) ?? decodeState(state.values, this.model);
     this.#states.set(state, known);
     return known;
   }
@@ -329,6 +329,6 @@ function actorOf({ kind, name, arguments: values }: TraceStep): string {
 }
 
 /** Identifies a process or an action. All instances of an action count as one. */
-function takerOf({ kind, name, arguments: values }: Pick<TraceStep, "name" | "arguments"> & { kind: string }): string {
+function actorKey({ kind, name, arguments: values }: Pick<TraceStep, "name" | "arguments"> & { kind: string }): string {
   return JSON.stringify([kind, name, kind === "label" ? values : []]);
 }

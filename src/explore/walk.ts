@@ -5,8 +5,8 @@ import { groupDigits, joinWords, pluralize } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
 import { suggest } from "../suggest.js";
+import { formatAvoidability } from "./avoidability-text.js";
 import { codeLines } from "./code-lines.js";
-import { formatProspects } from "./prospects.js";
 import type { ClaimValue, Stepper, StepperState, StepperStep } from "./stepper.js";
 import { choiceLines, initialLines, type Visit, visitLines } from "./walk-text.js";
 
@@ -34,13 +34,13 @@ interface Command {
 }
 
 /** A command that cannot be carried out. */
-class Refusal extends Error {}
+class CommandError extends Error {}
 
 export class Walk {
   readonly #stepper: Stepper;
   readonly #options: WalkOptions;
   readonly #initial: readonly StepperState[];
-  /** The states so far, and those that `back` left. The last one before `#at` is the present one. */
+  /** The states so far, and those that `back` left. The last one before `#at` is the current one. */
   #visits: Visit[];
   #at: number;
   #steps: readonly StepperStep[] = [];
@@ -71,7 +71,7 @@ export class Walk {
       if (named !== undefined) return { text: joinLines(this.#take([named])), isError: false };
       return { text: joinLines(await this.#command(word).run(argument, signal)), isError: false };
     } catch (error) {
-      if (error instanceof Refusal) return { text: `${formatMessage(error.message)}\n`, isError: true };
+      if (error instanceof CommandError) return { text: `${formatMessage(error.message)}\n`, isError: true };
       throw error;
     }
   }
@@ -118,7 +118,7 @@ export class Walk {
     if (command !== undefined) return command;
     const likely = suggest(word, names);
     const hint = likely === undefined ? "`help` lists the commands" : `did you mean \`${likely}\`?`;
-    throw new Refusal(`there is no command \`${word}\`: ${hint}`);
+    throw new CommandError(`there is no command \`${word}\`: ${hint}`);
   }
 
   #view(all = false): string[] {
@@ -144,16 +144,17 @@ export class Walk {
   /**
    * Returns the number of the step that a text names: `P(1)`, `Send(1, 2)`, `P(1): ask`. Undefined if it names none.
    *
-   * @throws Refusal if it names several, or a process that is blocked
+   * @throws CommandError if it names several, or a process that is blocked
    */
   #named(text: string): string | undefined {
     const isNamed = (description: string): boolean =>
       description.startsWith(text) && /^($|[ :(])/.test(description.slice(text.length));
     const numbers = this.#steps.flatMap(({ description }, at) => (isNamed(description) ? [String(at + 1)] : []));
-    if (numbers.length > 1) throw new Refusal(`\`${text}\` can take one of several steps: ${joinWords(numbers, "or")}`);
+    if (numbers.length > 1)
+      throw new CommandError(`\`${text}\` can take one of several steps: ${joinWords(numbers, "or")}`);
     const blocked = this.#here && this.#stepper.blocked(this.#here.state);
     const waiting = numbers.length > 0 ? undefined : blocked?.find(({ description }) => isNamed(description));
-    if (waiting !== undefined) throw new Refusal(`it is blocked: ${waiting.description}`);
+    if (waiting !== undefined) throw new CommandError(`it is blocked: ${waiting.description}`);
     return numbers[0];
   }
 
@@ -175,11 +176,12 @@ export class Walk {
     const count = this.#here === undefined ? this.#initial.length : this.#steps.length;
     const index = /^\d+$/.test(number) ? Number(number) - 1 : -1;
     const where = before.length === 0 ? "here" : `after ${before.join(" ")}`;
-    if (index < 0 || index >= count) throw new Refusal(`there is no step ${number} ${where}: ${choicesText(count)}`);
+    if (index < 0 || index >= count)
+      throw new CommandError(`there is no step ${number} ${where}: ${choicesText(count)}`);
     const step = this.#here === undefined ? undefined : this.#steps[index];
     const state = this.#here === undefined ? this.#initial[index] : step?.state;
     if (state === undefined)
-      throw new Refusal(`step ${number} ends in an error of the spec: ${step?.fault?.message ?? ""}`);
+      throw new CommandError(`step ${number} ends in an error of the spec: ${step?.fault?.message ?? ""}`);
     this.#visits = [...this.#visits.slice(0, this.#at), { state, step }];
     this.#at += 1;
     this.#enter();
@@ -188,14 +190,15 @@ export class Walk {
   #back(argument: string): string[] {
     const steps = argument === "" ? 1 : numberOf(argument, "back");
     const first = this.#initial.length === 1 || this.#options.start !== undefined ? 1 : 0;
-    if (this.#at - steps < first) throw new Refusal(`only ${pluralize(this.#at - first, "step")} can be taken back`);
+    if (this.#at - steps < first)
+      throw new CommandError(`only ${pluralize(this.#at - first, "step")} can be taken back`);
     return this.#move(this.#at - steps);
   }
 
   #goto(argument: string): string[] {
     const number = numberOf(argument, "goto");
     if (number > this.#visits.length || number < 1)
-      throw new Refusal(`this trace has ${pluralize(this.#visits.length, "state")}`);
+      throw new CommandError(`this trace has ${pluralize(this.#visits.length, "state")}`);
     return this.#move(number);
   }
 
@@ -206,9 +209,9 @@ export class Walk {
   }
 
   #print(text: string): string[] {
-    if (text === "") throw new Refusal("`print` needs an expression, like `print turn`");
+    if (text === "") throw new CommandError("`print` needs an expression, like `print turn`");
     const result = this.#stepper.evaluate(this.#present.state, text);
-    if (result.kind === "invalid") throw new Refusal(this.#diagnosed(result.diagnostics));
+    if (result.kind === "invalid") throw new CommandError(this.#diagnosed(result.diagnostics));
     if (result.kind === "value") return [`${sanitize(text)} is ${this.#style.changed(result.text)}`];
     return [
       `${sanitize(text)} has no value here: ${sanitize(result.fault.message)}`,
@@ -217,11 +220,11 @@ export class Walk {
   }
 
   async #until(condition: string, signal: Signal | undefined): Promise<string[]> {
-    if (condition === "") throw new Refusal("`until` needs a condition, like `until turn == 1`");
+    if (condition === "") throw new CommandError("`until` needs a condition, like `until turn == 1`");
     const found = await this.#stepper.find(this.#present.state, condition, { signal });
     switch (found.kind) {
       case "invalid":
-        throw new Refusal(this.#diagnosed(found.diagnostics));
+        throw new CommandError(this.#diagnosed(found.diagnostics));
       case "unknown":
         return [`Not found among the nearest ${pluralize(found.states, "state")}.`];
       case "nowhere": {
@@ -256,7 +259,7 @@ export class Walk {
     return [
       ...details,
       ...(others.length === 0 ? [] : ["", ordinary]),
-      ...(await formatProspects(this.#stepper, visited, this.#steps, this.#style, signal)),
+      ...(await formatAvoidability(this.#stepper, visited, this.#steps, this.#style, signal)),
     ];
   }
 
@@ -275,13 +278,13 @@ export class Walk {
   }
 
   #save(path: string): string[] {
-    if (path === "") throw new Refusal("`save` needs the name of a file");
-    if (this.#options.save === undefined) throw new Refusal("this trace cannot be saved");
-    if (this.#here === undefined) throw new Refusal("choose an initial state first");
+    if (path === "") throw new CommandError("`save` needs the name of a file");
+    if (this.#options.save === undefined) throw new CommandError("this trace cannot be saved");
+    if (this.#here === undefined) throw new CommandError("choose an initial state first");
     try {
       this.#options.save(path, this.#visits.slice(0, this.#at));
     } catch (error) {
-      throw new Refusal(error instanceof Error ? error.message : String(error));
+      throw new CommandError(error instanceof Error ? error.message : String(error));
     }
     return [`Saved ${pluralize(this.#at, "state")} in ${sanitize(path)}.`];
   }
@@ -298,7 +301,7 @@ export class Walk {
   }
 
   get #present(): Visit {
-    if (this.#here === undefined) throw new Refusal("choose an initial state first");
+    if (this.#here === undefined) throw new CommandError("choose an initial state first");
     return this.#here;
   }
 
@@ -312,7 +315,7 @@ function explainClaim(claims: readonly ClaimValue[], name: string, style: Style)
   if (claim?.why !== undefined) return ["", ...formatWhyLines(name, claim.why, "here", style)];
   if (claim?.fault !== undefined) return ["", `${sanitize(name)} has no value here: ${sanitize(claim.fault.message)}`];
   const names = claims.map((each) => `\`${each.name}\``);
-  throw new Refusal(
+  throw new CommandError(
     `there is no invariant or reachable \`${name}\`${names.length === 0 ? "" : `: there is ${joinWords(names)}`}`,
   );
 }
@@ -332,6 +335,6 @@ function choicesText(count: number): string {
 }
 
 function numberOf(argument: string, command: string): number {
-  if (!/^\d+$/.test(argument)) throw new Refusal(`\`${command}\` needs a number`);
+  if (!/^\d+$/.test(argument)) throw new CommandError(`\`${command}\` needs a number`);
   return Number(argument);
 }

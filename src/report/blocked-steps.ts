@@ -29,12 +29,13 @@ export function formatBlocked(waits: readonly Wait[]): string[] {
   return all.length <= MAX_LINES ? texts : [...texts, `and ${groupDigits(all.length - MAX_LINES)} more`];
 }
 
-interface BlockedGroup {
+export interface BlockedGroup {
   readonly text: string;
   readonly values: string;
 }
 
-function groupBlocked(waits: readonly Wait[]): readonly BlockedGroup[] {
+/** Groups the processes and action instances that the same condition blocks with the same values. */
+export function groupBlocked(waits: readonly Wait[]): readonly BlockedGroup[] {
   const groups = new Map<string, { readonly wait: Wait; readonly values: string; readonly actors: string[] }>();
   for (const wait of waits) {
     for (const branch of wait.ways) {

@@ -16,10 +16,10 @@ type AvoidabilityCheck = (state: StepperState) => Promise<Avoidable>;
 /**
  * Describes what can no longer be avoided, now or after one of the next steps.
  *
- * @param visited the states up to the present one
- * @param steps the steps out of the present state
+ * @param visited the states up to the current one
+ * @param steps the steps out of the current state
  */
-export async function formatProspects(
+export async function formatAvoidability(
   stepper: Stepper,
   visited: readonly StepperState[],
   steps: readonly StepperStep[],

@@ -1,12 +1,12 @@
 import type { StepperStep } from "everystep";
 
-/** Returns what a step does, for a place that its actor heads. An action with parameters keeps its name. */
+/** Returns the description of a step for a list under its actor. An action with parameters keeps its name. */
 export function textWithoutActor(step: StepperStep): string {
   const text = textAfterActor(step);
   return text.startsWith("(") ? `${step.actor}${text}` : text.trimStart();
 }
 
-/** Returns what stands after the actor: ` ask → give`, `(1, 2) — 1 writes to 2`. */
+/** Returns the text after the actor: ` ask → give`, `(1, 2) — 1 writes to 2`. */
 export function textAfterActor({ description, actor }: StepperStep): string {
   if (!description.startsWith(actor)) return ` ${description}`;
   return description.slice(actor.length).replace(/^(: | — )/, " ");

@@ -1,6 +1,6 @@
 import { type Causality, type CausalOrder, causality } from "everystep";
-import type { SpecChoice, Walk } from "../props.js";
-import { stepperOf } from "./compiled.js";
+import type { SpecInput, Walk } from "../types.js";
+import { stepperOf } from "./compile.js";
 
 /** Returns the order of causality among the steps of a walk. The step back to an earlier state is the last one. */
 export async function causalOrder({
@@ -8,7 +8,7 @@ export async function causalOrder({
   walk: { start, steps, back },
   order,
 }: {
-  readonly spec: SpecChoice;
+  readonly spec: SpecInput;
   readonly walk: Walk;
   readonly order: CausalOrder | undefined;
 }): Promise<Causality> {

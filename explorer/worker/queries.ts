@@ -1,13 +1,15 @@
 import type { Diagnostic, Found, StepperState } from "everystep";
+import { formatAvoidability } from "../../src/explore/avoidability-text.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
-import type { SpecChoice } from "../props.js";
+import { plain } from "../../src/report/style.js";
+import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
-import { diagnosticText, stepperOf } from "./compiled.js";
+import { diagnosticText, stepperOf } from "./compile.js";
 
-/* Expressions that a person asks about the states. */
+/* Evaluates the user's expressions, and searches from a state. */
 
-/** The value of an expression in each state of a walk, or what is wrong with it. */
-export interface Watched {
+/** The value of an expression in each state of a walk, or its error. */
+export interface ExpressionValues {
   readonly values: readonly string[];
   readonly error: string | undefined;
 }
@@ -17,10 +19,10 @@ export async function evaluate({
   path,
   expression,
 }: {
-  readonly spec: SpecChoice;
+  readonly spec: SpecInput;
   readonly path: readonly StepperState[];
   readonly expression: string;
-}): Promise<Watched> {
+}): Promise<ExpressionValues> {
   const stepper = await stepperOf(spec);
   const values: string[] = [];
   for (const state of path) {
@@ -31,17 +33,29 @@ export async function evaluate({
   return { values, error: undefined };
 }
 
-export type Answer = Exclude<Found, { kind: "invalid" }> | { readonly kind: "invalid"; readonly message: string };
+export type FindResult = Exclude<Found, { kind: "invalid" }> | { readonly kind: "invalid"; readonly message: string };
 
 /** Searches for a nearest state in which a condition is true. */
 export async function find(
-  { spec, from, condition }: { readonly spec: SpecChoice; readonly from: StepperState; readonly condition: string },
+  { spec, from, condition }: { readonly spec: SpecInput; readonly from: StepperState; readonly condition: string },
   { signal }: Context,
-): Promise<Answer> {
+): Promise<FindResult> {
   const found = await (await stepperOf(spec)).find(from, condition, { signal });
   return found.kind === "invalid" ? { kind: "invalid", message: messagesOf(found.diagnostics) } : found;
 }
 
 function messagesOf(diagnostics: readonly Diagnostic[]): string {
   return diagnostics.map((each) => formatOneLine(diagnosticText(each))).join("; ");
+}
+
+/** Describes the failures that are unavoidable, now or after one of the next steps. */
+export async function avoidability(
+  { spec, path }: { readonly spec: SpecInput; readonly path: readonly StepperState[] },
+  { signal }: Context,
+): Promise<readonly string[]> {
+  const stepper = await stepperOf(spec);
+  const state = path.at(-1);
+  if (state === undefined) return [];
+  const lines = await formatAvoidability(stepper, path, stepper.steps(state), plain, signal);
+  return lines.filter((line) => line !== "");
 }

@@ -11,10 +11,11 @@ import {
   stateGraph,
 } from "everystep";
 import { nodeLines } from "../../src/explore/graph-text.js";
-import type { SpecChoice, Walk } from "../props.js";
+import type { SpecInput, Walk } from "../types.js";
 import type { Context } from "./calls.js";
-import { diagnosticText, modelOf } from "./compiled.js";
-import { follow } from "./walks.js";
+import { diagnosticText, modelOf } from "./compile.js";
+import { layoutDots } from "./dot-layout.js";
+import { replayTrace } from "./walks.js";
 
 /* The state graph, or a projection of it. The layout engine is loaded for the first graph. */
 
@@ -24,65 +25,94 @@ export interface Projection {
   readonly by: readonly string[];
 }
 
-export interface DrawnGraph extends Pick<StateGraph, "nodes" | "states" | "isComplete"> {
+export interface DrawnGraph extends Pick<StateGraph, "nodes" | "edges" | "states"> {
   readonly layout: GraphLayout;
-  readonly edges: StateGraph["edges"];
+  /** The text of each node. */
+  readonly labels: readonly (readonly string[])[];
+  /** False if nodes are drawn as dots, and edges without text. */
+  readonly hasLabels: boolean;
 }
 
-interface Asked {
-  readonly spec: SpecChoice;
+export type GraphDrawing =
+  | { readonly kind: "done"; readonly graph: DrawnGraph }
+  | { readonly kind: "too large" }
+  | { readonly kind: "error"; readonly message: string };
+
+interface GraphRequest {
+  readonly spec: SpecInput;
   readonly by: readonly string[];
 }
 
-/** More nodes than these are no picture that a person can read. */
+interface DrawRequest extends GraphRequest {
+  /** If undefined, it depends on the size of the graph. */
+  readonly withLabels: boolean | undefined;
+  /** True for a projection that the user did not choose. It is drawn only if it is small enough for labels. */
+  readonly isAutomatic: boolean;
+}
+
+/* A larger graph is unreadable. */
 const MAX_NODES = 300;
+const MAX_EDGES = 800;
+/** By default, a graph of more single states has no labels, so that it fits the screen. */
+const MAX_LABELLED = 20;
 
 let latest: { readonly key: string; readonly places: GraphPlaces } | undefined;
 
 export async function drawGraph(
-  { spec, by }: Asked,
+  { spec, by, withLabels, isAutomatic }: DrawRequest,
   { signal }: Context,
-): Promise<DrawnGraph | { readonly error: string }> {
+): Promise<GraphDrawing> {
   const model = await modelOf(spec);
-  const { graph, diagnostics } = await stateGraph(model, { by, maxNodes: MAX_NODES, signal });
-  if (graph === undefined) return { error: diagnostics.map(diagnosticText).join("; ") };
-  if (!signal.aborted) latest = { key: keyOf({ spec, by }), places: graphPlaces(model, graph) };
+  const { graph, diagnostics } = await stateGraph(model, {
+    by,
+    maxNodes: isAutomatic ? MAX_LABELLED : MAX_NODES,
+    signal,
+  });
+  if (graph === undefined) return { kind: "error", message: diagnostics.map(diagnosticText).join("; ") };
   const { nodes, edges, states, isComplete } = graph;
-  // Its types do not say what a layout adds to nodes and edges.
-  const { default: dagre } = await import("@dagrejs/dagre");
-  const layout = layoutGraph(graph, dagre as unknown as LayoutEngine, (node) => linesOf(node, graph, model));
-  return { nodes, edges, states, isComplete, layout };
+  if (!isComplete || edges.length > MAX_EDGES) return { kind: "too large" };
+  if (!signal.aborted) latest = { key: keyOf({ spec, by }), places: graphPlaces(model, graph) };
+  // The types of dagre omit the fields that a layout adds to nodes and edges.
+  const dagre = (await import("@dagrejs/dagre")).default as unknown as LayoutEngine;
+  const hasLabels = withLabels ?? (by.length > 0 || nodes.length <= MAX_LABELLED);
+  const label = (node: GraphNode) => linesOf(node, graph, model);
+  const layout = hasLabels ? layoutGraph(graph, dagre, label) : layoutDots(graph, dagre);
+  return { kind: "done", graph: { nodes, edges, states, layout, labels: nodes.map(label), hasLabels } };
 }
 
 /** Returns the nodes of the latest graph that these states belong to. */
-export function nodesOf({ spec, by, path }: Asked & { readonly path: readonly StepperState[] }): readonly number[] {
+export function nodesOf({
+  spec,
+  by,
+  path,
+}: GraphRequest & { readonly path: readonly StepperState[] }): readonly number[] {
   return latest?.key === keyOf({ spec, by }) ? path.map((state) => latest?.places.nodeOf(state) ?? -1) : [];
 }
 
 /** Returns a shortest walk to a state behind a node of the latest graph. */
 export async function walkToNode(
-  { spec, by, node }: Asked & { readonly node: number },
+  { spec, by, node }: GraphRequest & { readonly node: number },
   { signal }: Context,
 ): Promise<Walk | undefined> {
   const model = await modelOf(spec);
   const path = latest?.key === keyOf({ spec, by }) ? await latest.places.pathTo(node, signal) : undefined;
   if (path === undefined) return undefined;
   const states = path.map((state) => ({ step: undefined, ...state }));
-  return follow({
+  return replayTrace({
     spec,
     trace: { states, variables: model.variables.map(({ name }) => ({ name, role: "variable", process: undefined })) },
   });
 }
 
 /** Proposes projections: where the processes are, then each variable, then each claim. */
-export async function projections(spec: SpecChoice): Promise<readonly Projection[]> {
+export async function projections(spec: SpecInput): Promise<readonly Projection[]> {
   const model = await modelOf(spec);
   const places = model.processes.flatMap((process) => labelsOf(process, model).map(({ text }) => text));
   const claims = model.claims.filter(({ kind }) => kind === "invariant" || kind === "reachable");
   const variables = model.variables.filter(({ role }) => role.kind === "variable");
   return [
-    { title: "Every state", by: [] },
-    ...(places.length === 0 ? [] : [{ title: "Where the processes are", by: places }]),
+    { title: "nothing", by: [] },
+    ...(places.length === 0 ? [] : [{ title: "process labels", by: places }]),
     ...[...variables, ...claims].map(({ name }) => ({ title: name, by: [name] })),
   ];
 }
@@ -96,7 +126,7 @@ function labelsOf({ name, set, labels }: Model["processes"][number], { source }:
   }));
 }
 
-/** Shortens what `labelsOf` asks: `cs: {1}`. Labels without a process are left out. */
+/** Returns the text of a node, with `1 at cs` for the expressions of `labelsOf`. Labels without a process are left out. */
 function linesOf(node: GraphNode, graph: StateGraph, model: Model): readonly string[] {
   const places = new Map(
     model.processes.flatMap((process) => labelsOf(process, model)).map(({ label, text }) => [text, label]),
@@ -107,11 +137,11 @@ function linesOf(node: GraphNode, graph: StateGraph, model: Model): readonly str
     if (place === undefined) return [line];
     const value = line.slice(line.lastIndexOf(": ") + 2);
     if (value === "{}" || value === "false") return [];
-    return [value === "true" ? `at ${place}` : `${value.slice(1, -1)} at ${place}`];
+    return [value === "true" ? text : `${value.slice(1, -1)} at ${place}`];
   });
   return [...nodeLines({ ...node, label }, graph), ...(node.isInitial ? ["initial"] : [])];
 }
 
-function keyOf({ spec, by }: Asked): string {
+function keyOf({ spec, by }: GraphRequest): string {
   return JSON.stringify([spec, by]);
 }

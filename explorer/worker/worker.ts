@@ -1,7 +1,7 @@
 import { type Context, calls } from "./calls.js";
 import type { Reply, Request } from "./messages.js";
 
-/* The worker. It runs several calls at once if they wait for each other. */
+/* The entry point of a worker. Calls interleave, because searches run in time slices. */
 
 type Call = (argument: never, context: Context) => unknown;
 

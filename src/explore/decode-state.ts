@@ -9,7 +9,7 @@ import { asFunction, type Value } from "../values/value.js";
  *
  * @throws RangeError if they are no state of this model
  */
-export function stateFrom(values: readonly Datum[], model: Model): State {
+export function decodeState(values: readonly Datum[], model: Model): State {
   if (!Array.isArray(values) || values.length !== model.variables.length)
     throw new RangeError(`a state of ${model.name} has ${model.variables.length} values`);
   return new State(

@@ -2,12 +2,12 @@ import { useSignal } from "@preact/signals";
 import type { Causality } from "everystep";
 import { useEffect, useMemo } from "preact/hooks";
 import type { Session, Shown } from "../page/session.js";
-import type { Walk } from "../props.js";
+import type { Walk } from "../types.js";
 import "./diagram.css";
 import { SpaceTime } from "./space-time.jsx";
 
 /** The space-time diagram of the walk that is shown, beside its run. */
-export function SpaceTimePart({ session }: { readonly session: Session }) {
+export function SpaceTimeTab({ session }: { readonly session: Session }) {
   const shown = session.shown.value;
   if (shown === undefined) return <p class="diagram muted">There are no steps to show.</p>;
   return (
@@ -26,7 +26,7 @@ interface CausalPanelProps {
 const MAX_STEPS = 200;
 
 /** Returns the part of a walk to draw, and the index of its first state. It changes only after many steps. */
-function partOf(walk: Walk, position: number): { readonly first: number; readonly part: Walk } {
+function windowOf(walk: Walk, position: number): { readonly first: number; readonly part: Walk } {
   const { start, steps, back } = walk;
   if (steps.length <= MAX_STEPS) return { first: 0, part: walk };
   const quarter = MAX_STEPS / 4;
@@ -39,23 +39,23 @@ function partOf(walk: Walk, position: number): { readonly first: number; readonl
 }
 
 function CausalPanel({ session, shown: { spec, walk: whole, position } }: CausalPanelProps) {
-  const { first } = partOf(whole, position);
-  const walk = useMemo(() => partOf(whole, position).part, [whole, first]);
-  const engine = session.quick;
+  const { first } = windowOf(whole, position);
+  const walk = useMemo(() => windowOf(whole, position).part, [whole, first]);
+  const { stepper } = session.workers;
   const causality = useSignal<Causality | undefined>(undefined);
   const withVariables = useSignal(false);
-  const isAsked = withVariables.value;
+  const hasVariables = withVariables.value;
   useEffect(() => {
     let isCurrent = true;
-    const order = isAsked ? "variables" : undefined;
-    engine.call("causalOrder", { spec, walk, order }).then((found) => {
+    const order = hasVariables ? "variables" : undefined;
+    stepper.call("causalOrder", { spec, walk, order }).then((found) => {
       const events = found.events.map((event) => ({ ...event, state: first + event.state }));
       if (isCurrent) causality.value = { ...found, events };
-    });
+    }, session.reportError);
     return () => {
       isCurrent = false;
     };
-  }, [spec, engine, walk, first, isAsked, causality]);
+  }, [spec, stepper, walk, first, hasVariables, causality]);
   const found = causality.value;
   // The answer for another walk may still be there.
   const steps = walk.back === undefined ? walk.steps : [...walk.steps, walk.back.step];
@@ -66,9 +66,9 @@ function CausalPanel({ session, shown: { spec, walk: whole, position } }: Causal
     <div class="causal">
       <p class="muted">
         {hasMessages
-          ? "Arrows are messages. "
+          ? "Arrows are messages, dashed while in transit. "
           : "Arrows are shared variables that one step writes and another one uses. "}
-        Point at a step to see what is before it and after it, and what could as well happen in another order.
+        Point at a step to mark the steps that are causally before it, after it, or concurrent with it.
       </p>
       {walk.steps.length < whole.steps.length && (
         <p>
@@ -79,12 +79,12 @@ function CausalPanel({ session, shown: { spec, walk: whole, position } }: Causal
         <label>
           <input
             type="checkbox"
-            checked={isAsked}
+            checked={hasVariables}
             onChange={(event) => {
               withVariables.value = event.currentTarget.checked;
             }}
           />{" "}
-          Shared variables order steps, too
+          Also order steps by shared variables
         </label>
       )}
       <SpaceTime

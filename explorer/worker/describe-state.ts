@@ -1,26 +1,26 @@
-import type { BlockedStep, ClaimValue, Ending, Stepper, StepperState, StepperStep } from "everystep";
+import type { ClaimValue, Ending, Stepper, StepperState, StepperStep } from "everystep";
 import { processPositions } from "../../src/explore/code-lines.js";
-import { formatProspects } from "../../src/explore/prospects.js";
+import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { plain } from "../../src/report/style.js";
 import { formatShowLines } from "../../src/report/trace.js";
 import { formatBindings, formatBrief } from "../../src/report/values.js";
-import type { SpecChoice } from "../props.js";
-import type { Context } from "./calls.js";
-import { stepperOf } from "./compiled.js";
+import type { SpecInput } from "../types.js";
+import { stepperOf } from "./compile.js";
 
-/* What a person sees in a state. */
-
+/** Everything that the page shows about one state. */
 export interface View {
   readonly lines: readonly { readonly text: string; readonly changed: boolean }[];
   readonly shows: readonly string[];
   readonly steps: readonly StepperStep[];
-  readonly blocked: readonly BlockedStep[];
+  readonly blocked: readonly BlockedGroup[];
   readonly ending: Ending | undefined;
-  readonly claims: readonly ClaimHere[];
+  readonly claims: readonly ClaimView[];
   readonly markers: readonly Marker[];
   /** The statements of the step that led here. */
   readonly taken: Range | undefined;
+  /** Every process, in their order in the spec. */
+  readonly processes: readonly string[];
   /** Every process and action, in their order in the spec. */
   readonly actors: readonly string[];
 }
@@ -37,7 +37,7 @@ export interface Marker extends Range {
 }
 
 /** A claim in one state, with the parts that decide it. */
-export interface ClaimHere extends Pick<ClaimValue, "name" | "kind" | "value"> {
+export interface ClaimView extends Pick<ClaimValue, "name" | "kind" | "value"> {
   /** `i = 1, j = 2`; empty if there are none. */
   readonly witnesses: string;
   readonly parts: readonly { readonly text: string; readonly value: string }[];
@@ -47,30 +47,32 @@ export interface ClaimHere extends Pick<ClaimValue, "name" | "kind" | "value"> {
 /** Longer values are cut off. */
 const MAX_VALUE_TEXT = 200;
 
-export interface Place {
-  readonly spec: SpecChoice;
+interface StateRequest {
+  readonly spec: SpecInput;
   readonly state: StepperState;
   readonly before: StepperState | undefined;
   readonly step: StepperStep | undefined;
 }
 
-export async function look({ spec, state, before, step }: Place): Promise<View> {
+export async function describeState({ spec, state, before, step }: StateRequest): Promise<View> {
   const stepper = await stepperOf(spec);
-  const places = processPositions(stepper, state);
+  const processes = processNames(stepper);
+  const positions = processPositions(stepper, state);
   return {
     lines: stepper.describe(state, before),
     shows: formatShowLines(undefined, { step: undefined, ...state }, plain),
     steps: stepper.steps(state),
-    blocked: stepper.blocked(state),
+    blocked: groupBlocked(stepper.blocked(state)),
     ending: stepper.ending(state),
-    claims: stepper.claims(state).map(claimHere),
-    markers: places.map(({ process, label }) => ({ process, ...label.span })),
+    claims: stepper.claims(state).map(describeClaim),
+    markers: positions.map(({ process, label }) => ({ process, ...label.span })),
     taken: step && statementsOf(stepper, step),
-    actors: actorsOf(stepper),
+    processes,
+    actors: [...processes, ...stepper.model.actions.map(({ name }) => name)],
   };
 }
 
-function claimHere({ name, kind, value, why, fault }: ClaimValue): ClaimHere {
+function describeClaim({ name, kind, value, why, fault }: ClaimValue): ClaimView {
   return {
     name,
     kind,
@@ -84,13 +86,12 @@ function claimHere({ name, kind, value, why, fault }: ClaimValue): ClaimHere {
   };
 }
 
-function actorsOf(stepper: Stepper): readonly string[] {
-  const [first] = stepper.initialStates();
-  const processes = first === undefined ? [] : processPositions(stepper, first).map(({ process }) => process);
-  return [...processes, ...stepper.model.actions.map(({ name }) => name)];
+function processNames(stepper: Stepper): readonly string[] {
+  const [first] = stepper.initialStates(1);
+  return first === undefined ? [] : processPositions(stepper, first).map(({ process }) => process);
 }
 
-/** Returns the place of an action, or the statements from a label to the next one. */
+/** Returns the range of an action, or the statements from a label to the next one. */
 function statementsOf({ model }: Stepper, { step: { kind, name, from } }: StepperStep): Range | undefined {
   const text = model.source.text;
   if (kind === "action") return model.actions.find((action) => action.name === name)?.span;
@@ -101,16 +102,4 @@ function statementsOf({ model }: Stepper, { step: { kind, name, from } }: Steppe
   if (process === undefined || start === undefined) return undefined;
   const next = labels[at + 1]?.span.start ?? text.lastIndexOf("}", process.span.end);
   return { start, end: start + text.slice(start, next).trimEnd().length };
-}
-
-/** Says what can no longer be avoided, now or after one of the next steps. */
-export async function prospects(
-  { spec, path }: { readonly spec: SpecChoice; readonly path: readonly StepperState[] },
-  { signal }: Context,
-): Promise<readonly string[]> {
-  const stepper = await stepperOf(spec);
-  const state = path.at(-1);
-  if (state === undefined) return [];
-  const lines = await formatProspects(stepper, path, stepper.steps(state), plain, signal);
-  return lines.filter((line) => line !== "");
 }

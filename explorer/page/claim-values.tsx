@@ -1,9 +1,9 @@
-import type { ClaimHere } from "../engine/looking.js";
+import type { ClaimView } from "../worker/describe-state.js";
 
 /** The claims in the state that is shown. Violated invariants come first, with the parts that make them false. */
-export function ClaimsHere({ claims }: { readonly claims: readonly ClaimHere[] }) {
+export function ClaimValues({ claims }: { readonly claims: readonly ClaimView[] }) {
   if (claims.length === 0) return null;
-  const isViolated = ({ kind, value }: ClaimHere): boolean => kind !== "reachable" && value !== true;
+  const isViolated = ({ kind, value }: ClaimView): boolean => kind !== "reachable" && value !== true;
   const ordered = [...claims.filter(isViolated), ...claims.filter((claim) => !isViolated(claim))];
   return (
     <div class="claims">
@@ -36,7 +36,7 @@ export function ClaimsHere({ claims }: { readonly claims: readonly ClaimHere[] }
   );
 }
 
-function toneOf({ kind, value }: ClaimHere): string {
+function toneOf({ kind, value }: ClaimView): string {
   if (value === undefined) return "bad";
   if (kind === "reachable") return value ? "good" : "muted";
   return value ? "good" : "bad";

@@ -8,15 +8,16 @@ import { type Action, type Diagnostic, linter } from "@codemirror/lint";
 import type { EditorState } from "@codemirror/state";
 import { type EditorView, hoverTooltip } from "@codemirror/view";
 import type { CodeAction, CompletionItem, TextEdit } from "everystep";
+import { isSameDatum } from "../../src/explore/find-step.js";
 import type { Session } from "../page/session.js";
-import type { SpecChoice } from "../props.js";
+import type { SpecInput } from "../types.js";
 import { markdownNodes } from "./markdown.js";
 import { offsetOf, positionOf } from "./positions.js";
 
-/* Diagnostics with corrections, completion and explanations. The language service in the worker answers. */
+/* Diagnostics with corrections, completion and hovers, from the language service in a worker. */
 
-export function assistance(session: Session) {
-  const specOf = (state: EditorState): SpecChoice => ({ ...session.spec.peek(), text: state.doc.toString() });
+export function languageFeatures(session: Session) {
+  const specOf = (state: EditorState): SpecInput => ({ ...session.spec.peek(), text: state.doc.toString() });
   return [
     linter((view) => findDiagnostics(view, session, specOf(view.state)), { delay: 250 }),
     autocompletion({
@@ -25,7 +26,7 @@ export function assistance(session: Session) {
     }),
     hoverTooltip(async (view, offset) => {
       const position = positionOf(view.state.doc, offset);
-      const hover = await session.quick.call("hover", { spec: specOf(view.state), position });
+      const hover = await session.workers.service.call("hover", { spec: specOf(view.state), position });
       if (hover === undefined) return null;
       const { start, end } = hover.range;
       const dom = document.createElement("div");
@@ -43,18 +44,18 @@ export function assistance(session: Session) {
 
 export async function formatText(view: EditorView, session: Session): Promise<void> {
   const text = view.state.doc;
-  const edits = await session.quick.call("formatted", { ...session.spec.peek(), text: text.toString() });
+  const edits = await session.workers.service.call("format", { ...session.spec.peek(), text: text.toString() });
   if (view.state.doc.eq(text)) apply(view, edits);
 }
 
-async function findDiagnostics(view: EditorView, session: Session, spec: SpecChoice): Promise<Diagnostic[]> {
+async function findDiagnostics(view: EditorView, session: Session, spec: SpecInput): Promise<Diagnostic[]> {
   if (spec.text.trim() === "") return [];
   const text = view.state.doc;
-  const { diagnostics, fixes } = await session.quick.call("diagnose", spec);
+  const { diagnostics, fixes } = await session.workers.service.call("diagnose", spec);
   if (!view.state.doc.eq(text)) return [];
   return diagnostics.map(({ range, severity, message, code }) => {
     const from = offsetOf(text, range.start);
-    const own = fixes.filter(({ diagnostics: [of] }) => of?.code === code && isSame(of.range, range));
+    const own = fixes.filter(({ diagnostics: [of] }) => of?.code === code && isSameDatum(of.range, range));
     return {
       from,
       to: Math.max(from, offsetOf(text, range.end)),
@@ -87,11 +88,14 @@ function apply(view: EditorView, edits: readonly TextEdit[]): void {
 async function complete(
   context: CompletionContext,
   session: Session,
-  spec: SpecChoice,
+  spec: SpecInput,
 ): Promise<CompletionResult | null> {
   const word = context.matchBefore(/[\p{L}_][\p{L}\p{N}_]*/u);
   if (word === null && !context.explicit) return null;
-  const items = await session.quick.call("complete", { spec, position: positionOf(context.state.doc, context.pos) });
+  const items = await session.workers.service.call("complete", {
+    spec,
+    position: positionOf(context.state.doc, context.pos),
+  });
   return { from: word?.from ?? context.pos, options: items.map(optionOf), validFor: /^[\p{L}\p{N}_]*$/u };
 }
 
@@ -101,8 +105,4 @@ function optionOf({ label, detail, documentation }: CompletionItem): Completion 
     ...(detail === undefined ? {} : { detail }),
     ...(documentation === undefined ? {} : { info: documentation }),
   };
-}
-
-function isSame(one: unknown, other: unknown): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
 }

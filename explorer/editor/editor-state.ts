@@ -1,0 +1,58 @@
+import { closeBrackets, closeBracketsKeymap, closeCompletion, completionKeymap } from "@codemirror/autocomplete";
+import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
+import { bracketMatching } from "@codemirror/language";
+import { lintGutter, lintKeymap } from "@codemirror/lint";
+import { EditorState } from "@codemirror/state";
+import { drawSelection, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import type { Session } from "../page/session.js";
+import { highlighting } from "./highlighting.js";
+import { indentation } from "./indentation.js";
+import { formatText, languageFeatures } from "./language-features.js";
+import { theme } from "./theme.js";
+import { walkMarkers } from "./walk-markers.js";
+
+/** Returns the state of an editor with this text and an empty undo history. */
+export function createEditorState(doc: string, session: Session): EditorState {
+  return EditorState.create({
+    doc,
+    extensions: [
+      lintGutter(),
+      lineNumbers(),
+      history(),
+      drawSelection(),
+      highlightSpecialChars(),
+      bracketMatching(),
+      closeBrackets(),
+      indentation,
+      EditorView.contentAttributes.of({ "aria-label": "Source of the spec", tabindex: "0", spellcheck: "false" }),
+      keymap.of([
+        { key: "Mod-Enter", run: (view) => checkText(view, session) },
+        { key: "Mod-f", run: (view) => run(async () => (await import("./search.js")).openSearch(view)) },
+        { key: "Shift-Alt-f", run: (view) => run(() => formatText(view, session)) },
+        ...closeBracketsKeymap,
+        ...completionKeymap,
+        ...lintKeymap,
+        ...historyKeymap,
+        ...defaultKeymap,
+      ]),
+      EditorView.updateListener.of((update) => {
+        if (update.docChanged) session.edit(update.state.doc.toString());
+      }),
+      languageFeatures(session),
+      highlighting(session),
+      walkMarkers,
+      theme,
+    ],
+  });
+}
+
+function checkText(view: EditorView, session: Session): true {
+  closeCompletion(view);
+  void session.check();
+  return true;
+}
+
+function run(action: () => unknown): true {
+  action();
+  return true;
+}

@@ -1,0 +1,21 @@
+import type { StepperState, StepperStep } from "everystep";
+
+/*
+ * A link stores a walk as checksums. Each selects one of the initial states, or one of the steps out of a state. They
+ * depend only on fields of the JSON output, so that a link also opens in later releases.
+ */
+
+export function stateFingerprint({ values }: StepperState): number {
+  return checksum(JSON.stringify(values));
+}
+
+export function stepFingerprint({ step, state }: StepperStep): number {
+  return checksum(JSON.stringify([step.name, step.arguments, step.bindings, state?.values]));
+}
+
+/** FNV-1a, over UTF-16 code units. */
+function checksum(text: string): number {
+  let sum = 0x811c9dc5;
+  for (let at = 0; at < text.length; at++) sum = Math.imul(sum ^ text.charCodeAt(at), 0x01000193);
+  return sum >>> 0;
+}

@@ -1,0 +1,66 @@
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren, ComponentType } from "preact";
+import { useEffect } from "preact/hooks";
+import { Constants } from "./constants.jsx";
+import { activeTab, isNarrow, isRunVisible, isTabVisible, openRun, openTab, TABS, type Tab } from "./layout.js";
+import type { Session } from "./session.js";
+
+interface TabProps {
+  readonly session: Session;
+}
+
+const loaders: Readonly<Record<Tab, () => Promise<ComponentType<TabProps>>>> = {
+  Spec: async () => (await import("../editor/editor.jsx")).Editor,
+  "Space-time": async () => (await import("../diagrams/space-time-tab.jsx")).SpaceTimeTab,
+  "State graph": async () => (await import("../diagrams/state-graph.jsx")).GraphTab,
+};
+
+export function TabBar() {
+  return (
+    <nav class="tabs" aria-label="Views">
+      {isNarrow.value && (
+        <button type="button" aria-pressed={isRunVisible.value} onClick={openRun}>
+          Run
+        </button>
+      )}
+      {TABS.map((tab) => (
+        <button
+          key={tab}
+          type="button"
+          aria-pressed={isTabVisible.value && activeTab.value === tab}
+          onClick={() => openTab(tab)}
+        >
+          {tab}
+        </button>
+      ))}
+    </nav>
+  );
+}
+
+export function TabPanel({ session }: TabProps) {
+  const tab = activeTab.value;
+  return (
+    <section class="tab-panel" aria-label={tab} hidden={!isTabVisible.value}>
+      {/* The editor stays mounted, to keep its undo history. */}
+      {TABS.includes("Spec") && (
+        <div class="source" hidden={tab !== "Spec"}>
+          <Constants session={session} />
+          <Lazy tab="Spec" session={session}>
+            <pre class="text">{session.spec.value.text}</pre>
+          </Lazy>
+        </div>
+      )}
+      {tab !== "Spec" && isTabVisible.value && <Lazy key={tab} tab={tab} session={session} />}
+    </section>
+  );
+}
+
+/** Loads the component of a tab after the first verdict. Shows its children until then. */
+function Lazy({ tab, session, children }: TabProps & { readonly tab: Tab; readonly children?: ComponentChildren }) {
+  const loaded = useSignal<ComponentType<TabProps> | undefined>(undefined);
+  useEffect(() => {
+    session.workers.startup.then(loaders[tab]).then((component) => (loaded.value = component), session.reportError);
+  }, [tab, session, loaded]);
+  const Component = loaded.value;
+  return Component === undefined ? children : <Component session={session} />;
+}

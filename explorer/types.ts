@@ -1,0 +1,26 @@
+import type { StepperState, StepperStep } from "everystep";
+
+/* Types that the page and its workers share. */
+
+/** A spec with its settings: everything that a worker needs to compile and check it. */
+export interface SpecInput {
+  /** Name of the file: `bakery.steps`. Files that a `refines` names are found beside it. */
+  readonly file: string;
+  readonly text: string;
+  /** Undefined means the first model of the spec. */
+  readonly model: string | undefined;
+  /** Constants that replace those of the model, as they were typed. */
+  readonly constants: Readonly<Record<string, string>>;
+  /** True if a check decides every claim: it includes those that the model omits, and continues after a violation. */
+  readonly allClaims?: boolean | undefined;
+  /** Texts of the refined specs, by path. If undefined, `refines` reads the specs that are bundled with the page. */
+  readonly files?: Readonly<Record<string, string>> | undefined;
+}
+
+/** An initial state and the steps that were taken from it. */
+export interface Walk {
+  readonly start: StepperState;
+  readonly steps: readonly StepperStep[];
+  /** For an infinite behaviour, the step from the last state back to an earlier one, given by its index. */
+  readonly back?: { readonly step: StepperStep; readonly to: number } | undefined;
+}

@@ -1,0 +1,41 @@
+import type { Progress } from "everystep";
+import { causalOrder } from "./causal-order.js";
+import { checkSpec } from "./check.js";
+import { readSettings } from "./compile.js";
+import { describeState } from "./describe-state.js";
+import { drawGraph, nodesOf, projections, walkToNode } from "./graph.js";
+import { complete, diagnose, format, hover, tokens } from "./language-service.js";
+import { avoidability, evaluate, find } from "./queries.js";
+import { firstState, listInitialStates, replayLink, replayTrace } from "./walks.js";
+
+/** The second argument of every call. */
+export interface Context {
+  readonly signal: AbortSignal;
+  progress(progress: Progress): void;
+}
+
+/** The functions that the page can call in a worker. Arguments and results are plain data. */
+export const calls = {
+  checkSpec,
+  readSettings,
+  diagnose,
+  complete,
+  hover,
+  format,
+  tokens,
+  firstState,
+  listInitialStates,
+  replayTrace,
+  replayLink,
+  describeState,
+  avoidability,
+  evaluate,
+  find,
+  causalOrder,
+  drawGraph,
+  nodesOf,
+  projections,
+  walkToNode,
+};
+
+export type Calls = typeof calls;

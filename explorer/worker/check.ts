@@ -1,0 +1,142 @@
+import { type CheckResult, type ClaimResult, check, type Explanation, type Model, type Trace } from "everystep";
+import { formatBlocked } from "../../src/report/blocked-steps.js";
+import { formatClaimName, formatOutcome } from "../../src/report/claims.js";
+import { formatFailing, quote } from "../../src/report/explain-violation.js";
+import { formatFinding } from "../../src/report/findings.js";
+import { formatFairnessLines } from "../../src/report/loop-fairness.js";
+import { formatAfterSteps } from "../../src/report/phrases.js";
+import { formatFaultTitle } from "../../src/report/runtime-errors.js";
+import { plain } from "../../src/report/style.js";
+import { formatBindings, formatDatum } from "../../src/report/values.js";
+import { formatBasis, formatHeadline } from "../../src/report/verdict.js";
+import type { SpecInput } from "../types.js";
+import type { Context } from "./calls.js";
+import { compileSpec, diagnosticText } from "./compile.js";
+
+/* Checks a spec, and describes the result in words. */
+
+export type CheckReport =
+  | { readonly errors: readonly SpecError[] }
+  | {
+      readonly errors?: undefined;
+      readonly status: CheckResult["status"];
+      readonly isTimedOut: boolean;
+      /** `Fails: MutualExclusion.` */
+      readonly headline: string;
+      readonly basis: string;
+      /** Unexpected failures come first, then those that the model expects. */
+      readonly outcomes: readonly Outcome[];
+      /** If there is no initial state, the conditions that rule them all out. */
+      readonly noStart: readonly string[];
+      readonly findings: readonly string[];
+    };
+
+export interface SpecError {
+  readonly message: string;
+  /** Line of the spec, counted from 1; undefined if the error is in a constant that was typed in. */
+  readonly line: number | undefined;
+}
+
+/** The result of a claim, or an error in evaluating the spec. */
+export interface Outcome {
+  readonly name: string;
+  readonly status: ClaimResult["status"];
+  /** `fails after 18 steps` */
+  readonly text: string;
+  readonly trace: Trace | undefined;
+  /** The comment of the claim in the spec. */
+  readonly doc?: string | undefined;
+  /** Explains a failure that the last state of the trace does not show. */
+  readonly reasons: readonly string[];
+}
+
+/** Bytes that a search may take. Browsers give a page about twice as much. */
+const MEMORY = 2 ** 31;
+
+interface CheckRequest {
+  readonly spec: SpecInput;
+  readonly seconds?: number | undefined;
+  /** A saved result, which replaces the search. */
+  readonly result?: CheckResult | undefined;
+}
+
+export async function checkSpec(
+  { spec, seconds, result: saved }: CheckRequest,
+  { signal, progress }: Context,
+): Promise<CheckReport> {
+  const { model, diagnostics, source } = await compileSpec(spec);
+  if (model === undefined) {
+    return {
+      errors: diagnostics.map(({ span, ...diagnostic }) => ({
+        message: diagnosticText(diagnostic),
+        line: span !== undefined && span.start <= spec.text.length ? source.position(span.start).line : undefined,
+      })),
+    };
+  }
+  const all = spec.allClaims ? { claims: model.claims.map(({ name }) => name), continue: true } : {};
+  const result = saved ?? (await check(model, { ...all, signal, seconds, memory: MEMORY, onProgress: progress }));
+  const expected = expectedFailures(model);
+  const rank = ({ name, status }: ClaimResult): number => (status !== "fails" ? 2 : expected.has(name) ? 1 : 0);
+  const claims = result.claims.toSorted((one, other) => rank(one) - rank(other));
+  return {
+    status: result.status,
+    isTimedOut: result.cut?.kind === "time",
+    noStart: formatBlocked(result.noStart ?? []),
+    headline: formatHeadline(result, plain),
+    basis: formatBasis(result),
+    outcomes: [...faults(result), ...claims.map((claim) => outcomeOf(claim, result, expected))],
+    findings: result.findings.map(formatFinding),
+  };
+}
+
+function faults({ faults: all }: CheckResult): readonly Outcome[] {
+  return all.map((each) => ({
+    name: formatFaultTitle(each),
+    status: "fails",
+    text: each.trace.states.length === 0 ? "" : formatAfterSteps(each.trace.states.length),
+    trace: each.trace.states.length === 0 ? undefined : each.trace,
+    reasons: [each.fault.message, ...formatParts(each.fault)],
+  }));
+}
+
+function expectedFailures({ chosen }: Model): ReadonlySet<string> {
+  return new Set(chosen?.expectations.flatMap((each) => (each.kind === "fails" ? [each.claim] : [])));
+}
+
+function outcomeOf(claim: ClaimResult, { model: name }: CheckResult, expectedToFail: ReadonlySet<string>): Outcome {
+  const selection = { expectedToFail, isSelectedByName: false };
+  const { trace, status } = claim;
+  return {
+    name: formatClaimName(claim),
+    status,
+    text: formatOutcome(claim, name, selection),
+    trace,
+    doc: claim.doc,
+    reasons: status === "fails" ? reasonsFor(claim) : [],
+  };
+}
+
+function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): readonly string[] {
+  const given = [reason, induction?.error?.message].filter((each) => each !== undefined);
+  if (trace === undefined) return given;
+  const { loop, arbitrary, states } = trace;
+  const witnesses = why?.bindings.length ? ` for ${formatBindings(why.bindings)}` : "";
+  if (loop !== undefined) {
+    const failing = (why?.failing ?? []).map((each) => formatFailing(each, trace, loop));
+    const fairness = formatFairnessLines(loop, plain).map((line) => line.replace("Fair:", "").trim());
+    return [...given, ...(witnesses === "" ? [] : [`the property is false${witnesses}`]), ...failing, ...fairness];
+  }
+  if (arbitrary) return [...given, "state 1 satisfies the invariant, but need not be reachable"];
+  if (why === undefined || kind === "invariant" || kind === "inductive invariant") return given;
+  const where = kind === "step invariant" ? "of the step to" : "in";
+  const later = kind === "always possible" ? ", and in every state that can follow" : "";
+  return [
+    ...given,
+    `${quote(why.text)} is false${witnesses} ${where} state ${states.length}${later}`,
+    ...formatParts(why),
+  ];
+}
+
+function formatParts({ parts }: Pick<Explanation, "parts">): readonly string[] {
+  return parts.map(({ text, value }) => `${quote(text)} is ${formatDatum(value)}`);
+}

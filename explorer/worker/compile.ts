@@ -1,0 +1,64 @@
+import { type Compilation, compile, createStepper, type Diagnostic, type Model, type Stepper } from "everystep";
+import { formatDatum } from "../../src/report/values.js";
+import type { SpecInput } from "../types.js";
+import { readerFor, resolvePath } from "./spec-files.js";
+
+/** Compilations of the latest specs: most calls are about the same one. */
+const cache = new Map<string, { readonly compilation: Compilation; stepper?: Stepper }>();
+const CACHE_SIZE = 4;
+
+async function entryOf(spec: SpecInput): Promise<{ readonly compilation: Compilation; stepper?: Stepper }> {
+  const key = JSON.stringify([spec.file, spec.text, spec.model, spec.constants, spec.files]);
+  const found = cache.get(key);
+  if (found !== undefined) return found;
+  const { file: name, model, constants } = spec;
+  const read = await readerFor(spec);
+  const compilation = compile(spec.text, { name, model, constants, read: (path) => read(resolvePath(name, path)) });
+  const entry = { compilation };
+  cache.set(key, entry);
+  if (cache.size > CACHE_SIZE) for (const oldest of [...cache.keys()].slice(0, 1)) cache.delete(oldest);
+  return entry;
+}
+
+export async function compileSpec(spec: SpecInput): Promise<Compilation> {
+  return (await entryOf(spec)).compilation;
+}
+
+/** @throws Error if the spec has errors */
+export async function modelOf(spec: SpecInput): Promise<Model> {
+  const { model } = await compileSpec(spec);
+  if (model === undefined) throw new Error("The spec has errors.");
+  return model;
+}
+
+/** @throws Error if the spec has errors */
+export async function stepperOf(spec: SpecInput): Promise<Stepper> {
+  const model = await modelOf(spec);
+  const entry = await entryOf(spec);
+  entry.stepper ??= createStepper(model);
+  return entry.stepper;
+}
+
+/** Returns the message of a diagnostic with its hint. */
+export function diagnosticText({ message, hint }: Pick<Diagnostic, "message" | "hint">): string {
+  return hint === undefined ? message : `${message}: ${hint}`;
+}
+
+/** The models and constants that the user can set. */
+export interface Settings {
+  readonly models: readonly string[];
+  /** Empty if the spec has errors. */
+  readonly constants: readonly { readonly name: string; readonly value: string }[];
+  /** Errors in the constants that were typed in. */
+  readonly errors: readonly string[];
+}
+
+export async function readSettings(spec: SpecInput): Promise<Settings> {
+  const { models, model, diagnostics } = await compileSpec(spec);
+  if (model !== undefined) {
+    const { constants } = (await stepperOf(spec)).about;
+    return { models, constants: constants.map(({ name, value }) => ({ name, value: formatDatum(value) })), errors: [] };
+  }
+  const typed = diagnostics.filter(({ span }) => span !== undefined && span.start > spec.text.length);
+  return { models, constants: [], errors: typed.map(({ message }) => message) };
+}

@@ -1,0 +1,89 @@
+import {
+  type CodeAction,
+  type CompletionItem,
+  createLanguageService,
+  type EditorDiagnostic,
+  type Hover,
+  type LanguageService,
+  semanticTokensLegend,
+  type TextEdit,
+  type TextPosition,
+} from "everystep";
+import type { SpecInput } from "../types.js";
+import { readerFor } from "./spec-files.js";
+
+/* The language service for the editor. Each call has the whole text, so that page and worker need not agree on changes. */
+
+let read: (path: string) => string = () => "";
+let service: LanguageService;
+/** The file name and the refined files that `service` was created for. It caches the files that it reads. */
+let workspace: string | undefined;
+
+interface PositionRequest {
+  readonly spec: SpecInput;
+  readonly position: TextPosition;
+}
+
+async function open(spec: SpecInput): Promise<string> {
+  read = await readerFor(spec);
+  const key = JSON.stringify([spec.file, spec.files]);
+  if (key !== workspace) service = createLanguageService({ read: (path) => read(path) });
+  workspace = key;
+  service.open(spec.file, spec.text);
+  service.chooseModel(spec.file, spec.model);
+  return spec.file;
+}
+
+/** With more diagnostics, there are no corrections, because testing each one takes too long. */
+const MAX_CORRECTED = 10;
+
+export interface Diagnosed {
+  readonly diagnostics: readonly EditorDiagnostic[];
+  readonly fixes: readonly CodeAction[];
+}
+
+export async function diagnose(spec: SpecInput): Promise<Diagnosed> {
+  const uri = await open(spec);
+  const diagnostics = service.diagnostics(uri);
+  if (diagnostics.length === 0 || diagnostics.length > MAX_CORRECTED) return { diagnostics, fixes: [] };
+  const end = { line: spec.text.split("\n").length, character: 0 };
+  return { diagnostics, fixes: service.codeActions(uri, { start: { line: 0, character: 0 }, end }) };
+}
+
+export async function complete({ spec, position }: PositionRequest): Promise<readonly CompletionItem[]> {
+  const uri = await open(spec);
+  return service.completion(uri, position);
+}
+
+export async function hover({ spec, position }: PositionRequest): Promise<Hover | undefined> {
+  const uri = await open(spec);
+  return service.hover(uri, position);
+}
+
+export async function format(spec: SpecInput): Promise<readonly TextEdit[]> {
+  const uri = await open(spec);
+  return service.formatting(uri);
+}
+
+/** A coloured part of a line. Lines count from 0. */
+export interface Token {
+  readonly line: number;
+  readonly start: number;
+  readonly end: number;
+  readonly type: (typeof semanticTokensLegend.tokenTypes)[number];
+}
+
+export async function tokens(spec: SpecInput): Promise<readonly Token[]> {
+  const uri = await open(spec);
+  const { data } = service.semanticTokens(uri);
+  const found: Token[] = [];
+  let line = 0;
+  let start = 0;
+  for (let at = 0; at < data.length; at += 5) {
+    const [down = 0, right = 0, length = 0, type = 0] = data.slice(at, at + 4);
+    line += down;
+    start = down === 0 ? start + right : right;
+    found.push({ line, start, end: start + length, type: semanticTokensLegend.tokenTypes[type] ?? "variable" });
+  }
+  return found;
+}
