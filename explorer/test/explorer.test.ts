@@ -63,6 +63,14 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     await page.keyboard.press("Escape");
   }
 
+  /** Returns the fragment of the link. */
+  async function copyLink(page: Page): Promise<string> {
+    const before = page.url();
+    await page.getByRole("button", { name: "Copy link" }).click();
+    await poll(() => page.url()).not.toBe(before);
+    return new URL(page.url()).hash;
+  }
+
   it("opens at the failure of its first spec", async () => {
     const page = await open();
     await expectVerdict(page).toBe("Fails: Two.");
@@ -167,9 +175,8 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     await expectState(page).toBe("State 3 of 3");
     await page.keyboard.press("ArrowLeft");
     await expectState(page).toBe("State 2 of 3");
-    await page.getByRole("button", { name: "Copy link" }).click();
-    await poll(() => page.url()).toContain("#1.");
-    const other = await open(new URL(page.url()).hash);
+    const link = await copyLink(page);
+    const other = await open(link);
     await expectState(other).toBe("State 2 of 3");
     await expectVerdict(other).toBe("Fails: Alone.");
     await expectState(other).toBe("State 2 of 3");
@@ -178,9 +185,8 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
   it("says which steps of a link the spec does not take", async () => {
     const page = await open(linkTo(broken));
     await expectState(page).toBe("State 3 of 3");
-    await page.getByRole("button", { name: "Copy link" }).click();
-    await poll(() => page.url()).toContain("#1.");
-    const packed = inflateRawSync(Buffer.from(page.url().split("#1.")[1] ?? "", "base64url")).toString();
+    const link = await copyLink(page);
+    const packed = inflateRawSync(Buffer.from(link.slice("#1.".length), "base64url")).toString();
     const changed = deflateRawSync(packed.replace("inside - 1", "0").replace(/\d+(?=\],)/, "1"));
     const other = await open(`#1.${changed.toString("base64url")}`);
     await poll(() => other.getByRole("alert").textContent()).toContain("no such step after state 2");
@@ -277,9 +283,8 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     await expectText(page, ".cm-line.taken").toContain("enters");
     expect(await page.locator(".process").allTextContents()).toEqual(["P(2)", "P(1)"]);
     await page.keyboard.type("txinside + 5\n");
-    await page.getByRole("button", { name: "Copy link" }).click();
-    await poll(() => page.url()).toContain("#1.");
-    const other = await open(new URL(page.url()).hash);
+    const link = await copyLink(page);
+    const other = await open(link);
     await expectVerdict(other).toBe("Fails: A.");
     await expectText(other, ".expression > strong").toBe("6");
     await expectText(other, ".space-time [aria-current]").toContain("1 enters");

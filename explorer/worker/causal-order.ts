@@ -2,7 +2,7 @@ import { type Causality, type CausalOrder, causality } from "everystep";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
 
-/** Returns the order of causality among the steps of a walk. The step back to an earlier state is the last one. */
+/** Returns the causal order of the steps of a walk. The step back to an earlier state is the last one. */
 export async function causalOrder({
   spec,
   walk: { start, steps, back },

@@ -18,7 +18,7 @@ export function layoutDots(graph: StateGraph, { graphlib, layout }: LayoutEngine
   plan.setGraph({ nodesep: 20, edgesep: 4, ranksep: 26, marginx: SIZE, marginy: 12 });
   for (const node of graph.nodes.keys()) plan.setNode(`n${node}`, { width: SIZE, height: SIZE });
   const isForward = (from: number, to: number): boolean => (depths.get(from) ?? 0) < (depths.get(to) ?? 0);
-  for (const { from, to } of graph.edges) if (isForward(from, to)) plan.setEdge(`n${from}`, `n${to}`, {}, "");
+  for (const { from, to } of graph.edges) if (isForward(from, to)) plan.setEdge(`n${from}`, `n${to}`, {}, "step");
   layout(plan);
   const { width = 0, height = 0 } = plan.graph();
   const centre = (node: number): Point => plan.node(`n${node}`);

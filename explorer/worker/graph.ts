@@ -89,7 +89,7 @@ export function nodesOf({
   return latest?.key === keyOf({ spec, by }) ? path.map((state) => latest?.places.nodeOf(state) ?? -1) : [];
 }
 
-/** Returns a shortest walk to a state behind a node of the latest graph. */
+/** Returns a shortest walk to a state of a node of the latest graph. */
 export async function walkToNode(
   { spec, by, node }: GraphRequest & { readonly node: number },
   { signal }: Context,

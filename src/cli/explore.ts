@@ -15,7 +15,7 @@ export interface ExploreCommand extends SpecOptions {
 
 /** The built explorer. */
 const SITE = new URL("../site/", import.meta.url);
-/** Milliseconds between two looks at the files. Reading them notices a save in every editor and file system. */
+/** Milliseconds between two reads of the files. Polling detects a save in every editor and file system. */
 const INTERVAL = 250;
 
 /**
@@ -34,7 +34,7 @@ export async function runExplore(path: string, command: ExploreCommand): Promise
       const next = followed.readIfChanged();
       if (next !== undefined) server.send(next);
     } catch (error) {
-      // An editor may be about to write the file anew. The page keeps what it has.
+      // An editor may be about to replace the file. The page keeps the last text.
       if (!(error instanceof CallError)) throw error;
     }
   }, INTERVAL);
@@ -49,7 +49,7 @@ export async function runExplore(path: string, command: ExploreCommand): Promise
   return status.holds;
 }
 
-/** Asks the desktop to open the address. Without one, the address that was printed remains. */
+/** Opens the address in the default browser, if there is one. */
 function openBrowser(address: string): void {
   const [program, ...before] = { darwin: ["open"], win32: ["rundll32", "url.dll,FileProtocolHandler"] }[
     process.platform as string

@@ -6,7 +6,7 @@ import type { Style } from "../report/style.js";
 import { present } from "../values/value.js";
 import type { Stepper, StepperState, StepperStep } from "./stepper.js";
 
-/* The part of `why` about what follows: whether violations and deadlocks can still be avoided. */
+/* Reports whether violations and deadlocks can still be avoided. */
 
 /** Number of states after which the search for one answer ends. */
 const MAX_STATES = 20_000;
@@ -14,7 +14,7 @@ const MAX_STATES = 20_000;
 type AvoidabilityCheck = (state: StepperState) => Promise<Avoidable>;
 
 /**
- * Describes what can no longer be avoided, now or after one of the next steps.
+ * Describes the failures that are unavoidable, now or after one of the next steps.
  *
  * @param visited the states up to the current one
  * @param steps the steps out of the current state

@@ -6,7 +6,7 @@ import { causalPast } from "./causal-order.js";
 import { type SharedAccess, sharedAccesses } from "./shared-accesses.js";
 
 /*
- * The order of causality among the steps of a trace: L. Lamport, "Time, clocks, and the ordering of events in a
+ * The causal order of the steps of a trace: L. Lamport, "Time, clocks, and the ordering of events in a
  * distributed system", CACM 21(7), 1978. A step is before another one if the same participant takes it earlier, if a
  * message goes from the one to the other, or if a chain of these leads there.
  *
@@ -59,7 +59,7 @@ export interface CausalityOptions {
 }
 
 /**
- * Returns the order of causality among the steps of a trace.
+ * Returns the causal order of the steps of a trace.
  *
  * @throws RangeError if the trace does not belong to this model
  */
@@ -171,7 +171,7 @@ class VariableUses {
   }
 }
 
-/** Reads are in no order with reads, nor messages with messages. */
+/** Two reads do not conflict, and neither do two messages. */
 function conflicting({ write, reads, messages }: LastUses, kind: SharedAccess["kind"]): readonly number[] {
   const writes = write === undefined ? [] : [write];
   return [...writes, ...(kind === "read" ? [] : reads), ...(kind === "message" ? [] : messages)];

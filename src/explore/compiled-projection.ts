@@ -17,7 +17,7 @@ import type { GraphOptions, StateGraph } from "./state-graph.js";
  * of everything that marks a node. The interpreter then evaluates one state of each group.
  */
 
-/** A node has one or more groups. With more groups for each node that may be there, the interpreter takes over. */
+/** A node has one or more groups. Above this many groups per allowed node, the interpreter takes over. */
 const GROUPS_PER_NODE = 64;
 
 /** The same for the kinds of steps between groups. */
@@ -53,7 +53,7 @@ export async function compiledProjection(
   const builder = new GraphBuilder(interpret(copy, claims), by, expressions.slice(0, by.length));
   if (search.counters.end === "stopped") return builder.graph(false);
   if (search.counters.end !== "exhausted") throw new RangeError("Out of memory: the states do not fit");
-  // A state whose steps all end in errors is no deadlock. Compiled code does not distinguish them.
+  // A state whose steps all end in errors is not a deadlock. Compiled code does not distinguish them.
   if (search.verdicts.faults.length > 0) throw new Unsupported("a spec with errors", undefined);
   // The search finds one such step for each invariant, and the interpreter all states that have one.
   if (search.verdicts.violatingSteps.some((found) => found !== undefined))

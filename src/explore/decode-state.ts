@@ -5,9 +5,9 @@ import { hasType } from "../values/type-membership.js";
 import { asFunction, type Value } from "../values/value.js";
 
 /**
- * Makes a state of the plain values of a trace.
+ * Converts the plain values of a trace to the interpreter's state.
  *
- * @throws RangeError if they are no state of this model
+ * @throws RangeError if they are not a state of this model
  */
 export function decodeState(values: readonly Datum[], model: Model): State {
   if (!Array.isArray(values) || values.length !== model.variables.length)

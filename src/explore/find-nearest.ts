@@ -19,7 +19,7 @@ export async function findNearest(
   system: TransitionSystem<State>,
   from: readonly State[],
   condition: Pick<Query, "valueIn">,
-  most: number,
+  maxStates: number,
   signal: Signal | undefined,
 ): Promise<Nearest> {
   const store = new VisitedSet(system);
@@ -47,7 +47,7 @@ export async function findNearest(
   };
   const advance = (pieces: number): boolean => {
     for (let left = pieces; left > 0 && found === undefined && next < store.size; left--) expand(next++);
-    return found === undefined && next < store.size && store.size < most && signal?.aborted !== true;
+    return found === undefined && next < store.size && store.size < maxStates && signal?.aborted !== true;
   };
   for (const state of from) add(state, NOWHERE, 0);
   await inTimeSlices({ advance }, () => {});

@@ -67,7 +67,7 @@ export class GraphBuilder {
     return found.index;
   }
 
-  /** Marks a node because a step from a state behind it violates a step invariant. */
+  /** Marks a node because a step from one of its states violates a step invariant. */
   addBrokenStep(node: number, claim: string): void {
     const found = [...this.#nodes.values()][node];
     if (found === undefined || found.node.stepBreaks.includes(claim)) return;

@@ -17,7 +17,7 @@ export interface StateGraph extends Pick<CheckResult, "spec" | "file" | "model" 
   /** In the order in which a breadth-first search finds them. */
   readonly nodes: readonly GraphNode[];
   readonly edges: readonly GraphEdge[];
-  /** Number of states behind the nodes. */
+  /** Number of states in all nodes. */
   readonly states: number;
   /** False if the graph has more than `maxNodes` nodes, or the call was aborted. Then nodes and edges are missing. */
   readonly isComplete: boolean;
@@ -26,17 +26,17 @@ export interface StateGraph extends Pick<CheckResult, "spec" | "file" | "model" 
 export interface GraphNode {
   /** The lines of the state, or the values of the expressions: `turn = 1`, `P(0) at cs: true`. */
   readonly label: readonly string[];
-  /** Number of states behind it. */
+  /** Number of states in the node. */
   readonly states: number;
   readonly isInitial: boolean;
-  /** True if a run may end in a state behind it: no step is enabled there, and this is no deadlock. */
+  /** True if a run may end in one of its states: no step is enabled there, and this is not a deadlock. */
   readonly isEnd: boolean;
   readonly isDeadlock: boolean;
-  /** Names of the invariants that are false in a state behind it. */
+  /** Names of the invariants that are false in one of its states. */
   readonly breaks: readonly string[];
-  /** Names of the step invariants that a step from a state behind it violates. */
+  /** Names of the step invariants that a step from one of its states violates. */
   readonly stepBreaks: readonly string[];
-  /** Names of the constraints that are false in a state behind it. No steps are taken from there. */
+  /** Names of the constraints that are false in one of its states. No steps are taken from there. */
   readonly outside: readonly string[];
 }
 
@@ -46,7 +46,7 @@ export interface GraphEdge {
   readonly from: number;
   readonly to: number;
   /**
-   * What the steps are called: `P(0): ask → give`. In a projection `P(0): ask`, or `P: ask` if all processes that take
+   * Names of the steps: `P(0): ask → give`. In a projection `P(0): ask`, or `P: ask` if all processes that take
    * such a step between nodes take it here.
    */
   readonly steps: readonly string[];
@@ -57,7 +57,7 @@ export interface GraphOptions {
   readonly by?: readonly string[] | undefined;
   /** Default 300, which is about as many as a picture can show. */
   readonly maxNodes?: number | undefined;
-  /** Default: `generated` for a projection, if it takes the spec. Both give the same graph. */
+  /** Default: `generated` for a projection, if it supports the spec. Both give the same graph. */
   readonly engine?: "reference" | "generated" | undefined;
   readonly signal?: Signal | undefined;
   /** As for `check`. */

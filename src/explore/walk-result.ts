@@ -2,7 +2,7 @@ import type { CheckResult, ClaimResult } from "../engine/result.js";
 import type { Stepper } from "./stepper.js";
 import type { Visit } from "./walk-text.js";
 
-/** The name under which a walk appears that violates nothing. */
+/** The claim name of a walk that violates nothing. */
 const LAST_STATE = "LastState";
 
 /**

@@ -5,7 +5,7 @@ import type { Style } from "../report/style.js";
 import { formatShowLines } from "../report/trace.js";
 import type { Ending, Stepper, StepperState, StepperStep } from "./stepper.js";
 
-/* What a person sees at each place of a walk: the state, the steps that are enabled, and what is blocked. */
+/* Formats a position of a walk: the state, the enabled steps, and the blocked steps. */
 
 /** A state of a walk, and the step that led to it. */
 export interface Visit {
@@ -15,9 +15,9 @@ export interface Visit {
 
 /** More choices than these are listed only on request. */
 const MAX_CHOICES = 30;
-/** Changes stand in one column if the steps before them are not longer. */
+/** Changes are aligned after descriptions of up to this width. */
 const MAX_ALIGNED_WIDTH = 48;
-/** Changes that would make a line longer stand below it. Longer ones are cut off. */
+/** Changes that would make a line longer go below it. Longer ones are cut off. */
 const MAX_LINE_WIDTH = 110;
 
 /** Describes the state with a number, counted from 1. Lines that differ from the state before are marked. */
@@ -41,7 +41,7 @@ export function visitLines(
   ];
 }
 
-/** Lists the enabled steps with their numbers, then what is blocked, and what is special about the state. */
+/** Lists the enabled steps with their numbers, then the blocked steps and remarks on the state. */
 export function choiceLines(
   stepper: Stepper,
   state: StepperState,
@@ -118,7 +118,7 @@ function claimTexts(stepper: Stepper, state: StepperState, style: Style): readon
   });
 }
 
-/** Lists initial states by what distinguishes them. */
+/** Lists initial states by the values that distinguish them. */
 export function initialLines(stepper: Stepper, states: readonly StepperState[], style: Style, all = false): string[] {
   const lines = states.map((state) => stepper.describe(state).map(({ text }) => text));
   const common = new Set(lines[0]?.filter((line) => lines.every((each) => each.includes(line))));

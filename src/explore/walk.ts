@@ -33,7 +33,7 @@ interface Command {
   run(argument: string, signal: Signal | undefined): string[] | Promise<string[]>;
 }
 
-/** A command that cannot be carried out. */
+/** An invalid command. */
 class CommandError extends Error {}
 
 export class Walk {
@@ -55,12 +55,12 @@ export class Walk {
     this.#enter();
   }
 
-  /** Describes where the walk is. */
+  /** Describes the current state. */
   show(all = false): string {
     return joinLines(this.#view(all));
   }
 
-  /** Carries out one line of input. */
+  /** Runs one line of input. */
   async answer(line: string, signal?: Signal): Promise<Answer> {
     const [, word = "", argument = ""] = /^\s*(\S*)\s*(.*?)\s*$/s.exec(line) ?? [];
     if (word === "") return { text: "", isError: false };
