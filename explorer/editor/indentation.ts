@@ -12,7 +12,9 @@ const indentOf = (line: string): number => line.length - line.trimStart().length
 const byBraces = indentService.of((context, position) => {
   const { from, text } = context.lineAt(position, 1);
   if (from === 0) return 0;
-  const above = context.lineAt(from === context.simulatedBreak ? from : from - 1, -1).text;
+  const { doc } = context.state;
+  const end = from === context.simulatedBreak ? from : from - 1;
+  const above = doc.sliceString(doc.lineAt(end).from, end);
   const change = Number(/\{\s*$/.test(above)) - Number(/^\s*\}/.test(text));
   return Math.max(0, indentOf(above) + UNIT * change);
 });

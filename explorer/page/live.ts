@@ -8,11 +8,12 @@ export function followFile(session: Session): () => void {
   events.addEventListener("message", ({ data }: MessageEvent<string>) => {
     // After a lost connection, the browser reconnects and receives the same text.
     if (data === latest) return;
+    const isFirst = latest === "";
     latest = data;
     const sent: SpecInput = JSON.parse(data);
-    const { file, model, constants, allClaims } = session.spec.peek();
+    const { model, constants, allClaims } = session.spec.peek();
     // A model that was chosen in the page stays.
-    session.open(file === sent.file ? { ...sent, model, constants, allClaims } : sent).catch(session.reportError);
+    session.open(isFirst ? sent : { ...sent, model, constants, allClaims }).catch(session.reportError);
   });
   events.addEventListener("open", () => {
     session.notice.value = undefined;

@@ -81,6 +81,8 @@ export class Session {
   isEdited = false;
   /** The spec of the latest check. Late replies about other specs are dropped. */
   #checkedSpec: SpecInput | undefined;
+  /** Aborts the calls about that spec when another one is checked. */
+  #specCalls = new AbortController();
   #lastViewId = 0;
   #moves: Promise<unknown> = Promise.resolve();
 
@@ -191,6 +193,10 @@ export class Session {
   /** Returns undefined if the spec has errors, or if a later check has replaced this one. */
   async #runCheck(spec: SpecInput, seconds?: number, result?: CheckResult): Promise<readonly Outcome[] | undefined> {
     this.cancel();
+    if (spec !== this.#checkedSpec) {
+      this.#specCalls.abort();
+      this.#specCalls = new AbortController();
+    }
     this.#checkedSpec = spec;
     const controller = new AbortController();
     const cancel = (): void => controller.abort();
@@ -202,7 +208,8 @@ export class Session {
       if (isCurrent()) this.run.value = { kind: "running", progress, cancel };
     };
     this.run.value = { kind: "running", progress: undefined, cancel };
-    this.#readSettings(spec).catch(this.reportError);
+    // If compiling throws, the check reports it.
+    this.#readSettings(spec).catch(() => {});
     try {
       const options = { signal: controller.signal, onProgress };
       const report = await this.workers.search.call("checkSpec", { spec, seconds, result }, options);
@@ -217,7 +224,7 @@ export class Session {
   }
 
   async #readSettings(spec: SpecInput): Promise<void> {
-    const settings = await this.workers.stepper.call("readSettings", spec);
+    const settings = await this.workers.stepper.call("readSettings", spec, this.#specCalls);
     if (spec === this.#checkedSpec) this.settings.value = settings;
   }
 
@@ -229,7 +236,7 @@ export class Session {
   /** Shows an initial state, unless the page already shows a state of this spec. */
   async #showStart(spec: SpecInput): Promise<void> {
     const viewId = this.#lastViewId;
-    const start = await this.workers.stepper.call("firstState", spec);
+    const start = await this.workers.stepper.call("firstState", spec, this.#specCalls);
     if (spec !== this.#checkedSpec || spec === this.shown.peek()?.spec || viewId !== this.#lastViewId) return;
     if (start === undefined) this.shown.value = undefined;
     else await this.#show(spec, { start, steps: [] }, 0);
@@ -267,11 +274,15 @@ export class Session {
     const state = step?.state ?? walk.start;
     const before = position < 2 ? walk.start : walk.steps[position - 2]?.state;
     try {
-      const view = await this.workers.stepper.call("describeState", { spec, state, before: step && before, step });
+      const view = await this.workers.stepper.call(
+        "describeState",
+        { spec, state, before: step && before, step },
+        this.#specCalls,
+      );
       if (viewId === this.#lastViewId && spec === this.#checkedSpec)
         this.shown.value = { spec, walk, position, view, outcome };
     } catch (error) {
-      this.reportError(error);
+      if (spec === this.#checkedSpec) this.reportError(error);
     }
   }
 }

@@ -14,7 +14,7 @@ export function Why({ session }: { readonly session: Session }) {
       </summary>
       {outcome.doc && (
         <p>
-          <Prose text={outcome.doc} />
+          The claim: <Prose text={outcome.doc} />
         </p>
       )}
       <ul>

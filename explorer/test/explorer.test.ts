@@ -89,12 +89,14 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     expect(await page.locator(".cm-content").textContent()).toContain("inside := inside + 1");
   });
 
-  it("completes names while a word is typed", async () => {
+  it("completes names, and indents a block", async () => {
     const page = await open();
     await write(page, `${broken}invariant Fine: ins`);
     await page.keyboard.press("Control+Space");
     const first = page.locator(".cm-tooltip-autocomplete li").first();
     await poll(() => first.textContent()).toContain("inside");
+    await page.keyboard.type(" {\n1");
+    expect((await page.locator(".cm-line").allTextContents()).slice(-2)).toEqual(["  1", "}"]);
   });
 
   it("walks back from a failure and takes another branch", async () => {

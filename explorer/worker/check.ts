@@ -133,7 +133,7 @@ function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): reado
   return [
     ...given,
     `${quote(why.text)} is false${witnesses} ${where} state ${states.length}${later}`,
-    ...formatParts(why),
+    ...formatParts({ parts: why.parts.filter(({ text }) => text !== why.text) }),
   ];
 }
 

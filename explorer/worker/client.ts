@@ -46,6 +46,7 @@ export class WorkerClient implements Client {
       this.#send({ id, cancel: true });
       setTimeout(() => this.#terminate(id), ABORT_TIMEOUT_MS);
     };
+    if (signal?.aborted) queueMicrotask(abort);
     signal?.addEventListener("abort", abort);
     return new Promise<never>((resolve, reject) => {
       this.#pending.set(id, { request, resolve, reject, onProgress });
