@@ -21,13 +21,13 @@ export const limits = {
     beyond: "`trace` refuses the file.",
   },
   nesting: {
-    name: "Brackets, blocks, quantifiers, types or patterns within each other",
+    name: "Nesting of brackets, blocks, quantifiers, types or patterns",
     value: 180,
     unit: "levels",
     beyond: "The spec is refused with [E0105](errors/E0105.md).",
   },
   levels: {
-    name: "The same, and also each operator in a row of `-`, `*`, `=>` or `not`, and each field or index in a row",
+    name: "Nesting, if each `-`, `*`, `=>`, `not`, field or index in a chain also counts as a level",
     value: 400,
     unit: "levels",
     beyond: "The spec is refused with [E0105](errors/E0105.md).",
@@ -45,7 +45,7 @@ export const limits = {
     beyond: "The spec is refused with [E0223](errors/E0223.md).",
   },
   expansions: {
-    name: "Uses of a `def` with statements, with those inside others",
+    name: "Uses of macros, including those inside other macros",
     value: 10_000,
     unit: "uses",
     beyond: "The spec is refused with [E0225](errors/E0225.md).",

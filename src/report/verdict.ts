@@ -82,9 +82,10 @@ function formatCutHint(cut: Cut | undefined): string | undefined {
 function formatHolding({ constraints, symmetry }: CheckResult, style: Style): string {
   const note = symmetry === undefined || symmetry.unreduced !== undefined ? "" : ", up to symmetry";
   const names = constraints.filter(({ outside }) => outside > 0).map(({ name }) => sanitize(name));
+  const visited = `was visited${note}.`;
   return names.length === 0
-    ? `${style.good(style.strong("Holds"))}: every reachable state was visited${note}.`
-    : `${style.good(style.strong("Holds within"))} ${joinWords(names)}: every reachable state inside was visited${note}.`;
+    ? `${style.good(style.strong("Holds"))}: every reachable state ${visited}`
+    : `${style.good(style.strong("Holds within"))} ${joinWords(names)}: every reachable state inside ${visited}`;
 }
 
 export function listFailures({ claims, faults }: Pick<CheckResult, "claims" | "faults">): string[] {

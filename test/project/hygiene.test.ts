@@ -65,7 +65,7 @@ describe("the repository", () => {
 
   it("names no file of its own that is not there", () => {
     const missing = (text: string) =>
-      [...text.matchAll(/`((?:src|test|specs|examples|docs|bench|grammar|scripts)\/[\w./-]+)`/g)]
+      [...text.matchAll(/`((?:src|test|specs|examples|docs|bench|grammar|scripts|explorer|editors)\/[\w./-]+)`/g)]
         .map(([, path = ""]) => path)
         .filter((path) => !existsSync(join(root, path)));
     expect(missing("`src/compile.ts`, `src/model/`, `src/nowhere.ts`")).toEqual(["src/nowhere.ts"]);
