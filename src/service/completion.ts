@@ -25,7 +25,7 @@ const EXPRESSIONS =
 const TYPES = "bool int set seq symmetric";
 const EXPECTATIONS = "holds fails deadlock states steps depth within in and";
 
-const OPERATORS = "and or in not union intersect subset div mod until at with then else for when says from to";
+const OPERATORS = "and or in not union intersect subset div mod until at with then else for when says from to of max";
 const PATTERNS = "none true false _";
 
 /** A name that no spec has. It stands where the next name will, so that the text around it has a tree. */
@@ -148,6 +148,10 @@ class Completion {
         return [];
       case "declaration":
         return keywords(this.analysis.parsed.tokens[0]?.text === "spec" ? DECLARATIONS : `spec ${DECLARATIONS}`);
+      case "operator or declaration":
+        return keywords(`${OPERATORS} ${DECLARATIONS}`);
+      case "initial value":
+        return [...this.items("expression"), ...keywords("any")];
       case "expectation":
         return keywords(EXPECTATIONS);
       case "type":

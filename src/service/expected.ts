@@ -7,6 +7,9 @@ import { WORDS } from "./semantic-tokens.js";
 /** What can stand at a place after the words before it. */
 export type Expected =
   | "declaration"
+  /** An indented line can continue the declaration above it. */
+  | "operator or declaration"
+  | "initial value"
   | "statement"
   /** A statement, or a local variable of the process. */
   | "local or statement"
@@ -70,7 +73,9 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   const beginsDeclaration = !first && source.text[(before.at(-1)?.span.start ?? 0) - 1] === "\n";
   const words = beginsDeclaration ? SECOND[last] : undefined;
   if (words !== undefined) return { words };
-  if (before.length === 0 || (open < 0 && first && !OPEN.has(last))) return "declaration";
+  if (before.length === 0) return "declaration";
+  if (open < 0 && first && !OPEN.has(last))
+    return source.text[start - 1] === "\n" ? "declaration" : "operator or declaration";
   const bracket = open < 0 ? "other" : bracketAt(before, open, kind);
   if (kind === "refines" && bracket === "mappings") return expectedInMapping(before.slice(open + 1));
   if (last === "." && before.at(-1)?.span.end === start) return "field";
@@ -93,7 +98,8 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (bracket === "block" && (["{", ";", "skip"].includes(last) || isNext || isLabel(before, source)))
     return kind === "process" && !hasLabel(before, source) ? "local or statement" : "statement";
   if (!isNext && endsValue(before.at(-1))) return bracket === "block" ? "operator or statement" : "operator";
-  return "expression";
+  const binder = before.findLast(({ text }) => text === "var" || text === "let" || text === "fold");
+  return last === "=" && binder?.text === "var" ? "initial value" : "expression";
 }
 
 /** Returns what can stand in the braces of a sentence, after a part of an expression. */

@@ -30,6 +30,13 @@ constraint Few: len(log) < 3
 /** A text with a cursor, words that have to be offered there, and words that must not be. */
 const cases: readonly (readonly [text: string, offered: string, not: string])[] = [
   ["invariant I: forall p in r.‸", "low high", "when"],
+  ["var v: Proc = ‸", "any N", "when"],
+  ["def d = ‸", "N", "any"],
+  ["var v: seq of Proc ‸", "max", "N"],
+  ["channel c: Proc ‸", "of", "N"],
+  ["action X(p in Proc)\n    ‸", "says", "N"],
+  ["def d = if N == 1 then 1\n    ‸", "else invariant", "N"],
+  ["type process 1..N(i in Proc) {\n  a: skip\n} = b\nprocess Q {\n  look: skip\n  goto l‸\n}", "look", "N"],
   ["action X { if r.‸", "low high", "when"],
   ["action X { if r.‸ {\n skip } }", "low high", "when"],
   ["invariant I: if r.‸", "low high", "when"],
