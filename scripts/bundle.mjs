@@ -67,7 +67,8 @@ function refuse(level, log) {
 export function licences(modules) {
   const folders = modules.flatMap((path) => {
     const [before, after] = path.split(`${sep}node_modules${sep}`);
-    return after === undefined ? [] : [join(before, "node_modules", after.split(sep)[0])];
+    if (after === undefined) return [];
+    return [join(before, "node_modules", ...after.split(sep, after.startsWith("@") ? 2 : 1))];
   });
   return [...new Set(folders)].sort().map(licence).join("\n");
 }

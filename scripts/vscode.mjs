@@ -25,8 +25,8 @@ async function contents() {
     "LICENSE.txt": readFileSync(join(root, "LICENSE")),
     "dist/site.html": readFileSync(join(root, "dist/site.html")),
   };
-  for (const name of ["README.md", "language-configuration.json", "markdown.tmLanguage.json", "snippets.json"])
-    files[name] = readFileSync(join(source, name));
+  const copied = ["README.md", "language-configuration.json", "markdown.tmLanguage.json", "preview.css"];
+  for (const name of copied) files[name] = readFileSync(join(source, name));
   for (const name of readdirSync(join(root, "dist/cli")).filter((name) => !name.includes(".cache")))
     files[`dist/cli/${name}`] = readFileSync(join(root, "dist/cli", name));
   return files;
@@ -70,7 +70,7 @@ function archiveManifest({ name, publisher, displayName, description, categories
 
 const contentTypes = `<?xml version="1.0" encoding="utf-8"?>
 <Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">
-${["json", "js", "cjs", "html", "md", "txt", "vsixmanifest"].map((ending) => `  <Default Extension=".${ending}" ContentType="application/octet-stream"/>`).join("\n")}
+${["json", "js", "cjs", "css", "html", "md", "txt", "vsixmanifest"].map((ending) => `  <Default Extension=".${ending}" ContentType="application/octet-stream"/>`).join("\n")}
 </Types>
 `;
 

@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
   CodeActionRequest,
   CodeLensRequest,
+  type CompletionItem,
   CompletionRequest,
   DefinitionRequest,
   DocumentFormattingRequest,
@@ -18,10 +19,13 @@ import {
   ReferencesRequest,
   RenameRequest,
   SemanticTokensRequest,
+  ShowMessageNotification,
   SignatureHelpRequest,
   type TextEdit,
 } from "vscode-languageserver-protocol/node";
-import { run } from "../support/command.js";
+import { Source } from "../../src/source.js";
+import { parse } from "../../src/syntax/parse.js";
+import { builtCommand, root, run } from "../support/command.js";
 import { Editor, positionOf } from "../support/editor.js";
 import { temporaryFolder } from "../support/files.js";
 
@@ -46,7 +50,8 @@ let editor: Editor;
 
 beforeAll(async () => {
   writeFileSync(join(folder, "race.steps"), "spec OnDisk");
-  ({ editor } = await Editor.start(folder, { textDocument: { codeLens: {} } }));
+  const completion = { completionItem: { snippetSupport: true } };
+  ({ editor } = await Editor.start(folder, { textDocument: { codeLens: {}, completion } }));
 });
 afterAll(async () => {
   expect(await editor.close()).toBe(0);
@@ -152,8 +157,55 @@ describe("everystep lsp", () => {
       [7, "4  Add(1): write → done; counter: 0 → 1"],
       [7, "5  Add(2): write → done"],
     ]);
+    // This client has not declared that it shows linked locations.
+    expect(failed?.message).toContain("\n2  Add(1): read → write\n");
+  });
+
+  it("moves a counterexample with changes during and after its check, and removes it with its model", async () => {
+    const moving = uriOf("moving.steps");
+    const insert = (start: { line: number; character: number }, text: string) =>
+      editor.change(moving, { range: { start, end: start }, text });
+    await editor.open(moving, race);
+    const shown = new Promise((resolve) => editor.connection.onNotification(ShowMessageNotification.type, resolve));
+    expect(await execute("everystep.start", moving, "wrong")).toBeNull();
+    await insert({ line: 1, character: 0 }, "\n");
+    expect(await shown).toMatchObject({ message: expect.stringMatching(/^wrong: ✗ Fails: Two/) });
+    await insert({ line: 8, character: 0 }, "\n\n");
+    const [failed] = await editor.diagnostics(moving, ({ version }) => version === 3);
+    expect(failed).toMatchObject({ range: { start: { line: 12 } }, source: expect.stringContaining("last changes") });
+    expect(failed?.relatedInformation?.map(({ location }) => location.range.start.line)).toEqual([14, 7, 7, 10, 10]);
+    await insert({ line: 14, character: 0 }, "// ");
+    expect(await editor.diagnostics(moving, ({ version }) => version === 4)).toEqual([]);
+  });
+
+  it("offers snippets where they can stand, and they make a spec", async () => {
+    const fresh = uriOf("fresh.steps");
+    const snippetsAfter = async (text: string) => {
+      await editor.change(fresh, { text });
+      const params = { textDocument: { uri: fresh }, position: positionOf(`${text}‸`, "‸") };
+      const items = (await editor.connection.sendRequest(CompletionRequest.type, params)) as CompletionItem[];
+      return items.flatMap(({ insertText }) => insertText?.replace(/\$\{\d:(.*?)\}/g, "$1") ?? []);
+    };
+    await editor.open(fresh, "");
+    const [spec = "", ...declarations] = await snippetsAfter("");
+    await editor.change(fresh, { text: spec });
+    expect(await execute("everystep.check", fresh)).toMatchObject({ passed: true, diagnostics: [] });
+    expect(await snippetsAfter("spec S\ntype Proc")).toEqual([]);
+    const statements = await snippetsAfter("spec S\naction A { ");
+    const expressions = await snippetsAfter("spec S\ndef d = ");
+    expect([declarations.length, statements.length, expressions.length]).toEqual([16, 4, 2]);
+    const all = [
+      ...declarations,
+      ...statements.map((each) => `init { ${each} }`),
+      `def d = ${expressions.join(" or ")}`,
+    ];
+    expect(parse(new Source("", `spec S\n${all.join("\n")}`)).diagnostics).toEqual([]);
   });
 });
+
+function execute(command: string, ...args: string[]) {
+  return editor.connection.sendRequest(ExecuteCommandRequest.type, { command, arguments: args });
+}
 
 const applied = (text: string, edits: readonly TextEdit[]) => {
   const lines = text.split("\n");
@@ -251,5 +303,58 @@ refines Lock from "lock.steps" with { inside = {i in 1..2: P(i) at cs and i < 1}
     const { [opened]: here = [], [uriOf("algorithm.steps")]: there = [] } = edit?.changes ?? {};
     expect(applied(lock, here)).toBe(lock.replaceAll("inside", "critical"));
     expect(applied(algorithm, there)).toBe(algorithm.replace("inside =", "critical ="));
+  });
+
+  const abstract = uriOf("abstract.steps");
+  const concrete = uriOf("concrete.steps");
+  const above = "spec A\nprocess Clerk(i in 1..2) { work: skip }\nreachable Ends: Clerk(1) at done\n";
+  const below = `${above.replace("spec A", "spec C")}refines A from "abstract.steps"\n`;
+
+  it("follows the new name of a process, with the claims of both specs", async () => {
+    writeFileSync(join(folder, "abstract.steps"), above);
+    expect(await editor.open(concrete, below)).toEqual([]);
+    const edit = await editor.connection.sendRequest(RenameRequest.type, {
+      textDocument: { uri: concrete },
+      position: positionOf(below, "Clerk", 1),
+      newName: "Worker",
+    });
+    expect(applied(above, edit?.changes?.[abstract] ?? [])).toBe(above.replaceAll("Clerk", "Worker"));
+    expect(applied(below, edit?.changes?.[concrete] ?? [])).toBe(below.replaceAll("Clerk", "Worker"));
+  });
+
+  it("has an outdated verdict while the refined spec differs from the checked one", async () => {
+    const verdict = async () => {
+      const lenses = await editor.connection.sendRequest(CodeLensRequest.type, { textDocument: { uri: concrete } });
+      return lenses?.[1]?.command?.title;
+    };
+    const { text } = await execute("everystep.check", concrete);
+    expect(await verdict()).toBe(text);
+    await editor.open(abstract, above.replace("skip", "when false"));
+    expect(await verdict()).toBe(`${text}, before the last changes`);
+    await editor.change(abstract, { text: above });
+    expect(await verdict()).toBe(text);
+  });
+});
+
+describe("the problem matchers of VS Code", () => {
+  const manifest = JSON.parse(readFileSync(join(root, "editors/vscode/package.json"), "utf8"));
+  const matchers: { name: string; pattern: { regexp: string }[] }[] = manifest.contributes.problemMatchers;
+  const file = join(folder, "task.steps");
+
+  it.each([
+    ["everystep", "test", race.replace("seen + 1", "sene + 1"), ["error", "E0203", file, "8", "21"]],
+    ["everystep", "check", race.replace("seen + 1", "seen + 3"), [file, "8", "21"]],
+    [
+      "everystep-findings",
+      "check",
+      "spec S\naction A { when false }\ndone when true\ninvariant I: true",
+      [file, "2", "1"],
+    ],
+    ["everystep-models", "test", race, [file, "wrong", expect.stringContaining("holds Two")]],
+  ])("%s reads the output of %s", (name, command, text, parts) => {
+    writeFileSync(file, text);
+    const { stdout } = run(process.execPath, [builtCommand(), command, file]);
+    const lines = matchers.find((each) => each.name === name)?.pattern.map(({ regexp }) => regexp) ?? [];
+    expect(stdout.match(new RegExp(lines.join(".*\n"), "m"))?.slice(1)).toEqual(expect.arrayContaining(parts));
   });
 });

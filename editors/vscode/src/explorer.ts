@@ -62,7 +62,9 @@ export class Explorer implements Disposable {
     const document =
       typeof uri === "string" ? await workspace.openTextDocument(Uri.parse(uri)) : window.activeTextEditor?.document;
     if (document === undefined) return;
-    this.#shown = { document, model: typeof model === "string" ? model : undefined };
+    this.#markers.clear();
+    const latest = this.#reports.get(document, undefined)?.spec.model;
+    this.#shown = { document, model: typeof model === "string" ? model : latest };
     if (this.#panel === undefined) await this.#create();
     else {
       this.#panel.reveal(undefined, true);
@@ -100,37 +102,43 @@ export class Explorer implements Disposable {
     } else if (message.type === "everystep:line") {
       const start = toPosition(document, { line: Math.max(1, message.line), column: 1 });
       const selection = message.line > 0 ? { selection: new Range(start, start) } : {};
-      await window.showTextDocument(document, { viewColumn: ViewColumn.One, ...selection });
+      const editor = window.visibleTextEditors.find((each) => each.document === document);
+      await window.showTextDocument(document, { viewColumn: editor?.viewColumn ?? ViewColumn.One, ...selection });
     }
   }
 
   async #send(): Promise<void> {
     if (this.#shown === undefined || !this.#isReady) return;
     const { document, model } = this.#shown;
-    const result = this.#reports.get(document.uri.toString(), model)?.document;
-    const failed = [...(result?.faults ?? []), ...(result?.claims ?? []).filter(({ status }) => status === "fails")];
-    const path = workspace.asRelativePath(document.uri, false);
+    const path = workspace.getWorkspaceFolder(document.uri)
+      ? workspace.asRelativePath(document.uri, false)
+      : posix.basename(document.uri.path);
+    const files = await refinedSpecs(document, path);
+    const report = this.#reports.get(document, model);
+    const isCurrent = Object.entries(report?.spec.files ?? {}).every(([name, text]) => files[name] === text);
     await this.#panel?.webview.postMessage({
       type: "everystep:open",
       text: document.getText(),
       path,
       model,
-      files: await refinedSpecs(document, path),
-      trace: failed.find(({ trace }) => trace !== undefined)?.trace,
+      files,
+      trace: isCurrent ? report?.trace : undefined,
     });
   }
 }
 
-/** Returns the texts of the specs that a spec refines, by their paths. The explorer reports those that are missing. */
+/** Returns the refined specs that are in the workspace, by their paths. The explorer reports the others as missing. */
 async function refinedSpecs(document: TextDocument, path: string): Promise<Record<string, string>> {
   const names = [...document.getText().matchAll(/\brefines\s+[^\s"]+\s+from\s+"([^"]+)"/g)].map(
     ([, name = ""]) => name,
   );
   const files = await Promise.all(
     names.map(async (name) => {
+      const file = posix.join(posix.dirname(path), name);
+      if (file.startsWith("../") || file.includes("\\")) return [];
       try {
         const other = await workspace.openTextDocument(Uri.joinPath(document.uri, "..", name));
-        return [[posix.join(posix.dirname(path), name), other.getText()]];
+        return [[file, other.getText()]];
       } catch {
         return [];
       }

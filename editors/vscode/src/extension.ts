@@ -1,38 +1,60 @@
-import { commands, type ExtensionContext, window } from "vscode";
+import { commands, type ExtensionContext, type TextDocument, window, workspace } from "vscode";
 import { LanguageClient } from "vscode-languageclient/node";
 import type { CheckReport } from "../../../src/cli/lsp/protocol.js";
 import { Explorer } from "./explorer.js";
 import { addExploreLenses } from "./lenses.js";
+import { highlightSpecs, type PreviewPlugin } from "./preview.js";
 import { Reports } from "./reports.js";
 import { serverOptions } from "./server.js";
 import { testModels } from "./tests.js";
 
-/** Starts the language server, and adds what only VS Code has: the explorer, and the list of tests. */
-export async function activate(context: ExtensionContext): Promise<void> {
+/** Starts the language server, and adds what only VS Code has: the explorer, the tests and the preview. */
+export async function activate(context: ExtensionContext): Promise<PreviewPlugin> {
   const reports = new Reports();
   const explorer = new Explorer(context.extensionUri, reports);
-  const client = new LanguageClient("everystep", "Everystep", serverOptions(context.extensionPath), {
+  const server = serverOptions(context.extensionPath);
+  const client = new LanguageClient("everystep", "Everystep", server, {
     documentSelector: [{ language: "everystep" }],
+    initializationOptions: { showMessages: false },
     middleware: {
       provideCodeLenses: async (document, token, next) => addExploreLenses((await next(document, token)) ?? []),
       executeCommand: async (command, args, next) => {
-        const report: CheckReport | undefined = await next(command, args);
-        const [uri, model] = args;
-        if (report?.kind === "checked" && typeof uri === "string") reports.add(uri, model, report);
+        // The explorer needs the report, and VS Code can wait for it.
+        const report: CheckReport | undefined = await next(
+          command === "everystep.start" ? "everystep.check" : command,
+          args,
+        );
+        const [uri] = args;
+        if (report?.kind === "checked" && typeof uri === "string") reports.add(uri, report);
         return report;
       },
     },
   });
+  // The client shows the reason if the server does not start.
+  const start = (): Promise<void> => client.start().catch(() => {});
+  const restart = (): Promise<void> => {
+    Object.assign(server, serverOptions(context.extensionPath));
+    return client.isRunning() ? client.restart() : start();
+  };
   context.subscriptions.push(
     client,
     explorer,
-    testModels(),
+    testModels(start),
+    workspace.onDidOpenTextDocument((document) => isSpec(document) && start()),
     commands.registerCommand("everystep.explore", (uri?: string, model?: string) => explorer.open(uri, model)),
     commands.registerCommand("everystep.checkFirst", () => {
       const uri = window.activeTextEditor?.document.uri.toString();
       return uri === undefined ? undefined : commands.executeCommand("everystep.check", uri);
     }),
-    commands.registerCommand("everystep.restart", () => client.restart()),
+    commands.registerCommand("everystep.restart", restart),
+    workspace.onDidGrantWorkspaceTrust(restart),
+    workspace.onDidChangeConfiguration((change) => change.affectsConfiguration("everystep.path") && restart()),
   );
-  await client.start();
+  // The preview of any Markdown file activates this extension, and needs no server.
+  if (workspace.textDocuments.some(isSpec)) await start();
+  return { extendMarkdownIt: highlightSpecs };
+}
+
+function isSpec({ languageId }: TextDocument): boolean {
+  return languageId === "everystep";
 }

@@ -4,7 +4,7 @@ import { CodeLens } from "vscode";
 export function addExploreLenses(lenses: readonly CodeLens[]): CodeLens[] {
   return lenses.flatMap((lens) => {
     const { command, range } = lens;
-    if (command?.command !== "everystep.check") return [lens];
+    if (command?.command !== "everystep.start") return [lens];
     const explore = { title: "Explore", command: "everystep.explore", arguments: command.arguments ?? [] };
     return [lens, new CodeLens(range, explore)];
   });

@@ -26,8 +26,12 @@ export class Markers implements Disposable {
     isWholeLine: true,
     backgroundColor: new ThemeColor("editor.stackFrameHighlightBackground"),
   });
+  #shown: readonly [TextDocument, Marked] | undefined;
+  /** An editor loses its decorations when another tab hides it. */
+  readonly #tabs = window.onDidChangeVisibleTextEditors(() => this.#shown && this.show(...this.#shown));
 
   show(document: TextDocument, { positions, taken }: Marked): void {
+    this.#shown = [document, { positions, taken }];
     const lines = new Map<number, string[]>();
     for (const { line, process } of positions) lines.set(line - 1, [...(lines.get(line - 1) ?? []), process]);
     const processes = [...lines]
@@ -45,6 +49,7 @@ export class Markers implements Disposable {
   }
 
   clear(): void {
+    this.#shown = undefined;
     for (const editor of window.visibleTextEditors) {
       editor.setDecorations(this.#process, []);
       editor.setDecorations(this.#taken, []);
@@ -52,6 +57,7 @@ export class Markers implements Disposable {
   }
 
   dispose(): void {
+    this.#tabs.dispose();
     this.#process.dispose();
     this.#taken.dispose();
   }

@@ -1,32 +1,20 @@
-import { Uri, workspace } from "vscode";
+import type { TextDocument } from "vscode";
 import type { CheckedModel } from "../../../src/cli/lsp/protocol.js";
-
-interface Kept {
-  readonly report: CheckedModel;
-  readonly version: number | undefined;
-}
 
 /** Keeps the latest report on each model, for the explorer. */
 export class Reports {
-  readonly #reports = new Map<string, Kept>();
+  /** By the URI of the document, the latest first. */
+  readonly #reports = new Map<string, readonly CheckedModel[]>();
 
-  add(uri: string, model: string | undefined, report: CheckedModel): void {
-    this.#reports.set(keyOf(uri, model), { report, version: versionOf(uri) });
+  add(uri: string, report: CheckedModel): void {
+    const others = this.#reports.get(uri)?.filter(({ spec }) => spec.model !== report.spec.model) ?? [];
+    this.#reports.set(uri, [report, ...others]);
   }
 
-  /** Returns a report, if the text is still the one that was checked. */
-  get(uri: string, model: string | undefined): CheckedModel | undefined {
-    const kept = this.#reports.get(keyOf(uri, model));
-    return kept?.version === versionOf(uri) ? kept?.report : undefined;
+  /** Returns the latest report on the present text of a document. Without a model, it can be on any of them. */
+  get(document: TextDocument, model: string | undefined): CheckedModel | undefined {
+    return this.#reports
+      .get(document.uri.toString())
+      ?.find(({ spec }) => spec.text === document.getText() && (model === undefined || spec.model === model));
   }
-}
-
-/** Editors and extensions encode a URI in different ways. */
-function keyOf(uri: string, model = ""): string {
-  return `${Uri.parse(uri)} ${model}`;
-}
-
-function versionOf(uri: string): number | undefined {
-  const key = Uri.parse(uri).toString();
-  return workspace.textDocuments.find((document) => document.uri.toString() === key)?.version;
 }

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { workspace } from "vscode";
 import { type NodeModule, TransportKind } from "vscode-languageclient/node";
 
@@ -15,8 +15,8 @@ export function serverOptions(extensionPath: string): NodeModule {
 function packageOf(extensionPath: string): string {
   if (!workspace.isTrusted) return extensionPath;
   const chosen = workspace.getConfiguration("everystep").get<string>("path");
-  if (chosen) return chosen;
   const folders = workspace.workspaceFolders?.map(({ uri }) => uri.fsPath) ?? [];
+  if (chosen) return resolve(folders[0] ?? "", chosen);
   const candidates = folders.flatMap((folder) => [join(folder, "node_modules/everystep"), folder]);
   return candidates.find(hasServer) ?? extensionPath;
 }

@@ -21,27 +21,29 @@ import type { CheckReport } from "../../../src/cli/lsp/protocol.js";
 const ERROR = 1;
 
 /** Lists each model of the workspace as a test. It passes if the check finds what the model expects. */
-export function testModels(): Disposable {
+export function testModels(startServer: () => Promise<void>): Disposable {
   const controller = tests.createTestController("everystep", "Everystep");
   const watcher = workspace.createFileSystemWatcher("**/*.steps");
-  const update = (uri: Uri): Promise<void> => list(controller, uri);
+  const update = (uri: Uri): Promise<void> =>
+    list(controller, uri).catch(() => controller.items.delete(uri.toString()));
+  const follow = (uri: Uri) => uri.path.includes("/node_modules/") || update(uri);
   const findAll = async (): Promise<void> => {
     const files = await workspace.findFiles("**/*.steps", "**/node_modules/**");
     await Promise.all(files.map(update));
   };
-  controller.resolveHandler = (item) => (item === undefined ? findAll() : undefined);
+  const found = findAll();
   controller.refreshHandler = findAll;
   controller.createRunProfile(
     "Check",
     TestRunProfileKind.Run,
-    (request, token) => run(controller, request, token),
+    (request, token) => found.then(startServer).then(() => run(controller, request, token)),
     true,
   );
   return Disposable.from(
     controller,
     watcher,
-    watcher.onDidCreate(update),
-    watcher.onDidChange(update),
+    watcher.onDidCreate(follow),
+    watcher.onDidChange(follow),
     watcher.onDidDelete((uri) => controller.items.delete(uri.toString())),
     workspace.onDidOpenTextDocument((document) => {
       if (document.languageId === "everystep" && document.uri.scheme === "file") void update(document.uri);
@@ -52,7 +54,7 @@ export function testModels(): Disposable {
 async function list(controller: TestController, uri: Uri): Promise<void> {
   const lines = new TextDecoder().decode(await workspace.fs.readFile(uri)).split("\n");
   const models = lines.flatMap((text, line) => {
-    const [, start = "", name] = /^(\s*model\s+)(\p{L}[\p{L}\p{M}\d_]*)(?=\s*(?:\{|with\b|$))/u.exec(text) ?? [];
+    const [, start = "", name] = /^(\s*model\s+)(\p{L}[\p{L}\p{M}\d_]*)(?=\s*(?:\{|with\b|\/\/|$))/u.exec(text) ?? [];
     if (name === undefined) return [];
     const item = controller.createTestItem(`${uri} ${name}`, name, uri);
     item.range = new Range(new Position(line, start.length), new Position(line, start.length + name.length));
@@ -69,15 +71,18 @@ async function list(controller: TestController, uri: Uri): Promise<void> {
 
 async function run(controller: TestController, request: TestRunRequest, token: CancellationToken): Promise<void> {
   const run = controller.createTestRun(request);
-  const chosen = request.include ?? itemsOf(controller.items);
-  const models = new Set(chosen.flatMap((item) => (item.children.size > 0 ? itemsOf(item.children) : [item])));
-  for (const item of models) if (!request.exclude?.includes(item)) run.enqueued(item);
+  const excluded = new Set(modelsIn(request.exclude ?? []));
+  const models = new Set(modelsIn(request.include ?? itemsOf(controller.items)).filter((item) => !excluded.has(item)));
+  for (const item of models) run.enqueued(item);
   for (const item of models) {
-    if (request.exclude?.includes(item)) continue;
     if (token.isCancellationRequested) run.skipped(item);
-    else await check(run, item, token);
+    else await check(run, item, token).catch((error) => run.errored(item, new TestMessage(String(error))));
   }
   run.end();
+}
+
+function modelsIn(items: readonly TestItem[]): TestItem[] {
+  return items.flatMap((item) => (item.children.size > 0 ? itemsOf(item.children) : [item]));
 }
 
 function itemsOf(items: TestController["items"]): TestItem[] {
@@ -94,6 +99,7 @@ async function check(run: TestRun, item: TestItem, token: CancellationToken): Pr
   const cancelling = token.onCancellationRequested(() => commands.executeCommand("everystep.cancel", name, model));
   const report = await commands.executeCommand<CheckReport>("everystep.check", name, model);
   cancelling.dispose();
+  if (report.kind === "checked") run.appendOutput(`${model}: ${report.text}\r\n`, undefined, item);
   if (report.kind === "cancelled" || token.isCancellationRequested) run.skipped(item);
   else if (report.kind === "invalid") run.errored(item, new TestMessage(report.message));
   else if (report.passed) run.passed(item, 1000 * report.document.seconds);

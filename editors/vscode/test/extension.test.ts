@@ -1,9 +1,11 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { CodeLens, type ExtensionContext, Range, type TextDocument, Uri } from "vscode";
 import type { CheckedModel } from "../../../src/cli/lsp/protocol.js";
+import configuration from "../language-configuration.json" with { type: "json" };
 import { Explorer } from "../src/explorer.js";
 import { addExploreLenses } from "../src/lenses.js";
 import { Markers } from "../src/markers.js";
+import { highlightSpecs } from "../src/preview.js";
 import { Reports } from "../src/reports.js";
 import { testModels } from "../src/tests.js";
 import { documentOf, fake } from "./vscode.js";
@@ -13,6 +15,7 @@ const text = `spec Race
 var 𝑥: int = 0
 action A { 𝑥 := 1 }
 refines Other from "other.steps"
+refines Outside from "../outside.steps"
 model good { holds I }
 model bad with N = 3 { fails I }
 `;
@@ -31,22 +34,24 @@ const report = {
     },
     { severity: 2, message: "a finding", range: new Range(1, 0, 1, 3) },
   ],
-  document: { seconds: 1, faults: [], claims: [{ status: "holds" }, { status: "fails", trace: { states: [] } }] },
+  document: { seconds: 1 },
+  trace: { states: [] },
+  spec: { text, model: "bad", files: { "other.steps": "spec Other" } },
 } as unknown as CheckedModel;
 
 beforeEach(() => {
   fake.files = new Map([
     [uri, text],
     ["file:///specs/other.steps", "spec Other"],
+    ["file:///outside.steps", "spec Outside"],
     ["file:///extension/dist/site.html", "<!doctype html>"],
   ]);
-  fake.documents = [documentOf(Uri.parse(uri) as never)];
 });
 
 describe("the extension for VS Code", () => {
   it("offers the explorer beside each check", () => {
     const range = new Range(4, 0, 4, 0);
-    const check = new CodeLens(range, { title: "Check", command: "everystep.check", arguments: [uri, "good"] });
+    const check = new CodeLens(range, { title: "Check", command: "everystep.start", arguments: [uri, "good"] });
     const verdict = new CodeLens(range, { title: "✓ Holds", command: "" });
     expect(addExploreLenses([check, verdict]).map(({ command }) => [command?.title, command?.arguments])).toEqual([
       ["Check", [uri, "good"]],
@@ -55,11 +60,11 @@ describe("the extension for VS Code", () => {
     ]);
   });
 
-  it("opens the explorer at the failure, with the specs that this one refines", async () => {
+  it.each(["bad", undefined])("opens the explorer at the failure of model %s, with refined specs", async (model) => {
     const reports = new Reports();
-    reports.add(uri, "bad", report);
+    reports.add(uri, report);
     const extension: ExtensionContext["extensionUri"] = Uri.parse("file:///extension");
-    await new Explorer(extension, reports).open(uri, "bad");
+    await new Explorer(extension, reports).open(uri, model);
     expect(fake.panel?.html).toBe("<!doctype html>");
     expect(fake.panel?.sent).toEqual([]);
     await fake.panel?.receive({ type: "everystep:ready" });
@@ -75,12 +80,13 @@ describe("the extension for VS Code", () => {
     ]);
   });
 
-  it("shows no trace of an older text", () => {
+  it.each([uri, "file:///specs/other.steps"])("shows no trace after a change of %s", async (changed) => {
     const reports = new Reports();
-    reports.add(uri, undefined, report);
-    expect(reports.get(uri, undefined)).toBe(report);
-    fake.documents = [{ uri: Uri.parse(uri) as never, version: 2 }];
-    expect(reports.get(uri, undefined)).toBeUndefined();
+    reports.add(uri, report);
+    fake.files.set(changed, `${fake.files.get(changed)}\nconst M = 1`);
+    await new Explorer(Uri.parse("file:///extension"), reports).open(uri, "bad");
+    await fake.panel?.receive({ type: "everystep:ready" });
+    expect(fake.panel?.sent).toMatchObject([{ model: "bad", trace: undefined }]);
   });
 
   it("marks the processes and the latest step in the text", () => {
@@ -95,6 +101,8 @@ describe("the extension for VS Code", () => {
       [{ range: new Range(2, 20, 2, 20), renderOptions: { after: { contentText: "◀ P(1), P(2)" } } }],
       [new Range(2, 11, 2, 18)],
     ]);
+    fake.changeTabs();
+    expect(shown.slice(2)).toEqual(shown.slice(0, 2));
   });
 
   it("lists each model as a test, and checks it", async () => {
@@ -103,8 +111,7 @@ describe("the extension for VS Code", () => {
       checked.push(args);
       return args[1] === "good" ? { ...report, passed: true } : report;
     });
-    testModels();
-    await fake.controller?.resolveHandler?.();
+    testModels(async () => {});
     const token = { isCancellationRequested: false, onCancellationRequested: () => ({ dispose: () => {} }) };
     await fake.controller?.run?.({}, token);
     expect(checked).toEqual([
@@ -115,5 +122,21 @@ describe("the extension for VS Code", () => {
       ["passed", "good"],
       ["failed", "bad", [{ message: "I fails\n1  initial state", location: { range: new Range(2, 0, 2, 4) } }]],
     ]);
+    await fake.controller?.run?.({ exclude: [fake.controller.items.get(uri)] }, token);
+    expect(checked).toHaveLength(2);
+  });
+
+  it("finds the words that completion replaces", () => {
+    const { pattern, flags } = configuration.wordPattern;
+    expect("größe_2 := 1..N".match(new RegExp(pattern, `${flags}g`))).toEqual(["größe_2", "1", "N"]);
+  });
+
+  it("highlights the specs of a page with Shiki, and leaves other languages alone", () => {
+    const { highlight } = highlightSpecs({ options: { highlight: () => "other" } }).options;
+    const html = highlight?.("spec Race\nconst N = 3 // <br><b>", "steps", "") ?? "";
+    const colours = ["spec", "Race", "3", "//"].map((word) => html.match(`light:(#\\w+)[^>]*> ?${word}`)?.[1]);
+    expect(new Set(colours.filter(Boolean)).size).toBe(4);
+    expect(html.replace(/<\/?span[^>]*>/g, "")).toBe("spec Race\nconst N = 3 // &#x3C;br>&#x3C;b>");
+    expect(highlight?.("ls", "console", "")).toBe("other");
   });
 });

@@ -74,8 +74,8 @@ export const TestRunProfileKind = { Run: 1 };
 
 /** What a test sets and reads. */
 export const fake = {
-  documents: [] as { readonly uri: Uri; readonly version: number }[],
   files: new Map<string, string>(),
+  changeTabs: (): void => {},
   editors: [] as unknown[],
   commands: new Map<string, (...args: never[]) => unknown>(),
   panel: undefined as { html: string; sent: unknown[]; receive(message: unknown): Promise<void> } | undefined,
@@ -85,12 +85,10 @@ export const fake = {
 const nothing = (): Disposable => new Disposable(() => {});
 
 export const workspace = {
-  get textDocuments() {
-    return fake.documents;
-  },
   fs: { readFile: async (uri: Uri) => new TextEncoder().encode(textAt(uri)) },
   findFiles: async () => [...fake.files.keys()].filter((uri) => uri.endsWith(".steps")).map(Uri.parse),
   openTextDocument: async (uri: Uri) => documentOf(uri),
+  getWorkspaceFolder: () => ({}),
   asRelativePath: (uri: Uri) => uri.toString().split("/").at(-1),
   createFileSystemWatcher: () => ({
     onDidCreate: nothing,
@@ -105,6 +103,10 @@ export const workspace = {
 export const window = {
   get visibleTextEditors() {
     return fake.editors;
+  },
+  onDidChangeVisibleTextEditors: (listener: () => void) => {
+    fake.changeTabs = listener;
+    return nothing();
   },
   createTextEditorDecorationType: (options: object) => ({ ...options, dispose: () => {} }),
   createWebviewPanel: () => {
@@ -150,7 +152,6 @@ class Items extends Map<string, Item> {
 class FakeController {
   readonly items = new Items();
   readonly outcomes: [outcome: string, label: string, messages?: unknown][] = [];
-  resolveHandler: (() => Promise<void>) | undefined;
   run: ((request: object, token: object) => Promise<void>) | undefined;
   createTestItem = (id: string, label: string, uri: Uri): Item => ({ id, label, uri, children: new Items() });
   createRunProfile = (_label: string, _kind: number, run: FakeController["run"]): void => {
@@ -162,7 +163,14 @@ class FakeController {
       ({ label }: Item, messages?: unknown): void =>
         void this.outcomes.push([outcome, label, ...(typeof messages === "object" ? [messages] : [])] as never);
     const silent = (): void => {};
-    return { enqueued: silent, started: silent, end: silent, passed: note("passed"), failed: note("failed") };
+    return {
+      enqueued: silent,
+      started: silent,
+      end: silent,
+      appendOutput: silent,
+      passed: note("passed"),
+      failed: note("failed"),
+    };
   };
   dispose(): void {}
 }

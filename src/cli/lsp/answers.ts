@@ -1,4 +1,5 @@
 import {
+  type ClientCapabilities,
   type CompletionItem,
   type Connection,
   type DocumentSymbol,
@@ -9,6 +10,7 @@ import {
 } from "vscode-languageserver/node";
 import type { WorkspaceEdit as Edit, Location } from "../../index.js";
 import type { Documents } from "./documents.js";
+import { snippetsFor } from "./snippets.js";
 
 /* Answers requests about a text with the language service, and translates the URIs of documents. */
 
@@ -19,7 +21,7 @@ export function sent<T>(answer: T): Sent<T> {
   return answer as Sent<T>;
 }
 
-export function serveAnswers(connection: Connection, documents: Documents): void {
+export function serveAnswers(connection: Connection, documents: Documents, client: () => ClientCapabilities): void {
   const { service } = documents;
   const shown = ({ uri, range }: Location): Location => ({ uri: documents.shown(uri), range });
 
@@ -34,7 +36,13 @@ export function serveAnswers(connection: Connection, documents: Documents): void
     };
 
   connection.onHover(about((uri, { position }) => service.hover(uri, position)));
-  connection.onCompletion(about((uri, { position }) => service.completion(uri, position) as readonly CompletionItem[]));
+  connection.onCompletion(
+    about((uri, { position }) => {
+      const items = service.completion(uri, position) as readonly CompletionItem[];
+      const hasSnippets = client().textDocument?.completion?.completionItem?.snippetSupport;
+      return inOrder(hasSnippets ? items.flatMap((item) => [...snippetsFor(item), item]) : items);
+    }),
+  );
   connection.onSignatureHelp(about((uri, { position }) => service.signatureHelp(uri, position)));
   connection.onDefinition(
     about((uri, { position }) => {
@@ -60,6 +68,11 @@ export function serveAnswers(connection: Connection, documents: Documents): void
   connection.languages.semanticTokens.on(
     (params) => about((uri) => service.semanticTokens(uri))(params) ?? { data: [] },
   );
+}
+
+/** Keeps the names of the spec in front of built-in functions and keywords. Editors sort by the alphabet otherwise. */
+function inOrder(items: readonly CompletionItem[]): CompletionItem[] {
+  return items.map((item, index) => ({ ...item, sortText: String(index).padStart(6, "0") }));
 }
 
 /** Returns an edit with the URIs that the client uses. */

@@ -1,34 +1,38 @@
+import { join } from "node:path";
 import {
-  type ClientCapabilities,
   type CodeAction,
   CodeLensRefreshRequest,
   type Connection,
   type Diagnostic,
+  type InitializeParams,
   MessageType,
   type Range,
   ShowMessageNotification,
   type TextDocumentContentChangeEvent,
   type WorkDoneProgressServerReporter,
 } from "vscode-languageserver/node";
-import { Checks } from "./checks.js";
+import { CheckProcess, type CheckRequest } from "./check-process.js";
 import type { Documents } from "./documents.js";
-import { checkActions, lensesOf, modelsOf } from "./models.js";
+import { checkActions, lensesOf, type ModelState, modelsOf } from "./models.js";
 import { type CheckReport, type CheckState, commands, stateNotification } from "./protocol.js";
-import { sameUri } from "./uris.js";
-import { Verdicts } from "./verdicts.js";
+import { sameUri, uriOf } from "./uris.js";
+import { TrackedVerdict, type Verdict } from "./verdicts.js";
+
+/** What a client has said about itself. */
+export type Client = Pick<InitializeParams, "capabilities" | "initializationOptions">;
 
 /** Checks models on request, and shows their verdicts as lenses and diagnostics. */
 export class CheckCommands {
-  readonly #checks = new Checks();
-  readonly #verdicts = new Verdicts();
-  /** The latest line of each running check. */
-  readonly #progress = new Map<string, string>();
+  /** At most one process for each model. */
+  readonly #running = new Map<string, CheckProcess>();
+  /** The latest verdicts, by document and model. */
+  readonly #verdicts = new Map<string, Map<string | undefined, TrackedVerdict>>();
 
   /** @param publish publishes the diagnostics anew */
   constructor(
     readonly connection: Connection,
     readonly documents: Documents,
-    readonly client: () => ClientCapabilities,
+    readonly client: () => Client,
     readonly publish: () => void,
   ) {
     connection.onCodeLens(({ textDocument }) => {
@@ -38,95 +42,133 @@ export class CheckCommands {
         lensesOf(documents.shown(uri), model, this.#state(uri, model.name)),
       );
     });
-    connection.onExecuteCommand(({ command, arguments: [uri, model] = [] }, token) => {
-      const about = typeof uri === "string" ? sameUri(uri) : documents.current;
-      if (about === undefined || !documents.isOpen(about)) return this.#refuse("open a spec to check it");
-      const name = typeof model === "string" ? model : modelsOf(documents.service, about)[0]?.name;
-      if (command === commands.cancel) return this.#checks.cancel(about, name);
-      token.onCancellationRequested(() => this.#checks.cancel(about, name));
-      return this.#check(about, name);
+    connection.onExecuteCommand(({ command, arguments: args }, token) => {
+      // Some editors also run the lens with the verdict, whose command is empty.
+      if (!Object.values<string>(commands).includes(command)) return null;
+      const [given, name] = args ?? [];
+      const uri = typeof given === "string" ? sameUri(given) : (documents.current ?? "");
+      const [first] = documents.isOpen(uri) ? modelsOf(documents.service, uri) : [];
+      const model = typeof name === "string" ? name : first?.name;
+      const cancel = () => this.#running.get(keyOf(uri, model))?.cancel();
+      if (command === commands.cancel) return cancel();
+      if (command === commands.start) return void this.#check(uri, model);
+      if (token.isCancellationRequested) return { kind: "cancelled" };
+      token.onCancellationRequested(cancel);
+      return this.#check(uri, model);
     });
   }
 
+  /** Returns the diagnostics of the models that a document still has. */
   diagnostics(uri: string): readonly Diagnostic[] {
-    return this.#verdicts.diagnostics(uri);
+    const verdicts = this.#verdicts.get(uri);
+    if (verdicts === undefined) return [];
+    const all = modelsOf(this.documents.service, uri).flatMap(({ name }) => verdicts.get(name)?.diagnostics ?? []);
+    return this.client().capabilities.textDocument?.publishDiagnostics?.relatedInformation ? all : all.map(withSteps);
   }
 
   change(uri: string, changes: readonly TextDocumentContentChangeEvent[]): void {
-    this.#verdicts.change(sameUri(uri), changes);
+    for (const verdict of this.#verdicts.get(sameUri(uri))?.values() ?? []) verdict.change(changes);
   }
 
   close(uri: string): void {
-    this.#verdicts.close(sameUri(uri));
+    this.#verdicts.delete(sameUri(uri));
   }
 
   actions(uri: string, range: Range): CodeAction[] {
     const { documents } = this;
     return checkActions(documents.shown(uri), modelsOf(documents.service, uri), range, (model) =>
-      this.#checks.isRunning(uri, model),
+      this.#running.has(keyOf(uri, model)),
     );
   }
 
-  #state(uri: string, model: string | undefined): { readonly running: boolean; readonly text: string | undefined } {
-    const running = this.#checks.isRunning(uri, model);
-    return { running, text: running ? this.#progress.get(keyOf(uri, model)) : this.#verdicts.text(uri, model) };
+  #state(uri: string, model: string | undefined): ModelState {
+    const check = this.#running.get(keyOf(uri, model));
+    return { running: check !== undefined, text: check ? check.progress : this.#verdicts.get(uri)?.get(model)?.text };
   }
 
+  /** Joins a running check of the same texts. A check of older texts is ended first. */
   async #check(uri: string, model: string | undefined): Promise<CheckReport> {
-    const { connection, documents } = this;
-    const key = keyOf(uri, model);
-    const joins = this.#checks.isRunning(uri, model);
-    const version = documents.version(uri);
-    const request = documents.checkOf(uri, model);
-    let progress: WorkDoneProgressServerReporter | undefined;
-    const running = this.#checks.run(request, (line) => {
-      this.#progress.set(key, line);
-      progress?.report(line);
-      this.#tell(uri, model);
+    while (this.documents.isOpen(uri)) {
+      const request = this.documents.checkOf(uri, model);
+      const known = this.#running.get(keyOf(uri, model));
+      if (known === undefined) return this.#announce(await this.#run(uri, request), model);
+      if (known.isChecking(request)) return known.report;
+      known.kill();
+      await known.report;
+    }
+    return this.#announce({ kind: "invalid", message: "open a spec to check it" }, undefined);
+  }
+
+  async #run(uri: string, request: CheckRequest): Promise<CheckReport> {
+    const { model, root } = request;
+    const text = this.documents.service.text(uri);
+    const verdict = new TrackedVerdict((spec) => this.documents.text(spec));
+    const verdicts = this.#verdicts.get(uri) ?? new Map<string | undefined, TrackedVerdict>();
+    this.#verdicts.set(uri, verdicts.set(model, verdict));
+    const check = new CheckProcess(request, (line) => {
+      void progress.then((shown) => shown?.report(line));
+      this.#notify(uri, model);
     });
-    progress = joins ? undefined : await connection.window.createWorkDoneProgress();
-    progress?.begin(`Checking ${model ?? "the spec"}`, undefined, "", true);
-    progress?.token.onCancellationRequested(() => this.#checks.cancel(uri, model));
-    this.#tell(uri, model);
-    const report = await running;
-    progress?.done();
-    this.#progress.delete(key);
-    if (report.kind !== "checked") this.#verdicts.remove(uri, model);
-    // The places in the report belong to the text that was checked.
-    else if (documents.version(uri) === version) this.#verdicts.set(uri, model, report);
-    else this.#verdicts.set(uri, model, { text: `${report.text}, before the last changes`, diagnostics: [] });
-    this.publish();
-    this.#tell(uri, model);
-    if (!joins) this.#announce(report, model);
+    const progress = this.#showProgress(check, model);
+    this.#running.set(keyOf(uri, model), check);
+    this.#notify(uri, model);
+    const report = await check.report;
+    this.#running.delete(keyOf(uri, model));
+    void progress.then((shown) => shown?.done());
+    verdict.set(verdictOf(report, [uri, text], root));
+    this.#notify(uri, model);
     return report;
   }
 
-  /** Tells the client that the state of a check has changed. */
-  #tell(uri: string, model: string | undefined): void {
+  async #showProgress(check: CheckProcess, model = "the spec"): Promise<WorkDoneProgressServerReporter | undefined> {
+    const progress = await this.connection.window.createWorkDoneProgress().catch(() => undefined);
+    progress?.begin(`Checking ${model}`, undefined, "", true);
+    progress?.token.onCancellationRequested(() => check.cancel());
+    return progress;
+  }
+
+  /** Notifies the client that the state of a check has changed. */
+  #notify(uri: string, model: string | undefined): void {
     const { running, text = "" } = this.#state(uri, model);
     const state: CheckState = { uri: this.documents.shown(uri), model, running, text };
     void this.connection.sendNotification(stateNotification, state);
-    if (this.client().workspace?.codeLens?.refreshSupport)
-      void this.connection.sendRequest(CodeLensRefreshRequest.type);
+    this.publish();
+    this.refreshLenses();
   }
 
-  /** Shows the verdict in a client without lenses, and errors in every client. */
-  #announce(report: CheckReport, model: string | undefined): void {
-    if (report.kind === "invalid") this.#refuse(report.message);
-    if (report.kind !== "checked" || this.client().textDocument?.codeLens) return;
-    const text = model === undefined ? report.text : `${model}: ${report.text}`;
-    this.#show(report.passed ? MessageType.Info : MessageType.Warning, text);
+  /** Makes the client request all lenses again, if one of them can have a verdict. */
+  refreshLenses(): void {
+    if (this.#verdicts.size === 0 || !this.client().capabilities.workspace?.codeLens?.refreshSupport) return;
+    this.connection.sendRequest(CodeLensRefreshRequest.type).catch(() => {});
   }
 
-  /** Shows a message that needs no answer. Those of `connection.window` are requests, and some editors wait for one. */
-  #show(type: MessageType, message: string): void {
+  /** Shows a report as a message, because many editors support lenses and do not show them. */
+  #announce(report: CheckReport, model: string | undefined): CheckReport {
+    if (report.kind === "cancelled" || this.client().initializationOptions?.showMessages === false) return report;
+    const [type, text]: [MessageType, string] =
+      report.kind === "invalid"
+        ? [MessageType.Error, report.message]
+        : [report.passed ? MessageType.Info : MessageType.Warning, report.text];
+    const message = model === undefined ? text : `${model}: ${text}`;
+    // The messages of `connection.window` are requests, and some editors wait until the user answers them.
     void this.connection.sendNotification(ShowMessageNotification.type, { type, message });
+    return report;
   }
+}
 
-  #refuse(message: string): CheckReport {
-    this.#show(MessageType.Error, message);
-    return { kind: "invalid", message };
+function verdictOf(report: CheckReport, spec: readonly [uri: string, text: string], root: string): Verdict {
+  if (report.kind !== "checked") {
+    const text = report.kind === "invalid" ? `✗ Not checked: ${report.message.split("\n")[0]}` : "? Cancelled";
+    return { text, diagnostics: [], texts: new Map([spec]) };
   }
+  const refined = Object.entries(report.spec.files).map(([path, text]) => [uriOf(join(root, path)), text] as const);
+  return { text: report.text, diagnostics: report.diagnostics, texts: new Map([spec, ...refined]) };
+}
+
+/** Adds the steps of a counterexample to the message, for a client without linked locations. */
+function withSteps(diagnostic: Diagnostic): Diagnostic {
+  const lines = [diagnostic, ...(diagnostic.relatedInformation ?? [])].map(({ message }) => message);
+  return { ...diagnostic, message: lines.join("\n") };
 }
 
 function keyOf(uri: string, model = ""): string {

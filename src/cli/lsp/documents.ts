@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import type { TextDocumentContentChangeEvent } from "vscode-languageserver/node";
 import { createLanguageService, type LanguageService } from "../../service/service.js";
 import { isInside, readSpec } from "../files.js";
-import type { CheckRequest } from "./checks.js";
+import type { CheckRequest } from "./check-process.js";
 import { pathOf, sameUri, uriOf } from "./uris.js";
 
 interface Open {
@@ -47,6 +47,7 @@ export class Documents {
     const document = this.#open.get(same);
     if (document === undefined) return;
     document.version = version;
+    this.#current = same;
     this.service.change(same, changes);
   }
 
@@ -79,6 +80,15 @@ export class Documents {
   /** Returns the URI as the client writes it. */
   shown(uri: string): string {
     return this.#open.get(uri)?.uri ?? uri;
+  }
+
+  /** Returns the text of an open document, or else that of its file; undefined if it cannot be read. */
+  text(uri: string): string | undefined {
+    try {
+      return this.isOpen(uri) ? this.service.text(uri) : this.#read(uri);
+    } catch {
+      return undefined;
+    }
   }
 
   checkOf(uri: string, model: string | undefined): CheckRequest {

@@ -29,7 +29,7 @@ export interface ModelState {
 /** Returns the lenses of a model: one that checks it or cancels the check, and one with the verdict. */
 export function lensesOf(uri: string, { name, range }: ListedModel, { running, text }: ModelState): CodeLens[] {
   const start = { start: range.start, end: range.start };
-  const command = running ? commands.cancel : commands.check;
+  const command = running ? commands.cancel : commands.start;
   const act = {
     range: start,
     command: { title: running ? "Cancel" : "Check", command, arguments: argumentsFor(uri, name) },
@@ -50,7 +50,7 @@ export function checkActions(
       const running = isRunning(name);
       const subject = name === undefined ? "this spec" : `model ${name}`;
       const title = `${running ? "Cancel the check of" : "Check"} ${subject}`;
-      const command = running ? commands.cancel : commands.check;
+      const command = running ? commands.cancel : commands.start;
       return { title, command: { title, command, arguments: argumentsFor(uri, name) } };
     });
 }

@@ -1,11 +1,18 @@
 import type { Diagnostic } from "vscode-languageserver/node";
+import type { Trace } from "../../index.js";
 import type { CheckDocument } from "../../report/json.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
 
 /* What the language server adds to the protocol. docs/editors.md describes it. */
 
 /** Commands for `workspace/executeCommand`. Their arguments are the URI of a document and the name of a model. */
-export const commands = { check: "everystep.check", cancel: "everystep.cancel" } as const;
+export const commands = {
+  /** Returns a `CheckReport` when the check has ended. */
+  check: "everystep.check",
+  /** Returns at once. Emacs takes no keys while it waits for a command, and other editors limit that time. */
+  start: "everystep.start",
+  cancel: "everystep.cancel",
+} as const;
 
 /** A notification to the client: the state of a check has changed. Its parameters are a `CheckState`. */
 export const stateNotification = "everystep/state";
@@ -33,6 +40,8 @@ export interface CheckedModel {
   readonly diagnostics: readonly Diagnostic[];
   /** The document that `everystep check --format json` writes. */
   readonly document: CheckDocument;
+  /** The counterexample to show first. A failure that the model expects comes after all others. */
+  readonly trace: Trace | undefined;
   /** The texts that were checked, as the explorer takes them. */
   readonly spec: ExplorerSpec;
 }

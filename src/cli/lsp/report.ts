@@ -40,17 +40,25 @@ export function reportOf(result: CheckResult, model: Model, spec: ExplorerSpec, 
     text: textOf(result, passed),
     diagnostics: [...report.faults(), ...report.claims(), ...mismatches, ...report.findings()],
     document: JSON.parse(formatJson(result, model.source)),
+    trace: firstTrace(result, model),
     spec,
   };
 }
 
-/** `✓ Holds: 765 states in 0.1 s`, `✗ Fails: Two: 12 states in 4 ms` */
+function firstTrace({ faults, claims }: CheckResult, model: Model): Trace | undefined {
+  const expected = expectedToFail(model);
+  const failed = claims.filter(({ status }) => status === "fails");
+  return [...faults, ...failed.filter(({ name }) => !expected.has(name)), ...failed].find(({ trace }) => trace)?.trace;
+}
+
+/** `✓ Holds — 765 states in 0.1 s`, `✗ Fails: Two — 12 states in 4 ms` */
 function textOf(result: CheckResult, passed: boolean): string {
   const [headline = ""] = formatHeadline(result, plain).replace(": every reachable state", "\n").split("\n");
   const sign = passed ? "✓" : result.status === "incomplete" ? "?" : "✗";
   const expected = passed && result.status === "fails" ? ", as expected" : "";
+  const unexpected = !passed && result.status === "holds" ? ", but not as the model expects" : "";
   const effort = `${pluralize(result.counts.states, "state")} in ${formatDuration(result.seconds)}`;
-  return `${sign} ${headline.replace(/\.$/, "")}${expected} — ${effort}`;
+  return `${sign} ${headline.replace(/\.$/, "")}${expected}${unexpected} — ${effort}`;
 }
 
 class Report {

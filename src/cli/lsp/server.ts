@@ -1,31 +1,32 @@
-import {
-  type ClientCapabilities,
-  type Connection,
-  DidChangeWatchedFilesNotification,
-  type FileEvent,
-} from "vscode-languageserver/node";
+import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
+import { type Connection, DidChangeWatchedFilesNotification, type FileEvent } from "vscode-languageserver/node";
 import { version } from "../version.js";
 import { sent, serveAnswers, shownEdit } from "./answers.js";
 import { capabilities } from "./capabilities.js";
-import { CheckCommands } from "./check-commands.js";
+import { CheckCommands, type Client } from "./check-commands.js";
 import { Documents } from "./documents.js";
+
+/** Milliseconds without a change until diagnostics are computed. The protocol library reads one message at a time. */
+const PAUSE = 2;
 
 /** Serves one client: keeps the texts of its documents, answers its requests, and publishes diagnostics. */
 export function serve(connection: Connection): void {
   const documents = new Documents();
+  /** The latest diagnostics of each document as JSON, by the URI that the client uses. */
   const published = new Map<string, string>();
-  let client: ClientCapabilities = {};
-  let publishing: NodeJS.Immediate | undefined;
+  let client: Client = { capabilities: {} };
+  let publishing = 0;
 
   const checks = new CheckCommands(connection, documents, () => client, publishSoon);
 
-  connection.onInitialize(({ capabilities: supported, workspaceFolders, rootUri }) => {
-    client = supported;
+  connection.onInitialize((params) => {
+    const { workspaceFolders, rootUri } = params;
+    client = params;
     documents.folders = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
     return { capabilities, serverInfo: { name: "everystep", version: version() } };
   });
   connection.onInitialized(() => {
-    const { didChangeWatchedFiles, workspaceFolders } = client.workspace ?? {};
+    const { didChangeWatchedFiles, workspaceFolders } = client.capabilities.workspace ?? {};
     if (didChangeWatchedFiles?.dynamicRegistration)
       void connection.client.register(DidChangeWatchedFilesNotification.type, {
         watchers: [{ globPattern: "**/*.steps" }],
@@ -49,14 +50,17 @@ export function serve(connection: Connection): void {
   connection.onDidCloseTextDocument(({ textDocument: { uri } }) => {
     checks.close(uri);
     documents.close(uri);
+    published.delete(uri);
+    void connection.sendDiagnostics({ uri, diagnostics: [] });
     publishSoon();
   });
   connection.onDidChangeWatchedFiles(({ changes }) => {
     for (const { uri } of changes as readonly FileEvent[]) documents.changeFile(uri);
+    checks.refreshLenses();
     publishSoon();
   });
 
-  serveAnswers(connection, documents);
+  serveAnswers(connection, documents, () => client.capabilities);
   connection.onCodeAction(({ textDocument, range }) => {
     const uri = documents.use(textDocument.uri);
     if (uri === undefined) return [];
@@ -68,26 +72,24 @@ export function serve(connection: Connection): void {
 
   /** Publishes after the messages that have already arrived, so that fast typing is analysed once. */
   function publishSoon(): void {
-    clearImmediate(publishing);
-    publishing = setImmediate(publish);
+    void publish(++publishing);
   }
 
-  /** Publishes what has changed. A change in one spec can cause errors in one that refines it. */
-  function publish(): void {
-    for (const uri of new Set([...published.keys(), ...documents.uris])) {
-      const diagnostics = documents.isOpen(uri)
-        ? [...documents.service.diagnostics(uri).map(sent), ...checks.diagnostics(uri)]
-        : [];
-      const text = JSON.stringify(diagnostics);
-      if (published.get(uri) === text) continue;
-      if (documents.isOpen(uri)) published.set(uri, text);
-      else published.delete(uri);
+  /** Publishes what has changed, the latest document first. A change can cause errors in a spec that refines it. */
+  async function publish(turn: number): Promise<void> {
+    for (const uri of new Set([documents.current ?? "", ...documents.uris])) {
+      await delay(PAUSE);
+      // The library writes an answer in the turn after it was computed. It must not wait for the diagnostics.
+      await nextTurn();
+      if (publishing !== turn) return;
       const version = documents.version(uri);
-      void connection.sendDiagnostics({
-        uri: documents.shown(uri),
-        diagnostics,
-        ...(version === undefined ? {} : { version }),
-      });
+      if (version === undefined) continue;
+      const diagnostics = [...documents.service.diagnostics(uri).map(sent), ...checks.diagnostics(uri)];
+      const params = { uri: documents.shown(uri), version, diagnostics };
+      const text = JSON.stringify(params);
+      if (published.get(params.uri) === text) continue;
+      published.set(params.uri, text);
+      await connection.sendDiagnostics(params);
     }
   }
 }

@@ -1,46 +1,47 @@
 import type { Diagnostic, Position, Range, TextDocumentContentChangeEvent } from "vscode-languageserver/node";
-import type { CheckedModel } from "./protocol.js";
 
-interface Verdict {
+export interface Verdict {
   readonly text: string;
-  diagnostics: readonly Diagnostic[];
-  /** True if the text has changed since the check. */
-  isOld: boolean;
+  readonly diagnostics: readonly Diagnostic[];
+  /** The texts that were checked, by URI: the spec, and those that it refines. */
+  readonly texts: ReadonlyMap<string, string>;
 }
 
-/** The latest verdict on each model. Its diagnostics move with the text until the model is checked again. */
-export class Verdicts {
-  readonly #documents = new Map<string, Map<string, Verdict>>();
+const OUTDATED = ", before the last changes";
 
-  set(uri: string, model: string | undefined, report: Pick<CheckedModel, "text" | "diagnostics">): void {
-    const models = this.#documents.get(uri) ?? new Map<string, Verdict>();
-    models.set(model ?? "", { ...report, isOld: false });
-    this.#documents.set(uri, models);
+/** The verdict of one check. Its places follow all changes of the text since the check began. */
+export class TrackedVerdict {
+  #verdict: Verdict | undefined;
+  #moved: readonly Diagnostic[] = [];
+  /** Changes that arrived before the verdict. */
+  readonly #pending: TextDocumentContentChangeEvent[] = [];
+
+  /** @param textOf returns the present text of a spec */
+  constructor(readonly textOf: (uri: string) => string | undefined) {}
+
+  set(verdict: Verdict): void {
+    this.#verdict = verdict;
+    this.#moved = verdict.diagnostics.map((each) => ({ ...each, source: each.source + OUTDATED }));
+    this.change(this.#pending.splice(0));
   }
 
-  remove(uri: string, model: string | undefined): void {
-    this.#documents.get(uri)?.delete(model ?? "");
-  }
-
-  close(uri: string): void {
-    this.#documents.delete(uri);
-  }
-
-  text(uri: string, model: string | undefined): string | undefined {
-    const verdict = this.#documents.get(uri)?.get(model ?? "");
-    return verdict && verdict.text + (verdict.isOld ? ", before the last changes" : "");
-  }
-
-  diagnostics(uri: string): readonly Diagnostic[] {
-    return [...(this.#documents.get(uri)?.values() ?? [])].flatMap(({ diagnostics }) => diagnostics);
-  }
-
-  change(uri: string, changes: readonly TextDocumentContentChangeEvent[]): void {
-    for (const verdict of this.#documents.get(uri)?.values() ?? []) {
-      verdict.isOld = true;
-      for (const change of changes)
-        verdict.diagnostics = "range" in change ? moved(verdict.diagnostics, change.range, change.text) : [];
+  change(changes: readonly TextDocumentContentChangeEvent[]): void {
+    for (const change of changes) {
+      if (this.#verdict === undefined) this.#pending.push(change);
+      else this.#moved = "range" in change ? moved(this.#moved, change.range, change.text) : [];
     }
+  }
+
+  get text(): string | undefined {
+    return this.#verdict && this.#verdict.text + (this.#isOutdated ? OUTDATED : "");
+  }
+
+  get diagnostics(): readonly Diagnostic[] {
+    return this.#isOutdated ? this.#moved : (this.#verdict?.diagnostics ?? []);
+  }
+
+  get #isOutdated(): boolean {
+    return [...(this.#verdict?.texts ?? [])].some(([uri, text]) => this.textOf(uri) !== text);
   }
 }
 
@@ -48,18 +49,25 @@ export class Verdicts {
 function moved(diagnostics: readonly Diagnostic[], { start, end }: Range, text: string): readonly Diagnostic[] {
   const lines = text.split("\n");
   const move = (position: Position): Position => {
-    if (isBefore(position, end)) return position;
+    if (isBefore(position, start)) return position;
+    if (isBefore(position, end)) return start;
     const line = position.line + lines.length - 1 - (end.line - start.line);
     if (position.line > end.line) return { line, character: position.character };
     const before = lines.length === 1 ? start.character : 0;
     return { line, character: position.character - end.character + before + (lines.at(-1)?.length ?? 0) };
   };
-  return diagnostics.flatMap((each) => {
-    const { range } = each;
-    if (!isBefore(range.start, start) && isBefore(range.end, end)) return [];
-    const to = isBefore(range.end, start) ? range.end : move(range.end);
-    return { ...each, range: { start: move(range.start), end: to } };
-  });
+  const moveRange = (range: Range): Range =>
+    isBefore(start, range.end) ? { start: move(range.start), end: move(range.end) } : range;
+  return diagnostics
+    .filter(({ range }) => isBefore(range.start, start) || isBefore(end, range.end))
+    .map(({ range, relatedInformation = [], ...rest }) => ({
+      ...rest,
+      range: moveRange(range),
+      relatedInformation: relatedInformation.map(({ location, message }) => ({
+        location: { uri: location.uri, range: moveRange(location.range) },
+        message,
+      })),
+    }));
 }
 
 function isBefore(one: Position, other: Position): boolean {

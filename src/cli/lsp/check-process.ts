@@ -1,0 +1,96 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { availableParallelism } from "node:os";
+import { fileURLToPath } from "node:url";
+import { EDITOR_CHECK } from "../editor-check.js";
+import type { CheckReport } from "./protocol.js";
+
+/** The command, beside the bundle of the server. */
+const MAIN = new URL("./main.js", import.meta.url);
+
+/** Milliseconds for a cancelled check to end by itself. */
+const PATIENCE = 5000;
+
+/** Characters of an error that the editor shows. */
+const MAX_ERRORS = 2000;
+
+export interface CheckRequest {
+  readonly uri: string;
+  readonly path: string;
+  readonly model: string | undefined;
+  /** The folder that `refines` can read from. */
+  readonly root: string;
+  /** The texts of the open documents, by path. */
+  readonly texts: Readonly<Record<string, string>>;
+}
+
+/** The check of one model, in a process of its own. */
+export class CheckProcess {
+  /** Resolves when the process has ended. */
+  readonly report: Promise<CheckReport>;
+  /** The latest line of progress, such as `12,345 states, …` */
+  progress: string | undefined;
+  readonly #child: ChildProcess;
+  readonly #input: string;
+  #isCancelled = false;
+
+  constructor(request: CheckRequest, onProgress: (line: string) => void) {
+    const child = start(request);
+    this.#child = child;
+    this.#input = JSON.stringify(request.texts);
+    const output: Buffer[] = [];
+    let errors = "";
+    child.stdout?.on("data", (data: Buffer) => output.push(data));
+    child.stderr?.setEncoding("utf8").on("data", (text: string) => {
+      errors = (errors + text).slice(-MAX_ERRORS);
+      const line = text.trimEnd().split("\n").at(-1);
+      if (line === undefined || !/^[\d,]+ states?,/.test(line)) return;
+      this.progress = line;
+      onProgress(line);
+    });
+    // The check may end before it has read everything.
+    child.stdin?.on("error", () => {});
+    child.stdin?.end(this.#input);
+    this.report = new Promise((resolve) => {
+      child.on("error", (error) => resolve({ kind: "invalid", message: error.message }));
+      child.on("close", () => resolve(this.#parse(Buffer.concat(output), errors)));
+    });
+  }
+
+  /** True if this check goes on, with the texts of a request. */
+  isChecking({ texts }: CheckRequest): boolean {
+    return !this.#isCancelled && this.#input === JSON.stringify(texts);
+  }
+
+  /** Interrupts the check. It still reports what it has found. */
+  cancel(): void {
+    this.kill("SIGTERM");
+    setTimeout(() => this.kill(), PATIENCE).unref();
+  }
+
+  kill(signal: NodeJS.Signals = "SIGKILL"): void {
+    this.#isCancelled = true;
+    this.#child.kill(signal);
+  }
+
+  #parse(output: Buffer, errors: string): CheckReport {
+    try {
+      return JSON.parse(output.toString());
+    } catch {
+      // The process ended before its report, or in the middle of it.
+      if (this.#isCancelled) return { kind: "cancelled" };
+      return { kind: "invalid", message: errors.trim() || "the check ended without a result" };
+    }
+  }
+}
+
+function start({ path, uri, model, root }: CheckRequest): ChildProcess {
+  // One core is left for the editor and this server.
+  const workers = Math.max(1, availableParallelism() - 1);
+  const args = [EDITOR_CHECK, path, "--uri", uri, "--root", root, "--workers", String(workers)];
+  return spawn(process.execPath, [fileURLToPath(MAIN), ...args, ...(model ? ["--model", model] : [])], {
+    // The channel ends the check if this process is killed.
+    stdio: ["pipe", "pipe", "pipe", "ipc"],
+    // VS Code runs this server in its own executable.
+    env: { ...process.env, ELECTRON_RUN_AS_NODE: "1", NO_COLOR: "1" },
+  });
+}
