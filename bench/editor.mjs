@@ -1,7 +1,8 @@
 // How long the language service takes after a keystroke, in processor time: the median for texts of 300 and 1,000 lines,
-// with and without a syntax error.
+// with and without a syntax error. With `--server`: how much longer an editor waits for `everystep lsp`.
 import { readFileSync } from "node:fs";
 import { createLanguageService } from "everystep";
+import { measureServer } from "./editor-server.mjs";
 import { median } from "./rounds.mjs";
 
 const uri = "file:///edited.steps";
@@ -66,10 +67,15 @@ const texts = {
   "1,000": joined(["oral_messages", "byzantine", "clocks", "vector_clocks", "membership", "two_generals"]),
 };
 
-console.log("| lines | text | diagnostics | highlighting | completion |\n| ---: | --- | ---: | ---: | ---: |");
-for (const text of Object.values(texts)) {
-  for (const isBroken of [false, true]) {
-    const times = Object.values(requests).map((request) => `${measured(text, isBroken, request).toFixed(0)} ms`);
-    console.log(`| ${[text.split("\n").length - 1, isBroken ? "broken" : "correct", ...times].join(" | ")} |`);
+if (process.argv.includes("--server")) await measureServer(Object.values(texts), places, requests);
+else measureService();
+
+function measureService() {
+  console.log("| lines | text | diagnostics | highlighting | completion |\n| ---: | --- | ---: | ---: | ---: |");
+  for (const text of Object.values(texts)) {
+    for (const isBroken of [false, true]) {
+      const times = Object.values(requests).map((request) => `${measured(text, isBroken, request).toFixed(0)} ms`);
+      console.log(`| ${[text.split("\n").length - 1, isBroken ? "broken" : "correct", ...times].join(" | ")} |`);
+    }
   }
 }
