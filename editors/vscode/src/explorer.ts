@@ -15,6 +15,9 @@ import type { Reports } from "./reports.js";
 /** The explorer as one document, in this extension. */
 const PAGE = "dist/site.html";
 
+/** The element of the page that `--format html` fills. Here a message brings the spec instead. */
+const EMPTY_RUN = '<script type="application/json" id="run"></script>';
+
 /** Milliseconds after the last change until the explorer gets the text. */
 const PAUSE = 500;
 
@@ -28,7 +31,7 @@ interface Shown {
   readonly model: string | undefined;
 }
 
-/** Shows the explorer beside a spec, and its processes in the text. explorer/page/embedded.ts describes the messages. */
+/** Shows the explorer beside a spec, and its processes in the text. explorer/page/embedded.ts has the messages. */
 export class Explorer implements Disposable {
   readonly #extension: Uri;
   readonly #reports: Reports;
@@ -87,7 +90,7 @@ export class Explorer implements Disposable {
     });
     panel.webview.onDidReceiveMessage((message: FromExplorer) => this.#receive(message));
     const page = await workspace.fs.readFile(Uri.joinPath(this.#extension, PAGE));
-    panel.webview.html = new TextDecoder().decode(page);
+    panel.webview.html = new TextDecoder().decode(page).replace(EMPTY_RUN, "");
   }
 
   async #receive(message: FromExplorer): Promise<void> {

@@ -44,7 +44,7 @@ beforeEach(() => {
     [uri, text],
     ["file:///specs/other.steps", "spec Other"],
     ["file:///outside.steps", "spec Outside"],
-    ["file:///extension/dist/site.html", "<!doctype html>"],
+    ["file:///extension/dist/site.html", '<!doctype html><script type="application/json" id="run"></script>'],
   ]);
 });
 
