@@ -1,5 +1,5 @@
-// The time from a keystroke to the answer of `everystep lsp`, with and without a running check. Each keystroke also goes
-// to a language service in this process. The times are medians by the clock, so they need a quiet machine.
+// The time from a keystroke to the answer of `everystep lsp`, with and without a running check. Each keystroke also
+// goes to a language service in this process. The times are medians by the clock, so they need a quiet machine.
 import { spawn } from "node:child_process";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";

@@ -1,5 +1,5 @@
-// How long the language service takes after a keystroke, in processor time: the median for texts of 300 and 1,000 lines,
-// with and without a syntax error. With `--server`: how much longer an editor waits for `everystep lsp`.
+// How long the language service takes after a keystroke, in processor time: the median for texts of 300 and 1,000
+// lines, with and without a syntax error. With `--server`: how much longer an editor waits for `everystep lsp`.
 import { readFileSync } from "node:fs";
 import { createLanguageService } from "everystep";
 import { measureServer } from "./editor-server.mjs";

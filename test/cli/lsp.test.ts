@@ -178,6 +178,17 @@ describe("everystep lsp", () => {
     expect(await editor.diagnostics(moving, ({ version }) => version === 4)).toEqual([]);
   });
 
+  it("names the witnesses of a failed claim, and returns the trace of an unexpected failure first", async () => {
+    const both = uriOf("both.steps");
+    await editor.open(
+      both,
+      `${race}invariant Unseen: forall i in Clerk: Add(i).seen == 0\nmodel m { fails Two holds Unseen }`,
+    );
+    const { diagnostics, trace } = await execute("everystep.check", both, "m");
+    expect(diagnostics[1].message).toMatch(/^Unseen fails after 3 steps\nfor i = 2\n/);
+    expect(trace.states).toHaveLength(4);
+  });
+
   it("offers snippets where they can stand, and they make a spec", async () => {
     const fresh = uriOf("fresh.steps");
     const snippetsAfter = async (text: string) => {

@@ -11,6 +11,7 @@ import { formatStateLines } from "../../report/state.js";
 import { describeChanges } from "../../report/state-changes.js";
 import { formatSentence, formatStep } from "../../report/step.js";
 import { plain } from "../../report/style.js";
+import { formatBindings } from "../../report/values.js";
 import { formatHeadline } from "../../report/verdict.js";
 import { rangeOf } from "../../service/positions.js";
 import type { Span } from "../../source.js";
@@ -105,6 +106,7 @@ class Report {
       const lines = [
         isDeadlock ? outcome.replace(/^fails/, "deadlock") : `${formatClaimName(claim)} ${outcome}`,
         ...(claim.status === "fails" && reason !== undefined ? [sanitize(reason)] : []),
+        ...(why?.bindings.length ? [`for ${formatBindings(why.bindings)}`] : []),
         ...(why === undefined ? [] : trimmed(formatPartLines(why, plain))),
         ...formatBlocked(waits),
       ];
