@@ -12,9 +12,9 @@ const CHOICES_ALONE = 1 << 20;
 
 /**
  * Checks an inductive step in compiled code. The type-correct states are divided into ranges, one for each worker. If a
- * worker has finished, the largest range is split. If a range fails, the later ones are dropped and the earlier ones are
- * finished. Then the interpreter continues at the state that failed. So the counts and the counterexample are those of
- * the interpreter, with any number of workers.
+ * worker has finished, the largest range is split. If a range fails, the later ones are dropped and the earlier ones
+ * are finished. Then the interpreter continues at the state that failed. So the counts and the counterexample are those
+ * of the interpreter, with any number of workers.
  */
 export class CompiledInduction<S> implements Induction<S> {
   readonly typeCorrect: number;

@@ -42,8 +42,8 @@ export class FoundStates {
   }
 
   /**
-   * Adds the `count` states that the workers have just accepted. Several workers do not wait for the copy: `flush` makes
-   * it, and must be called before they accept other states.
+   * Adds the `count` states that the workers have just accepted. Several workers do not wait for the copy: `flush`
+   * makes it, and must be called before they accept other states.
    *
    * @param hasWideBranch true if a branch index does not fit its row of predecessors
    */

@@ -138,8 +138,8 @@ function moverOf(code: Code, words64: number): Mover {
 }
 
 /*
- * The size of the table. It grows before it is filled to more than MAX_LOAD. A fuller table takes fewer bytes per state,
- * and a lookup reads more slots. If memory runs out, the table is filled further.
+ * The size of the table. It grows before it is filled to more than MAX_LOAD. A fuller table takes fewer bytes per
+ * state, and a lookup reads more slots. If memory runs out, the table is filled further.
  */
 
 export const MAX_LOAD = 0.7;

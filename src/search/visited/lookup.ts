@@ -17,9 +17,9 @@ import {
 import { BATCH, CHUNK, cell, load, loadLocal, PROBES, store } from "./memory-map.js";
 
 /*
- * Looks up the states in the batch area, in order. States are taken in chunks. `prefetch` hashes a chunk, then reads the
- * home bucket of each state, so that the waits for memory overlap. Then each state of the chunk is looked up, bucket
- * after bucket, until the state or a free slot is found.
+ * Looks up the states in the batch area, in order. States are taken in chunks. `prefetch` hashes a chunk, then reads
+ * the home bucket of each state, so that the waits for memory overlap. Then each state of the chunk is looked up,
+ * bucket after bucket, until the state or a free slot is found.
  *
  * Exports:
  *   probe(count)     adds the new states of `count` records, and moves their records to the start of the batch area
