@@ -53,9 +53,7 @@ export function restartWithFewerAddresses(): void {
   });
 }
 
-/** Ends a process of `restartWithFewerAddresses` if its parent is killed. */
-export function endWithParent(): void {
-  if (!process.execArgv.includes(FLAG) || process.channel === undefined) return;
-  process.once("disconnect", () => process.kill(process.pid, "SIGKILL"));
-  process.channel?.unref();
+/** True in a process of `restartWithFewerAddresses`. */
+export function isRestarted(): boolean {
+  return process.execArgv.includes(FLAG);
 }

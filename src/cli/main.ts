@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-import { endWithParent, isAddressSpaceTooSmall, isRestartNeeded, restartWithFewerAddresses } from "./address-space.js";
+import { isAddressSpaceTooSmall, isRestarted, isRestartNeeded, restartWithFewerAddresses } from "./address-space.js";
 import { launch } from "./bytecode-cache.js";
-import { EDITOR_CHECK, serveEditor } from "./editor-check.js";
+import { EDITOR_CHECK, lowerPriority } from "./editor-check.js";
 import { status } from "./exit-status.js";
 import { supervise } from "./supervise.js";
 
@@ -9,14 +9,15 @@ import { supervise } from "./supervise.js";
 const SUPERVISED = ["check", "test", "simulate", "induct", "graph", EDITOR_CHECK];
 
 watchStreams();
-serveEditor();
+const isForEditor = process.argv[2] === EDITOR_CHECK;
+if (isForEditor) lowerPriority();
+if (isForEditor || isRestarted()) endWithParent();
 if (isAddressSpaceTooSmall() && SUPERVISED.includes(process.argv[2] ?? "")) {
   process.stderr.write("error: the address space is limited (`ulimit -v`) to less than the 3 GB that a search needs\n");
   process.exitCode = status.incomplete;
 } else if (isRestartNeeded()) {
   restartWithFewerAddresses();
 } else {
-  endWithParent();
   if (SUPERVISED.includes(process.argv[2] ?? "")) supervise(new URL("./command-thread.js", import.meta.url));
   else launch(new URL("./command.cjs", import.meta.url));
 }
@@ -35,4 +36,12 @@ function watchStreams(): void {
     });
   });
   process.stderr.on("error", () => undefined);
+}
+
+/** Ends this process when the channel to its parent closes. That may have happened while the modules were loaded. */
+function endWithParent(): void {
+  const end = (): void => void process.kill(process.pid, "SIGKILL");
+  if (process.connected === false) end();
+  process.once("disconnect", end);
+  process.channel?.unref();
 }

@@ -45,3 +45,13 @@ describe("with a limit on the address space", { timeout: 120_000 }, () => {
     expect(status).toBe(3);
   });
 });
+
+it.each([
+  ["a restarted check", ["--disable-wasm-trap-handler"], ["check"]],
+  ["an editor's check", [], ["editor-check", "--uri", "file:///mutex.steps", "--root", ".", "--workers", "1"]],
+])("%s ends if its parent is gone before it has started", async (_, flags, command) => {
+  const args = [...flags, builtCommand(), ...command, "specs/mutex.steps"];
+  const child = spawn(process.execPath, args, { stdio: ["ignore", "ignore", "ignore", "ipc"] });
+  child.disconnect();
+  expect(await once(child, "exit")).toEqual([null, "SIGKILL"]);
+});
