@@ -37,7 +37,7 @@ const STYLE = `
   text { font: ${FONT}px ui-monospace, monospace; fill: #1a1a1a; white-space: pre }
   .node rect { fill: #fff; stroke: #444 }
   .initial rect { stroke: #1565c0; stroke-width: 2.5 }
-  .end rect { stroke-width: 3 }
+  .final rect { stroke-width: 3 }
   .outside rect { stroke-dasharray: 4 }
   .bad rect { fill: #ffebee; stroke: #c62828; stroke-width: 2 }
   .edge path { fill: none; stroke: #777 }

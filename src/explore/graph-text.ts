@@ -46,21 +46,22 @@ function shortened(line: string): string {
   return characters.length > MAX_LABEL_LENGTH ? `${characters.slice(0, MAX_LABEL_LENGTH).join("")}…` : line;
 }
 
-export type Emphasis = "bad" | "outside" | "initial" | "end" | "plain";
+/** The class of a node. None is called `end`, which is a keyword of Mermaid. */
+export type Emphasis = "bad" | "outside" | "initial" | "final" | "plain";
 
 /** Returns the most important mark of a node. */
 export function emphasisOf({ breaks, stepBreaks, isDeadlock, outside, isInitial, isEnd }: GraphNode): Emphasis {
   if (breaks.length > 0 || stepBreaks.length > 0 || isDeadlock) return "bad";
   if (outside.length > 0) return "outside";
   if (isInitial) return "initial";
-  return isEnd ? "end" : "plain";
+  return isEnd ? "final" : "plain";
 }
 
 const DOT: Readonly<Record<Emphasis, string>> = {
   bad: ', color="#c62828", fillcolor="#ffebee", style="rounded,filled"',
   outside: ', style="rounded,dashed"',
   initial: "",
-  end: ", peripheries=2",
+  final: ", peripheries=2",
   plain: "",
 };
 
@@ -93,7 +94,7 @@ export function graphMermaid(graph: StateGraph): string {
   const classes = [
     "classDef bad stroke:#c62828,fill:#ffebee,color:#000",
     "classDef outside stroke-dasharray:4",
-    "classDef end stroke-width:3px",
+    "classDef final stroke-width:3px",
   ].filter((line) => graph.nodes.some((node) => line.startsWith(`classDef ${emphasisOf(node)} `)));
   return `flowchart TD\n${[...nodes, ...edges, ...classes].map((line) => `    ${line}\n`).join("")}`;
 }

@@ -92,6 +92,12 @@ step invariant Known: x' >= 0`;
     }
   });
 
+  it("marks an end with a class that is no keyword of Mermaid", async () => {
+    const drawn = graphMermaid(await graphOf("specs/teaching.steps", "two", {}));
+    expect(drawn).toContain(":::final");
+    expect(drawn).toContain("classDef final ");
+  });
+
   it("names who takes a step, unless all do", async () => {
     const steps = async (by: string, engine: "reference" | "generated") => {
       const graph = await graphOf("specs/conformance/peterson.steps", "both", { by: [by], engine });
