@@ -11,7 +11,7 @@ import type { TemporalOutcomes } from "./temporal/claims.js";
 export interface ResultContext {
   /** Indices into `Model.claims`. */
   readonly selected: readonly number[];
-  readonly named: boolean;
+  readonly hasNamedClaims: boolean;
   readonly temporal: TemporalOutcomes;
   readonly cut: Cut | undefined;
   readonly seconds: number;
@@ -47,7 +47,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
       }),
       ...context.temporal.faults,
     ],
-    findings: findingsOf(engine, search, context.temporal, context.named),
+    findings: findingsOf(engine, search, context.temporal, context.hasNamedClaims),
     constraints: engine.model.constraints.flatMap(({ name }, index) => {
       const { outside: count = 0, example } = verdicts.constraints[index] ?? {};
       return count === 0 ? [] : [{ name, outside: count, example: traceOf(engine, path(example)) }];

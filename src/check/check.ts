@@ -196,10 +196,10 @@ export async function checkWith<S>(
     ? await findPointsOfNoReturn(make(model, claims), searchResult, () => limits.stop?.() === true)
     : NO_CHOICES;
   const claimsDecided = elapsed();
-  const named = options.claims !== undefined;
+  const hasNamedClaims = options.claims !== undefined;
   const about = {
     selected,
-    named,
+    hasNamedClaims,
     temporal: outcomes,
     cut,
     engine: used,

@@ -52,7 +52,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
   readonly #compiledModel: CompiledModel;
   readonly #search: PackedSearch;
   readonly #continueAfterViolation: boolean;
-  readonly #patient: boolean;
+  readonly #isPatient: boolean;
   readonly #symmetryNote: SymmetryNote | undefined;
   /** For a patient search: the claims that were decided at this level. */
   readonly #decidedAtLevel = new Set<number>();
@@ -62,7 +62,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
   /** Events of the search, the first of each kind. */
   readonly #events = new Map<string, SearchEvent>();
   /** True while the events of an earlier search are replayed. Its sites of errors may have other numbers. */
-  #restoring = false;
+  #isRestoring = false;
   #turns = 0;
   #graph: CompiledGraph<S> | undefined;
 
@@ -71,7 +71,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     this.#engine = engine;
     this.#compiledModel = compiledModel;
     this.#continueAfterViolation = options.continueAfterViolation;
-    this.#patient = options.patient ?? false;
+    this.#isPatient = options.patient ?? false;
     this.#symmetryNote = options.symmetryNote;
     this.#replay = new PathReplay(engine.system);
     this.verdicts = new Verdicts(engine.system);
@@ -123,11 +123,11 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
 
   advance(blocks: number): boolean {
     this.#turns += 1;
-    const more = this.#search.advance(blocks);
+    const hasMore = this.#search.advance(blocks);
     this.#search.excluded.forEach(({ count, first }, index) => {
       this.verdicts.constraints[index] = { outside: count, example: count === 0 ? undefined : first };
     });
-    return more;
+    return hasMore;
   }
 
   get pausable(): this {
@@ -258,7 +258,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
   }
 
   #markDecided(index: number): void {
-    if (this.#patient) this.#decidedAtLevel.add(index);
+    if (this.#isPatient) this.#decidedAtLevel.add(index);
     else this.#search.markDecided(index);
   }
 
@@ -305,13 +305,13 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     if (this.counters.end !== undefined) return;
     from.end();
     if (this.#search.isRebuilt) this.#compare(from);
-    this.#restoring = true;
+    this.#isRestoring = true;
     for (const [kind, ...numbers] of from.head.told) {
       const state = numbers[kind === "verdict" ? 3 : 0] ?? 0;
       if (state >= this.#search.found) throw from.damaged("it has a state that was not found");
       this.#replayEvent(kind, numbers);
     }
-    this.#restoring = false;
+    this.#isRestoring = false;
   }
 
   /** Replays paths to unexplored states. If one leads elsewhere, steps had another order when it was saved. */
@@ -360,7 +360,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
   #addFault(during: During, site: number, where: number | undefined, evaluate: () => Truth, event: SearchEvent): void {
     this.verdicts.failed = true;
     const kind = "index" in during ? `${during.kind} ${during.index}` : during.kind;
-    if (!this.#restoring) {
+    if (!this.#isRestoring) {
       if (this.#reportedErrors.has(`${kind} ${site}`)) return;
       this.#reportedErrors.add(`${kind} ${site}`);
     }

@@ -14,7 +14,7 @@ import { eachExpr, eachStatement } from "../model/visit.js";
 interface AtomicPart {
   readonly reads: Reads;
   readonly writes: ReadonlySet<number>;
-  readonly asserts: boolean;
+  readonly hasAssertion: boolean;
 }
 
 /** Returns the variables and constants that no claim depends on; none if this is unknown or there are no claims. */
@@ -38,7 +38,7 @@ function neededBy(model: Model): Reads {
   for (let before = -1; before !== waiting.size; ) {
     before = waiting.size;
     for (const unit of waiting) {
-      if (!unit.asserts && ![...unit.writes].some((slot) => needed.slots.has(slot))) continue;
+      if (!unit.hasAssertion && ![...unit.writes].some((slot) => needed.slots.has(slot))) continue;
       needed.include(unit.reads);
       waiting.delete(unit);
     }
@@ -65,7 +65,7 @@ function unitsOf(model: Model): AtomicPart[] {
     const reads = new Reads(model);
     if (initial.kind === "value") reads.expr(initial.value);
     if (initial.kind === "in") reads.expr(initial.set);
-    return { reads, writes: new Set([slot]), asserts: false };
+    return { reads, writes: new Set([slot]), hasAssertion: false };
   });
   const init = unit(model, model.init, new Reads(model));
   const actions = model.actions.map(({ body }, index) => unit(model, body, new Reads(model).action(index)));
@@ -77,15 +77,15 @@ function unitsOf(model: Model): AtomicPart[] {
 
 function unit(model: Model, body: Block, reads: Reads, pc?: number): AtomicPart {
   const writes = new Set(pc === undefined ? [] : [pc]);
-  let asserts = false;
+  let hasAssertion = false;
   eachStatement(body, {
     statement: (statement) => {
       if (statement.kind === "assign") writes.add(statement.slot);
       if (statement.kind === "send" || statement.kind === "receive") writes.add(slotOf(model, statement.channel));
-      asserts ||= statement.kind === "assert";
+      hasAssertion ||= statement.kind === "assert";
     },
   });
-  return { reads: reads.block(body), writes, asserts };
+  return { reads: reads.block(body), writes, hasAssertion };
 }
 
 function slotOf(model: Model, channel: number): number {

@@ -35,12 +35,12 @@ function numbersIn(pattern: Pattern): readonly (number | undefined)[] {
 
 /** True if the value of a name can be recovered from the element. `names`: all names that vary. */
 function isRecoverable(element: Expr, number: number, names: ReadonlySet<number | undefined>): boolean {
-  const uses = (expr: Expr): boolean => {
-    let found = false;
+  const isUsedIn = (expr: Expr): boolean => {
+    let isFound = false;
     eachExpr(expr, (part) => {
-      found ||= part.kind === "binding" && names.has(part.binding.number);
+      isFound ||= part.kind === "binding" && names.has(part.binding.number);
     });
-    return found;
+    return isFound;
   };
   const isRecoverableFrom = (expr: Expr): boolean => {
     switch (expr.kind) {
@@ -57,8 +57,8 @@ function isRecoverable(element: Expr, number: number, names: ReadonlySet<number 
       case "variant":
         return expr.arguments.some(isRecoverableFrom);
       case "arithmetic": {
-        const [changing, fixed] = uses(expr.left) ? [expr.left, expr.right] : [expr.right, expr.left];
-        if (uses(fixed) || !isRecoverableFrom(changing)) return false;
+        const [changing, fixed] = isUsedIn(expr.left) ? [expr.left, expr.right] : [expr.right, expr.left];
+        if (isUsedIn(fixed) || !isRecoverableFrom(changing)) return false;
         if (expr.operator === "*") return fixed.kind === "literal" && fixed.value !== 0;
         return expr.operator === "+" || expr.operator === "-";
       }

@@ -17,9 +17,9 @@ export function findingsOf<S>(
   engine: Engine<S>,
   search: SearchResult<S>,
   temporal: TemporalOutcomes,
-  named: boolean,
+  hasNamedClaims: boolean,
 ): Finding[] {
-  const written = [...findMergedSums(engine.model), ...(named ? [] : findUncheckedClaims(engine.model))];
+  const written = [...findMergedSums(engine.model), ...(hasNamedClaims ? [] : findUncheckedClaims(engine.model))];
   const cut = [...written, ...findCuts(engine, search)];
   if (search.counters.end !== "exhausted") return cut;
   const vacuous = findVacuous(engine, search);
@@ -48,8 +48,8 @@ function findIdleSteps<S>({ system, counters: own }: Engine<S>, search: SearchRe
   if (search.counters.states === 0) return [];
   return system.transitions.flatMap(({ kind, name, span }, index): Finding[] => {
     if (taken[index] === 0) {
-      const reached = kind !== "label" || (evaluations.tried[index] ?? 0) > 0 || search.counters.outside > 0;
-      return [{ kind: reached ? "step never taken" : "label never reached", name, span }];
+      const isReached = kind !== "label" || (evaluations.tried[index] ?? 0) > 0 || search.counters.outside > 0;
+      return [{ kind: isReached ? "step never taken" : "label never reached", name, span }];
     }
     return changed[index] === 0 ? [{ kind: "step changes nothing", name, span }] : [];
   });
@@ -70,9 +70,9 @@ function findVacuous<S>(engine: Engine<S>, search: SearchResult<S>): Finding[] {
   ]);
   return model.sites.flatMap(({ kind, span, claim }, index): Finding[] => {
     const counters = search.evaluations ?? own;
-    const idle = (counters.evaluated[index] ?? 0) > 0 && counters.witnessed[index] === 0;
+    const isIdle = (counters.evaluated[index] ?? 0) > 0 && counters.witnessed[index] === 0;
     if (search.orderDependentSites?.has(index) === true) return [];
-    if (!idle || !undecided.has(claim)) return [];
+    if (!isIdle || !undecided.has(claim)) return [];
     const about = { claim: model.claims[claim]?.name ?? "", text: model.source.slice(span), span };
     return [{ kind: kind === "implies" ? "left side never true" : "always over an empty set", ...about }];
   });
@@ -87,16 +87,16 @@ function findTautologies<S>(
   { outcomes }: TemporalOutcomes,
 ): Tautology[] {
   const { model, invariants, stepInvariants } = engine;
-  const isPassed = model.claims.flatMap(({ kind, predicate, name }, claim) => {
+  const passed = model.claims.flatMap(({ kind, predicate, name }, claim) => {
     const [index, ofSteps] = [invariants.indexOf(claim), stepInvariants.indexOf(claim)];
     const found = index >= 0 ? verdicts.violations[index] : verdicts.violatingSteps[ofSteps];
     const holds = index + ofSteps > -2 ? found === undefined : outcomes.get(claim)?.status === "holds";
     const isOfStateOrStep = kind !== "property" && !isRefinement(kind) && kind !== "reachable";
     return predicate !== undefined && holds && isOfStateOrStep ? [{ claim, name, span: predicate.span }] : [];
   });
-  if (isPassed.length === 0) return [];
+  if (passed.length === 0) return [];
   const semantics = engine.temporal();
-  return isPassed.flatMap(({ claim, name, span }): Tautology[] => {
+  return passed.flatMap(({ claim, name, span }): Tautology[] => {
     const text = model.source.slice(span);
     return isTautologyClaim(claim, semantics) ? [{ kind: "true of every behaviour", claim: name, text, span }] : [];
   });

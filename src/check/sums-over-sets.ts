@@ -198,24 +198,24 @@ function isBinding(expr: Expr, number: number): boolean {
 
 /** True if the expression adds something to a total, or subtracts something from it. */
 function hasAdditionTo(expr: Expr, isTotal: (part: Expr) => boolean): boolean {
-  let found = false;
+  let isFound = false;
   eachExpr(expr, (part) => {
     const sum = part.kind === "arithmetic" && (part.operator === "+" || part.operator === "-");
-    found ||= sum && (isTotal(part.left) || isTotal(part.right));
+    isFound ||= sum && (isTotal(part.left) || isTotal(part.right));
   });
-  return found;
+  return isFound;
 }
 
 /** True if a block adds to a variable: `total := total + v`. */
 function isAccumulating(block: Block): boolean {
-  let found = false;
+  let isFound = false;
   eachStatement(block, {
     statement: (statement) => {
       if (statement.kind !== "assign" || statement.path.length > 0) return;
-      found ||= hasAdditionTo(statement.value, (part) => part.kind === "variable" && part.slot === statement.slot);
+      isFound ||= hasAdditionTo(statement.value, (part) => part.kind === "variable" && part.slot === statement.slot);
     },
   });
-  return found;
+  return isFound;
 }
 
 function eachPart(

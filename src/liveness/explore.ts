@@ -41,7 +41,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   /** Every state below this number is expanded, or outside a constraint. */
   #expanded = 0;
   #outside = 0;
-  #ended = false;
+  #hasEnded = false;
 
   constructor(system: TransitionSystem<S>, steps: EachStep<S>, options: ExploreOptions<S>) {
     this.#system = system;
@@ -81,16 +81,16 @@ export class Exploration<S> implements GrowingGraph<S> {
 
   advance(count: number): boolean {
     if (this.#level === 0) this.#begin();
-    for (let left = count; left > 0 && !this.#ended; left--) {
+    for (let left = count; left > 0 && !this.#hasEnded; left--) {
       if (this.#expanded === this.#levelEnd) this.#enterLevel();
-      if (this.#ended) break;
+      if (this.#hasEnded) break;
       this.#expand(this.#expanded);
       if (this.#expanded % STATES_BETWEEN_STOP_CHECKS === 0 && this.#options.stop?.()) {
         this.cut = "stopped";
         this.#end(false);
       }
     }
-    return !this.#ended;
+    return !this.#hasEnded;
   }
 
   #begin(): void {
@@ -126,7 +126,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   }
 
   #end(complete: boolean): void {
-    this.#ended = true;
+    this.#hasEnded = true;
     this.complete = complete;
     for (let state = this.#expanded; state < this.states; state++) this.offsets.push(this.targets.length);
   }

@@ -103,19 +103,19 @@ function findShared(
 ): Span | undefined {
   const isKey = (key: Expr | undefined): boolean =>
     key?.kind === "tuple" ? key.items.some(isKey) : key?.kind === "binding" && key.binding.number === number;
-  const reads = (expr: Expr, keyed: boolean): boolean => {
+  const reads = (expr: Expr, isKeyed: boolean): boolean => {
     switch (expr.kind) {
       case "variable":
-        return !keyed && written.has(expr.slot);
+        return !isKeyed && written.has(expr.slot);
       case "apply":
-        return reads(expr.target, keyed || isKey(expr.key)) || reads(expr.key, false);
+        return reads(expr.target, isKeyed || isKey(expr.key)) || reads(expr.key, false);
       case "element":
-        return reads(expr.target, keyed) || reads(expr.index, false);
+        return reads(expr.target, isKeyed) || reads(expr.index, false);
       case "field":
-        return reads(expr.target, keyed);
+        return reads(expr.target, isKeyed);
       case "check":
       case "require":
-        return reads(expr.operand, keyed);
+        return reads(expr.operand, isKeyed);
       case "call":
         if (reads(present(program.model.definitions[expr.definition]).body, false)) return true;
         return expr.arguments.some((argument) => reads(argument, false));
@@ -124,11 +124,11 @@ function findShared(
       case "enabled":
         return true;
       default: {
-        let found = false;
+        let isFound = false;
         eachChild(expr, (child) => {
-          found ||= reads(child, false);
+          isFound ||= reads(child, false);
         });
-        return found;
+        return isFound;
       }
     }
   };

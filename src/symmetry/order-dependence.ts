@@ -127,7 +127,7 @@ class ObstacleFinder {
     eachStatement(block, {
       statement: (statement) => {
         for (const expr of ownExpressions(statement)) this.#visitExpr(expr);
-        if (statement.kind !== "for" || !statement.binders.some((binder) => this.#rangesOverSymmetric(binder))) return;
+        if (statement.kind !== "for" || !statement.binders.some((binder) => this.#isOverSymmetric(binder))) return;
         const dependence = whyOrderMatters(statement, this.#program);
         if (dependence !== undefined) this.#add(statement.span, (text) => this.#orderText(text, dependence));
       },
@@ -235,7 +235,7 @@ class ObstacleFinder {
     if (mailbox.kind === "apply") this.#visitExpr(mailbox.key);
   }
 
-  #rangesOverSymmetric({ set }: Binder): boolean {
+  #isOverSymmetric({ set }: Binder): boolean {
     return this.#hasSymmetricValues(set.type);
   }
 
@@ -243,7 +243,7 @@ class ObstacleFinder {
   #orderText(text: string, dependence: OrderDependence): string {
     switch (dependence.kind) {
       case "pattern":
-        return `${text} has no name for the whole value of each iteration`;
+        return `${text} has no name for the isExhaustive value of each iteration`;
       case "exit":
         return `an iteration of ${text} may end it early at ${this.#text(dependence.at)}`;
       case "shared":
@@ -270,39 +270,39 @@ class ObstacleFinder {
  */
 export function orderDependentSites({ claims, definitions }: Model): ReadonlySet<number> {
   const found = new Set<number>();
-  const visit = (expr: Expr, isTrue: boolean, stops: boolean): void => {
+  const visit = (expr: Expr, isTrue: boolean, mayStop: boolean): void => {
     switch (expr.kind) {
       case "and":
-        visit(expr.left, isTrue, stops);
-        visit(expr.right, isTrue, stops);
+        visit(expr.left, isTrue, mayStop);
+        visit(expr.right, isTrue, mayStop);
         return;
       case "implies":
-        note(expr.site, stops);
-        visit(expr.left, false, stops);
-        visit(expr.right, isTrue, stops);
+        note(expr.site, mayStop);
+        visit(expr.left, false, mayStop);
+        visit(expr.right, isTrue, mayStop);
         return;
       case "quantifier": {
-        note(expr.site, stops);
-        for (const { set } of expr.binders) visit(set, false, stops);
-        const whole = isTrue && expr.quantifier === "forall";
-        const ordered = expr.binders.some(({ set }) => symmetricIn(set.type).size > 0);
-        visit(expr.body, whole, stops || (ordered && !whole));
+        note(expr.site, mayStop);
+        for (const { set } of expr.binders) visit(set, false, mayStop);
+        const isExhaustive = isTrue && expr.quantifier === "forall";
+        const isOrdered = expr.binders.some(({ set }) => symmetricIn(set.type).size > 0);
+        visit(expr.body, isExhaustive, mayStop || (isOrdered && !isExhaustive));
         return;
       }
       case "let":
-        visit(expr.value, false, stops);
-        visit(expr.body, isTrue, stops);
+        visit(expr.value, false, mayStop);
+        visit(expr.body, isTrue, mayStop);
         return;
       case "call":
-        for (const argument of expr.arguments) visit(argument, false, stops);
-        visit(present(definitions[expr.definition]).body, isTrue, stops);
+        for (const argument of expr.arguments) visit(argument, false, mayStop);
+        visit(present(definitions[expr.definition]).body, isTrue, mayStop);
         return;
       default:
-        eachChild(expr, (child) => visit(child, false, stops));
+        eachChild(expr, (child) => visit(child, false, mayStop));
     }
   };
-  const note = (site: number | undefined, stops: boolean): void => {
-    if (site !== undefined && stops) found.add(site);
+  const note = (site: number | undefined, mayStop: boolean): void => {
+    if (site !== undefined && mayStop) found.add(site);
   };
   for (const { kind, predicate } of claims) {
     if (predicate !== undefined) visit(predicate, kind === "invariant" || kind === "step invariant", false);

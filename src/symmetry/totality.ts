@@ -39,16 +39,16 @@ class TotalityCheck {
         if (!this.of(expr.initial, positions)) return false;
         return this.#binders([expr.binder], positions, (inside) => this.of(expr.body, inside));
       case "function":
-        if (!coversAll(expr)) return false;
+        if (!hasAllKeys(expr)) return false;
         return this.#binders(expr.binders, positions, (inside) => this.of(expr.body, inside));
       case "element":
         return this.#isPosition(expr.index, expr.target, positions) && this.of(expr.target, positions);
       default: {
-        let total = this.#isNodeTotal(expr);
+        let arePartsTotal = this.#isNodeTotal(expr);
         eachChild(expr, (child) => {
-          total &&= this.of(child, positions);
+          arePartsTotal &&= this.of(child, positions);
         });
-        return total;
+        return arePartsTotal;
       }
     }
   }
@@ -65,7 +65,7 @@ class TotalityCheck {
     for (const { set, patterns } of binders) {
       // An interval that is only enumerated need not be held, however large it is.
       const parts = set.kind === "interval" ? [set.low, set.high] : [set];
-      if (!parts.every((each) => this.of(each, inside)) || !patterns.every(alwaysMatches)) return false;
+      if (!parts.every((each) => this.of(each, inside)) || !patterns.every(isIrrefutable)) return false;
       const sequences = this.#withPositions(set);
       for (const pattern of patterns) {
         if (pattern.kind === "binding") inside = new Map([...inside, [pattern.binding.number, sequences]]);
@@ -117,9 +117,9 @@ class TotalityCheck {
         if (expr.instance === undefined) return true;
         return isWithinType(expr.instance, program) && hasMembers(expr.process, expr.instance.type, program);
       case "check":
-        return covers(expr.type, expr.operand.type) && isWithinType(expr.operand, program);
+        return isSupertype(expr.type, expr.operand.type) && isWithinType(expr.operand, program);
       case "let":
-        return alwaysMatches(expr.pattern);
+        return isIrrefutable(expr.pattern);
       case "withElement":
       case "withKey":
       case "the":
@@ -159,7 +159,7 @@ function valuesIn(set: Type): number {
 }
 
 /** True if a function expression covers every key of its type. */
-function coversAll({ type, binders }: Extract<Expr, { kind: "function" }>): boolean {
+function hasAllKeys({ type, binders }: Extract<Expr, { kind: "function" }>): boolean {
   if (type.kind !== "function") return false;
   const { key } = type;
   const sets = binders.flatMap(({ set, patterns }) => patterns.map(() => set));
@@ -168,13 +168,13 @@ function coversAll({ type, binders }: Extract<Expr, { kind: "function" }>): bool
     sets.length === parts.length &&
     parts.every((part, at) => {
       const set = sets[at];
-      return set?.kind === "domain" && covers(part, set.of) && sizeOf(set.of) === sizeOf(part);
+      return set?.kind === "domain" && isSupertype(part, set.of) && sizeOf(set.of) === sizeOf(part);
     })
   );
 }
 
 function hasKeys(target: Expr, key: Type, program: Program): boolean {
-  if (target.type.kind !== "function" || !covers(target.type.key, key)) return false;
+  if (target.type.kind !== "function" || !isSupertype(target.type.key, key)) return false;
   if (target.kind !== "variable") return true;
   const { role } = present(program.model.variables[target.slot]);
   return (role.kind !== "pc" && role.kind !== "local") || hasMembers(role.process, key, program);
@@ -186,16 +186,16 @@ function hasMembers(process: number, type: Type, { members }: Program): boolean 
 }
 
 /** True if every value of type `key` is a value of type `keys`, as the types show. */
-function covers(keys: Type, key: Type): boolean {
+function isSupertype(keys: Type, key: Type): boolean {
   switch (key.kind) {
     case "range":
       return keys.kind === "range" && keys.low <= key.low && key.high <= keys.high;
     case "int":
       return false;
     case "option":
-      return keys.kind === "option" && covers(keys.of, key.of);
+      return keys.kind === "option" && isSupertype(keys.of, key.of);
     case "tuple":
-      return keys.kind === "tuple" && key.items.every((item, at) => covers(present(keys.items[at]), item));
+      return keys.kind === "tuple" && key.items.every((item, at) => isSupertype(present(keys.items[at]), item));
     case "bool":
     case "variants":
     case "symmetric":
@@ -212,23 +212,23 @@ function covers(keys: Type, key: Type): boolean {
 
 function hasSameParts(left: Type, right: Type): boolean {
   const parts = componentsOf(right);
-  const bounded = left.kind !== "seq" || right.kind !== "seq" || left.max === right.max;
-  return bounded && componentsOf(left).every((part, at) => isSameType(part, present(parts[at])));
+  const hasSameBound = left.kind !== "seq" || right.kind !== "seq" || left.max === right.max;
+  return hasSameBound && componentsOf(left).every((part, at) => isSameType(part, present(parts[at])));
 }
 
 function isSameType(left: Type, right: Type): boolean {
-  return covers(left, right) && covers(right, left);
+  return isSupertype(left, right) && isSupertype(right, left);
 }
 
-function alwaysMatches(pattern: Pattern): boolean {
+function isIrrefutable(pattern: Pattern): boolean {
   switch (pattern.kind) {
     case "wildcard":
     case "binding":
       return true;
     case "tuple":
-      return pattern.items.every(alwaysMatches);
+      return pattern.items.every(isIrrefutable);
     case "record":
-      return pattern.fields.every((field) => alwaysMatches(field.pattern));
+      return pattern.fields.every((field) => isIrrefutable(field.pattern));
     default:
       return false;
   }

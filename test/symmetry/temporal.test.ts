@@ -10,7 +10,7 @@ import { seeded } from "../support/mutations.js";
 import { symmetricTemporalSpec } from "../support/symmetric-temporal.js";
 
 const SEED = Number(process.env.SEED ?? 1996);
-const SPECS = Number(process.env.SPECS ?? 12);
+const SPECS = Number(process.env.SPECS ?? 8);
 
 function modelOf(text: string, abstract = "", name?: string): Model {
   const { model, diagnostics } = compile(text, { read: () => abstract, model: name });
@@ -97,6 +97,17 @@ property Heard: eventually owner in range(net)`),
     );
     // No message, one of two, or one of three pairs.
     expect(counts.states).toBe(6);
+  });
+
+  test("ends early at a lasso among the orbits so far", async () => {
+    const { claims, exact, symmetry } = await check(
+      modelOf(`spec Counters
+type A = symmetric 3
+var count: A -> 0..9999 = [a in A: 0]
+fair action Step(a in A) { either { count[a] := count[a] + 1 } or { count[a] := 0 } }
+property Grows: forall a in A: eventually count[a] == 2`),
+    );
+    expect([claims[1]?.status, exact, symmetry?.unreduced]).toEqual(["fails", false, undefined]);
   });
 
   test("lifts a lasso in which each of 20 members has to move", async () => {

@@ -72,8 +72,8 @@ function stepInvariantOutcome<S>(claim: number, engine: Engine<S>, search: Searc
   const index = engine.stepInvariants.indexOf(claim);
   const found = search.verdicts.violatingSteps[index];
   if (found === undefined) {
-    const unevaluable = search.verdicts.isUnevaluable({ kind: "step invariant", index });
-    return outcomeWithoutViolation(engine.model, search, unevaluable);
+    const isUnevaluable = search.verdicts.isUnevaluable({ kind: "step invariant", index });
+    return outcomeWithoutViolation(engine.model, search, isUnevaluable);
   }
   const path = pathOfStep(engine, search.path(found.from), found.branch);
   const [before, after] = path.slice(-2);
@@ -126,8 +126,8 @@ function explainedTrace<S>(claim: number, id: number, engine: Engine<S>, search:
   };
 }
 
-function outcomeWithoutViolation<S>(model: Model, search: SearchResult<S>, unevaluable: boolean): Outcome {
-  if (unevaluable) return { status: "undecided", reason: "its evaluation ended in an error" };
+function outcomeWithoutViolation<S>(model: Model, search: SearchResult<S>, isUnevaluable: boolean): Outcome {
+  if (isUnevaluable) return { status: "undecided", reason: "its evaluation ended in an error" };
   if (search.counters.end === "violation")
     return { status: "undecided", reason: "the search stopped at the first violation" };
   if (search.counters.end !== "exhausted") return { status: "undecided", reason: "not every state was visited" };

@@ -139,11 +139,11 @@ async function runToEnd(
   stop: (() => boolean) | undefined,
   between: () => void,
 ): Promise<TemporalOutcomes["cut"]> {
-  let stopped = false;
+  let isStopped = false;
   const advance = (pieces: number): boolean => {
     for (let left = pieces; left > 0; left--) if (work.next().done) return false;
-    stopped = stop?.() === true;
-    return !stopped;
+    isStopped = stop?.() === true;
+    return !isStopped;
   };
   try {
     await inTimeSlices({ advance }, between);
@@ -151,5 +151,5 @@ async function runToEnd(
     if (!isExhaustion(error)) throw error;
     return "memory";
   }
-  return stopped ? "stopped" : undefined;
+  return isStopped ? "stopped" : undefined;
 }

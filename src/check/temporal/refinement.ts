@@ -82,7 +82,7 @@ export class RefinementCheck<S> {
     }
     const [first = 0, second] = mapped.filter((each) => typeof each === "number");
     if (second === undefined) return fail(`the initial state maps to no initial state of ${name}`);
-    const changes = `this step changes the mapped state of ${name}, but no step of ${name} does that`;
+    const changes = `this step changes the mapped state of ${name}, but no step of ${name} hasCommonChange that`;
     return fail(`${changes}: ${this.#describeAlternatives(first, second)}`);
   }
 
@@ -144,18 +144,18 @@ export class RefinementCheck<S> {
     return this.#stepsOut(before, (next) => system.equals(next, after))[0];
   }
 
-  #stepsOut(before: S, among: (next: S) => boolean): TraceStep[] {
-    const { system, describeStep: detail } = this.mapping.engine;
+  #stepsOut(before: S, isWanted: (next: S) => boolean): TraceStep[] {
+    const { system, describeStep } = this.mapping.engine;
     const branches: number[] = [];
     let branch = 0;
     system.successors(before, {
       step: (next) => {
-        if (among(next)) branches.push(branch);
+        if (isWanted(next)) branches.push(branch);
         return branch++ >= 0;
       },
       fault: () => branch++ >= 0,
     });
-    return branches.map((each) => detail(before, each));
+    return branches.map((each) => describeStep(before, each));
   }
 
   /** Lists the steps that the abstract spec could take between these mapped states: `Enter(1) or Enter(2)`. */
@@ -181,9 +181,11 @@ export class RefinementCheck<S> {
       name,
       at: [old, mapped, alternative].map((texts) => texts?.[slot]),
     }));
-    const does = slots.some(({ at: [was, is, would] }) => is !== was && is === would);
+    const hasCommonChange = slots.some(({ at: [was, is, would] }) => is !== was && is === would);
     const other = slots.filter(({ at: [, is, would] }) => is !== would).map(({ name }) => name);
-    return does ? ` (but with ${other.length === 1 ? "another value" : "other values"} of ${other.join(" and ")})` : "";
+    return hasCommonChange
+      ? ` (but with ${other.length === 1 ? "another value" : "other values"} of ${other.join(" and ")})`
+      : "";
   }
 }
 

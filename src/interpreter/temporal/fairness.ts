@@ -67,8 +67,8 @@ export class Actors implements Fairness {
   mayBeFair(stepper: Stepper): boolean {
     if (stepper.kind === "lose") return false;
     const [index, { fairness }] = this.#stepperOf(stepper);
-    const named = ({ kind, index: other }: Member): boolean => kind === stepper.kind && other === index;
-    return fairness !== "none" || this.#declared.some(({ members }) => members.some(named));
+    const isNamed = ({ kind, index: other }: Member): boolean => kind === stepper.kind && other === index;
+    return fairness !== "none" || this.#declared.some(({ members }) => members.some(isNamed));
   }
 
   actor(stepper: Stepper, values: readonly Value[]): number {
@@ -128,7 +128,7 @@ export class Actors implements Fairness {
     const [index, { fairness, name }] = this.#stepperOf(stepper);
     const named = this.#declared.filter(({ members }) =>
       members.some(
-        ({ kind, index: other, wanted }) => kind === stepper.kind && other === index && fits(values, wanted),
+        ({ kind, index: other, wanted }) => kind === stepper.kind && other === index && hasArguments(values, wanted),
       ),
     );
     // The own group of an actor is its first one.
@@ -174,7 +174,7 @@ function memberOf({ kind, index, arguments: values }: StepReference, frame: Fram
   return { kind, index, wanted: values.map((value) => (value === undefined ? undefined : evaluate(value, frame))) };
 }
 
-function fits(values: readonly Value[], wanted: RequiredArguments): boolean {
+function hasArguments(values: readonly Value[], wanted: RequiredArguments): boolean {
   return wanted.every((want, at) => want === undefined || same(want, present(values[at])));
 }
 

@@ -231,9 +231,9 @@ class PropertyTranslator {
         return negatedIf(expr.negated, equal);
       }
       case "compare": {
-        const swapped = expr.operator === ">" || expr.operator === "<=";
+        const isSwapped = expr.operator === ">" || expr.operator === "<=";
         const sides = [expr.left, expr.right].map(({ span }) => this.#frame.text(span));
-        const [low = "", high = ""] = swapped ? sides.reverse() : sides;
+        const [low = "", high = ""] = isSwapped ? sides.reverse() : sides;
         const less = low === high ? formulas.false : this.#atom(whole, `${low} < ${high}`);
         return negatedIf(expr.operator === "<=" || expr.operator === ">=", less);
       }
@@ -289,10 +289,10 @@ class PropertyTranslator {
     if (pattern === undefined) return body();
     const formulas = this.#formulas;
     const all = expr.quantifier === "forall";
-    const flexible = this.#levels.isFlexible(set);
-    const elements = flexible ? this.#valuesOf(elementType(set), set) : this.#elementsOf(set);
+    const isFlexible = this.#levels.isFlexible(set);
+    const elements = isFlexible ? this.#valuesOf(elementType(set), set) : this.#elementsOf(set);
     return elements.reduce<Formula>((others, element) => {
-      const inside = flexible ? this.#atom({ expr: set, is: undefined, has: element }) : formulas.true;
+      const inside = isFlexible ? this.#atom({ expr: set, is: undefined, has: element }) : formulas.true;
       matches(pattern, element, this.#frame);
       const one = this.#eachElement(expr, { patterns, set }, inner, body);
       return all ? formulas.and(others, formulas.implies(inside, one)) : formulas.or(others, formulas.and(inside, one));

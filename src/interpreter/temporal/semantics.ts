@@ -29,7 +29,7 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
   readonly #engineOf: EngineOfProgram;
   readonly #origins: readonly TransitionSource[];
   readonly #mayBeFair: readonly boolean[];
-  readonly #recorded: boolean;
+  readonly #isRecorded: boolean;
 
   constructor(system: Interpreter, engineOf: EngineOfProgram) {
     const { program } = system;
@@ -38,7 +38,7 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     this.fairness = new Actors(program);
     this.#origins = transitionSources(program.model);
     this.#mayBeFair = this.#origins.map(({ stepper }) => this.fairness.mayBeFair(stepper));
-    this.#recorded = this.#origins.some(({ stepper }, at) => stepper.kind === "action" && this.#mayBeFair[at]);
+    this.#isRecorded = this.#origins.some(({ stepper }, at) => stepper.kind === "action" && this.#mayBeFair[at]);
   }
 
   /** A condition is evaluated once for each state, when a step needs it. */
@@ -71,7 +71,7 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     const actorIn = this.#actorsIn(state);
     const frame = this.#system.frame(state);
     let branch = 0;
-    eachBranch(this.#system.program.model, this.#recorded ? frame.startTrail() : frame, {
+    eachBranch(this.#system.program.model, this.#isRecorded ? frame.startTrail() : frame, {
       tried: () => {},
       end: (after, transition, running) =>
         visit(new State(after.values, state), branch++, actorIn(this.#actor(after, transition, running))),

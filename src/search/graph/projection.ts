@@ -132,7 +132,7 @@ export class Projection {
   readonly stuck = new Set<number>();
   #block: Block<ProjectionCode>;
   #processed = 0;
-  #ended = false;
+  #hasEnded = false;
 
   /** @throws Unsupported; RangeError if there is no memory */
   constructor(retained: RetainedStates, model: CompiledView, onChange: (change: ViewChange) => boolean) {
@@ -153,7 +153,7 @@ export class Projection {
   }
 
   get left(): number {
-    return this.#ended ? 0 : this.#retained.expanded - this.#processed;
+    return this.#hasEnded ? 0 : this.#retained.expanded - this.#processed;
   }
 
   /** Returns the view of a state, or undefined while it is not known. */
@@ -182,7 +182,7 @@ export class Projection {
     this.#views.set(this.#words(block.code.states, done), first);
     this.#processed += done;
     this.#addStuck(first, done);
-    for (let at = 0; at < changes && !this.#ended; at++)
+    for (let at = 0; at < changes && !this.#hasEnded; at++)
       this.#reportChanges(first, done, block.views.get(block.code.changed + 4 * at));
     if (block.code.hasHeap) block.call("rehash");
   }
@@ -196,7 +196,7 @@ export class Projection {
     const before = this.#uniqueNumber(this.#views[from] ?? 0);
     const step = views.get(plan.out + BRANCH * index + 4) >>> 0;
     const taken = { transition: Math.floor(step / code.actors), actor: step % code.actors };
-    if (!this.#onChange({ from, branch, before, after: this.#uniqueNumber(after), ...taken })) this.#ended = true;
+    if (!this.#onChange({ from, branch, before, after: this.#uniqueNumber(after), ...taken })) this.#hasEnded = true;
   }
 
   #addStuck(first: number, done: number): void {
