@@ -27,7 +27,8 @@ export function menuPlugin(): Plugin {
     resolveId: (source) => (source === id ? `\0${id}` : undefined),
     load(module) {
       if (module !== `\0${id}`) return undefined;
-      return `export default ${JSON.stringify(groups.map(({ title, folder }): MenuGroup => ({ title, items: itemsIn(folder) })))}`;
+      const menu = groups.map(({ title, folder }): MenuGroup => ({ title, items: itemsIn(folder) }));
+      return `export default ${JSON.stringify(menu)}`;
     },
     generateBundle() {
       for (const path of groups.flatMap(({ folder }) => pathsIn(folder)))

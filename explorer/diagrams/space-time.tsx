@@ -52,6 +52,7 @@ export function SpaceTime({ causality, texts, first, position, loop, go }: Space
   const width = Math.min(MAX_COLUMN, Math.max(MIN_COLUMN, (COLUMNS_SHARE * available.value) / columns.length));
   const x = (column: number): number => (column + 0.5) * width;
   const height = (events.length + 1) * ROW;
+  const loopTop = (Math.max(0, (loop ?? 0) - first) + 0.5) * ROW;
   const lanes = columns.length * width + (loop === undefined ? 0 : LOOP);
   useEffect(() => {
     frame.current?.querySelector("[aria-current]")?.parentElement?.scrollIntoView({ block: "nearest" });
@@ -99,7 +100,7 @@ export function SpaceTime({ causality, texts, first, position, loop, go }: Space
           {loop !== undefined && (
             <path
               class="loop"
-              d={`M${lanes - LOOP} ${height - ROW / 2}h${LOOP / 2}V${(Math.max(0, loop - first) + 0.5) * ROW}h${-LOOP / 2}`}
+              d={`M${lanes - LOOP} ${height - ROW / 2}h${LOOP / 2}V${loopTop}h${-LOOP / 2}`}
               marker-end="url(#message-end)"
             />
           )}

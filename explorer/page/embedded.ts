@@ -11,7 +11,8 @@ import type { Session } from "./session.js";
  *
  *   explorer → host   { type: "everystep:ready" }
  *   host → explorer   { type: "everystep:open", text, path, model?, constants?, files?, trace? }
- *   explorer → host   { type: "everystep:positions", positions: [{ process, line, column, endLine, endColumn }], taken? }
+ *   explorer → host   { type: "everystep:positions",
+ *                       positions: [{ process, line, column, endLine, endColumn }], taken? }
  *                     { type: "everystep:line", line }
  *
  * The host sends `open` after `ready`, and again when the text has changed. The explorer checks the spec, and shows the

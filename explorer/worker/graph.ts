@@ -126,7 +126,7 @@ function labelsOf({ name, set, labels }: Model["processes"][number], { source }:
   }));
 }
 
-/** Returns the text of a node, with `1 at cs` for the expressions of `labelsOf`. Labels without a process are left out. */
+/** Returns the text of a node, with `1 at cs` for the expressions of `labelsOf`. It omits unoccupied labels. */
 function linesOf(node: GraphNode, graph: StateGraph, model: Model): readonly string[] {
   const places = new Map(
     model.processes.flatMap((process) => labelsOf(process, model)).map(({ label, text }) => [text, label]),

@@ -12,7 +12,7 @@ import {
 import type { SpecInput } from "../types.js";
 import { readerFor } from "./spec-files.js";
 
-/* The language service for the editor. Each call has the whole text, so that page and worker need not agree on changes. */
+/* The language service for the editor. Each call has the whole text. */
 
 let read: (path: string) => string = () => "";
 let service: LanguageService;

@@ -66,7 +66,7 @@ describe("--format html", () => {
       await expect.poll(() => title.textContent(), { timeout: 20_000 }).toBe("State 3 of 3");
       expect(await page.locator(".verdict strong").textContent()).toBe("Fails: Small.");
       await page.keyboard.press("1");
-      await expect.poll(() => title.textContent()).toBe("State 4 of 4");
+      await expect.poll(() => title.textContent(), { timeout: 20_000 }).toBe("State 4 of 4");
       expect(await page.evaluate("window.hurt")).toBeUndefined();
     } finally {
       await browser.close();
