@@ -35,7 +35,7 @@ function windowOf(walk: Walk, position: number): { readonly first: number; reado
   const end = first + MAX_STEPS;
   const part = { start: steps[first - 1]?.state ?? start, steps: steps.slice(first, end) };
   const isEnd = end === steps.length && back !== undefined;
-  return { first, part: isEnd ? { ...part, back: { ...back, to: Math.max(0, back.to - first) } } : part };
+  return { first, part: isEnd ? { ...part, back } : part };
 }
 
 function CausalPanel({ session, shown: { spec, walk: whole, position } }: CausalPanelProps) {

@@ -3,7 +3,8 @@ import type { StepperStep } from "everystep";
 /** Returns the description of a step for a list under its actor. An action with parameters keeps its name. */
 export function textWithoutActor(step: StepperStep): string {
   const text = textAfterActor(step);
-  return text.startsWith("(") ? `${step.actor}${text}` : text.trimStart();
+  if (step.step.kind === "lose") return `the message ${text.trim()} is lost`;
+  return /^(\(| with )/.test(text) ? `${step.actor}${text}` : text.trimStart();
 }
 
 /** Returns the text after the actor: ` ask → give`, `(1, 2) — 1 writes to 2`. */

@@ -13,7 +13,5 @@ export async function causalOrder({
   readonly order: CausalOrder | undefined;
 }): Promise<Causality> {
   const stepper = await stepperOf(spec);
-  const failing = steps.find(({ state }) => state === undefined)?.step;
-  const loop = back && { start: back.to, back: back.step.step, fairness: [] };
-  return causality({ ...stepper.trace(start, steps), loop }, stepper.model, { order, failing });
+  return causality(stepper.trace(start, back === undefined ? steps : [...steps, back.step]), stepper.model, { order });
 }

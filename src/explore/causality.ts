@@ -1,8 +1,9 @@
 import type { Trace, TraceStep } from "../engine/result.js";
 import type { Model } from "../model/ir.js";
-import { type Arrow, type DiagramStep, drawSpaceTime } from "../report/space-time-diagram.js";
+import type { Arrow, DiagramStep } from "../report/space-time-diagram.js";
 import { formatChoices, formatStep } from "../report/step.js";
 import { causalPast } from "./causal-order.js";
+import { drawWithParticipants } from "./participants.js";
 import { type SharedAccess, sharedAccesses } from "./shared-accesses.js";
 
 /*
@@ -64,7 +65,7 @@ export interface CausalityOptions {
  * @throws RangeError if the trace does not belong to this model
  */
 export function causality(trace: Trace, model: Model, options: CausalityOptions = {}): Causality {
-  const { participants: columns, steps, inTransit } = drawSpaceTime(trace, options.failing);
+  const { participants: columns, steps, inTransit } = drawWithParticipants(trace, model, options.failing);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
   const arrow = (kind: CausalArrow["kind"], { from, to, message, sent }: Arrow, event?: number): CausalArrow => ({

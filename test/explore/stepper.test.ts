@@ -24,6 +24,11 @@ function walk(stepper: Stepper, ...descriptions: readonly string[]): StepperStat
 const almost = ["P(0): ncs → ask", "P(0): ask → give", "P(1): ncs → ask", "P(1): ask → give", "P(1): give → wait"];
 
 describe("a stepper", () => {
+  it("lists initial states up to a limit", () => {
+    const stepper = stepperOf("specs/dijkstra.steps", "two");
+    expect([0, 1, 3].map((limit) => stepper.initialStates(limit).length)).toEqual([0, 1, 2]);
+  });
+
   it("offers every step with what it changes, and what it violates", () => {
     const stepper = peterson("swapped");
     const inside = walk(stepper, ...almost, "P(1): wait → cs", "P(0): give → wait");
