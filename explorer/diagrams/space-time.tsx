@@ -193,7 +193,7 @@ interface ArrowProps {
 
 function Arrow({ arrow: { kind, from, to, fromColumn, toColumn, text }, height, isMarked, x }: ArrowProps) {
   const start = { x: x(fromColumn), y: from === undefined ? ROW / 2 : rowOf(from) };
-  const end = { x: x(toColumn), y: to === undefined ? Math.min(start.y + ROW, height - 2) : rowOf(to) };
+  const end = { x: x(toColumn), y: to === undefined ? Math.min(start.y + ROW, height - DOT) : rowOf(to) };
   if (to === undefined) end.x = start.x + (end.x - start.x) * 0.7;
   const length = Math.hypot(end.x - start.x, end.y - start.y) || 1;
   // The arrow ends at the edge of the event.

@@ -3,7 +3,7 @@ import type { StepperStep } from "everystep";
 /** Returns the description of a step for a list under its actor. An action with parameters keeps its name. */
 export function textWithoutActor(step: StepperStep): string {
   const text = textAfterActor(step);
-  if (step.step.kind === "lose") return `the message ${text.trim()} is lost`;
+  if (step.step.kind === "lose") return step.description;
   return /^(\(| with )/.test(text) ? `${step.actor}${text}` : text.trimStart();
 }
 
