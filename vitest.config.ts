@@ -26,6 +26,8 @@ const built = [
   "test/search/**/workers.test.ts",
 ];
 
+const setupFiles = ["test/support/small-batches.ts"];
+
 const shared = {
   maxWorkers: "100%",
   server: { deps: { external: [/\/node_modules\//, /\/dist\//] } },
@@ -45,10 +47,11 @@ export default defineConfig({
           isolate: false,
           include: ["test/**/*.test.ts"],
           exclude: [...random, ...built],
+          setupFiles,
           globalSetup: ["test/support/grammar.ts"],
         },
       },
-      { test: { ...shared, name: "random", include: random, globalSetup: ["test/support/build.ts"] } },
+      { test: { ...shared, name: "random", include: random, setupFiles, globalSetup: ["test/support/build.ts"] } },
       { test: { ...shared, name: "package", include: built, globalSetup: ["test/support/build.ts"] } },
       {
         resolve: { alias: { vscode: fileURLToPath(new URL("editors/vscode/test/vscode.ts", import.meta.url)) } },

@@ -9,13 +9,12 @@ import { temporaryFolder } from "../support/files.js";
 
 /*
  * A file is a case: what somebody wrote, a line of dashes, and what they read then. A first line `$ everystep …` is a
- * command, and what follows it the file `spec.steps` that it finds. `UPDATE=1` writes what comes out into the files, for a
+ * command, and what follows it the file `spec.steps` that it finds. `-u` writes what comes out into the files, for a
  * reviewer to read.
  */
 
 const folder = join(root, "test/diagnostics/golden");
 const separator = `${"-".repeat(80)}\n`;
-const update = process.env.UPDATE === "1";
 const names = readdirSync(folder).sort();
 
 describe("what a person reads about a mistake", () => {
@@ -24,23 +23,14 @@ describe("what a person reads about a mistake", () => {
     expect(names.filter((name) => !name.endsWith(".txt"))).toEqual([]);
   });
 
-  test.each(names)("%s", (name) => {
+  test.each(names)("%s", async (name) => {
     const path = join(folder, name);
-    const { written, read } = readCase(readFileSync(path, "utf8"), name);
+    const [written = ""] = readFileSync(path, "utf8").split(separator);
     const actual = written.startsWith("$ ") ? commandOutput(written) : compilerOutput(written);
-    if (update) writeFileSync(path, `${written}${separator}${actual}`);
-    else expect(actual).toBe(read);
+    expect(actual).not.toBe("");
+    await expect(`${written}${separator}${actual}`).toMatchFileSnapshot(path);
   });
 });
-
-function readCase(text: string, name: string): { readonly written: string; readonly read: string } {
-  const at = text.indexOf(separator);
-  const written = at < 0 ? text : text.slice(0, at);
-  const read = at < 0 ? "" : text.slice(at + separator.length);
-  if (read === "" && !update)
-    throw new Error(`${name} does not say what a person reads: run it with UPDATE=1 and look`);
-  return { written, read };
-}
 
 function compilerOutput(text: string): string {
   const { diagnostics, source } = compile(text, { name: "spec.steps" });

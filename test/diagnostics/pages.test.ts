@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { compile } from "../../src/compile.js";
@@ -9,7 +9,7 @@ import { readDocument } from "../support/transcript.js";
 /*
  * Every code has a page in docs/errors. Its first `steps` block is wrong and has that error alone, its last one is right, both as shown; a
  * block with a file's name is a file that the others may refine. Where a file or the command line is wrong, a `console` block
- * shows it, which the test of all documents runs. `UPDATE=1` writes the index.
+ * shows it, which the test of all documents runs. `-u` writes the index.
  */
 
 const folder = join(root, "docs/errors");
@@ -86,12 +86,11 @@ describe("the pages on errors", () => {
     expect(titles.filter((title, index) => title === "" || titles.indexOf(title) !== index)).toEqual([]);
   });
 
-  test("the index lists them", () => {
+  test("the index lists them", async () => {
     const path = join(folder, "README.md");
     const lines = read.map(({ code, title }) => `- [${code}](${code}.md): ${title}`).sort();
     const index = `# Errors and warnings\n\n\`everystep explain CODE\` prints a page.\n\n${lines.join("\n")}\n`;
-    if (process.env.UPDATE === "1") writeFileSync(path, index);
-    expect(readFileSync(path, "utf8")).toBe(index);
+    await expect(index).toMatchFileSnapshot(path);
   });
 
   test.each(read)("$code: $title", (page) => {

@@ -1,10 +1,10 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { type Limit, limits } from "../../src/limits.js";
 import { root } from "../support/command.js";
 
-/* `UPDATE=1` writes the table of docs/limits.md. */
+/* `-u` writes the table of docs/limits.md. */
 
 const path = join(root, "docs/limits.md");
 
@@ -12,11 +12,10 @@ function row({ name, value, unit, beyond }: Limit): string {
   return `| ${name} | ${`${value.toLocaleString("en")} ${unit}`.trim()} | ${beyond} |`;
 }
 
-it("docs/limits.md has the limits of the code", () => {
+it("docs/limits.md has the limits of the code", async () => {
   const text = readFileSync(path, "utf8");
   const table = ["| what | limit | beyond it |", "| --- | ---: | --- |", ...Object.values(limits).map(row)].join("\n");
   const updated = text.replace(/^\| what \| limit[\s\S]*?\n(?!\|)/m, () => `${table}\n`);
-  if (process.env.UPDATE === "1") writeFileSync(path, updated);
   expect(text).toContain("\n| what | limit |");
-  expect(readFileSync(path, "utf8")).toBe(updated);
+  await expect(updated).toMatchFileSnapshot(path);
 });

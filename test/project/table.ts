@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { check, compile } from "../../src/index.js";
+import { type Compilation, compiler } from "../../src/compile.js";
+import { check } from "../../src/index.js";
 import { root } from "../support/command.js";
 import { projectFiles } from "../support/files.js";
 import { readerFor } from "../support/models.js";
@@ -32,15 +33,14 @@ async function rows(): Promise<string[]> {
     .sort((a, b) => folders(a) - folders(b) || (a < b ? -1 : 1));
   const found: string[] = [];
   for (const file of specs) {
-    const { models } = compile(readFileSync(join(root, file), "utf8"), { name: file, read: readerFor(file) });
-    for (const model of models) found.push(rowText(file, model, await measured(file, model)));
+    const compile = compiler(readFileSync(join(root, file), "utf8"), { name: file, read: readerFor(file) });
+    for (const model of compile({}).models) found.push(rowText(file, model, await measured(file, compile({ model }))));
   }
   return found;
 }
 
 /** What a model comes to. Counts that it writes itself are taken as they are: `everystep test specs` holds it to them. */
-async function measured(file: string, name: string): Promise<Row> {
-  const { model } = compile(readFileSync(join(root, file), "utf8"), { name: file, model: name, read: readerFor(file) });
+async function measured(file: string, { model }: Compilation): Promise<Row> {
   if (model?.chosen === undefined) throw new Error(`${file} does not compile`);
   const { expectations } = model.chosen;
   const written = (kind: "states" | "steps" | "depth") =>

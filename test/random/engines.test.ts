@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { compile } from "../../src/compile.js";
 import { seeded } from "../support/mutations.js";
 import { ReadyThreads } from "../support/threads.js";
@@ -22,6 +22,8 @@ const title = MINUTES === undefined ? `${SPECS} random specs` : `random specs fo
 test(`${title} (seed ${SEED}) come out the same from both engines`, {
   timeout: 600_000 + 90_000 * (MINUTES ?? 0),
 }, async () => {
+  // Some specs are searched with batches of the default size: see test/support/small-batches.ts.
+  vi.restoreAllMocks();
   const report = await run({
     seed: SEED,
     goOn: MINUTES === undefined ? (specs) => specs < SPECS : forMinutes(MINUTES),

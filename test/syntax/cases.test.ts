@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import type { Diagnostic } from "../../src/diagnostic.js";
 import { Source } from "../../src/source.js";
 import { parse, parseExpression } from "../../src/syntax/parse.js";
@@ -8,11 +8,11 @@ import { treeText } from "./tree.js";
 
 /*
  * Each file of cases/ holds cases: a line `=== what it shows`, a text, a line `--- what the text is`, and the tree or the
- * errors expected. `UPDATE=1` writes what comes out into the files, for a reviewer to read.
+ * errors expected. `-u` writes what comes out into the files, for a reviewer to read.
  */
 
 const folder = join(import.meta.dirname, "cases");
-const update = process.env.UPDATE === "1";
+const isUpdating = (): boolean => expect.getState().snapshotState.snapshotUpdateState === "all";
 
 /** How a text is made a whole spec, and what of the tree is shown. */
 const FRAMES = {
@@ -41,7 +41,6 @@ function readCases(file: string): readonly Case[] {
       const [frame = "", ...expected] = rest.split("\n");
       if (!isFrame(frame)) throw new Error(`${file}, ${title}: no such kind of text: ${frame}`);
       const wanted = expected.join("\n").trim();
-      if (wanted === "" && !update) throw new Error(`${file}, ${title} asserts nothing`);
       return { title, text: lines.join("\n").replace(/\n$/, ""), frame, expected: wanted };
     });
 }
@@ -85,11 +84,14 @@ for (const file of readdirSync(folder).sort()) {
       expect(new Set(cases.map(({ title }) => title)).size).toBe(cases.length);
     });
     test.each(cases.map((each) => [each.title, each] as const))("%s", (_title, each) => {
-      if (!update) expect(outcome(each)).toBe(each.expected);
+      if (isUpdating()) return;
+      expect(each.expected, "the case asserts nothing").not.toBe("");
+      expect(outcome(each)).toBe(each.expected);
+    });
+    afterAll(() => {
+      if (!isUpdating()) return;
+      const blocks = cases.map((each) => `=== ${each.title}\n${each.text}\n--- ${each.frame}\n${outcome(each)}\n`);
+      writeFileSync(join(folder, file), blocks.join("\n"));
     });
   });
-  if (update) {
-    const blocks = cases.map((each) => `=== ${each.title}\n${each.text}\n--- ${each.frame}\n${outcome(each)}\n`);
-    writeFileSync(join(folder, file), blocks.join("\n"));
-  }
 }
