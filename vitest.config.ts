@@ -6,11 +6,11 @@ const random = [
   "test/random/**/*.test.ts",
   "test/specs/**/*.test.ts",
   "test/diagnostics/fuzz.test.ts",
-  "test/language/lists.test.ts",
+  "test/language/{growth,lists}.test.ts",
   "test/model/mutated.test.ts",
   "test/report/long.test.ts",
   "test/search/graph/graph.test.ts",
-  "test/service/typing.test.ts",
+  "test/service/{editing,typing}.test.ts",
   "test/search/packed/{random-walk,rebuild,stop}.test.ts",
   "test/search/visited/disk-runs.test.ts",
   "test/symmetry/{errors,random}.test.ts",
@@ -26,7 +26,8 @@ const built = [
   "test/search/**/workers.test.ts",
 ];
 
-const setupFiles = ["test/support/small-batches.ts"];
+/** The tests of `src/` share its modules: to import and warm them up for each file would take a third of the time. */
+const ofSource = { isolate: false, setupFiles: ["test/support/small-batches.ts"] };
 
 const shared = {
   maxWorkers: "100%",
@@ -42,16 +43,14 @@ export default defineConfig({
       {
         test: {
           ...shared,
+          ...ofSource,
           name: "unit",
-          // The tests share nothing that changes, and importing the source anew for each file took a third of the time.
-          isolate: false,
           include: ["test/**/*.test.ts"],
           exclude: [...random, ...built],
-          setupFiles,
           globalSetup: ["test/support/grammar.ts"],
         },
       },
-      { test: { ...shared, name: "random", include: random, setupFiles, globalSetup: ["test/support/build.ts"] } },
+      { test: { ...shared, ...ofSource, name: "random", include: random, globalSetup: ["test/support/build.ts"] } },
       { test: { ...shared, name: "package", include: built, globalSetup: ["test/support/build.ts"] } },
       {
         resolve: { alias: { vscode: fileURLToPath(new URL("editors/vscode/test/vscode.ts", import.meta.url)) } },

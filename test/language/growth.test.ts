@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { check, compile } from "../../src/index.js";
 import { stopwatch } from "../support/processor.js";
 
@@ -8,6 +8,9 @@ import { stopwatch } from "../support/processor.js";
  */
 
 const SMALL = 100;
+
+// Times are those that a user gets, with batches of the default size: see test/support/small-batches.ts.
+beforeEach(() => void vi.restoreAllMocks());
 
 const lines = (count: number, line: (at: number) => string): string =>
   Array.from({ length: count }, (_, at) => line(at)).join("\n");

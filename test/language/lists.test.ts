@@ -1,6 +1,7 @@
-import { describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { check, compile } from "../../src/index.js";
 import { limits } from "../../src/limits.js";
+import { cached } from "../../src/values/value.js";
 
 /* Programs write specs with long lists. Each of these has thousands of elements, and a verdict that is known. */
 
@@ -25,10 +26,16 @@ invariant I: x < 3\n`,
   "parts of a sequence": `${COUNTER}invariant I: len(${"[x] ++ ".repeat(MANY)}[]) == ${MANY} and x < 3\n`,
 };
 
+const compilations = new Map<string, ReturnType<typeof compile>>();
+afterAll(() => compilations.clear());
+
+/** Both engines check the same model. */
+const compileOnce = (text: string) => cached(compilations, text, () => compile(text));
+
 /* Without a choice, the interpreter takes what is too large for one function of WebAssembly. */
 describe.each(["reference", undefined] as const)("with the engine %s, a check takes thousands of", (engine) => {
   test.each(Object.entries(LISTS))("%s", { timeout: 60_000 }, async (_, text) => {
-    const { model, diagnostics } = compile(text);
+    const { model, diagnostics } = compileOnce(text);
     expect(diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);
     if (model === undefined) return;
     const { counts, claims } = await check(model, { engine });
@@ -59,7 +66,7 @@ const CHOICES: Readonly<Record<string, string>> = {
 
 describe.each(["reference", undefined] as const)("with the engine %s, a step takes thousands of", (engine) => {
   test.each(Object.entries(CHOICES))("%s", { timeout: 60_000 }, async (_, text) => {
-    const { model, diagnostics } = compile(`${text}invariant I: x < 3\n`);
+    const { model, diagnostics } = compileOnce(`${text}invariant I: x < 3\n`);
     expect(diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);
     if (model === undefined) return;
     const { counts, claims } = await check(model, { engine });

@@ -1,5 +1,6 @@
-import { expect, test, vi } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import type { Step } from "../../src/compiler/steps/independence.js";
+import * as independence from "../../src/compiler/steps/independence.js";
 import type { Model } from "../../src/model/ir.js";
 import { seeded } from "../support/mutations.js";
 import { modelOf } from "../support/spec.js";
@@ -18,22 +19,16 @@ interface Judgment {
   readonly isInsideConstraints: (step: Step, model: Model) => boolean;
 }
 
-const judging = vi.hoisted(() => ({ broken: {} as Partial<Judgment> }));
+const { stepsOf, isIndependent, isInsideConstraints, use } = independence;
+const judging = { broken: {} as Partial<Judgment> };
+const judgment = (): Judgment => ({ stepsOf, isIndependent, isInsideConstraints, ...judging.broken });
 
-vi.mock(import("../../src/compiler/steps/independence.js"), async (original) => {
-  const right = await original();
-  const judgment = (): Judgment => ({ ...right, ...judging.broken });
-  return {
-    ...right,
-    stepsOf: (model) => judgment().stepsOf(model),
-    isIndependent: (one, other) => judgment().isIndependent(one, other),
-    isInsideConstraints: (step, model) => judgment().isInsideConstraints(step, model),
-  };
-});
-
-const { stepsOf, isIndependent, use } = await vi.importActual<
-  typeof import("../../src/compiler/steps/independence.js")
->("../../src/compiler/steps/independence.js");
+vi.spyOn(independence, "stepsOf").mockImplementation((model) => judgment().stepsOf(model));
+vi.spyOn(independence, "isIndependent").mockImplementation((one, other) => judgment().isIndependent(one, other));
+vi.spyOn(independence, "isInsideConstraints").mockImplementation((step, model) =>
+  judgment().isInsideConstraints(step, model),
+);
+afterAll(() => void vi.clearAllMocks().restoreAllMocks());
 
 const SEED = Number(process.env.SEED ?? 20_261_122);
 const SPECS = Number(process.env.SPECS ?? 100);

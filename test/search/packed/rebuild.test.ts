@@ -1,8 +1,9 @@
-import { expect, test, vi } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import { type CheckOptions, checkWith } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { compileModel } from "../../../src/compiler/compile.js";
 import type { Layout } from "../../../src/compiler/layout/state-layout.js";
+import * as stateLayout from "../../../src/compiler/layout/state-layout.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/index.js";
 import { interpret } from "../../../src/interpreter/engine.js";
@@ -16,32 +17,28 @@ import { modelOf } from "../../support/spec.js";
 
 /* A checkpoint written with another layout of states resumes with the current one, and ends with the same result. */
 
-const layouts = vi.hoisted(() => ({ other: false }));
+const layouts = { other: false };
+const { layoutOf } = stateLayout;
+const spy = vi.spyOn(stateLayout, "layoutOf");
+spy.mockImplementation((program) => (layouts.other ? spread(layoutOf(program)) : layoutOf(program)));
+afterAll(() => spy.mockRestore());
 
-vi.mock(import("../../../src/compiler/layout/state-layout.js"), async (importOriginal) => {
-  const real = await importOriginal();
-  const layoutOf: typeof real.layoutOf = (program) => {
-    const layout = real.layoutOf(program);
-    return layouts.other ? spread(layout) : layout;
-  };
-  /** Puts each variable into a word of its own, in reverse order after an empty word, and more into chunks. */
-  const spread = ({ slots, words }: Layout): Layout => {
-    const order = slots.map(({ bit }, slot) => ({ bit, slot })).sort((one, other) => other.bit - one.bit);
-    const ends = [...new Set(slots.map(({ bit }) => bit)), words * 32].sort((one, other) => one - other);
-    const spread = [...slots];
-    let end = 32;
-    for (const { bit, slot } of order) {
-      const { type } = slots[slot] ?? { type: { kind: "bool" } };
-      spread[slot] = { type, bit: end };
-      const width = (ends.find((each) => each > bit) ?? bit + 32) - bit;
-      end += 32 * Math.ceil(width / 32);
-    }
-    const all = end / 32;
-    const chunks = all > 3 ? [{ first: 0, words: all - 2 }] : [];
-    return { words: all, chunks, packed: all > 3 ? 3 : all, slots: spread };
-  };
-  return { ...real, layoutOf };
-});
+/** Puts each variable into a word of its own, in reverse order after an empty word, and more into chunks. */
+function spread({ slots, words }: Layout): Layout {
+  const order = slots.map(({ bit }, slot) => ({ bit, slot })).sort((one, other) => other.bit - one.bit);
+  const ends = [...new Set(slots.map(({ bit }) => bit)), words * 32].sort((one, other) => one - other);
+  const spread = [...slots];
+  let end = 32;
+  for (const { bit, slot } of order) {
+    const { type } = slots[slot] ?? { type: { kind: "bool" } };
+    spread[slot] = { type, bit: end };
+    const width = (ends.find((each) => each > bit) ?? bit + 32) - bit;
+    end += 32 * Math.ceil(width / 32);
+  }
+  const all = end / 32;
+  const chunks = all > 3 ? [{ first: 0, words: all - 2 }] : [];
+  return { words: all, chunks, packed: all > 3 ? 3 : all, slots: spread };
+}
 
 interface Saved {
   readonly head: Snapshot["head"];
