@@ -6,8 +6,8 @@ export function suggest(name: string, candidates: Iterable<string>): string | un
   let least = Math.max(1, Math.floor(name.length / 3)) + 1;
   for (const candidate of candidates) {
     const length = Math.max(candidate.length, name.length);
-    const alike = skeleton(candidate).toLowerCase() === skeleton(name).toLowerCase();
-    const distance = alike ? 0 : editDistance(name, candidate);
+    const isAlike = skeleton(candidate).toLowerCase() === skeleton(name).toLowerCase();
+    const distance = isAlike ? 0 : editDistance(name, candidate);
     if (distance < least && distance < length) {
       best = candidate;
       least = distance;
@@ -26,14 +26,14 @@ export function editDistance(from: string, to: string): number {
   for (let row = 1; row <= from.length; row++) {
     const current = [row];
     for (let column = 1; column <= to.length; column++) {
-      const same = from[row - 1] === to[column - 1];
+      const isSame = from[row - 1] === to[column - 1];
       let least = Math.min(
         (last[column] ?? 0) + 1,
         (current[column - 1] ?? 0) + 1,
-        (last[column - 1] ?? 0) + (same ? 0 : 1),
+        (last[column - 1] ?? 0) + (isSame ? 0 : 1),
       );
-      const exchanged = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      if (exchanged) least = Math.min(least, (beforeLast[column - 2] ?? 0) + 1);
+      const isSwapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
+      if (isSwapped) least = Math.min(least, (beforeLast[column - 2] ?? 0) + 1);
       current.push(least);
     }
     beforeLast = last;

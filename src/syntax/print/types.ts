@@ -87,6 +87,6 @@ function variantsDoc(variants: readonly VariantDeclaration[], ctx: PrintContext)
   });
   const first = variants[0];
   const last = variants.at(-1);
-  const broken = first !== undefined && last !== undefined && ctx.hasLineBreak(first.span.end, last.span.start);
-  return group(broken, align(...docs));
+  const hasBreak = first !== undefined && last !== undefined && ctx.hasLineBreak(first.span.end, last.span.start);
+  return group(hasBreak, align(...docs));
 }
