@@ -7,13 +7,14 @@ const random = [
   "test/specs/**/*.test.ts",
   "test/diagnostics/fuzz.test.ts",
   "test/language/{growth,lists}.test.ts",
+  "test/liveness/liveness.test.ts",
   "test/model/mutated.test.ts",
   "test/report/long.test.ts",
-  "test/search/graph/graph.test.ts",
+  "test/search/graph/{graph,on-disk}.test.ts",
   "test/service/{editing,typing}.test.ts",
-  "test/search/packed/{random-walk,rebuild,stop}.test.ts",
+  "test/search/packed/{random-walk,rebuild,search,stop}.test.ts",
   "test/search/visited/disk-runs.test.ts",
-  "test/symmetry/{errors,random}.test.ts",
+  "test/symmetry/{errors,random,temporal}.test.ts",
   "test/syntax/{nesting,print}.test.ts",
 ];
 

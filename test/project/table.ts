@@ -1,10 +1,6 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { type Compilation, compiler } from "../../src/compile.js";
 import { check } from "../../src/index.js";
-import { root } from "../support/command.js";
 import { projectFiles } from "../support/files.js";
-import { readerFor } from "../support/models.js";
+import { compileSpec } from "../support/models.js";
 
 /*
  * The table of docs/specs.md: every model of every spec with its result.
@@ -33,14 +29,14 @@ async function rows(): Promise<string[]> {
     .sort((a, b) => folders(a) - folders(b) || (a < b ? -1 : 1));
   const found: string[] = [];
   for (const file of specs) {
-    const compile = compiler(readFileSync(join(root, file), "utf8"), { name: file, read: readerFor(file) });
-    for (const model of compile({}).models) found.push(rowText(file, model, await measured(file, compile({ model }))));
+    for (const model of compileSpec(file).models) found.push(rowText(file, model, await measured(file, model)));
   }
   return found;
 }
 
 /** What a model comes to. Counts that it writes itself are taken as they are: `everystep test specs` holds it to them. */
-async function measured(file: string, { model }: Compilation): Promise<Row> {
+async function measured(file: string, name: string): Promise<Row> {
+  const { model } = compileSpec(file, name);
   if (model?.chosen === undefined) throw new Error(`${file} does not compile`);
   const { expectations } = model.chosen;
   const written = (kind: "states" | "steps" | "depth") =>

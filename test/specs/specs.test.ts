@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { compile, format, Source } from "../../src/index.js";
-import { modelsOf, readerFor, runModel, specsIn, textOf } from "../support/models.js";
+import { compileSpec, modelsOf, runModel, specsIn, textOf } from "../support/models.js";
 
 const files = ["specs", "examples", "test/specs"].flatMap(specsIn);
 
 describe.each(files)("%s", (file) => {
   it("is laid out as usual, and has nothing to warn of", () => {
     expect(format(new Source(file, textOf(file)))).toEqual({ text: textOf(file) });
-    expect(compile(textOf(file), { name: file, read: readerFor(file) }).diagnostics).toEqual([]);
+    expect(compileSpec(file).diagnostics).toEqual([]);
   });
 });
 
@@ -25,8 +25,7 @@ it.each(specsIn("specs/bugs"))(
   (file) => {
     expect(textOf(file)).toMatch(/^\/\/\/ Report: ./m);
     expect(textOf("docs/bugs.md")).toContain(`(../${file})`);
-    const expected = (name: string) =>
-      compile(textOf(file), { model: name }).model?.chosen?.expectations.map(({ kind }) => kind);
+    const expected = (name: string) => compileSpec(file, name).model?.chosen?.expectations.map(({ kind }) => kind);
     expect(expected("shipped")).toEqual(["fails"]);
     expect(expected("fixed")).toEqual(["holds", "states", "steps", "depth"]);
   },

@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type CheckResult, check, compareExpectations, compile, type ExpectationOutcome } from "../../src/index.js";
+import { type Compilation, compiler } from "../../src/compile.js";
+import { type CheckResult, check, compareExpectations, type ExpectationOutcome } from "../../src/index.js";
+import { cached } from "../../src/values/value.js";
 import { root } from "./command.js";
 
 /** The specs in a folder of the project, as paths from the project's folder. */
@@ -19,11 +21,16 @@ export function readerFor(file: string): (path: string) => string {
   return (path) => readFileSync(join(root, dirname(file), path), "utf8");
 }
 
+const compilers = new Map<string, ReturnType<typeof compiler>>();
+
+/** Compiles a spec of the project. Each file is parsed once for all its models and all tests. */
+export function compileSpec(file: string, model?: string): Compilation {
+  return cached(compilers, file, () => compiler(textOf(file), { name: file, read: readerFor(file) }))({ model });
+}
+
 /** Each model of each file. */
 export function modelsOf(files: readonly string[]): { readonly file: string; readonly name: string }[] {
-  return files.flatMap((file) =>
-    compile(textOf(file), { read: readerFor(file) }).models.map((name) => ({ file, name })),
-  );
+  return files.flatMap((file) => compileSpec(file).models.map((name) => ({ file, name })));
 }
 
 /** Checks a model to the end, for every claim. */
@@ -31,7 +38,7 @@ export async function runModel(
   file: string,
   name: string,
 ): Promise<{ readonly result: CheckResult; readonly outcomes: readonly ExpectationOutcome[] }> {
-  const { model, diagnostics } = compile(textOf(file), { name: file, model: name, read: readerFor(file) });
+  const { model, diagnostics } = compileSpec(file, name);
   if (model?.chosen === undefined)
     throw new Error(diagnostics.map(({ code, message }) => `${code}: ${message}`).join("\n"));
   const result = await check(model, { continue: true });

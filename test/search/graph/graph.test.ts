@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { InterpretedPredicates } from "../../../src/check/temporal/interpreted-predicates.js";
@@ -16,8 +14,8 @@ import type { GrowingGraph } from "../../../src/liveness/state-graph.js";
 import type { Model } from "../../../src/model/ir.js";
 import { modelOf } from "../../random/compare.js";
 import { randomPiece } from "../../random/spec.js";
-import { root } from "../../support/command.js";
 import { projectFiles } from "../../support/files.js";
+import { compileSpec } from "../../support/models.js";
 import { seeded } from "../../support/mutations.js";
 
 /*
@@ -136,19 +134,16 @@ function formed(property: () => Property<State>): Property<State> | undefined {
 }
 
 describe("of every model of the repository that claims something about behaviours", () => {
-  const read = (from: string) => (path: string) => readFileSync(join(root, dirname(from), path), "utf8");
-  const compiled = (file: string, model?: string) =>
-    compile(readFileSync(join(root, file), "utf8"), { name: file, read: read(file), ...(model ? { model } : {}) });
   const files = projectFiles().filter((path) => /^(specs|examples|test\/specs)\/.*\.steps$/.test(path));
   const cases = files.flatMap((file) => {
-    const { models, model: only } = compiled(file);
+    const { models, model: only } = compileSpec(file);
     if (only === undefined || asking(only).length === 0) return [];
     return (models.length === 0 ? [undefined] : models).map((model) => ({ file, model }));
   });
   const compared: Compared = { states: 0, steps: 0 };
 
   test.each(cases)("$file $model", ({ file, model: name }) => {
-    const { model } = compiled(file, name);
+    const { model } = compileSpec(file, name);
     if (model === undefined) throw new Error("it does not compile");
     agree(model, compared);
   });

@@ -1,11 +1,8 @@
-import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { type SimulateOptions, simulate } from "../../../src/check/simulate.js";
-import { compile } from "../../../src/compile.js";
 import type { Model } from "../../../src/model/ir.js";
-import { root } from "../../support/command.js";
 import { projectFiles } from "../../support/files.js";
+import { compileSpec } from "../../support/models.js";
 import { modelOf } from "../../support/spec.js";
 
 /* The compiled engine and the reference interpreter produce the same random behaviours. */
@@ -21,10 +18,7 @@ const files = projectFiles().filter((path) => /^(specs|examples|test\/specs)\/.*
 test("random behaviours of all specs", { timeout: 240_000 }, async () => {
   const endings = { length: 0, deadlock: 0, done: 0, constraint: 0, violation: 0 };
   for (const [at, file] of files.entries()) {
-    const text = readFileSync(join(root, file), "utf8");
-    const read = (path: string) => readFileSync(join(root, dirname(file), path), "utf8");
-    const name = compile(text, { name: file, read }).models[0];
-    const { model } = compile(text, { name: file, read, ...(name === undefined ? {} : { model: name }) });
+    const { model } = compileSpec(file);
     if (model === undefined) continue;
     const result = await same(model, { seed: at, runs: 3, steps: 25 });
     for (const ending of Object.keys(endings) as (keyof typeof endings)[]) endings[ending] += result.endings[ending];

@@ -5,13 +5,12 @@ import { compileModel } from "../../../src/compiler/compile.js";
 import type { Layout } from "../../../src/compiler/layout/state-layout.js";
 import * as stateLayout from "../../../src/compiler/layout/state-layout.js";
 import type { CheckResult } from "../../../src/engine/result.js";
-import { compile } from "../../../src/index.js";
 import { interpret } from "../../../src/interpreter/engine.js";
 import { programOf } from "../../../src/interpreter/semantics/program.js";
 import type { Model } from "../../../src/model/ir.js";
 import type { Checkpoint, Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { projectFiles } from "../../support/files.js";
-import { readerFor, textOf } from "../../support/models.js";
+import { compileSpec } from "../../support/models.js";
 import { Shelf } from "../../support/shelf.js";
 import { modelOf } from "../../support/spec.js";
 
@@ -90,7 +89,7 @@ async function run(
 
 /** Returns whether the search was interrupted. Fails unless it resumes to the same result. */
 async function survives(model: Model, options: CheckOptions, batches: number): Promise<boolean> {
-  const { result: whole } = await run(model, options);
+  const resumed: CheckResult[] = [];
   const codes = new Set<string | undefined>();
   for (const other of [true, false]) {
     layouts.other = other;
@@ -99,9 +98,11 @@ async function survives(model: Model, options: CheckOptions, batches: number): P
     if (saved === undefined) return false;
     codes.add(saved.head.search.code);
     const { result } = await run(model, { ...options, from: restored(saved) });
-    expect(result).toEqual(whole);
+    resumed.push(result);
   }
   layouts.other = false;
+  const { result: whole } = await run(model, options);
+  expect(resumed).toEqual([whole, whole]);
   expect(codes.size).toBe(2);
   return true;
 }
@@ -111,9 +112,7 @@ const files = projectFiles().filter((path) => /^(specs|examples|test\/specs|test
 test("every spec", { timeout: 600_000 }, async () => {
   let survived = 0;
   for (const [at, file] of files.entries()) {
-    const read = readerFor(file);
-    const [name] = compile(textOf(file), { read }).models;
-    const { model } = compile(textOf(file), { name: file, read, ...(name === undefined ? {} : { model: name }) });
+    const { model } = compileSpec(file);
     if (model === undefined) continue;
     const options = { continue: at % 3 !== 0, maxStates: 900 };
     if (await survives(model, options, 2 + (at % 7))) survived += 1;
@@ -157,7 +156,7 @@ test("a snapshot with any wrong byte is refused", { timeout: 120_000 }, async ()
   const { saved } = await run(digits, { continue: true }, 300);
   if (saved === undefined) throw new Error("it has come to its end");
   for (const part of [0, 0.01, 0.2, 0.5, 0.8, 0.999]) {
-    const bytes = saved.bytes.slice();
+    const bytes = Uint8Array.from(saved.bytes);
     const at = Math.floor(part * bytes.length);
     bytes[at] = (bytes[at] ?? 0) ^ 1;
     await expect(run(digits, { continue: true, from: restored({ ...saved, bytes }) })).rejects.toThrow("damaged: ");

@@ -1,9 +1,6 @@
-import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { type CheckOptions, checkWith } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
-import { compile } from "../../../src/compile.js";
 import { compileModel } from "../../../src/compiler/compile.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { interpret } from "../../../src/interpreter/engine.js";
@@ -11,8 +8,8 @@ import { programOf } from "../../../src/interpreter/semantics/program.js";
 import type { Model } from "../../../src/model/ir.js";
 import type { Sizes } from "../../../src/search/packed/worker/memory-map.js";
 import type { ThreadSetup } from "../../../src/search/serve-thread.js";
-import { root } from "../../support/command.js";
 import { projectFiles } from "../../support/files.js";
+import { compileSpec } from "../../support/models.js";
 import { counters, searched } from "../../support/packed.js";
 import { modelOf } from "../../support/spec.js";
 import { DyingThreads, ReadyThreads } from "../../support/threads.js";
@@ -54,11 +51,8 @@ async function same(model: Model, options: CheckOptions, among: readonly number[
 }
 
 const files = projectFiles().filter((path) => /^(specs|examples|test\/specs)\/.*\.steps$/.test(path));
-const read = (from: string) => (path: string) => readFileSync(join(root, dirname(from), path), "utf8");
 const models = files.flatMap((file) => {
-  const text = readFileSync(join(root, file), "utf8");
-  const [model] = compile(text, { name: file, read: read(file) }).models;
-  const compiled = compile(text, { name: file, read: read(file), ...(model === undefined ? {} : { model }) });
+  const compiled = compileSpec(file);
   return compiled.model === undefined ? [] : [{ file, model: compiled.model }];
 });
 
