@@ -247,7 +247,9 @@ interface Compared {
   readonly missing: Local;
 }
 
-/** Emits code that writes the number of the wanted state, or keeps it as missing. The search starts at the candidate. */
+/**
+ * Emits code that writes the number of the wanted state, or keeps it as missing. The search starts at the candidate.
+ */
 function writeCompare(code: Code, { wanted, home, other, missing }: Compared, plan: IndexPlan): void {
   const [slot, state, entry] = code.locals("i32", "i32", "i32");
   code.get(home).memory("i32.load", 4).set(slot);
