@@ -50,7 +50,7 @@ export function iterateKeysHint(t: Inference, e: ast.Expr, type: Type): string |
 export function sequenceAsSetHint(_: Inference, e: ast.Expr, type: Type): string | undefined {
   if (type.kind !== "seq" || e.kind === "seq") return undefined;
   const text = shortText(e) ?? "s";
-  return `for the set of its elements, write \`range(${text})\`; for its positions, \`1..len(${text})\``;
+  return `for its distinct elements, write \`range(${text})\`; to count all, use the positions \`1..len(${text})\``;
 }
 
 /** Returns a hint that converts a value of the one type to the other, if there is a conversion. */
