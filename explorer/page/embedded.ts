@@ -10,7 +10,8 @@ import type { Session } from "./session.js";
  * server, and has a content security policy.
  *
  *   explorer → host   { type: "everystep:ready" }
- *   host → explorer   { type: "everystep:open", text, path, model?, constants?, files?, trace? }
+ *   host → explorer   { type: "everystep:open", text, path, model?, constants?, files?, trace?, check? }
+ *                     { type: "everystep:cancel" }
  *   explorer → host   { type: "everystep:positions",
  *                       positions: [{ process, line, column, endLine, endColumn }], taken? }
  *                     { type: "everystep:line", line }
@@ -20,6 +21,8 @@ import type { Session } from "./session.js";
  * library. `files` has the texts of refined specs, by path. `positions` has the label of each process in the state that
  * is shown, and `taken` the statements of the step that led there. `line` asks the host to show an error in the text; 0
  * only moves the focus there. Lines and columns count from 1, as in the JSON output.
+ *
+ * A host that runs a check itself stops that of the explorer with `cancel`, and opens texts with `check: false`.
  */
 
 interface Host {
@@ -36,6 +39,7 @@ interface Open extends Pick<SpecInput, "text" | "files"> {
   readonly path: string;
   readonly model?: string;
   readonly constants?: SpecInput["constants"];
+  readonly check?: boolean;
   readonly trace?: Trace | NamedTrace;
 }
 
@@ -52,10 +56,13 @@ export function followHost(session: Session): void {
   const send = (type: string, content: object = {}): void =>
     host.postMessage({ type: `everystep:${type}`, ...content });
   addEventListener("message", ({ data }: MessageEvent<unknown>) => {
+    if (typeOf(data) === "everystep:cancel") session.cancel();
     if (!isOpen(data)) return;
     const { text, path: file, model, constants = {}, files, trace } = data;
     const spec: SpecInput = { file, text, model, constants, files };
-    session.open(spec, { walk: trace && withLists(trace) }).catch(session.reportError);
+    session
+      .open(spec, { walk: trace && withLists(trace), isUnchecked: data.check === false })
+      .catch(session.reportError);
   });
   effect(() => {
     const shown = session.shown.value;
@@ -96,7 +103,11 @@ function hostOf(): Host {
 }
 
 function isOpen(data: unknown): data is Open {
-  return typeof data === "object" && data !== null && "type" in data && data.type === "everystep:open";
+  return typeOf(data) === "everystep:open";
+}
+
+function typeOf(data: unknown): unknown {
+  return typeof data === "object" && data !== null && "type" in data ? data.type : undefined;
 }
 
 function isList<Item>(value: readonly Item[] | Readonly<Record<string, Item>>): value is readonly Item[] {

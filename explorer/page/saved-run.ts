@@ -10,5 +10,5 @@ export interface SavedRun {
 /** Returns the run that is embedded in the page, if any. */
 export function savedRun(): SavedRun | undefined {
   const text = document.getElementById("run")?.textContent;
-  return text === undefined || text === null ? undefined : JSON.parse(text);
+  return text ? JSON.parse(text) : undefined;
 }

@@ -35,6 +35,8 @@ const LONG_CHECK_MS = 1500;
 interface OpenOptions {
   /** The walk to show instead of the first failure. */
   readonly walk?: LinkedWalk | Trace | undefined;
+  /** True to show an initial state without a check. */
+  readonly isUnchecked?: boolean;
   /** A saved result, which replaces the check. */
   readonly result?: CheckResult | undefined;
 }
@@ -93,13 +95,18 @@ export class Session {
   };
 
   /** Opens a spec, checks it, and shows its first failure. */
-  async open(spec: SpecInput, { walk, result }: OpenOptions = {}): Promise<void> {
+  async open(spec: SpecInput, { walk, result, isUnchecked }: OpenOptions = {}): Promise<void> {
     this.isEdited = false;
     batch(() => {
       this.spec.value = spec;
       this.shown.value = undefined;
       this.notice.value = undefined;
     });
+    if (isUnchecked) {
+      this.#switchTo(spec);
+      this.run.value = { kind: "none" };
+      return this.#showStart(spec);
+    }
     if (walk === undefined) return this.check(AUTOMATIC_CHECK_SECONDS, result);
     // If the spec has errors, the replay throws, and the check reports them.
     const [outcomes, isShown] = await Promise.all([
@@ -192,12 +199,7 @@ export class Session {
 
   /** Returns undefined if the spec has errors, or if a later check has replaced this one. */
   async #runCheck(spec: SpecInput, seconds?: number, result?: CheckResult): Promise<readonly Outcome[] | undefined> {
-    this.cancel();
-    if (spec !== this.#checkedSpec) {
-      this.#specCalls.abort();
-      this.#specCalls = new AbortController();
-    }
-    this.#checkedSpec = spec;
+    this.#switchTo(spec);
     const controller = new AbortController();
     const cancel = (): void => controller.abort();
     const isCurrent = (): boolean => {
@@ -221,6 +223,16 @@ export class Session {
       if (isCurrent()) this.run.value = { kind: "failed", message: messageOf(error) };
     }
     return undefined;
+  }
+
+  /** Stops the check, and the calls about any other spec. */
+  #switchTo(spec: SpecInput): void {
+    this.cancel();
+    if (spec !== this.#checkedSpec) {
+      this.#specCalls.abort();
+      this.#specCalls = new AbortController();
+    }
+    this.#checkedSpec = spec;
   }
 
   async #readSettings(spec: SpecInput): Promise<void> {

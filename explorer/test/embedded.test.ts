@@ -32,6 +32,8 @@ describe.skipIf(chromium === undefined)("the explorer in another page", { timeou
     await page.route("**/host", (route) =>
       route.fulfill({ contentType: "text/html", body: `<iframe src="/?embedded" width="880" height="680"></iframe>` }),
     );
+    // VS Code shows this document.
+    await page.route(/\?embedded$/, (route) => route.fulfill({ path: "dist/site.html" }));
     await page.addInitScript("window.received = []; addEventListener('message', ({ data }) => received.push(data))");
     await page.goto(`${opened.address}host`);
     const latest = () => page.evaluate<unknown>("received.at(-1)");
@@ -58,6 +60,10 @@ describe.skipIf(chromium === undefined)("the explorer in another page", { timeou
     await expect.poll(() => frame.locator(".verdict strong").textContent()).toBe("Fails: Alone.");
     expect(await frame.locator("#state-title").textContent()).toBe("State 2 of 2");
     expect(await frame.locator(".editor").count()).toBe(0);
+
+    await open({ text, check: false });
+    await expect.poll(latest).toEqual({ type: "everystep:positions", positions: [at("P(1)", 5), at("P(2)", 5)] });
+    expect(await frame.getByText("Fails: Alone.").count()).toBe(0);
 
     await open({ text: text.replace("inside + 1", "insde + 1") });
     await frame.getByRole("button", { name: "Line 5" }).click();

@@ -9,14 +9,12 @@ import {
   window,
   workspace,
 } from "vscode";
+import type { CheckState } from "../../../src/cli/lsp/protocol.js";
 import { type Marked, Markers, toPosition } from "./markers.js";
 import type { Reports } from "./reports.js";
 
 /** The explorer as one document, in this extension. */
 const PAGE = "dist/site.html";
-
-/** The element of the page that `--format html` fills. Here a message brings the spec instead. */
-const EMPTY_RUN = '<script type="application/json" id="run"></script>';
 
 /** Milliseconds after the last change until the explorer gets the text. */
 const PAUSE = 500;
@@ -39,6 +37,10 @@ export class Explorer implements Disposable {
   readonly #changes: Disposable;
   #panel: WebviewPanel | undefined;
   #shown: Shown | undefined;
+  /** The checks that the language server runs. */
+  #running: readonly CheckState[] = [];
+  /** True if the explorer got its text during such a check, and has not checked it. */
+  #isWaiting = false;
   #isReady = false;
   #timer: NodeJS.Timeout | undefined;
 
@@ -75,6 +77,20 @@ export class Explorer implements Disposable {
     }
   }
 
+  /** Keeps the explorer from checking a model while the language server does. */
+  async onCheckState(state: CheckState): Promise<void> {
+    const others = this.#running.filter(({ uri, model }) => uri !== state.uri || model !== state.model);
+    this.#running = state.running ? [...others, state] : others;
+    if (this.#isServerChecking) await this.#panel?.webview.postMessage({ type: "everystep:cancel" });
+    else if (this.#isWaiting) await this.#send();
+  }
+
+  get #isServerChecking(): boolean {
+    const { document, model } = this.#shown ?? {};
+    const checks = this.#running.filter(({ uri }) => uri === document?.uri.toString());
+    return checks.some((check) => model === undefined || check.model === model);
+  }
+
   async #create(): Promise<void> {
     const column = { viewColumn: ViewColumn.Beside, preserveFocus: true };
     const panel = window.createWebviewPanel("everystep.explorer", "Explorer", column, {
@@ -90,7 +106,7 @@ export class Explorer implements Disposable {
     });
     panel.webview.onDidReceiveMessage((message: FromExplorer) => this.#receive(message));
     const page = await workspace.fs.readFile(Uri.joinPath(this.#extension, PAGE));
-    panel.webview.html = new TextDecoder().decode(page).replace(EMPTY_RUN, "");
+    panel.webview.html = new TextDecoder().decode(page);
   }
 
   async #receive(message: FromExplorer): Promise<void> {
@@ -119,12 +135,14 @@ export class Explorer implements Disposable {
     const files = await refinedSpecs(document, path);
     const report = this.#reports.get(document, model);
     const isCurrent = Object.entries(report?.spec.files ?? {}).every(([name, text]) => files[name] === text);
+    this.#isWaiting = this.#isServerChecking;
     await this.#panel?.webview.postMessage({
       type: "everystep:open",
       text: document.getText(),
       path,
       model,
       files,
+      ...(this.#isWaiting ? { check: false } : {}),
       trace: isCurrent ? report?.trace : undefined,
     });
   }

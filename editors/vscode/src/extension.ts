@@ -1,6 +1,6 @@
 import { commands, type ExtensionContext, type TextDocument, window, workspace } from "vscode";
 import { LanguageClient } from "vscode-languageclient/node";
-import type { CheckReport } from "../../../src/cli/lsp/protocol.js";
+import { type CheckReport, stateNotification } from "../../../src/cli/lsp/protocol.js";
 import { Explorer } from "./explorer.js";
 import { addExploreLenses } from "./lenses.js";
 import { highlightSpecs, type PreviewPlugin } from "./preview.js";
@@ -39,6 +39,7 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
   context.subscriptions.push(
     client,
     explorer,
+    client.onNotification(stateNotification, (state) => explorer.onCheckState(state)),
     testModels(start),
     workspace.onDidOpenTextDocument((document) => isSpec(document) && start()),
     commands.registerCommand("everystep.explore", (uri?: string, model?: string) => explorer.open(uri, model)),

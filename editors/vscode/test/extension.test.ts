@@ -44,7 +44,7 @@ beforeEach(() => {
     [uri, text],
     ["file:///specs/other.steps", "spec Other"],
     ["file:///outside.steps", "spec Outside"],
-    ["file:///extension/dist/site.html", '<!doctype html><script type="application/json" id="run"></script>'],
+    ["file:///extension/dist/site.html", "<!doctype html>"],
   ]);
 });
 
@@ -58,6 +58,23 @@ describe("the extension for VS Code", () => {
       ["Explore", [uri, "good"]],
       ["✓ Holds", undefined],
     ]);
+  });
+
+  it("lets the explorer check a model only while the language server does not", async () => {
+    const explorer = new Explorer(Uri.parse("file:///extension"), new Reports());
+    const state = { uri, model: "bad", text: "" };
+    await explorer.onCheckState({ ...state, running: true });
+    await explorer.open(uri, "bad");
+    await fake.panel?.receive({ type: "everystep:ready" });
+    await explorer.onCheckState({ ...state, running: false });
+    await explorer.onCheckState({ ...state, model: "good", running: true });
+    await explorer.onCheckState({ ...state, running: true });
+    expect(fake.panel?.sent).toMatchObject([
+      { check: false },
+      { type: "everystep:open" },
+      { type: "everystep:cancel" },
+    ]);
+    expect(fake.panel?.sent[1]).not.toHaveProperty("check");
   });
 
   it.each(["bad", undefined])("opens the explorer at the failure of model %s, with refined specs", async (model) => {
