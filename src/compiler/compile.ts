@@ -28,7 +28,7 @@ export interface CompileModelOptions {
 export function compileModel(
   program: Program,
   claims: readonly number[],
-  { isProfiled: profiled = false, isReduced: reduces = false, refinements = [] }: CompileModelOptions = {},
+  { isProfiled = false, isReduced = false, refinements = [] }: CompileModelOptions = {},
 ): CompiledModel {
   const { model } = program;
   const layout = layoutOf(program);
@@ -41,10 +41,10 @@ export function compileModel(
     refinements,
   };
   const transitions = countTransitions(model);
-  const symmetry = reduces ? stateSymmetryOf(program) : undefined;
+  const symmetry = isReduced ? stateSymmetryOf(program) : undefined;
   // Sleep sets omit steps to known states, and such a step can violate a claim about steps.
-  const checksSteps = claimIndices.stepInvariants.length + refinements.length > 0;
-  const sleepSets = reduces || checksSteps ? undefined : sleepSetPlan(program);
+  const hasStepClaims = claimIndices.stepInvariants.length + refinements.length > 0;
+  const sleepSets = isReduced || hasStepClaims ? undefined : sleepSetPlan(program);
   return {
     words: layout.packed,
     transitions,
@@ -53,7 +53,7 @@ export function compileModel(
     constraints: model.constraints.length,
     stepInvariants: claimIndices.stepInvariants.length,
     sites: model.sites.length,
-    isProfiled: profiled,
+    isProfiled,
     hasSleepSets: sleepSets !== undefined,
     storage: () => storageOf(program, layout),
     statePredicates: (atoms) => statePredicates(program, atoms),

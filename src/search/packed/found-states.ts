@@ -2,6 +2,8 @@ import { NOWHERE, Predecessors, STEP, WIDE } from "../storage/predecessors.js";
 import { type Chunks, Rows } from "../storage/row-file.js";
 import type { Workers } from "./workers.js";
 
+const ROWS_AT_ONCE = 1 << 16;
+
 export interface FoundStatesOptions {
   readonly hasConstraints: boolean;
   readonly hasSleepSets: boolean;
@@ -149,6 +151,19 @@ export class FoundStates {
       if (view.getUint32(0, true) !== NOWHERE) return number;
     }
     return this.length;
+  }
+
+  /** Returns the number of the next state to expand once so many are expanded. Excluded states are skipped. */
+  positionAfter(expanded: number): number {
+    const { excluded, length } = this;
+    if (excluded === undefined) return expanded;
+    const rows = new Uint8Array(ROWS_AT_ONCE);
+    for (let first = 0, left = expanded; first < length; first += rows.length) {
+      const some = rows.subarray(0, length - first);
+      excluded.read(first, some);
+      for (const [at, row] of some.entries()) if (row === 0 && left-- === 0) return first + at;
+    }
+    return length;
   }
 
   /** Drops what only the expansion of earlier states needs. */

@@ -31,8 +31,6 @@ const WIDE_LEVELS_PER_GRAPH = 256;
 /** State numbers have 32 bits, and the last one means "none". */
 const MAX_STATES = limits.states.value;
 
-const MARKS_AT_ONCE = 1 << 16;
-
 /** The most batches and states between two checks of memory. */
 const MAX_UNCHECKED_BATCHES = 64;
 const MAX_UNCHECKED_STATES = 1 << 10;
@@ -180,7 +178,7 @@ export class PackedSearch {
     const { states, excluded, initial } = this.#foundStates;
     const { end } = this.counters;
     if (end === "violation" || end === "memory" || end === "disk" || states.first > 0) return undefined;
-    const finished = end === "exhausted" ? this.found : this.#finished;
+    const finished = end === "exhausted" ? this.found : this.#foundStates.positionAfter(this.counters.expanded);
     return {
       words: this.#workers.plan.words,
       states,
@@ -212,20 +210,6 @@ export class PackedSearch {
     const { workers, wide } = this.#workers.plan;
     if (this.counters.end === undefined || threads === undefined || workers === 1) return undefined;
     return this.found < WIDE_LEVELS_PER_GRAPH * wide ? undefined : { threads, count: workers - 1 };
-  }
-
-  /** How many states, the first ones, were expanded completely or are excluded. */
-  get #finished(): number {
-    const { excluded } = this.#foundStates;
-    let left = this.counters.expanded;
-    if (excluded === undefined) return left;
-    const marks = new Uint8Array(MARKS_AT_ONCE);
-    for (let first = 0; first < this.found; first += marks.length) {
-      const some = marks.subarray(0, this.found - first);
-      excluded.read(first, some);
-      for (const [at, mark] of some.entries()) if (mark === 0 && left-- === 0) return first + at;
-    }
-    return this.found;
   }
 
   /** Returns the content of a checkpoint. Undefined if the search has ended. Read `pieces` before it goes on. */

@@ -57,6 +57,11 @@ export const NOTES_BYTES = 2 ** 16 / 8;
 
 export const BATCH = NOTES + NOTES_BYTES;
 
+/** Returns the start of the table behind a batch area for `records` records. */
+export function tableAfter(words64: number, records: number): number {
+  return Math.ceil((BATCH + records * (8 * words64 + 8)) / 4096) * 4096;
+}
+
 export function load(code: Code, from: number): Code {
   return code.i32(0).memory("i32.load", from);
 }

@@ -12,7 +12,7 @@ import {
 } from "./growth.js";
 import { BUCKET, isInline, slotBytes } from "./hash-table.js";
 import { type Calls, instantiateKernel } from "./kernel.js";
-import { BATCH, cell, NOTES, NOTES_BYTES } from "./memory-map.js";
+import { BATCH, cell, NOTES, NOTES_BYTES, tableAfter } from "./memory-map.js";
 
 export interface ShardPlan {
   readonly words64: number;
@@ -393,9 +393,4 @@ export class Shard {
   #put(address: number, value: number): void {
     this.#words[address / 4] = value;
   }
-}
-
-/** Returns the start of the table behind a batch area for `records` records. */
-function tableAfter(words64: number, records: number): number {
-  return Math.ceil((BATCH + records * (8 * words64 + 8)) / 4096) * 4096;
 }
