@@ -67,13 +67,13 @@ export function* fairComponents(
     undefined,
     { bits, acceptance },
     {
-      skips: (component) => {
+      maySkip: (component) => {
         const last = best.at(-1);
         if (last === undefined) return false;
         const isFull = best.length === MAX_COMPONENTS || product.hasStopped(last.entry);
         return isFull && order(last, candidate(component)) < 0;
       },
-      found: (component) => {
+      onFound: (component) => {
         const copy = new Arena(arena);
         best.push({ ...candidate(component.copyTo(new Numbers(copy))), copy });
         best.sort(order);
@@ -101,8 +101,8 @@ function order(one: Candidate, other: Candidate): number {
 
 /** Receives components. The slices are valid only during the call. */
 export interface ComponentListener {
-  skips(component: Slice): boolean;
-  found(component: Slice): void;
+  maySkip(component: Slice): boolean;
+  onFound(component: Slice): void;
 }
 
 /** Reports each component with a run that meets the demands, in the subgraph of `among` (undefined: all vertices). */
@@ -110,7 +110,7 @@ export function* eachFair(
   vertices: Vertices,
   among: Slice | undefined,
   demands: Demands,
-  { skips, found }: ComponentListener,
+  { maySkip, onFound }: ComponentListener,
   within: Arena,
 ): TimeSliced<void> {
   const arena = new Arena(within);
@@ -119,10 +119,10 @@ export function* eachFair(
   const remaining = new Numbers(arena);
   const bounds = new Numbers(arena);
   const visit = (component: Slice, number: number): void => {
-    if (skips(component)) return;
+    if (maySkip(component)) return;
     components.sortIfLarge(component, number);
     const result = classify(component, (vertex) => components.isIn(vertex, number), vertices, demands);
-    if (result === "fair") found(component);
+    if (result === "fair") onFound(component);
     else if (result !== "none") {
       bounds.push(remaining.length);
       component.copyTo(remaining, result);
@@ -140,10 +140,10 @@ export function* eachFair(
 /** True if the subgraph of `among` has a run that meets the demands. */
 export function* hasFair(vertices: Vertices, among: Slice, demands: Demands, arena: Arena): TimeSliced<boolean> {
   let isFound = false;
-  const found = (): void => {
+  const onFound = (): void => {
     isFound = true;
   };
-  const work = eachFair(vertices, among, demands, { skips: () => isFound, found }, arena);
+  const work = eachFair(vertices, among, demands, { maySkip: () => isFound, onFound }, arena);
   while (!isFound && work.next().done !== true) yield;
   return isFound;
 }
@@ -155,7 +155,7 @@ function classify(
   vertices: Vertices,
   { bits, acceptance }: Demands,
 ): "fair" | "none" | ((vertex: number) => boolean) {
-  if (!acceptance.every((accepts) => component.some(accepts))) return "none";
+  if (!acceptance.every((isAccepting) => component.some(isAccepting))) return "none";
   const strong: number[] = [];
   for (let word = 0; word < bits.words; word++) {
     const starved = findStarved(component, isInside, vertices, bits, word);

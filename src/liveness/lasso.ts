@@ -14,24 +14,24 @@ export interface Lasso {
 }
 
 /**
- * Returns a fair accepted run through one of the components. `refutes`: true if a lasso with the same loop and another
- * prefix is a counterexample, too.
+ * Returns a fair accepted run through one of the components. `isCounterexample`: true if a lasso with the same loop and
+ * another prefix is a counterexample, too.
  */
 export function* lassoIn(
   components: readonly FairComponent[],
   context: CycleContext,
-  refutes: (lasso: Lasso) => boolean,
+  isCounterexample: (lasso: Lasso) => boolean,
 ): TimeSliced<Lasso> {
   const { product } = context;
   const { start, walk } = yield* shortestCycle(components, context);
   const prefix = pathTo(start, product);
-  return withEarlierEntry(shortened(along([...prefix, ...walk], product), prefix.length), product, refutes);
+  return withEarlierEntry(shorten(along([...prefix, ...walk], product), prefix.length), product, isCounterexample);
 }
 
 type LassoStep = { readonly state: number; readonly step: number };
 
 /** Returns the shortest lasso of the same behaviour: without states after a stop, and with the earliest loop. */
-function shortened(moves: readonly LassoStep[], loopAt: number): Lasso {
+function shorten(moves: readonly LassoStep[], loopAt: number): Lasso {
   const stop = moves.findIndex(({ step }) => step < 0);
   if (stop >= 0) return lassoOf(moves.slice(0, stop + 1), stop);
   const loop = withoutRepetition(moves.slice(loopAt));
@@ -51,7 +51,7 @@ function isSame(one: LassoStep | undefined, other: LassoStep | undefined): boole
 }
 
 /** Enters the loop at another state if that makes a shorter counterexample. */
-function withEarlierEntry(lasso: Lasso, product: Product, refutes: (lasso: Lasso) => boolean): Lasso {
+function withEarlierEntry(lasso: Lasso, product: Product, isCounterexample: (lasso: Lasso) => boolean): Lasso {
   const loop = movesOf(lasso).slice(lasso.start);
   const entries = loop.flatMap(({ state }, at) => {
     const vertex = product.firstWith(state);
@@ -61,8 +61,8 @@ function withEarlierEntry(lasso: Lasso, product: Product, refutes: (lasso: Lasso
   entries.sort((one, other) => product.distance(one.vertex) - product.distance(other.vertex));
   for (const { vertex, at } of entries) {
     const prefix = along(pathTo(vertex, product), product);
-    const other = shortened([...prefix, ...loop.slice(at), ...loop.slice(0, at)], prefix.length);
-    if (other.states.length < lasso.states.length && refutes(other)) return other;
+    const other = shorten([...prefix, ...loop.slice(at), ...loop.slice(0, at)], prefix.length);
+    if (other.states.length < lasso.states.length && isCounterexample(other)) return other;
   }
   return lasso;
 }
@@ -84,8 +84,8 @@ function along(walk: Walk, product: Product): readonly LassoStep[] {
 
 function withoutRepetition(loop: readonly LassoStep[]): readonly LassoStep[] {
   for (let length = 1; length < loop.length; length++) {
-    const repeats = loop.length % length === 0 && loop.every((move, at) => isSame(move, loop[at % length]));
-    if (repeats) return loop.slice(0, length);
+    const isRepeated = loop.length % length === 0 && loop.every((move, at) => isSame(move, loop[at % length]));
+    if (isRepeated) return loop.slice(0, length);
   }
   return loop;
 }
@@ -128,22 +128,22 @@ export function truthsAlong(
     case "and":
     case "or": {
       const [left, right] = [along(node.left), along(node.right)];
-      const both = node.kind === "and";
+      const isAnd = node.kind === "and";
       return positions.map((at) =>
-        both ? left[at] === true && right[at] === true : left[at] === true || right[at] === true,
+        isAnd ? left[at] === true && right[at] === true : left[at] === true || right[at] === true,
       );
     }
     case "until":
     case "release": {
       const [left, right] = [along(node.left), along(node.right)];
-      const until = node.kind === "until";
+      const isUntil = node.kind === "until";
       // The least fixed point for `until`, the greatest for `release`. Two passes backwards over the lasso reach it.
-      const result = positions.map(() => !until);
+      const result = positions.map(() => !isUntil);
       for (let pass = 0; pass < 2; pass++) {
         for (const at of positions.toReversed()) {
           const next = result[at === positions.length - 1 ? lasso.start : at + 1] === true;
           const [l, r] = [left[at] === true, right[at] === true];
-          result[at] = until ? r || (l && next) : r && (l || next);
+          result[at] = isUntil ? r || (l && next) : r && (l || next);
         }
       }
       return result;
@@ -152,7 +152,7 @@ export function truthsAlong(
 }
 
 function literalAt(
-  { about, atom, negated, stutterValue: rest }: Literal,
+  { about, atom, negated, stutterValue }: Literal,
   at: number,
   lasso: Lasso,
   truths: PredicateTable,
@@ -160,7 +160,7 @@ function literalAt(
   const from = lasso.states[at] ?? 0;
   if (about === "state") return truths.ofState(atom, from) !== negated;
   const step = lasso.steps[at] ?? -1;
-  if (step < 0 && rest !== undefined) return rest;
+  if (step < 0 && stutterValue !== undefined) return stutterValue;
   const to = lasso.states[at === lasso.states.length - 1 ? lasso.start : at + 1] ?? 0;
   return truths.ofStep(atom, step, from, to) !== negated;
 }

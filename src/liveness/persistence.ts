@@ -56,8 +56,8 @@ function partsOf(formula: Formula, formulas: Formulas): Parts | undefined {
   if (node.kind !== "release" || node.left !== formulas.false) return undefined;
   if (isOfStates(node.right, formulas)) return { from: [], within: [node.right], often: [] };
   const inner = formulas.node(node.right);
-  const recurs = inner.kind === "until" && inner.left === formulas.true && isOfStates(inner.right, formulas);
-  return recurs ? { from: [], within: [], often: [inner.right] } : undefined;
+  const isRecurring = inner.kind === "until" && inner.left === formulas.true && isOfStates(inner.right, formulas);
+  return isRecurring ? { from: [], within: [], often: [inner.right] } : undefined;
 }
 
 /** True if the formula is a state predicate. */

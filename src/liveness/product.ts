@@ -154,8 +154,8 @@ export class Product implements Vertices {
 
   #isStepAllowed(step: number, from: number, to: number): boolean {
     if (this.#graph.isOpen(to)) return false;
-    return this.#stepLiterals.every(({ atom, negated, stutterValue: rest }) => {
-      if (step === STOPPING) return rest ?? this.#truths.ofStep(atom, step, from, to) !== negated;
+    return this.#stepLiterals.every(({ atom, negated, stutterValue }) => {
+      if (step === STOPPING) return stutterValue ?? this.#truths.ofStep(atom, step, from, to) !== negated;
       return this.#truths.ofStep(atom, step, from, to) !== negated;
     });
   }

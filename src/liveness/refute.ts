@@ -35,16 +35,17 @@ export function* refute(
     return undefined;
   const automaton = automatonOf(negation, formulas);
   const withStutterValue = formulas.withStutterValue(formula, true);
-  const refutes = (each: Lasso): boolean => truthsAlong(each, withStutterValue, formulas, truths)[0] === false;
+  const isCounterexample = (each: Lasso): boolean => truthsAlong(each, withStutterValue, formulas, truths)[0] === false;
   const lasso = yield* graph.arena.during(function* (arena) {
     const product = new Product(graph, bits, automaton, truths, arena);
     yield* product.grow();
     const components = yield* fairComponents(product, bits, automaton, arena);
     if (components.length === 0) return undefined;
-    return yield* lassoIn(components, { product, graph, fair, automaton }, refutes);
+    return yield* lassoIn(components, { product, graph, fair, automaton }, isCounterexample);
   });
   if (lasso === undefined) return undefined;
-  if (!refutes(lasso) || !isFair(lasso, graph, fair)) throw new Error("internal error: a lasso that refutes nothing");
+  if (!isCounterexample(lasso) || !isFair(lasso, graph, fair))
+    throw new Error("internal error: a lasso that refutes nothing");
   return lasso;
 }
 

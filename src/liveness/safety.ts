@@ -80,10 +80,10 @@ function isTrueThen(formula: Formula, moment: Moment, formulas: Formulas, truths
     case "false":
       return node.kind === "true";
     case "literal": {
-      const { about, atom, negated, stutterValue: rest } = node;
+      const { about, atom, negated, stutterValue } = node;
       const { step, from, to } = moment;
       if (about === "state") return truths.ofState(atom, from) !== negated;
-      if (step === STOPPING && rest !== undefined) return rest;
+      if (step === STOPPING && stutterValue !== undefined) return stutterValue;
       return truths.ofStep(atom, step, from, to) !== negated;
     }
     case "and":

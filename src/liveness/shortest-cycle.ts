@@ -42,13 +42,13 @@ export function* shortestCycle([first, ...others]: readonly FairComponent[], giv
   const context = { ...given, nearest: new Nearest(given.product) };
   const walk = cycleFrom(first.entry, first.vertices, context, undefined);
   if (walk === undefined) throw new Error("internal error: a component in which something is missing");
-  const search = new CycleSearch(rotated(walk, context.product), context);
+  const search = new CycleSearch(rotate(walk, context.product), context);
   for (const component of [first, ...others]) yield* search.searchComponent(component);
   return search.best;
 }
 
 /** Rotates a closed walk to begin at its vertex nearest to an initial state. */
-function rotated(walk: Walk, product: Product): Cycle {
+function rotate(walk: Walk, product: Product): Cycle {
   const distances = walk.map(({ vertex }) => product.distance(vertex));
   const before = distances.reduce((least, distance) => Math.min(least, distance));
   const at = distances.indexOf(before);
@@ -103,7 +103,7 @@ class CycleSearch {
     this.#tried.add(start);
     const limits = { maxLength: this.best.states - nearest - 1, effort: this.#effort };
     const walk = limits.maxLength < 1 ? undefined : cycleFrom(start, vertices, this.#context, limits);
-    const cycle = walk && rotated(walk, this.#context.product);
+    const cycle = walk && rotate(walk, this.#context.product);
     if (cycle === undefined || !isShorter(cycle, this.best)) return false;
     this.best = cycle;
     return true;

@@ -61,10 +61,10 @@ function* findStarved(graph: Graph, fair: FairGroups, truths: MappedGroups, aren
 /** Returns the states that a fair behaviour can visit infinitely often. They ascend, like their data on disk. */
 function* inFairComponents(graph: Graph, among: Slice, bits: GroupBits, arena: Arena): TimeSliced<Slice> {
   const marks = new Bytes(arena, graph.states);
-  const found = (component: Slice): void => {
+  const onFound = (component: Slice): void => {
     for (let at = 0; at < component.length; at++) marks.set(component.at(at), IN);
   };
-  yield* eachFair(new States(graph), among, { bits, acceptance: [] }, { skips: () => false, found }, arena);
+  yield* eachFair(new States(graph), among, { bits, acceptance: [] }, { maySkip: () => false, onFound }, arena);
   return among.copyTo(new Numbers(arena), (state) => marks.at(state) === IN);
 }
 

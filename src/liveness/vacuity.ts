@@ -45,7 +45,7 @@ function isTrueOfAll(
   formulas: Formulas,
 ): boolean {
   for (let values = 0; values < 2 ** predicates.length; values++) {
-    for (const resting of [false, true]) {
+    for (const hasStopped of [false, true]) {
       const truth = new Map<Formula, boolean>();
       const of = (part: Formula): boolean => truth.get(part) === true;
       for (const part of parts) {
@@ -57,8 +57,8 @@ function isTrueOfAll(
             break;
           case "literal": {
             const value = ((values >>> predicates.indexOf(node.atom)) & 1) === 1;
-            const rests = resting && node.about === "step";
-            truth.set(part, rests ? node.stutterValue !== false : value !== node.negated);
+            const isStuttering = hasStopped && node.about === "step";
+            truth.set(part, isStuttering ? node.stutterValue !== false : value !== node.negated);
             break;
           }
           case "and":
@@ -129,9 +129,9 @@ class Immediate {
   #isEverywhere(formula: Formula): boolean {
     const known = this.#everywhere.get(formula);
     if (known !== undefined) return known;
-    let everywhere = true;
-    for (let state = 0; everywhere && state < this.#graph.states; state++) everywhere = this.in(formula, state);
-    this.#everywhere.set(formula, everywhere);
-    return everywhere;
+    let isTrue = true;
+    for (let state = 0; isTrue && state < this.#graph.states; state++) isTrue = this.in(formula, state);
+    this.#everywhere.set(formula, isTrue);
+    return isTrue;
   }
 }

@@ -230,8 +230,8 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
       },
       tableOf: (atom) => this.#built.truths(number(atom)),
       ofStep: (atom, step, from, to) => {
-        const { stateTruths: resting, stepTruths: stepping } = present(this.#stepTable);
-        const value = (step < 0 ? resting[number(atom)]?.at(from) : stepping[number(atom)]?.at(step)) ?? FAULT;
+        const { stateTruths, stepTruths } = present(this.#stepTable);
+        const value = (step < 0 ? stateTruths[number(atom)]?.at(from) : stepTruths[number(atom)]?.at(step)) ?? FAULT;
         return value < FAULT ? value === TRUE : evaluateAtom(property, this, atom, from, to);
       },
     };

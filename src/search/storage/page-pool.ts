@@ -2,9 +2,9 @@ import type { Disk, DiskFile } from "./disk.js";
 
 /*
  * A buffer pool: frames of memory for the pages of lists (paged-list.ts). If no more memory is to be had, a page that
- * was not used lately moves to a file, and its frame is reused. The clock algorithm chooses it (F. J. Corbató, "A paging
- * experiment with the Multics system", 1968). A list does not record its accesses. Instead, the hand of the clock unmaps
- * each page that it passes, and evicts those that no access has mapped again since its previous round.
+ * was not used lately moves to a file, and its frame is reused. The clock algorithm chooses it (F. J. Corbató, "A
+ * paging experiment with the Multics system", 1968). A list does not record its accesses. Instead, the hand of the
+ * clock unmaps each page that it passes, and evicts those that no access has mapped again since its previous round.
  */
 
 export const PAGE_BITS = 14;

@@ -1,8 +1,9 @@
 import { type Frame, NO_SLOT, PAGE_BITS, type PageOwner, PagePool } from "./page-pool.js";
 
 /*
- * Lists of numbers with random access that may exceed memory. Their pages are in a pool (page-pool.ts), and take no room
- * until they are used. Every access may throw a `DiskError`, or a `RangeError` if there is neither memory nor a disk.
+ * Lists of numbers with random access that may exceed memory. Their pages are in a pool (page-pool.ts), and take no
+ * room until they are used. Every access may throw a `DiskError`, or a `RangeError` if there is neither memory nor a
+ * disk.
  */
 
 /** Owns lists, and other arenas, so that they are released together. */
