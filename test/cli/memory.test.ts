@@ -45,6 +45,14 @@ describe("--memory", () => {
     expect(tooMany).toContain("error: option '--workers <n>' argument '65' is invalid. It must be at most 64.\n");
   });
 
+  it("bounds a check whose state graph goes to disk", { timeout: 60_000 }, () => {
+    const args = ["check", "bench/models/bakery_waits.steps", "--const", "N=4", "--const", "Large=3"];
+    const { stdout, stderr, status } = everystep([...args, "--memory", "150m"], { env: { NODE_OPTIONS: telling } });
+    expect(status).toBe(0);
+    expect(stdout).toContain("were written to disk");
+    expect(Number(stderr) / 1024).toBeLessThan(1.1 * 150);
+  });
+
   it("is a size, and so much at least that the process can begin", () => {
     const wrong = (size: string) => everystep(["check", "specs/dijkstra.steps", "--memory", size]);
     expect(wrong("12").stderr).toContain("It must be a size such as 300m, 12g or 1.5g.");

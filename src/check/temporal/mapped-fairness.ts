@@ -21,8 +21,8 @@ export class MappedFairness<S> implements MappedGroups {
   readonly #graph: StateGraph<S>;
   /** The interpreter's actor for each actor of `AbstractSteps`. */
   readonly #knownActors: number[] = [];
-  /** The indices of mapped states, by their numbers. */
-  readonly #indices = new Map<number, number>();
+  /** For each number of a mapped state, its index plus one, or 0 if it is not expanded. */
+  readonly #indices: Numbers;
   /** For each state, the index of its mapped state plus one, or 0 if it is not known. */
   readonly #indexOf: Numbers;
   /** By index: the number of steps up to its last one. Each step has a successor and an actor with a group. */
@@ -36,6 +36,7 @@ export class MappedFairness<S> implements MappedGroups {
     this.#mapped = mapped;
     this.#graph = graph;
     this.#indexOf = new Numbers(graph.arena, graph.states);
+    this.#indices = new Numbers(graph.arena);
     this.#ends = new Numbers(graph.arena);
     this.#successors = new Numbers(graph.arena);
     this.#actors = new Numbers(graph.arena);
@@ -98,7 +99,8 @@ export class MappedFairness<S> implements MappedGroups {
     const known = this.#indexOf.at(state);
     if (known > 0) return known - 1;
     const number = this.#mapped.numberOf(state);
-    const index = this.#indices.get(number) ?? this.#expand(number, state);
+    const entry = this.#indices.at(number);
+    const index = entry > 0 ? entry - 1 : this.#expand(number, state);
     this.#indexOf.set(state, index + 1);
     return index;
   }
@@ -122,7 +124,7 @@ export class MappedFairness<S> implements MappedGroups {
       this.#actors.push(actor);
     }
     this.#ends.push(this.#successors.length);
-    this.#indices.set(number, index);
+    this.#indices.set(number, index + 1);
     return index;
   }
 
