@@ -11,6 +11,9 @@ import { resolveNames } from "./resolve-names.js";
  * types are not checked at all.
  */
 
+/** Refined specs are not read here, so this error says nothing about them. */
+const UNREADABLE_SPEC = "E0610";
+
 /**
  * Returns the errors of names and types in the parts of a spec without syntax errors, at their positions in the
  * original text.
@@ -30,6 +33,7 @@ export function errorsInRepairedSpec({ spec, text }: RepairedSpec, source: Sourc
   return [...diagnostics, ...types]
     .filter(({ severity, span }) => severity === "error" && span !== undefined && isReliable(span))
     .filter((diagnostic) => (declaring.length === 0 && claims.length === 0) || !isUnknownName(diagnostic))
+    .filter(({ code }) => code !== UNREADABLE_SPEC)
     .map((diagnostic) => inOriginal(text, diagnostic));
 }
 

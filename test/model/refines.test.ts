@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { compile } from "../../src/compile.js";
 import { examine, problemsIn, treeOf } from "../support/problems.js";
 
 const abstract = `spec Mutex
@@ -98,4 +99,9 @@ describe("refines", () => {
     expect(refining("", "wrong.steps")).toEqual(['E0611 "wrong.steps"', "E0203 y"]);
     expect(problemsIn(`${concrete}refines Mutex from "mutex.steps"`)).toEqual(['E0610 "mutex.steps"']);
   });
+});
+
+it("a syntax error does not make the refined spec unreadable", () => {
+  const text = 'spec S\nvar x: 0..1 = 0\naction A { x := x % 2 }\nrefines Mutex from "mutex.steps" with { st = idle }';
+  expect(compile(text, { read: () => abstract }).diagnostics.map(({ code }) => code)).toEqual(["E0107"]);
 });
