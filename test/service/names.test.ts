@@ -95,7 +95,7 @@ describe("names in an editor", () => {
     const refining = textOf("specs/two_phase_commit.steps");
     service.open(uri, refining);
     expect(service.diagnostics(uri)).toEqual([]);
-    expect(service.definition(uri, at("transaction_commit.steps", 0, refining))?.uri).toBe(
+    expect(service.definition(uri, at('transaction_commit.steps"', 0, refining))?.uri).toBe(
       "file:///specs/transaction_commit.steps",
     );
   });
