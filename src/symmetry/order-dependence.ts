@@ -243,7 +243,7 @@ class ObstacleFinder {
   #orderText(text: string, dependence: OrderDependence): string {
     switch (dependence.kind) {
       case "pattern":
-        return `${text} has no name for the isExhaustive value of each iteration`;
+        return `${text} has no name for the whole value of each iteration`;
       case "exit":
         return `an iteration of ${text} may end it early at ${this.#text(dependence.at)}`;
       case "shared":

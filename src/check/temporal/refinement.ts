@@ -82,7 +82,7 @@ export class RefinementCheck<S> {
     }
     const [first = 0, second] = mapped.filter((each) => typeof each === "number");
     if (second === undefined) return fail(`the initial state maps to no initial state of ${name}`);
-    const changes = `this step changes the mapped state of ${name}, but no step of ${name} hasCommonChange that`;
+    const changes = `this step changes the mapped state of ${name}, but no step of ${name} does that`;
     return fail(`${changes}: ${this.#describeAlternatives(first, second)}`);
   }
 
