@@ -147,7 +147,7 @@ export async function checkWith<S>(
       {
         ...limits,
         selected,
-        patient: reduction.patient,
+        isDecidedByLevel: reduction.isDecidedByLevel,
         symmetryNote: reduction.symmetryNote,
         from,
         stop: () => stop() || isDiscarded(),

@@ -39,7 +39,7 @@ export interface CompiledSearchOptions extends PackedOptions {
   readonly from?: Checkpoint | undefined;
   readonly continueAfterViolation: boolean;
   /** See `BreadthOptions`. */
-  readonly patient?: boolean | undefined;
+  readonly isDecidedByLevel?: boolean | undefined;
   readonly symmetryNote?: SymmetryNote | undefined;
   /** The refinements that the compiled model checks, as indices into `Model.claims`. */
   readonly refinements?: readonly number[] | undefined;
@@ -52,9 +52,9 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
   readonly #compiledModel: CompiledModel;
   readonly #search: PackedSearch;
   readonly #continueAfterViolation: boolean;
-  readonly #isPatient: boolean;
+  readonly #isDecidedByLevel: boolean;
   readonly #symmetryNote: SymmetryNote | undefined;
-  /** For a patient search: the claims that were decided at this level. */
+  /** With `isDecidedByLevel`: the claims that were decided at this level. */
   readonly #decidedAtLevel = new Set<number>();
   readonly #replay: PathReplay<S>;
   /** Errors that were reported: what was evaluated, and the site. */
@@ -71,7 +71,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     this.#engine = engine;
     this.#compiledModel = compiledModel;
     this.#continueAfterViolation = options.continueAfterViolation;
-    this.#isPatient = options.patient ?? false;
+    this.#isDecidedByLevel = options.isDecidedByLevel ?? false;
     this.#symmetryNote = options.symmetryNote;
     this.#replay = new PathReplay(engine.system);
     this.verdicts = new Verdicts(engine.system);
@@ -258,7 +258,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
   }
 
   #markDecided(index: number): void {
-    if (this.#isPatient) this.#decidedAtLevel.add(index);
+    if (this.#isDecidedByLevel) this.#decidedAtLevel.add(index);
     else this.#search.markDecided(index);
   }
 

@@ -34,7 +34,7 @@ export interface Reduction<S> {
   /** Returns how the search used symmetry, for the result. */
   describe(search: SearchResult<S>): SymmetryUsed | undefined;
   /** See `BreadthOptions`. */
-  readonly patient: boolean;
+  readonly isDecidedByLevel: boolean;
   readonly symmetryNote: SymmetryNote;
   /** Returns how to search again; undefined if the results count. `inconclusive`: see `TemporalOutcomes`. */
   retryAfter(search: SearchResult<S>, inconclusive?: number): Reduction<S> | undefined;
@@ -63,7 +63,7 @@ export function reductionOf<S>(engine: Engine<S>, selected: readonly number[], w
     engine: { ...searched, system: new OrbitSystem(searched.system, symmetry.representative), reducedBy: symmetry },
     isReduced: true,
     describe: () => ({ types, permutations, unreduced: undefined }),
-    patient: eager !== undefined,
+    isDecidedByLevel: eager !== undefined,
     symmetryNote: { reduced: true },
     retryAfter: ({ verdicts }, inconclusive) => {
       if (inconclusive !== undefined) return all(mayFailText(claimOf(inconclusive, engine.model)));
@@ -80,7 +80,7 @@ function unreduced<S>(engine: Engine<S>, used: Reduction<S>["describe"], after?:
     engine,
     isReduced: false,
     describe: used,
-    patient: false,
+    isDecidedByLevel: false,
     symmetryNote: { reduced: false, after },
     retryAfter: () => undefined,
     resultFor: (search) => search,

@@ -31,7 +31,7 @@ export interface BreadthOptions {
   /** The most states on a path. States at this depth are checked and not expanded. */
   readonly maxDepth?: number | undefined;
   /** Evaluates decided claims to the end of the level, so that errors do not depend on the order in a level. */
-  readonly patient?: boolean | undefined;
+  readonly isDecidedByLevel?: boolean | undefined;
   /** Called regularly, also while a state is expanded. True ends the search. */
   readonly stop?: (() => boolean) | undefined;
 }
@@ -58,7 +58,7 @@ export class BreadthFirst<S> {
     this.system = system;
     this.#options = options;
     this.store = new VisitedSet(system);
-    this.verdicts = new Verdicts(system, options.patient);
+    this.verdicts = new Verdicts(system, options.isDecidedByLevel);
     this.taken = new Float64Array(system.transitions.length);
     this.changed = new Float64Array(system.transitions.length);
     this.#expansion = new Expansion(this);

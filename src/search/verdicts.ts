@@ -28,13 +28,13 @@ export function locationOf({ span }: Fault): string {
 
 /**
  * The verdicts so far: for each claim, the first state that decided it. `W` is how a search refers to a visited state.
- * A decided claim is not evaluated again. A `patient` search still evaluates it until the end of the level. For each
+ * A decided claim is not evaluated again. With `isDecidedByLevel`, it is evaluated until the end of the level. For each
  * source location, only the first error is kept.
  */
 export class Verdicts<S, W> {
   readonly #system: TransitionSystem<S>;
-  readonly #patient: boolean;
-  /** Claims decided at this level, if the search is patient. */
+  readonly #isDecidedByLevel: boolean;
+  /** Claims decided at this level, with `isDecidedByLevel`. */
   readonly #fresh = new Set<string>();
   readonly #locations = new Set<string>();
   readonly violations: (W | undefined)[];
@@ -51,10 +51,10 @@ export class Verdicts<S, W> {
   /** True after a violated invariant, a deadlock or an error. */
   failed = false;
 
-  /** @param patient see `BreadthOptions` */
-  constructor(system: TransitionSystem<S>, patient = false) {
+  /** @param isDecidedByLevel see `BreadthOptions` */
+  constructor(system: TransitionSystem<S>, isDecidedByLevel = false) {
     this.#system = system;
-    this.#patient = patient;
+    this.#isDecidedByLevel = isDecidedByLevel;
     this.violations = Array.from({ length: system.invariants }, () => undefined);
     this.witnesses = Array.from({ length: system.reachables }, () => undefined);
     this.violatingSteps = Array.from({ length: system.stepInvariants }, () => undefined);
@@ -113,7 +113,7 @@ export class Verdicts<S, W> {
   }
 
   violated(index: number, where: W): void {
-    if (this.#patient && this.violations[index] === undefined) this.#fresh.add(`invariant ${index}`);
+    if (this.#isDecidedByLevel && this.violations[index] === undefined) this.#fresh.add(`invariant ${index}`);
     this.violations[index] ??= where;
     this.failed = true;
   }
@@ -124,7 +124,7 @@ export class Verdicts<S, W> {
   }
 
   witnessed(index: number, where: W): void {
-    if (this.#patient && this.witnesses[index] === undefined) this.#fresh.add(`reachable ${index}`);
+    if (this.#isDecidedByLevel && this.witnesses[index] === undefined) this.#fresh.add(`reachable ${index}`);
     this.witnesses[index] ??= where;
   }
 

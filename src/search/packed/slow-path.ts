@@ -85,9 +85,9 @@ export class SlowPath {
   /**
    * Searches the branches of one state, as many at a time as the out-buffer holds. Returns how many there are.
    *
-   * @param onlySteps true if the successors are known
+   * @param isExpanded true if the successors are known
    */
-  #search(number: number, at: number, state: number, call: () => void, onlySteps = false): number {
+  #search(number: number, at: number, state: number, call: () => void, isExpanded = false): number {
     const { workers, batch, counters } = this.#context;
     const { worker, area } = workers;
     let branches = 0;
@@ -111,7 +111,7 @@ export class SlowPath {
       const end = views.get(area.start + own.outBuffers) >>> 0;
       for (let record = area.out; record < end && counters.end === undefined; record += workers.plan.record) {
         this.#reportSteps(number, record, stepVerdicts);
-        if (!onlySteps) this.#searchRecord(number, record);
+        if (!isExpanded) this.#searchRecord(number, record);
       }
       // One state can have so many branches that the user stops the search between them.
       if (isFull && counters.end === undefined && this.#context.stop()) {
