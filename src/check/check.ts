@@ -178,7 +178,10 @@ export async function checkWith<S>(
     const progress = (queue: number): void => reportProgress(searchResult, queue);
     const temporalOutcomes = await checkTemporalClaims(engine, searchResult, selected, { stop, early, progress });
     const unreduced = reduction.retryAfter(search, temporalOutcomes.inconclusive);
-    if (unreduced === undefined) return { ...started, searchResult, temporalOutcomes, reduction, prepared, searched };
+    const finished = { ...started, searchResult, temporalOutcomes, reduction, prepared, searched };
+    if (unreduced === undefined) return finished;
+    // Another search would stop at once, and lose the violations and the checkpoint of this one.
+    if (stop()) return { ...finished, temporalOutcomes: { ...temporalOutcomes, cut: "stopped" } };
     pausable?.dropGraph();
     return explore(unreduced, undefined);
   };

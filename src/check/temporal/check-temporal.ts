@@ -37,7 +37,7 @@ export async function checkTemporalClaims<S>(
   const ended = await runToEnd(refuted.find(), options.stop, () => options.progress(0));
   const cut = refuted.isStopped ? "stopped" : ended;
   const { outcomes, faults, inconclusive } = refuted;
-  if (inconclusive !== undefined) return { ...NOTHING, inconclusive };
+  if (inconclusive !== undefined) return { ...NOTHING, outcomes, faults, inconclusive };
   const others = selected.filter((claim) => !outcomes.has(claim));
   const decided = await decideAfterSearch(engine, search, others, options);
   return {
@@ -55,7 +55,7 @@ async function decideAfterSearch<S>(
   options: TemporalCheckOptions<S>,
 ): Promise<TemporalOutcomes> {
   const { early, progress } = options;
-  if (early !== undefined && early.outcomes.size > 0) return { ...NOTHING, outcomes: early.outcomes };
+  if (early?.refutation !== undefined) return early.refutation;
   if (search.counters.end === "stopped") return refuteInPart(engine, search, selected, options);
   if (!isFinished(search)) return NOTHING;
   // Initial states outside the constraints are checked but not expanded. Of these claims, only refinements apply to
@@ -113,8 +113,7 @@ async function refuteInPart<S>(
   );
   // If the disk fails, the claims stay undecided, and the stop remains the reason.
   await decideAll(temporal, [], stop, progress).catch(reasonOf);
-  const refuted = [...temporal.results.outcomes].filter(([, { status }]) => status === "fails");
-  return { ...NOTHING, outcomes: new Map(refuted) };
+  return temporal.refutation ?? NOTHING;
 }
 
 /** Only with the same semantics can the graph of an early refutation be continued. */

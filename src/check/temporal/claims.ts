@@ -32,6 +32,8 @@ export interface GraphOptions {
   readonly stop?: (() => boolean) | undefined;
 }
 
+const FAULTED: Outcome = { status: "undecided", reason: "its evaluation ended in an error" };
+
 /** Decides temporal claims. `claims` are their indices. */
 export class TemporalClaims<S> implements Work {
   readonly #engine: Engine<S>;
@@ -105,6 +107,14 @@ export class TemporalClaims<S> implements Work {
       findings: this.#findings,
       inconclusive: this.#inconclusive,
     };
+  }
+
+  /** The results that more states cannot change: violations and errors. Undefined if there are none. */
+  get refutation(): TemporalOutcomes | undefined {
+    const outcomes = new Map([...this.#outcomes].filter(([, each]) => each.status === "fails" || each === FAULTED));
+    const inconclusive = outcomes.size === 0 ? this.#inconclusive : undefined;
+    if (outcomes.size === 0 && inconclusive === undefined) return undefined;
+    return { outcomes, faults: this.#faults, findings: [], inconclusive, cut: undefined };
   }
 
   #kind(claim: number): Claim["kind"] | undefined {
@@ -208,8 +218,6 @@ export class TemporalClaims<S> implements Work {
     if (this.#orbits !== undefined) return this.#addInconclusive(claim);
     const { kind, name } = claimOf(claim, this.#engine.model);
     this.#faults.push(faultIn(this.#engine, fault, `${kind} ${name}`, path));
-    const outcome: Outcome = { status: "undecided", reason: "its evaluation ended in an error" };
-    this.#outcomes.set(claim, outcome);
-    return outcome;
+    return FAULTED;
   }
 }

@@ -3,9 +3,8 @@ import type { TemporalSemantics } from "../../engine/temporal.js";
 import { isExhaustion, type TimeSliced, type Work } from "../../engine/time-slices.js";
 import type { Model } from "../../model/ir.js";
 import { reasonOf } from "../../search/storage/memory-budget.js";
-import type { Outcome } from "../outcome/claim-outcome.js";
 import type { SearchResult } from "../outcome/search-result.js";
-import { TemporalClaims } from "./claims.js";
+import { TemporalClaims, type TemporalOutcomes } from "./claims.js";
 
 /** A search that can pause, so that the states found so far can be examined. */
 export interface PausableSearch<S> extends SearchResult<S>, Work {
@@ -35,8 +34,8 @@ export class EarlyRefutation<S> implements Work {
   readonly #claims: readonly number[];
   #nextPause: number;
   #examination: TimeSliced<void> | undefined;
-  /** The claims that are violated. */
-  outcomes: ReadonlyMap<number, Outcome> = new Map();
+  /** See `TemporalClaims.refutation`. If there is one, the search has ended. */
+  refutation: TemporalOutcomes | undefined;
 
   constructor(
     engine: Engine<S>,
@@ -85,9 +84,8 @@ export class EarlyRefutation<S> implements Work {
       if (!isExhaustion(error)) this.#search.endAtDiskError(reasonOf(error));
       this.#pauseNoMore();
     }
-    const outcomes = [...temporal.results.outcomes];
-    this.outcomes = new Map(outcomes.filter(([, { status }]) => status === "fails"));
-    if (this.outcomes.size > 0) this.#search.endAtViolation();
+    this.refutation = temporal.refutation;
+    if (this.refutation !== undefined) this.#search.endAtViolation();
     this.#pauseAt(2 * this.#nextPause);
   }
 

@@ -47,7 +47,7 @@ export class RefutedRefinements<S> {
   }
 
   /** Explains the first wrong step of a state. In a search of orbits, an error may be that of another state. */
-  #explainStep(check: RefinementCheck<S>, from: number): Outcome | FoundError<S> | undefined {
+  #explainStep(check: RefinementCheck<S>, from: number): Outcome | FoundError<S> {
     const path = this.#search.path(from);
     const { state } = present(path.at(-1));
     const step = findStep(this.#engine.system, state, (next) => !check.isStep(state, next));
@@ -55,7 +55,7 @@ export class RefutedRefinements<S> {
     const isReduced = this.#search.symmetry !== undefined;
     if (isReduced && (found === undefined || "fault" in found)) this.inconclusive ??= check.claim;
     else if (found === undefined) throw new Error("internal error: a step that only the search finds to be wrong");
-    return found;
+    return found ?? NOT_DECIDED;
   }
 
   #addFault(claim: number, { fault, path }: FoundError<S>): Outcome {

@@ -97,8 +97,8 @@ export class Shard {
 
   /** The memory of all states. If it is used for something else, the shard is lost. */
   get table(): Uint8Array {
-    const end = this.#end();
-    return this.#bytes.subarray(this.#get(cell.table), end);
+    this.#updateViews();
+    return this.#bytes.subarray(this.#get(cell.table), this.#end());
   }
 
   get bytes(): number {

@@ -43,7 +43,7 @@ async function decide(model: Model, firstPause: number) {
   await inTimeSlices(early, () => {});
   const { outcomes } = await checkTemporalClaims(engine, search, claims, { early, progress: () => {} });
   const names = [...outcomes].map(([claim, { status }]) => [model.claims[claim]?.name, status] as const);
-  return { isEarly: early.outcomes.size > 0, outcomes: names };
+  return { isEarly: early.refutation !== undefined, outcomes: names };
 }
 
 const FILES = [
@@ -77,4 +77,37 @@ test("a check can be stopped while claims are examined", async () => {
     expect([result.status, result.cut?.kind]).toEqual(["incomplete", "time"]);
     expect(result.seconds).toBeLessThan(seconds + 6);
   }
+});
+
+/** An infinite symmetric spec whose sequence becomes empty after so many steps. */
+const emptiedAfter = (steps: number, claims: string): string => `spec S
+type A = symmetric 3
+var f: A -> int = [i in A: 0]
+var q: seq of bool = [true]
+action Up(a in A) { f[a] := f[a] + 1  if f[a] == ${steps} { q := [] } }
+${claims}`;
+
+test.each([
+  [20, "fails", 0],
+  [1, "undecided", 1],
+])("a property with an error after %i steps ends an infinite symmetric search", async (steps, status, faults) => {
+  const model = modelOf(emptiedAfter(steps, "property P: head(q) => always (forall p in A: f[p] < 2)"));
+  const result = await check(model, { maxStates: 1_000_000 });
+  expect([result.status, result.cut, result.faults.length]).toEqual(["fails", undefined, faults]);
+  expect(result.claims.find(({ name }) => name === "P")?.status).toBe(status);
+});
+
+test("a stopped search of orbits keeps its violation if a mapping has an error", async () => {
+  const claims = `const N = 2
+invariant Small: forall p in A: f[p] < 5
+refines Mutex from "mutex.steps" with { inside = {i in 1..2: not head(q)} }`;
+  const controller = new AbortController();
+  const result = await check(modelOf(emptiedAfter(8, claims)), {
+    continue: true,
+    signal: controller.signal,
+    onProgress: ({ depth }) => depth > 12 && controller.abort(),
+  });
+  expect(result.symmetry).toMatchObject({ permutations: 6, unreduced: undefined });
+  expect(result.claims.find(({ name }) => name === "Small")?.status).toBe("fails");
+  expect(result.faults).toHaveLength(1);
 });
