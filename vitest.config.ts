@@ -27,8 +27,7 @@ const built = [
   "test/search/**/workers.test.ts",
 ];
 
-/** The tests of `src/` share its modules: to import and warm them up for each file would take a third of the time. */
-const ofSource = { isolate: false, setupFiles: ["test/support/small-batches.ts"] };
+const ofSource = { setupFiles: ["test/support/small-batches.ts"] };
 
 const shared = {
   maxWorkers: "100%",
@@ -46,6 +45,8 @@ export default defineConfig({
           ...shared,
           ...ofSource,
           name: "unit",
+          // Sharing modules saves a third of the time. The slow tests cannot: V8 would go on optimising their huge specs.
+          isolate: false,
           include: ["test/**/*.test.ts"],
           exclude: [...random, ...built],
           globalSetup: ["test/support/grammar.ts"],
