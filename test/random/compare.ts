@@ -111,6 +111,9 @@ export async function byGenerated(
     }),
   );
   threads?.end();
+  // The search above bypasses the choice of an engine. A real check leaves so many action instances to the interpreter.
+  if ("refused" in found && found.refused.startsWith("fairness to so many"))
+    return told(() => check(model, { ...options(goOn, most), engine: "generated" }));
   return found;
 }
 

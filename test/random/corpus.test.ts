@@ -50,10 +50,6 @@ const cases = files.flatMap((file) => {
 });
 const refused: string[] = [];
 
-function failsToRefine({ claims }: CheckResult): boolean {
-  return claims.some(({ kind, status }) => kind.endsWith("refines") && status === "fails");
-}
-
 test.each(cases.filter(({ file, model }) => !slow.includes(`${file} ${model}`)))(
   "$file $model: both engines tell the same",
   async ({ file, model: name }) => {
@@ -63,11 +59,6 @@ test.each(cases.filter(({ file, model }) => !slow.includes(`${file} ${model}`)))
     for (const goOn of [true, false]) {
       try {
         const generated = await check(model, { engine: "generated", continue: goOn, memory: 2 ** 28 });
-        if (!goOn && reference !== undefined && failsToRefine(reference)) {
-          // The compiled search ends at a wrong step of a refinement. The interpreter checks them after the search.
-          expect(generated.status).toBe("fails");
-          continue;
-        }
         // Without a violation, both results of the reference interpreter are the same.
         if (reference === undefined || reference.status === "fails")
           reference = await check(model, { engine: "reference", continue: goOn });
