@@ -47,8 +47,6 @@ export interface BlockPlan {
   readonly state: number;
   /** The most branches that fit. */
   readonly branches: number;
-  /** Address of a word that becomes 1 if a branch ends in an error. */
-  readonly faulted: number;
   /** Addresses: pointer to the next branch, number of targets, states, and a byte per state, nonzero to skip it. */
   readonly next: number;
   readonly found: number;
@@ -94,7 +92,6 @@ export function planOf(words: number, branches: number, base: number): BlockPlan
   };
   return {
     ...{ words, words64, state, branches },
-    faulted: address(8),
     next: address(8),
     found: address(8),
     states: address(BLOCK * state),
@@ -133,15 +130,13 @@ export function graphCode(
   most: number | undefined,
 ): GraphCode {
   const plan = planOf(words, branches, base);
-  const { module, emit, fault, host } = blockModule(most);
-  fault.code.i32(plan.faulted).i32(1).memory("i32.store");
+  const { module, emit, host } = blockModule(most);
   const { expand, actor, actors, truths, end, heap } = model.write({ module, host, base: plan.end });
   writeEmit(emit.code, actor, plan);
   writeExpand(module.function({ parameters: ["i32"], results: ["i32"] }, "expand"), expand, plan);
   const known = Math.ceil(end / 4) * 4;
   writeSteps(module.function({ parameters: ["i32", "i32"], results: ["i32"] }, "steps").code, known, plan);
   truths.forEach((truth, at) => {
-    module.export(`predicate${at}`, truth);
     const { code } = module.function({ parameters: ["i32"], results: [] }, `truth${at}`);
     writeTruth(code, truth, truthAddress(at, plan), plan);
   });

@@ -1,8 +1,7 @@
 import { heap } from "../../compiler/abi/heap-layout.js";
 import { MemoryViews } from "../../compiler/wasm/memory.js";
 import type { LoadedCode, MoreThreads } from "../packed/retained-states.js";
-import { runTogether, startPhase } from "../packed/worker/barrier.js";
-import { cell } from "../packed/worker/memory-map.js";
+import { areReady, runTogether, startPhase } from "../packed/worker/barrier.js";
 import type { GraphBlock } from "./batch.js";
 import { BLOCK, type GraphCode } from "./batch-code.js";
 import type { StateIndex } from "./state-index.js";
@@ -60,11 +59,7 @@ export class GraphWorkers {
 
   /** @throws Error if a thread has failed */
   get isReady(): boolean {
-    if (this.#hasEnded) return false;
-    const isReady = Atomics.load(this.#views.words, cell.ready >>> 2) === this.#others.length;
-    const { failure } = this.#helpers.threads;
-    if (failure !== undefined) throw new Error(`a worker ${isReady ? "is gone" : "could not be started"}: ${failure}`);
-    return isReady;
+    return !this.#hasEnded && areReady(this.#views, this.#others.length, this.#helpers.threads.failure);
   }
 
   /** The most states per worker in the next round. */
