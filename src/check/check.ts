@@ -149,7 +149,7 @@ export async function checkWith<S>(
         selected,
         isDecidedByLevel: reduction.isDecidedByLevel,
         symmetryNote: reduction.symmetryNote,
-        from,
+        from: reduction.isRestarted ? undefined : from,
         stop: () => stop() || isDiscarded(),
       },
       claims,

@@ -3,11 +3,13 @@ import type { SymmetryUsed } from "../engine/result.js";
 import type { RefinedSpec, TemporalSemantics } from "../engine/temporal.js";
 import { TooManyCases } from "../engine/temporal.js";
 import { EvaluationFault, type Fault, type TransitionSystem, type Truth } from "../engine/transition-system.js";
+import { programOf } from "../interpreter/semantics/program.js";
 import type { Claim } from "../model/ir.js";
 import { findStep, OrbitSystem, unpermuted } from "../search/orbit-system.js";
 import type { Checkpoint, SymmetryNote } from "../search/packed/checkpoint.js";
 import { type PathState, stepTo } from "../search/path.js";
 import type { FoundFault, Verdicts } from "../search/verdicts.js";
+import { hadMailboxMarks } from "../symmetry/orbits.js";
 import { Permutations } from "../symmetry/permutations.js";
 import { present } from "../values/value.js";
 import { claimOf } from "./outcome/claim-outcome.js";
@@ -36,6 +38,8 @@ export interface Reduction<S> {
   /** See `BreadthOptions`. */
   readonly isDecidedByLevel: boolean;
   readonly symmetryNote: SymmetryNote;
+  /** True if the checkpoint has wrong representatives, so that the search has to start again. */
+  readonly isRestarted?: boolean;
   /** Returns how to search again; undefined if the results count. `inconclusive`: see `TemporalOutcomes`. */
   retryAfter(search: SearchResult<S>, inconclusive?: number): Reduction<S> | undefined;
   /** Translates the results of the search to states of the spec itself. */
@@ -57,11 +61,13 @@ export function reductionOf<S>(engine: Engine<S>, selected: readonly number[], w
   const wasReduced = (): boolean =>
     !selected.some((claim) => isAboutSteps(claimOf(claim, engine.model))) && symmetry.wasReducedBefore();
   if (saved !== undefined && !(saved.reduced ?? wasReduced())) return all("because the checkpoint contains all states");
-  const eager = isOld ? undefined : symmetry.eager;
+  const isRestarted = isOld && hadMailboxMarks(programOf(engine.model));
+  const eager = isOld && !isRestarted ? undefined : symmetry.eager;
   const searched = eager ?? engine;
   return {
     engine: { ...searched, system: new OrbitSystem(searched.system, symmetry.representative), reducedBy: symmetry },
     isReduced: true,
+    isRestarted,
     describe: () => ({ types, permutations, unreduced: undefined }),
     isDecidedByLevel: eager !== undefined,
     symmetryNote: { reduced: true },

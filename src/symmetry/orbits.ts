@@ -93,6 +93,13 @@ function isSortedMailbox({ type, role }: Variable, { channels }: Model): boolean
   return role.kind === "channel" && !present(channels[role.channel]).fifo && type.kind === "seq" && type.max !== 1;
 }
 
+/** True if release 0.1.0 took marks from such a mailbox. An orbit could then have several representatives. */
+export function hadMailboxMarks(program: Program): boolean {
+  const { model } = program;
+  const types = stateSymmetryOf(program)?.types ?? [];
+  return model.variables.some((each) => isSortedMailbox(each, model) && marksOf(each.type, types).marks.length > 0);
+}
+
 const mailboxes = new WeakMap<Type, Type>();
 
 /** Returns the type for a variable's marks: of mailboxes only the length counts. */

@@ -86,3 +86,10 @@ describe.each(releases.map(({ name }) => name))("what %s stored", (release) => {
     expect(stdout).toBe(readFileSync(join(folder, "api.txt"), "utf8"));
   });
 });
+
+it("a checkpoint of c39dd7a with wrong representatives ends with the right count", () => {
+  const saved = join(temporaryFolder(), "mailbox.saved");
+  copyFileSync(join(here, "mailbox.saved"), saved);
+  const { stdout } = everystep(["check", "mailbox.steps", "--resume", saved, "--format", "json"], { cwd: here });
+  expect(JSON.parse(stdout)).toMatchObject({ status: "holds", counts: { states: 118244 } });
+});
