@@ -79,7 +79,7 @@ export interface Induction<S> {
   readonly steps: number;
   readonly found: InductionCounterexample<S> | undefined;
   readonly fault: { readonly fault: Fault; readonly state: S } | undefined;
-  /** Makes so many more choices. Returns false at the end, or if something was found. */
+  /** Makes this many more choices. Returns false at the end, or if something was found. */
   advance(choices: number): boolean;
   endThreads?(): void;
   /** How compiled code can make the same choices. Undefined for samples. */

@@ -23,7 +23,7 @@ export interface Goal {
   readonly permute: Action;
   isAt(vertex: number, item: number): boolean;
   isOn(label: number, item: number): boolean;
-  /** The search gives up after so many pairs of a vertex and an item. Required if there may be many items. */
+  /** The search gives up after this many pairs of a vertex and an item. Required if there may be many items. */
   readonly limit?: number;
 }
 

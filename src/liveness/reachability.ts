@@ -11,7 +11,7 @@ type Steps = Pick<Graph, "offsets" | "targets">;
 const YES = 1;
 const OPEN = 2;
 
-/** Sweeps continue while each marks one in so many of the remaining states, or twice as many as the one before. */
+/** Sweeps continue while each marks one in this many of the remaining states, or twice as many as the one before. */
 const MAX_STATES_PER_MARK = 4;
 const MAX_SWEEPS = 16;
 

@@ -23,7 +23,7 @@ export interface Edges {
 /** The rank of a vertex that was never in a searched part. No component has a greater number. */
 const OUTSIDE = 2 ** 32 - 1;
 
-/** A component is sorted by a pass over all vertices, if it has at least one in so many. */
+/** A component is sorted by a pass over all vertices, if it has at least one in this many. */
 const MAX_VERTICES_PER_SORTED = 16;
 
 /** Receives the vertices of a component and its number. The slice is valid only during the call. */

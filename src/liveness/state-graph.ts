@@ -43,7 +43,7 @@ export interface StateGraph<S> extends Graph {
 }
 
 export interface GrowingGraph<S> extends StateGraph<S> {
-  /** Does up to so many units of work. Returns false at the end. */
+  /** Does up to this many units of work. Returns false at the end. */
   advance(pieces: number): boolean;
   readonly unexplored: number;
   readonly cut: "stopped" | "memory" | undefined;

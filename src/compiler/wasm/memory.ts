@@ -54,7 +54,7 @@ export class MemoryViews {
   }
 }
 
-/** A loop copies up to so many words faster than `set`, which needs a new view. */
+/** A loop copies up to this many words faster than `set`, which needs a new view. */
 const MAX_WORDS_IN_LOOP = 64;
 
 /** Copies `count` words from one memory to another. */

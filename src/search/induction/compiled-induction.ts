@@ -7,7 +7,7 @@ import { cell } from "../packed/worker/memory-map.js";
 import { ChoiceRange } from "./choice-range.js";
 import { type InductionThreadSetup, InductionWorker } from "./worker.js";
 
-/** Threads start after so many choices. Fewer are made before a thread would be ready. */
+/** Threads start after this many choices. Fewer are made before a thread would be ready. */
 const CHOICES_ALONE = 1 << 20;
 
 /**
@@ -55,7 +55,7 @@ export class CompiledInduction<S> implements Induction<S> {
     return this.#interpreted.fault;
   }
 
-  /** Lets each worker make so many choices. */
+  /** Lets each worker make this many choices. */
   advance(choices: number): boolean {
     if (this.#isInterpreted) return this.#interpreted.advance(choices);
     this.#advanceRanges(choices);

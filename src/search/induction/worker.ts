@@ -35,7 +35,7 @@ export class InductionWorker {
     this.#instance = this.#instantiate();
   }
 
-  /** Makes up to so many choices in a range. */
+  /** Makes up to this many choices in a range. */
   advance(range: ChoiceRange, choices: number): void {
     if (!range.is("open")) return;
     if (this.#instance.views.bytes.length > this.#code.end + MAX_HEAP_BYTES) this.#instance = this.#instantiate();

@@ -66,7 +66,7 @@ export class DelayedDuplicates {
     return this.#batches;
   }
 
-  /** True if the shards have memory for so many `records` each. Also sets `cell.expectedStates`. */
+  /** True if the shards have memory for this many `records` each. Also sets `cell.expectedStates`. */
   hasRoom(records: readonly number[]): boolean {
     const { shards, worker } = this.#workers;
     this.#createRuns();
@@ -222,7 +222,7 @@ export class DelayedDuplicates {
     this.candidates[shard]?.append(new Uint8Array(rows.buffer, 0, count * plan.record));
   }
 
-  /** Returns a buffer of at least so many words. It is reused to spare the garbage collector. */
+  /** Returns a buffer of at least this many words. It is reused to spare the garbage collector. */
   #reserveStaging(words: number): Int32Array {
     if (this.#staging.length < words) this.#staging = new Int32Array(2 * words);
     return this.#staging;

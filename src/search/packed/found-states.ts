@@ -153,7 +153,7 @@ export class FoundStates {
     return this.length;
   }
 
-  /** Returns the number of the next state to expand once so many are expanded. Excluded states are skipped. */
+  /** Returns the number of the next state to expand once this many are expanded. Excluded states are skipped. */
   positionAfter(expanded: number): number {
     const { excluded, length } = this;
     if (excluded === undefined) return expanded;

@@ -25,7 +25,7 @@ import type { SearchListener } from "./search-listener.js";
 import { type SearchContext, SlowPath } from "./slow-path.js";
 import { type Profile, Workers } from "./workers.js";
 
-/** Several threads build a state graph as large as so many wide levels. A smaller one is ready before they start. */
+/** Several threads build a state graph as large as this many wide levels. A smaller one is ready before they start. */
 const WIDE_LEVELS_PER_GRAPH = 256;
 
 /** State numbers have 32 bits, and the last one means "none". */

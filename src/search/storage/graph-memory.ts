@@ -38,7 +38,7 @@ export class GraphMemory implements PageSource {
     return this.hasSearchEnded ? room : Math.min(room, GRAPH_SHARE * total - this.#taken);
   }
 
-  /** @throws RangeError unless the process may grow by so many bytes */
+  /** @throws RangeError unless the process may grow by this many bytes */
   require(bytes: number): void {
     if (this.#budget.unused < bytes) throw new RangeError("no memory left");
   }

@@ -13,7 +13,7 @@ export const PAGE_BYTES = 1 << PAGE_BITS;
 /** The memory and the disk of a pool. A chunk consists of whole pages. */
 export interface PageSource {
   readonly disk: Disk | undefined;
-  /** Returns more memory, or undefined if there is none for a pool that holds so many bytes. */
+  /** Returns more memory, or undefined if there is none for a pool that holds this many bytes. */
   take(held: number): Uint8Array | undefined;
   give(chunk: Uint8Array): void;
 }

@@ -171,7 +171,7 @@ export class Shard {
     return this.#hasRoom(states) || slotsFor(this.#sizes(states)) !== undefined;
   }
 
-  /** True if nothing has to grow for so many states. */
+  /** True if nothing has to grow for this many states. */
   #hasRoom(states: number): boolean {
     const slots = this.#slots();
     if (states > slots * MAX_LOAD) return false;

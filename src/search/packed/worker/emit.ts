@@ -208,7 +208,7 @@ export function padWords(code: Code, state: Local, { words }: Pick<Plan, "words"
       .memory("i32.store", 4 * words);
 }
 
-/** States of up to so many 64-bit words are kept in locals. */
+/** States of up to this many 64-bit words are kept in locals. */
 const MAX_WORDS_IN_LOCALS = 2;
 
 /**

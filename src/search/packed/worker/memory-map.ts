@@ -251,7 +251,7 @@ export function planOf(needs: PlanOptions): Plan {
   };
 }
 
-/** Each of up to so many workers has room for all records of a batch. More have less: all areas share one memory. */
+/** Each of up to this many workers has room for all records of a batch. More have less: all areas share one memory. */
 const MAX_WORKERS_WITH_FULL_BUFFERS = 8;
 
 export function areaOf({ state, record, shardRecords: all, shards, transitions, workers }: Plan, from: number): Area {
