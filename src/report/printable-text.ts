@@ -1,3 +1,5 @@
+import { eastAsianWidth } from "get-east-asian-width";
+
 /*
  * Specs and saved runs may come from other people. Their text is printed to a terminal only without control characters
  * and without marks that change the writing direction.
@@ -14,23 +16,6 @@ export function sanitize(text: string): string {
   });
 }
 
-/** Ranges of code points that are two columns wide: East Asian wide and full-width forms, and emoji. */
-const wide: readonly (readonly [number, number])[] = [
-  [0x1100, 0x115f],
-  [0x2e80, 0x303e],
-  [0x3041, 0xa4cf],
-  [0xa960, 0xa97c],
-  [0xac00, 0xd7a3],
-  [0xf900, 0xfaff],
-  [0xfe30, 0xfe6f],
-  [0xff00, 0xff60],
-  [0xffe0, 0xffe6],
-  [0x1f300, 0x1f64f],
-  [0x1f680, 0x1f6ff],
-  [0x1f900, 0x1f9ff],
-  [0x20000, 0x3fffd],
-];
-
 const combining = /^[\p{Mn}\p{Me}\u200b-\u200d]$/u;
 
 /** Returns the width of one code point on a terminal: 0, 1 or 2 columns. */
@@ -38,7 +23,7 @@ export function widthOfCharacter(character: string): number {
   const code = character.codePointAt(0) ?? 0;
   if (code < 0x300) return 1;
   if (combining.test(character)) return 0;
-  return wide.some(([low, high]) => low <= code && code <= high) ? 2 : 1;
+  return eastAsianWidth(code);
 }
 
 /** Returns the width of a text on a terminal. The text must not contain tabs or control characters. */

@@ -124,7 +124,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "check/temporal",
     ],
   },
-  report: { folders: [...contract, "check", "check/outcome"] },
+  report: { folders: [...contract, "check", "check/outcome"], packages: ["get-east-asian-width"] },
   /** The stepper and the state graph. */
   explore: {
     folders: [
