@@ -8,8 +8,8 @@ import { interpret } from "../interpreter/engine.js";
 import { programOf } from "../interpreter/semantics/program.js";
 import { compileQueries } from "../model/compile-queries.js";
 import type { Model } from "../model/ir.js";
+import { isInConstraints } from "../search/traversal.js";
 import { present } from "../values/value.js";
-import { isInConstraints } from "./find-nearest.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
 import type { GraphOptions, StateGraph } from "./state-graph.js";
 

@@ -6,9 +6,8 @@ import { Interpreter } from "../interpreter/semantics/interpreter.js";
 import { programOf } from "../interpreter/semantics/program.js";
 import type { Expr, Model } from "../model/ir.js";
 import { formatChoices, formatStep } from "../report/step.js";
-import { NOWHERE, VisitedSet } from "../search/visited-set.js";
+import { Traversal } from "../search/traversal.js";
 import { present } from "../values/value.js";
-import { isInConstraints } from "./find-nearest.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
 import type { GraphOptions, StateGraph } from "./state-graph.js";
 
@@ -25,17 +24,10 @@ export async function buildInterpretedGraph(
   const semantics = engine.temporal();
   const stepInvariants = model.claims.flatMap(({ kind }, claim) => (kind === "step invariant" ? [claim] : []));
   const builder = new GraphBuilder(engine, by, expressions);
-  const store = new VisitedSet(system);
   /** The node of each state, by its number. */
   const nodeOf: number[] = [];
-  const add = (state: State, isInitial: boolean): number => {
-    const known = store.size;
-    const id = store.add(state, NOWHERE, 0);
-    if (id === known) nodeOf.push(builder.add(state, 1, { isInitial, ...endingOf(state) }));
-    return nodeOf[id] ?? 0;
-  };
-  const endingOf = (state: State): { readonly isEnd: boolean; readonly isDeadlock: boolean } => {
-    let isStuck = isInConstraints(state, system);
+  const endingOf = (state: State, id: number): { readonly isEnd: boolean; readonly isDeadlock: boolean } => {
+    let isStuck = !traversal.isOutside(id);
     const onBranch = (): boolean => {
       isStuck = false;
       return false;
@@ -44,26 +36,24 @@ export async function buildInterpretedGraph(
     const mayTerminate = isStuck ? system.mayTerminate(state) : undefined;
     return { isEnd: mayTerminate === true, isDeadlock: mayTerminate === false };
   };
-  const expand = (id: number): void => {
-    const state = store.state(id);
-    const from = nodeOf[id] ?? 0;
-    if (!isInConstraints(state, system)) return;
+  const expand = (state: State, id: number): void => {
+    const from = present(nodeOf[id]);
     for (const { step, next } of describeBranches(interpreter, state)) {
       if (next === undefined) continue;
       const whole = formatStep(step) + formatChoices(step);
-      builder.connect(from, add(next, false), by.length === 0 ? { kind: whole, name: whole } : stepName(step, model));
+      const to = present(nodeOf[traversal.add(next, 0, id)]);
+      builder.connect(from, to, by.length === 0 ? { kind: whole, name: whole } : stepName(step, model));
       for (const claim of stepInvariants)
         if (semantics.stepInvariant(claim, state, next) === false)
           builder.addBrokenStep(from, present(model.claims[claim]).name);
     }
   };
-  let next = 0;
-  const isOpen = (): boolean => next < store.size && builder.size <= maxNodes && signal?.aborted !== true;
-  const advance = (pieces: number): boolean => {
-    for (let left = pieces; left > 0 && isOpen(); left--) expand(next++);
-    return isOpen();
-  };
-  system.initial({ state: (state) => add(state, true) >= 0, fault: () => true });
-  await inTimeSlices({ advance }, () => {});
-  return builder.graph(next === store.size && builder.size <= maxNodes);
+  const traversal: Traversal<State> = new Traversal(system, {
+    discover: (state, id, isInitial) => nodeOf.push(builder.add(state, 1, { isInitial, ...endingOf(state, id) })),
+    mayContinue: () => builder.size <= maxNodes && signal?.aborted !== true,
+    expand,
+  });
+  system.initial({ state: (state) => traversal.add(state) >= 0, fault: () => true });
+  await inTimeSlices(traversal, () => {});
+  return builder.graph(traversal.isComplete && builder.size <= maxNodes);
 }

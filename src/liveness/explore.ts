@@ -1,7 +1,7 @@
 import type { TransitionSystem } from "../engine/transition-system.js";
-import { type PathState, pathTo } from "../search/path.js";
+import type { PathState } from "../search/path.js";
 import { Arena, Numbers } from "../search/storage/paged-list.js";
-import { NOWHERE, VisitedSet } from "../search/visited-set.js";
+import { Traversal } from "../search/traversal.js";
 import { branchOfStep, type EachStep, type GrowingGraph } from "./state-graph.js";
 
 export interface ExploreOptions<S> {
@@ -34,44 +34,49 @@ export class Exploration<S> implements GrowingGraph<S> {
   readonly #system: TransitionSystem<S>;
   readonly #steps: EachStep<S>;
   readonly #options: ExploreOptions<S>;
-  readonly #store: VisitedSet<S>;
+  readonly #traversal: Traversal<S>;
   /** The number of the first state of the next level, and how many levels have begun. */
   #levelEnd = 0;
   #level = 0;
-  /** Every state below this number is expanded, or outside a constraint. */
-  #expanded = 0;
-  #outside = 0;
   #hasEnded = false;
 
   constructor(system: TransitionSystem<S>, steps: EachStep<S>, options: ExploreOptions<S>) {
     this.#system = system;
     this.#steps = steps;
     this.#options = options;
-    this.#store = new VisitedSet(system);
+    this.#traversal = new Traversal(system, {
+      isInside: (state) => options.part?.has(state) ?? true,
+      discover: (_state, number, isInitial) => {
+        if (isInitial) this.initial.push(number);
+      },
+      mayContinue: () => !this.#isStopped() && !this.#isTooDeep(),
+      expand: (state, number) => this.#expand(state, number),
+      finish: () => this.#finish(),
+    });
   }
 
   get states(): number {
-    return this.#store.size;
+    return this.#traversal.states;
   }
 
   get outside(): number {
-    return this.#outside;
+    return this.#traversal.outside;
   }
 
   get unexplored(): number {
-    return this.states - this.#expanded;
+    return this.states - this.#traversal.finished;
   }
 
   isOpen(state: number): boolean {
-    return state >= this.#expanded || this.#store.isOutside(state);
+    return state >= this.#traversal.finished || this.#traversal.isOutside(state);
   }
 
   state(number: number): S {
-    return this.#store.state(number);
+    return this.#traversal.state(number);
   }
 
   path(number: number): readonly PathState<S>[] {
-    return pathTo(this.#store, number);
+    return this.#traversal.path(number);
   }
 
   branchOf(from: number, step: number): number {
@@ -80,16 +85,8 @@ export class Exploration<S> implements GrowingGraph<S> {
   }
 
   advance(count: number): boolean {
-    if (this.#level === 0) this.#begin();
-    for (let left = count; left > 0 && !this.#hasEnded; left--) {
-      if (this.#expanded === this.#levelEnd) this.#enterLevel();
-      if (this.#hasEnded) break;
-      this.#expand(this.#expanded);
-      if (this.#expanded % STATES_BETWEEN_STOP_CHECKS === 0 && this.#options.stop?.()) {
-        this.cut = "stopped";
-        this.#end(false);
-      }
-    }
+    if (this.offsets.length === 0) this.#begin();
+    if (!this.#hasEnded && !this.#traversal.advance(count)) this.#end();
     return !this.#hasEnded;
   }
 
@@ -100,76 +97,56 @@ export class Exploration<S> implements GrowingGraph<S> {
     this.#system.initial({
       state: (state) => {
         if (part !== undefined && !this.#system.equals(state, part.initial)) return branch++ >= 0;
-        const known = this.states;
-        const number = this.#find(state, NOWHERE, branch++);
-        if (number === known) this.initial.push(number);
+        this.#traversal.add(state, branch++);
         return part === undefined;
       },
-      fault: () => {
-        branch += 1;
-        return true;
-      },
+      fault: () => branch++ >= 0,
     });
-    this.#levelEnd = 0;
   }
 
-  #enterLevel(): void {
+  #isStopped(): boolean {
+    const { finished } = this.#traversal;
+    if (finished > 0 && finished % STATES_BETWEEN_STOP_CHECKS === 0 && this.#options.stop?.()) this.cut = "stopped";
+    return this.cut !== undefined;
+  }
+
+  /** Counts the levels. True if one begins at the depth limit and has a state to expand. */
+  #isTooDeep(): boolean {
+    const { finished } = this.#traversal;
+    if (finished < this.#levelEnd) return false;
     this.#levelEnd = this.states;
     this.#level += 1;
-    if (this.#expanded === this.#levelEnd) this.#end(true);
-    else if (this.#level >= (this.#options.maxDepth ?? Number.POSITIVE_INFINITY) && this.#hasInside()) this.#end(false);
-  }
-
-  #hasInside(): boolean {
-    for (let state = this.#expanded; state < this.#levelEnd; state++) if (!this.#store.isOutside(state)) return true;
+    if (this.#level < (this.#options.maxDepth ?? Number.POSITIVE_INFINITY)) return false;
+    for (let state = finished; state < this.states; state++) if (!this.#traversal.isOutside(state)) return true;
     return false;
   }
 
-  #end(isComplete: boolean): void {
+  #expand(before: S, from: number): void {
+    this.#steps(before, (after, branch, actor) => {
+      const to = this.#traversal.add(after, branch, from);
+      if ((to !== from || this.#options.hasOrbits) && !this.#isKnown(from, to, actor)) {
+        this.targets.push(to);
+        this.actors.push(actor);
+      }
+      return true;
+    });
+  }
+
+  #finish(): boolean {
+    // Beyond the limit, a search ends partway through this state, so it stays open.
+    if (this.states - this.outside > (this.#options.maxStates ?? Number.POSITIVE_INFINITY)) return false;
+    this.offsets.push(this.targets.length);
+    return true;
+  }
+
+  #end(): void {
+    const { finished, isComplete } = this.#traversal;
+    const steps = this.offsets.at(finished);
     this.#hasEnded = true;
     this.isComplete = isComplete;
-    for (let state = this.#expanded; state < this.states; state++) this.offsets.push(this.targets.length);
-  }
-
-  #find(state: S, predecessor: number, branch: number): number {
-    const known = this.states;
-    const number = this.#store.add(state, predecessor, branch);
-    if (number === known && !this.#isInside(state)) {
-      this.#store.putOutside(number);
-      this.#outside += 1;
-    }
-    return number;
-  }
-
-  #isInside(state: S): boolean {
-    for (let index = 0; index < this.#system.constraints; index++) {
-      if (this.#system.constraint(index, state) !== true) return false;
-    }
-    return this.#options.part?.has(state) ?? true;
-  }
-
-  #expand(from: number): void {
-    const before = this.state(from);
-    const known = this.targets.length;
-    if (!this.#store.isOutside(from)) {
-      this.#steps(before, (after, branch, actor) => {
-        const to = this.#find(after, from, branch);
-        if ((to !== from || this.#options.hasOrbits) && !this.#isKnown(from, to, actor)) {
-          this.targets.push(to);
-          this.actors.push(actor);
-        }
-        return true;
-      });
-    }
-    if (this.states - this.#outside > (this.#options.maxStates ?? Number.POSITIVE_INFINITY)) {
-      // A search ends partway through this state, so it stays open.
-      this.targets.length = known;
-      this.actors.length = known;
-      this.#end(false);
-      return;
-    }
-    this.#expanded += 1;
-    this.offsets.push(this.targets.length);
+    this.targets.length = steps;
+    this.actors.length = steps;
+    for (let state = finished; state < this.states; state++) this.offsets.push(steps);
   }
 
   #isKnown(from: number, to: number, actor: number): boolean {
