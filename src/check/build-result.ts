@@ -1,9 +1,10 @@
 import type { Engine } from "../engine/engine.js";
-import type { CheckResult, ClaimResult, Cut, EngineUsed, Status, SymmetryUsed } from "../engine/result.js";
+import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
 import { present } from "../values/value.js";
 import { findingsOf } from "./findings.js";
 import { claimResults } from "./outcome/claim-outcome.js";
+import { statusOf } from "./outcome/grant-holds.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { faultResult, traceOf } from "./outcome/trace.js";
 import type { FailureChoices } from "./point-of-no-return.js";
@@ -32,7 +33,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
   const path = (id: number | undefined): readonly PathState<S>[] => (id === undefined ? [] : search.path(id));
   return {
     ...headOf(engine),
-    status: context.temporal.faults.length > 0 ? "fails" : statusOf(search, claims),
+    status: statusOf(claims, verdicts.hasFailed || context.temporal.faults.length > 0),
     exact: search.counters.end === "exhausted",
     counts: { states, initial, steps, depth, outside },
     cut: context.cut,
@@ -72,10 +73,4 @@ export function headOf<S>({ model, constants }: Engine<S>) {
     model: model.chosen?.name || undefined,
     constants: model.constants.map(({ name }, index) => ({ name, value: present(constants[index]) })),
   };
-}
-
-function statusOf<S>(search: SearchResult<S>, claims: readonly ClaimResult[]): Status {
-  if (search.verdicts.hasFailed || claims.some(({ status }) => status === "fails")) return "fails";
-  const isOpen = claims.some(({ status }) => status === "undecided" || status === "not checked yet");
-  return isOpen || search.counters.end !== "exhausted" ? "incomplete" : "holds";
 }

@@ -11,7 +11,7 @@ import type { Threads } from "../search/packed/worker-threads.js";
 import type { Bounds } from "../search/storage/memory-budget.js";
 import { buildResult } from "./build-result.js";
 import { chooseEngine, startReference } from "./choose-engine.js";
-import { checkInductiveSteps, type InductOptions } from "./induction.js";
+import { checkInductiveSteps, type InductOptions, isBaseCaseCut } from "./induction.js";
 import { type Profile, profileOf } from "./outcome/profile.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { findPointsOfNoReturn, NO_CHOICES } from "./point-of-no-return.js";
@@ -47,7 +47,10 @@ export interface CheckOptions extends Bounds {
   readonly why?: boolean | undefined;
   /** Visits one state of each orbit of the symmetric values, if that is sufficient for the claims. Default true. */
   readonly symmetry?: boolean | undefined;
-  /** Checks the inductive step of every selected invariant completely, however long that takes. */
+  /**
+   * Checks the base case and the inductive step of every selected invariant completely, however long that takes.
+   * `maxStates` then does not apply to initial states.
+   */
   readonly induct?: InductOptions | undefined;
   readonly maxStates?: number | undefined;
   /** Counted in states, as `Counts.depth` is. */
@@ -188,7 +191,14 @@ export async function checkWith<S>(
     pausable?.dropGraph();
     return explore(unreduced, undefined);
   };
-  const finished = await explore(reductionOf(engine, selected, options), options.from);
+  let finished = await explore(reductionOf(engine, selected, options), options.from);
+  if (options.induct !== undefined && isBaseCaseCut(engine, finished.search)) {
+    limits.maxStates = undefined;
+    limits.maxDepth = 1;
+    limits.continueAfterViolation &&= selected.length > 1;
+    finished = await explore(finished.reduction, undefined);
+    if (finished.search.counters.end === "max-depth") finished.search.counters.end = "max-states";
+  }
   const { search, searchResult, temporalOutcomes, engine: used, reduction, prepared, searched } = finished;
   const inductiveOptions = { ...options, isCompiled: used.name === "generated", stop };
   const outcomes = await checkInductiveSteps(temporalOutcomes, engine, searchResult, selected, inductiveOptions, () =>

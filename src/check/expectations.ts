@@ -2,6 +2,7 @@ import type { CheckResult, ClaimResult, Trace } from "../engine/result.js";
 import type { ChosenModel, Expectation } from "../model/ir.js";
 import type { Span } from "../source.js";
 import type { CheckOptions } from "./check.js";
+import { isGranted } from "./outcome/grant-holds.js";
 import { DISABLED, isAboutSteps } from "./symmetry-reduction.js";
 
 /** The outcome of an expectation. Some expectations apply to every model and are not written. */
@@ -67,8 +68,7 @@ function mayBeUnreduced(expected: Expectation, result: CheckResult): boolean {
 function expectEveryClaim({ claims }: CheckResult): readonly ExpectationOutcome[] {
   return claims.flatMap((claim) => {
     if (claim.kind === "deadlock") return [];
-    const hasPassed = claim.status === "holds" || claim.status === "holds within";
-    return [outcome(`holds ${claim.name}`, undefined, hasPassed ? undefined : describeOutcome(claim))];
+    return [outcome(`holds ${claim.name}`, undefined, isGranted(claim) ? undefined : describeOutcome(claim))];
   });
 }
 
@@ -186,9 +186,7 @@ function implicitExpectations(result: CheckResult, { expectations }: ChosenModel
   );
   const deadlock = deadlockIn(result);
   const isExpected = expectations.some(({ kind }) => kind === "deadlock");
-  if (isExpected || deadlock === undefined || deadlock.status === "holds" || deadlock.status === "holds within") {
-    return errors;
-  }
+  if (isExpected || deadlock === undefined || isGranted(deadlock)) return errors;
   const hint = deadlock.status === "fails" ? ": if it should, add `deadlock` to the model" : "";
   return [...errors, outcome("no deadlock", undefined, `${describeOutcome(deadlock)}${hint}`)];
 }

@@ -10,14 +10,15 @@ import { CompiledInduction } from "../search/induction/compiled-induction.js";
 import type { Threads } from "../search/packed/worker-threads.js";
 import { Random } from "../search/random-walk.js";
 import { locationOf } from "../search/verdicts.js";
-import { claimOf, cuttingConstraints, hasNoViolation, holdingOutcome, type Outcome } from "./outcome/claim-outcome.js";
+import { claimOf, hasNoViolation, type Outcome, undecidedOutcome } from "./outcome/claim-outcome.js";
+import { coverageOf, cuttingConstraints, grantHolds } from "./outcome/grant-holds.js";
 import { isFinished, type SearchResult } from "./outcome/search-result.js";
 import { faultIn, traceOf } from "./outcome/trace.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 
 /*
- * The inductive steps of invariants, checked after a search that found no violation. The search has checked the initial
- * states, which are the base case.
+ * The inductive steps of invariants, checked after a search that found no violation. The search is the base case, if it
+ * has visited all initial states.
  */
 
 export interface InductOptions {
@@ -58,20 +59,29 @@ export async function checkInductiveSteps<S>(
   options: InductiveOptions,
   progress: () => void,
 ): Promise<TemporalOutcomes> {
-  if (temporal.cut !== undefined || !isFinished(search) || search.counters.states === 0) return temporal;
   const outcomes = new Map(temporal.outcomes);
   const faults = [...temporal.faults];
-  let cut: TemporalOutcomes["cut"];
+  let { cut } = temporal;
   for (const [index, { kind }] of engine.model.claims.entries()) {
     const isInductive = kind === "inductive invariant" || (kind === "invariant" && options.induct !== undefined);
-    if (!isInductive || cut !== undefined || !selected.includes(index) || !hasNoViolation(index, engine, search))
+    if (!isInductive || !selected.includes(index) || !hasNoViolation(index, engine, search)) continue;
+    if (cut !== undefined || !isFinished(search) || search.counters.states === 0) {
+      outcomes.set(index, undecidedOutcome(engine.model, search));
       continue;
+    }
     const found = await checkInductiveStep(index, engine, search, options, progress);
     outcomes.set(index, found.outcome);
     if (found.fault !== undefined) faults.push(found.fault);
     if (found.isStopped) cut = "stopped";
   }
   return { ...temporal, outcomes, faults, cut };
+}
+
+/** True if the limit of states ended a search before it could decide the base case of some invariant. */
+export function isBaseCaseCut<S>(engine: Engine<S>, search: SearchResult<S>): boolean {
+  const { end, hasAllInitialStates } = search.counters;
+  const isOpen = engine.invariants.some((claim) => hasNoViolation(claim, engine, search));
+  return end === "max-states" && !hasAllInitialStates && isOpen;
 }
 
 interface InductiveOutcome {
@@ -124,11 +134,42 @@ async function checkInductiveStep<S>(
     return { outcome, fault: faultIn(engine, fault.fault, `${kind} ${name}`, path, true), isStopped };
   }
   if (found !== undefined) return { outcome: outcomeOfCounterexample(claim, engine, search, found, result), isStopped };
-  const outcome: Outcome =
-    result.complete && samples === undefined
-      ? holdingOutcome(engine.model, search)
-      : { status: "undecided", reason: whyUndecided(result, ended) };
-  return { outcome: { ...outcome, induction: result }, isStopped };
+  if (!result.complete || samples !== undefined)
+    return { outcome: { status: "undecided", reason: whyUndecided(result, ended), induction: result }, isStopped };
+  const base = coverageOf(engine.model, search);
+  const stronger = await proveWithFewerConstraints(claim, base.assumed, engine, options, onSlice);
+  const { satisfying, steps } = stronger?.induction ?? induction;
+  const granted = grantHolds({
+    ...base,
+    of: "induction",
+    // Every state of the search satisfies the invariant, so the enumeration has to include it.
+    isComplete: satisfying >= search.counters.states,
+    assumed: stronger?.assumed ?? engine.model.constraints.map(({ name }) => name),
+  });
+  return { outcome: { ...granted, induction: { ...result, satisfying, steps } }, isStopped };
+}
+
+/**
+ * Repeats an inductive step that holds inside all constraints, with only the `needed` ones. Each counterexample adds a
+ * constraint that excludes it. Returns undefined if all are needed, or if an attempt exceeds `MAX_CHOICES`.
+ */
+async function proveWithFewerConstraints<S>(
+  claim: number,
+  needed: readonly string[],
+  engine: Engine<S>,
+  options: InductiveOptions,
+  onSlice: () => void,
+): Promise<{ readonly assumed: readonly string[]; readonly induction: Induction<S> } | undefined> {
+  const names = engine.model.constraints.map(({ name }) => name);
+  const assumed = names.filter((name) => needed.includes(name));
+  if (assumed.length === names.length) return undefined;
+  const interpreted = engine.temporal().induction(claim, { assumed });
+  const induction = compileIfSupported(interpreted, engine, { ...options, workers: 1 });
+  const ended = await run(induction, MAX_CHOICES, options.stop, onSlice);
+  const state = induction.found?.before ?? induction.fault?.state;
+  if (state === undefined) return ended === "complete" ? { assumed, induction } : undefined;
+  const next = names.find((name, index) => !needed.includes(name) && engine.system.constraint(index, state) !== true);
+  return next === undefined ? undefined : proveWithFewerConstraints(claim, [...needed, next], engine, options, onSlice);
 }
 
 function compileIfSupported<S>(

@@ -159,7 +159,7 @@ function statusOf(result: CheckResult, isStrict = false): ExitStatus {
   const cutOff = result.findings.filter(({ kind }) => kind === "cut off by a constraint");
   if (isStrict && result.findings.length > cutOff.length) return status.fails;
   if (result.status === "incomplete") return status.incomplete;
-  return isStrict && result.counts.outside > 0 ? status.incomplete : status.holds;
+  return isStrict && result.claims.some(({ within }) => within.length > 0) ? status.incomplete : status.holds;
 }
 
 /** Names the variables and channels that may grow for ever, if the search ended at a limit. */

@@ -1,3 +1,4 @@
+import { isGranted } from "../check/outcome/grant-holds.js";
 import type { InductionProgress } from "../index.js";
 import { formatInduction } from "../report/induction.js";
 import { formatJson } from "../report/json.js";
@@ -46,5 +47,5 @@ export async function runInduct(path: string, command: InductCommand): Promise<E
   const shown = { ...command, style: styleFor(process.stdout), source: model.source };
   writeOut(command.format === "json" ? formatJson(result, model.source) : formatInduction(result, claim, shown));
   if (claim.status === "fails" || result.faults.length > 0) return status.fails;
-  return claim.status === "holds" || claim.status === "holds within" ? status.holds : status.incomplete;
+  return isGranted(claim) ? status.holds : status.incomplete;
 }

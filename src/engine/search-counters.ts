@@ -26,6 +26,11 @@ export class SearchCounters {
     return this.states - this.expanded;
   }
 
+  /** False if the search may have ended among the initial states. No state is expanded before all are found. */
+  get hasAllInitialStates(): boolean {
+    return this.end === "exhausted" || this.end === "max-depth" || this.steps + this.expanded > 0;
+  }
+
   /** Counts a batch that was expanded completely. */
   addBatch({ steps, expanded }: { readonly steps: number; readonly expanded: number }): void {
     this.steps += steps;

@@ -64,6 +64,8 @@ export interface FairGroup {
 }
 
 export interface InductionOptions {
+  /** Names of the constraints outside of which no state is expanded. Default: all. */
+  readonly assumed?: readonly string[] | undefined;
   /** Random states to check in place of all type-correct ones. `below` returns an integer in 0..bound-1. */
   readonly samples?: { readonly count: number; below(bound: number): number } | undefined;
 }

@@ -1,3 +1,4 @@
+import { grantHolds } from "../check/outcome/grant-holds.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import type { Stepper } from "./stepper.js";
 import type { Visit } from "./walk-text.js";
@@ -25,7 +26,8 @@ export function walkResult(visits: readonly Visit[], stepper: Stepper): CheckRes
     const waits = stepper.blocked(last.state);
     broken.unshift({ ...base, kind: "deadlock", name: "deadlock", status: "fails", why: undefined, waits });
   }
-  const reached: ClaimResult = { ...base, kind: "reachable", name: LAST_STATE, status: "holds", why: undefined };
+  const granted = grantHolds({ of: "witness", trace });
+  const reached: ClaimResult = { ...base, kind: "reachable", name: LAST_STATE, ...granted, why: undefined };
   return {
     ...stepper.about,
     status: broken.length > 0 ? "fails" : "incomplete",

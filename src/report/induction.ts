@@ -91,9 +91,13 @@ function formatConclusion({ counts, exact }: CheckResult, claim: ClaimResult, st
   switch (claim.status) {
     case "holds":
     case "holds within": {
-      const within = claim.within.length === 0 ? "" : ` within ${claim.within.map(sanitize).join(" and ")}`;
-      const conclusion = "true initially and preserved by every step, so it is true in every reachable state";
-      return `${style.good(style.strong(`Inductive${within}`))}: ${name} is ${conclusion}.`;
+      const names = claim.within.map(sanitize).join(" and ");
+      const conclusion =
+        names === ""
+          ? "every step, so it is true in every reachable state"
+          : `every step from a state inside ${names}. Steps from other states were not checked`;
+      const title = style.good(style.strong(`Inductive${names && ` within ${names}`}`));
+      return `${title}: ${name} is true initially and preserved by ${conclusion}.`;
     }
     case "fails":
       if (claim.trace?.arbitrary)

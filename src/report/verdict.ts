@@ -80,9 +80,9 @@ function formatCutHint(cut: Cut | undefined): string | undefined {
   }
 }
 
-function formatHolding({ constraints, symmetry }: CheckResult, style: Style): string {
+function formatHolding({ claims, symmetry }: CheckResult, style: Style): string {
   const note = symmetry === undefined || symmetry.unreduced !== undefined ? "" : ", up to symmetry";
-  const names = constraints.filter(({ outside }) => outside > 0).map(({ name }) => sanitize(name));
+  const names = [...new Set(claims.flatMap(({ within }) => within))].map(sanitize);
   const visited = `was visited${note}.`;
   return names.length === 0
     ? `${style.good(style.strong("Holds"))}: every reachable state ${visited}`

@@ -159,7 +159,7 @@ describe("claims that this version does not check", () => {
       check({ ...diamond, claims: [{ kind: "inductive invariant", name: "I", nodes: bad }] });
     const passing = await inductive([]);
     expect(passing.status).toBe("holds");
-    expect(passing.claims[1]?.induction).toMatchObject({ initial: 1, typeCorrect: 9, satisfying: 5, complete: true });
+    expect(passing.claims[1]?.induction).toMatchObject({ initial: 1, typeCorrect: 9, satisfying: 8, complete: true });
     const failing = (await inductive([5])).claims[1];
     expect(failing?.status).toBe("fails");
     expect(failing?.induction).toBeUndefined();

@@ -102,7 +102,7 @@ function drawnBehaviours(
     induction: () => ({
       typeCorrect: 9,
       isEnumerable: true,
-      satisfying: 5,
+      satisfying: 8,
       steps: 7,
       found: undefined,
       fault: undefined,

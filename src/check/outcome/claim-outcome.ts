@@ -1,12 +1,13 @@
 import type { Engine } from "../../engine/engine.js";
-import type { ClaimResult } from "../../engine/result.js";
+import type { ClaimResult, ClaimStatus } from "../../engine/result.js";
 import type { Claim, Model } from "../../model/ir.js";
 import type { PathState } from "../../search/path.js";
 import { present } from "../../values/value.js";
+import { coverageOf, type Granted, grantHolds } from "./grant-holds.js";
 import type { SearchResult } from "./search-result.js";
 import { pathOfStep, traceOf } from "./trace.js";
 
-export type Outcome = Pick<ClaimResult, "status"> &
+export type Outcome = (Granted | { readonly status: Exclude<ClaimStatus, Granted["status"]> }) &
   Partial<Pick<ClaimResult, "within" | "reason" | "trace" | "why" | "induction" | "waits">>;
 
 export function claimResult(claim: Claim | "deadlock", found: Outcome): ClaimResult {
@@ -47,8 +48,11 @@ export function deadlockTrace<S>(engine: Engine<S>, path: readonly PathState<S>[
 function outcomeOf<S>(claim: Claim, index: number, engine: Engine<S>, search: SearchResult<S>): Outcome {
   switch (claim.kind) {
     case "invariant":
-    case "inductive invariant":
       return invariantOutcome(index, engine, search);
+    case "inductive invariant":
+      return hasNoViolation(index, engine, search)
+        ? undecidedOutcome(engine.model, search)
+        : invariantOutcome(index, engine, search);
     case "reachable":
       return reachableOutcome(index, engine, search);
     case "step invariant":
@@ -93,8 +97,8 @@ export function claimOf(index: number, model: Model): Claim {
   return present(model.claims[index]);
 }
 
-/** A claim about behaviours is undecided if the search failed or the check was stopped. */
-function undecidedOutcome<S>(model: Model, search: SearchResult<S>): Outcome {
+/** Returns the outcome of a claim whose check after the search did not take place. */
+export function undecidedOutcome<S>(model: Model, search: SearchResult<S>): Outcome {
   const { reason } = outcomeWithoutViolation(model, search, false);
   return { status: "undecided", reason: reason ?? "the check was stopped before it was decided" };
 }
@@ -102,7 +106,10 @@ function undecidedOutcome<S>(model: Model, search: SearchResult<S>): Outcome {
 function reachableOutcome<S>(claim: number, engine: Engine<S>, search: SearchResult<S>): Outcome {
   const index = engine.reachables.indexOf(claim);
   const found = search.verdicts.witnesses[index];
-  if (found !== undefined) return { status: "holds", ...explainedTrace(claim, engine, search.path(found)) };
+  if (found !== undefined) {
+    const { trace, why } = explainedTrace(claim, engine, search.path(found));
+    return { ...grantHolds({ of: "witness", trace }), trace, why };
+  }
   const nowhere = outcomeWithoutViolation(
     engine.model,
     search,
@@ -119,29 +126,7 @@ function outcomeWithoutViolation<S>(model: Model, search: SearchResult<S>, isUne
   if (isUnevaluable) return { status: "undecided", reason: "its evaluation ended in an error" };
   if (search.counters.end === "violation")
     return { status: "undecided", reason: "the search stopped at the first violation" };
-  if (search.counters.end !== "exhausted") return { status: "undecided", reason: "not every state was visited" };
-  const nowhere = whyNoInitialState(model, search);
-  return nowhere === undefined ? holdingOutcome(model, search) : { status: "undecided", reason: nowhere };
-}
-
-/** Returns the outcome of a claim that holds in all states inside the constraints. */
-export function holdingOutcome<S>(model: Model, search: SearchResult<S>): Outcome {
-  const within = cuttingConstraints(model, search);
-  return within.length === 0 ? { status: "holds" } : { status: "holds within", within };
-}
-
-/** A search without an initial state inside the constraints decides nothing. Undefined if there is one. */
-export function whyNoInitialState<S>(model: Model, search: SearchResult<S>): string | undefined {
-  if (search.counters.states > 0) return undefined;
-  const within = cuttingConstraints(model, search);
-  return `there is no initial state${within.length === 0 ? "" : ` inside ${within.join(" and ")}`}`;
-}
-
-/** Returns the names of the constraints that exclude states. */
-export function cuttingConstraints<S>(model: Model, { verdicts }: SearchResult<S>): readonly string[] {
-  return model.constraints.flatMap(({ name }, index) =>
-    (verdicts.constraints[index]?.outside ?? 0) > 0 ? [name] : [],
-  );
+  return grantHolds(coverageOf(model, search));
 }
 
 /**

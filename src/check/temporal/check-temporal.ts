@@ -3,7 +3,7 @@ import type { TemporalSemantics } from "../../engine/temporal.js";
 import { inTimeSlices, isExhaustion, type TimeSliced } from "../../engine/time-slices.js";
 import { type Claim, isRefinement } from "../../model/ir.js";
 import { reasonOf } from "../../search/storage/memory-budget.js";
-import { cuttingConstraints } from "../outcome/claim-outcome.js";
+import { cuttingConstraints } from "../outcome/grant-holds.js";
 import { isFinished, type SearchResult } from "../outcome/search-result.js";
 import { type GraphOptions, TemporalClaims, type TemporalOutcomes } from "./claims.js";
 import { type EarlyRefutation, refutable } from "./early-refutation.js";

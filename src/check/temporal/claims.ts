@@ -7,7 +7,8 @@ import { nearestWithout } from "../../liveness/reachability.js";
 import type { Claim } from "../../model/ir.js";
 import type { PathState } from "../../search/path.js";
 import { present } from "../../values/value.js";
-import { claimOf, howToDecide, type Outcome, whyNoInitialState } from "../outcome/claim-outcome.js";
+import { claimOf, howToDecide, type Outcome } from "../outcome/claim-outcome.js";
+import { type Coverage, coverageOf, grantHolds, isGranted } from "../outcome/grant-holds.js";
 import type { GraphWithPredicates, SearchResult } from "../outcome/search-result.js";
 import { faultIn, traceOf } from "../outcome/trace.js";
 import { checkAbstractFairness } from "./abstract-fairness.js";
@@ -49,7 +50,6 @@ export class TemporalClaims<S> implements Work {
   readonly #outcomes = new Map<number, Outcome>();
   readonly #faults: FaultResult[] = [];
   readonly #findings: Finding[] = [];
-  readonly #noInitialState: string | undefined;
   readonly #search: SearchResult<S>;
 
   constructor(
@@ -63,7 +63,6 @@ export class TemporalClaims<S> implements Work {
     this.#semantics = semantics;
     this.#claims = claims;
     this.#search = search;
-    this.#noInitialState = whyNoInitialState(engine.model, search);
     const onGraph = graphClaims(engine.model, claims);
     this.#source = onGraph.length === 0 ? undefined : search.buildGraph?.(onGraph, semantics, options.stop);
     this.#orbits = this.#source?.labels && new OrbitClaims(engine, this.#source, this.#source.labels);
@@ -90,7 +89,7 @@ export class TemporalClaims<S> implements Work {
     const isTemporal = (claim: number): boolean => ["property", "refines"].includes(this.#kind(claim) ?? "");
     const graph = this.#claims.some(isTemporal) ? this.#source?.graph : undefined;
     const fairness = this.#source?.labels ?? this.#semantics.fairness;
-    if (graph?.isComplete && this.#noInitialState === undefined)
+    if (graph?.isComplete && this.#search.counters.states > 0)
       this.#findings.push(...findIdleFairness(fairness, graph, this.#engine.model.source));
   }
 
@@ -124,21 +123,21 @@ export class TemporalClaims<S> implements Work {
   *#outcomeOf(claim: number, within: readonly string[]): TimeSliced<Outcome> {
     switch (this.#kind(claim)) {
       case "always possible":
-        return (yield* this.#checkAlwaysPossible(claim, within)) ?? this.#pass(within);
+        return (yield* this.#checkAlwaysPossible(claim, within)) ?? this.#pass("states");
       case "refines":
       case "step refines":
         return yield* this.#checkRefinement(claim, within);
       case "property":
         return (yield* this.#checkProperty(claim)) ?? this.#passOnBehaviours(within);
       default:
-        return this.#pass(within);
+        return { status: "not checked yet", reason: "it is not a temporal claim" };
     }
   }
 
   *#checkRefinement(claim: number, within: readonly string[]): TimeSliced<Outcome> {
     const [check] = refinementChecks(this.#engine, [claim]);
     if (check === undefined) return { status: "not checked yet", reason: "the refined spec is not available" };
-    if (!check.isFair) return this.#pass(within);
+    if (!check.isFair) return this.#pass("states");
     const fault = this.#faultOfFairness(claim);
     if (fault !== undefined) return fault;
     const { graph } = present(this.#source);
@@ -175,17 +174,15 @@ export class TemporalClaims<S> implements Work {
 
   /** If constraints exclude states, the claim is undecided: a behaviour outside them could violate it. */
   #passOnBehaviours(within: readonly string[]): Outcome {
-    const passed = this.#pass(within);
-    if (passed.status !== "holds within") return passed;
-    const open = `no behaviour inside ${within.join(" and ")} violates it, but others continue outside`;
-    return { status: "undecided", reason: `${open}. ${howToDecide(within, this.#engine, this.#search)}` };
+    const outcome = this.#pass("behaviours");
+    if (isGranted(outcome) || !isGranted(this.#pass("states"))) return outcome;
+    return { ...outcome, reason: `${outcome.reason}. ${howToDecide(within, this.#engine, this.#search)}` };
   }
 
-  #pass(within: readonly string[]): Outcome {
-    if (this.#noInitialState !== undefined) return { status: "undecided", reason: this.#noInitialState };
-    if (this.#search.counters.end !== "exhausted")
-      return { status: "undecided", reason: "not every state was visited" };
-    return within.length === 0 ? { status: "holds" } : { status: "holds within", within };
+  #pass(of: Coverage["of"]): Outcome {
+    const searched = coverageOf(this.#engine.model, this.#search);
+    const hasWholeGraph = this.cut === undefined && this.#source?.graph.isComplete !== false;
+    return grantHolds({ ...searched, of, isComplete: searched.isComplete && hasWholeGraph });
   }
 
   *#checkAlwaysPossible(claim: number, within: readonly string[]): TimeSliced<Outcome | undefined> {

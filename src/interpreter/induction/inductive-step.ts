@@ -45,6 +45,7 @@ export class InterpretedInduction implements Induction<State> {
 
   readonly #program: Program;
   readonly #predicate: Expr;
+  readonly #constraints: Model["constraints"];
   readonly #cells: readonly InductionCell[];
   readonly #parts: readonly (readonly Part[])[];
   readonly #predicateParts: readonly Part[];
@@ -63,11 +64,12 @@ export class InterpretedInduction implements Induction<State> {
     this.#cells = cellsOf(program);
     this.typeCorrect = this.#cells.reduce((count, { size }) => count * size, 1);
     this.isEnumerable = this.#cells.every(({ size }) => size <= MAX_SET_SIZE);
-    const { samples } = options;
+    const { samples, assumed } = options;
+    this.#constraints = program.model.constraints.filter(({ name }) => assumed?.includes(name) ?? true);
     this.#samples = samples;
     this.#samplesLeft = samples?.count ?? 0;
     const partsOf = (expr: Expr): readonly Part[] => split(expr, new Frame(program), [], this.#cells);
-    const constraints = program.model.constraints.flatMap((each) => partsOf(each.predicate));
+    const constraints = this.#constraints.flatMap((each) => partsOf(each.predicate));
     this.#predicateParts = partsOf(predicate);
     const all = [...constraints, ...this.#predicateParts];
     this.#parts = this.#cells.map((_, cell) => all.filter(({ lastCell }) => Math.max(0, lastCell) === cell));
@@ -165,7 +167,7 @@ export class InterpretedInduction implements Induction<State> {
   /** Checks a complete type-correct state. Returns false to stop. */
   #checkState(): boolean {
     const values = [...this.#values];
-    if (this.#hasFailed.includes(true) && !this.#holdsWholly(values, this.#program.model.constraints))
+    if (this.#hasFailed.includes(true) && !this.#holdsWholly(values, this.#constraints))
       return this.fault === undefined;
     this.satisfying += 1;
     let branch = 0;

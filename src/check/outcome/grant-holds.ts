@@ -1,0 +1,92 @@
+import type { ClaimResult, Status, Trace } from "../../engine/result.js";
+import type { Model } from "../../model/ir.js";
+import type { SearchResult } from "./search-result.js";
+
+/*
+ * The only place that makes the status *holds*. An `Outcome` can have that status only as a `Granted`, whose brand no
+ * other module can name. docs/internals/soundness.md lists what the evidence rests on.
+ */
+
+declare const brand: unique symbol;
+
+export interface Granted {
+  readonly status: "holds" | "holds within";
+  readonly within: readonly string[];
+  readonly [brand]: true;
+}
+
+export interface Withheld {
+  readonly status: "undecided";
+  readonly reason: string;
+}
+
+/** What a check without a violation has covered. */
+export interface Coverage {
+  /** `states`: also the steps between them. `induction`: the steps of all type-correct states. */
+  readonly of: "states" | "behaviours" | "induction";
+  readonly hasAllInitialStates: boolean;
+  /** True if an initial state is inside the constraints. */
+  readonly hasInitialState: boolean;
+  /** True if every reachable state was expanded, or for induction every type-correct one. */
+  readonly isComplete: boolean;
+  /** The constraints outside of which no state was expanded. */
+  readonly assumed: readonly string[];
+  /** The reductions that left out states. */
+  readonly reductions: readonly { readonly name: string; readonly isVerified: boolean }[];
+}
+
+/** A `reachable` needs only a trace of the spec itself. */
+export type Evidence = Coverage | { readonly of: "witness"; readonly trace: Trace };
+
+/** Returns *holds* if the evidence suffices, and otherwise the reason why the claim is undecided. */
+export function grantHolds(evidence: Evidence): Granted | Withheld {
+  const reason = findGap(evidence);
+  if (reason !== undefined) return { status: "undecided", reason };
+  const within = evidence.of === "witness" ? [] : evidence.assumed;
+  return { status: within.length === 0 ? "holds" : "holds within", within } as Granted;
+}
+
+function findGap(evidence: Evidence): string | undefined {
+  if (evidence.of === "witness") return evidence.trace.states.length > 0 ? undefined : "no trace leads to it";
+  const { of, assumed } = evidence;
+  const constraints = assumed.join(" and ");
+  if (!evidence.isComplete) return `not every ${of === "induction" ? "type-correct " : ""}state was visited`;
+  if (!evidence.hasAllInitialStates) return "not every initial state was visited";
+  if (!evidence.hasInitialState) return `there is no initial state${constraints && ` inside ${constraints}`}`;
+  const unverified = evidence.reductions.find(({ isVerified }) => !isVerified);
+  if (unverified !== undefined) return `the ${unverified.name} reduction was not verified`;
+  if (of === "behaviours" && assumed.length > 0)
+    return `no behaviour inside ${constraints} violates it, but others continue outside`;
+  return undefined;
+}
+
+/** Returns what a search has covered. */
+export function coverageOf<S>(model: Model, search: SearchResult<S>): Coverage {
+  const { counters, symmetry } = search;
+  return {
+    of: "states",
+    hasAllInitialStates: counters.hasAllInitialStates,
+    hasInitialState: counters.states > 0,
+    isComplete: counters.end === "exhausted" && counters.unexplored === 0,
+    assumed: cuttingConstraints(model, search),
+    reductions: symmetry === undefined ? [] : [{ name: "symmetry", isVerified: symmetry.obstacle === undefined }],
+  };
+}
+
+/** Returns the names of the constraints that exclude states. */
+export function cuttingConstraints<S>(model: Model, { verdicts }: SearchResult<S>): readonly string[] {
+  return model.constraints.flatMap(({ name }, index) =>
+    (verdicts.constraints[index]?.outside ?? 0) > 0 ? [name] : [],
+  );
+}
+
+/** True if a claim holds, perhaps only within constraints. */
+export function isGranted({ status }: Pick<ClaimResult, "status">): boolean {
+  return status === "holds" || status === "holds within";
+}
+
+/** Returns the status of a whole check. Deadlock is among the claims, so *holds* needs a complete search. */
+export function statusOf(claims: readonly ClaimResult[], hasFailed: boolean): Status {
+  if (hasFailed || claims.some(({ status }) => status === "fails")) return "fails";
+  return claims.every((claim) => isGranted(claim) || claim.status === "not selected") ? "holds" : "incomplete";
+}
