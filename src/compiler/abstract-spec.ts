@@ -1,15 +1,15 @@
 import type { RefinedSpec } from "../engine/temporal.js";
 import type { MappedPart } from "../model/ir.js";
+import { withBounds } from "../values/bounded-types.js";
 import { valuesOf } from "../values/domain.js";
+import { kindOf } from "../values/infer-bounds.js";
 import { present, same } from "../values/value.js";
 import type { HostFunctions } from "./abi/abi.js";
 import { FAULT } from "./abi/abi.js";
 import { withSpan } from "./abi/unsupported.js";
 import { FunctionContext } from "./context/function-context.js";
-import { kindOf } from "./context/infer-bounds.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { evaluate } from "./expressions/expressions.js";
-import { withBounds } from "./layout/bounded-types.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { Actors } from "./steps/actor-numbers.js";
 import { evaluateEnabled } from "./steps/enabled.js";

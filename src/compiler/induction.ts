@@ -1,16 +1,16 @@
 import type { Program } from "../engine/program.js";
 import type { InductionCell, InductionChoices, ViewPart } from "../engine/temporal.js";
 import type { Type } from "../model/ir.js";
+import { withBounds } from "../values/bounded-types.js";
 import { valuesOf } from "../values/domain.js";
+import { kindOf } from "../values/infer-bounds.js";
 import { cached, present, same } from "../values/value.js";
 import { FALSE, TRUE } from "./abi/abi.js";
 import { type InductionCode, RANGE_HEAD_BYTES, rangeBytes, rangeField, rangeStatus, STOPPED } from "./abi/induction.js";
 import { Unsupported } from "./abi/unsupported.js";
 import { FunctionContext } from "./context/function-context.js";
-import { kindOf } from "./context/infer-bounds.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { writeTruth } from "./invariants.js";
-import { withBounds } from "./layout/bounded-types.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { hasInterned, imageOf, wordsOf, wordsOfImage } from "./layout/value-encoding.js";
 import { evaluateEnabled } from "./steps/enabled.js";

@@ -1,6 +1,8 @@
 import type { Program } from "../engine/program.js";
 import type { Atom, ViewPart } from "../engine/temporal.js";
 import type { Expr, Type } from "../model/ir.js";
+import { withBoundsFor } from "../values/bounded-types.js";
+import { kindOf } from "../values/infer-bounds.js";
 import { present, type Value } from "../values/value.js";
 import type {
   CompiledStatePredicates,
@@ -13,11 +15,9 @@ import type {
 } from "./abi/abi.js";
 import { withSpan } from "./abi/unsupported.js";
 import { FunctionContext } from "./context/function-context.js";
-import { kindOf } from "./context/infer-bounds.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { evaluateAs } from "./expressions/expressions.js";
 import { type ConstantName, type PredicateContext, writeTruth } from "./invariants.js";
-import { withBounds } from "./layout/bounded-types.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { partsOf, widthOf } from "./layout/value-encoding.js";
 import { Actors } from "./steps/actor-numbers.js";
@@ -77,7 +77,7 @@ export function writeStateTruth(atom: Atom, evaluation: PredicateContext): Defin
 export function writeAtom(atom: Atom, evaluation: PredicateContext): DefinedFunction {
   const names: ConstantName[] = atom.names.map(({ binding, value }) => ({
     binding,
-    type: withBounds(binding.type),
+    type: withBoundsFor(value, binding.type),
     value,
   }));
   const expr = predicateOf(atom, evaluation.context, (each) => names.push(each));
@@ -122,7 +122,7 @@ function predicateOf({ expr, is, has }: Atom, context: ModuleContext, named: (na
   const { span } = expr;
   const name = (value: Value, type: Type): Expr => {
     const binding = { number: context.freshBindingNumber(), name: "it", type };
-    named({ binding, type: withBounds(type), value });
+    named({ binding, type: withBoundsFor(value, type), value });
     return { kind: "binding", binding, type, span };
   };
   const type: Type = { kind: "bool" };
@@ -204,6 +204,6 @@ function writeOrMark(f: FunctionContext, write: () => void, failed: Place): void
 
 /** Runs the body with the names of a part bound to their values. */
 function withNames<T>({ names }: ViewPart, f: FunctionContext, body: () => T): T {
-  for (const { binding, value } of names) f.bindConstant(binding, withBounds(binding.type), value);
+  for (const { binding, value } of names) f.bindConstant(binding, withBoundsFor(value, binding.type), value);
   return body();
 }

@@ -123,6 +123,15 @@ export function namesIn(expr: Expr): readonly Binding[] {
   return [...names];
 }
 
+/** Returns the names that occur in an expression and are bound outside it. */
+export function freeNamesIn(expr: Expr): readonly Binding[] {
+  const inner = new Set<number>();
+  eachExpr(expr, (part) => {
+    for (const { number } of namesBoundBy(part)) inner.add(number);
+  });
+  return namesIn(expr).filter(({ number }) => !inner.has(number));
+}
+
 /** Returns the expressions directly inside an expression, in the order of evaluation. */
 export function childrenOf(expr: Expr): readonly Expr[] {
   const children: Expr[] = [];

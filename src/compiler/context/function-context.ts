@@ -1,10 +1,11 @@
 import type { Binding, Type } from "../../model/ir.js";
 import type { Span } from "../../source.js";
+import { Typing } from "../../values/infer-bounds.js";
 import { present, type Value } from "../../values/value.js";
+import { Unsupported } from "../abi/unsupported.js";
 import { isWide } from "../layout/value-encoding.js";
 import type { Code, Label, Local, Locals } from "../wasm/function-builder.js";
 import type { ValueType } from "../wasm/opcodes.js";
-import { Typing } from "./infer-bounds.js";
 import type { Frames, ModuleContext } from "./module-context.js";
 
 /** Returns the type on the stack: i32 for a bool and the address of a wide value, else i64 for an int or an image. */
@@ -60,7 +61,9 @@ export class FunctionContext {
     readonly counters: { readonly evaluated: number; readonly witnessed: number } | undefined,
     readonly frames: Frames = context.frames,
   ) {
-    this.typing = new Typing(context);
+    this.typing = new Typing(context, ({ span }) => {
+      throw new Unsupported("a function with more than a million keys", span);
+    });
     this.functions = [code];
   }
 

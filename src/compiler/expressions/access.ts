@@ -1,10 +1,10 @@
 import type { Expr, ExprNode, Type } from "../../model/ir.js";
 import type { Span } from "../../source.js";
+import { BOOL, isEmptyType, withBounds } from "../../values/bounded-types.js";
 import { hasType, sizeOf, valuesOf } from "../../values/domain.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present, same, type Value } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
-import { BOOL, isEmptyType, withBounds } from "../layout/bounded-types.js";
 import { keysOf } from "../layout/state-layout.js";
 import { convert } from "../values/convert.js";
 import { element, inMemory, itemIn, type Place, placeOf, popToPlace, read } from "../values/places.js";

@@ -1,9 +1,9 @@
 import { ALL_INTS, type Expr, type ExprNode, type Type } from "../../model/ir.js";
+import { range, type TypeOf } from "../../values/bounded-types.js";
 import { MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
+import { kindOf, maxLength } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { kindOf, maxLength } from "../context/infer-bounds.js";
-import { range, type TypeOf } from "../layout/bounded-types.js";
 import { isInterned } from "../layout/value-encoding.js";
 import { elementIn, popNode, pushLength } from "../values/heap-nodes.js";
 import {

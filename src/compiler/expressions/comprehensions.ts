@@ -1,10 +1,10 @@
 import type { Binder, Expr, ExprNode, Type } from "../../model/ir.js";
 import { eachChild } from "../../model/visit.js";
+import { BOOL, boundsOf, elementsOf, range, withBounds } from "../../values/bounded-types.js";
 import { isEnumerable, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
-import { BOOL, boundsOf, elementsOf, range, withBounds } from "../layout/bounded-types.js";
 import { isWide } from "../layout/value-encoding.js";
 import { convert } from "../values/convert.js";
 import { element, fill, itemIn, newPlace, pushBuilt, write } from "../values/places.js";

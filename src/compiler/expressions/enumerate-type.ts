@@ -1,9 +1,9 @@
 import type { Type } from "../../model/ir.js";
+import type { TypeOf } from "../../values/bounded-types.js";
 import { sizeOf } from "../../values/domain.js";
 import { NODE_HEADER } from "../abi/heap-layout.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
-import type { TypeOf } from "../layout/bounded-types.js";
 import { elementWords, isInterned, isWide, widthOf, wordsOf } from "../layout/value-encoding.js";
 import { pushOperand } from "../values/compare.js";
 import {

@@ -1,9 +1,9 @@
 import type { Expr, ExprNode, Type } from "../../model/ir.js";
+import { BOOL, isEmptyType, unwrapped, withBounds } from "../../values/bounded-types.js";
 import { childrenOf, isEvaluatedOnce } from "../../values/evaluation-rules.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
-import { BOOL, isEmptyType, unwrapped, withBounds } from "../layout/bounded-types.js";
 import { pushConstant } from "../values/constants.js";
 import { convert } from "../values/convert.js";
 import {

@@ -1,10 +1,10 @@
 import type { Binder, Expr, ExprNode, Type } from "../../model/ir.js";
+import { boundsOf, join, type TypeOf, withBounds } from "../../values/bounded-types.js";
 import { isEnumerable, MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
 import { isLazy } from "../../values/evaluation-rules.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present, type Value } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
-import { boundsOf, join, type TypeOf, withBounds } from "../layout/bounded-types.js";
 import { hasInterned, isInterned, isWide } from "../layout/value-encoding.js";
 import { pushInterned } from "../values/constants.js";
 import { convertLocal } from "../values/convert.js";

@@ -1,8 +1,8 @@
 import { ALL_INTS } from "../../model/ir/types.js";
 import type { ExprNode, Type } from "../../model/ir.js";
+import { BOOL, boundsOf, join, range } from "../../values/bounded-types.js";
+import { arithmeticBounds } from "../../values/infer-bounds.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
-import { arithmeticBounds } from "../context/infer-bounds.js";
-import { BOOL, boundsOf, join, range } from "../layout/bounded-types.js";
 import { isWide, wordsOf } from "../layout/value-encoding.js";
 import { comparePlaces, pushOperand } from "../values/compare.js";
 import { checkRange, convert } from "../values/convert.js";

@@ -1,9 +1,9 @@
 import type { Expr, Pattern, Type } from "../../model/ir.js";
 import { eachBinding, subpatternsOf } from "../../model/visit.js";
+import { isEmptyType, withBounds } from "../../values/bounded-types.js";
+import { isImpossible, isUnwrapping } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
-import { isImpossible, isUnwrapping } from "../context/infer-bounds.js";
-import { isEmptyType, withBounds } from "../layout/bounded-types.js";
 import { itemsIn, type Place, placeOf, popToCopy, read, readHead, readToLocal, unwrap } from "../values/places.js";
 import type { Label, Local } from "../wasm/function-builder.js";
 import { evaluate } from "./expressions.js";

@@ -1,8 +1,8 @@
 import type { Expr, ExprNode, Type } from "../../model/ir.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { NODE_HEADER } from "../abi/heap-layout.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
 import { elementWords, isInterned } from "../layout/value-encoding.js";
 import { convert } from "../values/convert.js";
 import { appendElement, beginNode, finishNode, popNode } from "../values/heap-nodes.js";

@@ -1,10 +1,10 @@
 import type { Expr, ExprNode, Type } from "../../model/ir.js";
+import { BOOL, elementsOf, isSameType, isSubtype, join, type TypeOf, withBounds } from "../../values/bounded-types.js";
 import { isEnumerable, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { isLazy } from "../../values/evaluation-rules.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
-import { BOOL, elementsOf, isSameType, isSubtype, join, type TypeOf, withBounds } from "../layout/bounded-types.js";
 import { isInterned } from "../layout/value-encoding.js";
 import { pushOperand } from "../values/compare.js";
 import { convert, convertLocal } from "../values/convert.js";

@@ -1,7 +1,7 @@
 import type { Channel, Expr, StatementNode, Type } from "../../model/ir.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
 import { findKey, variablePlace } from "../expressions/access.js";
 import { clear } from "../expressions/enumerate-type.js";
 import { evaluateToLocalAs } from "../expressions/expressions.js";

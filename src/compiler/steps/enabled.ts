@@ -1,9 +1,9 @@
 import type { ExprNode, Type } from "../../model/ir.js";
+import { BOOL } from "../../values/bounded-types.js";
 import { present } from "../../values/value.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
 import { evaluateToLocal } from "../expressions/expressions.js";
 import { ifWanted } from "../expressions/iterate-sets.js";
-import { BOOL } from "../layout/bounded-types.js";
 import { pushConstant } from "../values/constants.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
 import { callCurrentLabel, type StepContext, writeAction, writeLabels } from "./successors.js";

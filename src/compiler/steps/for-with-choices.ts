@@ -1,12 +1,12 @@
 import type { Binding, Expr, Pattern, StatementNode } from "../../model/ir.js";
+import type { TypeOf } from "../../values/bounded-types.js";
 import { isLazy } from "../../values/evaluation-rules.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { FunctionContext, type Region } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
 import { evaluate } from "../expressions/expressions.js";
 import { elementsIn } from "../expressions/iterate-sets.js";
 import { bindPattern } from "../expressions/patterns.js";
-import type { TypeOf } from "../layout/bounded-types.js";
 import { isInterned } from "../layout/value-encoding.js";
 import { elementIn, popNode } from "../values/heap-nodes.js";
 import { read } from "../values/places.js";

@@ -1,7 +1,7 @@
 import type { Expr, Initialisation, Type } from "../../model/ir.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { FunctionContext } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { memberPlace, variablePlace } from "../expressions/access.js";
 import { evaluateAs } from "../expressions/expressions.js";

@@ -1,9 +1,9 @@
 import type { Block, Expr, Statement, StatementNode } from "../../model/ir.js";
 import { blocksOf } from "../../model/visit.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { cached, present } from "../../values/value.js";
 import { withSpan } from "../abi/unsupported.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
 import { findKey, popPositionIndex, valueAtKey, variablePlace } from "../expressions/access.js";
 import { bindLet, branchIf, evaluate, evaluateAs } from "../expressions/expressions.js";
 import { type Choice, eagerElementsIn, forEachChoice } from "../expressions/iterate-sets.js";

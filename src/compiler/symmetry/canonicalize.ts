@@ -7,11 +7,11 @@ import {
   type SymmetricType,
   sketchType,
 } from "../../symmetry/orbits.js";
+import { elementsOf, unwrapped } from "../../values/bounded-types.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { FunctionContext } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
 import type { ModuleContext } from "../context/module-context.js";
-import { elementsOf, unwrapped } from "../layout/bounded-types.js";
 import { isInterned } from "../layout/value-encoding.js";
 import { comparePlaces } from "../values/compare.js";
 import { popNode, pushLength } from "../values/heap-nodes.js";

@@ -1,13 +1,13 @@
 import type { Channel, Type } from "../../model/ir.js";
 import type { StateSymmetry } from "../../symmetry/orbits.js";
+import type { TypeOf } from "../../values/bounded-types.js";
 import { sizeOf } from "../../values/domain.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { symmetricIn } from "../../values/permute.js";
 import { cached, present } from "../../values/value.js";
 import { Unsupported } from "../abi/unsupported.js";
 import { FunctionContext } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
 import type { ModuleContext } from "../context/module-context.js";
-import type { TypeOf } from "../layout/bounded-types.js";
 import { elementWords, isInterned, isWide, type Part, partsOf, widthOf } from "../layout/value-encoding.js";
 import {
   appendElement,

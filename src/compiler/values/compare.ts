@@ -1,7 +1,7 @@
 import type { Type } from "../../model/ir.js";
+import type { TypeOf } from "../../values/bounded-types.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
-import type { TypeOf } from "../layout/bounded-types.js";
 import { isInterned, isOrdered, isWide, type Part, partsOf, rowOf, widthOf } from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";

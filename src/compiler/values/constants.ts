@@ -1,7 +1,7 @@
 import type { Type } from "../../model/ir.js";
+import { elementsOf as elementType } from "../../values/bounded-types.js";
 import { asSequence, asSet, elementsOf, type Value } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { elementsOf as elementType } from "../layout/bounded-types.js";
 import { contentsOf, hasInterned, imageOf, isInterned, isWide, nodeWords } from "../layout/value-encoding.js";
 import { appendElement, beginNode, finishNode } from "./heap-nodes.js";
 import { defineIntern } from "./intern.js";

@@ -1,10 +1,10 @@
 import type { Type } from "../../model/ir.js";
+import { isEmptyType, isSameType, isSubtype, type TypeOf } from "../../values/bounded-types.js";
 import { sizeOf } from "../../values/domain.js";
+import { maxLength } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { Unsupported } from "../abi/unsupported.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { maxLength } from "../context/infer-bounds.js";
-import { isEmptyType, isSameType, isSubtype, type TypeOf } from "../layout/bounded-types.js";
 import { isInterned } from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
 import { appendElement, beginNode, discard, finishNode, type NodeBuilder } from "./heap-nodes.js";

@@ -1,8 +1,8 @@
 import type { Type } from "../../model/ir.js";
+import type { TypeOf } from "../../values/bounded-types.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
-import type { TypeOf } from "../layout/bounded-types.js";
 import { headOf, isWide, type Part, partsOf, payloadOf, rowOf, widthOf, wordsOf } from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
 

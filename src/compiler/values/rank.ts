@@ -1,7 +1,7 @@
 import type { Type } from "../../model/ir.js";
+import type { TypeOf } from "../../values/bounded-types.js";
 import { sizeOf, valuesOf } from "../../values/domain.js";
 import type { FunctionContext } from "../context/function-context.js";
-import type { TypeOf } from "../layout/bounded-types.js";
 import { hasSets, isWide, rowOf, widthOf } from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
 import { element, fromImage, ifPresent, itemsIn, type Place, popToPlace, read, readHead } from "./places.js";

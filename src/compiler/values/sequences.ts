@@ -1,9 +1,9 @@
 import type { Type } from "../../model/ir.js";
+import type { TypeOf } from "../../values/bounded-types.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { NODE_HEADER, WORD_COUNT } from "../abi/heap-layout.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
 import type { ModuleContext } from "../context/module-context.js";
-import type { TypeOf } from "../layout/bounded-types.js";
 import { elementWords, isInterned } from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";

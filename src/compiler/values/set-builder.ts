@@ -1,10 +1,10 @@
 import type { Type } from "../../model/ir.js";
 import type { Span } from "../../source.js";
+import type { TypeOf } from "../../values/bounded-types.js";
 import { MAX_SET_SIZE } from "../../values/domain.js";
+import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { kindOf } from "../context/infer-bounds.js";
-import type { TypeOf } from "../layout/bounded-types.js";
 import { elementWords, isInterned } from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
 import { convert } from "./convert.js";

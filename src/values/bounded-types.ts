@@ -1,10 +1,10 @@
-import { componentsOf } from "../../model/ir/types.js";
-import { ALL_INTS, mapComponents, type Type } from "../../model/ir.js";
-import { MAX_STORED_INT, MIN_STORED_INT } from "../../values/domain.js";
-import { cached, present } from "../../values/value.js";
+import { componentsOf } from "../model/ir/types.js";
+import { ALL_INTS, mapComponents, type Type } from "../model/ir.js";
+import { hasType, MAX_STORED_INT, MIN_STORED_INT } from "./domain.js";
+import { asFunction, asProduct, asSequence, asSet, cached, present, type Value } from "./value.js";
 
 /*
- * Types in compiled code: every int has bounds. A variable has the bounds of what can be stored. The bounds of an
+ * Types in which every int has bounds. A variable has the bounds of what can be stored. The bounds of an
  * expression follow from its parts, so that a set of sums, or a sequence one element longer than its bound, still has
  * an encoding.
  */
@@ -34,6 +34,42 @@ export function withBounds(type: Type): Type {
     if (fresh.kind === "int") return { kind: "range", low: MIN_STORED_INT, high: MAX_STORED_INT };
     return mapComponents(fresh, withBounds);
   });
+}
+
+/**
+ * Returns a static type with bounds that contain a value of it. The static bounds need not: neither arguments of
+ * definitions nor intermediate results are checked against them.
+ */
+export function withBoundsFor(value: Value, type: Type): Type {
+  return including(withBounds(type), value);
+}
+
+function including(type: Type, value: Value): Type {
+  if (hasType(value, type)) return type;
+  if (value === null) return { kind: "option", of: type };
+  if (typeof value === "number") return join(type, range(value, value));
+  switch (type.kind) {
+    case "option":
+      return { kind: "option", of: including(type.of, value) };
+    case "set":
+      return { kind: "set", of: [...asSet(value)].reduce(including, type.of) };
+    case "seq": {
+      const items = [...asSequence(value)];
+      const max = type.max === undefined ? undefined : Math.max(type.max, items.length);
+      return { kind: "seq", of: items.reduce(including, type.of), max };
+    }
+    case "function": {
+      const key = [...asFunction(value).keys()].reduce(including, withEmptyRanges(type.key));
+      return { kind: "function", key, value: [...asFunction(value).values()].reduce(including, type.value) };
+    }
+    default:
+      return mapIndexed(type, (part, at) => including(part, present(asProduct(value).items[at])));
+  }
+}
+
+function withEmptyRanges(type: Type): Type {
+  if (type.kind === "range") return EMPTY_TYPE;
+  return type.kind === "variants" ? type : mapComponents(type, withEmptyRanges);
 }
 
 /** Returns a type that contains the values of both. */

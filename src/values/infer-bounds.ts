@@ -5,14 +5,12 @@ import {
   type Binding,
   type Expr,
   type ExprNode,
+  type Model,
   type Pattern,
   type Type,
   withAllInts,
-} from "../../model/ir.js";
-import { eachBinding, subpatternsOf } from "../../model/visit.js";
-import { hasType, MAX_SET_SIZE, MAX_STORED_INT, sizeOf } from "../../values/domain.js";
-import { cached, itemTypes, present } from "../../values/value.js";
-import { Unsupported } from "../abi/unsupported.js";
+} from "../model/ir.js";
+import { eachBinding, subpatternsOf } from "../model/visit.js";
 import {
   BOOL,
   boundsOf,
@@ -27,18 +25,31 @@ import {
   unwrapped,
   widen,
   withBounds,
-} from "../layout/bounded-types.js";
-import type { ModuleContext } from "./module-context.js";
+} from "./bounded-types.js";
+import { hasType, MAX_SET_SIZE, MAX_STORED_INT, sizeOf } from "./domain.js";
+import { cached, itemTypes, present, type Value } from "./value.js";
 
 /** Maximum number of iterations of a fold whose bounds are inferred one by one. */
 const MAX_ITERATIONS = 64;
+
+export interface TypingContext {
+  readonly model: Model;
+  readonly program: { readonly constants: readonly Value[] };
+  /** The types of calls, by definition and argument types. */
+  readonly callTypes: Map<string, Type>;
+  slot(slot: number): { readonly type: Type };
+}
 
 /** Infers the type of an expression with bounds that are narrow but cheap to find. */
 export class Typing {
   /** Types of bound names, by binding number. */
   readonly types = new Map<number, Type>();
 
-  constructor(readonly context: ModuleContext) {}
+  /** @param onTooManyKeys receives each function with more keys than a set may have elements */
+  constructor(
+    readonly context: TypingContext,
+    readonly onTooManyKeys?: (expr: Expr) => void,
+  ) {}
 
   of(expr: Expr): Type {
     const type = this.#of(expr);
@@ -249,7 +260,7 @@ export class Typing {
 
   #ofFunction(expr: ExprNode<"function">): Type {
     const { key, value } = kindOf(withBounds(expr.type), "function");
-    if (sizeOf(key) > MAX_SET_SIZE) throw new Unsupported("a function with more than a million keys", expr.span);
+    if (sizeOf(key) > MAX_SET_SIZE) this.onTooManyKeys?.(expr);
     this.bindAll(expr.binders);
     const of = this.of(expr.body);
     return { kind: "function", key, value: value.kind === "option" ? { kind: "option", of: unwrapped(of) } : of };
