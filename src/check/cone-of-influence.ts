@@ -1,7 +1,7 @@
 import { initialExprOf, slotsWrittenIn, statementsIn } from "../engine/program.js";
 import type { Finding } from "../engine/result.js";
+import { AccessWalk, type StateAccess } from "../model/analysis/accesses.js";
 import type { Action, Block, Expr, Model, Process } from "../model/ir.js";
-import { eachExpr, ownExpressions } from "../model/visit.js";
 import { present } from "../values/value.js";
 
 /*
@@ -33,11 +33,16 @@ class Cone {
   readonly constants = new Set<number>();
   readonly #visited = new Set<Expr | Block>();
   readonly #model: Model;
+  readonly #walk: AccessWalk;
   /** For each slot, the functions that add what its writers read. */
   readonly #writers: (() => void)[][];
 
   constructor(model: Model) {
     this.#model = model;
+    this.#walk = new AccessWalk(model, {
+      access: (access) => this.#addAccess(access),
+      expr: (expr) => this.#addReferenced(expr),
+    });
     this.#writers = model.variables.map(() => []);
     for (const each of model.initialisations)
       this.#addWriter([], [each.slot], () => this.#addExpr(initialExprOf(each)));
@@ -77,30 +82,31 @@ class Cone {
   #addBlock(block: Block): void {
     if (this.#visited.has(block)) return;
     this.#visited.add(block);
-    for (const statement of statementsIn(block)) {
-      for (const expr of ownExpressions(statement)) this.#addExpr(expr);
-      if (!("channel" in statement)) continue;
-      const { slot, max } = present(this.#model.channels[statement.channel]);
-      // A send is a guard if the mailbox may be full, and then reads it.
-      if (statement.kind === "receive" || max !== undefined) this.slots.add(slot);
-    }
+    this.#walk.visitBlock(block);
   }
 
   #addExpr(expr: Expr | undefined): void {
     if (expr === undefined || this.#visited.has(expr)) return;
     this.#visited.add(expr);
-    const { constants, definitions, actions, processes } = this.#model;
-    eachExpr(expr, (part) => {
-      if (part.kind === "variable") this.slots.add(part.slot);
-      if (part.kind === "constant") {
-        this.constants.add(part.index);
-        this.#addExpr(constants[part.index]?.value);
-      }
-      if (part.kind === "call") this.#addExpr(definitions[part.definition]?.body);
-      if (part.kind === "at") this.#addProcess(present(processes[part.process]), []);
-      if (part.kind !== "enabled") return;
-      if (part.step.kind === "action") this.#addAction(present(actions[part.step.index]));
-      else this.#addProcess(present(processes[part.step.index]));
-    });
+    this.#walk.visitExpr(expr);
+  }
+
+  #addAccess({ slot, mode }: StateAccess): void {
+    // A send is a guard if the mailbox may be full, and then reads it.
+    const isGuard =
+      mode === "send" && this.#model.channels.some((each) => each.slot === slot && each.max !== undefined);
+    if (isGuard || mode === "read" || mode === "receive") this.slots.add(slot);
+  }
+
+  #addReferenced(expr: Expr): void {
+    const { constants, actions, processes } = this.#model;
+    if (expr.kind === "constant") {
+      this.constants.add(expr.index);
+      this.#addExpr(constants[expr.index]?.value);
+    }
+    if (expr.kind === "at") this.#addExpr(present(processes[expr.process]).set);
+    if (expr.kind !== "enabled") return;
+    if (expr.step.kind === "action") this.#addAction(present(actions[expr.step.index]));
+    else this.#addProcess(present(processes[expr.step.index]));
   }
 }

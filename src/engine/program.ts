@@ -1,3 +1,4 @@
+import { changesOf } from "../model/analysis/accesses.js";
 import type { Block, Expr, Initialisation, Model, Statement } from "../model/ir.js";
 import { eachExpr, eachStatement } from "../model/visit.js";
 import { present, type Value } from "../values/value.js";
@@ -24,11 +25,8 @@ export function statementsIn(block: Block): readonly Statement[] {
 }
 
 /** Returns the slots of the variables and channels that a block may change. */
-export function slotsWrittenIn(block: Block, { channels }: Model): readonly number[] {
-  return statementsIn(block).flatMap((statement) => {
-    if (statement.kind === "assign") return [statement.slot];
-    return "channel" in statement ? [present(channels[statement.channel]).slot] : [];
-  });
+export function slotsWrittenIn(block: Block, model: Model): readonly number[] {
+  return statementsIn(block).flatMap((statement) => changesOf(statement, model).map(({ slot }) => slot));
 }
 
 /** Returns the expression of an initial value, or of the set to choose it from. */

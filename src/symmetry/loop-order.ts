@@ -1,16 +1,19 @@
-import { type Program, slotsWrittenIn, statementsIn } from "../engine/program.js";
-import type { Binding, Block, Expr, Statement, StatementNode } from "../model/ir.js";
+import { type Program, statementsIn } from "../engine/program.js";
+import { AccessWalk, isChange, type StateAccess } from "../model/analysis/accesses.js";
+import type { Access, Binding, Expr, Statement, StatementNode } from "../model/ir.js";
 import { ownExpressions } from "../model/visit.js";
 import type { Span } from "../source.js";
-import { childrenOf } from "../values/evaluation-rules.js";
 import { present } from "../values/value.js";
 import { isTotal } from "./totality.js";
 
 /*
- * Decides whether the order of the iterations of a `for` matters. It does not if each iteration writes only locations
- * with the bound name among their keys, if it reads these variables only at such locations, and if no iteration leaves
- * the `for`. Then each iteration does the same whether or not others precede it. An iteration that ends the branch may
- * still hide errors of the others: eager-evaluation.ts takes care of that.
+ * Decides whether the order of the iterations of a `for` matters. A `for` with several names is a nest of loops, so the
+ * sets of later names are evaluated within the iterations of earlier ones.
+ *
+ * The order does not matter if no iteration leaves the `for`, and none accesses a location that another one changes.
+ * Two accesses of different iterations are disjoint if both have the loop's name at the same position among their keys.
+ * Then each iteration does the same whether or not others precede it. An iteration that ends the branch may still hide
+ * errors of the others: eager-evaluation.ts takes care of that.
  */
 
 export type OrderDependence =
@@ -26,20 +29,51 @@ export function whyOrderMatters(
   { binders, body }: StatementNode<"for">,
   program: Program,
 ): OrderDependence | undefined {
-  const names: Binding[] = [];
-  for (const pattern of binders.flatMap(({ patterns }) => patterns)) {
-    if (pattern.kind === "binding") names.push(pattern.binding);
-    else if (pattern.kind !== "wildcard") return { kind: "pattern" };
-  }
-  const written = new Set(slotsWrittenIn(body, program.model));
-  if (written.size > 0 && names.length < binders.flatMap(({ patterns }) => patterns).length) return { kind: "pattern" };
-  const at = statementsIn(body).find(({ kind }) => kind === "goto")?.span;
-  if (at !== undefined) return { kind: "exit", at };
-  for (const name of names) {
-    const shared = findShared(body, name, written, program);
-    if (shared !== undefined) return { kind: "shared", at: shared };
+  const patterns = binders.flatMap((binder) => binder.patterns);
+  if (patterns.some(({ kind }) => kind !== "binding" && kind !== "wildcard")) return { kind: "pattern" };
+  const exit = statementsIn(body).find(({ kind }) => kind === "goto");
+  if (exit !== undefined) return { kind: "exit", at: exit.span };
+  for (const [index, binder] of binders.entries()) {
+    const accesses: StateAccess[] = [];
+    const walk = new AccessWalk(program.model, { access: (access) => accesses.push(access) });
+    for (const { set } of binders.slice(index + 1)) walk.visitExpr(set);
+    walk.visitBlock(body);
+    if (!accesses.some(isChange)) return undefined;
+    for (const pattern of binder.patterns) {
+      if (pattern.kind !== "binding") return { kind: "pattern" };
+      const shared = findShared(accesses, pattern.binding);
+      if (shared !== undefined) return { kind: "shared", at: shared.span };
+    }
   }
   return undefined;
+}
+
+/** Finds an access to a location that an iteration with another value of the name may change. */
+function findShared(accesses: readonly StateAccess[], name: Binding): StateAccess | undefined {
+  const changes = accesses.filter(isChange);
+  const isKeyed = ({ path }: StateAccess): boolean => isDisjoint(path, path, name);
+  const isShared = (access: StateAccess, change: StateAccess): boolean =>
+    access.slot === change.slot && !(isKeyed(access) && isDisjoint(access.path, change.path, name));
+  return (
+    changes.find((change) => !isKeyed(change)) ??
+    accesses.find((access) => changes.some((change) => isShared(access, change)))
+  );
+}
+
+/** True if two paths into a variable lead to disjoint parts when the name has a different value in each. */
+function isDisjoint(one: readonly Access[], other: readonly Access[], name: Binding): boolean {
+  return one.some((part, at) => {
+    const twin = other[at];
+    if (part.kind === "field" && twin?.kind === "field") return part.field !== twin.field;
+    return part.kind === "key" && twin?.kind === "key" && hasNameAtSamePosition(part.key, twin.key, name);
+  });
+}
+
+function hasNameAtSamePosition(one: Expr, other: Expr, name: Binding): boolean {
+  if (one.kind === "tuple" && other.kind === "tuple") {
+    return one.items.some((item, at) => hasNameAtSamePosition(item, present(other.items[at]), name));
+  }
+  return [one, other].every((key) => key.kind === "binding" && key.binding.number === name.number);
 }
 
 /** True if one iteration may end the branch and another one may fail. */
@@ -65,48 +99,4 @@ function mayLackTarget({ slot, path }: StatementNode<"assign">, { model }: Progr
 function mayEndBranch(statement: Statement, { model }: Program): boolean {
   if (statement.kind === "send") return present(model.channels[statement.channel]).max !== undefined;
   return statement.kind === "when" || statement.kind === "receive" || statement.kind === "pick";
-}
-
-/** Finds a location that is written, and read or written without the name among its keys. */
-function findShared(
-  body: Block,
-  { number }: Binding,
-  written: ReadonlySet<number>,
-  program: Program,
-): Span | undefined {
-  const isKey = (key: Expr | undefined): boolean =>
-    key?.kind === "tuple" ? key.items.some(isKey) : key?.kind === "binding" && key.binding.number === number;
-  const hasSharedRead = (expr: Expr, isKeyed: boolean): boolean => {
-    switch (expr.kind) {
-      case "variable":
-        return !isKeyed && written.has(expr.slot);
-      case "apply":
-        return hasSharedRead(expr.target, isKeyed || isKey(expr.key)) || hasSharedRead(expr.key, false);
-      case "element":
-        return hasSharedRead(expr.target, isKeyed) || hasSharedRead(expr.index, false);
-      case "field":
-        return hasSharedRead(expr.target, isKeyed);
-      case "check":
-      case "require":
-        return hasSharedRead(expr.operand, isKeyed);
-      case "call":
-        if (hasSharedRead(present(program.model.definitions[expr.definition]).body, false)) return true;
-        return expr.arguments.some((argument) => hasSharedRead(argument, false));
-      case "at":
-        return written.has(present(program.model.processes[expr.process]).pc);
-      case "enabled":
-        return true;
-      default:
-        return childrenOf(expr).some((child) => hasSharedRead(child, false));
-    }
-  };
-  for (const statement of statementsIn(body)) {
-    const isOwn =
-      statement.kind === "assign"
-        ? statement.path.some((access) => access.kind === "key" && isKey(access.key))
-        : (statement.kind !== "send" && statement.kind !== "receive") || isKey(statement.key);
-    const shared = isOwn ? ownExpressions(statement).find((expr) => hasSharedRead(expr, false)) : statement;
-    if (shared !== undefined) return shared.span;
-  }
-  return undefined;
 }

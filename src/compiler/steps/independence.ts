@@ -1,5 +1,5 @@
-import type { Block, Expr, Model, Process, Statement, Stepper } from "../../model/ir.js";
-import { eachChild, eachStatement, ownExpressions } from "../../model/visit.js";
+import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../model/analysis/accesses.js";
+import type { Block, Expr, Model, Process, Stepper } from "../../model/ir.js";
 import { present } from "../../values/value.js";
 
 /*
@@ -23,6 +23,7 @@ export interface Step {
 /** How a variable is used, as bits. */
 export const use = { readsOwn: 1, reads: 2, writesOwn: 4, writes: 8, adds: 16 } as const;
 export const OWN = use.readsOwn | use.writesOwn;
+const WHOLE = use.reads | use.writes;
 const CHANGES = use.writesOwn | use.writes | use.adds;
 
 export function stepsOf(model: Model): readonly (readonly Step[])[] {
@@ -30,13 +31,18 @@ export function stepsOf(model: Model): readonly (readonly Step[])[] {
 }
 
 function stepsOfStepper(model: Model, stepper: Stepper, owner: number): readonly Step[] {
-  if (stepper.kind === "action") return [{ owner, kind: "action", uses: actionFootprint(model, stepper.action) }];
-  if (stepper.kind === "lose") {
-    return [{ owner, kind: "lose", uses: new Map([[slotOf(model, stepper.channel), use.reads | use.writes]]) }];
+  if (stepper.kind === "action") {
+    const { parameters, body } = present(model.actions[stepper.action]);
+    const sets = parameters.map(({ set }) => set);
+    return [{ owner, kind: "action", uses: footprintOf(sets, body, model) }];
   }
-  const process = model.processes[stepper.process];
-  const labels = process?.labels.slice(0, -1) ?? [];
-  return labels.map(({ body }) => ({ owner, kind: "process", uses: labelFootprint(model, process, body) }));
+  if (stepper.kind === "lose") {
+    const { slot } = present(model.channels[stepper.channel]);
+    return [{ owner, kind: "lose", uses: new Map([[slot, WHOLE]]) }];
+  }
+  const process = present(model.processes[stepper.process]);
+  const labels = process.labels.slice(0, -1);
+  return labels.map(({ body }) => ({ owner, kind: "process", uses: footprintOf([], body, model, process) }));
 }
 
 /** True if two steps are independent when different members of a process, or different steppers, take them. */
@@ -52,9 +58,7 @@ export function isInsideConstraints({ uses }: Step, model: Model): boolean {
 }
 
 export function variablesReadBy(predicates: readonly Expr[], model: Model): readonly number[] {
-  const footprint = new Footprint(model, []);
-  for (const predicate of predicates) footprint.addExpr(predicate);
-  return [...footprint.uses.keys()];
+  return [...footprintOf(predicates, [], model).keys()];
 }
 
 function isCompatible(one: number, other: number, hasDisjointKeys: boolean): boolean {
@@ -63,114 +67,37 @@ function isCompatible(one: number, other: number, hasDisjointKeys: boolean): boo
   return one === use.adds && other === use.adds;
 }
 
-function actionFootprint(model: Model, index: number): ReadonlyMap<number, number> {
-  const footprint = new Footprint(model, []);
-  const action = model.actions[index];
-  for (const { set } of action?.parameters ?? []) footprint.addExpr(set);
-  footprint.addBlock(action?.body ?? []);
-  return footprint.uses;
+function footprintOf(exprs: readonly Expr[], body: Block, model: Model, running?: Process): Step["uses"] {
+  const uses = new Map<number, number>();
+  const own = new Map<number, boolean>();
+  if (running !== undefined) uses.set(running.pc, running.parameter === undefined ? WHOLE : OWN);
+  if (running?.parameter !== undefined) own.set(running.parameter.number, true);
+  const access = (each: StateAccess, facts: Facts<boolean>): void => {
+    uses.set(each.slot, (uses.get(each.slot) ?? 0) | useOf(each, isRunningProcess(firstKeyOf(each), facts), model));
+  };
+  const walk = new AccessWalk(model, { access, factOf: isRunningProcess }, own);
+  for (const expr of exprs) walk.visitExpr(expr);
+  walk.visitBlock(body);
+  return uses;
 }
 
-function labelFootprint(model: Model, process: Process | undefined, body: Block): ReadonlyMap<number, number> {
-  const { parameter, pc = -1 } = process ?? {};
-  const footprint = new Footprint(model, parameter === undefined ? [] : [parameter.number]);
-  footprint.use(pc, parameter === undefined ? use.reads | use.writes : OWN);
-  footprint.addBlock(body);
-  return footprint.uses;
+function isRunningProcess(key: Expr | undefined, own: Facts<boolean>): boolean {
+  if (key?.kind === "check") return isRunningProcess(key.operand, own);
+  return key?.kind === "binding" && own.get(key.binding.number) === true;
 }
 
-function slotOf(model: Model, channel: number): number {
-  return model.channels[channel]?.slot ?? -1;
-}
-
-class Footprint {
-  readonly uses = new Map<number, number>();
-  /** Numbers of the names that are bound to the running process. */
-  readonly #own: Set<number>;
-  readonly #model: Model;
-  /** The definitions already visited, with the arguments that are the running process. */
-  readonly #visited = new Set<string>();
-
-  constructor(model: Model, own: readonly number[]) {
-    this.#model = model;
-    this.#own = new Set(own);
-  }
-
-  use(slot: number, how: number): void {
-    this.uses.set(slot, (this.uses.get(slot) ?? 0) | how);
-  }
-
-  addBlock(block: Block): void {
-    eachStatement(block, { statement: (statement) => this.#addStatement(statement) });
-  }
-
-  addExpr(expr: Expr): void {
-    switch (expr.kind) {
-      case "apply":
-        if (expr.target.kind !== "variable" || !this.#isOwn(expr.key)) break;
-        this.use(expr.target.slot, use.readsOwn);
-        return;
-      case "variable":
-        this.use(expr.slot, use.reads);
-        return;
-      case "at":
-        this.use(
-          present(this.#model.processes[expr.process]).pc,
-          this.#isOwn(expr.instance) ? use.readsOwn : use.reads,
-        );
-        break;
-      case "enabled":
-        for (const slot of this.#model.variables.keys()) this.use(slot, use.reads);
-        return;
-      case "call":
-        this.#addCall(expr.definition, expr.arguments);
-        break;
-      default:
+function useOf({ slot, mode }: StateAccess, isOwn: boolean, { channels }: Model): number {
+  switch (mode) {
+    case "read":
+    case "enabled":
+      return isOwn ? use.readsOwn : use.reads;
+    // An assignment to a part reads the rest of the value.
+    case "assign":
+    case "receive":
+      return isOwn ? OWN : WHOLE;
+    case "send": {
+      const { fifo, max } = present(channels.find((channel) => channel.slot === slot));
+      return fifo || max !== undefined ? WHOLE : use.adds;
     }
-    eachChild(expr, (child) => this.addExpr(child));
-  }
-
-  #addStatement(statement: Statement): void {
-    switch (statement.kind) {
-      case "assign": {
-        const [first] = statement.path;
-        const isOwn = first?.kind === "key" && this.#isOwn(first.key);
-        // An assignment to a part reads the rest of the value.
-        this.use(statement.slot, isOwn ? OWN : use.reads | use.writes);
-        break;
-      }
-      case "send":
-        this.#addSend(statement.channel);
-        break;
-      case "receive":
-        this.use(slotOf(this.#model, statement.channel), this.#isOwn(statement.key) ? OWN : use.reads | use.writes);
-        break;
-      default:
-    }
-    for (const expr of ownExpressions(statement)) this.addExpr(expr);
-  }
-
-  #addSend(channel: number): void {
-    const { fifo = true, max } = this.#model.channels[channel] ?? {};
-    this.use(slotOf(this.#model, channel), fifo || max !== undefined ? use.reads | use.writes : use.adds);
-  }
-
-  /** A parameter stands for the running process if its argument does. */
-  #addCall(index: number, given: readonly Expr[]): void {
-    const { parameters = [], body } = this.#model.definitions[index] ?? {};
-    const own = given.map((argument) => this.#isOwn(argument));
-    const key = `${index} ${own.join(" ")}`;
-    if (body === undefined || this.#visited.has(key)) return;
-    this.#visited.add(key);
-    parameters.forEach(({ number }, at) => {
-      if (own[at] === true) this.#own.add(number);
-      else this.#own.delete(number);
-    });
-    this.addExpr(body);
-  }
-
-  #isOwn(key: Expr | undefined): boolean {
-    if (key?.kind === "check") return this.#isOwn(key.operand);
-    return key?.kind === "binding" && this.#own.has(key.binding.number);
   }
 }

@@ -2,8 +2,8 @@ import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import type { Program } from "../../engine/program.js";
 import type { InductionCell } from "../../engine/temporal.js";
 import { catchFault } from "../../engine/transition-system.js";
+import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../model/analysis/accesses.js";
 import type { Expr, Model, Type } from "../../model/ir.js";
-import { eachChild } from "../../model/visit.js";
 import { MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
 import { namesIn } from "../../values/evaluation-rules.js";
 import {
@@ -93,44 +93,27 @@ export function cellsRead(
   frame: Frame,
   names: ReadonlySet<number>,
 ): Set<number> {
-  const { definitions, processes } = frame.program.model;
   const read = new Set<number>();
-  const add = (slot: number, key: Value | undefined): void => {
-    for (const [number, each] of cells.entries()) {
-      if (each.slot === slot && (key === undefined || each.key === undefined || same(each.key, key))) read.add(number);
+  const factOf = (expr: Expr | undefined, values: Facts<Value>) => expr && constantValue(expr, frame, values);
+  const access = (each: StateAccess, values: Facts<Value>): void => {
+    const wanted = factOf(firstKeyOf(each), values);
+    for (const [number, { slot, key }] of cells.entries()) {
+      if (slot === each.slot && (wanted === undefined || key === undefined || same(key, wanted))) read.add(number);
     }
   };
-  const visit = (expr: Expr, bound: ReadonlySet<number>): void => {
-    if (expr.kind === "apply" && expr.target.kind === "variable") {
-      add(expr.target.slot, constantValue(expr.key, frame, bound));
-      visit(expr.key, bound);
-      return;
-    }
-    if (expr.kind === "variable") add(expr.slot, undefined);
-    if (expr.kind === "at")
-      add(present(processes[expr.process]).pc, expr.instance && constantValue(expr.instance, frame, bound));
-    if (expr.kind === "enabled") for (const number of cells.keys()) read.add(number);
-    if (expr.kind === "call") {
-      const { parameters, body } = present(definitions[expr.definition]);
-      const inner = new Set(bound);
-      for (const [at, parameter] of parameters.entries()) {
-        inner.delete(parameter.number);
-        const value = constantValue(present(expr.arguments[at]), frame, bound);
-        if (value === undefined) continue;
-        frame.bind(parameter, value);
-        inner.add(parameter.number);
-      }
-      visit(body, inner);
-    }
-    eachChild(expr, (child) => visit(child, bound));
-  };
-  visit(whole, names);
+  const bound = new Map([...names].map((number) => [number, present(frame.environment[number])]));
+  new AccessWalk<Value>(frame.program.model, { access, factOf }, bound).visitExpr(whole);
   return read;
 }
 
-/** Evaluates an expression that depends on constants and bound names alone; undefined for any other. */
-function constantValue(expr: Expr, frame: Frame, bound: ReadonlySet<number>): Value | undefined {
-  if (frame.summaryOf(expr).isFlexible || !namesIn(expr).every(({ number }) => bound.has(number))) return undefined;
+/** Evaluates an expression that depends on constants and names with known values alone; undefined for any other. */
+function constantValue(expr: Expr, frame: Frame, values: Facts<Value>): Value | undefined {
+  if (frame.summaryOf(expr).isFlexible) return undefined;
+  for (const name of namesIn(expr)) {
+    const value = values.get(name.number);
+    if (value === undefined) return undefined;
+    frame.bind(name, value);
+  }
   return catchFault(
     () => evaluate(expr, frame),
     () => undefined,
