@@ -61,7 +61,8 @@ export type {
   SearchHead,
   Snapshot,
 } from "./search/packed/checkpoint.js";
-export type { Threads } from "./search/packed/worker-threads.js";
+export type { Threads } from "./search/runtime/team.js";
+export { serve, type ThreadSetup } from "./search/serve-thread.js";
 export { type Disk, DiskError, type DiskFile } from "./search/storage/disk.js";
 export type * from "./service/protocol.js";
 export type { Renaming } from "./service/rename.js";

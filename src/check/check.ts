@@ -7,7 +7,7 @@ import type { Model } from "../model/ir.js";
 import type { BreadthOptions } from "../search/breadth-first.js";
 import type { Checkpoint, CheckpointWriter, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
 import { NUMBERS_EXHAUSTED } from "../search/packed/search.js";
-import type { Threads } from "../search/packed/worker-threads.js";
+import type { Threads } from "../search/runtime/team.js";
 import type { Bounds } from "../search/storage/memory-budget.js";
 import { buildResult } from "./build-result.js";
 import { chooseEngine, startReference } from "./choose-engine.js";

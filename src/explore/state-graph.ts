@@ -8,7 +8,7 @@ import { interpret } from "../interpreter/engine.js";
 import type { State } from "../interpreter/semantics/frame.js";
 import { compileQueries } from "../model/compile-queries.js";
 import type { Model } from "../model/ir.js";
-import type { Threads } from "../search/packed/worker-threads.js";
+import type { Threads } from "../search/runtime/team.js";
 import { projectCompiled } from "./compiled-projection.js";
 import { decodeState } from "./decode-state.js";
 import { findNearest } from "./find-nearest.js";

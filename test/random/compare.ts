@@ -10,7 +10,7 @@ import type { Atom } from "../../src/engine/temporal.js";
 import { interpret } from "../../src/interpreter/engine.js";
 import { programOf } from "../../src/interpreter/semantics/program.js";
 import type { Model } from "../../src/model/ir.js";
-import type { Threads } from "../../src/search/packed/worker-threads.js";
+import type { Threads } from "../../src/search/runtime/team.js";
 import { Source } from "../../src/source.js";
 import { Shelf } from "../support/shelf.js";
 import { twinOf } from "./places.js";

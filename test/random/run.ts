@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import type { Model } from "../../src/model/ir.js";
-import type { Threads } from "../../src/search/packed/worker-threads.js";
+import type { Threads } from "../../src/search/runtime/team.js";
 import {
   behavioursDiffer,
   byCompiled,

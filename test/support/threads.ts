@@ -1,8 +1,8 @@
 import { pathToFileURL } from "node:url";
 import { Worker } from "node:worker_threads";
 import { NodeThreads, type ThreadData } from "../../src/cli/search-threads.js";
-import { cell } from "../../src/search/packed/worker/memory-map.js";
-import type { Threads } from "../../src/search/packed/worker-threads.js";
+import { barrierCell } from "../../src/search/runtime/barrier.js";
+import type { Threads } from "../../src/search/runtime/team.js";
 import type { ThreadSetup } from "../../src/search/serve-thread.js";
 import { builtCommand } from "./command.js";
 
@@ -58,5 +58,5 @@ function threadScript(): URL {
 }
 
 function waitFor({ memory, index }: ThreadSetup): void {
-  Atomics.wait(new Int32Array(memory.buffer), cell.ready / 4, index - 1, 10_000);
+  Atomics.wait(new Int32Array(memory.buffer), barrierCell.ready / 4, index - 1, 10_000);
 }

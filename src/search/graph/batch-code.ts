@@ -3,7 +3,7 @@ import type { Callee, Code, Label, Local } from "../../compiler/wasm/function-bu
 import { type DefinedFunction, Module } from "../../compiler/wasm/module-builder.js";
 import type { ValueType } from "../../compiler/wasm/opcodes.js";
 import { MAX_CACHED_RECORDS, TransitionCache } from "../caches/transition-cache.js";
-import type { Loadable } from "../packed/retained-states.js";
+import type { Loadable } from "../runtime/instance.js";
 import { differ, highestOf, inLocals, inMemory, loadPacked, mixOf, storeWords } from "../visited/hash.js";
 import { LOG_WORDS } from "./sparse-actors.js";
 

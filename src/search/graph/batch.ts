@@ -1,7 +1,6 @@
 import type { CompiledStatePredicates } from "../../compiler/abi/abi.js";
-import { heap } from "../../compiler/abi/heap-layout.js";
-import { MemoryViews } from "../../compiler/wasm/memory.js";
 import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
+import { Instance } from "../runtime/instance.js";
 import {
   type BlockPlan,
   type BlockSize,
@@ -39,21 +38,17 @@ export function loadBlock<C extends PlannedCode>(
 }
 
 /** Retained states in the memory of compiled code, which enumerates their branches again. */
-export class Block<C extends PlannedCode> {
+export class Block<C extends PlannedCode> extends Instance {
   readonly code: C;
-  readonly views: MemoryViews;
   /** True if no other block uses the heap of this one. */
   readonly hasOwnHeap: boolean;
   readonly #source: StateSource;
-  readonly #exports: WebAssembly.Instance["exports"];
 
   constructor(source: StateSource, { code, memory, isSeparate }: LoadedCode<C>) {
+    super(code.code, memory);
     this.hasOwnHeap = isSeparate;
     this.code = code;
-    this.views = new MemoryViews(memory);
     this.#source = source;
-    const module = new WebAssembly.Module(code.code);
-    this.#exports = new WebAssembly.Instance(module, { env: { memory } }).exports;
   }
 
   get plan(): BlockPlan {
@@ -83,21 +78,6 @@ export class Block<C extends PlannedCode> {
       else low = middle + 1;
     }
     return { state: low, branch: index - (low === 0 ? 0 : views.get(ends + 4 * (low - 1))) };
-  }
-
-  /** True if there was no room for more interned values. Then a call has trapped. */
-  get isFull(): boolean {
-    return this.views.get(heap.full) !== 0;
-  }
-
-  call(name: string, ...numbers: number[]): number {
-    return Number(this.function(name)(...numbers));
-  }
-
-  function(name: string): (...numbers: number[]) => unknown {
-    const found = this.#exports[name];
-    if (typeof found !== "function") throw new Error(`internal error: the module has no ${name}`);
-    return found as (...numbers: number[]) => unknown;
   }
 }
 
@@ -188,11 +168,6 @@ export class GraphBlock extends Block<GraphCode> {
   latestTruths(predicate: number, count: number): Uint8Array {
     const truths = truthAddress(predicate, this.plan);
     return this.views.bytes.subarray(truths, truths + count);
-  }
-
-  /** Grows the hash table of interned values. No other thread may use the heap meanwhile. */
-  rehash(): void {
-    if (this.code.hasHeap) this.call("rehash");
   }
 
   get known(): Int32Array {

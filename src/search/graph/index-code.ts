@@ -1,6 +1,7 @@
 import type { Code, Local } from "../../compiler/wasm/function-builder.js";
 import type { Memory } from "../../compiler/wasm/memory.js";
 import { Module } from "../../compiler/wasm/module-builder.js";
+import { Instance } from "../runtime/instance.js";
 import { copyWords, hash, inMemory, sameWords } from "../visited/hash.js";
 
 /*
@@ -107,17 +108,12 @@ export function instantiate(plan: IndexPlan, memory: Memory): Segment {
   writeInsert(module.function({ parameters: ["i32", "i32"], results: [] }, "insertAtomically").code, plan, isShared);
   writeFind(module.function({ parameters: ["i32"], results: ["i32"] }, "find").code, plan);
   writeExpected(module.function({ parameters: ["i32", "i32"], results: ["i32"] }, "expected").code, plan);
-  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(module.encode()), { env: { memory } });
-  const call = (name: string, ...numbers: number[]): number => {
-    const found = exports[name];
-    if (typeof found !== "function") throw new Error(`internal error: the module has no ${name}`);
-    return Number(found(...numbers));
-  };
+  const instance = new Instance(module.encode(), memory);
   return {
     plan,
-    insert: (first, count, isParallel) => void call(isParallel ? "insertAtomically" : "insert", first, count),
-    find: (count) => count && call("find", count),
-    expected: (count, next) => call("expected", count, next),
+    insert: (first, count, isParallel) => void instance.call(isParallel ? "insertAtomically" : "insert", first, count),
+    find: (count) => count && instance.call("find", count),
+    expected: (count, next) => instance.call("expected", count, next),
   };
 }
 

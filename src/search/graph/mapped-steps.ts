@@ -1,5 +1,5 @@
 import { type CompiledMappedSteps, type EmittedMappedSteps, FAULT, TRUE } from "../../compiler/abi/abi.js";
-import { heap, NODE_HEADER } from "../../compiler/abi/heap-layout.js";
+import { NODE_HEADER } from "../../compiler/abi/heap-layout.js";
 import type { Code } from "../../compiler/wasm/function-builder.js";
 import type { Permutation } from "../../values/permute.js";
 import type { RetainedStates } from "../packed/retained-states.js";
@@ -125,8 +125,8 @@ export class MappedSteps {
     this.#isKnown = new Uint8Array(Math.ceil(states.length / BLOCK));
     this.#isKnown.set(ofWholeBlocks);
     this.#numbers.length = states.length;
-    this.#heapStart += this.#heapEnd - this.#checkedEnd;
-    this.#checkedEnd = this.#heapEnd;
+    this.#heapStart += this.#block.heapEnd - this.#checkedEnd;
+    this.#checkedEnd = this.#block.heapEnd;
   }
 
   /** Returns the number of the mapped state of a state, the same for equal mapped states. */
@@ -172,16 +172,12 @@ export class MappedSteps {
     this.#rehash();
   }
 
-  get #heapEnd(): number {
-    return this.#block.views.get(heap.next) >>> 0;
-  }
-
   /** @throws RangeError if there is no memory for more mapped states and a larger hash table of them */
   #rehash(): void {
-    if (this.#heapEnd - this.#checkedEnd > BYTES_PER_CHECK) {
-      this.#checkedEnd = this.#heapEnd;
+    if (this.#block.heapEnd - this.#checkedEnd > BYTES_PER_CHECK) {
+      this.#checkedEnd = this.#block.heapEnd;
       this.#memory.require(BYTES_PER_CHECK + (this.#checkedEnd - this.#heapStart) / 2);
     }
-    if (this.#block.code.hasHeap) this.#block.call("rehash");
+    this.#block.rehash();
   }
 }

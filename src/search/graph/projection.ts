@@ -184,7 +184,7 @@ export class Projection {
     this.#addStuck(first, done);
     for (let at = 0; at < changes && !this.#hasEnded; at++)
       this.#reportChanges(first, done, block.views.get(block.code.changed + 4 * at));
-    if (block.code.hasHeap) block.call("rehash");
+    block.rehash();
   }
 
   #reportChanges(first: number, done: number, index: number): void {

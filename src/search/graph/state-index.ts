@@ -1,4 +1,5 @@
 import type { Memory } from "../../compiler/wasm/memory.js";
+import { createTableMemory } from "../runtime/instance.js";
 import { bytesOf, instantiate, MAX_PAGES, plansOf, type Segment, type StateIndexShape } from "./index-code.js";
 
 const PAGE = 65536;
@@ -29,7 +30,11 @@ export class StateIndex implements StateNumbering {
    * @param memory the memory of the index if another worker has created it
    * @throws RangeError if there is no memory
    */
-  constructor(shape: StateIndexShape, worker = 0, memory = memoryFor(shape)) {
+  constructor(
+    shape: StateIndexShape,
+    worker = 0,
+    memory = createTableMemory(pagesOf(shape), MAX_PAGES, shape.workers > 1),
+  ) {
     this.shape = shape;
     this.memory = memory;
     this.#worker = worker;
@@ -122,16 +127,4 @@ function pagesOf(shape: StateIndexShape): number {
   const pages = Math.ceil(bytesOf(shape) / PAGE);
   if (pages > MAX_PAGES) throw new RangeError("more memory than an address reaches");
   return pages;
-}
-
-/** If the address space is limited, the memory cannot grow as far. */
-function memoryFor(shape: StateIndexShape): Memory {
-  const initial = pagesOf(shape);
-  for (let maximum = MAX_PAGES; ; maximum >>>= 1) {
-    try {
-      return new WebAssembly.Memory({ initial, maximum, shared: shape.workers > 1 });
-    } catch (error) {
-      if (!(error instanceof RangeError) || maximum < 2 * initial) throw error;
-    }
-  }
 }

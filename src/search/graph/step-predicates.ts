@@ -1,8 +1,7 @@
 import type { CompiledStepPredicates, EmittedPredicates } from "../../compiler/abi/abi.js";
-import { heap } from "../../compiler/abi/heap-layout.js";
 import type { Callee, Code, Local } from "../../compiler/wasm/function-builder.js";
-import { MemoryViews } from "../../compiler/wasm/memory.js";
 import type { RetainedStates } from "../packed/retained-states.js";
+import { Instance } from "../runtime/instance.js";
 import { Bytes } from "../storage/paged-list.js";
 import { BLOCK, BRANCHES, blockModule, type PlannedCode } from "./batch-code.js";
 import type { GraphBuilder } from "./build-graph.js";
@@ -15,9 +14,7 @@ export class StepPredicateTable {
   #retained: RetainedStates;
   readonly #graph: GraphBuilder;
   readonly #code: PredicateTableCode;
-  readonly #views: MemoryViews;
-  readonly #evaluate: (count: number) => void;
-  readonly #rehash: () => void;
+  readonly #instance: Instance;
   readonly #targets = new Uint32Array(BRANCHES);
   #state = 0;
   #step = 0;
@@ -30,12 +27,7 @@ export class StepPredicateTable {
     const size = { words: retained.words, steps: BRANCHES, predicates };
     const { code, memory } = retained.load((base, maxPages) => predicateTableCode(model, size, base, maxPages));
     this.#code = code;
-    this.#views = new MemoryViews(memory);
-    const { exports } = new WebAssembly.Instance(new WebAssembly.Module(code.code), { env: { memory } });
-    const { evaluate, rehash } = exports;
-    if (typeof evaluate !== "function") throw new Error("internal error: no such function");
-    this.#evaluate = (count) => void evaluate(count);
-    this.#rehash = () => typeof rehash === "function" && void rehash();
+    this.#instance = new Instance(code.code, memory);
     this.#retained = retained;
     this.#graph = graph;
     this.stateTruths = Array.from({ length: predicates }, () => new Bytes(graph.arena));
@@ -54,7 +46,7 @@ export class StepPredicateTable {
 
   /** True if there was no room for more interned values. */
   get isFull(): boolean {
-    return this.#views.get(heap.full) !== 0;
+    return this.#instance.isFull;
   }
 
   /** Processes up to `blocks` blocks of states. Returns false at the end. */
@@ -69,23 +61,23 @@ export class StepPredicateTable {
     const { plan } = this.#code;
     const [state, step] = [this.#state, this.#step];
     const maxStates = Math.min(BLOCK, this.left);
-    const { words } = this.#views;
+    const { words } = this.#instance.views;
     let [count, end] = [0, step];
     while (count < maxStates && offsets.at(state + count) - step < plan.steps) {
       end = Math.min(offsets.at(state + count + 1), step + plan.steps);
       words[(plan.ends >>> 2) + count++] = end - step;
     }
     this.#load(count, end);
-    this.#evaluate(count);
+    this.#instance.call("evaluate", count);
     this.#copyTruths(count, end);
-    if (this.#code.hasHeap) this.#rehash();
+    this.#instance.rehash();
     this.#step = end;
     this.#state += end === offsets.at(state + count) ? count : count - 1;
   }
 
   #load(count: number, end: number): void {
     const { plan } = this.#code;
-    const { bytes, words } = this.#views;
+    const { bytes, words } = this.#instance.views;
     this.#retained.states.read(this.#state, bytes.subarray(plan.states, plan.states + count * plan.state));
     const targets = this.#targets.subarray(0, end - this.#step);
     this.#graph.targets.read(this.#step, targets);
@@ -94,7 +86,7 @@ export class StepPredicateTable {
 
   #copyTruths(count: number, end: number): void {
     const { plan } = this.#code;
-    const { bytes } = this.#views;
+    const { bytes } = this.#instance.views;
     const steps = end - this.#step;
     this.stateTruths.forEach((table, predicate) => {
       const from = plan.stateTruths + BLOCK * predicate;

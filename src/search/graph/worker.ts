@@ -1,5 +1,6 @@
 import { type Memory, MemoryViews } from "../../compiler/wasm/memory.js";
 import type { LoadedCode } from "../packed/retained-states.js";
+import type { TaggedSetup } from "../runtime/team.js";
 import { GraphBlock } from "./batch.js";
 import { BLOCK, BRANCHES, type GraphCode, TRUTH_AREAS } from "./batch-code.js";
 import type { StateIndexShape } from "./index-code.js";
@@ -13,20 +14,18 @@ import { StateIndex } from "./state-index.js";
 
 export const graphPhases = { insert: 0, expand: 1 } as const;
 
-/** Addresses in the memory that all workers share, in addition to those of search/packed/worker/barrier.ts. */
+/** Addresses in the memory that all workers share, in addition to those of search/runtime/barrier.ts. */
 export const phaseCell = {
   /** The first state of a phase, and the end. */
   first: 32768,
   end: 32772,
   /** Blocks per worker in an `expand` phase. */
   blocks: 32776,
-  bytes: 65536,
+  bytes: 32780,
 } as const;
 
 /** The data from which a worker is created. It can be cloned. */
-export interface GraphWorkerSetup {
-  readonly index: number;
-  readonly memory: Memory;
+export interface GraphWorkerSetup extends TaggedSetup<"graph"> {
   readonly block: LoadedCode<GraphCode>;
   readonly numbers: { readonly shape: StateIndexShape; readonly memory: Memory };
   /** A byte per state if the spec has constraints: nonzero outside. */

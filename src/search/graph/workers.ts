@@ -1,8 +1,9 @@
 import { heap } from "../../compiler/abi/heap-layout.js";
 import { MemoryViews } from "../../compiler/wasm/memory.js";
 import { CACHE_BYTES } from "../caches/transition-cache.js";
-import type { LoadedCode, MoreThreads } from "../packed/retained-states.js";
-import { areReady, runTogether, startPhase } from "../packed/worker/barrier.js";
+import type { LoadedCode } from "../packed/retained-states.js";
+import { createMemory } from "../runtime/instance.js";
+import { type MoreThreads, Team } from "../runtime/team.js";
 import type { GraphBlock } from "./batch.js";
 import { BLOCK, type GraphCode } from "./batch-code.js";
 import type { StateIndex } from "./state-index.js";
@@ -21,7 +22,7 @@ export const BYTES_PER_WORKER = 2 * EdgeBuffer.bytes(MAX_BLOCKS) + CACHE_BYTES;
 
 /** The other workers on a graph, as the first one uses them. They take part as soon as all are ready. */
 export class GraphWorkers {
-  readonly #helpers: MoreThreads;
+  readonly #team: Team;
   readonly #numbers: StateIndex;
   readonly #views: MemoryViews;
   /** The blocks of the other workers, and the steps they have found. */
@@ -29,7 +30,6 @@ export class GraphWorkers {
   readonly #maxBlocks: number;
   /** Blocks per worker in the next phase. */
   #blocks = 1;
-  #hasEnded = false;
 
   /** @throws RangeError if there is no memory */
   constructor(
@@ -38,29 +38,36 @@ export class GraphWorkers {
     numbers: StateIndex,
     shared: Pick<GraphWorkerSetup, "outside" | "predicates">,
   ) {
-    const pages = phaseCell.bytes / 65536;
-    const memory = new WebAssembly.Memory({ initial: pages, maximum: pages, shared: true });
+    const memory = createMemory({ end: phaseCell.bytes, hasHeap: false }, true);
     const loaded = Array.from({ length: helpers.count }, loadBlock);
     const { shape, memory: table } = numbers;
-    this.#helpers = helpers;
     this.#numbers = numbers;
     this.#views = new MemoryViews(memory);
     const states = shape.ends.at(-1) ?? 0;
     const blocks = Math.max(1, Math.min(MAX_BLOCKS, Math.floor(states / (MIN_PHASES * shape.workers * BLOCK))));
     this.#maxBlocks = blocks;
-    const setups = loaded.map((block, at) => {
+    const setups = loaded.map((block, at): GraphWorkerSetup => {
       const edges = new SharedArrayBuffer(EdgeBuffer.bytes(blocks));
-      return { ...shared, index: at + 1, memory, block, numbers: { shape, memory: table }, blocks, edges };
+      return {
+        ...shared,
+        kind: "graph",
+        index: at + 1,
+        memory,
+        block,
+        numbers: { shape, memory: table },
+        blocks,
+        edges,
+      };
     });
     this.#others = setups.map(({ block, edges }) => {
       return { code: block.code, views: new MemoryViews(block.memory), edges: new EdgeBuffer(edges, blocks) };
     });
-    for (const setup of setups) helpers.threads.start(setup);
+    this.#team = new Team(helpers.threads, memory, setups);
   }
 
   /** @throws Error if a thread has failed */
   get isReady(): boolean {
-    return !this.#hasEnded && areReady(this.#views, this.#others.length, this.#helpers.threads.failure);
+    return this.#team.isReady;
   }
 
   /** The most states per worker in the next phase. */
@@ -101,25 +108,12 @@ export class GraphWorkers {
   }
 
   end(): void {
-    if (this.#hasEnded) return;
-    this.#hasEnded = true;
-    startPhase(this.#views, undefined, 0);
-    this.#helpers.threads.end();
+    this.#team.end();
   }
 
   #run(phase: number, first: number, end: number, own: () => void): void {
     this.#views.put(phaseCell.first, first);
     this.#views.put(phaseCell.end, end);
-    // An error of this worker is thrown unchanged, since it may come from the disk.
-    let failure: { readonly error: unknown } | undefined;
-    const guarded = (): void => {
-      try {
-        own();
-      } catch (error) {
-        failure = { error };
-      }
-    };
-    runTogether(this.#views, phase, this.#others.length, guarded, () => this.#helpers.threads.failure);
-    if (failure !== undefined) throw failure.error;
+    this.#team.run(phase, own);
   }
 }

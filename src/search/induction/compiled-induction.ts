@@ -1,11 +1,10 @@
 import { type InductionCode, rangeBytes } from "../../compiler/abi/induction.js";
 import { MemoryViews } from "../../compiler/wasm/memory.js";
 import type { Induction } from "../../engine/temporal.js";
-import type { MoreThreads } from "../packed/retained-states.js";
-import { areReady, runTogether, startPhase } from "../packed/worker/barrier.js";
-import { cell } from "../packed/worker/memory-map.js";
+import { createMemory } from "../runtime/instance.js";
+import { type MoreThreads, Team } from "../runtime/team.js";
 import { ChoiceRange } from "./choice-range.js";
-import { type InductionThreadSetup, InductionWorker } from "./worker.js";
+import { CHOICES_CELL, type InductionThreadSetup, InductionWorker } from "./worker.js";
 
 /** Threads start after this many choices. Fewer are made before a thread would be ready. */
 const CHOICES_ALONE = 1 << 20;
@@ -26,7 +25,7 @@ export class CompiledInduction<S> implements Induction<S> {
   /** In the order of their states. */
   readonly #ranges: ChoiceRange[];
   #choicesAlone: number;
-  #started: { readonly views: MemoryViews; readonly ranges: readonly Uint8Array[] } | undefined;
+  #started: { readonly team: Team; readonly views: MemoryViews; readonly ranges: readonly Uint8Array[] } | undefined;
   #isInterpreted = false;
 
   constructor(interpreted: Induction<S>, code: InductionCode, helpers?: MoreThreads, choicesAlone = CHOICES_ALONE) {
@@ -69,9 +68,7 @@ export class CompiledInduction<S> implements Induction<S> {
   }
 
   endThreads(): void {
-    if (this.#started === undefined) return;
-    startPhase(this.#started.views, undefined, 0);
-    this.#helpers?.threads.end();
+    this.#started?.team.end();
     this.#started = undefined;
   }
 
@@ -83,12 +80,12 @@ export class CompiledInduction<S> implements Induction<S> {
       runOwnPart();
       return;
     }
-    const { views, ranges } = this.#started;
+    const { team, views, ranges } = this.#started;
     for (const [at, { bytes }] of others.entries()) ranges[at]?.set(bytes);
-    views.put(cell.count, choices);
+    views.put(CHOICES_CELL, choices);
     // All threads take part in every phase. A thread without a range has one that is done.
     for (const range of ranges.slice(others.length)) new ChoiceRange(range).close();
-    runTogether(views, 0, ranges.length, runOwnPart, () => this.#helpers?.threads.failure);
+    team.run(0, runOwnPart);
     for (const [at, { bytes }] of others.entries()) bytes.set(ranges[at] ?? []);
   }
 
@@ -110,16 +107,14 @@ export class CompiledInduction<S> implements Induction<S> {
     if (this.#helpers === undefined || this.#choicesAlone > 0) return 0;
     const { threads, count } = this.#helpers;
     if (this.#started === undefined) {
-      const memory = new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true });
+      const memory = createMemory({ end: CHOICES_CELL + 4, hasHeap: false }, true);
       const bytes = rangeBytes(this.#code.sizes.length);
       const ranges = Array.from({ length: count }, () => new Uint8Array(new SharedArrayBuffer(bytes)));
-      this.#started = { views: new MemoryViews(memory), ranges };
-      for (const [at, range] of ranges.entries()) {
-        const setup: InductionThreadSetup = { index: at + 1, induction: this.#code, memory, range };
-        threads.start(setup);
-      }
+      const shared = { kind: "induction", induction: this.#code, memory } as const;
+      const setups = ranges.map((range, at): InductionThreadSetup => ({ ...shared, index: at + 1, range }));
+      this.#started = { team: new Team(threads, memory, setups), views: new MemoryViews(memory), ranges };
     }
-    return areReady(this.#started.views, count, threads.failure) ? count : 0;
+    return this.#started.team.isReady ? count : 0;
   }
 
   #count(name: "satisfying" | "steps"): number {

@@ -111,7 +111,7 @@ export function headOf(
 export function* bytesOf({ workers, foundStates, delayed }: SearchParts): Generator<Uint8Array, void, undefined> {
   for (const list of foundStates.lists) yield* list.save();
   if (workers.heapStart !== undefined) {
-    const { bytes, words } = workers.heapViews;
+    const { bytes, words } = workers.worker.instance.views;
     yield bytes.subarray(workers.heapStart, (words[heap.next >>> 2] ?? 0) >>> 0);
   }
   for (const shard of workers.shards.keys()) yield* delayed.save(shard);
@@ -148,8 +148,8 @@ const heapCells = [heap.next, heap.buckets, heap.mask, heap.count] as const;
 
 function loadHeap(workers: Workers, [start = 0, ...cells]: readonly number[], from: SavedBytes): boolean {
   const [next = 0] = cells;
-  if (!workers.growHeap(next)) return false;
-  const { bytes, words } = workers.heapViews;
+  if (!workers.worker.instance.extendHeap(next)) return false;
+  const { bytes, words } = workers.worker.instance.views;
   for (const [index, at] of heapCells.entries()) words[at >>> 2] = cells[index] ?? 0;
   from.take(bytes.subarray(start, next));
   return true;

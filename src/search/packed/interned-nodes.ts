@@ -17,14 +17,17 @@ export class HeapNodes implements Nodes {
     if (words.byteLength > plan.shardRecords * plan.record * plan.shards) throw new RangeError("no memory for a node");
     worker.views.words.set(words, plan.newRecords >>> 2);
     try {
-      return worker.call.intern(plan.newRecords, words.length) >>> 0;
+      return worker.instance.call("intern", plan.newRecords, words.length) >>> 0;
     } catch (error) {
       throw this.#workers.heapIsFull ? new RangeError("no memory for a node") : error;
     }
   }
 
   words(number: number): Uint32Array {
-    return wordsAt(new Uint32Array(this.#workers.heapViews.words.buffer), 4 * number, [WORD_COUNT, NODE_HEADER]);
+    return wordsAt(new Uint32Array(this.#workers.worker.instance.views.words.buffer), 4 * number, [
+      WORD_COUNT,
+      NODE_HEADER,
+    ]);
   }
 }
 

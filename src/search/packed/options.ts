@@ -1,7 +1,7 @@
+import type { Threads } from "../runtime/team.js";
 import type { Bounds, Purpose } from "../storage/memory-budget.js";
 import type { SavedBytes, SavedSearch } from "./checkpoint.js";
 import type { Sizes } from "./worker/memory-map.js";
-import type { Threads } from "./worker-threads.js";
 
 export interface PackedOptions extends Bounds, Purpose {
   readonly maxStates?: number | undefined;

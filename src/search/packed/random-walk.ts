@@ -11,8 +11,8 @@ import { HEAP_BYTES, heap, initializeHeap } from "../../compiler/abi/heap-layout
 import type { Code } from "../../compiler/wasm/function-builder.js";
 import { MemoryViews } from "../../compiler/wasm/memory.js";
 import { Module } from "../../compiler/wasm/module-builder.js";
+import { MAX_PAGES } from "../runtime/instance.js";
 import { copyWords } from "../visited/hash.js";
-import { MAX_PAGES } from "./worker/worker-code.js";
 
 export interface RandomChoices {
   /** Returns a random integer from 0 to `bound - 1`. */

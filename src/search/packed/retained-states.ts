@@ -1,7 +1,8 @@
 import type { Memory } from "../../compiler/wasm/memory.js";
+import type { Loadable } from "../runtime/instance.js";
+import type { MoreThreads } from "../runtime/team.js";
 import type { GraphMemory } from "../storage/graph-memory.js";
 import type { Rows } from "../storage/row-file.js";
-import type { Threads } from "./worker-threads.js";
 
 /** The states that a search has found, for passes over their graph. The search must not go on meanwhile. */
 export interface RetainedStates {
@@ -40,21 +41,9 @@ export function withOpenStates(retained: RetainedStates, maxFinished = Number.PO
   return { ...retained, finished: Math.min(retained.finished, maxFinished) };
 }
 
-/** Threads that can start, `count` at most. */
-export interface MoreThreads {
-  readonly threads: Threads;
-  readonly count: number;
-}
-
 export interface LoadedCode<T> {
   readonly code: T;
   readonly memory: Memory;
   /** True if no other code uses this memory and the heap in it. */
   readonly isSeparate: boolean;
-}
-
-/** Code that uses memory up to the address `end`, and a heap of interned values behind it if `hasHeap` is true. */
-export interface Loadable {
-  readonly end: number;
-  readonly hasHeap: boolean;
 }

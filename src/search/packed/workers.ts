@@ -1,14 +1,13 @@
 import type { CompiledModel } from "../../compiler/abi/abi.js";
-import { HEAP_BYTES, heap, initializeHeap, MAX_ADDRESS } from "../../compiler/abi/heap-layout.js";
-import { MemoryViews } from "../../compiler/wasm/memory.js";
+import { CELLS_END } from "../runtime/barrier.js";
+import { addressAfter, createMemory, type Loadable, MAX_PAGES, PAGE } from "../runtime/instance.js";
+import { Team, type Threads } from "../runtime/team.js";
 import { Shard, type ShardPlan } from "../visited/shard.js";
-import type { Loadable, LoadedCode } from "./retained-states.js";
+import type { LoadedCode } from "./retained-states.js";
 import { type Cost, costsOf } from "./transition-costs.js";
-import { areReady, runTogether, startPhase } from "./worker/barrier.js";
 import { type Area, cell, own, type Plan, planOf, type Sizes } from "./worker/memory-map.js";
 import { type Phase, phases, type SearchThreadSetup, SearchWorker, type VerdictListener } from "./worker/worker.js";
-import { MAX_PAGES, type WorkerCode, workerCode } from "./worker/worker-code.js";
-import type { Threads } from "./worker-threads.js";
+import { type WorkerCode, workerCode } from "./worker/worker-code.js";
 
 /** Milliseconds that each worker spent in each phase. */
 export type Profile = readonly Readonly<Record<Phase, number>>[];
@@ -23,11 +22,6 @@ export interface WorkersOptions {
   readonly memory?: number | undefined;
 }
 
-const PAGE = 65536;
-
-/** The first address after the cells of the heap. */
-const CELLS_END = 1024;
-
 /**
  * The workers of a search, and the memory that they share. The first worker runs in this thread. The others start at
  * the first wide level, take part once all are ready, and wait while a level is narrow.
@@ -40,8 +34,6 @@ export class Workers {
   readonly area: Area;
   /** The address of the heap of interned values, if there is one. */
   readonly heapStart: number | undefined;
-  /** The whole memory, with the heap, which any worker may have grown. */
-  readonly heapViews: MemoryViews;
   /** True if all workers take part in the current batch, false if this thread works alone. */
   isParallel = false;
   /** The code of each worker that has taken part so far. */
@@ -49,6 +41,7 @@ export class Workers {
   readonly #memory: WebAssembly.Memory;
   readonly #threads: Threads | undefined;
   readonly #setupOf: (index: number) => SearchThreadSetup;
+  #team: Team | undefined;
   /** The code of the threads that were started. */
   #started: readonly WorkerCode[] = [];
   readonly #decidedClaims = new Set<number>();
@@ -70,7 +63,7 @@ export class Workers {
     const size = addressAfter(code.end) - plan.end;
     const end = plan.end + workers * size;
     this.heapStart = code.hasHeap ? end : undefined;
-    this.#memory = memoryFor(end, code.hasHeap, isShared);
+    this.#memory = createMemory({ end, hasHeap: code.hasHeap }, isShared);
     const shardPlan: ShardPlan = { words64: plan.words64, maxBytes: 0, isShared };
     const memories = Array.from({ length: shards }, () => Shard.memory(shardPlan));
     const setup = { plan, shardPlan, memory: this.#memory, shards: memories };
@@ -78,9 +71,13 @@ export class Workers {
     this.#codes = [code];
     this.worker = new SearchWorker({ ...setup, code }, onVerdict);
     this.shards = memories.map((_, index) => this.worker.shardAt(index));
-    this.heapViews = new MemoryViews(this.#memory);
     this.#threads = isShared ? threads : undefined;
-    this.#setupOf = (index) => ({ ...setup, index, code: workerCode(model, plan, plan.end + index * size) });
+    this.#setupOf = (index) => ({
+      ...setup,
+      kind: "search",
+      index,
+      code: workerCode(model, plan, plan.end + index * size),
+    });
     this.clearRecentStates();
   }
 
@@ -102,12 +99,12 @@ export class Workers {
   /** Starts the threads if they do not run yet. Returns true if all are ready. */
   #startThreads(threads: Threads): boolean {
     const others = this.plan.workers - 1;
-    if (this.#started.length === 0) {
+    if (this.#team === undefined) {
       const setups = Array.from({ length: others }, (_, at) => this.#setupOf(at + 1));
-      for (const setup of setups) threads.start(setup);
+      this.#team = new Team(threads, this.#memory, setups);
       this.#started = setups.map(({ code }) => code);
     }
-    const isReady = areReady(this.worker.views, others, threads.failure);
+    const { isReady } = this.#team;
     if (isReady && this.#codes.length === 1) {
       this.#codes = [...this.#codes, ...this.#started];
       this.clearRecentStates();
@@ -131,13 +128,11 @@ export class Workers {
     };
     worker.views.put(cell.next, 0);
     if (others === 0) runOwnPart();
-    else runTogether(worker.views, phases.indexOf(phase), others, runOwnPart, () => this.#threads?.failure);
+    else this.#team?.run(phases.indexOf(phase), runOwnPart);
   }
 
   endThreads(): void {
-    if (this.#started.length === 0) return;
-    startPhase(this.worker.views, undefined, 0);
-    this.#threads?.end();
+    this.#team?.end();
     this.#started = [];
   }
 
@@ -229,55 +224,28 @@ export class Workers {
 
   /** True if there is no room for more interned values. Compiled code has trapped then. */
   get heapIsFull(): boolean {
-    return this.worker.views.get(heap.full) !== 0;
+    return this.worker.instance.isFull;
   }
 
   /** Adds buckets to the heap, so that interned values are found faster. Must be called between batches. */
   rehash(): void {
     try {
-      this.worker.call.rehash();
+      this.worker.instance.rehash();
     } catch (error) {
       if (!this.heapIsFull) throw error;
     }
-  }
-
-  /** Grows the memory of the heap up to the address `end`. Returns false if that fails. */
-  growHeap(end: number): boolean {
-    const missing = Math.ceil((end - this.#memory.buffer.byteLength) / PAGE);
-    if (missing <= 0) return true;
-    try {
-      this.#memory.grow(missing);
-    } catch (error) {
-      if (error instanceof RangeError) return false;
-      throw error;
-    }
-    this.worker.views.put(heap.end, Math.min(this.#memory.buffer.byteLength, MAX_ADDRESS));
-    return true;
   }
 
   /** See `RetainedStates.load`. No other worker may use the heap then. */
   load<T extends Loadable>(write: (base: number, maxPages: number | undefined) => T, isShared = false): LoadedCode<T> {
     if (this.heapStart === undefined) {
       const code = write(CELLS_END, isShared ? MAX_PAGES : undefined);
-      return { code, memory: memoryFor(addressAfter(code.end), code.hasHeap, isShared), isSeparate: true };
+      return { code, memory: createMemory(code, isShared), isSeparate: true };
     }
-    const base = addressAfter(this.worker.views.get(heap.next) >>> 0);
+    const base = addressAfter(this.worker.instance.heapEnd);
     const code = write(base, this.plan.workers > 1 ? MAX_PAGES : undefined);
     const end = addressAfter(code.end + 64);
-    if (end > MAX_ADDRESS || !this.growHeap(end)) throw new RangeError("no memory for more compiled code");
-    this.worker.views.put(heap.next, end);
+    if (!this.worker.instance.extendHeap(end)) throw new RangeError("no memory for more compiled code");
     return { code, memory: this.#memory, isSeparate: false };
   }
-}
-
-function addressAfter(end: number): number {
-  return Math.ceil(end / 64) * 64;
-}
-
-/** Creates memory up to the address `end`, with an empty heap behind it that can grow. */
-function memoryFor(end: number, hasHeap: boolean, isShared: boolean): WebAssembly.Memory {
-  const initial = Math.ceil((end + 64 + (hasHeap ? HEAP_BYTES : 0)) / PAGE);
-  const memory = new WebAssembly.Memory({ initial, maximum: hasHeap ? MAX_PAGES : initial, shared: isShared });
-  if (hasHeap) initializeHeap(new Int32Array(memory.buffer), end);
-  return memory;
 }

@@ -1,5 +1,6 @@
 import type { Memory } from "../../compiler/wasm/memory.js";
 import { Module } from "../../compiler/wasm/module-builder.js";
+import { Instance, MAX_PAGES } from "../runtime/instance.js";
 import { writeGrowth } from "./growth.js";
 import { writeLookUps } from "./lookup.js";
 import { writeDrain } from "./move-to-disk.js";
@@ -18,36 +19,28 @@ export interface Calls {
   note(count: number): void;
 }
 
-const kernels = new Map<string, WebAssembly.Module>();
+const kernels = new Map<string, Uint8Array<ArrayBuffer>>();
 
 export function instantiateKernel(words64: number, isShared: boolean, memory: Memory): Calls {
   const key = `${words64} ${isShared}`;
-  const module = kernels.get(key) ?? new WebAssembly.Module(writeKernel(words64, isShared));
-  kernels.set(key, module);
-  const { exports } = new WebAssembly.Instance(module, { env: { memory } });
-  const named = (name: string): ((...numbers: number[]) => number) => {
-    const found = exports[name];
-    if (typeof found !== "function") throw new Error(`internal error: the module has no ${name}`);
-    return found as (...numbers: number[]) => number;
-  };
+  const code = kernels.get(key) ?? writeKernel(words64, isShared);
+  kernels.set(key, code);
+  const instance = new Instance(code, memory);
   return {
-    probe: named("probe"),
-    add: named("add"),
-    mark: named("mark"),
-    unmarked: named("unmarked"),
-    move: named("move"),
-    putAside: named("putAside"),
-    take: named("take"),
-    range: named("range"),
-    note: named("note"),
+    probe: instance.function("probe"),
+    add: instance.function("add"),
+    mark: instance.function("mark"),
+    unmarked: instance.function("unmarked"),
+    move: instance.function("move"),
+    putAside: instance.function("putAside"),
+    take: instance.function("take"),
+    range: instance.function("range"),
+    note: instance.function("note"),
   };
 }
 
-/** The greatest maximum that a memory may declare, in pages of 64 KiB: 4 GiB. */
-const PAGES = 65536;
-
 export function writeKernel(words64: number, isShared: boolean): Uint8Array<ArrayBuffer> {
-  const module = new Module({ module: "env", name: "memory", minimum: 1, maximum: PAGES, shared: isShared });
+  const module = new Module({ module: "env", name: "memory", minimum: 1, maximum: MAX_PAGES, shared: isShared });
   writeLookUps(module, words64);
   writeGrowth(module, words64);
   writeDrain(module, words64);

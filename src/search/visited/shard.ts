@@ -1,4 +1,5 @@
 import { copyRange, type Memory } from "../../compiler/wasm/memory.js";
+import { createTableMemory } from "../runtime/instance.js";
 import {
   asideBytes,
   bytesNeeded,
@@ -50,13 +51,7 @@ export class Shard extends ShardMemory {
   /** @throws RangeError if there is no memory */
   static memory({ words64, isShared }: ShardPlan): Memory {
     const initial = Math.ceil((tableAfter(words64, INITIAL_RECORDS) + INITIAL_SLOTS * slotBytes(words64)) / PAGE);
-    for (let maximum = PAGES; ; maximum = Math.floor(maximum / 2)) {
-      try {
-        return new WebAssembly.Memory({ initial, maximum, shared: isShared });
-      } catch (error) {
-        if (!(error instanceof RangeError) || maximum < 2 * initial) throw error;
-      }
-    }
+    return createTableMemory(initial, PAGES, isShared);
   }
 
   readonly #words64: number;

@@ -7,8 +7,8 @@ import { interpret } from "../../../src/interpreter/engine.js";
 import { programOf } from "../../../src/interpreter/semantics/program.js";
 import type { Model } from "../../../src/model/ir.js";
 import type { GraphWorkerSetup } from "../../../src/search/graph/worker.js";
-import { cell } from "../../../src/search/packed/worker/memory-map.js";
-import type { Threads } from "../../../src/search/packed/worker-threads.js";
+import { barrierCell } from "../../../src/search/runtime/barrier.js";
+import type { Threads } from "../../../src/search/runtime/team.js";
 import type { ThreadSetup } from "../../../src/search/serve-thread.js";
 import { present } from "../../../src/values/value.js";
 import { modelOf } from "../../support/spec.js";
@@ -35,12 +35,12 @@ class GraphThreads extends ReadyThreads {
     if (setup === undefined) return 0;
     const [words, meeting] = [new Int32Array(setup.block.memory.buffer), new Int32Array(setup.memory.buffer)];
     const before = Atomics.load(words, heap.next / 4);
-    while (Atomics.load(meeting, cell.busy / 4) > 0);
+    while (Atomics.load(meeting, barrierCell.busy / 4) > 0);
     return Atomics.load(words, heap.next / 4) - before;
   }
 
   protected override changed(setup: ThreadSetup): ThreadSetup {
-    if ("numbers" in setup) this.setups.push(setup);
+    if (setup.kind === "graph") this.setups.push(setup);
     return setup;
   }
 }
@@ -182,7 +182,7 @@ property P: always eventually {x, y + 1000} != {3}`;
 test("where another worker has no room for interned values, memory is what ends it", () => {
   class Full extends GraphThreads {
     protected override changed(setup: ThreadSetup): ThreadSetup {
-      if ("numbers" in setup) new Uint32Array(setup.block.memory.buffer)[heap.next / 4] = MAX_ADDRESS;
+      if (setup.kind === "graph") new Uint32Array(setup.block.memory.buffer)[heap.next / 4] = MAX_ADDRESS;
       return super.changed(setup);
     }
   }
@@ -274,7 +274,7 @@ test("what this worker fails of is reported as it is, and the others are sent aw
 test("a worker that is gone is reported", () => {
   class Dying extends DyingThreads {
     protected override dies(setup: ThreadSetup): boolean {
-      return "numbers" in setup;
+      return setup.kind === "graph";
     }
   }
   const threads = new Dying();

@@ -117,7 +117,7 @@ test("states with more branches than a byte counts are reached as with one worke
 
 class Broken extends ReadyThreads {
   protected override changed(setup: ThreadSetup): ThreadSetup {
-    return { ...setup, shards: [] };
+    return setup.kind === "search" ? { ...setup, shards: [] } : setup;
   }
 }
 

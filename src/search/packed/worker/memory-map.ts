@@ -1,5 +1,6 @@
 import { MAX_ASLEEP } from "../../../compiler/abi/abi.js";
 import { MAX_CACHED_RECORDS } from "../../caches/transition-cache.js";
+import { barrierCell, CELLS_END } from "../../runtime/barrier.js";
 
 /*
  * The memory in which batches are expanded and accepted. All workers of a search share it. From low to high addresses:
@@ -19,7 +20,7 @@ import { MAX_CACHED_RECORDS } from "../../caches/transition-cache.js";
  * the slow path, the highest bit of a key marks an error. The record then begins with its transition and location.
  */
 
-/** Addresses of 32-bit numbers that all workers share. */
+/** Addresses of 32-bit numbers that all workers share. Those of `barrierCell` lie between them. */
 export const cell = {
   /** State numbers: of the first state in the batch, and of its first new one. */
   first: 512,
@@ -30,16 +31,7 @@ export const cell = {
   /** The next block to process. */
   next: 528,
   /** Not zero if a worker has an event to report, or no room. */
-  stop: 532,
-  /** See barrier.ts. `ready` counts the threads that have started. */
-  generation: 536,
-  phase: 540,
-  workers: 544,
-  busy: 548,
-  ready: 552,
-  failed: 556,
-  /** Bytes of the text at `errorText`. */
-  errorLength: 560,
+  stop: barrierCell.stop,
   /** Positions for the branches of a block. */
   blockPositions: 564,
   /**
@@ -49,11 +41,7 @@ export const cell = {
   isDelayed: 568,
   /** The number of states that each shard should have room for. */
   expectedStates: 572,
-  errorText: 576,
 } as const;
-
-/** The most bytes of that text. */
-export const ERROR_BYTES = 448;
 
 /** Addresses in a worker's area, relative to its start. */
 export const own = {
@@ -231,7 +219,7 @@ export function planOf(needs: PlanOptions): Plan {
   const room = roomOf(shards, records);
   const positions = 64 * Math.ceil((BRANCHES_PER_RECORD * records) / 64);
   const entry = 4 * (block.records + RANGE_WORDS * shards);
-  const address = addresses(1024);
+  const address = addresses(CELLS_END);
   return {
     ...needs,
     ...{ words64, state, record, batch, blocks, records, shardRecords: room, positions, entry },

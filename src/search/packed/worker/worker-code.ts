@@ -3,6 +3,7 @@ import type { Callee, Code, Label, Local } from "../../../compiler/wasm/function
 import { type DefinedFunction, Module } from "../../../compiler/wasm/module-builder.js";
 import { MaskedCache } from "../../caches/masked-cache.js";
 import { CACHE_BYTES, type Expansion, TransitionCache } from "../../caches/transition-cache.js";
+import { MAX_PAGES } from "../../runtime/instance.js";
 import { copyWords, inMemory, mixOf, partOf } from "../../visited/hash.js";
 import { branchIndexOf, HOST_SIGNATURE, sleepSetCells, writeHostFunctions } from "./emit.js";
 import { type Area, areaOf, block, cell, own, type Plan, STAGE_BYTES } from "./memory-map.js";
@@ -27,9 +28,6 @@ function writeShardOf({ code }: DefinedFunction<["i32"]>, { words64, shards }: P
   mixOf(code, inMemory(code, state), words64);
   partOf(code.set(mix), mix, shards);
 }
-
-/** Pages of 64 KiB that a 32-bit address can reach. */
-export const MAX_PAGES = 65536;
 
 /**
  * Writes the module of the worker whose area begins at the address `start`.

@@ -1,5 +1,7 @@
 import type { Memory } from "../../../compiler/wasm/memory.js";
 import { MemoryViews } from "../../../compiler/wasm/memory.js";
+import { Instance, PAGE } from "../../runtime/instance.js";
+import type { RunPhase, TaggedSetup } from "../../runtime/team.js";
 import { Shard, type ShardPlan } from "../../visited/shard.js";
 import { block, cell, own, type Plan, RANGE_WORDS } from "./memory-map.js";
 import type { WorkerCode } from "./worker-code.js";
@@ -14,12 +16,7 @@ export interface WorkerSetup {
   readonly code: WorkerCode;
 }
 
-export interface SearchThreadSetup extends WorkerSetup {
-  /** 1 for the first worker that has a thread of its own. */
-  readonly index: number;
-}
-
-const PAGE = 65536;
+export interface SearchThreadSetup extends WorkerSetup, TaggedSetup<"search"> {}
 
 export type VerdictListener = (kind: number, index: number, truth: number, number: number) => void;
 
@@ -34,8 +31,6 @@ interface Calls {
   readonly checkState: (state: number, number: number) => number;
   readonly mayTerminate: (state: number) => number;
   readonly shardOf: (state: number) => number;
-  readonly rehash: () => void;
-  readonly intern: (address: number, words: number) => number;
   readonly expandBlock: (first: number, end: number, entry: number) => void;
   readonly route: () => void;
   readonly put: (record: number, end: number, shard: number) => void;
@@ -49,6 +44,7 @@ interface Calls {
  * and each shard has one worker at a time, so the result does not depend on their speed.
  */
 export class SearchWorker {
+  readonly instance: Instance;
   readonly call: Calls;
   /** The memory up to the heap of interned values. */
   readonly views: MemoryViews;
@@ -58,7 +54,8 @@ export class SearchWorker {
   constructor(setup: WorkerSetup, verdict: VerdictListener) {
     this.#setup = setup;
     this.views = new MemoryViews(setup.memory, { isPrefix: true });
-    this.call = instantiate(setup, verdict);
+    this.instance = new Instance(setup.code.code, setup.memory, { verdict });
+    this.call = callsOf(this.instance);
   }
 
   shardAt(index: number): Shard {
@@ -240,28 +237,27 @@ export interface RecordRange {
   readonly count: number;
 }
 
-function instantiate({ code, memory }: WorkerSetup, verdict: VerdictListener): Calls {
-  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(code.code), {
-    env: { memory, verdict, now: () => performance.now() },
-  });
-  const named = (name: string): ((...numbers: number[]) => number) => {
-    const found = exports[name];
-    if (typeof found !== "function") throw new Error(`internal error: the module has no ${name}`);
-    return found as (...numbers: number[]) => number;
+/** Returns the worker of a thread. It leaves each verdict to the slow path of the first worker. */
+export function searchThread(setup: WorkerSetup): RunPhase {
+  const worker = new SearchWorker(setup, () => worker.views.put(setup.code.area.start + own.hasEvent, 1));
+  return (phase, index, workers) => {
+    const name = phases[phase];
+    if (name !== undefined) worker.run(name, index, workers);
   };
+}
+
+function callsOf(instance: Instance): Calls {
   return {
-    initial: named("initial"),
-    expand: named("expand"),
-    checkState: named("checkState"),
-    mayTerminate: named("mayTerminate"),
-    shardOf: named("shardOf"),
-    rehash: code.hasHeap ? named("rehash") : () => {},
-    intern: code.hasHeap ? named("intern") : () => 0,
-    expandBlock: named("expandBlock"),
-    route: named("route"),
-    put: named("put"),
-    merge: named("merge"),
-    count: named("count"),
-    acceptBlock: named("acceptBlock"),
+    initial: instance.function("initial"),
+    expand: instance.function("expand"),
+    checkState: instance.function("checkState"),
+    mayTerminate: instance.function("mayTerminate"),
+    shardOf: instance.function("shardOf"),
+    expandBlock: instance.function("expandBlock"),
+    route: instance.function("route"),
+    put: instance.function("put"),
+    merge: instance.function("merge"),
+    count: instance.function("count"),
+    acceptBlock: instance.function("acceptBlock"),
   };
 }

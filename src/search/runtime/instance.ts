@@ -1,0 +1,122 @@
+import { HEAP_BYTES, heap, initializeHeap, MAX_ADDRESS } from "../../compiler/abi/heap-layout.js";
+import { type Memory, MemoryViews } from "../../compiler/wasm/memory.js";
+
+export const PAGE = 65536;
+
+/** Pages that a 32-bit address can reach. */
+export const MAX_PAGES = 65536;
+
+export type ExportedFunction = (...numbers: number[]) => number;
+
+/** The functions that a module may import besides the clock: see `HostFunctions` in compiler/abi/abi.ts. */
+export interface HostImports {
+  readonly verdict?: (kind: number, index: number, truth: number, number: number) => void;
+  readonly fault?: (transition: number, location: number) => number;
+}
+
+const modules = new WeakMap<Uint8Array, WebAssembly.Module>();
+
+/** A WebAssembly module in a memory. The module uses the memory's heap of interned values if it exports `rehash`. */
+export class Instance {
+  readonly views: MemoryViews;
+  readonly #memory: Memory;
+  readonly #exports: Readonly<Record<string, unknown>>;
+  readonly #rehash: ExportedFunction | undefined;
+
+  /** @param code is compiled once for all its instances */
+  constructor(code: Uint8Array<ArrayBuffer>, memory: Memory, host: HostImports = {}) {
+    const module = modules.get(code) ?? new WebAssembly.Module(code);
+    modules.set(code, module);
+    const env = { ...host, memory, now: () => performance.now() };
+    this.#exports = new WebAssembly.Instance(module, { env }).exports;
+    this.#memory = memory;
+    this.views = new MemoryViews(memory);
+    this.#rehash = "rehash" in this.#exports ? this.function("rehash") : undefined;
+  }
+
+  function(name: string): ExportedFunction {
+    const found = this.#exports[name];
+    if (typeof found !== "function") throw new Error(`internal error: the module has no ${name}`);
+    return found as ExportedFunction;
+  }
+
+  call(name: string, ...numbers: number[]): number {
+    return this.function(name)(...numbers);
+  }
+
+  /** True if there was no room for more interned values. A call has trapped then. */
+  get isFull(): boolean {
+    return this.views.get(heap.full) !== 0;
+  }
+
+  /** The first free address of the heap, or 0 if there is no heap. */
+  get heapEnd(): number {
+    return this.views.get(heap.next) >>> 0;
+  }
+
+  /** Gives the heap a bucket for each node. Traps if there is no room. No other thread may use the heap meanwhile. */
+  rehash(): void {
+    if (this.#rehash === undefined) return;
+    while (this.views.get(heap.count) > this.views.get(heap.mask) + 1) this.#rehash();
+  }
+
+  /** Allocates the heap up to the address `end`. Returns false if there is no room. No other thread may use it. */
+  extendHeap(end: number): boolean {
+    if (end > MAX_ADDRESS) return false;
+    const missing = Math.ceil((end - this.#memory.buffer.byteLength) / PAGE);
+    try {
+      if (missing > 0) this.#memory.grow(missing);
+    } catch (error) {
+      if (error instanceof RangeError) return false;
+      throw error;
+    }
+    this.views.put(heap.end, Math.min(this.#memory.buffer.byteLength, MAX_ADDRESS));
+    this.views.put(heap.next, end);
+    return true;
+  }
+}
+
+/** Code that uses memory up to the address `end`, and a heap of interned values behind it if `hasHeap` is true. */
+export interface Loadable {
+  readonly end: number;
+  readonly hasHeap: boolean;
+}
+
+/** Rounds an address up to a cache line. */
+export function addressAfter(end: number): number {
+  return Math.ceil(end / 64) * 64;
+}
+
+/**
+ * Creates the memory of code. Its heap is empty, starts at `addressAfter(end)`, and can grow.
+ *
+ * @throws RangeError if there is no memory
+ */
+export function createMemory({ end, hasHeap }: Loadable, isShared = false): Memory {
+  const initial = Math.ceil((addressAfter(end) + 64 + (hasHeap ? HEAP_BYTES : 0)) / PAGE);
+  const memory = new WebAssembly.Memory({ initial, maximum: hasHeap ? MAX_PAGES : initial, shared: isShared });
+  if (hasHeap) initializeHeap(new Int32Array(memory.buffer), addressAfter(end));
+  return memory;
+}
+
+/** Makes a memory of `createMemory` empty again. This overwrites the data of its code, which needs a new instance. */
+export function clearMemory(memory: Memory, { end, hasHeap }: Loadable): void {
+  const words = new Uint32Array(memory.buffer);
+  words.fill(0, 0, hasHeap && words[heap.full / 4] === 0 ? (words[heap.next / 4] ?? 0) / 4 : undefined);
+  if (hasHeap) initializeHeap(words, addressAfter(end));
+}
+
+/**
+ * Creates a memory without a heap that can grow to `maxPages`, or less far if the address space is limited.
+ *
+ * @throws RangeError if there is no memory
+ */
+export function createTableMemory(pages: number, maxPages: number, isShared: boolean): Memory {
+  for (let maximum = maxPages; ; maximum >>>= 1) {
+    try {
+      return new WebAssembly.Memory({ initial: pages, maximum, shared: isShared });
+    } catch (error) {
+      if (!(error instanceof RangeError) || maximum < 2 * pages) throw error;
+    }
+  }
+}

@@ -1,0 +1,116 @@
+import { type Memory, MemoryViews } from "../../compiler/wasm/memory.js";
+import {
+  countReady,
+  failureOf,
+  finishPhase,
+  reportFailure,
+  reportReady,
+  startPhase,
+  waitForOthers,
+  waitForPhase,
+} from "./barrier.js";
+
+/** Starts workers in threads of their own. The caller provides it, since each platform has its own threads. */
+export interface Threads {
+  /** Starts a thread that calls `serve` with this `ThreadSetup`. */
+  start(setup: { readonly index: number }): void;
+  /**
+   * Why a thread could not start, or ended by itself. Must be up to date even if this thread's event loop has not run
+   * since.
+   */
+  readonly failure: string | undefined;
+  /** Ends all threads that still run. */
+  end(): void;
+}
+
+/** Threads that can start, `count` at most. */
+export interface MoreThreads {
+  readonly threads: Threads;
+  readonly count: number;
+}
+
+/** The members that all setups of threads have. `kind` selects the worker (serve-thread.ts). */
+export interface TaggedSetup<Kind extends string = string> {
+  readonly kind: Kind;
+  /** 1 for the first worker that has a thread of its own. */
+  readonly index: number;
+  /** The shared memory with the cells of the barrier. */
+  readonly memory: Memory;
+}
+
+/** Does one worker's part of a phase. `index` is its number among `workers`. */
+export type RunPhase = (phase: number, index: number, workers: number) => void;
+
+/** The threads of the other workers, as the first worker controls them. */
+export class Team {
+  readonly #threads: Threads;
+  readonly #views: MemoryViews;
+  readonly #others: number;
+  #hasEnded = false;
+
+  /** Starts a thread for each setup. `memory` is that of all setups, and no other team has used it. */
+  constructor(threads: Threads, memory: Memory, setups: readonly TaggedSetup[]) {
+    this.#threads = threads;
+    this.#views = new MemoryViews(memory, { isPrefix: true });
+    this.#others = setups.length;
+    for (const setup of setups) threads.start(setup);
+  }
+
+  /**
+   * True if all threads have started, and `end` was not called.
+   *
+   * @throws Error if a thread has failed
+   */
+  get isReady(): boolean {
+    if (this.#hasEnded) return false;
+    const { failure } = this.#threads;
+    const isReady = countReady(this.#views) === this.#others;
+    if (failure !== undefined) throw new Error(`a worker ${isReady ? "is gone" : "could not be started"}: ${failure}`);
+    return isReady;
+  }
+
+  /**
+   * Runs a phase on all workers, and waits for them. `isReady` must have been true.
+   *
+   * @throws the error of `runOwnPart`; RangeError if another worker failed with one; Error if it failed otherwise, or
+   *   if its thread has ended
+   */
+  run(phase: number, runOwnPart: () => void): void {
+    startPhase(this.#views, phase, this.#others);
+    try {
+      runOwnPart();
+    } finally {
+      this.#wait();
+    }
+    const why = failureOf(this.#views);
+    if (why === undefined) return;
+    const message = `a worker failed: ${why}`;
+    throw why.startsWith("RangeError") ? new RangeError(message) : new Error(message);
+  }
+
+  end(): void {
+    if (this.#hasEnded) return;
+    this.#hasEnded = true;
+    startPhase(this.#views, undefined, 0);
+    this.#threads.end();
+  }
+
+  #wait(): void {
+    if (waitForOthers(this.#views, () => this.#threads.failure !== undefined)) return;
+    throw new Error(`a worker is gone: ${this.#threads.failure}`);
+  }
+}
+
+/** Takes part in every phase until the team ends, which it may have done already. Blocks the thread. */
+export function joinTeam({ index, memory }: TaggedSetup, run: RunPhase): void {
+  const views = new MemoryViews(memory, { isPrefix: true });
+  reportReady(views);
+  for (let start = waitForPhase(views, 0); start.phase !== undefined; start = waitForPhase(views, start.number)) {
+    try {
+      run(start.phase, index, start.workers);
+    } catch (error) {
+      reportFailure(views, error);
+    }
+    finishPhase(views);
+  }
+}
