@@ -1,4 +1,5 @@
 import { type Diagnostic, inTextOrder, isError } from "./diagnostic.js";
+import { evaluateConstants, examineRefinements } from "./interpreter/semantics/abstract-program.js";
 import { examineConstants } from "./interpreter/semantics/program.js";
 import { isStackOverflow } from "./limits.js";
 import { errorsInRepairedSpec } from "./model/check-repaired-spec.js";
@@ -125,8 +126,9 @@ function compileChosen(
     const bounds = boundErrors(typed.typed, chosen.model).filter(isNew);
     return toCompilation(undefined, models, chosen.source, [...errors, ...bounds]);
   }
-  const lowered = lowerToIr(typed.typed, chosen.model, chosen.source);
+  const lowered = lowerToIr(typed.typed, chosen.model, chosen.source, evaluateConstants);
   const constants = lowered.model === undefined ? [] : examineConstants(lowered.model);
+  const refinements = lowered.model === undefined || constants.length > 0 ? [] : examineRefinements(lowered.model);
   // Too many uses of macros are refused above, and would take too long here.
   const steps = options.atomicity && lowered.model !== undefined ? findNonAtomicSteps(resolved.resolved) : [];
   return toCompilation(lowered.model, models, chosen.source, [
@@ -134,6 +136,7 @@ function compileChosen(
     ...steps,
     ...lowered.diagnostics,
     ...constants,
+    ...refinements,
   ]);
 }
 

@@ -104,7 +104,7 @@ interface MappingFrames extends Pick<AbstractSpec, "from" | "mapped"> {
 }
 
 function writeMap(
-  { parts }: RefinedSpec,
+  refined: RefinedSpec,
   abstract: ModuleContext,
   { from, mapped, frame, pack }: MappingFrames,
   context: ModuleContext,
@@ -115,7 +115,7 @@ function writeMap(
   f.frame = from;
   code.block("none", (fault) => {
     f.catching(fault, () => {
-      for (const [slot, part] of parts.entries()) writeVariable(part, slot, frame, abstract, f);
+      for (const slot of refined.parts.keys()) writeVariable(refined, slot, frame, abstract, f);
     });
     code.i32(mapped).get(present(code.parameters[0])).call(pack).memory("i32.store");
     code.i32(1).op("return");
@@ -127,7 +127,7 @@ function writeMap(
 
 /** Writes the mapped value of an abstract variable. Members that a process does not have keep their zero bits. */
 function writeVariable(
-  part: MappedPart,
+  { parts, members }: RefinedSpec,
   slot: number,
   frame: number,
   abstract: ModuleContext,
@@ -135,26 +135,30 @@ function writeVariable(
 ): void {
   const { type, bit } = abstract.slot(slot);
   const place = inMemory(type, undefined, frame, bit);
-  const { parameter, process } = part;
-  if (parameter === undefined || process === undefined) {
+  const part = present(parts[slot]);
+  const parameter = part.member?.parameter;
+  if (parameter === undefined) {
     writePart(part, place, f);
     return;
   }
   const keys = valuesOf(kindOf(type, "function").key);
-  for (const member of present(abstract.program.members[process])) {
-    if (member === undefined) continue;
-    f.bindConstant(parameter, withBounds(parameter.type), member);
+  for (const [member, argument] of present(members[slot])) {
+    f.bindConstant(parameter, withBounds(parameter.type), argument);
     const at = keys.findIndex((key) => same(key, member));
     writePart(part, element(place, at, f), f);
   }
 }
 
-function writePart({ value, label }: MappedPart, place: Place, f: FunctionContext): void {
+function writePart({ value, conversion }: MappedPart, place: Place, f: FunctionContext): void {
   withSpan(value.span, () =>
     f.scoped(() => {
-      const type = evaluate(value, f);
-      // A value outside the type belongs to no state of the abstract spec. The interpreter explains that.
-      if (!label) convert(type, place.type, f, () => f.fail(value.span));
+      let type = evaluate(value, f);
+      if (conversion !== undefined) {
+        f.bind(conversion.parameter, type, f.popToLocal(type));
+        type = evaluate(conversion.body, f);
+      }
+      // The layout may encode the same values differently.
+      convert(type, place.type, f, () => f.fail(value.span));
       write(place, f);
     }),
   );

@@ -124,6 +124,8 @@ export interface InductionCounterexample<S> {
 /** A refinement with the program of its abstract spec, to compile it. */
 export interface RefinedSpec extends Refinement {
   readonly program: Program;
+  /** For each part: the members of its abstract process, each with the value of the part's parameter for it. */
+  readonly members: readonly (readonly (readonly [member: Value, argument: Value])[])[];
   /** Returns `Fairness.conditions` of the abstract spec. */
   conditions(): readonly Atom[];
 }
@@ -133,6 +135,8 @@ export interface RefinementMapping<S> {
   /** Engine of the abstract spec, without its claims. */
   readonly engine: Engine<S>;
   readonly spec: RefinedSpec;
+  /** The text of an `assume` of the abstract spec that is not true for the constants of this spec. */
+  readonly falseAssumption: string | undefined;
   mapped(state: S): S | Fault;
   /** Names the abstract variable whose mapped value is outside its type; undefined for any other error. */
   outsideType(fault: Fault): string | undefined;

@@ -17,12 +17,12 @@ import { present } from "../values/value.js";
 import { blockedAtStart, blockedIn } from "./explain/deadlock.js";
 import { explainPredicate } from "./explain/predicate.js";
 import { describeBranch, formatTemplate } from "./explain/step.js";
+import { abstractProgramOf } from "./semantics/abstract-program.js";
 import { permuteState, representative, toRepresentative } from "./semantics/canonicalize.js";
 import { evaluate } from "./semantics/expressions.js";
 import type { Frame, State } from "./semantics/frame.js";
 import { Interpreter } from "./semantics/interpreter.js";
 import { programOf } from "./semantics/program.js";
-import { abstractProgramOf } from "./temporal/refinement.js";
 import { InterpretedSemantics } from "./temporal/semantics.js";
 
 /** Makes the reference interpreter, which defines the language. The model's constants have been checked. */

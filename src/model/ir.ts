@@ -171,17 +171,36 @@ export interface Refinement {
   readonly abstract: Model;
   /** The parts, for each variable of the abstract spec. */
   readonly parts: readonly MappedPart[];
+  /** For each constant of the abstract spec, the one of the same name. */
+  readonly constants: readonly MappedValue[];
 }
 
-export interface MappedPart {
-  /** An expression over the state of this spec. */
+/** A function from values of one spec to those of another. It ends in an error if a value has no counterpart. */
+export interface Conversion {
+  readonly parameter: Binding;
+  readonly body: Expr;
+}
+
+export interface MappedValue {
+  /** An expression of this spec. */
   readonly value: Expr;
-  /** The parameter of the process, for a label or local of a process with one. The value is that of each member. */
-  readonly parameter: Binding | undefined;
+  /** Makes its value one of the abstract spec. Undefined if it always is one. */
+  readonly conversion: Conversion | undefined;
+}
+
+export interface MappedPart extends MappedValue {
+  /** Defined for a label or local of a process with a parameter. The value is then that of each member. */
+  readonly member: MappedMember | undefined;
+}
+
+export interface MappedMember {
   /** Index into the processes of the abstract model. */
-  readonly process: number | undefined;
-  /** True if the value is the index of a label of that process. */
-  readonly label: boolean;
+  readonly process: number;
+  readonly parameter: Binding;
+  /** Makes a member of that process a value of the parameter. */
+  readonly conversion: Conversion;
+  /** The process of this spec that must have the member, if the part has no written mapping. */
+  readonly namesake: number | undefined;
 }
 
 export interface Constraint {

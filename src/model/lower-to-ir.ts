@@ -10,7 +10,7 @@ import { lowerExpr, lowerTemplate, lowerValue } from "./lower/expressions.js";
 import { lowerBinders } from "./lower/patterns.js";
 import { lowerProcess } from "./lower/processes.js";
 import { lowerConstant, lowerStepReference } from "./lower/references.js";
-import { lowerRefinement } from "./lower/refinement.js";
+import { type EvaluateConstants, giveNumbers, lowerRefinement } from "./lower/refinement.js";
 import { lowerBlock } from "./lower/statements.js";
 import { assignSlots, lowerChannel, lowerInitialisations, programCounterOf } from "./lower/variables.js";
 import type { TypedSpec } from "./typed-spec.js";
@@ -23,9 +23,14 @@ export interface Lowered {
 
 /**
  * Lowers a spec with the constants of one of its models. `chosen` is a model declaration of the spec, or undefined for
- * the defaults of the constants.
+ * the defaults of the constants. A spec with a `refines` needs `evaluate`.
  */
-export function lowerToIr(typed: TypedSpec, chosen: ast.ModelDeclaration | undefined, source: Source): Lowered {
+export function lowerToIr(
+  typed: TypedSpec,
+  chosen: ast.ModelDeclaration | undefined,
+  source: Source,
+  evaluate?: EvaluateConstants,
+): Lowered {
   const context = new Context(typed, valuesOf(typed, chosen));
   checkBounds(context);
   const declared = typed.resolved.spec.declarations;
@@ -33,7 +38,11 @@ export function lowerToIr(typed: TypedSpec, chosen: ast.ModelDeclaration | undef
     reportConstantErrors(context, () => lowerConstant(declaration, declaration.name, context));
   if (context.diagnostics.length > 0) return { model: undefined, diagnostics: context.diagnostics };
   // The type of `1..N` in an expression also has bounds.
-  const model = reportConstantErrors(context, () => lowerSpec(chosen, source, context));
+  const model = reportConstantErrors(context, () => {
+    if (typed.resolved.abstracts.size > 0 && evaluate !== undefined)
+      giveNumbers(evaluate(lowerSpec(chosen, source, context, [])), context);
+    return lowerSpec(chosen, source, context);
+  });
   return { model, diagnostics: context.diagnostics };
 }
 
@@ -56,14 +65,19 @@ function valuesOf(typed: TypedSpec, chosen: ast.ModelDeclaration | undefined): M
   return values;
 }
 
-function lowerSpec(chosen: ast.ModelDeclaration | undefined, source: Source, context: Context): ir.Model {
+/** Without declarations, the model has only the constants and definitions that are already lowered. */
+function lowerSpec(
+  chosen: ast.ModelDeclaration | undefined,
+  source: Source,
+  context: Context,
+  declared = context.typed.resolved.spec.declarations,
+): ir.Model {
   const { spec } = context.typed.resolved;
-  const declared = spec.declarations;
   const processes = declarationsOf(declared, "process").map((declaration) => context.process(declaration));
   for (const [i, action] of declarationsOf(declared, "action").entries()) context.actionOf.set(action, i);
   for (const [i, process] of processes.entries()) context.processOf.set(process.declaration, i);
   const variables = assignSlots(declared, processes, context);
-  const claims = lowerClaims(declared, context);
+  const claims = lowerClaims(declared, variables, context);
   return {
     name: spec.name.text,
     doc: spec.doc,
@@ -115,14 +129,18 @@ function lowerSpec(chosen: ast.ModelDeclaration | undefined, source: Source, con
 }
 
 /** Claims are lowered before steps, so that a definition used by both has its sites in the claim. */
-function lowerClaims(declared: readonly ast.Declaration[], context: Context): readonly ir.Claim[] {
+function lowerClaims(
+  declared: readonly ast.Declaration[],
+  variables: readonly ir.Variable[],
+  context: Context,
+): readonly ir.Claim[] {
   const claims = declared.filter((each) => each.kind === "claim" || each.kind === "refines");
   const named = namedByModels(declared);
   return claims.map((claim, index): ir.Claim => {
     const isUnnamed = named !== undefined && !named.has(claim.name.text);
     const base = { name: claim.name.text, doc: claim.doc, span: claim.span, ...(isUnnamed ? { unnamed: true } : {}) };
     if (claim.kind === "refines") {
-      const refinement = lowerRefinement(claim, context, lowerSpec);
+      const refinement = lowerRefinement(claim, variables, context, lowerSpec);
       return { kind: claim.isOfSteps ? "step refines" : "refines", ...base, predicate: undefined, refinement };
     }
     context.claim = index;

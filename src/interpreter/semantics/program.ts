@@ -54,7 +54,10 @@ function evaluateProgram(model: Model, knownConstants: ReadonlyMap<string, Value
   const constants: Value[] = [];
   const partial: Program = { model, constants, members: [], labels: [] };
   const frame = new Frame(partial);
-  for (const { name, value } of model.constants) constants.push(knownConstants.get(name) ?? evaluate(value, frame));
+  for (const { name, value } of model.constants) {
+    const known = knownConstants.get(name);
+    constants.push(known === undefined ? evaluate(value, frame) : known);
+  }
   return {
     model,
     constants,

@@ -1,59 +1,55 @@
 import { Map as ImmutableMap } from "immutable";
 import type { Engine } from "../../engine/engine.js";
-import { membersOf, type Program } from "../../engine/program.js";
+import type { Program } from "../../engine/program.js";
 import type { RefinementMapping } from "../../engine/temporal.js";
 import { type Fault, resultOrFault } from "../../engine/transition-system.js";
 import type { Expr, MappedPart, Refinement } from "../../model/ir.js";
 import type { Span } from "../../source.js";
 import { childrenOf } from "../../values/evaluation-rules.js";
-import { asInteger, present, type Value } from "../../values/value.js";
+import { present, type Value } from "../../values/value.js";
+import { abstractProgramOf, convert, findFalseAssumption, mappedMembersOf } from "../semantics/abstract-program.js";
 import { evaluate } from "../semantics/expressions.js";
 import { Frame, newEnvironment, State } from "../semantics/frame.js";
-import { programOf } from "../semantics/program.js";
 
 export type EngineOfProgram = (program: Program, claims: readonly number[]) => Engine<State>;
 
 /** Makes the mapping from states of a program to states of the spec that it refines, which has the same constants. */
 export function refinementOf(
-  { abstract, parts }: Refinement,
+  refinement: Refinement,
   program: Program,
   engineOf: EngineOfProgram,
 ): RefinementMapping<State> {
-  const abstractProgram = abstractProgramOf({ abstract, parts }, program);
+  const { abstract, parts } = refinement;
+  const abstractProgram = abstractProgramOf(refinement, program);
   const engine = engineOf(abstractProgram, []);
   const environment = newEnvironment(program);
-  const evaluatePart = (part: MappedPart, frame: Frame): Value => {
-    const value = (): Value => {
-      const found = evaluate(part.value, frame);
-      return part.label ? present(present(abstractProgram.labels[part.process ?? -1])[asInteger(found)]) : found;
-    };
-    const { parameter } = part;
-    if (parameter === undefined || part.process === undefined) return value();
+  const members = parts.map((part) => mappedMembersOf(part, abstractProgram, program));
+  const evaluatePart = ({ value, conversion, member }: MappedPart, slot: number, frame: Frame): Value => {
+    const mapped = (): Value => convert(evaluate(value, frame), conversion, frame);
+    if (member === undefined) return mapped();
     return ImmutableMap(
-      membersOf(part.process, abstractProgram).map((member) => {
-        frame.bind(parameter, member);
-        return [member, value()];
+      present(members[slot]).map(([key, argument]) => {
+        frame.bind(member.parameter, argument);
+        return [key, mapped()];
       }),
     );
   };
   return {
     engine,
-    spec: { abstract, parts, program: abstractProgram, conditions: () => engine.temporal().fairness.conditions },
+    spec: { ...refinement, program: abstractProgram, members, conditions: () => engine.temporal().fairness.conditions },
+    falseAssumption: findFalseAssumption(abstractProgram),
     outsideType: ({ kind, span }) => {
       if (kind !== "range") return undefined;
-      const at = parts.findIndex((part) => typeCheckedSpans(part.value).some((each) => each === span));
+      const at = parts.findIndex(({ value, conversion }) =>
+        [conversion?.body.span, ...typeCheckedSpans(value)].includes(span),
+      );
       return abstract.variables[at]?.name;
     },
     mapped(state: State): State | Fault {
       const frame = new Frame(program, state.values, environment);
-      return resultOrFault(() => new State(parts.map((part) => evaluatePart(part, frame))));
+      return resultOrFault(() => new State(parts.map((part, slot) => evaluatePart(part, slot, frame))));
     },
   };
-}
-
-export function abstractProgramOf({ abstract }: Refinement, program: Program): Program {
-  const constants = new Map(program.model.constants.map(({ name }, at) => [name, present(program.constants[at])]));
-  return programOf(abstract, constants);
 }
 
 /** Returns the spans of the expressions that are checked against a type. Errors have them as operands. */

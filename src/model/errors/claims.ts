@@ -113,6 +113,18 @@ export function differentType(span: Span, name: string, there: string, here: str
   });
 }
 
+export function differentConstant(span: Span, name: string, there: string, here: string): Diagnostic {
+  return error("E0617", span, `the constant \`${name}\` is ${there} in the abstract spec, but ${here} here`, {
+    hint: "the abstract spec takes the value of this constant: change the value, or its type there",
+  });
+}
+
+export function missingMember(span: Span, process: string, member: string): Diagnostic {
+  return error("E0617", span, `the abstract spec has the process \`${process}(${member})\`, but this spec does not`, {
+    hint: "give both processes the same members, or map the label and the locals in `with { … }`",
+  });
+}
+
 /** The left side of a mapping that does not exist in the abstract spec. `what`: "a variable", "a process". */
 export function unknownMapped(name: ast.Name, what: string, abstract: string, known: readonly string[]): Diagnostic {
   const hint = suggestionHint(name.text, known);

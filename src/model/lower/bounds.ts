@@ -72,6 +72,8 @@ function evaluateName(expr: ast.ExprNode<"name">, context: Context): number {
   const symbol = symbolOfName(expr, context);
   if (symbol.kind === "const") {
     const { declaration } = symbol;
+    const given = context.givenNumbers.get(declaration);
+    if (given !== undefined) return given;
     context.inTypes.add(declaration);
     return context.whileEvaluating(declaration, expr.span, () => evaluateBound(context.value(declaration), context));
   }
@@ -87,7 +89,9 @@ function symbolOfName(name: ast.Node, context: Context): AnySymbol {
   if (own !== undefined) return own;
   for (const abstract of abstracts.values()) {
     const symbol = abstract.symbolOf.get(name);
-    if (symbol !== undefined) return symbol.kind === "const" ? (globals.get(symbol.name) ?? symbol) : symbol;
+    if (symbol === undefined) continue;
+    if (symbol.kind !== "const" || context.givenNumbers.has(symbol.declaration)) return symbol;
+    return globals.get(symbol.name) ?? symbol;
   }
   throw new ConstantError(undefined);
 }

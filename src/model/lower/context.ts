@@ -52,6 +52,8 @@ export class Context {
   readonly processOf = new Map<ast.ProcessDeclaration, number>();
   readonly constantOf = new Map<ast.ConstDeclaration, number>();
   readonly inTypes = new Set<ast.ConstDeclaration>();
+  /** The numbers that constants of abstract specs take from the spec that refines them. */
+  readonly givenNumbers = new Map<ast.ConstDeclaration, number>();
   readonly definitionOf = new Map<string, number>();
   /** The claim being lowered. Its implications and quantifiers get sites. */
   claim: number | undefined;

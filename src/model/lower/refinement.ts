@@ -1,73 +1,88 @@
+import type { Diagnostic } from "../../diagnostic.js";
 import { Source } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf } from "../../syntax/visit.js";
-import { differentType } from "../errors/claims.js";
+import { differentConstant, differentType } from "../errors/claims.js";
 import { inferTypes } from "../infer-types.js";
 import type * as ir from "../ir.js";
-import { typeName } from "../ir.js";
-import type { ProcessSymbol } from "../symbols.js";
-import type { TypedSpec } from "../typed-spec.js";
-import { ConstantError } from "./bounds.js";
-import { asKind, Context, INT, lookUp } from "./context.js";
-import { lowerChecked, lowerExpr, lowerValue } from "./expressions.js";
+import { typeName, withAllInts } from "../ir.js";
+import type { ResolvedSpec } from "../symbols.js";
+import { conversionOf, isSameType, withSortedFields } from "./abstract-values.js";
+import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
+import { asKind, Context, lookUp, readBinding } from "./context.js";
+import { lowerExpr, lowerValue } from "./expressions.js";
 import { lowerPattern } from "./patterns.js";
-import { currentInstance, labelIndex } from "./references.js";
+import { lowerConstant } from "./references.js";
 
 /*
- * Lowers a `refines`: the abstract spec becomes a model with the constants of this spec in its types, and each of its
- * variables an expression over the state of this spec. The program counter of an abstract process is the index of a
- * label.
+ * Lowers a `refines`: the abstract spec becomes a model with the constants of this spec in its types. Each of its
+ * constants and variables becomes an expression of this spec, with a conversion of its value (abstract-values.ts).
  */
 
 type LowerSpec = (chosen: undefined, source: Source, context: Context) => ir.Model;
 
+/** Returns the values of `Model.constants`, or the error in one of them. */
+export type EvaluateConstants = (model: ir.Model) => readonly unknown[] | Diagnostic;
+
+/** Gives each constant of an abstract spec the value of its namesake, if that is a number. Types need these. */
+export function giveNumbers(values: ReturnType<EvaluateConstants>, context: Context): void {
+  if ("code" in values) throw new ConstantError(values);
+  for (const { spec } of context.typed.resolved.abstracts.values()) {
+    for (const constant of declarationsOf(spec.declarations, "const")) {
+      const value = values[context.constants.findIndex(({ name }) => name === constant.name.text)];
+      if (typeof value === "number") context.givenNumbers.set(constant, value);
+    }
+  }
+}
+
 /**
- * Returns undefined if the abstract spec could not be read.
+ * Returns undefined if the abstract spec could not be read. `variables` are those of this spec.
  *
- * @throws ConstantError if one of its types differs from the type of the same name here
+ * @throws ConstantError if one of its types is invalid, or differs from the type of the same name here
  */
 export function lowerRefinement(
   d: ast.RefinesDeclaration,
+  variables: readonly ir.Variable[],
   context: Context,
   lowerSpec: LowerSpec,
 ): ir.Refinement | undefined {
   const resolved = context.typed.resolved.abstracts.get(d);
   if (resolved === undefined) return undefined;
-  const { typed } = inferTypes(resolved);
-  const abstractSpec = createAbstractContext(typed, context);
+  const abstract = lowerAbstract(d, resolved, context, lowerSpec);
+  return {
+    abstract,
+    parts: abstract.variables.map((variable) => lowerMappedPart(d, variable, abstract, variables, context)),
+    constants: abstract.constants.map((constant) => mapConstant(d, constant, context)),
+  };
+}
+
+function lowerAbstract(
+  d: ast.RefinesDeclaration,
+  resolved: ResolvedSpec,
+  context: Context,
+  lowerSpec: LowerSpec,
+): ir.Model {
+  const source = resolved.source ?? new Source(d.file.text, "");
+  const abstractSpec = new Context(inferTypes(resolved).typed, new Map());
+  for (const [constant, value] of context.givenNumbers) abstractSpec.givenNumbers.set(constant, value);
+  checkBounds(abstractSpec);
+  const abstract = reportConstantErrors(abstractSpec, () => {
+    for (const each of declarationsOf(resolved.spec.declarations, "const"))
+      lowerConstant(each, each.name, abstractSpec);
+    return lowerSpec(undefined, source, abstractSpec);
+  });
+  // A bound reads the default of a constant only if it was given no number.
+  const [defaulted] = abstractSpec.inTypes;
+  if (defaulted !== undefined)
+    throw new ConstantError(differentConstant(d.name.span, defaulted.name.text, "a bound of a type", "no number"));
+  const [error] = abstractSpec.diagnostics;
+  if (error !== undefined || abstract === undefined) throw new ConstantError(error && { ...error, source });
   checkTypes(d, abstractSpec, context);
-  const abstract = lowerSpec(undefined, resolved.source ?? new Source(d.file.text, ""), abstractSpec);
-  const parts = abstract.variables.map((variable) => lowerMappedPart(d, variable, abstractSpec, context));
-  return { abstract, parts };
-}
-
-/** Makes a context with the values of this spec's constants. Types need those that are numbers. */
-function createAbstractContext(typed: TypedSpec, context: Context): Context {
-  const values = new Map<ast.ConstDeclaration, ast.Expr>();
-  const typeOf = new Map(typed.typeOf);
-  for (const constant of declarationsOf(typed.resolved.spec.declarations, "const")) {
-    const ours = context.typed.resolved.globals.get(constant.name.text);
-    const value = ours?.kind === "const" ? constantNumber(ours.declaration, context) : undefined;
-    if (value === undefined) continue;
-    const written: ast.Expr = { kind: "int", value, span: constant.value.span };
-    values.set(constant, written);
-    typeOf.set(written, { kind: "int" });
-  }
-  return new Context({ ...typed, typeOf }, values);
-}
-
-function constantNumber(constant: ast.ConstDeclaration, context: Context): number | undefined {
-  try {
-    return context.evaluateBound(context.value(constant));
-  } catch (error) {
-    if (error instanceof ConstantError) return undefined;
-    throw error;
-  }
+  return abstract;
 }
 
 /**
- * Checks that types of the same name are equal once constants are replaced by their values, so that mapped values are
- * valid.
+ * Checks that types of the same name are equal, apart from the order of the fields of records.
  *
  * @throws ConstantError if they differ
  */
@@ -82,7 +97,7 @@ function checkTypes(d: ast.RefinesDeclaration, abstractSpec: Context, context: C
     ];
     if (theirs === undefined || own === undefined) continue;
     const [first, second] = [abstractSpec.concrete(theirs), context.concrete(own)];
-    if (JSON.stringify(first) === JSON.stringify(second)) continue;
+    if (isSameType(withSortedFields(first), withSortedFields(second))) continue;
     different.push({ name: name.text, theirs: declarationText(first), ours: declarationText(second) });
   }
   // A type that only names another differing one has the same text in both specs, so the other one is reported.
@@ -100,95 +115,110 @@ function declarationText(type: ir.Type): string {
   return type.variants.map((variant) => variant.name + fields(variant.fields)).join(" | ");
 }
 
+function mapConstant(
+  { name: { span } }: ast.RefinesDeclaration,
+  theirs: ir.Constant,
+  context: Context,
+): ir.MappedValue {
+  const { declaration } = asKind(context.typed.resolved.globals.get(theirs.name), "const");
+  const type = context.declaredType(declaration);
+  return {
+    value: { kind: "constant", type, span, index: lookUp(declaration, context.constantOf) },
+    conversion: conversionOf(type, withAllInts(theirs.type), span, context),
+  };
+}
+
 function lowerMappedPart(
   d: ast.RefinesDeclaration,
   variable: ir.Variable,
-  abstractSpec: Context,
+  abstract: ir.Model,
+  variables: readonly ir.Variable[],
   context: Context,
 ): ir.MappedPart {
-  const { role, type } = variable;
-  if (role.kind === "variable" || role.kind === "channel") {
-    const mapping = d.mappings.find((each) => each.kind === "variable" && each.name.text === variable.name);
-    const value =
-      mapping === undefined
-        ? variableOfSameName(variable.name, d, context)
-        : lowerChecked(mapping.value, type, context);
-    return { value, parameter: undefined, process: undefined, label: false };
-  }
-  const process = abstractProcess(role.process, abstractSpec);
-  const own = type.kind === "function" && process.parameter !== undefined ? type.value : type;
-  const name = variable.name.slice(process.name.length + 1);
-  const mapping = d.mappings.find((each) => {
-    if (each.kind === "variable" || each.process.text !== process.name) return false;
-    return role.kind === "pc" ? each.kind === "at" : each.kind === "local" && each.name.text === name;
-  });
-  const at = { process: role.process, label: role.kind === "pc" };
-  if (mapping === undefined || mapping.kind === "variable") {
-    const ours = asKind(context.typed.resolved.globals.get(process.name), "process");
-    const parameter = ours.parameter && context.binding(ours.parameter);
-    const value =
-      role.kind === "pc" ? mapProgramCounter(ours, process, d, context) : localOfSameName(ours, name, d, context);
-    return { value, parameter, ...at };
-  }
-  const parameter = mapping.parameter && context.bindingOf(mapping.parameter);
-  const value =
-    mapping.kind === "at" ? lowerLabels(mapping.value, process, context) : lowerChecked(mapping.value, own, context);
-  return { value, parameter, ...at };
+  const { role } = variable;
+  const process = "process" in role ? role.process : -1;
+  const key = abstract.processes[process]?.parameter?.type;
+  const type = key === undefined ? variable.type : asKind(variable.type, "function").value;
+  const mapping = d.mappings.find((each) => mappedName(each) === variable.name);
+  const { value, parameter, namesake } =
+    mapping === undefined ? readNamesake(variable, variables, context) : lowerMapping(mapping, type, context);
+  const isSorted = role.kind === "channel" && !abstract.channels[role.channel]?.fifo;
+  // Stored values and labels belong to their types. The type of any other expression is no such guarantee.
+  const isInType = (mapping === undefined || mapping.kind === "at") && isSameType(value.type, type);
+  const isAbstract = isInType && (!isSorted || isUnordered(variable.name, context));
+  const conversion = isAbstract ? undefined : conversionOf(value.type, type, value.span, context, isSorted);
+  if (key === undefined || parameter === undefined) return { value, conversion, member: undefined };
+  const ofMember = conversionOf(key, withAllInts(parameter.type), value.span, context);
+  return { value, conversion, member: { process, parameter, conversion: ofMember, namesake } };
 }
 
-function abstractProcess(index: number, abstractSpec: Context): ProcessSymbol {
-  const [declaration] = [...abstractSpec.processOf].find(([, number]) => number === index) ?? [];
-  if (declaration === undefined) throw new Error("lower: no such process");
-  return abstractSpec.process(declaration);
+function isUnordered(channel: string, context: Context): boolean {
+  return !asKind(context.typed.resolved.globals.get(channel), "channel").declaration.fifo;
 }
 
-function lowerLabels(e: ast.Expr, process: ProcessSymbol, context: Context): ir.Expr {
-  const node = { type: INT, span: e.span };
+/** Returns the left side of a mapping as the name of a variable of the model. */
+function mappedName(mapping: ast.Mapping): string {
+  if (mapping.kind === "variable") return mapping.name.text;
+  return `${mapping.process.text}.${mapping.kind === "at" ? "at" : mapping.name.text}`;
+}
+
+/** The right side of a mapping. See `MappedMember` for the optional members. */
+interface Mapped {
+  readonly value: ir.Expr;
+  readonly parameter?: ir.Binding | undefined;
+  readonly namesake?: number;
+}
+
+function lowerMapping(mapping: ast.Mapping, type: ir.Type, context: Context): Mapped {
+  const parameter = mapping.kind === "variable" ? undefined : mapping.parameter && context.bindingOf(mapping.parameter);
+  if (mapping.kind === "at") return { value: lowerLabels(mapping.value, type, context), parameter };
+  const lower = type.kind === "option" ? lowerExpr : lowerValue;
+  return { value: lower(mapping.value, context), parameter };
+}
+
+/** Reads the variable, channel, label or local of the same name. Messages quote the name in its declaration. */
+function readNamesake(theirs: ir.Variable, variables: readonly ir.Variable[], context: Context): Mapped {
+  const slot = variables.findIndex(({ name }) => name === theirs.name);
+  const ours = variables[slot];
+  if (ours === undefined) throw new Error(`lower: no variable ${theirs.name}`);
+  const { role, type } = ours;
+  const [process, namesake] = [...context.processOf].find(([, at]) => "process" in role && at === role.process) ?? [];
+  const [declaration = process] = [...context.slotOf].find(([, at]) => at === slot) ?? [];
+  const { span } = declaration?.name ?? ours;
+  const target: ir.Expr = { kind: "variable", type, span, slot };
+  if (process?.parameter === undefined || namesake === undefined) return { value: target };
+  const { key, value } = asKind(type, "function");
+  const parameter = context.newBinding("member", key);
+  return {
+    value: { kind: "apply", type: value, span, target, key: readBinding(parameter, span) },
+    parameter,
+    namesake,
+  };
+}
+
+/** `type`: the labels of the abstract process. */
+function lowerLabels(e: ast.Expr, type: ir.Type, context: Context): ir.Expr {
+  const node = { type, span: e.span };
   switch (e.kind) {
-    case "name":
-      return { kind: "literal", ...node, value: labelIndex(process, e.text) };
+    case "name": {
+      const variant = asKind(type, "variants").variants.findIndex(({ name }) => name === e.text);
+      return { kind: "variant", ...node, variant, arguments: [] };
+    }
     case "paren":
-      return lowerLabels(e.inner, process, context);
+      return lowerLabels(e.inner, type, context);
     case "if": {
-      const [then, otherwise] = [lowerLabels(e.then, process, context), lowerLabels(e.else, process, context)];
+      const [then, otherwise] = [lowerLabels(e.then, type, context), lowerLabels(e.else, type, context)];
       return { kind: "if", ...node, condition: lowerValue(e.condition, context), then, else: otherwise };
     }
     case "match": {
       const subject = lowerExpr(e.subject, context);
       const arms = e.arms.map((arm) => {
         const pattern = lowerPattern(arm.pattern, context);
-        return { pattern, body: lowerLabels(arm.body, process, context) };
+        return { pattern, body: lowerLabels(arm.body, type, context) };
       });
       return { kind: "match", ...node, subject, arms };
     }
     default:
       throw new Error("lower: a mapping of `at` that is no label");
   }
-}
-
-function variableOfSameName(name: string, { span }: ast.RefinesDeclaration, context: Context): ir.Expr {
-  const symbol = asKind(context.typed.resolved.globals.get(name), "variable", "channel");
-  // Only the value is read, so the type does not matter.
-  return { kind: "variable", type: INT, span, slot: lookUp(symbol.declaration, context.slotOf) };
-}
-
-/** Maps the program counter of the process of the same name: each label to the one of the same name. */
-function mapProgramCounter(ours: ProcessSymbol, theirs: ProcessSymbol, { span }: ast.Node, context: Context): ir.Expr {
-  const node = { type: INT, span };
-  const instance = currentInstance(ours, { span }, context);
-  const process = lookUp(ours.declaration, context.processOf);
-  const done: ir.Expr = { kind: "literal", ...node, value: theirs.labels.length };
-  return ours.labels.reduceRight<ir.Expr>((others, label, index) => {
-    const condition: ir.Expr = { kind: "at", type: { kind: "bool" }, span, process, instance, labels: [index] };
-    const then: ir.Expr = { kind: "literal", ...node, value: labelIndex(theirs, label.text) };
-    return { kind: "if", ...node, condition, then, else: others };
-  }, done);
-}
-
-function localOfSameName(ours: ProcessSymbol, name: string, { span }: ast.Node, context: Context): ir.Expr {
-  const local = ours.locals.find((each) => each.name === name);
-  if (local === undefined) throw new Error(`lower: no local ${name}`);
-  const target: ir.Expr = { kind: "variable", type: INT, span, slot: lookUp(local.declaration, context.slotOf) };
-  const key = currentInstance(ours, { span }, context);
-  return key === undefined ? target : { kind: "apply", type: INT, span, target, key };
 }

@@ -7,6 +7,7 @@ import type { Type, TypedSpec } from "../typed-spec.js";
 import type { Inference } from "./context.js";
 import { check, checkDeclared, infer } from "./expressions.js";
 import { inferArms } from "./patterns.js";
+import { recordOf } from "./records.js";
 import { BOOL, ERROR_TYPE, isNumeric, mapParts, partsOf, stateTypeOf } from "./unify.js";
 
 /** Checks the types of the mappings of a `refines`, and of variables that map to the one of the same name. */
@@ -66,11 +67,17 @@ function inferLabels(t: Inference, e: ast.Expr): void {
   }
 }
 
-/** True if two declared types differ at most in bounds, in `?` and in names. */
+/** True if two declared types differ at most in bounds, in `?`, in the order of fields and in their variants. */
 function hasSameShape(left: Type, right: Type): boolean {
   if (left.kind === "option") return hasSameShape(left.of, right);
   if (right.kind === "option") return hasSameShape(left, right.of);
   if (left.kind !== right.kind) return right === ERROR_TYPE || (isNumeric(left) && isNumeric(right));
+  if (left.kind === "symmetric" && right.kind === "symmetric")
+    return left.declaration.name.text === right.declaration.name.text;
+  if (left.kind === "record" && right.kind === "record" && left.fields.length === right.fields.length)
+    return left.fields.every(({ name, type }) =>
+      right.fields.some((f) => f.name === name && hasSameShape(type, f.type)),
+    );
   const [these, those] = [partsOf(left), partsOf(right)];
   return these.length === those.length && these.every((part, at) => hasSameShape(part, those[at] ?? part));
 }
@@ -99,7 +106,10 @@ class AbstractSpec {
 
   /** Translates a type to this spec: variants and symmetric types map to the type of the same name. */
   #translate(type: Type): Type {
-    if (type.kind !== "variants" && type.kind !== "symmetric") return mapParts(type, (part) => this.#translate(part));
+    if (type.kind !== "variants" && type.kind !== "symmetric") {
+      const translated = mapParts(type, (part) => this.#translate(part));
+      return translated.kind === "record" ? recordOf(this.t, translated.fields) : translated;
+    }
     const { text } = type.declaration.name;
     const symbol = this.t.resolved.globals.get(text);
     const own = symbol?.kind === "type" ? this.t.namedType.get(symbol.declaration) : undefined;
