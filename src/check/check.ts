@@ -20,6 +20,7 @@ import { type Reduction, reductionOf } from "./symmetry-reduction.js";
 import { checkTemporalClaims } from "./temporal/check-temporal.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 import { EarlyRefutation, type PausableSearch, refutable } from "./temporal/early-refutation.js";
+import { MappedInitialStates } from "./temporal/mapped-initial-states.js";
 
 /** Options of a check. The memory limits apply to the compiled engine. */
 export interface CheckOptions extends Bounds {
@@ -142,6 +143,7 @@ export async function checkWith<S>(
   };
   const reportProgress = ({ counters: { states, steps, depth } }: SearchResult<S>, queue: number): void =>
     options.onProgress?.({ states, steps, depth, queue, seconds: totalSeconds() });
+  const initialStates = new MappedInitialStates(engine);
   const toRefute = refutable(model, selected);
   /** Searches and decides the temporal claims. Does so again without symmetry if the results do not count. */
   const explore = async (reduction: Reduction<S>, from: Checkpoint | undefined): Promise<FinishedSearch<S>> => {
@@ -172,6 +174,7 @@ export async function checkWith<S>(
       const snapshot = started.search.snapshot?.();
       if (snapshot !== undefined) options.keeper?.keep(snapshot, totalSeconds());
     };
+    if (!options.continue) initialStates.endIfWrong(search, stop);
     await inTimeSlices(early ?? search, () => {
       reportProgress(started.search, started.search.counters.unexplored);
       if (options.keeper?.due()) saveSnapshot();
@@ -182,7 +185,12 @@ export async function checkWith<S>(
     const searched = elapsed();
     const searchResult = reduction.resultFor(search);
     const progress = (queue: number): void => reportProgress(searchResult, queue);
-    const temporalOutcomes = await checkTemporalClaims(engine, searchResult, selected, { stop, early, progress });
+    const temporalOutcomes = await checkTemporalClaims(engine, searchResult, selected, {
+      stop,
+      early,
+      initialStates,
+      progress,
+    });
     const unreduced = reduction.retryAfter(search, temporalOutcomes.inconclusive);
     const finished = { ...started, searchResult, temporalOutcomes, reduction, prepared, searched };
     if (unreduced === undefined) return finished;

@@ -19,3 +19,16 @@ export async function refined(spec: string, abstract: string, options: CheckOpti
   if (claim === undefined) throw new Error("there is no such claim");
   return claim;
 }
+
+/** The status of `refines A` for the declarations of two specs, with the steps of a finite counterexample. */
+export async function refinementVerdict(
+  ours: string,
+  theirs: string,
+  mappings = "",
+  options: CheckOptions = {},
+): Promise<string> {
+  const claim = `refines A from "a.steps"${mappings && ` with { ${mappings} }`}`;
+  const { status, trace } = await refined(`spec C\n${ours}\n${claim}`, `spec A\n${theirs}`, options);
+  if (trace === undefined) return status;
+  return trace.loop === undefined ? `${status} after ${trace.states.length - 1}` : `${status} by fairness`;
+}

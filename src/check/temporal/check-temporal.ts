@@ -7,6 +7,7 @@ import { cuttingConstraints } from "../outcome/grant-holds.js";
 import { isFinished, type SearchResult } from "../outcome/search-result.js";
 import { type GraphOptions, TemporalClaims, type TemporalOutcomes } from "./claims.js";
 import { type EarlyRefutation, refutable } from "./early-refutation.js";
+import { MappedInitialStates } from "./mapped-initial-states.js";
 import { RefutedRefinements } from "./searched-refinements.js";
 
 /* Decides the temporal claims after the search, on the graph of the reachable states with their steps and actors. */
@@ -20,6 +21,8 @@ const NOTHING = { outcomes: new Map(), faults: [], findings: [], cut: undefined 
 export interface TemporalCheckOptions<S> extends GraphOptions {
   /** What watched the search, if anything did. */
   readonly early: EarlyRefutation<S> | undefined;
+  /** Has the results for initial states that were checked before the search. */
+  readonly initialStates?: MappedInitialStates<S>;
   /** Receives the number of states that remain. */
   readonly progress: (waiting: number) => void;
 }
@@ -34,9 +37,8 @@ export async function checkTemporalClaims<S>(
   const isStopped = search.counters.end === "stopped";
   const options = isStopped ? { ...given, stop: stopAfter(MAX_LOOK_MS) } : given;
   const refuted = new RefutedRefinements(engine, search, () => options.stop?.() === true);
-  const ended = await runToEnd(refuted.find(), options.stop, () => options.progress(0));
-  const cut = refuted.isStopped ? "stopped" : ended;
-  const { outcomes, faults, inconclusive } = refuted;
+  refuted.find(options.initialStates ?? new MappedInitialStates(engine));
+  const { outcomes, faults, inconclusive, cut } = refuted;
   if (inconclusive !== undefined) return { ...NOTHING, outcomes, faults, inconclusive };
   const others = selected.filter((claim) => !outcomes.has(claim));
   const decided = await decideAfterSearch(engine, search, others, options);

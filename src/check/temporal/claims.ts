@@ -137,6 +137,9 @@ export class TemporalClaims<S> implements Work {
   *#checkRefinement(claim: number, within: readonly string[]): TimeSliced<Outcome> {
     const [check] = refinementChecks(this.#engine, [claim]);
     if (check === undefined) return { status: "not checked yet", reason: "the refined spec is not available" };
+    const assumed = check.mapping.falseAssumption;
+    if (assumed !== undefined)
+      return { status: "undecided", reason: `it assumes \`${assumed}\`, which is not true for these constants` };
     if (!check.isFair) return this.#pass("states");
     const fault = this.#faultOfFairness(claim);
     if (fault !== undefined) return fault;

@@ -38,7 +38,8 @@ export class RefinementCheck<S> {
   readonly #engine: Engine<S>;
   readonly #store: VisitedSet<S>;
   readonly #successors = new Map<number, ReadonlySet<number>>();
-  #initial: ReadonlySet<number> | undefined;
+  /** The first error among the initial states of the abstract spec. */
+  #initialFault: Fault | undefined;
   /** The source of the latest step, with its mapped state. */
   #source: { readonly state: S; readonly mapped: number | Fault } | undefined;
 
@@ -51,11 +52,17 @@ export class RefinementCheck<S> {
     this.#store = new VisitedSet(mapping.engine.system);
   }
 
-  /** True if the state maps to an initial state. */
-  isInitial(state: S): boolean {
-    this.#initial ??= this.#findInitial();
-    const mapped = this.#map(state);
-    return !isFault(mapped) && this.#initial.has(mapped);
+  /** Finds the abstract initial states while `mayContinue` is true. Returns a test for states that map to one. */
+  findInitialStates(mayContinue: () => boolean): (state: S) => boolean {
+    const initial = new Set<number | Fault>();
+    this.mapping.engine.system.initial({
+      state: (state) => initial.add(this.#number(state)).size > 0 && mayContinue(),
+      fault: (fault) => {
+        this.#initialFault ??= fault;
+        return mayContinue();
+      },
+    });
+    return (state) => initial.has(this.#map(state));
   }
 
   /** True if the step maps to a step of the abstract spec, or to a stuttering step. */
@@ -81,16 +88,23 @@ export class RefinementCheck<S> {
       return fail(`state ${path.length} maps to no state of ${name}: for ${variable}, ${fault.message}`);
     }
     const [first = 0, second] = mapped.filter((each) => typeof each === "number");
-    if (second === undefined) return fail(`the initial state maps to no initial state of ${name}`);
+    if (second === undefined)
+      return fail(`the initial state maps to no initial state of ${name}${this.#describeFault(this.#initialFault)}`);
     const changes = `this step changes the mapped state of ${name}, but no step of ${name} does that`;
-    return fail(`${changes}: ${this.#describeAlternatives(first, second)}`);
+    const error = this.#describeFault(this.#firstFaultIn(first));
+    return fail(`${changes}: ${this.#describeAlternatives(first, second)}${error}`);
   }
 
-  #findInitial(): ReadonlySet<number> {
-    const initial = new Set<number>();
+  /** A branch of the abstract spec that ends in an error is no step and no initial state. */
+  #describeFault(fault: Fault | undefined): string {
+    return fault === undefined ? "" : `. A branch of ${this.name} ends in an error there: ${fault.message}`;
+  }
+
+  #firstFaultIn(number: number): Fault | undefined {
+    const faults: Fault[] = [];
     const { system } = this.mapping.engine;
-    system.initial({ state: (state) => initial.add(this.#number(state)).size > 0, fault: () => true });
-    return initial;
+    system.successors(this.#store.state(number), { step: () => true, fault: (fault) => faults.push(fault) === 0 });
+    return faults[0];
   }
 
   #map(state: S): number | Fault {

@@ -1,11 +1,11 @@
 import type { Engine } from "../../engine/engine.js";
 import type { FaultResult } from "../../engine/result.js";
-import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
 import { findStep } from "../../search/orbit-system.js";
 import { present } from "../../values/value.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import { faultIn } from "../outcome/trace.js";
+import type { MappedInitialStates } from "./mapped-initial-states.js";
 import type { FoundError } from "./properties.js";
 import { type RefinementCheck, refinementChecks } from "./refinement.js";
 
@@ -15,8 +15,8 @@ import { type RefinementCheck, refinementChecks } from "./refinement.js";
 export class RefutedRefinements<S> {
   readonly outcomes = new Map<number, Outcome>();
   readonly faults: FaultResult[] = [];
-  /** True if `stop` ended the check of the initial states. */
-  isStopped = false;
+  /** What ended the check of the initial states early. */
+  cut: "stopped" | "memory" | undefined;
   /** See `TemporalOutcomes`. */
   inconclusive: number | undefined;
   readonly #engine: Engine<S>;
@@ -29,20 +29,20 @@ export class RefutedRefinements<S> {
     this.#stop = stop;
   }
 
-  /** If it does not end, the refinements that were not checked are undecided. */
-  *find(): TimeSliced<void> {
+  /** A refinement whose initial states are not all checked is undecided, unless a step refutes it. */
+  find(initialStates: MappedInitialStates<S>): void {
     const engine = this.#engine;
     const { refinedSteps } = this.#search;
     const claims = [...(refinedSteps?.keys() ?? [])];
     for (const claim of claims) this.outcomes.set(claim, NOT_DECIDED);
     for (const check of refinementChecks(engine, claims)) {
-      const initial = this.#checkInitialStates(check);
-      if (this.isStopped) return;
-      yield;
+      const initial = initialStates.resultOf(check, this.#stop);
       const step = refinedSteps?.get(check.claim);
-      const found = initial ?? (step && this.#explainStep(check, step.from));
-      if (found === undefined) this.outcomes.delete(check.claim);
-      else this.outcomes.set(check.claim, "status" in found ? found : this.#addFault(check.claim, found));
+      const found = typeof initial === "string" ? step && this.#explainStep(check, step.from) : initial;
+      if (found !== undefined)
+        this.outcomes.set(check.claim, "status" in found ? found : this.#addFault(check.claim, found));
+      else if (initial === "right") this.outcomes.delete(check.claim);
+      else this.cut ??= initial === "memory" ? "memory" : "stopped";
     }
   }
 
@@ -62,22 +62,6 @@ export class RefutedRefinements<S> {
     const { kind, name } = claimOf(claim, this.#engine.model);
     this.faults.push(faultIn(this.#engine, fault, `${kind} ${name}`, path));
     return { status: "undecided", reason: "its evaluation ended in an error" };
-  }
-
-  /** Returns the first violation, else an error. The engine cannot pause here, so this calls `stop` itself. */
-  #checkInitialStates(check: RefinementCheck<S>): Outcome | FoundError<S> | undefined {
-    let found: Outcome | FoundError<S> | undefined;
-    let branch = 0;
-    this.#engine.system.initial({
-      state: (state) => {
-        if (!check.isInitial(state)) found = check.explain([{ state, branch }]);
-        branch += 1;
-        this.isStopped ||= branch % NODES_PER_SLICE === 0 && this.#stop();
-        return (found === undefined || "fault" in found) && !this.isStopped;
-      },
-      fault: () => branch++ >= 0,
-    });
-    return found;
   }
 }
 
