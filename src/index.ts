@@ -16,6 +16,7 @@ export { type Compilation, type CompileOptions, compile } from "./compile.js";
 export { Unsupported } from "./compiler/abi/unsupported.js";
 export type { Diagnostic, Note, Severity } from "./diagnostic.js";
 export type * from "./engine/result.js";
+export type { SimulationResult } from "./engine/simulation-result.js";
 export type { Fault, FaultKind } from "./engine/transition-system.js";
 export { causalFuture, causalPast, concurrentWith } from "./explore/causal-order.js";
 export {

@@ -6,8 +6,8 @@ import type { TraceDisplay } from "../report/trace.js";
 import { formatVerdictLines } from "../report/verdict.js";
 import { magnitudeOf } from "../values/domain.js";
 import type { CheckFlags } from "./checkpoint-settings.js";
-import { compileFile, printDiagnostics } from "./compile-file.js";
-import { checkpointMissing, unknownClaim } from "./errors.js";
+import { compileFile, printDiagnostics, refuseUnknownClaims } from "./compile-file.js";
+import { checkpointMissing } from "./errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec } from "./explorer-spec.js";
 import { refuseUnwritable } from "./files.js";
@@ -93,11 +93,6 @@ function printVerdict(result: CheckResult, timed: TimedProfile | undefined): voi
   const style = styleFor(process.stderr);
   writeError(`${formatVerdictLines(result, style).join("\n")}\n`);
   if (timed !== undefined) writeError(formatProfile(timed, style));
-}
-
-function refuseUnknownClaims(model: Model, names: readonly string[]): void {
-  const known = [...model.claims.map(({ name }) => name), "deadlock"];
-  for (const name of names) if (!known.includes(name)) throw unknownClaim(name, known);
 }
 
 function isProgressShown({ progress }: CheckCommand): boolean {

@@ -3,7 +3,7 @@ import { type Diagnostic, inExcerpt, isError } from "../diagnostic.js";
 import { type Compilation, type Model, Unsupported } from "../index.js";
 import { formatDiagnostics, formatDiagnosticsJson } from "../report/diagnostics.js";
 import { Source } from "../source.js";
-import { CallError, callError } from "./errors.js";
+import { CallError, callError, unknownClaim } from "./errors.js";
 import { createFileReader, readSpec, refuseMissingFolder } from "./files.js";
 import { termination } from "./supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
@@ -94,4 +94,9 @@ export function unsupported(error: unknown, source: Source): unknown {
   const hint = "the reference interpreter supports it: `--engine reference`";
   const { diagnostic } = callError("E0750", `the compiled engine does not support ${error.construct}`, hint);
   return new CallError({ ...diagnostic, source, ...(error.span && { span: error.span }) });
+}
+
+export function refuseUnknownClaims(model: Model, names: readonly string[]): void {
+  const known = [...model.claims.map(({ name }) => name), "deadlock"];
+  for (const name of names) if (!known.includes(name)) throw unknownClaim(name, known);
 }

@@ -186,16 +186,26 @@ function induct(): Command {
 function simulate(): Command {
   const command = specCommand("simulate", "Take random steps. This finds some bugs quickly, but is not a proof.");
   return addTraceOptions(command)
+    .option("--claim <name>", "check only this claim; can be repeated", collectNames)
     .option("--seed <n>", "repeat the run with this seed (default: a random one)", parseSeed)
-    .option("--runs <n>", "make n random runs", parseCount, 100)
+    .option("--runs <n>", "make n random runs (default: 100; with --time, no limit)", parseCount)
     .option("--steps <n>", "take at most n steps in each run", parseCount, 100)
+    .option("--time <duration>", "stop after this time: 30s, 5m, 1h", parseDuration)
+    .option("--workers <n>", "simulate with n threads (default: one for each core)", parseWorkers)
+    .addOption(new Option("-f, --format <format>", "write this format").choices(["text", "json"]).default("text"))
     .addOption(engineOption())
     .addHelpText(
       "after",
       formatExamples(
         "everystep simulate specs/bakery.steps",
         "everystep simulate specs/bakery.steps --seed 7 --runs 1 --steps 30",
-      ) + formatStatuses({ 0: "no violation was found", 1: "a claim fails", 3: "interrupted" }),
+        "everystep simulate specs/bakery.steps --claim MutualExclusion --time 2s",
+      ) +
+        formatStatuses({
+          0: "no violation was found",
+          1: "a claim fails",
+          3: "interrupted, or --claim names a claim that a simulation cannot check",
+        }),
     )
     .action(run(async () => (await import("./simulate.js")).runSimulate));
 }

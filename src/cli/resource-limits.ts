@@ -66,6 +66,11 @@ function workersWithin(memory: number, wanted: number): number {
   return Math.max(1, Math.min(wanted, max));
 }
 
+/** Returns the number of workers for a command without `--memory`. */
+export function affordableWorkers(wanted = availableParallelism()): number {
+  return workersWithin(defaultMemory().bytes, wanted);
+}
+
 /** Returns the default of `--memory` and its source. */
 function defaultMemory(): FreeMemory {
   const { bytes, origin } = measureFreeMemory();

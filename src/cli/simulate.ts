@@ -1,31 +1,54 @@
 import { simulate } from "../index.js";
+import { formatSimulationJson } from "../report/json.js";
 import { formatSimulation } from "../report/simulation.js";
 import type { TraceDisplay } from "../report/trace.js";
-import { loadModel, type SpecOptions, unsupported } from "./compile-file.js";
+import { loadModel, refuseUnknownClaims, type SpecOptions, unsupported } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { Interrupt } from "./interrupt.js";
 import type { EngineName } from "./options.js";
+import { affordableWorkers, checkResources } from "./resource-limits.js";
+import { NodeThreads } from "./search-threads.js";
+import { send, termination } from "./supervisor-messages.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export interface SimulateCommand extends SpecOptions, TraceDisplay {
   /** Undefined means a different seed for each run. */
   readonly seed: number | undefined;
-  readonly runs: number;
+  readonly runs: number | undefined;
   readonly steps: number;
+  readonly claim: readonly string[] | undefined;
+  readonly time: number | undefined;
+  readonly workers: number | undefined;
+  readonly format: "text" | "json";
   readonly engine: EngineName | undefined;
 }
 
 export async function runSimulate(path: string, command: SimulateCommand): Promise<ExitStatus> {
-  const model = loadModel(path, command);
+  const ended = termination();
+  if (ended !== undefined) {
+    const reason = ended.cut === "memory" ? "ran out of memory" : "was stopped in the middle of an evaluation";
+    process.stderr.write(`The simulation ${reason}, so there is no result.\n`);
+    return status.incomplete;
+  }
+  const { runs, steps, engine, claim: claims, time: seconds, format } = command;
+  checkResources(engine, command);
+  const model = loadModel(path, command, format);
   if (model === undefined) return status.wrong;
+  refuseUnknownClaims(model, claims ?? []);
   const interrupt = new Interrupt();
-  const { runs, steps, engine } = command;
   const seed = command.seed ?? Math.floor(Math.random() * 2 ** 32);
-  const result = await simulate(model, { seed, runs, steps, engine, signal: interrupt.signal }).catch((error) => {
+  const resources = { workers: affordableWorkers(command.workers), threads: new NodeThreads() };
+  const options = { seed, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
+  send({ kind: "begun", seconds, isResumed: false });
+  const result = await simulate(model, options).catch((error) => {
     throw unsupported(error, model.source);
   });
+  // The time limit does not apply to the report.
+  send({ kind: "begun", seconds: undefined, isResumed: false });
   interrupt.release();
-  writeOut(formatSimulation(result, { ...command, style: styleFor(process.stdout), source: model.source }));
+  const display = { ...command, style: styleFor(process.stdout), source: model.source };
+  writeOut(format === "json" ? formatSimulationJson(result, model.source) : formatSimulation(result, display));
   if (result.status === "fails") return status.fails;
-  return interrupt.signal.aborted ? status.incomplete : status.holds;
+  const isNamedClaimUnchecked = claims !== undefined && result.unchecked.length > 0;
+  return interrupt.signal.aborted || isNamedClaimUnchecked ? status.incomplete : status.holds;
 }

@@ -264,6 +264,8 @@ export interface Trace {
   /** Starts in an initial state, or in any type-correct state if `arbitrary` is true. */
   readonly states: readonly TraceState[];
   readonly arbitrary?: boolean | undefined;
+  /** Steps before the first state that are left out. Only a very long trace of a simulation has any. */
+  readonly omitted?: Count | undefined;
   readonly loop?: Loop | undefined;
   /** Names, roles and types of the variables, the same for all states. */
   readonly variables: readonly TraceVariable[];
@@ -371,28 +373,3 @@ export type UnplacedFinding =
   /** No model of the spec names the claim; or the chosen model expects counts and names no claim. */
   | { readonly kind: "no model checks" | "model checks no claim"; readonly name: string }
   | { readonly kind: "cut off by a constraint"; readonly name: string; readonly outside: Count };
-
-export interface SimulationResult {
-  readonly spec: string;
-  readonly file: string;
-  readonly model: string | undefined;
-  readonly constants: readonly NamedValue[];
-  readonly seed: Count;
-  readonly runs: Count;
-  /** Steps taken in all runs. */
-  readonly steps: Count;
-  /** Number of runs by the reason why they ended. */
-  readonly endings: {
-    readonly length: Count;
-    readonly deadlock: Count;
-    readonly done: Count;
-    readonly constraint: Count;
-    readonly violation: Count;
-  };
-  readonly status: "fails" | "no violation found";
-  /** The violated claims and errors, each with the trace of the first run that found it. */
-  readonly claims: readonly ClaimResult[];
-  readonly faults: readonly FaultResult[];
-  /** The last run, as an example if nothing failed. */
-  readonly sample: Trace | undefined;
-}

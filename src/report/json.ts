@@ -12,6 +12,7 @@ import type {
   TraceVariable,
   UnplacedFinding,
 } from "../engine/result.js";
+import type { SimulationResult } from "../engine/simulation-result.js";
 import type { Fault } from "../engine/transition-system.js";
 import type { Source, Span } from "../source.js";
 import type { Count, Datum } from "../values/datum.js";
@@ -47,6 +48,14 @@ export interface CheckDocument
   readonly unreduced: readonly string[];
   /** With `--profile`, times in seconds. */
   readonly profile: (Profile & StartupTimes) | undefined;
+}
+
+/** What `everystep simulate --format json` writes. */
+interface SimulationDocument
+  extends Omit<SimulationResult, "claims" | "faults" | "sample">,
+    Pick<CheckDocument, "version" | "claims" | "faults"> {
+  readonly format: "everystep-simulate";
+  readonly sample: TraceJson | undefined;
 }
 
 interface At {
@@ -89,26 +98,13 @@ type Values = Readonly<Record<string, Datum>>;
 
 /** Returns a run of `check` as JSON text. Without a source there are no source positions. */
 export function formatJson(result: CheckResult, source: Source | undefined, profile?: Profile & StartupTimes): string {
-  const position = (span: Span | undefined): SpanJson | undefined => span && source && toSpanJson(span, source);
   const { engine, symmetry } = result;
   const document: CheckDocument = {
     format: "everystep-check",
     version,
     ...result,
-    claims: result.claims.map(({ span, trace, choices, ...claim }) => ({
-      ...claim,
-      at: position(span),
-      trace: trace && toTraceJson(trace),
-      choices: trace && choices && toChoicesJson(choices, trace),
-    })),
-    faults: result.faults.map(({ fault: { span, ...fault }, trace, choices, ...place }) => ({
-      ...fault,
-      at: position(span),
-      ...place,
-      trace: toTraceJson(trace),
-      choices: choices && toChoicesJson(choices, trace),
-    })),
-    findings: result.findings.map(({ span, ...finding }) => ({ ...finding, at: position(span) })),
+    ...toClaimsAndFaults(result, source),
+    findings: result.findings.map(({ span, ...finding }) => ({ ...finding, at: positionOf(span, source) })),
     constraints: result.constraints.map(({ example, ...constraint }) => ({
       ...constraint,
       example: example && toTraceJson(example),
@@ -121,6 +117,43 @@ export function formatJson(result: CheckResult, source: Source | undefined, prof
     profile,
   };
   return `${JSON.stringify(document, undefined, 2)}\n`;
+}
+
+/** Returns the result of `simulate` as JSON text. */
+export function formatSimulationJson(result: SimulationResult, source: Source | undefined): string {
+  const document: SimulationDocument = {
+    format: "everystep-simulate",
+    version,
+    ...result,
+    ...toClaimsAndFaults(result, source),
+    sample: result.sample && toTraceJson(result.sample),
+  };
+  return `${JSON.stringify(document, undefined, 2)}\n`;
+}
+
+function positionOf(span: Span | undefined, source: Source | undefined): SpanJson | undefined {
+  return span && source && toSpanJson(span, source);
+}
+
+function toClaimsAndFaults(
+  result: CheckResult | SimulationResult,
+  source: Source | undefined,
+): Pick<CheckDocument, "claims" | "faults"> {
+  return {
+    claims: result.claims.map(({ span, trace, choices, ...claim }) => ({
+      ...claim,
+      at: positionOf(span, source),
+      trace: trace && toTraceJson(trace),
+      choices: trace && choices && toChoicesJson(choices, trace),
+    })),
+    faults: result.faults.map(({ fault: { span, ...fault }, trace, choices, ...place }) => ({
+      ...fault,
+      at: positionOf(span, source),
+      ...place,
+      trace: toTraceJson(trace),
+      choices: choices && toChoicesJson(choices, trace),
+    })),
+  };
 }
 
 function toChoicesJson({ states, ...choices }: Choices, trace: Trace): ChoicesJson {

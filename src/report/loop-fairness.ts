@@ -15,7 +15,9 @@ function formatLasso({ states }: Trace, { start, back }: Loop): string {
 
 /** Returns the words that follow "fails": `after 2 steps`, `in a loop of 3 steps after 2 steps`. */
 export function formatWhen(trace: Trace): string {
-  return trace.loop === undefined ? formatAfterSteps(trace.states.length) : formatLasso(trace, trace.loop);
+  return trace.loop === undefined
+    ? formatAfterSteps(trace.states.length + (trace.omitted ?? 0))
+    : formatLasso(trace, trace.loop);
 }
 
 /** Explains why fairness does not force the behaviour out of its loop, one sentence in each line. */

@@ -1,6 +1,7 @@
 import type { FaultResult } from "../engine/result.js";
 import { formatPartLines } from "./explain-violation.js";
-import { formatAfterSteps, pluralize } from "./phrases.js";
+import { formatWhen } from "./loop-fairness.js";
+import { pluralize } from "./phrases.js";
 import { describeAvoided, formatNoReturnLines } from "./point-of-no-return.js";
 import { sanitize } from "./printable-text.js";
 import { formatLocatedLines, marginOf } from "./source-excerpt.js";
@@ -18,7 +19,7 @@ export function formatFaultLines(
   const traceLines = formatTraceLines(trace, { ...options, choices }, step);
   const what = style.bad(isAssertion({ fault }) ? "An assertion fails" : "An error of the spec");
   const lines = [
-    `${what} in ${sanitize(during)}${states === 0 ? "" : `, ${formatAfterSteps(states)}`}:`,
+    `${what} in ${sanitize(during)}${states === 0 ? "" : `, ${formatWhen(trace)}`}:`,
     "",
     ...traceLines,
     ...(traceLines.length > 0 ? [""] : []),

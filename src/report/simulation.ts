@@ -1,5 +1,6 @@
-import type { SimulationResult } from "../engine/result.js";
+import type { SimulationResult } from "../engine/simulation-result.js";
 import { joinBlocks, joinWords, pluralize } from "./phrases.js";
+import { sanitize } from "./printable-text.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatClaimBlock, formatHeadingLines } from "./text.js";
@@ -16,7 +17,13 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
     ...failing.map((claim) => formatClaimBlock(claim, options)),
   ];
   if (blocks.length === 1 && result.sample !== undefined) {
-    blocks.push(["The last trace:", "", ...formatTraceLines(result.sample, options)]);
+    const steps = pluralize(result.sample.states.length - 1, "step");
+    const title = result.sampleSteps === undefined ? "The last trace:" : `The first ${steps} of the last trace:`;
+    blocks.push([title, "", ...formatTraceLines(result.sample, options)]);
+  }
+  if (result.unchecked.length > 0) {
+    const claims = result.unchecked.map(({ kind, name }) => `  ${kind} ${sanitize(name)}`);
+    blocks.push(["Not checked, because only `everystep check` can decide them:", ...claims]);
   }
   blocks.push(formatVerdict(result, style));
   return joinBlocks(blocks);
@@ -29,22 +36,26 @@ function formatVerdict(result: SimulationResult, style: Style): string[] {
       ? `${style.bad("Fails")}: ${joinWords(listFailures(result))}.`
       : `${style.good(style.strong("No violation found"))}. ${caveat}`;
   const ends = formatEndings(result);
+  const runs = result.stopped === undefined || result.runs === 0 ? "" : ` --runs ${result.runs}`;
+  const stop = { time: "The time limit ended the simulation.", interrupted: "The simulation was interrupted." };
   return [
     verdict,
+    ...(result.stopped === undefined ? [] : [stop[result.stopped]]),
     `${pluralize(result.runs, "run")} of ${pluralize(result.steps, "step")} in all` +
       `${ends === "" ? "" : ` (${ends})`}; ` +
-      `repeat it with --seed ${result.seed}.`,
+      `repeat it with --seed ${result.seed}${runs}.`,
   ];
 }
 
 /** `98 of full length, 2 ended in a deadlock` */
-function formatEndings({ endings: ended }: SimulationResult): string {
+function formatEndings({ runs, endings: ended }: SimulationResult): string {
   const words: readonly (readonly [number, string])[] = [
     [ended.length, "of full length"],
     [ended.done, "ended as the spec allows"],
     [ended.deadlock, "ended in a deadlock"],
     [ended.constraint, "left a constraint"],
     [ended.violation, "ended in a violation"],
+    [Object.values(ended).reduce((left, count) => left - count, runs), "stopped"],
   ];
   return words
     .filter(([count]) => count > 0)

@@ -1,6 +1,7 @@
 import type { Choices, Shown, Trace, TraceState, TraceStep } from "../engine/result.js";
 import type { Source } from "../source.js";
 import { type Lanes, lanesOf } from "./message-lanes.js";
+import { pluralize } from "./phrases.js";
 import { hasForm, isSameDatum } from "./plain-data.js";
 import { formatAlternativeLines } from "./point-of-no-return.js";
 import { sanitize, widthOf } from "./printable-text.js";
@@ -86,7 +87,8 @@ function formatLoopRows(context: TraceContext): Row[] {
 
 function formatStateRows(context: TraceContext): Row[] {
   const { trace, lanes, options } = context;
-  const first = trace.arbitrary ? "a type-correct state" : "initial state";
+  const start = trace.omitted ? `the state after ${pluralize(trace.omitted, "step")}` : "initial state";
+  const first = trace.arbitrary ? "a type-correct state" : start;
   return trace.states.flatMap((state, index) => {
     const before = trace.states[index - 1];
     const body =

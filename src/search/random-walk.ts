@@ -1,100 +1,98 @@
-import type { TransitionSystem } from "../engine/transition-system.js";
-import type { PathState } from "./path.js";
-import { Verdicts } from "./verdicts.js";
+/** The reasons why a random walk ends. If no step is enabled, that is `done` or `deadlock`. */
+export const endings = ["length", "deadlock", "done", "constraint", "violation"] as const;
+export type Ending = (typeof endings)[number];
 
-/** The reason why a random walk ended. If no step is enabled, that is `done` or `deadlock`. */
-export type Ending = "length" | "deadlock" | "done" | "constraint" | "violation";
+/** The current state of a walk in one of the engines. */
+export interface Walker {
+  /** The violations and errors since `restart`. Equal texts mean the same claim, or an error at the same location. */
+  readonly violations: readonly string[];
+  /** Leaves the current state. The successors are then the initial states. */
+  restart(): void;
+  /** Computes the successors, and returns their number. */
+  expand(): number;
+  /** Moves to a successor, and checks the step and the state. Returns true if it is inside all constraints. */
+  take(branch: number): boolean;
+  /** Checks a state without a successor. */
+  checkDeadlock(): Ending;
+}
 
-export interface RandomBehaviour<S> {
-  /** The path from an initial state on; empty if there is none. */
-  readonly path: readonly PathState<S>[];
-  readonly ending: Ending;
-  /** Always about the last state. */
-  readonly verdicts: Verdicts<S, "last">;
+export interface WalkSettings {
+  readonly seed: number;
+  /** The most steps in a walk. */
+  readonly length: number;
 }
 
 /**
- * Takes at most `length` random steps from a random initial state. Each branch has the same probability. The walk ends
- * at the first state that violates an invariant, has a branch that ends in an error, is outside a constraint, or has no
- * enabled step. Invariants are checked before constraints. Reachables are not evaluated.
+ * Takes random steps from a random initial state. Each branch has the same probability. The walk ends with a step that
+ * violates a step invariant. It also ends at a state that violates an invariant, has a branch that ends in an error,
+ * is outside a constraint, or has no enabled step. Claims are checked before constraints.
  */
-export function randomWalk<S>(system: TransitionSystem<S>, random: Random, length: number): RandomBehaviour<S> {
-  const verdicts = new Verdicts<S, "last">(system);
-  const path: PathState<S>[] = [];
-  let branches = initialStates(system, verdicts);
-  for (;;) {
-    if (verdicts.hasFailed) return { path, ending: "violation", verdicts };
-    const chosen = branches.length === 0 ? undefined : branches[random.below(branches.length)];
-    if (chosen === undefined) return { path, ending: endingOf(path.at(-1), verdicts), verdicts };
-    path.push(chosen);
-    const ending = evaluateState(chosen.state, verdicts);
-    if (ending !== undefined) return { path, ending, verdicts };
-    branches = successorsOf(chosen.state, system, verdicts);
-    if (path.length > length && branches.length > 0 && !verdicts.hasFailed) return { path, ending: "length", verdicts };
+export class Walk {
+  readonly walker: Walker;
+  /** The position of its first random number in the sequence of the seed. */
+  readonly start: number;
+  /** Random numbers drawn so far: one for each state. */
+  draws = 0;
+  ending: Ending | undefined;
+  readonly #length: number;
+  readonly #random: Random;
+
+  constructor(walker: Walker, { seed, length }: WalkSettings, start: number) {
+    this.walker = walker;
+    this.start = start;
+    this.#length = Math.max(0, length);
+    this.#random = new Random(seed, start);
+    walker.restart();
+  }
+
+  /** Tries to draw this many numbers. Returns how many tries are left. */
+  advance(draws: number): number {
+    let left = draws;
+    for (; left > 0 && this.ending === undefined; left--) this.ending = this.#step();
+    return left;
+  }
+
+  #step(): Ending | undefined {
+    const { walker } = this;
+    const branches = walker.expand();
+    if (walker.violations.length > 0) return "violation";
+    if (branches === 0) return this.draws === 0 ? "done" : walker.checkDeadlock();
+    if (this.draws > this.#length) return "length";
+    this.draws += 1;
+    const isInside = walker.take(this.#random.below(branches));
+    if (walker.violations.length > 0) return "violation";
+    return isInside ? undefined : "constraint";
   }
 }
 
-function evaluateState<S>(state: S, verdicts: Verdicts<S, "last">): Ending | undefined {
-  verdicts.invariants(state, "last");
-  const inside = verdicts.isInside(state, "last");
-  if (verdicts.hasFailed) return "violation";
-  return inside ? undefined : "constraint";
-}
-
-function endingOf<S>(last: PathState<S> | undefined, verdicts: Verdicts<S, "last">): Ending {
-  if (last === undefined || verdicts.checkDeadlock(last.state, "last")) return "done";
-  return verdicts.deadlock === undefined ? "violation" : "deadlock";
-}
-
-function initialStates<S>(system: TransitionSystem<S>, verdicts: Verdicts<S, "last">): PathState<S>[] {
-  const found: PathState<S>[] = [];
-  let branch = 0;
-  system.initial({
-    state: (state) => found.push({ state, branch: branch++ }) > 0,
-    fault: (fault) => {
-      branch += 1;
-      verdicts.fault(fault, { kind: "init" }, undefined);
-      return true;
-    },
-  });
-  return found;
-}
-
-function successorsOf<S>(state: S, system: TransitionSystem<S>, verdicts: Verdicts<S, "last">): PathState<S>[] {
-  const found: PathState<S>[] = [];
-  let branch = 0;
-  system.successors(state, {
-    step: (next) => found.push({ state: next, branch: branch++ }) > 0,
-    fault: (fault, transition) => {
-      verdicts.fault(fault, { kind: "step", transition, branch: branch++ }, "last");
-      return true;
-    },
-  });
-  return found;
-}
+const INCREMENT = 0x6d2b79f5;
 
 /**
  * Pseudo-random numbers from a seed: Mulberry32 (Tommy Ettinger, 2017, public domain), a 32-bit counter that is stepped
  * by an odd constant and mixed. It passes the usual test batteries well enough to choose steps, and is suitable for
- * nothing more.
+ * nothing more. Its period is 2^32, so the number of completed periods is mixed in: a long simulation does not repeat.
  */
 export class Random {
+  readonly #seed: number;
   #counter: number;
+  #periods: number;
 
-  /** @param seed only its lowest 32 bits are used */
-  constructor(seed: number) {
-    this.#counter = seed | 0;
-  }
-
-  /** The seed with which a new instance continues this sequence. */
-  get seed(): number {
-    return this.#counter;
+  /**
+   * @param seed only its lowest 32 bits are used
+   * @param position how many numbers of the sequence to skip
+   */
+  constructor(seed: number, position = 0) {
+    this.#seed = seed | 0;
+    this.#counter = (this.#seed + Math.imul(position, INCREMENT)) | 0;
+    this.#periods = Math.floor(position / 2 ** 32);
   }
 
   /** Returns an integer in 0..bound-1; `bound` is in 1..2^32. */
   below(bound: number): number {
-    this.#counter = (this.#counter + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(this.#counter ^ (this.#counter >>> 15), this.#counter | 1);
+    this.#counter = (this.#counter + INCREMENT) | 0;
+    let mixed =
+      Math.imul(this.#counter ^ (this.#counter >>> 15), this.#counter | 1) ^ Math.imul(this.#periods, INCREMENT);
+    if (this.#counter === this.#seed) this.#periods += 1;
     mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61)) ^ mixed;
     return Math.floor((((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32) * bound);
   }

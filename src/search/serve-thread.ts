@@ -2,9 +2,10 @@ import { GraphWorker, type GraphWorkerSetup } from "./graph/worker.js";
 import { type InductionThreadSetup, inductionThread } from "./induction/worker.js";
 import { type SearchThreadSetup, searchThread } from "./packed/worker/worker.js";
 import { joinTeam, type RunPhase } from "./runtime/team.js";
+import { type WalkThreadSetup, walkThread } from "./walk/walks-ahead.js";
 
 /** The data with which a thread starts. It can be cloned. */
-export type ThreadSetup = SearchThreadSetup | GraphWorkerSetup | InductionThreadSetup;
+export type ThreadSetup = SearchThreadSetup | GraphWorkerSetup | InductionThreadSetup | WalkThreadSetup;
 
 /** Runs a worker until its work ends. Blocks the thread. `setup` is a clone of the argument of `Threads.start`. */
 export function serve(setup: ThreadSetup): void {
@@ -21,5 +22,7 @@ function createWorker(setup: ThreadSetup): RunPhase {
     }
     case "induction":
       return inductionThread(setup);
+    case "walk":
+      return walkThread(setup);
   }
 }

@@ -50,7 +50,7 @@ test("a deadlock and an error are violations", async () => {
   expect(broken.faults[0]).toMatchObject({ during: "Go(1, 0)", trace: { states: [{ values: [1] }] } });
 });
 
-test("an interrupt ends it after the present run", async () => {
+test("an interrupt before the first run ends it", async () => {
   const { runs } = await simulate(square, { runs: 5, signal: AbortSignal.abort(), claims: ["Sound"] });
   expect(runs).toBe(0);
 });

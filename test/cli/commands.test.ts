@@ -159,6 +159,28 @@ See: everystep check a.steps --model two --continue
 });
 
 describe("simulate", () => {
+  it("checks the named claims for a time, and lists those that it cannot check", () => {
+    const cwd = folderWith({
+      "a.steps": `spec Walk
+        var n: 0..3 = 0
+        action Up { n := (n + 1) mod 4 }
+        invariant Zero: n == 0
+        invariant Small: n < 4
+        property Back: always eventually n == 0`,
+    });
+    const simulate = (flags: string) => everystep(["simulate", "a.steps", ...flags.split(" ")], { cwd });
+    const timed = simulate("--claim Small --time 0.2s --workers 2");
+    expect([timed.status, timed.stdout]).toEqual([0, expect.stringContaining("The time limit ended the simulation.")]);
+    const named = simulate("--claim Back");
+    expect([named.status, named.stdout]).toEqual([3, expect.stringMatching(/Not checked.*\n {2}property Back\n/)]);
+    expect(simulate("--claim Smal").status).toBe(2);
+    expect(JSON.parse(simulate("--format json").stdout)).toMatchObject({
+      format: "everystep-simulate",
+      claims: [{ name: "Zero", trace: { states: [{ values: { n: 0 } }, { values: { n: 1 } }] } }],
+      unchecked: [{ kind: "property", name: "Back" }],
+    });
+  });
+
   it("finds a violation in random behaviours, the same with the same seed", () => {
     const cwd = folderWith({ "a.steps": race });
     const once = everystep(["simulate", "a.steps", "--seed", "7"], { cwd });
@@ -187,6 +209,9 @@ The last trace:
        on[1]: false → true
   3  Switch(1)
        on[1]: true → false
+
+Not checked, because only \`everystep check\` can decide them:
+  reachable Lit
 
 No violation found. A simulation is not a proof: \`everystep check\` visits every state.
 3 runs of 6 steps in all (3 of full length); repeat it with --seed 1.

@@ -100,7 +100,17 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
   },
   "search/induction": { folders: ["engine", ...compiled, "search/runtime"] },
-  search: { folders: ["search/induction", "engine", "search/runtime", "search/packed/worker", "search/graph"] },
+  search: {
+    folders: [
+      "search/induction",
+      "engine",
+      ...compiled,
+      "search/runtime",
+      "search/visited",
+      "search/packed/worker",
+      "search/graph",
+    ],
+  },
   liveness: { folders: ["engine", "search", "search/storage"] },
   "check/outcome": { folders: [...contract, "symmetry", "search", "liveness"] },
   "check/temporal": {

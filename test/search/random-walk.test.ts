@@ -1,9 +1,13 @@
 import { expect, test } from "vitest";
-import { Random, randomWalk } from "../../src/search/random-walk.js";
+import { Random, Walk } from "../../src/search/random-walk.js";
+import { InterpretedWalker } from "../../src/search/walk/interpreted-walker.js";
 import { type Graph, graph } from "../support/graph.js";
 
 function run(drawn: Graph, length: number, seed = 1) {
-  const { path, ending, verdicts } = randomWalk(graph(drawn), new Random(seed), length);
+  const walker = new InterpretedWalker(graph(drawn), Infinity);
+  const walk = new Walk(walker, { seed, length }, 0);
+  walk.advance(Infinity);
+  const [{ path, verdicts }, { ending }] = [walker, walk];
   return { nodes: path.map(({ state }) => state), branches: path.map(({ branch }) => branch), ending, verdicts };
 }
 
@@ -54,4 +58,14 @@ test("it ends where any branch ends in an error, and branch indices count those"
 
 test("no initial state: nothing happens", () => {
   expect(run({ initial: [], branches: {} }, 9)).toMatchObject({ nodes: [], ending: "done" });
+});
+
+test("random numbers can start at any position, and do not repeat after 2^32", () => {
+  const draw = (position: number, count: number) => {
+    const random = new Random(7, position);
+    return Array.from({ length: count }, () => random.below(1000));
+  };
+  for (const start of [0, 2 ** 32 - 5, 2 ** 32 - 3, 2 ** 40])
+    expect(draw(start + 5, 5)).toEqual(draw(start, 10).slice(5));
+  expect(draw(2 ** 32, 5)).not.toEqual(draw(0, 5));
 });

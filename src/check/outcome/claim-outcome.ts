@@ -40,7 +40,7 @@ function deadlockOutcome<S>(engine: Engine<S>, search: SearchResult<S>): Outcome
 }
 
 /** Describes a deadlock by a trace and the conditions that block each process and action in its last state. */
-export function deadlockTrace<S>(engine: Engine<S>, path: readonly PathState<S>[]): Pick<Outcome, "trace" | "waits"> {
+function deadlockTrace<S>(engine: Engine<S>, path: readonly PathState<S>[]): Pick<Outcome, "trace" | "waits"> {
   const last = path.at(-1);
   return { trace: traceOf(engine, path), waits: last === undefined ? [] : engine.blocked(last.state) };
 }
@@ -118,7 +118,7 @@ function reachableOutcome<S>(claim: number, engine: Engine<S>, search: SearchRes
   return nowhere.status === "undecided" ? nowhere : { ...nowhere, status: "fails" };
 }
 
-export function explainedTrace<S>(claim: number, engine: Engine<S>, path: readonly PathState<S>[]) {
+function explainedTrace<S>(claim: number, engine: Engine<S>, path: readonly PathState<S>[]) {
   return { trace: traceOf(engine, path), why: engine.explain(claim, present(path.at(-1)).state) };
 }
 

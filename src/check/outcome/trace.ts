@@ -7,15 +7,16 @@ import { datumText } from "../../values/datum.js";
 
 /** Describes a path for people. Each step is run again to record its events. */
 export function traceOf<S>(engine: Engine<S>, path: readonly PathState<S>[]): Trace {
-  const states = path.map(({ state, branch }, index): TraceState => {
-    const before = path[index - 1];
-    return {
-      step: before === undefined ? undefined : engine.describeStep(before.state, branch),
-      values: engine.values(state),
-      shows: engine.shows(state),
-    };
-  });
+  const states = path.map((state, index) => traceStateOf(engine, state, path[index - 1]));
   return { states, variables: engine.variables };
+}
+
+export function traceStateOf<S>(engine: Engine<S>, { state, branch }: PathState<S>, before?: PathState<S>): TraceState {
+  return {
+    step: before === undefined ? undefined : engine.describeStep(before.state, branch),
+    values: engine.values(state),
+    shows: engine.shows(state),
+  };
 }
 
 /** Returns the path that ends with a step. */

@@ -1,0 +1,86 @@
+import type { Engine } from "../engine/engine.js";
+import type { ClaimResult, FaultResult, Trace, TraceState } from "../engine/result.js";
+import type { SimulationResult } from "../engine/simulation-result.js";
+import type { TimeSliced } from "../engine/time-slices.js";
+import type { PathState } from "../search/path.js";
+import { Walk, type WalkSettings } from "../search/random-walk.js";
+import { locationOf, type Verdicts } from "../search/verdicts.js";
+import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
+import type { Simulation, WalkSummary } from "../search/walk/simulation.js";
+import { present } from "../values/value.js";
+import { claimResult, type Outcome } from "./outcome/claim-outcome.js";
+import { faultResult, traceStateOf } from "./outcome/trace.js";
+
+/** The most steps in the sample, which are the first of its walk, and in a counterexample, which are the last. */
+const SAMPLE_STEPS = 10_000;
+const COUNTEREXAMPLE_STEPS = 100_000;
+
+const DEADLOCK = -1;
+
+export type WalkDescriptions = Pick<SimulationResult, "claims" | "faults" | "sample" | "sampleSteps">;
+
+/** Repeats the failing walks and the last walk of a simulation with the engine, to describe them. */
+export function* describeWalks<S>(
+  engine: Engine<S>,
+  { failing, last }: Simulation,
+  settings: WalkSettings,
+): TimeSliced<WalkDescriptions> {
+  const claims = new Map<number, ClaimResult>();
+  const faults = new Map<string, FaultResult>();
+  for (const walk of failing) {
+    const { path, verdicts, trace } = yield* replay(engine, walk, settings);
+    for (const [claim, reasons] of explainViolations(engine, verdicts, path)) {
+      if (claims.has(claim)) continue;
+      claims.set(claim, claimResult(engine.model.claims[claim] ?? "deadlock", { status: "fails", trace, ...reasons }));
+    }
+    for (const found of verdicts.faults) {
+      const where = found.during.kind === "step invariant" ? path.slice(-2, -1) : path.slice(-1);
+      const key = locationOf(found.fault);
+      if (!faults.has(key)) faults.set(key, { ...faultResult(engine, found, where), trace });
+    }
+  }
+  const isLong = last !== undefined && last.draws - 1 > SAMPLE_STEPS;
+  const shown = isLong ? { start: last.start, draws: SAMPLE_STEPS + 1, ending: undefined } : last;
+  return {
+    claims: [...claims].sort(([one], [other]) => one - other).map(([, result]) => result),
+    faults: [...faults.values()],
+    sample: shown && (yield* replay(engine, shown, settings)).trace,
+    ...(isLong && { sampleSteps: last.draws - 1 }),
+  };
+}
+
+function* replay<S>(engine: Engine<S>, { start, draws, ending }: WalkSummary, settings: WalkSettings) {
+  const walker = new InterpretedWalker(engine.system, COUNTEREXAMPLE_STEPS + 1);
+  const walk = new Walk(walker, settings, start);
+  for (let left = ending === undefined ? draws : draws + 1; left > 0; left--) {
+    walk.advance(1);
+    yield undefined;
+  }
+  if (walk.ending !== ending || walk.draws !== draws)
+    throw new Error(`internal error: a run to ${ending} after ${draws - 1} steps that the interpreter does not take`);
+  const { path, verdicts } = walker;
+  const states: TraceState[] = [];
+  for (const [at, state] of path.entries()) {
+    states.push(traceStateOf(engine, state, path[at - 1]));
+    yield undefined;
+  }
+  const omitted = draws - path.length;
+  const trace: Trace = { states, variables: engine.variables, ...(omitted > 0 && { omitted }) };
+  return { path, verdicts, trace };
+}
+
+/** Yields the claims that the end of a path violates, as indices into `Model.claims`, with the reasons. */
+function* explainViolations<S>(
+  engine: Engine<S>,
+  { deadlock, violations, violatingSteps }: Verdicts<S, "last">,
+  path: readonly PathState<S>[],
+): Generator<readonly [number, Pick<Outcome, "why" | "waits">]> {
+  const stateAt = (at: number): S => present(path.at(at)).state;
+  if (deadlock) yield [DEADLOCK, { waits: engine.blocked(stateAt(-1)) }];
+  for (const [index, claim] of engine.invariants.entries()) {
+    if (violations[index]) yield [claim, { why: engine.explain(claim, stateAt(-1)) }];
+  }
+  for (const [index, claim] of engine.stepInvariants.entries()) {
+    if (violatingSteps[index]) yield [claim, { why: engine.temporal().explain(claim, stateAt(-2), stateAt(-1)) }];
+  }
+}

@@ -1,0 +1,36 @@
+import type { Count } from "../values/datum.js";
+import type { ClaimResult, FaultResult, NamedValue, Trace } from "./result.js";
+
+export interface SimulationResult {
+  readonly spec: string;
+  readonly file: string;
+  readonly model: string | undefined;
+  readonly constants: readonly NamedValue[];
+  readonly seed: Count;
+  readonly runs: Count;
+  /** Steps taken in all runs. */
+  readonly steps: Count;
+  /** Number of runs by the reason why they ended. A run that was stopped has none. */
+  readonly endings: {
+    readonly length: Count;
+    readonly deadlock: Count;
+    readonly done: Count;
+    readonly constraint: Count;
+    readonly violation: Count;
+  };
+  readonly status: "fails" | "no violation found";
+  /** The reason why the simulation ended before its last run did. */
+  readonly stopped?: "time" | "interrupted" | undefined;
+  /** The selected claims that were checked besides deadlock, and those that a simulation cannot check. */
+  readonly checked: readonly ClaimName[];
+  readonly unchecked: readonly ClaimName[];
+  /** The violated claims and errors, each with the trace of the first run that found it. */
+  readonly claims: readonly ClaimResult[];
+  readonly faults: readonly FaultResult[];
+  /** The last run, as an example if nothing failed. */
+  readonly sample: Trace | undefined;
+  /** The steps of the last run, if `sample` has only the first of them. */
+  readonly sampleSteps?: Count | undefined;
+}
+
+type ClaimName = Pick<ClaimResult, "kind" | "name">;

@@ -1,0 +1,140 @@
+import { FALSE, STEP_INVARIANT, TRUE } from "../../compiler/abi/abi.js";
+import { NODE_HEADER, WORD_COUNT } from "../../compiler/abi/heap-layout.js";
+import { copyRange, type Memory } from "../../compiler/wasm/memory.js";
+import type { Ending, Walker } from "../random-walk.js";
+import { clearMemory, createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
+import { detachState } from "./detached-state.js";
+import { STORED_BRANCHES, type WalkCode } from "./walk-code.js";
+
+/** Bytes of interned values of earlier states at which the heap is cleared. */
+const GARBAGE_BYTES = 1 << 24;
+
+/** The heap may also hold this many of the largest step. So clearing takes a bounded share of the time. */
+const GARBAGE_STEPS = 8;
+
+/** Walks with compiled code. Its heap is cleared regularly, and only the current state is kept. */
+export class CompiledWalker implements Walker {
+  readonly code: WalkCode;
+  violations: string[] = [];
+  readonly #memory: Memory;
+  #loaded: Loaded;
+  #hasState = false;
+  /** The violations of step invariants by the branches of the current state. */
+  readonly #violationsByBranch = new Map<number, string[]>();
+  /** Bytes in the heap before the last step, and the most that a step has added. */
+  #heapBytes = 0;
+  #stepBytes = 0;
+
+  /** @throws RangeError if there is not enough memory */
+  constructor(code: WalkCode) {
+    this.code = code;
+    this.#memory = createMemory(code);
+    this.#loaded = this.#load();
+  }
+
+  /** Bytes of the memory. */
+  get bytes(): number {
+    return this.#memory.buffer.byteLength;
+  }
+
+  restart(): void {
+    this.#hasState = false;
+    if (this.violations.length > 0) this.violations = [];
+  }
+
+  expand(): number {
+    if (this.code.hasHeap) this.#maintainHeap();
+    return this.#expandFrom(0);
+  }
+
+  take(branch: number): boolean {
+    const { current, successors, state } = this.code.plan;
+    if (branch >= STORED_BRANCHES) this.#expandFrom(branch);
+    const from = successors + (branch < STORED_BRANCHES ? branch * state : 0);
+    const { words } = this.#loaded.instance.views;
+    copyRange(words, from >>> 2, words, current >>> 2, state >>> 2);
+    this.#hasState = true;
+    if (this.#violationsByBranch.size > 0) this.violations.push(...(this.#violationsByBranch.get(branch) ?? []));
+    return this.#loaded.checkState(current, 0) !== 0;
+  }
+
+  checkDeadlock(): Ending {
+    const truth = this.#loaded.instance.call("mayTerminate", this.code.plan.current);
+    if (truth === TRUE) return "done";
+    this.violations.push(`end ${truth}`);
+    return truth === FALSE ? "deadlock" : "violation";
+  }
+
+  /** Prepares for the next walk after a call has exhausted the heap or the stack. Throws any other error again. */
+  recoverFrom(error: unknown): void {
+    if (!this.#loaded.instance.isFull && !(error instanceof RangeError)) throw error;
+    this.restart();
+    this.collectGarbage();
+  }
+
+  /** Drops all interned values but those of the current state. Its successors become invalid. */
+  collectGarbage(): void {
+    const { plan, layout } = this.code;
+    const words = new Uint32Array(this.#memory.buffer);
+    const copy = (address: number, count = 0): Uint32Array => words.slice(address / 4, address / 4 + count);
+    const read = (node: number): Uint32Array => copy(4 * node + NODE_HEADER, words[node + WORD_COUNT / 4]);
+    const attach = this.#hasState ? detachState(copy(plan.current, layout.packed), layout, read) : undefined;
+    clearMemory(this.#memory, this.code);
+    this.#loaded = this.#load();
+    this.#heapBytes = 0;
+    const state = attach?.({ intern: (node) => this.#intern(node) }) ?? [];
+    this.#loaded.instance.views.words.set(state, plan.current / 4);
+  }
+
+  #maintainHeap(): void {
+    const bytes = this.#loaded.instance.heapEnd - this.code.end;
+    this.#stepBytes = Math.max(this.#stepBytes, bytes - this.#heapBytes);
+    if (bytes > GARBAGE_BYTES + GARBAGE_STEPS * this.#stepBytes) this.collectGarbage();
+    else {
+      this.#loaded.instance.rehash();
+      this.#heapBytes = this.#loaded.instance.heapEnd - this.code.end;
+    }
+  }
+
+  #intern(words: Uint32Array): number {
+    if (words.length === 0) return 0;
+    const { instance } = this.#loaded;
+    instance.rehash();
+    const address = instance.heapEnd;
+    if (!instance.extendHeap(address + words.byteLength)) throw new RangeError("no memory for a node");
+    instance.views.words.set(words, address / 4);
+    return instance.call("intern", address, words.length);
+  }
+
+  /** Returns the number of branches, and stores the successors from `first` on. */
+  #expandFrom(first: number): number {
+    const { branches, firstStored, current } = this.code.plan;
+    const { instance, initial, expand } = this.#loaded;
+    instance.views.put(branches, 0);
+    instance.views.put(firstStored, first);
+    if (this.#violationsByBranch.size > 0) this.#violationsByBranch.clear();
+    if (this.#hasState) expand(current);
+    else initial();
+    return instance.views.get(branches);
+  }
+
+  #load(): Loaded {
+    const fault = (_: number, location: number): number => {
+      if (!this.violations.includes(`error ${location}`)) this.violations.push(`error ${location}`);
+      return 0;
+    };
+    const verdict = (kind: number, index: number, truth: number): void => {
+      const violation = `claim ${kind} ${index} ${truth}`;
+      const branch = instance.views.get(this.code.plan.branches);
+      if (kind !== STEP_INVARIANT) this.violations.push(violation);
+      else this.#violationsByBranch.set(branch, [...(this.#violationsByBranch.get(branch) ?? []), violation]);
+    };
+    const instance = new Instance(this.code.code, this.#memory, { fault, verdict });
+    const [initial, expand] = [instance.function("initial"), instance.function("expand")];
+    return { instance, initial, expand, checkState: instance.function("checkState") };
+  }
+}
+
+interface Loaded extends Readonly<Record<"initial" | "expand" | "checkState", ExportedFunction>> {
+  readonly instance: Instance;
+}

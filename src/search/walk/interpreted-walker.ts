@@ -1,0 +1,67 @@
+import type { Fault, TransitionSystem } from "../../engine/transition-system.js";
+import type { PathState } from "../path.js";
+import type { Ending, Walker } from "../random-walk.js";
+import { locationOf, Verdicts } from "../verdicts.js";
+
+/** Walks through a transition system. Reachables are not evaluated. */
+export class InterpretedWalker<S> implements Walker {
+  /** Always about the last state, or the step to it. */
+  verdicts: Verdicts<S, "last">;
+  readonly #system: TransitionSystem<S>;
+  readonly #keptStates: number;
+  #path: PathState<S>[] = [];
+  #successors: PathState<S>[] = [];
+
+  constructor(system: TransitionSystem<S>, keptStates = 1) {
+    this.#system = system;
+    this.#keptStates = keptStates;
+    this.verdicts = new Verdicts(system);
+  }
+
+  /** The last `keptStates` states of the walk. */
+  get path(): readonly PathState<S>[] {
+    return this.#path.slice(-this.#keptStates);
+  }
+
+  get violations(): readonly string[] {
+    const { hasFailed, deadlock, violations, violatingSteps, faults } = this.verdicts;
+    if (!hasFailed) return [];
+    const claims = [deadlock, ...violations, ...violatingSteps].flatMap((found, at) => (found ? [`${at}`] : []));
+    return [...claims, ...faults.map(({ fault }) => locationOf(fault))];
+  }
+
+  restart(): void {
+    this.verdicts = new Verdicts(this.#system);
+    this.#path = [];
+  }
+
+  expand(): number {
+    const last = this.#path.at(-1);
+    this.#successors = [];
+    let branch = 0;
+    const add = (state: S): boolean => this.#successors.push({ state, branch: branch++ }) > 0;
+    const fault = (found: Fault, transition = 0): boolean => {
+      this.verdicts.fault(found, last ? { kind: "step", transition, branch } : { kind: "init" }, last && "last");
+      branch += 1;
+      return true;
+    };
+    if (last === undefined) this.#system.initial({ state: add, fault });
+    else this.#system.successors(last.state, { step: add, fault });
+    return this.#successors.length;
+  }
+
+  take(branch: number): boolean {
+    const [before, next] = [this.#path.at(-1), this.#successors[branch]];
+    if (next === undefined) throw new Error("internal error: no such branch");
+    if (this.#path.push(next) > 2 * this.#keptStates) this.#path.splice(0, this.#keptStates);
+    if (before !== undefined) this.verdicts.step(before.state, next.state, { from: "last", branch: next.branch });
+    this.verdicts.invariants(next.state, "last");
+    return this.verdicts.isInside(next.state, "last");
+  }
+
+  checkDeadlock(): Ending {
+    const last = this.#path.at(-1);
+    if (last === undefined || this.verdicts.checkDeadlock(last.state, "last")) return "done";
+    return this.verdicts.deadlock === undefined ? "violation" : "deadlock";
+  }
+}

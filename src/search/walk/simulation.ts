@@ -1,0 +1,142 @@
+import { type Ending, Walk, type Walker, type WalkSettings } from "../random-walk.js";
+import type { MoreThreads } from "../runtime/team.js";
+import type { CompiledWalker } from "./compiled-walker.js";
+import { LOGGED_WALKS, WalksAhead } from "./walks-ahead.js";
+
+/** Threads start after this many draws. */
+const DRAWS_ALONE = 1 << 15;
+
+/** The ranges of a round have at most this share of the positions before them. A stop discards one round at most. */
+const ROUND_SHARE = 1 / 4;
+
+/** Steps that a stop leaves the current walk, so that a short one is complete. */
+const STEPS_AFTER_STOP = 128;
+
+export interface SimulationSettings extends WalkSettings {
+  readonly runs: number;
+  /** True if the first walk with a violation is the last walk. */
+  readonly isEndedByViolation?: boolean;
+  readonly helpers?: MoreThreads | undefined;
+}
+
+export type WalkSummary = Pick<Walk, "start" | "draws" | "ending">;
+
+/** Takes consecutive random walks, and counts them. The result is the same with any number of workers. */
+export class Simulation {
+  runs = 0;
+  steps = 0;
+  readonly endings: Record<Ending, number> = { length: 0, deadlock: 0, done: 0, constraint: 0, violation: 0 };
+  /** The first walk with each violation, in order. */
+  readonly failing: WalkSummary[] = [];
+  /** It has no ending if it was stopped. */
+  last: WalkSummary | undefined;
+  /** Walks that other workers have contributed. */
+  skipped = 0;
+  readonly #settings: SimulationSettings;
+  readonly #interpreted: Walker;
+  readonly #compiled: CompiledWalker | undefined;
+  /** The violations of `failing`, as texts of a walker and as numbers of `LoggedWalk`. */
+  readonly #known = new Set<string | number>([0]);
+  /** The start of the current walk, or of the next one. */
+  #position = 0;
+  #walk: Walk | undefined;
+  #ahead: WalksAhead | undefined;
+
+  /** `interpreted` takes the walks for which `compiled` has too little memory or stack, or all if there is none. */
+  constructor(interpreted: Walker, compiled: CompiledWalker | undefined, settings: SimulationSettings) {
+    this.#interpreted = interpreted;
+    this.#compiled = compiled;
+    this.#settings = settings;
+  }
+
+  get isComplete(): boolean {
+    const { runs, isEndedByViolation = false } = this.#settings;
+    return !(this.runs < runs) || (isEndedByViolation && this.failing.length > 0);
+  }
+
+  /** Lets each worker draw about this many numbers. Returns false at the end. */
+  advance(draws: number): boolean {
+    let left = draws;
+    while (left > 0 && !this.isComplete) {
+      const ahead = this.#assignRanges();
+      if (ahead === undefined) left = this.#walkTo(this.#position + DRAWS_ALONE, left);
+      else if (!ahead.isBusy) left = this.#walkTo(ahead.end, left, ahead);
+      else {
+        ahead.advance(left, () => {
+          left = this.#walkTo(ahead.start, left);
+        });
+        if (ahead.isBusy) break;
+      }
+    }
+    return !this.isComplete;
+  }
+
+  /** Ends the current walk. */
+  stop(): void {
+    if (this.#walk !== undefined) this.#continue(this.#walk, STEPS_AFTER_STOP);
+    if (this.#walk !== undefined) this.#count(this.#walk);
+  }
+
+  endThreads(): void {
+    this.#ahead?.team.end();
+  }
+
+  /** Starts the threads and a round of ranges when it is time. Returns undefined while this worker is alone. */
+  #assignRanges(): WalksAhead | undefined {
+    const { helpers, seed, length, runs } = this.#settings;
+    const position = this.#position;
+    if (this.#ahead !== undefined && (this.#ahead.isBusy || position < this.#ahead.end)) return this.#ahead;
+    if (helpers === undefined || this.#compiled === undefined || this.last === undefined) return undefined;
+    if (position < DRAWS_ALONE || runs - this.runs < 2) return undefined;
+    this.#ahead ??= new WalksAhead(helpers, this.#compiled.code, { seed, length });
+    if (!this.#ahead.team.isReady) return undefined;
+    const walks = Math.min(Math.min(ROUND_SHARE * this.runs, runs - this.runs) / (helpers.count + 1), LOGGED_WALKS / 2);
+    const size = this.last.draws * Math.ceil((walks * position) / this.runs / this.last.draws);
+    this.#ahead.assign(position + size, size);
+    return this.#ahead;
+  }
+
+  /** Takes the walks that start before a position. Returns how many of the draws are left. */
+  #walkTo(end: number, draws: number, ahead?: WalksAhead): number {
+    let left = draws;
+    while (left > 0 && this.#position < end && !this.isComplete) {
+      const logged = this.#walk === undefined ? ahead?.find(this.#position) : undefined;
+      if (logged !== undefined && this.#known.has(logged.violations)) {
+        this.#count({ start: this.#position, draws: logged.draws, ending: logged.ending });
+        this.skipped += 1;
+        continue;
+      }
+      if (logged !== undefined) this.#known.add(logged.violations);
+      this.#walk ??= new Walk(this.#compiled ?? this.#interpreted, this.#settings, this.#position);
+      left = this.#continue(this.#walk, left);
+    }
+    return left;
+  }
+
+  #continue(walk: Walk, draws: number): number {
+    let left: number;
+    try {
+      left = walk.advance(draws);
+    } catch (error) {
+      if (this.#compiled === undefined || walk.walker !== this.#compiled) throw error;
+      this.#compiled.recoverFrom(error);
+      this.#walk = new Walk(this.#interpreted, this.#settings, walk.start);
+      return 0;
+    }
+    if (walk.ending === undefined) return left;
+    const known = this.#known.size;
+    for (const violation of walk.walker.violations) this.#known.add(violation);
+    if (this.#known.size > known) this.failing.push(walk);
+    this.#count(walk);
+    return left;
+  }
+
+  #count(walk: WalkSummary): void {
+    this.runs += 1;
+    this.steps += Math.max(0, walk.draws - 1);
+    if (walk.ending !== undefined) this.endings[walk.ending] += 1;
+    this.last = walk;
+    this.#position += walk.draws;
+    this.#walk = undefined;
+  }
+}

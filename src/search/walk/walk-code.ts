@@ -1,0 +1,83 @@
+import type { CompiledModel, EmitTarget, EmittedFunctions, HostFunctions } from "../../compiler/abi/abi.js";
+import type { StoredLayout } from "../../compiler/abi/stored-layout.js";
+import type { Code } from "../../compiler/wasm/function-builder.js";
+import { Module } from "../../compiler/wasm/module-builder.js";
+import { CELLS_END } from "../runtime/barrier.js";
+import type { Loadable } from "../runtime/instance.js";
+import { copyWords } from "../visited/hash.js";
+
+/** Successors of a state that are stored at once. */
+export const STORED_BRANCHES = 1 << 10;
+
+export interface WalkPlan {
+  readonly words64: number;
+  /** Bytes of a state. */
+  readonly state: number;
+  /** The address of the number of branches, without those that end in an error. */
+  readonly branches: number;
+  /** The address of the index of the first successor that is stored. */
+  readonly firstStored: number;
+  /** The addresses of the current state, and of the stored successors. */
+  readonly current: number;
+  readonly successors: number;
+}
+
+export interface WalkCode extends Loadable {
+  readonly plan: WalkPlan;
+  readonly code: Uint8Array<ArrayBuffer>;
+  readonly layout: StoredLayout;
+}
+
+/**
+ * Writes a module that counts the branches of a state, and stores some of the successors.
+ *
+ * It imports `env.memory`, `env.fault(transition, location)` and `env.verdict`, and exports `initial`, `expand`,
+ * `checkState` and `mayTerminate` of compiler/abi/abi.ts. If it has a heap, it exports `intern` and `rehash`, too.
+ *
+ * @throws Unsupported
+ */
+export function walkCode(model: CompiledModel): WalkCode {
+  const layout = model.storage?.().layout;
+  if (layout === undefined) throw new Error("internal error: the model has no layout");
+  const words64 = Math.ceil(model.words / 2);
+  const state = 8 * words64;
+  const current = CELLS_END + 64;
+  const plan: WalkPlan = {
+    words64,
+    state,
+    branches: CELLS_END,
+    firstStored: CELLS_END + 4,
+    current,
+    successors: current + state,
+  };
+  const module = new Module();
+  const signature = { parameters: ["i32", "i32"], results: ["i32"] } as const;
+  const fault = module.import("env", "fault", signature);
+  const verdict = module.import("env", "verdict", { parameters: ["i32", "i32", "i32", "i32"], results: [] });
+  const emit = module.function(signature);
+  writeEmit(emit.code, model.words, plan);
+  const host: HostFunctions = { emit, fault, verdict };
+  const target: EmitTarget = { module, host, base: plan.successors + STORED_BRANCHES * state };
+  const { initial, expand, checkState, mayTerminate, end, heap }: EmittedFunctions = model.write(target);
+  for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
+    module.export(name, callee);
+  return { plan, layout, code: module.encode(), end, hasHeap: heap !== undefined };
+}
+
+function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan): void {
+  const [state] = code.parameters;
+  const [branch, at] = code.locals("i32", "i32");
+  if (words % 2 === 1)
+    code
+      .get(state)
+      .i32(0)
+      .memory("i32.store", 4 * words);
+  code.i32(0).memory("i32.load", plan.branches).tee(branch);
+  code.i32(0).memory("i32.load", plan.firstStored).op("i32.sub").tee(at).i32(STORED_BRANCHES).op("i32.lt_u");
+  code.if("none", () => {
+    code.get(at).elementAddress(plan.state, plan.successors).set(at);
+    copyWords(code, at, state, plan.words64);
+  });
+  code.i32(0).get(branch).i32(1).op("i32.add").memory("i32.store", plan.branches);
+  code.i32(0);
+}
