@@ -1,4 +1,4 @@
-import { initialExprOf, slotsWrittenIn, statementsIn } from "../engine/program.js";
+import { fairnessExprsOf, initialExprOf, slotsWrittenIn, statementsIn } from "../engine/program.js";
 import type { Finding } from "../engine/result.js";
 import { AccessWalk, type StateAccess } from "../model/analysis/accesses.js";
 import type { Action, Block, Expr, Model, Process } from "../model/ir.js";
@@ -53,12 +53,9 @@ class Cone {
         this.#addWriter(body, [process.pc], () => this.#addProcess(process, [{ body }]));
     }
     for (const { predicate } of [...model.claims, ...model.constraints]) this.#addExpr(predicate);
-    for (const { condition } of [...model.assumptions, ...model.fairness]) this.#addExpr(condition);
+    for (const { condition } of model.assumptions) this.#addExpr(condition);
     this.#addExpr(model.done);
-    for (const { binders, group } of model.fairness) {
-      for (const { set } of binders) this.#addExpr(set);
-      for (const step of group) for (const argument of step.arguments) this.#addExpr(argument);
-    }
+    for (const expr of fairnessExprsOf(model)) this.#addExpr(expr);
     // Iteration over a set includes the elements added meanwhile.
     for (const slot of this.slots) for (const addReads of present(this.#writers[slot])) addReads();
   }

@@ -35,13 +35,26 @@ export function initialExprOf({ initial }: Initialisation): Expr | undefined {
   return initial.kind === "value" ? initial.value : initial.set;
 }
 
-/** Visits the statements and subexpressions of definitions, predicates, initial states and steps. */
+/** Returns the sets, arguments and conditions of the `fairness` declarations. */
+export function fairnessExprsOf({ fairness }: Model): readonly Expr[] {
+  return fairness
+    .flatMap(({ binders, group, condition }) => [
+      ...binders.map(({ set }) => set),
+      ...group.flatMap((step) => step.arguments),
+      condition,
+    ])
+    .filter((expr) => expr !== undefined);
+}
+
+/** Visits the statements and subexpressions of definitions, predicates, mappings, fairness, initial states, steps. */
 export function eachSearchedPart(model: Model, visitor: Required<Parameters<typeof eachStatement>[1]>): void {
   const exprs = [
     ...model.definitions.map(({ body }) => body),
     ...[...model.claims, ...model.constraints].map(({ predicate }) => predicate),
     ...model.initialisations.map(initialExprOf),
     ...model.actions.flatMap(({ parameters }) => parameters.map(({ set }) => set)),
+    ...model.claims.flatMap(({ refinement }) => refinement?.parts.map(({ value }) => value) ?? []),
+    ...fairnessExprsOf(model),
     model.done,
   ];
   for (const expr of exprs) if (expr !== undefined) eachExpr(expr, visitor.expr);

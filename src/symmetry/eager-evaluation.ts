@@ -1,10 +1,13 @@
 import type { Program } from "../engine/program.js";
-import type { Binding, Block, Claim, Definition, Expr, ExprNode, Model, Statement, Type } from "../model/ir.js";
+import type { Binder, Binding, Block, Claim, Definition, Expr, ExprNode, Model, Statement, Type } from "../model/ir.js";
 import { withChildren, withParts } from "../model/visit.js";
+import { MAX_SET_SIZE } from "../values/domain.js";
 import { isLazy, summaryOf } from "../values/evaluation-rules.js";
 import { present } from "../values/value.js";
+import { aggregateOf } from "./expression-order.js";
 import { mayEndAndFail } from "./loop-order.js";
-import { isTotal } from "./totality.js";
+import { isTotal, maxSizeOf } from "./totality.js";
+import { boundOfTerm } from "./value-ranges.js";
 
 /*
  * Eager evaluation, for a search that visits one state of each orbit.
@@ -12,10 +15,12 @@ import { isTotal } from "./totality.js";
  * A quantifier stops at the first element that decides it (short-circuit evaluation). A permutation of symmetric values
  * changes the order of the elements. So an error that one element causes can occur in some states of an orbit and not
  * in others, and a representative that evaluates without an error does not prove that the other states do. The same is
- * true of a `for` in which one iteration ends the branch and another one fails.
+ * true of a `for` in which one iteration ends the branch and another one fails, and of a sum whose partial sums
+ * overflow in some order.
  *
  * In the eager model these places have no such order. `forall x in S: p` becomes `forall b in {p for x in S}: b`, which
- * evaluates p for every element. Beside a `for` there is a branch that takes one iteration of it and then ends.
+ * evaluates p for every element. Beside a `for` there is a branch that takes one iteration of it and then ends. A term
+ * of a sum is an error if it is large enough for an overflow.
  *
  * Let s be a representative and t a state of its orbit. By induction over expressions and statements:
  *
@@ -49,9 +54,15 @@ export function mayHideError(expr: ExprNode<"quantifier">, { program, hasSymmetr
   return isOverMembers && !isTotal(expr, program) && !summaryOf(expr, program.model).isTemporal;
 }
 
+/** Stands in for the number of terms if the text shows no smaller one. No search gets through sums that long. */
+const MAX_TERMS = 2 ** 36;
+
 class EagerRewriter {
   readonly #evaluated: EvaluatedParts;
   readonly #definitions: (Definition | undefined)[] = [];
+  /** The greatest absolute value that a term of a sum may have, if the text does not show that it keeps it. */
+  readonly #termLimits = new Map<Expr, number>();
+  readonly #summed = new Set<Binder>();
   #bindings: number;
   isOrderDependent = false;
 
@@ -68,16 +79,12 @@ class EagerRewriter {
         const { initial } = each;
         if (initial.kind === "value") return { ...each, initial: { ...initial, value: this.#rewrite(initial.value) } };
         if (initial.kind === "any") return each;
-        this.#noteChoice(initial.set);
-        return { ...each, initial: { ...initial, set: this.#rewrite(initial.set) } };
+        return { ...each, initial: { ...initial, set: this.#rewriteChoices(initial.set) } };
       }),
       init: this.#rewriteBlock(model.init),
       actions: model.actions.map((action) => ({
         ...action,
-        parameters: action.parameters.map((binder) => {
-          this.#noteChoice(binder.set);
-          return { ...binder, set: this.#rewrite(binder.set) };
-        }),
+        parameters: this.#rewriteBinders(action.parameters),
         body: this.#rewriteBlock(action.body),
       })),
       processes: model.processes.map((process) => ({
@@ -103,12 +110,38 @@ class EagerRewriter {
   }
 
   #rewrite(expr: Expr): Expr {
+    const operand = this.#rewriteNode(expr);
+    const limit = this.#termLimits.get(expr);
+    if (limit === undefined) return operand;
+    this.isOrderDependent = true;
+    return { kind: "check", operand, type: { kind: "range", low: -limit, high: limit }, span: expr.span };
+  }
+
+  #rewriteNode(expr: Expr): Expr {
+    if (expr.kind === "fold" && !this.#summed.has(expr.binder)) this.#limitTerms(expr);
     if (expr.kind === "call") this.#rewriteDefinition(expr.definition);
     const whole = withChildren(expr, (child) => this.#rewrite(child));
     if (whole.kind === "enabled") return { ...whole, strict: true };
     if (expr.kind !== "quantifier" || whole.kind !== "quantifier" || !mayHideError(expr, this.#evaluated)) return whole;
     this.isOrderDependent = true;
     return this.#evaluateAll(whole);
+  }
+
+  #limitTerms(fold: ExprNode<"fold">): void {
+    const { program, hasSymmetricValues } = this.#evaluated;
+    const sum = aggregateOf(fold);
+    if (!sum?.isSum || !sum.binders.some(({ set }) => hasSymmetricValues(set.type))) return;
+    let count = sum.terms.length;
+    for (const binder of sum.binders) {
+      this.#summed.add(binder);
+      const { set } = binder;
+      const isBuilt = set.kind !== "interval" && set.kind !== "domain" && !isLazy(set, program.model);
+      count *= Math.max(1, Math.min(maxSizeOf(set, program), isBuilt ? MAX_SET_SIZE : MAX_TERMS));
+    }
+    const limit = Math.floor(Number.MAX_SAFE_INTEGER / Math.min(count, MAX_TERMS));
+    for (const term of sum.terms) {
+      if ((boundOfTerm(term, program) ?? Number.POSITIVE_INFINITY) > limit) this.#termLimits.set(term, limit);
+    }
   }
 
   /** Evaluates the body for all choices, from the first binder over symmetric values on. */
@@ -142,12 +175,18 @@ class EagerRewriter {
   }
 
   #rewriteStatement(statement: Statement): Statement {
+    if (statement.kind === "pick") {
+      return {
+        ...statement,
+        binders: this.#rewriteBinders(statement.binders),
+        body: this.#rewriteBlock(statement.body),
+      };
+    }
     const whole = withParts(
       statement,
       (expr) => this.#rewrite(expr),
       (block) => this.#rewriteBlock(block),
     );
-    if (statement.kind === "pick") for (const { set } of statement.binders) this.#noteChoice(set);
     if (statement.kind !== "for" || whole.kind !== "for") return whole;
     const { program, hasSymmetricValues } = this.#evaluated;
     if (!statement.binders.some(({ set }) => hasSymmetricValues(set.type)) || !mayEndAndFail(statement, program))
@@ -162,10 +201,24 @@ class EagerRewriter {
     return { kind: "either", branches: [oneIteration, [whole]], span };
   }
 
-  /** If elements are produced one by one, an error ends the choices, and the order decides which come before it. */
-  #noteChoice(set: Expr): void {
+  #rewriteBinders(binders: readonly Binder[]): readonly Binder[] {
+    return binders.map((binder) => ({ ...binder, set: this.#rewriteChoices(binder.set) }));
+  }
+
+  /**
+   * If elements are produced one by one, an error ends the choices, and the order decides which come before it.
+   * Expanding the state finds that error. Outside a constraint only `enabled` runs, and stops at the first step. So a
+   * spec with constraints builds the set first.
+   */
+  #rewriteChoices(original: Expr): Expr {
     const { program, hasSymmetricValues } = this.#evaluated;
-    if (isLazy(set, program.model) && hasSymmetricValues(set.type) && !isTotal(set, program))
-      this.isOrderDependent = true;
+    const set = this.#rewrite(original);
+    const { type, span } = set;
+    if (!isLazy(original, program.model) || !hasSymmetricValues(type) || isTotal(original, program)) return set;
+    this.isOrderDependent = true;
+    if (program.model.constraints.length === 0 || type.kind !== "set") return set;
+    const binding: Binding = { number: this.#bindings++, name: "", type: type.of };
+    const element: Expr = { kind: "binding", binding, type: type.of, span };
+    return { kind: "map", binders: [{ patterns: [{ kind: "binding", binding }], set }], element, type, span };
   }
 }

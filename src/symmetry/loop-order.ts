@@ -1,10 +1,9 @@
 import { type Program, statementsIn } from "../engine/program.js";
 import { AccessWalk, isChange, type StateAccess } from "../model/analysis/accesses.js";
 import type { Access, Binding, Expr, Statement, StatementNode } from "../model/ir.js";
-import { ownExpressions } from "../model/visit.js";
 import type { Span } from "../source.js";
 import { present } from "../values/value.js";
-import { isTotal } from "./totality.js";
+import { isStatementTotal, isTotal } from "./totality.js";
 
 /*
  * Decides whether the order of the iterations of a `for` matters. A `for` with several names is a nest of loops, so the
@@ -77,26 +76,15 @@ function hasNameAtSamePosition(one: Expr, other: Expr, name: Binding): boolean {
 }
 
 /** True if one iteration may end the branch and another one may fail. */
-export function mayEndAndFail({ body }: StatementNode<"for">, program: Program): boolean {
-  const mayFail = (statement: Statement): boolean =>
-    statement.kind === "assert" ||
-    (statement.kind === "let" && statement.pattern.kind !== "binding") ||
-    (statement.kind === "assign" && mayLackTarget(statement, program)) ||
-    !ownExpressions(statement).every((expr) => isTotal(expr, program));
+export function mayEndAndFail({ binders, body }: StatementNode<"for">, program: Program): boolean {
   const statements = statementsIn(body);
-  return statements.some((statement) => mayEndBranch(statement, program)) && statements.some(mayFail);
-}
-
-/** True if the location to assign to may not exist: a part of the path may be `none`, or lack the key. */
-function mayLackTarget({ slot, path }: StatementNode<"assign">, { model }: Program): boolean {
-  const [first] = path;
-  if (first === undefined) return false;
-  const isKnown = first.kind === "key" && first.key.kind === "binding" && first.key.type.kind === "symmetric";
-  return path.length > 1 || !isKnown || present(model.variables[slot]).role.kind === "local";
+  if (!statements.some((statement) => mayEndBranch(statement, program))) return false;
+  const hasTotalSets = binders.slice(1).every(({ set }) => isTotal(set, program));
+  return !hasTotalSets || !statements.every((statement) => isStatementTotal(statement, program));
 }
 
 /** True if a branch may end at the statement. A mailbox without `max` is never full. */
 function mayEndBranch(statement: Statement, { model }: Program): boolean {
   if (statement.kind === "send") return present(model.channels[statement.channel]).max !== undefined;
-  return statement.kind === "when" || statement.kind === "receive" || statement.kind === "pick";
+  return !["assign", "assert", "let", "if", "match", "either", "for"].includes(statement.kind);
 }

@@ -3,8 +3,18 @@ import type { Program } from "../engine/program.js";
 import { componentsOf, type Model, type Type, type Variable } from "../model/ir.js";
 import { toDatum } from "../values/datum.js";
 import { sizeOf, valuesOf } from "../values/domain.js";
-import { type Permutation, permute, symmetricIn } from "../values/permute.js";
-import { asProduct, asSequence, asSet, cached, present, typedPartsOf, type Value } from "../values/value.js";
+import { type Permutation, symmetricIn } from "../values/permute.js";
+import {
+  asFunction,
+  asProduct,
+  asSequence,
+  asSet,
+  cached,
+  keysOf,
+  present,
+  typedPartsOf,
+  type Value,
+} from "../values/value.js";
 
 /*
  * Symmetry reduction. The values of a type declared `symmetric` are interchangeable: no expression names one. So a
@@ -146,7 +156,7 @@ function marksAt(kind: Mark["kind"], index: Type, each: number, types: readonly 
   let isComplete = true;
   values.forEach((value, at) => {
     const members = membersIn(value, index, types);
-    const shape = shapeOf(value, index);
+    const shape = shapeOf(value, index, types);
     isComplete &&= members.length <= 1;
     for (const { type, member, path } of members) {
       const name = `${shape} ${type} ${path}`;
@@ -163,14 +173,20 @@ function marksAt(kind: Mark["kind"], index: Type, each: number, types: readonly 
   return { marks, isComplete };
 }
 
-/** Formats a value as text in which all symmetric values are the same. */
-function shapeOf(value: Value, type: Type): string {
-  const sameIndices = new Map([...symmetricIn(type)].map((name): [string, readonly number[]] => [name, ALL_SAME]));
-  return JSON.stringify(toDatum(permute(value, type, sameIndices)));
+/** Formats a value as a text that no permutation changes. Of a function with members in its keys, nothing is left. */
+function shapeOf(value: Value, type: Type, types: readonly SymmetricType[]): string {
+  const hasMembers = (part: Type): boolean => types.some(({ name }) => symmetricIn(part).has(name));
+  if (value === null || !hasMembers(type)) return JSON.stringify(toDatum(value));
+  if (type.kind === "option") return shapeOf(value, type.of, types);
+  if (type.kind === "symmetric" || (type.kind === "function" && hasMembers(type.key))) return "_";
+  if (type.kind === "function") {
+    const table = asFunction(value);
+    return `(${keysOf(table).map((key) => shapeOf(present(table.get(key)), type.value, types))})`;
+  }
+  const parts = typedPartsOf(value, type).map(([part, of]) => shapeOf(part, of, types));
+  if (type.kind === "set") return `{${[...new Set(parts)].sort()}}`;
+  return `${type.kind === "variants" ? asProduct(value).shape.index : ""}(${parts})`;
 }
-
-/** A "permutation" that makes all symmetric values equal. */
-const ALL_SAME: readonly number[] = new Array(MAX_MARKED_VALUES).fill(0);
 
 export function transposition({ name, size }: SymmetricType, first: number, second: number): Permutation {
   const to = Array.from({ length: size }, (_, at) => (at === first ? second : at === second ? first : at));

@@ -1,21 +1,26 @@
-import { initialExprOf, membersOf, type Program, statementsIn } from "../engine/program.js";
-import type { Block, Claim, Expr, Model, Refinement, Type } from "../model/ir.js";
+import { fairnessExprsOf, initialExprOf, membersOf, type Program, statementsIn } from "../engine/program.js";
+import type { Block, Claim, Expr, Model, Refinement, Statement, Type } from "../model/ir.js";
 import { eachChild, ownExpressions } from "../model/visit.js";
 import type { Span } from "../source.js";
 import { sizeOf } from "../values/domain.js";
 import { childrenOf } from "../values/evaluation-rules.js";
 import { permute, symmetricIn } from "../values/permute.js";
-import { present, same, type Value } from "../values/value.js";
+import { present, same, setOfSorted, type Value } from "../values/value.js";
 import { type EvaluatedParts, eagerModel, mayHideError } from "./eager-evaluation.js";
+import { isEquivariant } from "./expression-order.js";
 import { type OrderDependence, whyOrderMatters } from "./loop-order.js";
 import { countPermutations, type StateSymmetry, transposition } from "./orbits.js";
 
 /*
- * Finds places where the order of symmetric values matters, so that one state cannot stand for its orbit. The type
- * checker rejects expressions that name a symmetric value or compare two by order. What remains: a `for` whose
- * iterations depend on each other; the messages of a channel that is not `fifo`, which are read in the canonical order
- * of values; and sets that are too large for eager evaluation (eager-evaluation.ts). A spec with such a place is
- * searched without reduction.
+ * Finds places where the order of symmetric values matters, so that one state cannot stand for its orbit:
+ *
+ * - a constant or a set of processes that a permutation changes
+ * - an expression that shows the order (expression-order.ts)
+ * - a `for` whose iterations depend on each other (loop-order.ts)
+ * - the messages of a channel that is not `fifo`, which are read in the canonical order of values
+ * - a set that is too large for eager evaluation (eager-evaluation.ts)
+ *
+ * A spec with such a place is searched without reduction.
  */
 
 /** Returns the reason why states cannot stand for their orbits, as a clause; undefined if they can. */
@@ -60,17 +65,9 @@ function findFixedValue(symmetry: StateSymmetry, program: Program): string | und
     );
   const constant = model.constants.find(({ type }, index) => !isFixed(present(constants[index]), type));
   if (constant !== undefined) return `the constant ${constant.name} distinguishes its values`;
-  const process = model.processes.find(({ set }, index) => {
-    const of = set?.type.kind === "set" ? set.type.of : undefined;
-    if (of === undefined) return false;
-    const all = membersOf(index, program);
-    return symmetry.types.some((symmetric) =>
-      all.some((member) => {
-        const moved = permute(member, of, transposition(symmetric, 0, 1));
-        return !all.some((other) => same(other, moved));
-      }),
-    );
-  });
+  const process = model.processes.find(
+    ({ set }, index) => set !== undefined && !isFixed(setOfSorted(membersOf(index, program)), set.type),
+  );
   return process && `the members of ${process.name} distinguish its values`;
 }
 
@@ -83,6 +80,12 @@ export function excerptOf(span: Span, { source }: Model): string {
 }
 
 const MAX_EVALUATIONS = 10_000;
+
+/** A permutation may reorder the branches of these statements, but it keeps the set of branches. */
+const UNORDERED_STATEMENTS = new Set<Statement["kind"]>([
+  ...(["assign", "when", "assert", "let", "if", "match", "goto"] as const),
+  ...(["either", "pick", "send", "receive"] as const),
+]);
 
 class ObstacleFinder {
   readonly #evaluated: EvaluatedParts;
@@ -112,7 +115,7 @@ class ObstacleFinder {
       if (refinement !== undefined) this.#visitMapping(refinement);
       this.#visitExpr(predicate);
     }
-    for (const { condition } of this.#evaluated.hasFairness ? model.fairness : []) this.#visitExpr(condition);
+    for (const expr of this.#evaluated.hasFairness ? fairnessExprsOf(model) : []) this.#visitExpr(expr);
     for (const { predicate } of model.constraints) this.#visitExpr(predicate);
     this.#visitExpr(model.done);
     return this.#found;
@@ -130,8 +133,11 @@ class ObstacleFinder {
   #visitBlock(block: Block): void {
     for (const statement of statementsIn(block)) {
       for (const expr of ownExpressions(statement)) this.#visitExpr(expr);
-      if (statement.kind !== "for" || !statement.binders.some(({ set }) => this.#hasSymmetricValues(set.type)))
+      if (statement.kind !== "for") {
+        if (!UNORDERED_STATEMENTS.has(statement.kind)) this.#addOrdered(statement.span);
         continue;
+      }
+      if (!statement.binders.some(({ set }) => this.#hasSymmetricValues(set.type))) continue;
       const dependence = whyOrderMatters(statement, this.#program);
       if (dependence !== undefined) this.#add(statement.span, (text) => this.#orderText(text, dependence));
     }
@@ -149,6 +155,7 @@ class ObstacleFinder {
   }
 
   #checkNode(expr: Expr): void {
+    if (!isEquivariant(expr, this.#hasSymmetricValues)) this.#addOrdered(expr.span);
     switch (expr.kind) {
       case "quantifier":
         if (this.#countChoices(expr) <= MAX_EVALUATIONS) return;
@@ -249,6 +256,10 @@ class ObstacleFinder {
           "(keep its old value with `let` before it)",
         ].join(" ");
     }
+  }
+
+  #addOrdered(span: Span): void {
+    this.#add(span, (text) => `${text} may depend on the order of its values`);
   }
 
   #add(span: Span, clause: (text: string) => string): void {

@@ -1,12 +1,12 @@
-import type { Program } from "../engine/program.js";
-import { type Binder, componentsOf, type Expr, type Pattern, type Type } from "../model/ir.js";
-import { subpatternsOf } from "../model/visit.js";
-import { MAX_SET_SIZE, sizeOf } from "../values/domain.js";
+import { membersOf, type Program } from "../engine/program.js";
+import { type Binder, componentsOf, type Expr, type Pattern, type Statement, type Type } from "../model/ir.js";
+import { ownExpressions, subpatternsOf } from "../model/visit.js";
+import { hasType, MAX_SET_SIZE, sizeOf } from "../values/domain.js";
 import { childrenOf } from "../values/evaluation-rules.js";
 import { cached, present } from "../values/value.js";
-import { absoluteBoundOf, isWithinType } from "./value-ranges.js";
+import { absoluteBoundOf, hasInexactKeys, hasOption, isWithinType } from "./value-ranges.js";
 
-/** For the number of each bound name, the texts of the sequences in which its value is a valid position. */
+/** For the number of each bound name, the structures of the sequences in which its value is a valid position. */
 type Positions = ReadonlyMap<number, readonly string[]>;
 
 const NO_POSITIONS: Positions = new Map();
@@ -16,6 +16,30 @@ const results = new WeakMap<Expr, boolean>();
 /** True if evaluating the expression never fails. It may be false for some expressions that never fail. */
 export function isTotal(expr: Expr, program: Program): boolean {
   return cached(results, expr, () => new TotalityCheck(program).isTotal(expr, NO_POSITIONS));
+}
+
+/** The same for a statement, without its nested blocks. */
+export function isStatementTotal(statement: Statement, program: Program): boolean {
+  if (!ownExpressions(statement).every((expr) => isTotal(expr, program))) return false;
+  const { variables, channels } = program.model;
+  switch (statement.kind) {
+    case "assign": {
+      const [first, ...others] = statement.path;
+      if (first === undefined) return true;
+      const { type, role } = present(variables[statement.slot]);
+      const isMember = first.kind === "key" && first.key.type.kind === "symmetric";
+      return isMember && others.length === 0 && type.kind === "function" && role.kind === "variable";
+    }
+    case "send":
+    case "receive": {
+      const [key, keys] = [statement.key, present(channels[statement.channel]).key];
+      return key === undefined || (isSupertype(present(keys), key.type) && isWithinType(key, program));
+    }
+    case "let":
+      return statement.pattern.kind === "binding";
+    default:
+      return ["when", "if", "match", "either", "pick", "for", "goto"].includes(statement.kind);
+  }
 }
 
 class TotalityCheck {
@@ -61,7 +85,9 @@ class TotalityCheck {
     for (const { set, patterns } of binders) {
       // An interval that is only enumerated need not be held, however large it is.
       const parts = set.kind === "interval" ? [set.low, set.high] : [set];
-      if (!parts.every((each) => this.isTotal(each, inside)) || !patterns.every(isIrrefutable)) return false;
+      if (!parts.every((each) => this.isTotal(each, inside)) || set.type.kind !== "set") return false;
+      const { of } = set.type;
+      if (!patterns.every((pattern) => isIrrefutable(pattern, of))) return false;
       const sequences = this.#withPositions(set);
       for (const pattern of patterns) {
         if (pattern.kind === "binding") inside = new Map([...inside, [pattern.binding.number, sequences]]);
@@ -72,7 +98,7 @@ class TotalityCheck {
 
   /** Returns the sequences that have every element of a set of ints as a position. */
   #withPositions(set: Expr): readonly string[] {
-    if (set.kind === "builtin" && set.name === "domain") return set.arguments.map((each) => this.#text(each));
+    if (set.kind === "builtin" && set.name === "domain") return set.arguments.map(structureOf);
     if (set.kind !== "interval" || set.low.kind !== "literal" || Number(set.low.value) < 1) return [];
     return this.#sequencesNotShorterThan(set.high);
   }
@@ -80,17 +106,13 @@ class TotalityCheck {
   /** Returns the sequences that have at least as many elements as an int says. */
   #sequencesNotShorterThan(length: Expr): readonly string[] {
     if (length.kind !== "builtin") return [];
-    if (length.name === "len") return length.arguments.map((each) => this.#text(each));
+    if (length.name === "len") return length.arguments.map(structureOf);
     return length.name === "least" ? length.arguments.flatMap((each) => this.#sequencesNotShorterThan(each)) : [];
   }
 
   #isPosition(index: Expr, target: Expr, positions: Positions): boolean {
     if (index.kind !== "binding") return false;
-    return positions.get(index.binding.number)?.includes(this.#text(target)) === true;
-  }
-
-  #text({ span }: Expr): string {
-    return this.#program.model.source.slice(span).replaceAll(/\s/g, "");
+    return positions.get(index.binding.number)?.includes(structureOf(target)) === true;
   }
 
   #isNodeTotal(expr: Expr): boolean {
@@ -99,7 +121,10 @@ class TotalityCheck {
       case "call":
         return isTotal(present(program.model.definitions[expr.definition]).body, program);
       case "builtin":
-        return TOTAL_BUILTINS.has(expr.name) || (expr.name === "powerset" && valuesIn(expr.type) <= MAX_SET_SIZE);
+        if (expr.name !== "powerset") return TOTAL_BUILTINS.has(expr.name);
+        return Math.max(valuesIn(expr.type), 2 ** maxSizeOf(present(expr.arguments[0]), program)) <= MAX_SET_SIZE;
+      case "compare":
+        return !hasOption(expr.left.type) && !hasOption(expr.right.type);
       case "negate":
       case "arithmetic":
         return absoluteBoundOf(expr, program) !== undefined;
@@ -115,27 +140,30 @@ class TotalityCheck {
       case "check":
         return isSupertype(expr.type, expr.operand.type) && isWithinType(expr.operand, program);
       case "let":
-        return isIrrefutable(expr.pattern);
-      case "withElement":
-      case "withKey":
-      case "the":
-      case "require":
-      case "prime":
-      case "always":
-      case "eventually":
-      case "until":
-      case "leadsTo":
-        return false;
+        return isIrrefutable(expr.pattern, expr.value.type);
       default:
-        return true;
+        return TOTAL_KINDS.has(expr.kind);
     }
   }
 }
 
+/** Returns a text that is the same for two expressions only if they differ in nothing but their spans and types. */
+function structureOf(expr: Expr): string {
+  return JSON.stringify(expr, (key, value: unknown) => (key === "span" || key === "type" ? undefined : value));
+}
+
+/** These nodes fail only if an operand does. */
+const TOTAL_KINDS = new Set<Expr["kind"]>([
+  ...(["literal", "constant", "variable", "binding", "enabled"] as const),
+  ...(["variant", "record", "tuple", "set", "seq", "concat", "field", "withField"] as const),
+  ...(["not", "and", "or", "implies", "iff", "equal", "if", "match"] as const),
+  ...(["member", "subset", "union", "difference", "intersect"] as const),
+]);
+
 const TOTAL_BUILTINS: ReadonlySet<string> = new Set(["size", "len", "append", "range", "domain", "least", "greatest"]);
 
 /** Returns an upper bound for the number of elements of a set, as far as the text shows. */
-function maxSizeOf(set: Expr, program: Program): number {
+export function maxSizeOf(set: Expr, program: Program): number {
   switch (set.kind) {
     case "interval": {
       const [low, high] = [absoluteBoundOf(set.low, program), absoluteBoundOf(set.high, program)];
@@ -156,7 +184,7 @@ function valuesIn(set: Type): number {
 
 /** True if a function expression covers every key of its type. */
 function hasAllKeys({ type, binders }: Extract<Expr, { kind: "function" }>): boolean {
-  if (type.kind !== "function") return false;
+  if (type.kind !== "function" || sizeOf(type.key) > MAX_SET_SIZE) return false;
   const { key } = type;
   const sets = binders.flatMap(({ set, patterns }) => patterns.map(() => set));
   const parts = sets.length > 1 && key.kind === "tuple" ? key.items : [key];
@@ -171,14 +199,16 @@ function hasAllKeys({ type, binders }: Extract<Expr, { kind: "function" }>): boo
 
 function hasKeys(target: Expr, key: Type, program: Program): boolean {
   if (target.type.kind !== "function" || !isSupertype(target.type.key, key)) return false;
-  if (target.kind !== "variable") return true;
+  if (target.kind === "function") return true;
+  if (target.kind !== "variable") return !hasInexactKeys(target.type) || isWithinType(target, program);
   const { role } = present(program.model.variables[target.slot]);
   return (role.kind !== "pc" && role.kind !== "local") || hasMembers(role.process, key, program);
 }
 
 /** True if every value of the type is a member of the process. */
-function hasMembers(process: number, type: Type, { members }: Program): boolean {
-  return present(members[process]).length === sizeOf(type);
+function hasMembers(process: number, type: Type, program: Program): boolean {
+  const members = membersOf(process, program);
+  return members.length === sizeOf(type) && members.every((member) => hasType(member, type));
 }
 
 /** True if every value of type `key` is a value of type `keys`, as the types show. */
@@ -214,7 +244,8 @@ function isSameType(left: Type, right: Type): boolean {
   return isSupertype(left, right) && isSupertype(right, left);
 }
 
-function isIrrefutable(pattern: Pattern): boolean {
-  if (pattern.kind === "literal" || pattern.kind === "variant") return false;
-  return [...subpatternsOf(pattern)].every(([, inner]) => isIrrefutable(inner));
+function isIrrefutable(pattern: Pattern, type: Type): boolean {
+  if (pattern.kind === "wildcard" || pattern.kind === "binding") return true;
+  if (pattern.kind !== type.kind) return false;
+  return [...subpatternsOf(pattern)].every(([at, inner]) => isIrrefutable(inner, present(componentsOf(type)[at])));
 }

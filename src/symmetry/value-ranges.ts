@@ -8,8 +8,8 @@ import {
   type Statement,
   type Type,
 } from "../model/ir.js";
-import { eachBinding } from "../model/visit.js";
-import { cached, present, type Value } from "../values/value.js";
+import { subpatternsOf } from "../model/visit.js";
+import { cached, itemTypes, present, type Value } from "../values/value.js";
 
 /*
  * Decides which values an expression can have, as far as the text shows. Values are checked when they are stored in
@@ -17,24 +17,28 @@ import { cached, present, type Value } from "../values/value.js";
  * definitions are not checked, and may be outside their declared type.
  */
 
+/** Where a name gets its values. */
+interface Source {
+  /** The set that the name ranges over, or the value that a pattern destructures. Undefined for a message. */
+  readonly expr: Expr | undefined;
+  /** The type of the name's part of it, which may differ from the type of the name. */
+  readonly type: Type;
+}
+
 interface Sources {
-  /** The set that a name ranges over, or the value that a pattern destructures. */
-  readonly bound: ReadonlyMap<number, Expr | typeof RECEIVED>;
+  readonly bound: ReadonlyMap<number, Source>;
   /** The arguments for a parameter in all calls of its definition. */
   readonly passed: ReadonlyMap<number, readonly Expr[]>;
 }
-
-/** Stands for the message that a pattern receives. */
-const RECEIVED = "a message";
 
 const sources = new WeakMap<Model, Sources>();
 
 /** True if every value of the expression is within its type. May be false for others that always are. */
 export function isWithinType(expr: Expr, program: Program): boolean {
-  if (!hasRange(expr.type)) return true;
+  if (!hasBounds(expr.type)) return true;
   const { bound } = cached(sources, program.model, sourcesIn);
-  const isWithin = (part: Expr): boolean => {
-    if (!hasRange(part.type)) return false;
+  const isWithin = (part: Expr, type = part.type): boolean => {
+    if (!hasBounds(part.type) || !hasBoundsWithin(part.type, type)) return false;
     switch (part.kind) {
       case "constant":
       case "variable":
@@ -43,21 +47,26 @@ export function isWithinType(expr: Expr, program: Program): boolean {
         return true;
       case "binding": {
         const source = bound.get(part.binding.number);
-        return source === RECEIVED || (source !== undefined && isWithin(source));
+        if (source === undefined || !hasBoundsWithin(source.type, type)) return false;
+        return source.expr === undefined || isWithin(source.expr);
       }
       case "apply":
       case "element":
       case "field":
         return isWithin(part.target);
       case "filter":
-        return isWithin(part.binder.set);
+        return isWithin(part.binder.set, type);
       case "difference":
-        return isWithin(part.left);
+        return isWithin(part.left, type);
       case "union":
       case "intersect":
-        return isWithin(part.left) && isWithin(part.right);
-      case "tuple":
-        return part.items.every((item) => isWithinType(item, program));
+        return isWithin(part.left, type) && isWithin(part.right, type);
+      case "tuple": {
+        const items = part.items.map((item) => item.type);
+        return (
+          hasBoundsWithin({ kind: "tuple", items }, type) && part.items.every((item) => isWithinType(item, program))
+        );
+      }
       default:
         return false;
     }
@@ -65,25 +74,52 @@ export function isWithinType(expr: Expr, program: Program): boolean {
   return isWithin(expr);
 }
 
-function hasRange(type: Type): boolean {
+/** True if the type says more than the type checker enforces: a range, a maximum length, or the keys of a function. */
+function hasBounds(type: Type): boolean {
+  if (type.kind === "range" || (type.kind === "seq" && type.max !== undefined) || hasInexactKeys(type)) return true;
   // A value in a variant's field was checked when it was stored there.
-  return type.kind === "range" || (type.kind !== "variants" && componentsOf(type).some(hasRange));
+  return type.kind !== "variants" && componentsOf(type).some(hasBounds);
+}
+
+/** True if the type checker accepts a function with other keys for one of this type. */
+export function hasInexactKeys(type: Type): boolean {
+  return type.kind === "function" && (hasBounds(type.key) || hasOption(type.key));
+}
+
+/** True if `none` may occur in a value of the type, outside the fields of variants. */
+export function hasOption(type: Type): boolean {
+  return type.kind === "option" || (type.kind !== "variants" && componentsOf(type).some(hasOption));
+}
+
+/** True if the values of `inner` keep the bounds of `outer`. */
+function hasBoundsWithin(inner: Type, outer: Type): boolean {
+  if (inner === outer || !hasBounds(outer)) return true;
+  if (inner.kind === "range" && outer.kind === "range") return outer.low <= inner.low && inner.high <= outer.high;
+  return JSON.stringify(inner) === JSON.stringify(outer);
 }
 
 function sourcesIn(model: Model): Sources {
-  const bound = new Map<number, Expr | typeof RECEIVED>();
+  const bound = new Map<number, Source>();
   const passed = new Map<number, Expr[]>();
-  const bind = (pattern: Pattern, source: Expr | typeof RECEIVED): void =>
-    eachBinding(pattern, ({ number }) => bound.set(number, source));
+  const bind = (pattern: Pattern, expr: Expr | undefined, type: Type): void => {
+    if (pattern.kind === "binding") bound.set(pattern.binding.number, { expr, type });
+    for (const [at, inner] of subpatternsOf(pattern)) {
+      const items = itemTypes(type.kind === "option" ? type.of : type, "variant" in pattern ? pattern.variant : 0);
+      const item = items[at];
+      if (item !== undefined) bind(inner, expr, item);
+    }
+  };
   const bindAll = (binders: readonly Binder[]): void => {
-    for (const { patterns, set } of binders) for (const pattern of patterns) bind(pattern, set);
+    for (const { patterns, set } of binders) {
+      if (set.type.kind === "set") for (const pattern of patterns) bind(pattern, set, set.type.of);
+    }
   };
   const visit = (node: Expr | Statement): void => {
     if ("binders" in node) bindAll(node.binders);
     if ("binder" in node) bindAll([node.binder]);
-    if (node.kind === "receive") bind(node.pattern, RECEIVED);
-    if (node.kind === "let") bind(node.pattern, node.value);
-    if (node.kind === "match") for (const { pattern } of node.arms) bind(pattern, node.subject);
+    if (node.kind === "receive") bind(node.pattern, undefined, present(model.channels[node.channel]).message);
+    if (node.kind === "let") bind(node.pattern, node.value, node.value.type);
+    if (node.kind === "match") for (const { pattern } of node.arms) bind(pattern, node.subject, node.subject.type);
     if (node.kind !== "call") return;
     for (const [at, { number }] of present(model.definitions[node.definition]).parameters.entries()) {
       cached(passed, number, (): Expr[] => []).push(present(node.arguments[at]));
@@ -91,7 +127,7 @@ function sourcesIn(model: Model): Sources {
   };
   for (const { parameters } of model.actions) bindAll(parameters);
   for (const { parameter, set } of model.processes) {
-    if (parameter !== undefined && set !== undefined) bound.set(parameter.number, set);
+    if (parameter && set) bindAll([{ patterns: [{ kind: "binding", binding: parameter }], set }]);
   }
   eachSearchedPart(model, { statement: visit, expr: visit });
   return { bound, passed };
@@ -125,6 +161,15 @@ export function absoluteBoundOf(expr: Expr, program: Program): number | undefine
     default:
   }
   return boundOfType(expr, program);
+}
+
+/** Like `absoluteBoundOf`, but also bounds stored `int`s and the results of definitions. */
+export function boundOfTerm(expr: Expr, program: Program): number | undefined {
+  if (expr.kind === "call") return boundOfTerm(present(program.model.definitions[expr.definition]).body, program);
+  if (expr.kind === "if") return greatest([boundOfTerm(expr.then, program), boundOfTerm(expr.else, program)]);
+  let root: Expr = expr;
+  while (root.kind === "apply" || root.kind === "element" || root.kind === "field") root = root.target;
+  return root.kind === "variable" && expr.type.kind === "int" ? 2 ** 31 : absoluteBoundOf(expr, program);
 }
 
 function boundOfValue(value: Value): number | undefined {
@@ -172,8 +217,8 @@ function boundOfSources(name: number, program: Program): number | undefined {
   const { bound, passed } = cached(sources, program.model, sourcesIn);
   const source = bound.get(name);
   if (source === undefined) return greatest((passed.get(name) ?? []).map((each) => absoluteBoundOf(each, program)));
-  if (source === RECEIVED) return undefined;
-  return source.type.kind === "set" ? boundOfElements(source, program) : absoluteBoundOf(source, program);
+  const { expr } = source;
+  return expr && (expr.type.kind === "set" ? boundOfElements(expr, program) : absoluteBoundOf(expr, program));
 }
 
 function boundOfElements(set: Expr, program: Program): number | undefined {

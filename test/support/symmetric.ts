@@ -167,3 +167,29 @@ export function symmetricSpec(random: Random): string {
     ...(random(4) === 0 ? [`constraint C: ${e(oneOf(random, facts))}`] : []),
   ].join("\n");
 }
+
+/** The text of a spec with one loop over a table with two keys. Its result may depend on the order of the members. */
+export function twoKeyLoopSpec(random: Random): string {
+  const isNested = random(2) === 0;
+  const cell = (row: string, column: string): string => (isNested ? `m[${row}][${column}]` : `m[${row}, ${column}]`);
+  const others = oneOf(random, [["j"], ["me", "you"]]);
+  const own = (): string => (random(3) === 0 ? cell(oneOf(random, others), "i") : cell("i", oneOf(random, others)));
+  const statement = (): string =>
+    oneOf(random, [
+      `${own()} := (${own()} + 1) mod 3`,
+      `${own()} := ${random(3)}`,
+      `if ${own()} == 0 { ${own()} := 2 }`,
+      `either { ${own()} := ${own()} } or { when ${own()} == 1 }`,
+    ]);
+  const body = `{ ${Array.from({ length: 1 + random(2) }, statement).join("  ")} }`;
+  const loops = [`i, j in A ${body}`, `i in A { for j in A \\ {i} ${body} }`, `i, j in A when ${own()} < 2 ${body}`];
+  return [
+    "spec Random  type A = symmetric 2  var me: A = any  var you: A in A \\ {me}  var isOver: bool = false",
+    `var m: ${isNested ? "A -> A -> 0..2 = [i in A: [j in A: 0]]" : "(A, A) -> 0..2 = [i in A, j in A: 0]"}`,
+    `init { ${cell("me", "you")} := ${random(3)} }`,
+    `action Go { when not isOver  for ${others.includes("j") ? oneOf(random, loops) : `i in A ${body}`}  isOver := true }`,
+    "done when isOver",
+    ...[0, 1, 2].map((value) => `invariant Mine${value}: isOver => ${cell("me", "you")} != ${value}`),
+    ...[0, 1, 2].map((value) => `invariant Yours${value}: isOver => ${cell("you", "me")} != ${value}`),
+  ].join("\n");
+}

@@ -13,7 +13,8 @@ import { type StateSymmetry, stateSymmetryOf } from "../../src/symmetry/orbits.j
 import { byCompiled, byReference, difference, unusual } from "../random/compare.js";
 import { seeded } from "../support/mutations.js";
 import { orbitOf } from "../support/orbits.js";
-import { symmetricSpec } from "../support/symmetric.js";
+import { modelOf } from "../support/spec.js";
+import { symmetricSpec, twoKeyLoopSpec } from "../support/symmetric.js";
 
 /*
  * Random specs with symmetric types, searched with and without reduction: each orbit is visited, and visited once; both engines
@@ -124,4 +125,21 @@ describe(`${SPECS} random symmetric specs (seed ${SEED})`, () => {
     }
     expect(flaws.join("; ")).toContain(expected);
   });
+});
+
+it(`random loops over two keys come out as without reduction (seed ${SEED})`, { timeout: 300_000 }, async () => {
+  const reductions = new Set<boolean>();
+  const random = seeded(SEED);
+  for (let at = 0; at < 2 * SPECS + 12; at++) {
+    const text = twoKeyLoopSpec(random);
+    const model = modelOf(text);
+    const options = { continue: true, engine: at % 2 === 0 ? "reference" : "generated" } as const;
+    const [found, whole] = [await check(model, options), await check(model, { ...options, symmetry: false })];
+    expect(verdict(found), text).toEqual(verdict(whole));
+    // The static rule leaves nothing for the self-check to find.
+    const obstacle = interpret(model, []).symmetry()?.obstacle;
+    expect(found.symmetry?.unreduced, text).toBe(obstacle && `because ${obstacle}`);
+    reductions.add(obstacle === undefined);
+  }
+  expect(reductions.size).toBe(2);
 });

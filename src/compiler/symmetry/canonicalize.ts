@@ -1,3 +1,4 @@
+import { membersOf } from "../../engine/program.js";
 import type { Type } from "../../model/ir.js";
 import {
   isExact,
@@ -154,6 +155,8 @@ export function permuteVariables(slots: readonly number[], permuter: ValuePermut
     f.scoped(() => {
       const place = placeIn(from, slot, context);
       if (role.kind === "channel") permuter.permuteChannel(place, present(context.model.channels[role.channel]), f);
+      else if (role.kind === "local" && context.model.processes[role.process]?.parameter !== undefined)
+        permuter.permuteLocal(place, membersOf(role.process, context.program), f);
       else permuter.permuteValue(place, f);
       write(placeIn(into, slot, context), f);
     });

@@ -1,10 +1,10 @@
 import type { Channel, Type } from "../../model/ir.js";
 import type { StateSymmetry } from "../../symmetry/orbits.js";
 import type { TypeOf } from "../../values/bounded-types.js";
-import { sizeOf } from "../../values/domain.js";
+import { sizeOf, valuesOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { symmetricIn } from "../../values/permute.js";
-import { cached, present } from "../../values/value.js";
+import { cached, present, setOfSorted, type Value } from "../../values/value.js";
 import { Unsupported } from "../abi/unsupported.js";
 import { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
@@ -106,6 +106,23 @@ export class ValuePermuter {
     pushBuilt(target, f);
   }
 
+  /** Pushes a permuted local of a process. The bits at a key that is no member hold no value, and have to stay 0. */
+  permuteLocal(place: Place, members: readonly Value[], f: FunctionContext): void {
+    const type = kindOf(place.type, "function");
+    if (members.length === sizeOf(type.key) || !this.hasMembers(type.value)) {
+      this.permuteValue(place, f);
+      return;
+    }
+    const all = setOfSorted(members);
+    const isMember = this.context.storeWords(Uint32Array.from(valuesOf(type.key), (key) => Number(all.has(key))));
+    const target = newPlace(type, f);
+    this.#permuteFunction(place, target, f, (from, to, rank) => {
+      f.code.get(rank).i32(2).op("i32.shl").memory("i32.load", isMember);
+      f.code.if("none", () => this.#fill(from, to, f));
+    });
+    pushBuilt(target, f);
+  }
+
   /** Pushes the permuted value of a place. */
   permuteValue(place: Place, f: FunctionContext): void {
     const { code } = f;
@@ -180,7 +197,12 @@ export class ValuePermuter {
   }
 
   /** Moves each value of a function to its permuted key. */
-  #permuteFunction(source: Place, target: Place, f: FunctionContext, move: (from: Place, to: Place) => void): void {
+  #permuteFunction(
+    source: Place,
+    target: Place,
+    f: FunctionContext,
+    move: (from: Place, to: Place, rank: Local) => void,
+  ): void {
     const { code } = f;
     const type = kindOf(source.type, "function");
     const table = this.hasMembers(type.key) ? this.#tableOf(type.key) : undefined;
@@ -190,7 +212,7 @@ export class ValuePermuter {
         code.get(at);
         if (table !== undefined) code.i32(2).op("i32.shl").memory("i32.load", table);
         code.set(to);
-        move(element(source, at, f), element(target, to, f));
+        move(element(source, at, f), element(target, to, f), at);
       }),
     );
   }

@@ -8,8 +8,8 @@ import { symmetricTypeIn } from "./infinite-types.js";
 type For = ast.StatementNode<"for">;
 
 /**
- * Checks a `for` over values of a symmetric type. Its order must not be observable: everything that the body writes,
- * and what it reads of that, must have the loop variable among its keys.
+ * Reports E0314 for a `for` over symmetric values whose text accesses a written variable without the loop variable.
+ * No verdict rests on this diagnostic: symmetry/loop-order.ts alone decides whether the order of a loop matters.
  */
 export function checkSymmetricFor(t: Inference, loop: For): void {
   for (const binder of loop.binders) {

@@ -1,0 +1,39 @@
+import { expect, it } from "vitest";
+import { check } from "../../src/check/check.js";
+import { interpret } from "../../src/interpreter/engine.js";
+import { BreadthFirst } from "../../src/search/breadth-first.js";
+import { orbitOf } from "../support/orbits.js";
+import { modelOf } from "../support/spec.js";
+
+/* Wherever members occur in a state, each orbit has one representative. The orbits are counted by brute force. */
+
+const subsetsOf = (type: string): string =>
+  `type T = ${type}  var s: set of T = {}  action Add(t in T) { when size(s) < 2  s := s union {t} }`;
+const choosing = (members: string): string =>
+  `process P(i in ${members}) { var x: A = any  go: pick a in A { x := a }  goto go }`;
+
+it.each([
+  subsetsOf("{votes: A -> bool, by: A}"),
+  subsetsOf("(A -> A?)"),
+  subsetsOf("(set of A, B?)"),
+  subsetsOf("(bool -> A?)"),
+  subsetsOf("Nil | One(a: A) | Many(bs: seq of B max 2)"),
+  "var x: (A -> A) -> bool = any  var y: set of A = any",
+  "var x: A? -> B? = any",
+  "var x: (set of A) -> A = any",
+  "channel c: B of set of A max 2, lossy  action Go(b in B, s in powerset(A)) { send s to c[b] }",
+  choosing("{(a, b) for a, b in A when a != b}"),
+  choosing("{true}"),
+  `type Role = Server | Client(b: B)  ${choosing("Role \\ {Server}")}`,
+])("visits each orbit once: %s", async (text) => {
+  const model = modelOf(`spec S type A = symmetric 2 type B = symmetric 2 ${text} done when true invariant I: true`);
+  const whole = interpret(model, []);
+  const search = new BreadthFirst(whole.system, { continueAfterViolation: true });
+  while (search.advance(1000));
+  const types = new Map(model.symmetric.map((name) => [name, 2]));
+  const orbits = Array.from({ length: search.store.size }, (_, at) => orbitOf(search.store.state(at), whole, types));
+  for (const engine of ["reference", "generated"] as const) {
+    const { counts, symmetry } = await check(model, { engine });
+    expect([engine, counts.states, symmetry?.unreduced]).toEqual([engine, new Set(orbits).size, undefined]);
+  }
+});
