@@ -6,6 +6,7 @@ import { programOf } from "../interpreter/semantics/program.js";
 import { blockModule, graphCode } from "../search/graph/batch-code.js";
 import { mappedStepsCode } from "../search/graph/mapped-steps.js";
 import { predicateTableCode } from "../search/graph/step-predicates.js";
+import { hasOldStepChecks } from "../search/packed/snapshot.js";
 import { present } from "../values/value.js";
 import type { CheckOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
 import { CompiledSearch } from "./compiled-search.js";
@@ -33,9 +34,13 @@ export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
       const compiled = compileModel(program, claims, { isProfiled, isReduced, refinements });
       const onGraph = graphClaims(engine.model, limits.selected);
       if (onGraph.length > 0) requireGraphCode(engine, compiled, onGraph);
+      const isRestarted =
+        refined.length > 0 && limits.from !== undefined && hasOldStepChecks(limits.from.head, compiled);
+      if (isRestarted) options.onRestart?.("everystep 0.2.0 may have checked a refinement wrongly");
       const search = new CompiledSearch(engine, compiled, {
         ...limits,
         ...resources,
+        from: isRestarted ? undefined : limits.from,
         retainStates: onGraph.length > 0,
         refinements: refined.map(({ claim }) => claim),
       });

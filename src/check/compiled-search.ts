@@ -10,7 +10,14 @@ import type { PackedOptions } from "../search/packed/options.js";
 import { type RetainedStates, withOpenStates } from "../search/packed/retained-states.js";
 import { PackedSearch } from "../search/packed/search.js";
 import type { SearchListener } from "../search/packed/search-listener.js";
-import { createSnapshot, hasUncheckedSteps, namesOf, VerifiedCheckpoint } from "../search/packed/snapshot.js";
+import {
+  createSnapshot,
+  hasUncheckedSteps,
+  isOfOtherSpec,
+  namesOf,
+  specChecksum,
+  VerifiedCheckpoint,
+} from "../search/packed/snapshot.js";
 import { NoSuchBranch, PathReplay, type PathState, stepTo } from "../search/path.js";
 import { type During, type FoundStep, Verdicts } from "../search/verdicts.js";
 import type { Datum } from "../values/datum.js";
@@ -76,6 +83,8 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     this.verdicts = new Verdicts(engine.system);
     this.refinedSteps = new Map(options.refinements?.map((claim) => [claim, undefined]));
     const from = options.from && new VerifiedCheckpoint(options.from, this.#names);
+    if (from !== undefined && isOfOtherSpec(from.head, engine, compiledModel))
+      throw from.foreign("its spec has another text or other constants");
     const isAnyStepUnchecked = hasUncheckedSteps(this.#names, options.from);
     this.#search = new PackedSearch(compiledModel, this, {
       ...options,
@@ -297,7 +306,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     if (saved === undefined) return undefined;
     const event = [...this.#events.values()];
     const head = { ...this.#symmetryNote, told: event, search: saved.search, names: this.#names };
-    return createSnapshot(head, saved.pieces, isCurrent);
+    return createSnapshot({ ...head, spec: specChecksum(this.#engine) }, saved.pieces, isCurrent);
   }
 
   /** Replays the events of a checkpoint. If there is no room for all of it, none of its events are certain. */
@@ -342,9 +351,7 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
       case "verdict":
         return void this.onVerdict(first, second, third, fourth);
       case "step":
-        // A claim that this search does not check has no index.
-        if (third >= 0) this.onStepVerdict(third, fourth, first, second);
-        return;
+        return void this.onStepVerdict(third, fourth, first, second);
       case "faulted":
         return void this.onError(first, second, third, fourth);
       case "stuck":

@@ -8,6 +8,7 @@ import { checksumOf } from "../storage/checksum.js";
 import type { Rows } from "../storage/row-file.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";
 import type { FoundStates } from "./found-states.js";
+import { type AddressRange, withoutGaps } from "./heap-gaps.js";
 import { rebuild } from "./rebuild.js";
 import { planOf } from "./worker/memory-map.js";
 import { workerCode } from "./worker/worker-code.js";
@@ -47,6 +48,8 @@ export interface SavedSearch {
   readonly counted: Counted;
   /** The address of the heap of interned values, and its cells. */
   readonly heap: readonly Count[] | undefined;
+  /** The parts of the heap that the bytes leave out: see `HeapGaps`. */
+  readonly gaps?: readonly AddressRange[] | undefined;
 }
 
 /**
@@ -104,6 +107,7 @@ export function headOf(
     lists: foundStates.lists.map(({ first, length }) => [first, length] as const),
     counted: readCounters(workers, model),
     heap: workers.heapStart === undefined ? undefined : [workers.heapStart, ...cells],
+    gaps: workers.heapGaps.all,
   };
 }
 
@@ -111,8 +115,9 @@ export function headOf(
 export function* bytesOf({ workers, foundStates, delayed }: SearchParts): Generator<Uint8Array, void, undefined> {
   for (const list of foundStates.lists) yield* list.save();
   if (workers.heapStart !== undefined) {
-    const { bytes, words } = workers.worker.instance.views;
-    yield bytes.subarray(workers.heapStart, (words[heap.next >>> 2] ?? 0) >>> 0);
+    const { views, heapEnd } = workers.worker.instance;
+    for (const part of withoutGaps([workers.heapStart, heapEnd], workers.heapGaps.all))
+      yield views.bytes.subarray(...part);
   }
   for (const shard of workers.shards.keys()) yield* delayed.save(shard);
 }
@@ -139,19 +144,21 @@ export function restore(
     list.load(...(saved.lists[at] ?? [0, 0]), take, () => relieveMemory());
   }
   restoreCounters(workers, saved.counted);
-  if (saved.heap !== undefined && !loadHeap(workers, saved.heap, from)) return false;
+  if (saved.heap !== undefined && !loadHeap(workers, saved, from)) return false;
   relieveMemory();
   return [...workers.shards.keys()].every((at) => delayed.load(at, saved.shards[at] ?? 0, take));
 }
 
 const heapCells = [heap.next, heap.buckets, heap.mask, heap.count] as const;
 
-function loadHeap(workers: Workers, [start = 0, ...cells]: readonly number[], from: SavedBytes): boolean {
+function loadHeap(workers: Workers, saved: SavedSearch, from: SavedBytes): boolean {
+  const [start = 0, ...cells] = saved.heap ?? [];
   const [next = 0] = cells;
   if (!workers.worker.instance.extendHeap(next)) return false;
   const { bytes, words } = workers.worker.instance.views;
   for (const [index, at] of heapCells.entries()) words[at >>> 2] = cells[index] ?? 0;
-  from.take(bytes.subarray(start, next));
+  for (const part of withoutGaps([start, next], saved.gaps)) from.take(bytes.subarray(...part));
+  workers.heapGaps.restore(saved.gaps ?? []);
   return true;
 }
 
@@ -169,12 +176,14 @@ export function hasSameLayout({ model, workers, foundStates }: SearchParts, save
 function isValid({ model, workers, foundStates }: SearchParts, saved: SavedSearch): boolean {
   const { lists, next, levelEnd, heap: cells } = saved;
   const counted = readCounters(workers, model);
+  const addresses = [cells?.[0] ?? 0, ...(saved.gaps ?? []).flat(), cells?.[1] ?? 0];
   const [states, predecessors] = [lists[0], lists.at(-2)];
   return (
     saved.shards.length === workers.shards.length &&
     lists.every(([first, length]) => first <= length) &&
     counters.every((each) => counted[each].length === saved.counted[each].length) &&
-    (cells === undefined || (cells.length === 1 + heapCells.length && (cells[0] ?? 0) <= (cells[1] ?? 0))) &&
+    (cells === undefined || cells.length === 1 + heapCells.length) &&
+    addresses.every((address, at) => (addresses[at - 1] ?? 0) <= address) &&
     next <= levelEnd &&
     states?.[0] === foundStates.firstRetained(next) &&
     states[1] >= levelEnd &&
@@ -203,6 +212,8 @@ export interface SearchHead extends SymmetryNote {
   readonly search: SavedSearch;
   /** The names behind the numbers in this head. Undefined, like `sum`, if c39dd7a saved it. */
   readonly names?: Names | undefined;
+  /** The checksum of the spec, its constants and the specs that it refines. Undefined if saved by 0.1.0 or 0.2.0. */
+  readonly spec?: string | undefined;
   /** The checksum of the other members. */
   readonly sum?: string | undefined;
 }
@@ -284,7 +295,7 @@ const fingerprints = new WeakMap<CompiledModel, string>();
  * steps, the hash functions and the addresses of interned values. So code with the same fingerprint can read the bytes
  * of a checkpoint.
  */
-function fingerprint(model: CompiledModel): string {
+export function fingerprint(model: CompiledModel): string {
   return cached(fingerprints, model, (compiled) => {
     const { words, transitions, constraints, hasSleepSets } = compiled;
     const sizes = { wave: 1 << 4, records: 1 << 10 };

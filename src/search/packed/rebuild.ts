@@ -6,6 +6,7 @@ import {
   type SavedSearch,
   type SearchParts,
 } from "./checkpoint.js";
+import { withoutGaps } from "./heap-gaps.js";
 import { HeapNodes, SavedNodes } from "./interned-nodes.js";
 import type { Workers } from "./workers.js";
 
@@ -57,7 +58,7 @@ function rebuildFrom(parts: SearchParts, saved: SavedSearch, from: SavedBytes, r
   waiting.load(first, length, take, () => relieveMemory([waiting]));
   loadLists(parts, saved, take, relieveMemory);
   restoreCounters(workers, saved.counted);
-  const then = heap === undefined ? noNodes : savedNodes(heap, layout.node, take);
+  const then = heap === undefined ? noNodes : savedNodes(saved, layout.node, take);
   const pack = packer(then);
   let row = first;
   const next = (states: Uint8Array): void => {
@@ -102,9 +103,11 @@ function loadLists({ foundStates }: SearchParts, saved: SavedSearch, take: Take,
   predecessors.lists.forEach(load);
 }
 
-function savedNodes([start = 0, next = 0]: readonly number[], node: readonly [number, number], take: Take): SavedNodes {
+function savedNodes({ heap = [], gaps }: SavedSearch, node: readonly [number, number], take: Take): SavedNodes {
+  const [start = 0, next = 0] = heap;
   const words = new Uint32Array(Math.ceil((next - start) / 4));
-  take(new Uint8Array(words.buffer, 0, next - start));
+  for (const [from, to] of withoutGaps([start, next], gaps))
+    take(new Uint8Array(words.buffer, from - start, to - from));
   return new SavedNodes(words, start, node);
 }
 

@@ -164,7 +164,7 @@ export class SlowPath {
   #accept(record: number, predecessor: number, branch: number): void {
     const { workers, counters, foundStates, maxStates } = this.#context;
     const { plan, worker } = workers;
-    if (counters.states === maxStates) {
+    if (counters.states >= maxStates) {
       counters.end ??= "max-states";
       return;
     }

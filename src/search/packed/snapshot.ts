@@ -1,6 +1,8 @@
+import type { CompiledModel } from "../../compiler/abi/abi.js";
 import type { Engine } from "../../engine/engine.js";
 import { Checksum, checksumOf } from "../storage/checksum.js";
 import type { Checkpoint, Names, SavedBytes, SearchEvent, SearchHead, Snapshot } from "./checkpoint.js";
+import { fingerprint } from "./checkpoint.js";
 
 /* Protects snapshots by checksums, and by names for all numbers, since another release may number differently. */
 
@@ -64,7 +66,7 @@ export class VerifiedCheckpoint implements SavedBytes {
     return this.#from.foreign?.(what) ?? this.damaged(what);
   }
 
-  #renumber({ told, search }: SearchHead, then: Names, now: Names): SearchHead {
+  #renumber({ told, search, spec }: SearchHead, then: Names, now: Names): SearchHead {
     /** Maps each number of this release to the saved one. */
     const savedNumbers = (kind: keyof Names): readonly number[] => {
       const numbers = new Map(then[kind]?.map((name, at) => [name, at]));
@@ -97,8 +99,28 @@ export class VerifiedCheckpoint implements SavedBytes {
       if (what === "faulted") return [what, first, second, transitions.indexOf(third), fourth];
       return [what, first, claims[first]?.indexOf(second) ?? -1, third, fourth];
     };
-    return { told: told.map(renumber), search: { ...search, counted } };
+    // A claim that this search does not check has no index.
+    const isChecked = ([what, , second, third]: SearchEvent): boolean =>
+      !(what === "verdict" && second === -1) && !(what === "step" && third === -1);
+    return { spec, told: told.map(renumber).filter(isChecked), search: { ...search, counted } };
   }
+}
+
+/** Returns `SearchHead.spec`. Constants from outside follow the text in any order, so their values count. */
+export function specChecksum<S>({ model, constants }: Engine<S>): string {
+  const text = model.source.text.slice(0, model.tree.spec.span.end);
+  const refined = model.claims.map(({ refinement }) => refinement?.abstract.source.text);
+  return checksumOf(bytesOf(JSON.stringify([text, constants, refined])));
+}
+
+/** True if the saved search is known to be of another spec. A change that leaves the code the same does not count. */
+export function isOfOtherSpec<S>({ spec, search }: SearchHead, engine: Engine<S>, model: CompiledModel): boolean {
+  return spec !== undefined && spec !== specChecksum(engine) && search.code !== fingerprint(model);
+}
+
+/** True if release 0.2.0, which mapped some states wrongly, has checked the saved steps with other code. */
+export function hasOldStepChecks({ spec, names, search }: SearchHead, model: CompiledModel): boolean {
+  return spec === undefined && names?.stepInvariants !== undefined && search.code !== fingerprint(model);
 }
 
 /** True if the saved search did not check all of these claims about steps. Older releases did so at the end. */

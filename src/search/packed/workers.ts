@@ -3,6 +3,7 @@ import { CELLS_END } from "../runtime/barrier.js";
 import { addressAfter, createMemory, type Loadable, MAX_PAGES, PAGE } from "../runtime/instance.js";
 import { Team, type Threads } from "../runtime/team.js";
 import { Shard, type ShardPlan } from "../visited/shard.js";
+import { HeapGaps } from "./heap-gaps.js";
 import type { LoadedCode } from "./retained-states.js";
 import { type Cost, costsOf } from "./transition-costs.js";
 import { type Area, cell, own, type Plan, planOf, type Sizes } from "./worker/memory-map.js";
@@ -34,6 +35,7 @@ export class Workers {
   readonly area: Area;
   /** The address of the heap of interned values, if there is one. */
   readonly heapStart: number | undefined;
+  readonly heapGaps: HeapGaps;
   /** True if all workers take part in the current batch, false if this thread works alone. */
   isParallel = false;
   /** The code of each worker that has taken part so far. */
@@ -70,6 +72,7 @@ export class Workers {
     this.area = code.area;
     this.#codes = [code];
     this.worker = new SearchWorker({ ...setup, code }, onVerdict);
+    this.heapGaps = new HeapGaps(this.worker.instance);
     this.shards = memories.map((_, index) => this.worker.shardAt(index));
     this.#threads = isShared ? threads : undefined;
     this.#setupOf = (index) => ({
@@ -242,10 +245,7 @@ export class Workers {
       const code = write(CELLS_END, isShared ? MAX_PAGES : undefined);
       return { code, memory: createMemory(code, isShared), isSeparate: true };
     }
-    const base = addressAfter(this.worker.instance.heapEnd);
-    const code = write(base, this.plan.workers > 1 ? MAX_PAGES : undefined);
-    const end = addressAfter(code.end + 64);
-    if (!this.worker.instance.extendHeap(end)) throw new RangeError("no memory for more compiled code");
+    const code = this.heapGaps.load((base) => write(base, this.plan.workers > 1 ? MAX_PAGES : undefined));
     return { code, memory: this.#memory, isSeparate: false };
   }
 }

@@ -9,6 +9,7 @@ import { interpret } from "../../../src/interpreter/engine.js";
 import { programOf } from "../../../src/interpreter/semantics/program.js";
 import type { Model } from "../../../src/model/ir.js";
 import type { Checkpoint, Snapshot } from "../../../src/search/packed/checkpoint.js";
+import { restored, type Saved } from "../../support/checkpoints.js";
 import { projectFiles } from "../../support/files.js";
 import { compileSpec } from "../../support/models.js";
 import { Shelf } from "../../support/shelf.js";
@@ -37,29 +38,6 @@ function spread({ slots, words }: Layout): Layout {
   const all = end / 32;
   const chunks = all > 3 ? [{ first: 0, words: all - 2 }] : [];
   return { words: all, chunks, packed: all > 3 ? 3 : all, slots: spread };
-}
-
-interface Saved {
-  readonly head: Snapshot["head"];
-  readonly bytes: Uint8Array;
-}
-
-function restored({ head, bytes }: Saved): Checkpoint {
-  let at = 0;
-  return {
-    head,
-    seconds: 0,
-    take: (into) => {
-      if (at + into.length > bytes.length) throw new Error("damaged: it ends too early");
-      into.set(bytes.subarray(at, at + into.length));
-      at += into.length;
-    },
-    end: () => {
-      if (at < bytes.length) throw new Error("damaged: it goes on after its end");
-    },
-    damaged: (what) => new Error(`damaged: ${what}`),
-    foreign: (what) => new Error(`foreign: ${what}`),
-  };
 }
 
 async function run(

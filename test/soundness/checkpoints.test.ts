@@ -1,0 +1,130 @@
+import { expect, test } from "vitest";
+import { type CheckOptions, checkWith } from "../../src/check/check.js";
+import { chooseEngine } from "../../src/check/choose-engine.js";
+import { type CompileOptions, compile } from "../../src/compile.js";
+import { interpret } from "../../src/interpreter/engine.js";
+import type { Model } from "../../src/model/ir.js";
+import type { SearchHead, Snapshot } from "../../src/search/packed/checkpoint.js";
+import { present } from "../../src/values/value.js";
+import { restored, type Saved } from "../support/checkpoints.js";
+
+const modelOf = (text: string, options?: CompileOptions): Model => present(compile(text, options).model);
+
+/** Checks a model, and stops once it has expanded this many states. */
+async function run(model: Model, options: CheckOptions, expanded = Infinity) {
+  let saved: Saved | undefined;
+  const keep = ({ head, pieces }: Snapshot): void => {
+    saved = { head: structuredClone(head), bytes: Buffer.concat([...pieces()]) };
+  };
+  const all = { ...options, keeper: { due: () => false, keep } };
+  const result = await checkWith(interpret, model, all, (engine, limits, ...rest) => {
+    const stop = (): boolean => started.search.counters.expanded >= expanded;
+    const started = chooseEngine<Parameters<typeof engine.values>[0]>(all)(engine, { ...limits, stop }, ...rest);
+    return started;
+  });
+  return { ...result, saved, statuses: Object.fromEntries(result.claims.map(({ name, status }) => [name, status])) };
+}
+
+const save = async (model: Model, options: CheckOptions = {}, expanded = 5): Promise<Saved> =>
+  present((await run(model, options, expanded)).saved);
+
+/** Returns a checkpoint as other code would have saved it. It has no checksums. */
+function ofOtherCode({ head, bytes }: Saved, changed: Partial<SearchHead> = {}) {
+  const search = { ...head.search, code: "other" };
+  return restored({ head: { ...head, sum: undefined, search, ...changed }, bytes: bytes.subarray(0, -8) });
+}
+
+const line = (claims: string): string => `spec Line
+const Bad = 99
+var x: 0..20 = 0
+action Up { when x < 20  x := x + 1 }
+done when true
+${claims}`;
+
+const refining = (guard: string): Model =>
+  modelOf(line('refines A from "a.steps"'), {
+    read: () => `spec A\nvar x: 0..20 = 0\naction Up { when ${guard}  x := x + 1 }\ninvariant I: x >= 0`,
+  });
+
+const plain = line("invariant I: x != Bad");
+
+test.each([
+  ["claim", modelOf(plain), modelOf(line("invariant I: x != 2"))],
+  ["constant", modelOf(plain), modelOf(plain, { constants: { Bad: "2" } })],
+  ["step", modelOf(plain), modelOf(plain.replace("x := x", "assert x != 2  x := x"))],
+  ["abstract spec", refining("x < 20"), refining("x < 20 and x != 2")],
+])("a checkpoint of a spec with another %s is refused", async (_, holding, failing) => {
+  await expect(run(failing, { from: restored(await save(holding)) })).rejects.toThrow("foreign: ");
+});
+
+test("the order of constants from outside does not make another spec", async () => {
+  const text = `${plain}\nconst Other = 1`;
+  const from = ofOtherCode(await save(modelOf(text, { constants: { Bad: "50", Other: "2" } })));
+  expect((await run(modelOf(text, { constants: { Other: "2", Bad: "50" } }), { from })).status).toBe("holds");
+});
+
+test("a comment does not make another spec", async () => {
+  const from = restored(await save(modelOf(plain)));
+  expect((await run(modelOf(`// A comment.\n${plain}`), { from })).status).toBe("holds");
+});
+
+test.each([
+  "reachable Dropped: x == 1",
+  "invariant Dropped: x != 1",
+  "invariant Dropped: 1 div (x - 1) < 9",
+  "step invariant Dropped: x != 1",
+])("a saved verdict of `%s` does not affect a search without that claim", async (claim) => {
+  const model = modelOf(line(`${claim}\ninvariant Late: x != 15`));
+  const from = restored(await save(model, { continue: true }));
+  const { statuses, faults } = await run(model, { from, claims: ["Late"] });
+  expect([statuses.Late, faults]).toEqual(["fails", []]);
+});
+
+test.each(["invariant Added: x != 1", "step invariant Added: x != 1", "property Added: always x != 1"])(
+  "a checkpoint that lacks the states to check `%s` is refused",
+  async (claim) => {
+    const model = modelOf(`${plain}\n${claim}`);
+    const from = restored(await save(model, { claims: ["I"] }));
+    await expect(run(model, { from })).rejects.toThrow(/^(foreign|damaged): /);
+  },
+);
+
+test("violations and states outside a constraint survive a checkpoint", async () => {
+  const model = modelOf(`${plain}\nvar y: bool = any\nconstraint C: y\ninvariant J: x != 1\nstep invariant S: x != 1`);
+  const saved = await save(model, { continue: true });
+  for (const from of [restored(saved), ofOtherCode(saved)]) {
+    const { statuses } = await run(model, { from, continue: true });
+    expect(statuses).toMatchObject({ I: "holds within", J: "fails", S: "fails" });
+  }
+});
+
+test.each([{ maxStates: 2 }, { maxDepth: 2 }])("a limit below the saved search ends it: %o", async (limit) => {
+  const from = restored(await save(modelOf(plain)));
+  expect((await run(modelOf(plain), { from, ...limit })).status).toBe("incomplete");
+});
+
+test("the steps that release 0.2.0 accepted for a refinement are checked again", async () => {
+  const from = ofOtherCode(await save(refining("x < 20")), { spec: undefined });
+  const reasons: string[] = [];
+  const { status } = await run(refining("x < 20 and x != 2"), { from, onRestart: (why) => reasons.push(why) });
+  expect([status, reasons]).toEqual(["fails", [expect.stringContaining("0.2.0")]]);
+});
+
+test("neither a look at the graph nor a resumption adds to a checkpoint", async () => {
+  const model = modelOf(`spec Grid
+    var a: 0..399 = 0
+    var b: seq of 0..399 = [0]
+    fair action A { when a < 399  a := a + 1 }
+    fair action B { when b[1] < 399  b := [b[1] + 1] }
+    done when true
+    property Ends: eventually (a == 399 and b == [399])`);
+  const first = await save(model, {}, 67_000);
+  let saved = first;
+  for (const expanded of [69_000, 71_000]) saved = await save(model, { from: restored(saved) }, expanded);
+  // With `continue`, the search does not look at the graph before its end.
+  expect(saved.bytes.length).toBe((await save(model, { continue: true }, 71_000)).bytes.length);
+  expect(first.head.search.gaps).not.toEqual([]);
+  expect(saved.head.search.gaps).toEqual(first.head.search.gaps);
+  for (const from of [restored(saved), ofOtherCode(saved)])
+    expect(await run(model, { from })).toMatchObject({ status: "holds", counts: { states: 160_000 } });
+});
