@@ -95,7 +95,8 @@ invariant Known: first <= 300
     const { search, workers, steps } = await profiled(counters, { engine: "generated" });
     expect(workers).toHaveLength(1);
     for (const { expand, probe, accept, idle } of workers) {
-      expect(Math.min(expand, probe, accept, idle)).toBeGreaterThanOrEqual(0);
+      expect(Math.min(probe, accept)).toBeGreaterThanOrEqual(0);
+      expect(expand + probe + accept + idle).toBeCloseTo(search, 9);
       expect(expand).toBeGreaterThan(0);
       expect(expand + probe + accept).toBeLessThanOrEqual(search);
     }

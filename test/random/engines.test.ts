@@ -16,7 +16,9 @@ import { randomPiece } from "./spec.js";
 
 const SEED = Number(process.env.SEED ?? 20_261_122);
 const MINUTES = process.env.MINUTES === undefined ? undefined : Number(process.env.MINUTES);
-const SPECS = Number(process.env.SPECS ?? 1000);
+/** With the default seed, this many specs use every construct and have every kind of error. */
+const DEFAULT_SPECS = 1000;
+const SPECS = Number(process.env.SPECS ?? DEFAULT_SPECS);
 const title = MINUTES === undefined ? `${SPECS} random specs` : `random specs for ${MINUTES} minutes`;
 
 test(`${title} (seed ${SEED}) come out the same from both engines`, {
@@ -35,7 +37,8 @@ test(`${title} (seed ${SEED}) come out the same from both engines`, {
   expect(report.disagreements.map(describeDisagreement)).toEqual([]);
   expect(report.invalid).toBeLessThan(0.03 * report.specs + 3);
   expect([...report.refused.keys()]).toEqual([]);
-  if (report.specs >= 2000) expect(missing(report)).toEqual({ unused: [], untold: [] });
+  const isDefault = process.env.SEED === undefined && report.specs >= DEFAULT_SPECS;
+  if (isDefault || report.specs >= 2 * DEFAULT_SPECS) expect(missing(report)).toEqual({ unused: [], untold: [] });
 });
 
 /** Rules without a meaning of their own, and refinement, which test/check/temporal/refinement.test.ts covers. */

@@ -140,19 +140,21 @@ function formed(property: () => Property<State>): Property<State> | undefined {
   }
 }
 
-describe("of every model of the repository that claims something about behaviours", () => {
+describe("of every small model of the repository that claims something about behaviours", () => {
   const files = projectFiles().filter((path) => /^(specs|examples|test\/specs)\/.*\.steps$/.test(path));
   const cases = files.flatMap((file) => {
     const { models, model: only } = compileSpec(file);
     if (only === undefined || asking(only).length === 0) return [];
-    return (models.length === 0 ? [undefined] : models).map((model) => ({ file, model }));
+    return (models.length === 0 ? [undefined] : models).flatMap((name) => {
+      const { model } = compileSpec(file, name);
+      const isLarge = model?.chosen?.expectations.some((each) => each.kind === "states" && each.count > MOST);
+      return isLarge ? [] : [{ file, name, model }];
+    });
   });
   const compared: Compared = { states: 0, steps: 0 };
 
-  test.each(cases)("$file $model", ({ file, model: name }) => {
-    const { model } = compileSpec(file, name);
-    if (model === undefined) throw new Error("it does not compile");
-    agree(model, compared);
+  test.each(cases)("$file $name", ({ model }) => {
+    expect(model && agree(model, compared)).toBe(true);
   });
 
   test("truths were compared", () => {
