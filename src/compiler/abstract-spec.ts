@@ -1,6 +1,6 @@
 import type { RefinedSpec } from "../engine/temporal.js";
 import type { MappedPart } from "../model/ir.js";
-import { withBounds } from "../values/bounded-types.js";
+import { withBoundsFor } from "../values/bounded-types.js";
 import { valuesOf } from "../values/domain.js";
 import { kindOf } from "../values/infer-bounds.js";
 import { present, same } from "../values/value.js";
@@ -143,7 +143,7 @@ function writeVariable(
   }
   const keys = valuesOf(kindOf(type, "function").key);
   for (const [member, argument] of present(members[slot])) {
-    f.bindConstant(parameter, withBounds(parameter.type), argument);
+    f.bindConstant(parameter, withBoundsFor(argument, parameter.type), argument);
     const at = keys.findIndex((key) => same(key, member));
     writePart(part, element(place, at, f), f);
   }

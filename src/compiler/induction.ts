@@ -1,7 +1,7 @@
 import type { Program } from "../engine/program.js";
 import type { InductionCell, InductionChoices, ViewPart } from "../engine/temporal.js";
 import type { Type } from "../model/ir.js";
-import { withBounds } from "../values/bounded-types.js";
+import { withBoundsFor } from "../values/bounded-types.js";
 import { valuesOf } from "../values/domain.js";
 import { kindOf } from "../values/infer-bounds.js";
 import { cached, present, same } from "../values/value.js";
@@ -164,7 +164,7 @@ function writeChoose(at: number, { context, choices, state, truths, tables }: Se
 }
 
 function writePart({ expr, names }: ViewPart, frame: number, context: ModuleContext): Callee {
-  const constants = names.map((name) => ({ ...name, type: withBounds(name.binding.type) }));
+  const constants = names.map((name) => ({ ...name, type: withBoundsFor(name.value, name.binding.type) }));
   return writeTruth(expr, { context, frame, counting: undefined }, constants);
 }
 

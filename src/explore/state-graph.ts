@@ -1,6 +1,6 @@
 import { headOf } from "../check/build-result.js";
 import { initialStates } from "../check/point-of-no-return.js";
-import { Unsupported } from "../compiler/abi/unsupported.js";
+import { asUnsupported } from "../compiler/abi/unsupported.js";
 import type { Diagnostic } from "../diagnostic.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Signal } from "../engine/time-slices.js";
@@ -94,7 +94,8 @@ export async function stateGraph(model: Model, options: GraphOptions = {}): Prom
     try {
       return { graph: { ...head, ...(await projectCompiled(model, by, limits)) }, diagnostics };
     } catch (error) {
-      if (options.engine === "generated" || !(error instanceof Unsupported)) throw error;
+      const refused = asUnsupported(error);
+      if (options.engine === "generated" || refused === undefined) throw refused ?? error;
     }
   }
   return { graph: { ...head, ...(await buildInterpretedGraph(copy, by, expressions, limits)) }, diagnostics };

@@ -262,7 +262,11 @@ export function compareAll(left: readonly Value[], right: readonly Value[]): num
 }
 
 function compareFunctions(left: FunctionValue, right: FunctionValue): number {
-  for (const key of keysOf(left)) {
+  const keys = keysOf(left);
+  // Key types that differ in their bounds are one type to inference.
+  if (left.size !== right.size || !keys.every((key) => right.has(key)))
+    return left.size - right.size || compareAll(keys, keysOf(right));
+  for (const key of keys) {
     const order = compare(present(left.get(key)), present(right.get(key)));
     if (order !== 0) return order;
   }

@@ -46,10 +46,27 @@ export function elementsIn(set: Expr, f: FunctionContext): SetIteration {
       return elementsOfFilter(set, f);
     case "call":
       if (!isLazy(set, f.context.model)) break;
-      return elementsIn(bindArguments(set, f), f);
+      return elementsOfCall(set, f);
     default:
   }
   return elementsOfSet(kindOf(evaluate(set, f), "set"), f);
+}
+
+/** Each iteration binds the parameters again, because another call of the definition may be written before it. */
+function elementsOfCall(call: ExprNode<"call">, f: FunctionContext): SetIteration {
+  const body = bindArguments(call, f);
+  const { parameters } = present(f.context.model.definitions[call.definition]);
+  const bound = parameters.map((binding) => ({
+    binding,
+    type: f.typing.ofBinding(binding),
+    local: f.localOf(binding),
+  }));
+  const all = elementsIn(body, f);
+  const each: SetIteration["each"] = (visit) => {
+    for (const { binding, type, local } of bound) f.bind(binding, type, local);
+    all.each(visit);
+  };
+  return { ...all, each };
 }
 
 /** Iterates over a filter lazily. */

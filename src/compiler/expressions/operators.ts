@@ -1,6 +1,6 @@
 import { ALL_INTS } from "../../model/ir/types.js";
 import type { ExprNode, Type } from "../../model/ir.js";
-import { BOOL, boundsOf, join, range } from "../../values/bounded-types.js";
+import { BOOL, boundsOf, isSubtype, join, range } from "../../values/bounded-types.js";
 import { arithmeticBounds } from "../../values/infer-bounds.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
 import { isWide, wordsOf } from "../layout/value-encoding.js";
@@ -106,8 +106,17 @@ export function evaluateComparison(expr: ExprNode<"compare">, f: FunctionContext
 
 export function evaluateEquality(expr: ExprNode<"equal">, f: FunctionContext): Type {
   const { typing } = f;
-  const type = join(typing.of(expr.left), typing.of(expr.right));
-  testEqual(type, evaluateToLocalAs(expr.left, type, f), evaluateToLocalAs(expr.right, type, f), f);
+  const [own, other] = [typing.of(expr.left), typing.of(expr.right)];
+  const type = join(own, other);
+  const left = evaluateToLocalAs(expr.left, type, f);
+  if (isSubtype(other, type)) testEqual(type, left, evaluateToLocalAs(expr.right, type, f), f);
+  else {
+    // Functions in the join have the keys of the left side. A value with other keys is not equal.
+    f.code.block("i32", (out) => {
+      convert(evaluate(expr.right, f), type, f, () => f.code.i32(0).br(out));
+      testEqual(type, left, f.popToLocal(type), f);
+    });
+  }
   if (expr.negated) f.code.op("i32.eqz");
   return BOOL;
 }

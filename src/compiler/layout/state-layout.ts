@@ -1,6 +1,7 @@
 import { membersOf, type Program } from "../../engine/program.js";
 import type { Channel, Type, Variable } from "../../model/ir.js";
-import { MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
+import { withBoundsFor } from "../../values/bounded-types.js";
+import { hasType, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { present, type Value } from "../../values/value.js";
 import type { Nodes } from "../abi/stored-layout.js";
 import { Unsupported } from "../abi/unsupported.js";
@@ -91,17 +92,26 @@ function chunkCount(words: number): number {
 function slotType(variable: Variable, program: Program): Type {
   const { role, span } = variable;
   if (role.kind === "channel") return mailboxType(present(program.model.channels[role.channel]));
-  const type = narrowKeys(variable, program);
+  const type = withMemberKeys(variable, program);
   if (role.kind === "pc" && type.kind === "function" && sizeOf(type.key) > MAX_SET_SIZE)
     throw new Unsupported("a process whose members have a type of more than a million values", span);
   return type;
 }
 
-/** If the members of a process are ints, limits the keys to the range from the least member to the greatest. */
-function narrowKeys(variable: Variable, program: Program): Type {
-  const { type } = variable;
-  const numbers = (keysOf(variable, program) ?? []).filter((key) => typeof key === "number");
-  if (type.kind !== "function" || numbers.length === 0) return type;
+/**
+ * Fits the keys to the members of a process, which may lie outside the static type. If they are ints, the keys are the
+ * range from the least member to the greatest.
+ */
+function withMemberKeys(variable: Variable, program: Program): Type {
+  const { type, span } = variable;
+  const members = keysOf(variable, program);
+  if (type.kind !== "function" || members === undefined) return type;
+  const numbers = members.filter((key) => typeof key === "number");
+  if (numbers.length === 0) {
+    const key = members.reduce<Type>((own, each) => (hasType(each, own) ? own : withBoundsFor(each, own)), type.key);
+    if (members.every((member) => hasType(member, key))) return { ...type, key };
+    throw new Unsupported("functions with different keys in one expression", span);
+  }
   const key: Type = { kind: "range", low: Math.min(...numbers), high: Math.max(...numbers) };
   return { ...type, key: type.key.kind === "option" ? { kind: "option", of: key } : key };
 }

@@ -114,10 +114,27 @@ function move(source: Place, target: Place, f: FunctionContext, onMismatch: OnMi
     return;
   }
   if (from.kind === "function" && to.kind === "function") {
-    f.forEachIndex(sizeOf(from.key), (at) => move(element(source, at, f), element(target, at, f), f, onMismatch));
+    moveFunction(source, target, [from.key, to.key], f, onMismatch);
     return;
   }
   throw new Unsupported(`a ${from.kind} where a ${to.kind} is needed`, undefined);
+}
+
+/** A function belongs only to a type with the same keys. No type holds functions with different keys. */
+function moveFunction(
+  source: Place,
+  target: Place,
+  [from, to]: readonly [Type, Type],
+  f: FunctionContext,
+  onMismatch: OnMismatch,
+): void {
+  if (isSameType(from, to) || sizeOf(from) + sizeOf(to) === 0) {
+    f.forEachIndex(sizeOf(from), (at) => move(element(source, at, f), element(target, at, f), f, onMismatch));
+    return;
+  }
+  if (onMismatch === cannotMismatch)
+    throw new Unsupported("functions with different keys in one expression", undefined);
+  onMismatch();
 }
 
 /** Converts a sequence if one or both types are interned. */
