@@ -1,7 +1,7 @@
-import type { Diagnostic } from "../diagnostic.js";
+import { type Diagnostic, isError } from "../diagnostic.js";
 import type { ResolvedSpec } from "./symbols.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
-import { Inference } from "./typing/context.js";
+import { Inference, type LatePart } from "./typing/context.js";
 import { declareState, inferDeclaration } from "./typing/declarations.js";
 import { orderFields } from "./typing/records.js";
 import { inferTemplate } from "./typing/statements.js";
@@ -12,7 +12,15 @@ export function inferTypes(resolved: ResolvedSpec): {
   readonly typed: TypedSpec;
   readonly diagnostics: readonly Diagnostic[];
 } {
-  const t = new Inference(resolved);
+  let t = inferPass(resolved, []);
+  // Each pass makes a further part of some type optional, so there are finitely many.
+  while (t.lateOptionals.length > 0 && !t.diagnostics.some(isError))
+    t = inferPass(resolved, [...t.knownOptionals, ...t.lateOptionals]);
+  return { typed: toTypedSpec(t), diagnostics: t.diagnostics };
+}
+
+function inferPass(resolved: ResolvedSpec, knownOptionals: readonly LatePart[]): Inference {
+  const t = new Inference(resolved, knownOptionals);
   orderFields(t);
   declareState(t);
   for (const declaration of resolved.order) inferDeclaration(t, declaration);
@@ -20,7 +28,7 @@ export function inferTypes(resolved: ResolvedSpec): {
   for (const sentence of t.labelTemplates) inferTemplate(t, sentence);
   t.runDeferred();
   for (const check of t.finalChecks) check();
-  return { typed: toTypedSpec(t), diagnostics: t.diagnostics };
+  return t;
 }
 
 /** Substitutes all type variables, except the type parameters of definitions. */

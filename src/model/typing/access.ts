@@ -68,15 +68,17 @@ function inferIndexLater(
   read: (of: Type) => Type,
 ): Type {
   const given = keys.map((key) => infer(t, key));
-  const result = t.fresh();
+  const result = t.assumePart(target);
   t.whenKnown(
     unwrapped,
     (resolved) => {
       if (resolved.kind === "function") {
         unifyKeys(t, keyOf(given, t), resolved.key, span);
-        t.types.unify(result, resolved.value);
-      } else if (resolved.kind === "seq" && given.length === 1) t.types.unify(result, read(resolved.of));
-      else {
+        t.settlePart(target, result, resolved.value);
+      } else if (resolved.kind === "seq" && given.length === 1) {
+        if (rangeIn(keys) === undefined) unifyKeys(t, keyOf(given, t), INT, span);
+        t.settlePart(target, result, read(resolved.of));
+      } else {
         t.types.unify(result, ERROR_TYPE);
         t.report(notIndexable(target, t.describe.value(resolved), indexHint(resolved, target)));
       }
@@ -141,12 +143,12 @@ export function inferField(t: Inference, e: ast.ExprNode<"field">): Type {
   const local = inferLocal(t, e);
   if (local !== undefined) return local;
   const target = infer(t, e.target);
-  const result = t.fresh();
+  const result = t.assumePart(e.target);
   t.whenKnown(
     target,
     (resolved) => {
       const shared = resolved.kind === "variants" ? inferSharedField(t, e.name, e.target, resolved) : undefined;
-      t.types.unify(result, shared ?? inferFieldOf(t, e.name, e.target, resolved) ?? ERROR_TYPE);
+      t.settlePart(e.target, result, shared ?? inferFieldOf(t, e.name, e.target, resolved) ?? ERROR_TYPE);
     },
     () => t.report(undeterminedType(e.target, quote(e.target), "declare its type: a record `{f: T}`")),
   );

@@ -129,13 +129,13 @@ function inferAppend(t: Inference, first: ast.Expr, second: ast.Expr | undefined
 /** `range(m)`, `domain(m)` of a function or a sequence. */
 function inferRangeOrDomain(t: Inference, name: "range" | "domain", e: ast.Expr): Type {
   const type = infer(t, e);
-  const of = t.fresh();
+  const of = t.assumePart(e);
   t.whenKnown(
     type,
     (resolved) => {
-      if (resolved.kind === "seq") t.types.unify(of, name === "range" ? resolved.of : INT);
+      if (resolved.kind === "seq") t.settlePart(e, of, name === "range" ? resolved.of : INT);
       else if (resolved.kind === "function")
-        t.types.unify(of, name === "range" ? t.types.nonOptional(resolved.value) : resolved.key);
+        t.settlePart(e, of, name === "range" ? t.types.nonOptional(resolved.value) : resolved.key);
       else {
         t.types.unify(of, ERROR_TYPE);
         t.report(mismatch(e, t.describe.value(resolved), `\`${name}\` needs a function or a sequence`));

@@ -12,7 +12,13 @@ import type {
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
 import { TypeDescriber } from "./describe-types.js";
 import { conversionHint } from "./error-hints.js";
-import { ERROR_TYPE, Unifier } from "./unify.js";
+import { ERROR_TYPE, mapParts, Unifier } from "./unify.js";
+
+/** The type of an element or a field of the value of `whole`. */
+export interface LatePart {
+  readonly whole: ast.Expr;
+  readonly type: Type;
+}
 
 export class Inference {
   readonly types = new Unifier();
@@ -44,7 +50,14 @@ export class Inference {
   /** Checks that need every type to be known. */
   finalChecks: (() => void)[] = [];
 
-  constructor(readonly resolved: ResolvedSpec) {}
+  /** Parts that their uses took for a T before they turned out to be a `T?`. Inference is repeated with them. */
+  readonly lateOptionals: LatePart[] = [];
+
+  /** @param knownOptionals the `lateOptionals` of earlier passes */
+  constructor(
+    readonly resolved: ResolvedSpec,
+    readonly knownOptionals: readonly LatePart[] = [],
+  ) {}
 
   report(diagnostic: Diagnostic): void {
     this.diagnostics.push(diagnostic);
@@ -69,6 +82,23 @@ export class Inference {
       return true;
     };
     if (!attempt(false)) this.deferred.push(attempt);
+  }
+
+  /** Returns the type of a part of `whole`, for use until `settlePart` has the actual one. */
+  assumePart(whole: ast.Expr): Type {
+    const renew = (type: Type): Type => (type.kind === "unknown" ? this.fresh() : mapParts(type, renew));
+    return this.knownOptionals
+      .filter((known) => known.whole === whole)
+      .reduce((joined, { type }) => this.types.join(joined, renew(type)) ?? joined, this.fresh());
+  }
+
+  settlePart(whole: ast.Expr, assumed: Type, actual: Type): void {
+    if (!this.types.unify(assumed, actual)) {
+      const but = `a part of it is used as ${this.describe.value(assumed)}`;
+      this.report(mismatch(whole, this.describe.value(this.typeOf.get(whole) ?? actual), but));
+    } else if (this.types.hasMoreNone(actual, assumed)) {
+      this.lateOptionals.push({ whole, type: this.types.substitute(actual, (unknown) => unknown) });
+    }
   }
 
   /** Runs all deferred checks. If none makes progress, the oldest is forced. */

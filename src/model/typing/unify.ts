@@ -113,7 +113,9 @@ export class Unifier {
     const b = this.prune(right);
     if (a === b || b === ERROR_TYPE) return a;
     if (a === ERROR_TYPE) return b;
-    if (a.kind === "unknown" || b.kind === "unknown") return this.unify(a, b) ? this.prune(a) : undefined;
+    // A type variable T unifies with `T?` and stays unbound.
+    if (a.kind === "unknown" || b.kind === "unknown")
+      return this.unify(a, b) ? this.prune(b.kind === "option" ? b : a) : undefined;
     if (a.kind === "option" || b.kind === "option") {
       const of = this.join(this.nonOptional(a), this.nonOptional(b));
       return of === undefined ? undefined : this.#preferOriginal(optional(this.prune(of)), a, b);
@@ -126,7 +128,8 @@ export class Unifier {
     if (!hasSameConstructor(a, b)) return undefined;
     if (a.kind === "function" && b.kind === "function") {
       const value = this.unify(a.key, b.key) ? this.join(a.value, b.value) : undefined;
-      return value && this.#preferOriginal({ ...a, value }, a, b);
+      const key = this.hasMoreNone(b.key, a.key) ? b.key : a.key;
+      return value && this.#preferOriginal({ ...a, key, value }, a, b);
     }
     const others = partsOf(b);
     const parts = partsOf(a).map((part, i) => this.join(part, others[i] ?? part));
@@ -134,6 +137,15 @@ export class Unifier {
     const outer = a.kind === "seq" && b.kind === "seq" && !isSameBound(a.max, b.max) ? seqOf(a.of) : a;
     const joined = mapParts(outer, (part, i) => parts[i] ?? part);
     return this.#preferOriginal(joined, a, b);
+  }
+
+  /** True if `wider` allows a `none` where `type` does not, apart from the keys of functions. The types are unified. */
+  hasMoreNone(wider: Type, type: Type): boolean {
+    if (this.prune(wider).kind === "option" && this.prune(type).kind !== "option") return true;
+    const [a, b] = [this.nonOptional(wider), this.nonOptional(type)];
+    if (a.kind === "function" && b.kind === "function") return this.hasMoreNone(a.value, b.value);
+    const others = partsOf(b);
+    return partsOf(a).some((part, i) => this.hasMoreNone(part, others[i] ?? part));
   }
 
   /** Returns one of the joined types itself if it equals the join, so that it keeps its name. */
