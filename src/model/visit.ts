@@ -1,4 +1,4 @@
-import type { Access, Binder, Binding, Block, Expr, Pattern, Statement, Template } from "./ir.js";
+import type { Access, Binder, Binding, Block, Definition, Expr, Pattern, Statement, Template } from "./ir.js";
 
 /** Returns another expression, or its argument unchanged. */
 export type Change = (expr: Expr) => Expr;
@@ -170,6 +170,21 @@ export function eachExpr(expr: Expr, visit: (expr: Expr) => void): void {
   eachChild(expr, (child) => eachExpr(child, visit));
 }
 
+/** True if the expression, a subexpression, or one in a definition that they call, satisfies the condition. */
+export function hasPart(expr: Expr, definitions: readonly Definition[], isSought: (part: Expr) => boolean): boolean {
+  let isFound = false;
+  // Iteration over a set includes the elements added meanwhile.
+  const roots = new Set([expr]);
+  for (const root of roots) {
+    eachExpr(root, (part) => {
+      isFound ||= isSought(part);
+      const called = part.kind === "call" ? definitions[part.definition] : undefined;
+      if (called !== undefined) roots.add(called.body);
+    });
+  }
+  return isFound;
+}
+
 /** Calls the visitor on all statements of a block and of nested blocks, outer ones first, and on their expressions. */
 export function eachStatement(
   block: Block,
@@ -203,7 +218,13 @@ export function blocksOf(statement: Statement): readonly Block[] {
       return [statement.body];
     case "match":
       return statement.arms.map((arm) => arm.body);
-    default:
+    case "assign":
+    case "when":
+    case "assert":
+    case "let":
+    case "send":
+    case "receive":
+    case "goto":
       return [];
   }
 }

@@ -1,3 +1,4 @@
+import { ownLevelOf } from "../model/analysis/levels.js";
 import type { Binder, Binding, Expr, Model, Pattern } from "../model/ir.js";
 import { eachBinding, eachChild, eachExpr } from "../model/visit.js";
 import { hasCollections } from "./domain.js";
@@ -49,8 +50,6 @@ export interface Summary {
   readonly hasSites: boolean;
 }
 
-const FLEXIBLE = new Set<Expr["kind"]>(["variable", "at", "enabled", "prime"]);
-const TEMPORAL = new Set<Expr["kind"]>(["always", "eventually", "until", "leadsTo"]);
 const LOOPS = new Set<Expr["kind"]>(["quantifier", "the", "filter", "map", "function", "fold"]);
 const CACHEABLE = new Set<Expr["kind"]>(["call", "builtin", "set", "seq", ...LOOPS]);
 
@@ -78,8 +77,9 @@ function summarise(expr: Expr, model: Model): Summary {
   const called = expr.kind === "call" ? present(model.definitions[expr.definition]) : undefined;
   const parts = childrenOf(expr).map((child) => summaryOf(child, model));
   if (called !== undefined) parts.push(summaryOf(called.body, model));
-  const isFlexible = FLEXIBLE.has(expr.kind) || parts.some((part) => part.isFlexible);
-  const isTemporal = TEMPORAL.has(expr.kind) || parts.some((part) => part.isTemporal);
+  const level = ownLevelOf(expr);
+  const isFlexible = level === "state" || level === "step" || parts.some((part) => part.isFlexible);
+  const isTemporal = level === "temporal" || parts.some((part) => part.isTemporal);
   const isLoop = LOOPS.has(expr.kind) || (expr.kind === "builtin" && ["powerset", "sum"].includes(expr.name));
   const free = new Set(parts.flatMap((part) => [...(part.free ?? [])]));
   if (expr.kind === "binding") free.add(expr.binding.number);
@@ -87,7 +87,7 @@ function summarise(expr: Expr, model: Model): Summary {
   return {
     isFlexible,
     isTemporal,
-    isStep: expr.kind === "prime" || parts.some((part) => part.isStep),
+    isStep: level === "step" || parts.some((part) => part.isStep),
     free: isFlexible || isTemporal ? undefined : free.size === 0 ? NONE : free,
     nodes: parts.reduce((sum, part) => sum + part.nodes, isLoop ? 1 + LOOP_NODES : 1),
     hasSites: ("site" in expr && expr.site !== undefined) || parts.some((part) => part.hasSites),

@@ -1,5 +1,6 @@
 import { Set as ImmutableSet, List } from "immutable";
-import type { Arithmetic, Comparison, Expr, ExprNode } from "../../model/ir.js";
+import { compute } from "../../model/ir/arithmetic.js";
+import type { Comparison, Expr, ExprNode } from "../../model/ir.js";
 import {
   asFunction,
   asInteger,
@@ -149,22 +150,6 @@ export function evaluateArithmetic(expr: ExprNode<"arithmetic">, frame: Frame): 
   const result = compute(expr.operator, left, right);
   if (!Number.isSafeInteger(result)) throw overflow(expr, operands, frame);
   return result;
-}
-
-/** `div` rounds down, and the remainder is in 0..right-1. No result is -0. */
-function compute(operator: Arithmetic, left: number, right: number): number {
-  switch (operator) {
-    case "+":
-      return left + right;
-    case "-":
-      return left - right;
-    case "*":
-      return left * right + 0;
-    case "div":
-      return (left - (left % right)) / right - (left % right < 0 ? 1 : 0) + 0;
-    case "mod":
-      return (left % right) + (left % right < 0 ? right : 0);
-  }
 }
 
 export function evaluateComparison(expr: ExprNode<"compare">, frame: Frame): boolean {

@@ -20,10 +20,7 @@ export function lowerPosition(keys: readonly ast.Expr[], context: Context): ir.E
   return lowerKey(keys, INT, context);
 }
 
-/**
- * An element of a function or sequence has the declared type, even if inference assumed a narrower one. An optional
- * value is then checked where it is used.
- */
+/** An element of a function or sequence has the declared type, even if inference assumed other bounds. */
 export function lowerIndex(expr: ast.ExprNode<"index">, { span }: NodeBase, context: Context): ir.Expr {
   const target = lowerValue(expr.target, context);
   const { type } = target;

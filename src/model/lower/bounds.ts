@@ -4,6 +4,7 @@ import type * as ast from "../../syntax/ast.js";
 import { declarationsOf } from "../../syntax/visit.js";
 import { boundDivision, boundNotConstant, boundTooLarge, countTooSmall, emptyRange } from "../errors/constants.js";
 import { boundText } from "../errors/quote-expression.js";
+import { compute } from "../ir/arithmetic.js";
 import type { AnySymbol } from "../symbols.js";
 import type { Context } from "./context.js";
 
@@ -54,15 +55,13 @@ function evaluateBinary(expr: ast.ExprNode<"binary">, context: Context): number 
   const right = evaluateBound(expr.right, context);
   switch (expr.operator) {
     case "+":
-      return left + right;
     case "-":
-      return left - right;
     case "*":
-      return left * right;
+      return compute(expr.operator, left, right);
     case "div":
     case "mod":
       if (right <= 0) throw new ConstantError(boundDivision(expr.right.span, expr.operator, right));
-      return expr.operator === "div" ? Math.floor(left / right) : left - right * Math.floor(left / right);
+      return compute(expr.operator, left, right);
     default:
       throw new ConstantError(boundNotConstant(expr.span));
   }

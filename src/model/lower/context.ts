@@ -228,7 +228,11 @@ export class Context {
         };
       case "tuple":
         return { kind: "tuple", items: type.items.map((item) => this.concrete(item)) };
-      case "option":
+      case "option": {
+        // A type parameter may stand for an optional type, and there is no `T??`.
+        const of = this.concrete(type.of);
+        return of.kind === "option" ? of : { kind: "option", of };
+      }
       case "set":
         return { kind: type.kind, of: this.concrete(type.of) };
       case "seq":

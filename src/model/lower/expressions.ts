@@ -5,7 +5,8 @@ import { lowerField, lowerIndex, lowerUpdate } from "./access.js";
 import { lowerBuiltin } from "./builtins.js";
 import { asKind, type Context } from "./context.js";
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
-import { isAlwaysInType, mayHoldNone } from "./range-checks.js";
+import { passByName } from "./primed-parameters.js";
+import { isAlwaysInType, mayHoldNone, withoutNone } from "./range-checks.js";
 import { elementTypeOf, lowerAt, lowerDefinition, lowerName, lowerStepReference } from "./references.js";
 
 /** Lowers an expression and makes its implicit parts explicit. */
@@ -134,7 +135,8 @@ export function lowerArgument(expr: ast.Expr, type: ir.Type, context: Context): 
 /** Returns an argument as a value of `type`. */
 export function asArgument(lowered: ir.Expr, type: ir.Type): ir.Expr {
   const value = type.kind === "option" ? lowered : requireValue(lowered);
-  return mayHoldNone(value.type, type) ? { kind: "check", type, span: value.span, operand: value } : value;
+  if (!mayHoldNone(value.type, type)) return value;
+  return { kind: "check", type: ir.withAllInts(withoutNone(value.type, type)), span: value.span, operand: value };
 }
 
 function lowerCall(expr: ast.ExprNode<"call">, node: NodeBase, context: Context): ir.Expr {
@@ -146,7 +148,7 @@ function lowerCall(expr: ast.ExprNode<"call">, node: NodeBase, context: Context)
       const values = expr.arguments.map((argument, i) =>
         lowerArgument(argument, parameters[i]?.type ?? context.typeOf(argument), context),
       );
-      return { kind: "call", ...node, definition, arguments: values };
+      return passByName({ kind: "call", ...node, definition, arguments: values }, context);
     }
     case "variant":
       return {
@@ -192,12 +194,12 @@ function lowerFold(expr: ast.ExprNode<"fold">, node: NodeBase, context: Context)
   return { kind: "fold", ...node, accumulator, initial, binder, body: lowerExpr(expr.body, context) };
 }
 
-/** Fields are in the order of the type, not of the literal. */
+/** Fields are in the order of the type, not of the literal. They have the types of their values, so none is checked. */
 function lowerRecord(expr: ast.ExprNode<"record">, node: NodeBase, context: Context): ir.Expr {
   const fields = asKind(node.type, "record").fields.map((field) => {
     const written = expr.fields.find((each) => each.name.text === field.name);
     if (written === undefined) throw new Error(`lower: a record without its field ${field.name}`);
-    return lowerPart(written.value, field.type, context);
+    return lowerExpr(written.value, context);
   });
   return { kind: "record", ...node, fields };
 }

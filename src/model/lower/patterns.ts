@@ -61,14 +61,16 @@ export function lowerPattern(pattern: ast.Pattern, context: Context, compared?: 
  */
 
 export function lowerBinders(binders: readonly ast.Binder[], context: Context): readonly ir.Binder[] {
-  return binders.flatMap((binder) => {
-    const set = lowerValue(binder.set, context);
-    const last = binder.patterns.length - 1;
-    const all = binder.patterns.map((pattern, index) =>
-      lowerSelectingBinder({ pattern, set, condition: index === last ? binder.condition : undefined }, context),
-    );
-    return all.every((each) => each.set === set) ? [{ set, patterns: all.flatMap(({ patterns }) => patterns) }] : all;
-  });
+  return binders.flatMap((binder) => lowerBinderOver(lowerValue(binder.set, context), binder, context));
+}
+
+/** Returns one binder for each pattern if any of them selects, and otherwise one for all. */
+export function lowerBinderOver(set: ir.Expr, binder: ast.Binder, context: Context): readonly ir.Binder[] {
+  const last = binder.patterns.length - 1;
+  const all = binder.patterns.map((pattern, index) =>
+    lowerSelectingBinder({ pattern, set, condition: index === last ? binder.condition : undefined }, context),
+  );
+  return all.every((each) => each.set === set) ? [{ set, patterns: all.flatMap(({ patterns }) => patterns) }] : all;
 }
 
 /** Lowers a binder with one pattern: `the x in S: p`. */
@@ -83,7 +85,7 @@ interface SelectingBinder {
   readonly condition: ast.Expr | undefined;
 }
 
-function lowerSelectingBinder({ pattern, set, condition }: SelectingBinder, context: Context): ir.Binder {
+export function lowerSelectingBinder({ pattern, set, condition }: SelectingBinder, context: Context): ir.Binder {
   const type = asKind(set.type, "set");
   // The names are bound twice: to an element that may be skipped, and to one that is taken.
   const selected = context.withRebound(namesIn(pattern), () => {

@@ -4,7 +4,7 @@ import { blocksOf } from "../../syntax/visit.js";
 import type * as ir from "../ir.js";
 import type { ProcessSymbol } from "../symbols.js";
 import { type Context, lookUp } from "./context.js";
-import { lowerExpr, lowerTemplate } from "./expressions.js";
+import { lowerTemplate, lowerValue } from "./expressions.js";
 import { labelIndex } from "./references.js";
 import { lowerBlock, ownLabel } from "./statements.js";
 
@@ -43,7 +43,7 @@ export function lowerProcess(declaration: ast.ProcessDeclaration, pc: number, co
     doc: declaration.doc,
     fairness: declaration.fairness,
     parameter: parameter === undefined ? undefined : context.binding(parameter),
-    set: declaration.parameter === undefined ? undefined : lowerExpr(declaration.parameter.set, context),
+    set: declaration.parameter === undefined ? undefined : lowerValue(declaration.parameter.set, context),
     pc,
     locals: process.locals.map((local) => lookUp(local.declaration, context.slotOf)),
     labels: [...labels, { name: "done", body: [], says: undefined, span: declaration.name.span }],

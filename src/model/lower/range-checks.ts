@@ -39,8 +39,17 @@ function isAlwaysWithin(from: ir.Type, to: ir.Type): boolean {
     case "record":
       return from.kind === "record" && to.fields.every((field, i) => isPartWithin(from.fields[i]?.type, field.type));
     case "function":
-      return from.kind === "function" && isAlwaysWithin(from.key, to.key) && isAlwaysWithin(from.value, to.value);
+      return (
+        from.kind === "function" && isExactKey(from.key) && isExactKey(to.key) && isAlwaysWithin(from.value, to.value)
+      );
   }
+}
+
+/** True if the type has none of the parts in which two types that unify can differ: bounds and `none`. */
+function isExactKey(type: ir.Type): boolean {
+  if (type.kind === "variants") return true;
+  const isExact = ["bool", "symmetric", "tuple", "record", "set", "function"].includes(type.kind);
+  return isExact && ir.componentsOf(type).every(isExactKey);
 }
 
 function isPartWithin(from: ir.Type | undefined, to: ir.Type): boolean {
@@ -55,4 +64,12 @@ export function mayHoldNone(from: ir.Type, to: ir.Type): boolean {
     const own = parts[i];
     return own !== undefined && mayHoldNone(own, part);
   });
+}
+
+/** Returns `from` with its own bounds, and with `none` only where `to` allows it. */
+export function withoutNone(from: ir.Type, to: ir.Type): ir.Type {
+  if (from.kind === "option" && to.kind !== "option") return withoutNone(from.of, to);
+  if (from.kind !== "option" && to.kind === "option") return withoutNone(from, to.of);
+  const parts = [...ir.componentsOf(to)];
+  return ir.mapComponents(from, (part) => withoutNone(part, parts.shift() ?? part));
 }

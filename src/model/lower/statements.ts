@@ -1,12 +1,13 @@
 import type * as ast from "../../syntax/ast.js";
 import type * as ir from "../ir.js";
 import type { BindingSymbol, ProcessSymbol } from "../symbols.js";
+import { eachStatement, hasPart } from "../visit.js";
 import { fieldIndex, fieldType, lowerKey, lowerPosition } from "./access.js";
-import { asKind, type Context, lookUp } from "./context.js";
+import { asKind, type Context, lookUp, readBinding } from "./context.js";
 import { asArgument, lowerChecked, lowerExpr, lowerLet, lowerValue } from "./expressions.js";
-import { type ComparedPart, lowerBinders, lowerComparison, lowerPattern } from "./patterns.js";
+import { lowerMailbox, lowerReceive } from "./messages.js";
+import { lowerBinderOver, lowerBinders, lowerPattern } from "./patterns.js";
 import { currentInstance, labelIndex } from "./references.js";
-import { channelType } from "./variables.js";
 
 /**
  * Lowers the statements of a block from `index` on, up to the first label: reaching a label is a `goto` that ends the
@@ -67,10 +68,9 @@ function lowerStatement(
     case "either":
       return { kind: "either", span, branches: statement.branches.map(inner) };
     case "pick":
-    case "for": {
-      const binders = lowerBinders(statement.binders, context);
-      return { kind: statement.kind, span, binders, body: inner(statement.body) };
-    }
+      return { kind: "pick", span, binders: lowerBinders(statement.binders, context), body: inner(statement.body) };
+    case "for":
+      return lowerFor(statement, () => inner(statement.body), context);
     case "while": {
       const condition = lowerValue(statement.condition, context);
       // Every iteration reaches a label: one inside the body, or the loop's own, which is reached before each test.
@@ -78,16 +78,12 @@ function lowerStatement(
       const then = [...inner(statement.body), ...(own === undefined ? [] : [jumpTo(own)])];
       return { kind: "if", span, condition, then, else: [] };
     }
-    case "send":
-      return lowerMessage(statement, context);
-    case "receive": {
-      const compared: ComparedPart[] = [];
-      const received = lowerMessage(statement, context, compared);
-      const tests = compared.map((each): ir.Statement => {
-        return { kind: "when", span: each.pattern.span, condition: lowerComparison(each, context) };
-      });
-      return [received, ...tests];
+    case "send": {
+      const { channel, key, message } = lowerMailbox(statement.channel, context);
+      return { kind: "send", span, channel, key, message: lowerChecked(statement.message, message, context) };
     }
+    case "receive":
+      return lowerReceive(statement, context);
     case "match": {
       const subject = lowerExpr(statement.subject, context);
       const arms = statement.arms.map((arm) => ({
@@ -160,22 +156,39 @@ function lowerRoot(target: ast.ExprNode<"name">, context: Context): Target {
   return { ...root, path: key === undefined ? [] : [{ kind: "key", key, span: target.span }] };
 }
 
-function lowerMessage(
-  statement: ast.StatementNode<"send" | "receive">,
-  context: Context,
-  compared: ComparedPart[] = [],
-): ir.Statement {
-  const { span } = statement;
-  const { channel: named } = statement;
-  const name = named.kind === "index" ? named.target : named;
-  const { declaration } = asKind(context.symbol(name), "channel");
-  const channel = lookUp(declaration, context.channelOf);
-  const type = channelType(declaration, context);
-  const key = named.kind === "index" && type.key !== undefined ? lowerKey(named.keys, type.key, context) : undefined;
-  if (statement.kind === "receive")
-    return { kind: "receive", span, channel, key, pattern: lowerPattern(statement.pattern, context, compared) };
-  const message = lowerChecked(statement.message, type.message, context);
-  return { kind: "send", span, channel, key, message };
+/** A binder that selects evaluates its set for each pattern. So a set that the body can change gets a `let`. */
+function lowerFor(loop: ast.StatementNode<"for">, lowerBody: () => ir.Block, context: Context): ir.Block {
+  const lowered = loop.binders.map((written) => {
+    const set = lowerValue(written.set, context);
+    return { written, set, binders: lowerBinderOver(set, written, context) };
+  });
+  let body = lowerBody();
+  let pending: ir.Binder[] = [];
+  const close = (): ir.Block =>
+    pending.length > 0 ? [{ kind: "for", span: loop.span, binders: pending, body }] : body;
+  for (const { written, set, binders } of lowered.toReversed()) {
+    if (binders.length === 1 || !hasPart(set, context.definitions, (part) => isChangedBy(body, part, context))) {
+      pending.unshift(...binders);
+      continue;
+    }
+    const binding = context.newBinding("", set.type);
+    pending.unshift(...lowerBinderOver(readBinding(binding, set.span), written, context));
+    body = [{ kind: "let", span: set.span, pattern: { kind: "binding", binding }, value: set }, ...close()];
+    pending = [];
+  }
+  return close();
+}
+
+/** True if the expression is a variable or a channel that the block may change. */
+function isChangedBy(block: ir.Block, expr: ir.Expr, { channelOf, slotOf }: Context): boolean {
+  if (expr.kind !== "variable") return false;
+  const channel = [...channelOf].find(([declaration]) => slotOf.get(declaration) === expr.slot)?.[1];
+  let isChanged = false;
+  const statement = (each: ir.Statement): void => {
+    isChanged ||= "slot" in each ? each.slot === expr.slot : "channel" in each && each.channel === channel;
+  };
+  eachStatement(block, { statement });
+  return isChanged;
 }
 
 /**

@@ -1,0 +1,71 @@
+import { ownLevelOf } from "../analysis/levels.js";
+import type * as ir from "../ir.js";
+import { eachChild, eachExpr, hasPart, withChildren } from "../visit.js";
+import { type Context, readBinding } from "./context.js";
+
+/*
+ * A parameter of a definition is a value, which is the same in all states. So `def same(v) = v' == v` would always be
+ * true, and `def often(p) = always eventually p` would mean `p`. If an operand of `'` or of a temporal operator reads
+ * no state by itself, the parameters in it are passed by name: the call is replaced by the body.
+ */
+
+/** Binding numbers. */
+interface Uses {
+  readonly byName: Set<number>;
+  readonly primed: Set<number>;
+}
+
+const usesByDefinition = new WeakMap<ir.Definition, Uses>();
+
+/** Returns the call, or the body of the definition if an argument is passed by name. */
+export function passByName(call: ir.ExprNode<"call">, context: Context): ir.Expr {
+  const { definitions } = context;
+  const definition = definitions[call.definition];
+  if (definition === undefined) throw new Error("lower: a call without a definition");
+  const uses = usesByDefinition.get(definition) ?? usesIn(definition.body, definitions);
+  usesByDefinition.set(definition, uses);
+  const passed = call.arguments.flatMap((value, at) => {
+    const parameter = definition.parameters[at];
+    if (parameter === undefined) return [];
+    const isPrimedTwice = uses.primed.has(parameter.number) && hasPart(value, definitions, isPrime);
+    return [{ parameter, value, isByName: uses.byName.has(parameter.number) && !isPrimedTwice }];
+  });
+  if (!passed.some(({ isByName }) => isByName)) return call;
+  const meanings = new Map(
+    passed.map(({ parameter: { number, name, type }, value, isByName }) => [
+      number,
+      { value, binding: isByName ? undefined : context.newBinding(name, type) },
+    ]),
+  );
+  const substitute = (expr: ir.Expr): ir.Expr => {
+    const meaning = expr.kind === "binding" ? meanings.get(expr.binding.number) : undefined;
+    if (meaning === undefined) return withChildren(expr, substitute);
+    return meaning.binding === undefined ? meaning.value : readBinding(meaning.binding, expr.span);
+  };
+  const { type, span } = call;
+  return [...meanings.values()].reduceRight<ir.Expr>(
+    (body, { binding, value }) =>
+      binding === undefined ? body : { kind: "let", type, span, pattern: { kind: "binding", binding }, value, body },
+    substitute(definition.body),
+  );
+}
+
+function isPrime({ kind }: ir.Expr): boolean {
+  return kind === "prime";
+}
+
+function usesIn(body: ir.Expr, definitions: readonly ir.Definition[]): Uses {
+  const uses: Uses = { byName: new Set(), primed: new Set() };
+  eachExpr(body, (operator) => {
+    if (!isPrime(operator) && ownLevelOf(operator) !== "temporal") return;
+    eachChild(operator, (operand) => {
+      const hasState = hasPart(operand, definitions, (part) => ownLevelOf(part) === "state");
+      eachExpr(operand, (part) => {
+        if (part.kind !== "binding") return;
+        if (!hasState) uses.byName.add(part.binding.number);
+        if (isPrime(operator)) uses.primed.add(part.binding.number);
+      });
+    });
+  });
+  return uses;
+}

@@ -1,0 +1,121 @@
+import { describe, expect, test } from "vitest";
+import { refusal } from "../support/meaning.js";
+import { expectOutcome, outcomeOf, specOf } from "../support/outcome.js";
+
+describe("functions with different keys are different", () => {
+  const declared = `var f: 1..2 -> bool = [k in 1..2: k == 1]
+    var g: 0..1 -> bool = [k in 0..1: k == 0]
+    var h: 1..3 -> bool = [k in 1..3: k == 1]`;
+
+  test.each([
+    ["invariant I: f == g or f == h or h == f", "fails"],
+    ["invariant I: {f} == {g} or [f] == [g] or {a: f} == {a: g} or (f, 1) == (h, 1)", "fails"],
+    ["invariant I: f != g and tail([f]) == tail([g])", "holds"],
+    ["const N = 2  def e = [k in 1..N: k == 1]  invariant I: f == e", "holds"],
+    ["def a = [k in 1..0: 1]  def b = [k in 3..2: 1]  invariant I: a == b", "holds"],
+    ["invariant I: g in {f} or g in (1..2 -> bool)", "fails"],
+    ["def first(e: 1..2 -> bool) = e[1]  invariant I: first(g)", "fails"],
+    ["action A { f := g }  invariant I: f[1]", "range error"],
+    ["action A { h := f }  invariant I: h[1]", "range error"],
+    ["init { f := h }  invariant I: f[1]", "range error"],
+    ["channel c of (1..2 -> bool) max 1  action A { send g to c }  invariant I: true", "range error"],
+    ["type M = V(e: 1..2 -> bool)  invariant I: V(g) == V(f)", "range error"],
+    ["type F = 1..2 -> bool  invariant I: [e in F: true][g]", "key error"],
+  ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
+});
+
+describe("the interpreter takes over if one expression may have either set of keys", () => {
+  const declared = `var f: 1..2 -> bool = [k in 1..2: k == 1]
+    var g: 0..1 -> bool = [k in 0..1: k == 0]
+    var h: 1..3 -> bool = [k in 1..3: k == 1]`;
+
+  test.each([
+    ["invariant I: (if f[2] then f else g)[1]", "fails"],
+    ["invariant I: size({f, g, h}) == 3", "holds"],
+    ["invariant I: (fold s = [] for e in {h, f, g}: append(s, max(domain(e)))) == [1, 2, 3]", "holds"],
+    ["invariant I: {g} subset of {f}", "fails"],
+  ])("%s: %s", (text, expected) => expect(outcomeOf(`${declared}\n${text}`)).resolves.toBe(expected));
+});
+
+describe("a function has the key `none` exactly if its type has", () => {
+  const declared = `type O = bool?
+    var f: O -> bool = [k in O: true]
+    var g: bool -> bool = [k in bool: true]
+    invariant I: true`;
+
+  test.each([
+    ["action A { f := g }", "range error"],
+    ["action A { g := f }", "range error"],
+    ["def same(e: O -> bool) = e  action A { f := same(g) }", "range error"],
+  ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
+});
+
+describe("an argument may be outside the bounds of its parameter", () => {
+  const declared = `var x: 0..3 = 3
+    var o: 0..3? = 3
+    def open(s: set of 1..2) = s
+    def pairs(s: set of (1..2, bool)) = s`;
+
+  test.each([
+    ["var t: set of 1..2 = {}  action A { t := open({x}) }  invariant I: true", "range error"],
+    ["var y: 0..1 = 0  def Put(v: 0..1) { y := v }  action A { Put(x) }  invariant I: true", "range error"],
+    ["invariant I: open({o}) == {3}", "holds"],
+    ["action A { o := none }  invariant I: size(open({o})) == 1", "range error"],
+    ["invariant I: {a: open({x})}.a == {3}", "holds"],
+    ["def d(k: 0..1) = match k { 0: 0, 1: 1, n: n }  invariant I: d(x) == 3", "holds"],
+    ["action A(i in open({1, 3})) { x := i }  invariant I: enabled A(3) and not enabled A(2)", "holds"],
+    ["process P(i in open({0, 3})) { a: x := i }  invariant I: x != 0", "fails"],
+    ["process P(i in pairs({(0, true), (1, true)})) { a: let (n, _) = i  x := n }  invariant I: x != 0", "fails"],
+  ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
+});
+
+describe("a generic definition keeps track of `none`", () => {
+  const declared = `var b: bool = true
+    var r: {a: 0..1}? = {a: 1}
+    def only(v) = [k in {true}: v]`;
+
+  test.each([
+    ["def wrap(v) = {w: only(v)[true]}  invariant I: wrap(r).w.a == 1 and wrap(r) == {w: r}", "holds"],
+    ["def get(v) = if not b then v else only(v)[false]  action A { b := get(b) }  invariant I: true", "none error"],
+  ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
+});
+
+describe("a part is optional although it is used before its type is known", () => {
+  const declared = `var b: bool = true
+    var m: bool -> bool? = [k in bool: none]
+    var r: {s: set of 0..1?, n: 0..1?} = {s: {none}, n: none}
+    var q: seq of 0..1? = [none]`;
+
+  test.each([
+    ["def G(e) { b := if b then e[b] else false  m := e }  action A { G(m) }  invariant I: true", "none error"],
+    ["def g(e) = (if b then e.n else 0) + 1 > 0 and e == r  invariant I: g(r)", "none error"],
+    ["def g(e) = (if b then e.n else 0) != 0 and e == r  invariant I: g(r)", "holds"],
+    ["def g(e) = (forall y in e.s: y == 0) and e == r  invariant I: g(r)", "fails"],
+    ["def g(e) = (forall y in range(e): y == 0) and e == q  invariant I: g(q)", "fails"],
+  ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
+});
+
+describe("values have the same meaning in every position", () => {
+  const declared = `var x: 0..3 = 1`;
+
+  test.each([
+    ["const M = -9007199254740991 mod 3  type R = M..M  invariant I: R == {2} and M == 2", "holds"],
+    ["const D = -7 div 2  type R = D..D  invariant I: R == {-4} and (x - 8) div 2 == D", "holds"],
+    ["invariant I: {-0, 0, (x - 1) * -1} == {0}", "holds"],
+    ["var r: {a: int, b: int} = {b: 2, a: 1}  invariant I: r.a == 1 and r != {b: 1, a: 2}", "holds"],
+    ["invariant I: (fold t = 1 for i in 1..100: t + x) == 101", "holds"],
+    ["invariant I: (fold t = [] for i in 1..70: append(t, i * x))[70] == 70", "holds"],
+    ["invariant I: (fold t = x for i in 1..53: 2 * t) > 0", "overflow error"],
+  ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
+});
+
+test.each([
+  ["def nth(s) = s[true] + len(s)", "E03"],
+  ["def g(e) = e.s + 1 == 2 and e == {s: true}", "a part of it is used as"],
+  ["const R: {s: bool?} = {s: none}  def g(e) = match e.s { true: 1, false: 0 } == 1 and e == R", "no case for `none`"],
+  ["type S = set of 1..2  const C: S? = none  process P(i in C) { a: skip }", "E0653"],
+  ["const C = head([1][2..1])", "E0653"],
+  ["type R = 0..1 div 0", "div"],
+])("a mistake is reported: %s", (text, message) => {
+  expect(refusal(specOf(`var x: 0..3 = 0  invariant I: x >= 0\n${text}`))).toEqual([expect.stringContaining(message)]);
+});
