@@ -5,6 +5,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 /** Slow tests of the engines: random specs, mistakes put into one engine on purpose, every spec, large searches. */
 const random = [
   "test/random/**/*.test.ts",
+  "test/metamorphic/**/*.test.ts",
   "test/specs/**/*.test.ts",
   "test/liveness/liveness.test.ts",
   "test/search/graph/{graph,on-disk}.test.ts",

@@ -1,6 +1,6 @@
-// Random specs through both engines for as long as there is time: what `npm test` does with 2,000 of them.
+// Runs the tests of random specs for a given time: the comparison of the engines, and the metamorphic relations.
 import { spawnSync } from "node:child_process";
-import { dirname } from "node:path";
+import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 
@@ -8,11 +8,15 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
 const usage = `npm run fuzz -- --minutes 30             with a seed of its own, which it prints
 npm run fuzz -- --minutes 30 --seed 7
-npm run fuzz -- --specs 1 --seed 1234    one spec once more`;
+npm run fuzz -- --specs 1 --seed 1234    one spec once more
+npm run fuzz -- --relation symmetry      one relation of test/metamorphic/relations.ts, or "engines"
+npm run fuzz -- --package DIR            the relations on the built package in DIR`;
 
 const options = {
   help: { type: "boolean", short: "h", default: false },
   minutes: { type: "string" },
+  package: { type: "string" },
+  relation: { type: "string" },
   seed: { type: "string" },
   specs: { type: "string" },
 };
@@ -22,19 +26,28 @@ function wanted(values) {
     if (/^\d+(\.\d+)?$/.test(text) && Number(text) >= least) return Number(text);
     throw new Error(`--${name} takes a number from ${least} on, and not \`${text}\``);
   };
+  if (values.relation === "engines" && values.package !== undefined)
+    throw new Error("--relation engines tests this source, so it takes no --package");
   return {
+    relation: values.relation,
+    folder: values.package === undefined ? undefined : resolve(process.env.INIT_CWD ?? ".", values.package),
     seed: Math.floor(number("seed", values.seed ?? `${Date.now() % 1_000_000_007}`, 0)),
     specs: values.specs === undefined ? undefined : Math.floor(number("specs", values.specs, 1)),
     minutes: values.specs === undefined ? number("minutes", values.minutes ?? "30", 0.01) : undefined,
   };
 }
 
-function run({ seed, specs, minutes }) {
+function run({ seed, specs, minutes, relation, folder }) {
   console.log(`seed ${seed}, ${specs === undefined ? `${minutes} minutes` : `${specs} specs`}`);
   const limit = specs === undefined ? { MINUTES: `${minutes}` } : { SPECS: `${specs}` };
-  const { status } = spawnSync("npx", ["vitest", "run", "test/random/engines.test.ts", "--disable-console-intercept"], {
+  const hasEngines = (relation ?? "engines") === "engines" && folder === undefined;
+  const files = [
+    ...(hasEngines ? ["test/random/engines.test.ts"] : []),
+    ...(relation === "engines" ? [] : ["test/metamorphic/relations.test.ts"]),
+  ];
+  const { status } = spawnSync("npx", ["vitest", "run", ...files, "--disable-console-intercept"], {
     cwd: root,
-    env: { ...process.env, SEED: `${seed}`, ...limit },
+    env: { ...process.env, SEED: `${seed}`, RELATION: relation, PACKAGE: folder, ...limit },
     stdio: "inherit",
   });
   process.exitCode = status ?? 1;
