@@ -52,7 +52,8 @@ function tooRare(coverage: Coverage, { change, options, isOneWay }: Relation): r
   const perSpec: Readonly<Record<string, number>> = {
     accepted: 0.8,
     changed: change ? 0.4 : 0,
-    reduced: change === "symmetry" ? 0.4 : 0,
+    // Specs that depend on the order are rightly searched without the reduction.
+    reduced: change === "symmetry" ? 0.25 : 0,
     cut: options ? 0.2 : 0,
     proved: isOneWay ? 0.2 : 0,
     holds: change === "itself" ? 0.7 : 0.15,

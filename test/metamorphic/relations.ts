@@ -31,15 +31,33 @@ function limit(d: Draw): CheckOptions {
 const DEFINITIONS = { call: 5, macro: 3, "temporal definition": 3 };
 const INDUCTION = { invariant: 50, any: 4 };
 
+const LOOPS = { "for over keys": 20, "any value": 5, "node key": 5, bool: 5 };
+
+/** The relation of symmetry for specs that favour some forms, because wrong reductions need several at once. */
+function symmetryWith(what: string, weights: Needs["weights"]): Relation {
+  const safety = { "inductive invariant": 0, invariant: 3, "step invariant": 3, "one initial value": 3 };
+  const needs: Needs = { isSymmetric: true, abstract: "none", weights: { ...safety, ...weights } };
+  return { title: `\`symmetric n\` becomes \`1..n\`, with many ${what}`, specs: 12, needs, change: "symmetry" };
+}
+
 export const RELATIONS: Readonly<Record<string, Relation>> = {
   symmetry: {
     title: "`symmetric n` becomes `1..n`",
-    specs: 60,
+    specs: 30,
     needs: {
       isSymmetric: true,
       weights: { "inductive invariant": 0, "for over keys": 3, "K -> V": 2, "(K, K) -> V": 3 },
     },
     change: "symmetry",
+  },
+  loops: { ...symmetryWith("loops over two keys", { ...LOOPS, "(K, K) -> V": 30 }), seeds: [419] },
+  reads: {
+    ...symmetryWith("indirect reads in loops", { ...LOOPS, "K -> V": 30, call: 10, definition: 10, at: 5 }),
+    seeds: [63171],
+  },
+  generics: {
+    ...symmetryWith("generic definitions", { "key type": 10, call: 5, "generic definition": 10, fold: 5 }),
+    seeds: [788],
   },
   inlining: {
     title: "definitions and macros are inlined",
@@ -74,6 +92,7 @@ export const RELATIONS: Readonly<Record<string, Relation>> = {
   constants: {
     title: "constants become expressions of the same value",
     specs: 16,
+    seeds: [40],
     needs: { abstract: "similar", weights: { range: 3 } },
     change: "constants",
   },
@@ -87,6 +106,26 @@ export const RELATIONS: Readonly<Record<string, Relation>> = {
     },
     change: "quantifiers",
   },
+  ranges: {
+    title: "temporal quantifiers are written out, with many too narrow types",
+    specs: 10,
+    seeds: [406],
+    needs: {
+      isTotal: true,
+      isSymmetric: false,
+      abstract: "none",
+      weights: {
+        property: 20,
+        "temporal quantifier": 10,
+        "over a set": 20,
+        call: 10,
+        definition: 10,
+        "narrow type": 10,
+        range: 20,
+      },
+    },
+    change: "quantifiers",
+  },
   always: {
     title: "invariants become `always p`",
     specs: 16,
@@ -96,6 +135,7 @@ export const RELATIONS: Readonly<Record<string, Relation>> = {
   refinement: {
     title: "a refinement becomes the step invariant and the properties that it means",
     specs: 30,
+    seeds: [333],
     needs: { isTotal: true, abstract: "meaning", weights: { "record type": 2 } },
     change: "refinement",
   },
@@ -103,6 +143,7 @@ export const RELATIONS: Readonly<Record<string, Relation>> = {
   induction: {
     title: "a full check confirms what induction proves",
     specs: 20,
+    seeds: [247],
     needs: { abstract: "none", weights: INDUCTION },
     options: (d) => ({ induct: d.isOneIn(8) ? { samples: 3 } : {}, ...(d.isOneIn(4) ? {} : limit(d)) }),
     isOneWay: true,
@@ -110,6 +151,7 @@ export const RELATIONS: Readonly<Record<string, Relation>> = {
   constraints: {
     title: "a claim that holds without naming a constraint also holds without the constraint",
     specs: 20,
+    seeds: [100],
     needs: { abstract: "none", weights: { invariant: 5, "no constraint": 0, range: 3 } },
     change: "constraints",
     options: (d) => (d.isOneIn(4) ? {} : { induct: {}, maxStates: 1 + d.below(4) }),

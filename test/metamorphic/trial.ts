@@ -56,9 +56,21 @@ async function outcomeOf(checker: Checker, { text, abstract, options }: Input): 
   }
 }
 
-export async function runTrial(checker: Checker, relation: Relation, inputs: Trial["inputs"]): Promise<Trial> {
+async function runBoth(checker: Checker, relation: Relation, inputs: Trial["inputs"]): Promise<Trial> {
   const outcomes = [await outcomeOf(checker, inputs[0]), await outcomeOf(checker, inputs[1])] as const;
   return { inputs, outcomes, differences: differences(relation, ...outcomes) };
+}
+
+/** An internal error in one claim can hide a wrong verdict of another, so the claims are then checked one by one. */
+export async function runTrial(checker: Checker, relation: Relation, inputs: Trial["inputs"]): Promise<Trial> {
+  const whole = await runBoth(checker, relation, inputs);
+  if (!whole.outcomes.some((outcome) => "exception" in outcome)) return whole;
+  for (const claim of inputs[0].text.match(/\bClaim[A-Z]\b/g) ?? []) {
+    const only = (input: Input): Input => ({ ...input, options: { ...input.options, claims: [claim] } });
+    const alone = await runBoth(checker, relation, [only(inputs[0]), only(inputs[1])]);
+    if (alone.differences[0]?.kind.startsWith("holds")) return alone;
+  }
+  return whole;
 }
 
 const MAX_SHRINKING_TRIALS = 250;
