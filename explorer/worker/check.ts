@@ -121,9 +121,9 @@ function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): reado
   if (trace === undefined) return given;
   const { loop, arbitrary, states } = trace;
   const witnesses = why?.bindings.length ? ` for ${formatBindings(why.bindings)}` : "";
-  if (loop !== undefined) {
-    const failing = (why?.failing ?? []).map((each) => formatFailing(each, trace, loop));
-    const fairness = formatFairnessLines(loop, plain).map((line) => line.replace("Fair:", "").trim());
+  if (loop !== undefined || kind === "property") {
+    const failing = (why?.failing ?? []).map((each) => formatFailing(each, trace));
+    const fairness = (loop ? formatFairnessLines(loop, plain) : []).map((line) => line.replace("Fair:", "").trim());
     return [...given, ...(witnesses === "" ? [] : [`the property is false${witnesses}`]), ...failing, ...fairness];
   }
   if (arbitrary) return [...given, "state 1 satisfies the invariant, but need not be reachable"];

@@ -14,8 +14,11 @@ export interface TemporalSemantics<S> {
   /** Enumerates steps with their actors. Branches that fail have an index, too. Stops if `visit` returns false. */
   steps(state: S, visit: (next: S, branch: number, actor: number) => boolean): void;
   readonly fairness: Fairness;
-  /** The first error in a condition of fairness that `steps` found, where the condition counts as false. */
-  readonly fairnessFault: { readonly fault: Fault; readonly state: S } | undefined;
+  /**
+   * The first error in a condition of fairness that `steps` found, where the condition counts as false. An error in the
+   * sets or arguments of a declaration has no state.
+   */
+  readonly fairnessFault: { readonly fault: Fault; readonly state: S | undefined } | undefined;
   /** Evaluates one of `Fairness.conditions`. */
   conditionIn(state: S, condition: number): Truth;
   stepInvariant(claim: number, before: S, after: S): Truth;

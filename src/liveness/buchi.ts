@@ -8,6 +8,9 @@ import type { Formula, Formulas, Literal } from "../engine/ltl.js";
  * A node is one alternative to make a set of formulas true: the literals that must be true here, and the formulas that
  * must be true from the next position on. An `until` whose right side is postponed is a promise of the node. For each
  * `until`, an accepted run visits infinitely many nodes that do not postpone it.
+ *
+ * A predicate may have an error in the states that an earlier part of the formula rules out. So a node lists its
+ * literals in the order of the text, and the right side of an `or` is an alternative only if the left side is false.
  */
 
 export interface Automaton {
@@ -22,9 +25,11 @@ export interface AutomatonNode {
   /** Literals that must be true of the next step, or of stuttering forever. */
   readonly steps: readonly Literal[];
   readonly next: readonly number[];
+  /** True if the automaton accepts every behaviour that reaches the node, however it continues. */
+  readonly isFinal: boolean;
 }
 
-/** One alternative to make formulas true. Sets of formulas are in ascending order. */
+/** One alternative to make formulas true. Sets of formulas other than the literals are in ascending order. */
 interface Alternative {
   readonly literals: readonly Formula[];
   readonly next: readonly Formula[];
@@ -54,6 +59,7 @@ export function automatonOf(formula: Formula, formulas: Formulas): Automaton {
       states: literals.filter(({ about }) => about === "state"),
       steps: literals.filter(({ about }) => about === "step"),
       next,
+      isFinal: branch.next.length === 0 && literals.every(({ about }) => about === "state"),
     });
   }
   const promised = new Set(alternatives.flatMap(({ promises }) => promises));
@@ -93,11 +99,17 @@ function expand(partial: Partial, formula: Formula, formulas: Formulas): Partial
       partial.todo.push(node.right, node.left);
       return [partial];
     case "or":
-      return [partial.copy().and(node.right), partial.and(node.left)];
-    case "until":
-      return [partial.copy().postponing(formula).and(node.left), partial.and(node.right)];
+      return [partial.copy().and(node.right).unless(node.left, formulas), partial.and(node.left)];
+    case "until": {
+      const postponed = partial.copy().postponing(formula).and(node.left);
+      return [
+        node.left === formulas.true ? postponed : postponed.unless(node.right, formulas),
+        partial.and(node.right),
+      ];
+    }
     case "release":
-      return [partial.copy().later(formula).and(node.right), partial.and(node.right).and(node.left)];
+      if (node.left === formulas.false) return [partial.later(formula).and(node.right)];
+      return [partial.copy().later(formula).and(node.right), partial.and(node.left).and(node.right)];
   }
 }
 
@@ -125,6 +137,12 @@ class Partial {
     return this;
   }
 
+  /** Demands first that a formula is false, if it is a predicate of states. */
+  unless(formula: Formula, formulas: Formulas): this {
+    const node = formulas.node(formula);
+    return node.kind === "literal" && node.about === "state" ? this.and(formulas.not(formula)) : this;
+  }
+
   later(formula: Formula): this {
     this.#next.add(formula);
     return this;
@@ -136,7 +154,7 @@ class Partial {
   }
 
   alternative(): Alternative {
-    return { literals: sorted(this.literals), next: sorted(this.#next), promises: sorted(this.#promises) };
+    return { literals: [...this.literals], next: sorted(this.#next), promises: sorted(this.#promises) };
   }
 }
 
@@ -150,12 +168,12 @@ function isSubset(small: readonly Formula[], large: readonly Formula[]): boolean
   return small.every((each) => large.includes(each));
 }
 
-function sorted(formulas: ReadonlySet<Formula>): readonly Formula[] {
+function sorted(formulas: Iterable<Formula>): readonly Formula[] {
   return [...formulas].sort((left, right) => left - right);
 }
 
 function keyOf({ literals, next, promises }: Alternative): string {
-  return `${literals.join()} ${next.join()} ${promises.join()}`;
+  return `${sorted(literals).join()} ${next.join()} ${promises.join()}`;
 }
 
 function literalOf(formula: Formula, formulas: Formulas): Literal {

@@ -1,11 +1,15 @@
 import type { Formula, Formulas, Literal } from "../engine/ltl.js";
 import type { TimeSliced } from "../engine/time-slices.js";
+import { FaultAt } from "../engine/transition-system.js";
 import type { FairComponent } from "./fair-cycles.js";
 import type { PredicateTable, Product } from "./product.js";
 import { type CycleContext, shortestCycle } from "./shortest-cycle.js";
 import type { Walk } from "./shortest-walks.js";
 
-/** An infinite behaviour: states from an initial one on, of which those from `start` on repeat forever. */
+/**
+ * An infinite behaviour: states from an initial one on, of which those from `start` on repeat forever. In a prefix,
+ * `start` is the number of states, and the last state has no step.
+ */
 export interface Lasso {
   readonly states: readonly number[];
   /** The number of the step out of each state, the last one back to `start`. Below 0: it stutters forever. */
@@ -26,6 +30,17 @@ export function* lassoIn(
   const { start, walk } = yield* shortestCycle(components, context);
   const prefix = pathTo(start, product);
   return withEarlierEntry(shorten(along([...prefix, ...walk], product), prefix.length), product, isCounterexample);
+}
+
+/** Returns the path to a vertex as a prefix. */
+export function prefixTo(vertex: number, product: Product): Lasso {
+  const moves = along(pathTo(vertex, product), product);
+  const { states, steps } = lassoOf(moves, 0);
+  return { states: [...states, product.state(vertex)], steps, start: moves.length + 1 };
+}
+
+export function isPrefix({ states, start }: Lasso): boolean {
+  return start === states.length;
 }
 
 type LassoStep = { readonly state: number; readonly step: number };
@@ -109,41 +124,50 @@ function edgeTo(vertex: number, target: number, product: Product): number {
   throw new Error("internal error: a vertex that is not reached from where it was found");
 }
 
-/** Returns for each position whether the formula is true from there on, by the definition of its semantics. */
+/** A truth value of Kleene's logic. `and` is the minimum, and `or` the maximum. */
+export type Kleene = typeof FALSE | typeof UNKNOWN | typeof TRUE;
+export const FALSE = 0;
+const UNKNOWN = 1;
+export const TRUE = 2;
+
+const least = (left: Kleene, right: Kleene): Kleene => (left < right ? left : right);
+const greatest = (left: Kleene, right: Kleene): Kleene => (left > right ? left : right);
+
+/**
+ * Returns for each position whether the formula is true from there on, by the definition of its semantics. That is
+ * unknown if it depends on a predicate with an error, or on what follows a prefix.
+ */
 export function truthsAlong(
   lasso: Lasso,
   formula: Formula,
   formulas: Formulas,
   truths: PredicateTable,
-): readonly boolean[] {
+): readonly Kleene[] {
   const node = formulas.node(formula);
   const positions = lasso.states.map((_, at) => at);
-  const along = (part: Formula): readonly boolean[] => truthsAlong(lasso, part, formulas, truths);
+  const along = (part: Formula): readonly Kleene[] => truthsAlong(lasso, part, formulas, truths);
   switch (node.kind) {
     case "true":
     case "false":
-      return positions.map(() => node.kind === "true");
+      return positions.map(() => (node.kind === "true" ? TRUE : FALSE));
     case "literal":
       return positions.map((at) => literalAt(node, at, lasso, truths));
     case "and":
     case "or": {
       const [left, right] = [along(node.left), along(node.right)];
-      const isAnd = node.kind === "and";
-      return positions.map((at) =>
-        isAnd ? left[at] === true && right[at] === true : left[at] === true || right[at] === true,
-      );
+      return left.map((truth, at) => (node.kind === "and" ? least : greatest)(truth, right[at] ?? UNKNOWN));
     }
     case "until":
     case "release": {
       const [left, right] = [along(node.left), along(node.right)];
       const isUntil = node.kind === "until";
       // The least fixed point for `until`, the greatest for `release`. Two passes backwards over the lasso reach it.
-      const result = positions.map(() => !isUntil);
+      const result = positions.map((): Kleene => (isUntil ? FALSE : TRUE));
       for (let pass = 0; pass < 2; pass++) {
         for (const at of positions.toReversed()) {
-          const next = result[at === positions.length - 1 ? lasso.start : at + 1] === true;
-          const [l, r] = [left[at] === true, right[at] === true];
-          result[at] = isUntil ? r || (l && next) : r && (l || next);
+          const next = result[at === positions.length - 1 ? lasso.start : at + 1] ?? UNKNOWN;
+          const [l, r] = [left[at] ?? UNKNOWN, right[at] ?? UNKNOWN];
+          result[at] = isUntil ? greatest(r, least(l, next)) : least(r, greatest(l, next));
         }
       }
       return result;
@@ -156,11 +180,17 @@ function literalAt(
   at: number,
   lasso: Lasso,
   truths: PredicateTable,
-): boolean {
+): Kleene {
   const from = lasso.states[at] ?? 0;
-  if (about === "state") return truths.ofState(atom, from) !== isNegated;
-  const step = lasso.steps[at] ?? -1;
-  if (step < 0 && isTrueOnStutter !== undefined) return isTrueOnStutter;
-  const to = lasso.states[at === lasso.states.length - 1 ? lasso.start : at + 1] ?? 0;
-  return truths.ofStep(atom, step, from, to) !== isNegated;
+  const step = lasso.steps[at];
+  try {
+    if (about === "state") return truths.ofState(atom, from) === isNegated ? FALSE : TRUE;
+    if (step === undefined) return UNKNOWN;
+    if (step < 0 && isTrueOnStutter !== undefined) return isTrueOnStutter ? TRUE : FALSE;
+    const to = lasso.states[at === lasso.states.length - 1 ? lasso.start : at + 1] ?? 0;
+    return truths.ofStep(atom, step, from, to) === isNegated ? FALSE : TRUE;
+  } catch (error) {
+    if (error instanceof FaultAt) return UNKNOWN;
+    throw error;
+  }
 }

@@ -3,6 +3,7 @@ import type { Arena } from "../search/storage/paged-list.js";
 import { type Action, memoize } from "./formula-orbits.js";
 import { type Goal, type Move, OrbitCycles } from "./orbit-cycles.js";
 import type { Labels, OrbitProduct } from "./orbit-product.js";
+import { findFinal } from "./product.js";
 
 /* Lifts a fair component of a product over orbits to a lasso of the spec itself. */
 
@@ -22,7 +23,7 @@ export interface Lifting {
 /** The most pairs of a vertex and a permutation that the search for the end of a loop expands. */
 const MAX_CLOSING_PAIRS = 1 << 14;
 
-/** Returns the states of a fair and accepted lasso from where the automaton begins, or undefined if there is none. */
+/** Returns the states of a fair and accepted lasso, or else of a bad prefix, from where the automaton begins. */
 export function* findLiftedLasso(
   product: OrbitProduct,
   labels: Labels,
@@ -32,9 +33,10 @@ export function* findLiftedLasso(
   yield* product.grow();
   const cycles = new OrbitCycles(product, labels, arena);
   const entry = yield* cycles.findEntry();
-  if (entry === undefined) return undefined;
-  const walk = new LiftedWalk(product, labels, lifting, cycles, entry);
-  yield* walk.addLoop();
+  const end = entry ?? findFinal(product, product.automaton);
+  if (end === undefined) return undefined;
+  const walk = new LiftedWalk(product, labels, lifting, cycles, end);
+  if (entry !== undefined) yield* walk.addLoop();
   return walk.positions;
 }
 

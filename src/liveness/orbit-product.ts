@@ -4,7 +4,7 @@ import { type Arena, Numbers } from "../search/storage/paged-list.js";
 import { type Automaton, type AutomatonNode, automatonOf } from "./buchi.js";
 import { bitsOf, type FairGroups, type GroupBits } from "./fairness.js";
 import type { Action, FormulaOrbit } from "./formula-orbits.js";
-import type { PredicateTable } from "./product.js";
+import { mayEndIn, type PredicateTable } from "./product.js";
 import type { Edges } from "./scc.js";
 import type { Graph } from "./state-graph.js";
 
@@ -39,6 +39,7 @@ export class OrbitProduct implements Edges {
   readonly #truths: PredicateTable;
   /** True if the negation is `eventually p`. Then the automaton is that of p, and begins in every state. */
   readonly #mayBeginAnywhere: boolean;
+  readonly #hasFinalNode: boolean;
   /** The nodes with the atoms of each instance. A *copy* is an index here: `instance * nodes + node`. */
   readonly #copies: readonly AutomatonNode[];
   /** By state and copy: the vertex plus one. */
@@ -67,6 +68,7 @@ export class OrbitProduct implements Edges {
     const begun = top.kind === "until" && top.left === formulas.true ? top.right : negation;
     this.#mayBeginAnywhere = begun !== negation;
     this.automaton = automatonOf(begun, formulas);
+    this.#hasFinalNode = this.automaton.nodes.some(({ isFinal }) => isFinal);
     this.bits = bitsOf(graph, labels);
     this.#graph = graph;
     this.#labels = labels;
@@ -74,10 +76,10 @@ export class OrbitProduct implements Edges {
     this.#truths = truths;
     this.#copies = orbit.instances.flatMap((images) => {
       const replace = (each: Literal): Literal => ({ ...each, atom: images[orbit.atoms.indexOf(each.atom)] ?? 0 });
-      return this.automaton.nodes.map(({ states, steps, next }) => ({
-        states: states.map(replace),
-        steps: steps.map(replace),
-        next,
+      return this.automaton.nodes.map((node) => ({
+        ...node,
+        states: node.states.map(replace),
+        steps: node.steps.map(replace),
       }));
     });
     this.#moving = new Numbers(arena, graph.states * this.#copies.length);
@@ -162,7 +164,6 @@ export class OrbitProduct implements Edges {
   }
 
   #begin(state: number, distance: number): void {
-    if (this.#graph.isOpen(state)) return;
     const { nodes, initial } = this.automaton;
     for (let first = 0; first < this.#copies.length; first += nodes.length)
       for (const node of initial) this.#find(state, 2 * (first + node), -1, distance);
@@ -176,10 +177,10 @@ export class OrbitProduct implements Edges {
     const instance = Math.floor((kind >>> 1) / nodes);
     const distance = this.#distances.at(vertex);
     const { steps = [], next = [] } = this.#copies[kind >>> 1] ?? {};
-    const end = kind & 1 ? 0 : graph.offsets.at(state + 1);
+    const end = kind & 1 || graph.isOpen(state) ? 0 : graph.offsets.at(state + 1);
     for (let step = graph.offsets.at(state); step < end; step++) {
       const to = graph.targets.at(step);
-      if (graph.isOpen(to) || !this.#isStepAllowed(steps, step, state, to)) continue;
+      if ((graph.isOpen(to) && !this.#hasFinalNode) || !this.#isStepAllowed(steps, step, state, to)) continue;
       const label = graph.actors.at(step);
       const first = nodes * this.#orbit.permuteInstance(instance, this.#labels.permutationOf(label));
       for (const node of next) this.#addEdge(this.#find(to, 2 * (first + node), vertex, distance + 1), label);
@@ -197,6 +198,12 @@ export class OrbitProduct implements Edges {
     return true;
   }
 
+  #hasLiterals(state: number, node: AutomatonNode | undefined): boolean {
+    for (const { atom, isNegated } of node?.states ?? [])
+      if (this.#truths.ofState(atom, state) === isNegated) return false;
+    return true;
+  }
+
   #addEdge(target: number, label: number): void {
     if (target < 0) return;
     this.#targets.push(target);
@@ -209,8 +216,12 @@ export class OrbitProduct implements Edges {
     const key = state * this.#copies.length + (kind >>> 1);
     const known = table.at(key);
     if (known !== 0) return known === REJECTED ? -1 : known - 1;
-    for (const { atom, isNegated } of this.#copies[kind >>> 1]?.states ?? []) {
-      if (this.#truths.ofState(atom, state) !== isNegated) continue;
+    const node = this.#copies[kind >>> 1];
+    if (
+      !(this.#graph.isOpen(state)
+        ? mayEndIn(node, () => this.#hasLiterals(state, node))
+        : this.#hasLiterals(state, node))
+    ) {
       table.set(key, REJECTED);
       return -1;
     }

@@ -1,7 +1,8 @@
 import type { Literal } from "../engine/ltl.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
+import { FaultAt } from "../engine/transition-system.js";
 import { type Arena, type Bytes, Numbers } from "../search/storage/paged-list.js";
-import type { Automaton } from "./buchi.js";
+import type { Automaton, AutomatonNode } from "./buchi.js";
 import type { Vertices } from "./fair-cycles.js";
 import type { GroupBits } from "./fairness.js";
 import type { Graph } from "./state-graph.js";
@@ -16,6 +17,26 @@ export interface PredicateTable {
 
 /** The step of an edge that stutters forever. */
 export const STOPPING = -1;
+
+/** True if a bad prefix ends in an open state. Errors there do not count: the state may be outside a constraint. */
+export function mayEndIn(node: AutomatonNode | undefined, isAllowed: () => boolean): boolean {
+  try {
+    return node?.isFinal === true && isAllowed();
+  } catch (error) {
+    if (error instanceof FaultAt) return false;
+    throw error;
+  }
+}
+
+/** Returns the nearest vertex with a final node. The path to it is a bad prefix. */
+export function findFinal(
+  product: { readonly size: number; node(vertex: number): number },
+  { nodes }: Automaton,
+): number | undefined {
+  if (!nodes.some(({ isFinal }) => isFinal)) return undefined;
+  for (let vertex = 0; vertex < product.size; vertex++) if (nodes[product.node(vertex)]?.isFinal) return vertex;
+  return undefined;
+}
 
 /**
  * The reachable part of the product of graph and automaton. A vertex is a state, a node of the automaton whose literals
@@ -136,7 +157,10 @@ export class Product implements Vertices {
     const node = this.#automaton.nodes[word >> 2];
     this.#from = this.state(vertex);
     this.#firstStep = offsets.at(this.#from);
-    this.#steps = (word & 1) === 1 ? 0 : offsets.at(this.#from + 1) - this.#firstStep;
+    this.#steps =
+      (word & 1) === 1 || (node?.isFinal && this.#graph.isOpen(this.#from))
+        ? 0
+        : offsets.at(this.#from + 1) - this.#firstStep;
     this.#nextNodes = node?.next ?? [];
     this.#stepLiterals = node?.steps ?? [];
     this.#edges = (this.#steps + ((word >> 1) & 1)) * this.#nextNodes.length;
@@ -148,12 +172,14 @@ export class Product implements Vertices {
     const to = this.#nextNodes[edge % this.#nextNodes.length] ?? 0;
     const hasStopped = step === STOPPING;
     const state = hasStopped ? this.#from : this.#graph.targets.at(step);
-    if (this.#stepLiterals.length > 0 && !this.#isStepAllowed(step, this.#from, state)) return -1;
+    if (this.#stepLiterals.length > 0) {
+      const isAllowed = (): boolean => this.#isStepAllowed(step, this.#from, state);
+      if (!(this.#graph.isOpen(state) ? mayEndIn(this.#automaton.nodes[to], isAllowed) : isAllowed())) return -1;
+    }
     return mayAdd ? this.#find(state, to, hasStopped, vertex) : this.#known(state, to, hasStopped);
   }
 
   #isStepAllowed(step: number, from: number, to: number): boolean {
-    if (this.#graph.isOpen(to)) return false;
     return this.#stepLiterals.every(({ atom, isNegated, isTrueOnStutter }) => {
       if (step === STOPPING) return isTrueOnStutter ?? this.#truths.ofStep(atom, step, from, to) !== isNegated;
       return this.#truths.ofStep(atom, step, from, to) !== isNegated;
@@ -179,7 +205,11 @@ export class Product implements Vertices {
   }
 
   #isAllowed(state: number, node: number): boolean {
-    if (this.#graph.isOpen(state)) return false;
+    if (!this.#graph.isOpen(state)) return this.#hasLiterals(state, node);
+    return mayEndIn(this.#automaton.nodes[node], () => this.#hasLiterals(state, node));
+  }
+
+  #hasLiterals(state: number, node: number): boolean {
     const literals = this.#automaton.nodes[node]?.states ?? [];
     return literals.every(({ atom, isNegated }) => this.#truths.ofState(atom, state) !== isNegated);
   }

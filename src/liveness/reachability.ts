@@ -15,11 +15,15 @@ const OPEN = 2;
 const MAX_STATES_PER_MARK = 4;
 const MAX_SWEEPS = 16;
 
+export interface WithoutGoal {
+  readonly state: number;
+  readonly reach: Exclude<Reach, "yes">;
+  /** The first state up to that one for which it is open whether a goal is reachable. */
+  readonly nearestOpen: number | undefined;
+}
+
 /** Returns the nearest state from which no goal is reachable, else the nearest one for which that is open. */
-export function nearestWithout(
-  graph: Graph,
-  isGoal: (state: number) => boolean,
-): TimeSliced<{ readonly state: number; readonly reach: Exclude<Reach, "yes"> } | undefined> {
+export function nearestWithout(graph: Graph, isGoal: (state: number) => boolean): TimeSliced<WithoutGoal | undefined> {
   return graph.arena.during(function* (arena) {
     const marks = new Bytes(arena, graph.states);
     yield* eachState(graph, (state) => marks.set(state, isGoal(state) ? YES : graph.isOpen(state) ? OPEN : 0));
@@ -29,10 +33,16 @@ export function nearestWithout(
       reversed ??= yield* reverseUnmarked(graph, marks, arena);
       yield* markBackwards(reversed, marks, mark, new Numbers(arena));
     }
-    for (let state = 0; state < graph.states; state++) if (marks.at(state) === 0) return { state, reach: "no" };
-    for (let state = 0; state < graph.states; state++)
-      if (marks.at(state) === OPEN && !graph.isOpen(state)) return { state, reach: "open" };
-    return undefined;
+    let nearestOpen: number | undefined;
+    let expanded: number | undefined;
+    for (let state = 0; state < graph.states; state++) {
+      const mark = marks.at(state);
+      if (mark === 0) return { state, reach: "no", nearestOpen };
+      if (mark !== OPEN) continue;
+      nearestOpen ??= state;
+      if (expanded === undefined && !graph.isOpen(state)) expanded = state;
+    }
+    return expanded === undefined ? undefined : { state: expanded, reach: "open", nearestOpen };
   });
 }
 

@@ -4,9 +4,9 @@ import { Arena, Numbers, Slice } from "../search/storage/paged-list.js";
 import { automatonOf } from "./buchi.js";
 import { fairComponents, takenBy } from "./fair-cycles.js";
 import { bitsOf, enabledIn, type FairGroups } from "./fairness.js";
-import { type Lasso, lassoIn, truthsAlong } from "./lasso.js";
+import { FALSE, isPrefix, type Lasso, lassoIn, prefixTo, truthsAlong } from "./lasso.js";
 import { eventualPersistenceOf, isPersistent, persistenceOf } from "./persistence.js";
-import { type PredicateTable, Product } from "./product.js";
+import { findFinal, type PredicateTable, Product } from "./product.js";
 import { mayViolate, singleStepPart } from "./safety.js";
 import { Components } from "./scc.js";
 import type { Graph } from "./state-graph.js";
@@ -14,6 +14,9 @@ import type { Graph } from "./state-graph.js";
 /**
  * Returns a fair behaviour of the graph that violates the formula, or undefined if there is none. The definitions of
  * truth and fairness confirm the result, without automata.
+ *
+ * If states are open, the result may be a bad prefix: every behaviour that begins with it violates the formula (Kupferman
+ * and Vardi, "Model checking of safety properties", 2001). One of these is fair, because specs are machine closed.
  *
  * @param key identifies the formula and its predicates, so that a call for a grown graph continues this one
  */
@@ -28,23 +31,24 @@ export function* refute(
   const negation = formulas.not(formulas.withStutterValue(formula, true));
   const bits = bitsOf(graph, fair);
   const persistence = persistenceOf(negation, formulas) ?? eventualPersistenceOf(negation, formulas, truths);
-  if (persistence !== undefined && !(yield* isPersistent(persistence, formulas, graph, bits, truths, key)))
-    return undefined;
+  const isAboutLoops = persistence !== undefined && persistence.within.length + persistence.often.length > 0;
+  if (isAboutLoops && !(yield* isPersistent(persistence, formulas, graph, bits, truths, key))) return undefined;
   const stepPredicate = singleStepPart(negation, formulas);
   if (stepPredicate !== undefined && !(yield* mayViolate(stepPredicate, formulas, graph, bits, truths)))
     return undefined;
   const automaton = automatonOf(negation, formulas);
   const withStutterValue = formulas.withStutterValue(formula, true);
-  const isCounterexample = (each: Lasso): boolean => truthsAlong(each, withStutterValue, formulas, truths)[0] === false;
+  const isCounterexample = (each: Lasso): boolean => truthsAlong(each, withStutterValue, formulas, truths)[0] === FALSE;
   const lasso = yield* graph.arena.during(function* (arena) {
     const product = new Product(graph, bits, automaton, truths, arena);
     yield* product.grow();
     const components = yield* fairComponents(product, bits, automaton, arena);
-    if (components.length === 0) return undefined;
-    return yield* lassoIn(components, { product, graph, fair, automaton }, isCounterexample);
+    if (components.length > 0) return yield* lassoIn(components, { product, graph, fair, automaton }, isCounterexample);
+    const end = findFinal(product, automaton);
+    return end === undefined ? undefined : prefixTo(end, product);
   });
   if (lasso === undefined) return undefined;
-  if (!isCounterexample(lasso) || !isFair(lasso, graph, fair))
+  if (!isCounterexample(lasso) || !(isPrefix(lasso) || isFair(lasso, graph, fair)))
     throw new Error("internal error: a lasso that refutes nothing");
   return lasso;
 }

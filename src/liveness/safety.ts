@@ -2,6 +2,8 @@ import type { Formula, Formulas } from "../engine/ltl.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import { FaultAt } from "../engine/transition-system.js";
 import type { GroupBits } from "./fairness.js";
+import { TRUE, truthsAlong } from "./lasso.js";
+import { isOfStates } from "./persistence.js";
 import { type PredicateTable, STOPPING } from "./product.js";
 import type { Graph } from "./state-graph.js";
 
@@ -52,17 +54,20 @@ export function* mayViolate(
 ): TimeSliced<boolean> {
   const { states, offsets, targets } = graph;
   const isTrueAt = (moment: Moment): boolean => isTrueThen(predicate, moment, formulas, truths);
+  const isOfState = isOfStates(predicate, formulas);
+  const isTrueWithoutStep = (state: number): boolean =>
+    truthsAlong({ states: [state], steps: [], start: 1 }, predicate, formulas, truths)[0] === TRUE;
   const isTrueFrom = (from: number): boolean => {
+    if (isOfState) return isTrueAt({ step: STOPPING, from, to: from });
+    if (graph.isOpen(from)) return isTrueWithoutStep(from);
     const end = offsets.at(from + 1);
-    for (let step = offsets.at(from); step < end; step++) {
-      const to = targets.at(step);
-      if (!graph.isOpen(to) && isTrueAt({ step, from, to })) return true;
-    }
+    for (let step = offsets.at(from); step < end; step++)
+      if (isTrueAt({ step, from, to: targets.at(step) })) return true;
     return bits.mayStop(from) && isTrueAt({ step: STOPPING, from, to: from });
   };
   try {
     for (let state = 0; state < states; state++) {
-      if (!graph.isOpen(state) && isTrueFrom(state)) return true;
+      if (isTrueFrom(state)) return true;
       if (state % NODES_PER_SLICE === 0) yield;
     }
   } catch (error) {

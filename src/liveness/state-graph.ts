@@ -36,6 +36,8 @@ export interface StateGraph<S> extends Graph {
   /** True if every reachable state inside the constraints is in the graph, with all its steps. */
   readonly isComplete: boolean;
   state(number: number): S;
+  /** Returns the number of a state that `state` has returned, if that takes less time than comparing all. */
+  findState?(state: S): number | undefined;
   /** A shortest path to the state from an initial one. */
   path(number: number): readonly PathState<S>[];
   /** The branch index of a step of the graph, among all branches of its source state. */

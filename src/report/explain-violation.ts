@@ -70,14 +70,20 @@ export function quote(text: string): string {
   return `\`${formatOneLine(text)}\``;
 }
 
-/** Returns a sentence that says where an infinite behaviour violates a claim. */
-export function formatFailing(failing: Failing, trace: Trace, loop: Loop): string {
+/** Returns the loop of a trace. A bad prefix gets one that is empty. */
+function loopOf({ loop, states }: Trace): Loop {
+  return loop ?? { start: states.length - 1, back: undefined, fairness: [] };
+}
+
+/** Returns a sentence that says where a behaviour violates a claim. */
+export function formatFailing(failing: Failing, trace: Trace): string {
   const { bindings = [] } = failing;
   const names = formatBindings(bindings);
   if (failing.kind === "and so on") {
     return `and so on, for ${pluralize(failing.count, "more case")}${names === "" ? "" : ` with ${names}`}`;
   }
-  const sentence = formatFailure(failing, trace, loop) + (failing.again ? ", in the next iteration of the loop" : "");
+  const sentence =
+    formatFailure(failing, trace, loopOf(trace)) + (failing.again ? ", in the next iteration of the loop" : "");
   return names === "" ? sentence : `for ${names}: ${sentence}`;
 }
 
@@ -140,10 +146,12 @@ function formatInOneState(
 }
 
 /** Returns the state in which parts of a formula have their listed values, as a phrase after `where`. */
-export function positionOfParts({ partsOf }: Explanation, { states }: Trace, { start }: Loop): string {
+export function positionOfParts({ partsOf }: Explanation, trace: Trace): string {
   if (partsOf === undefined) return "";
   const { state, step } = partsOf;
-  return step ? ` along ${formatTransition(state, states.length, start)}` : ` in state ${state + 1}`;
+  return step
+    ? ` along ${formatTransition(state, trace.states.length, loopOf(trace).start)}`
+    : ` in state ${state + 1}`;
 }
 
 function formatTransition(state: number, states: number, start: number): string {

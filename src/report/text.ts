@@ -1,4 +1,4 @@
-import type { CheckResult, ClaimResult, Explanation, Loop, Trace } from "../engine/result.js";
+import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
 import { isRefinement } from "../model/ir.js";
 import { formatBlockedLines } from "./blocked-steps.js";
 import { type ClaimSelection, formatClaimLines, formatClaimName } from "./claims.js";
@@ -92,11 +92,10 @@ export function formatClaimBlock(claim: ClaimResult, options: TraceOptions): str
   if (claim.trace === undefined) return [];
   const states = claim.trace.states.length;
   const doc = claim.doc === undefined ? [] : claim.doc.split("\n").map((line) => style.faint(`  ${sanitize(line)}`));
-  const { loop } = claim.trace;
   const where = formatWhere(claim, states);
-  const why =
-    claim.why && formatWhyLines(name, claim.why, where, style, loop && explainLoop(claim.why, claim.trace, loop));
+  const why = claim.why && formatWhyLines(name, claim.why, where, style, explainLoop(claim.why, claim.trace));
   const reason = why === undefined ? formatReasonLines(claim, style) : ["", ...why];
+  const note = claim.kind === "always possible" && claim.reason !== undefined ? [sanitize(claim.reason)] : [];
   const deadlock =
     claim.why === undefined && claim.kind === "deadlock" ? ["", formatDeadlock(claim, states, style)] : [];
   const marked = formatMark(claim, claim.trace);
@@ -111,6 +110,7 @@ export function formatClaimBlock(claim: ClaimResult, options: TraceOptions): str
     "",
     ...traceText,
     ...reason,
+    ...note,
     ...fair,
     ...deadlock,
     ...formatBlockedLines(claim.waits ?? [], style),
@@ -119,9 +119,9 @@ export function formatClaimBlock(claim: ClaimResult, options: TraceOptions): str
   ];
 }
 
-function explainLoop(why: Explanation, trace: Trace, loop: Loop): LoopExplanation {
-  const failing = (why.failing ?? []).map((each) => formatFailing(each, trace, loop));
-  return { failing, position: positionOfParts(why, trace, loop) };
+function explainLoop(why: Explanation, trace: Trace): LoopExplanation {
+  const failing = (why.failing ?? []).map((each) => formatFailing(each, trace));
+  return { failing, position: positionOfParts(why, trace) };
 }
 
 function formatReasonLines({ kind, reason }: ClaimResult, style: Style): string[] {
@@ -142,8 +142,8 @@ function formatTitle(claim: ClaimResult, trace: Trace, style: Style): string {
 }
 
 /** Returns the position at which a claim has the explained value. `states`: the length of the trace. */
-function formatWhere({ kind, status }: ClaimResult, states: number): string {
-  if (kind === "property") return "of this behaviour";
+function formatWhere({ kind, status, trace }: ClaimResult, states: number): string {
+  if (kind === "property") return trace?.loop ? "of this behaviour" : "of every behaviour that begins like this";
   if (kind === "step invariant") return `of the step from state ${states - 1} to state ${states}`;
   if (kind === "always possible" && status === "fails") return `in state ${states}, and in every state that can follow`;
   return `in state ${states}`;

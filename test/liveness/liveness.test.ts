@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { type Formula, Formulas } from "../../src/engine/ltl.js";
 import { type Fault, FaultAt } from "../../src/engine/transition-system.js";
 import type { FairGroups } from "../../src/liveness/fairness.js";
-import { type Lasso, truthsAlong } from "../../src/liveness/lasso.js";
+import { FALSE, type Lasso, truthsAlong } from "../../src/liveness/lasso.js";
 import type { PredicateTable } from "../../src/liveness/product.js";
 import { nearestWithout } from "../../src/liveness/reachability.js";
 import { isFair, refute } from "../../src/liveness/refute.js";
@@ -254,7 +254,7 @@ test("random formulas over random graphs with random fairness: what is found ref
     const found = refuted(formula, graph, fair, truths);
     const settled = formulas.withStutterValue(formula, true);
     const refutes = (lasso: Lasso): boolean =>
-      truthsAlong(lasso, settled, formulas, truths)[0] === false && isFair(lasso, graph, fair);
+      truthsAlong(lasso, settled, formulas, truths)[0] === FALSE && isFair(lasso, graph, fair);
     if (found !== undefined) {
       outcomes.refuted += 1;
       if (run % 3 > 0 || found.states.length > 6) continue;

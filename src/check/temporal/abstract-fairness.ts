@@ -28,8 +28,9 @@ export function* checkAbstractFairness<S>(
 ): TimeSliced<Outcome | undefined> {
   const { mapping } = check;
   const steps = compiled ?? interpretedSteps(mapping, graph);
-  const isStarved = (yield* starvedGroups(graph, fairness, new MappedFairness(mapping, steps, graph))).size > 0;
-  if (!isStarved && mapping.spec.conditions().length === 0) return undefined;
+  const firstPass = new MappedFairness(mapping, steps, graph);
+  const isStarved = (yield* starvedGroups(graph, fairness, firstPass)).size > 0;
+  if (!isStarved && firstPass.fault === undefined && mapping.spec.conditions().length === 0) return undefined;
   // Groups are numbered as they are found, and the first one that is starved is reported.
   const mappedFairness = new MappedFairness(mapping, steps, graph);
   yield* mappedFairness.findAllGroups();

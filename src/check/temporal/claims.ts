@@ -35,6 +35,10 @@ export interface GraphOptions {
 
 const FAULTED: Outcome = { status: "undecided", reason: "its evaluation ended in an error" };
 
+const NEARER = "A nearer state may be a counterexample, too. That depends on states";
+const NEARER_OUTSIDE = `${NEARER} outside a constraint.`;
+const NEARER_UNVISITED = `${NEARER} that were not visited: use --continue, without a limit.`;
+
 /** Decides temporal claims. `claims` are their indices. */
 export class TemporalClaims<S> implements Work {
   readonly #engine: Engine<S>;
@@ -89,7 +93,7 @@ export class TemporalClaims<S> implements Work {
     const isTemporal = (claim: number): boolean => ["property", "refines"].includes(this.#kind(claim) ?? "");
     const graph = this.#claims.some(isTemporal) ? this.#source?.graph : undefined;
     const fairness = this.#source?.labels ?? this.#semantics.fairness;
-    if (graph?.isComplete && this.#search.counters.states > 0)
+    if (graph?.isComplete && this.#search.counters.states > 0 && this.#semantics.fairnessFault === undefined)
       this.#findings.push(...findIdleFairness(fairness, graph, this.#engine.model.source));
   }
 
@@ -150,12 +154,13 @@ export class TemporalClaims<S> implements Work {
     return found === MAY_FAIL ? this.#addInconclusive(claim) : (found ?? this.#passOnBehaviours(within));
   }
 
-  /** Reports an error in the `when` of a fairness group. It is found while the graph is built. */
+  /** Reports an error in a fairness declaration. One in its `when` is found while the graph is built. */
   #faultOfFairness(claim: number): Outcome | undefined {
     const found = this.#semantics.fairnessFault;
     if (found === undefined || this.#orbits !== undefined) return undefined;
     const { graph } = present(this.#source);
-    let state = 0;
+    if (found.state === undefined) return this.#addFault(claim, found.fault, graph.path(0));
+    let state = graph.findState?.(found.state) ?? 0;
     while (state < graph.states && !this.#engine.system.equals(graph.state(state), found.state)) state++;
     return this.#addFault(claim, found.fault, graph.path(state));
   }
@@ -206,7 +211,9 @@ export class TemporalClaims<S> implements Work {
     }
     const path = (this.#orbits ?? graph).path(found.state);
     const why = this.#engine.temporal().explain(claim, present(path.at(-1)).state, undefined);
-    return { status: "fails", trace: traceOf(this.#engine, path), why };
+    const isNearest = found.nearestOpen === undefined || graph.path(found.nearestOpen).length >= path.length;
+    const reason = isNearest ? undefined : graph.isComplete ? NEARER_OUTSIDE : NEARER_UNVISITED;
+    return { status: "fails", trace: traceOf(this.#engine, path), why, reason };
   }
 
   #addInconclusive(claim: number): Outcome {

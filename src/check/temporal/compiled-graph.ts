@@ -213,7 +213,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     const truths = this.#conditions.map((predicate) => this.#built.truths(predicate));
     const actors = new Numbers(this.arena, this.actors.length);
     for (let state = 0; state < this.states; state++) {
-      const isFaulty = truths.some((table) => table.at(state) >= FAULT);
+      const isFaulty = !this.isOpen(state) && truths.some((table) => table.at(state) >= FAULT);
       if (isFaulty && this.#semantics.fairnessFault === undefined) this.#semantics.steps(this.state(state), () => true);
       const end = this.offsets.at(state + 1);
       for (let step = this.offsets.at(state); step < end; step++) {
@@ -224,6 +224,11 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
       }
     }
     this.actors = actors;
+  }
+
+  findState(state: S): number | undefined {
+    for (const [number, known] of this.#stateCache) if (known === state) return number;
+    return undefined;
   }
 
   state(number: number): S {

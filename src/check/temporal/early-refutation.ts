@@ -85,8 +85,7 @@ export class EarlyRefutation<S> implements Work {
     const temporal = new TemporalClaims(this.#engine, this.semantics, this.#claims, options, this.#search);
     try {
       while (temporal.advance(1)) yield;
-      // The final check finds the path to the error.
-      if (this.semantics.fairnessFault !== undefined || temporal.cut === "memory") return this.#pauseNoMore();
+      if (temporal.cut === "memory") return this.#pauseNoMore();
       if (temporal.cut === undefined) yield* temporal.decide([]);
     } catch (error) {
       if (!isExhaustion(error)) this.#search.endAtDiskError(reasonOf(error));

@@ -1,7 +1,7 @@
 import type { Formula, Formulas } from "../../engine/ltl.js";
 import type { Failing } from "../../engine/result.js";
 import { type Case, type Clause, withBindings } from "../../engine/temporal.js";
-import { type Lasso, truthsAlong } from "../../liveness/lasso.js";
+import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../liveness/lasso.js";
 import type { PredicateTable } from "../../liveness/product.js";
 
 /*
@@ -35,7 +35,7 @@ class FailureExplainer {
   readonly #lasso: Lasso;
   readonly #formulas: Formulas;
   readonly #table: PredicateTable;
-  readonly #values = new Map<Formula, readonly boolean[]>();
+  readonly #values = new Map<Formula, readonly Kleene[]>();
   readonly predicates: FalsePredicate[] = [];
 
   constructor(lasso: Lasso, formulas: Formulas, table: PredicateTable) {
@@ -63,7 +63,7 @@ class FailureExplainer {
       case "implies":
         return [...this.#explainTrue(clause.left, from), ...this.explain(clause.right, from)];
       case "and":
-        return this.explain(this.#isTrue(clause.left, from) ? clause.right : clause.left, from);
+        return this.explain(this.#isFalse(clause.left, from) ? clause.left : clause.right, from);
       case "or":
         return [...this.explain(clause.left, from), ...this.explain(clause.right, from)];
       case "if": {
@@ -72,7 +72,7 @@ class FailureExplainer {
         return [falseAt(condition, from), ...this.explain(clause.else, from)];
       }
       case "forall": {
-        const first = clause.cases.find((each) => !this.#isTrue(each.clause, from));
+        const first = clause.cases.find((each) => this.#isFalse(each.clause, from));
         return first === undefined ? [] : this.#case(first, from);
       }
       case "exists": {
@@ -115,13 +115,13 @@ class FailureExplainer {
   #always(operand: Clause, from: number): readonly Failing[] {
     if (operand.kind === "eventually" && operand.operand.kind === "predicate") {
       const { text, formula, isOfStep } = operand.operand;
-      const isEver = this.#valuesOf(formula).some((truth, at) => truth && at >= from);
+      const isEver = this.#valuesOf(formula).some((truth, at) => truth === TRUE && at >= from);
       if (!isEver) return [this.#never(operand.operand, from)];
       return [{ kind: isOfStep ? "no more of step" : "no more", text }];
     }
     return this.#explainFirst(
       from,
-      (state) => !this.#isTrue(operand, state),
+      (state) => this.#isFalse(operand, state),
       (state) => this.explain(operand, state),
     );
   }
@@ -129,13 +129,13 @@ class FailureExplainer {
   #eventually(operand: Clause, from: number): readonly Failing[] {
     if (operand.kind !== "always" || operand.operand.kind !== "predicate") return [this.#never(operand, from)];
     const inner = operand.operand;
-    const state = this.#findNext(this.#lasso.start, (at) => !this.#isTrue(inner, at)) ?? from;
+    const state = this.#findNext(this.#lasso.start, (at) => this.#isFalse(inner, at)) ?? from;
     this.predicates.push({ clause: inner, state });
     return [{ kind: inner.isOfStep ? "false again of step" : "false again", state, text: inner.text }];
   }
 
   #until(left: Clause, right: Clause, from: number): readonly Failing[] {
-    const state = this.#findNext(from, (at) => !this.#isTrue(left, at));
+    const state = this.#findNext(from, (at) => this.#isFalse(left, at));
     if (state === undefined) return [this.#never(right, from)];
     if (isOfState(left) && !isOfStep(right)) {
       return [{ kind: "not until", from, state, left: left.text, right: right.text }];
@@ -146,7 +146,7 @@ class FailureExplainer {
 
   #leadsTo(left: Clause, right: Clause, from: number): readonly Failing[] {
     const isFulfilled = this.#valuesOf(this.#formulas.eventually(right.formula));
-    const state = this.#findNext(from, (at) => this.#isTrue(left, at) && isFulfilled[at] !== true) ?? from;
+    const state = this.#findNext(from, (at) => this.#isTrue(left, at) && isFulfilled[at] === FALSE) ?? from;
     if (!isOfState(left) || isOfStep(right)) return [...this.#explainTrue(left, state), this.#never(right, state)];
     return [{ kind: "leads to nothing", state, left: left.text, right: right.text }];
   }
@@ -175,10 +175,14 @@ class FailureExplainer {
   }
 
   #isTrue({ formula }: Clause, from: number): boolean {
-    return this.#valuesOf(formula)[from] === true;
+    return this.#valuesOf(formula)[from] === TRUE;
   }
 
-  #valuesOf(formula: Formula): readonly boolean[] {
+  #isFalse({ formula }: Clause, from: number): boolean {
+    return this.#valuesOf(formula)[from] === FALSE;
+  }
+
+  #valuesOf(formula: Formula): readonly Kleene[] {
     const existing = this.#values.get(formula);
     if (existing !== undefined) return existing;
     const table = truthsAlong(this.#lasso, formula, this.#formulas, this.#table);

@@ -11,7 +11,7 @@ import {
 import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
 import { EvaluationFault, type Fault, FaultAt } from "../../engine/transition-system.js";
 import { enabledIn } from "../../liveness/fairness.js";
-import type { Lasso } from "../../liveness/lasso.js";
+import { isPrefix, type Lasso } from "../../liveness/lasso.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import { isValid, refute, treatment } from "../../liveness/refute.js";
 import type { Graph, StateGraph } from "../../liveness/state-graph.js";
@@ -151,6 +151,7 @@ export function* lassoTrace<S>(
     path.push({ state: graph.state(state), branch });
     if (at % NODES_PER_SLICE === 0) yield;
   }
+  if (isPrefix(lasso)) return traceOf(engine, path);
   const last = lasso.states.at(-1) ?? 0;
   const back = lasso.steps.at(-1) ?? -1;
   const loop: Loop = {

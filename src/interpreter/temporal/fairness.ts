@@ -1,6 +1,7 @@
 import { Map as ImmutableMap, List } from "immutable";
 import type { Program } from "../../engine/program.js";
 import { type Atom, type FairGroup, type Fairness, trueAtom } from "../../engine/temporal.js";
+import { type Fault, resultOrFault } from "../../engine/transition-system.js";
 import type { FairnessGroup, Stepper, StepReference } from "../../model/ir.js";
 import { datumText, toDatum } from "../../values/datum.js";
 import { namesOfBinders } from "../../values/evaluation-rules.js";
@@ -46,6 +47,8 @@ export const NO_ACTOR = 0;
  */
 export class Actors implements Fairness {
   readonly groups: FairGroup[] = [];
+  /** An error in the sets or arguments of a declaration. The declared groups then have no steps. */
+  readonly fault: Fault | undefined;
   readonly #program: Program;
   readonly #declared: readonly DeclaredGroup[];
   readonly #actors = ImmutableMap<List<string | Value>, number>().asMutable();
@@ -56,7 +59,9 @@ export class Actors implements Fairness {
 
   constructor(program: Program) {
     this.#program = program;
-    this.#declared = program.model.fairness.flatMap((declared) => this.#declare(declared));
+    const declared = resultOrFault(() => program.model.fairness.flatMap((each) => this.#declare(each)));
+    this.#declared = Array.isArray(declared) ? declared : [];
+    this.fault = Array.isArray(declared) ? undefined : declared;
   }
 
   groupsOf(actor: number): readonly number[] {

@@ -1,4 +1,3 @@
-import { Map as ImmutableMap, List } from "immutable";
 import { type Formula, Formulas } from "../../engine/ltl.js";
 import type { Program } from "../../engine/program.js";
 import {
@@ -10,27 +9,27 @@ import {
   TooManyCases,
   withBindings,
 } from "../../engine/temporal.js";
-import { EvaluationFault, resultOrFault, type Truth } from "../../engine/transition-system.js";
-import type { Binder, Expr, ExprNode, Pattern, Type } from "../../model/ir.js";
-import { namesIn, namesOfBinders } from "../../values/evaluation-rules.js";
-import { type Permutation, permuteUntyped } from "../../values/permute.js";
-import { asBoolean, cached, present, same, type Value } from "../../values/value.js";
+import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
+import type { Binder, Expr, ExprNode, Pattern } from "../../model/ir.js";
+import { freeNamesIn, namesOfBinders } from "../../values/evaluation-rules.js";
+import { present, type Value } from "../../values/value.js";
 import { matches } from "../semantics/binders.js";
 import { evaluate } from "../semantics/expressions.js";
 import type { State } from "../semantics/frame.js";
 import { Frame } from "../semantics/frame.js";
-import { bindArguments, contains, type Elements, elementsIn, iterate, valuesIn } from "../semantics/sets.js";
+import { bindArguments, elementsIn } from "../semantics/sets.js";
+import { Atoms, type Meaning, meaningOf } from "./property-atoms.js";
+import { atMostMaxCases, casesOf, isDefined, isMatched, MAX_CASES } from "./property-cases.js";
 import { type BoundCall, type ClauseSource, clauseOf } from "./property-clauses.js";
 
 /*
  * Translates a `property` to a temporal formula. A part without temporal operators becomes one atomic predicate, with
  * the names that are bound around it. Quantifiers with a temporal operator inside become conjunctions and disjunctions.
  * The set of a quantifier, the value of a `let` and the argument of a definition are evaluated at the moment at which
- * the formula applies. If they depend on the state, the formula has one case for each value of the type, and an atomic
+ * the formula applies. If they depend on the state, the formula has one case for each possible value, and an atomic
  * predicate selects the case.
  */
 
-const MAX_CASES = 1000;
 const MAX_PARTS = 5000;
 
 export function propertyOf(predicate: Expr, program: Program): Property<State> {
@@ -117,9 +116,17 @@ class PropertyTranslator {
     return {
       frame: this.#frame,
       formula: (expr, isTrueOnStutter) => this.#formulas.withStutterValue(this.#translate(expr), isTrueOnStutter),
-      choicesOf: (binders) => this.#rigidChoices(binders),
+      choicesOf: (binders) =>
+        catchFault(
+          () => this.#rigidChoices(binders),
+          () => undefined,
+        ),
       rebind: (environment) => this.#rebind(environment),
-      bindCall: (expr) => this.#rigidCall(expr),
+      bindCall: (expr) =>
+        catchFault(
+          () => this.#rigidCall(expr),
+          () => undefined,
+        ),
     };
   }
 
@@ -129,7 +136,7 @@ class PropertyTranslator {
     if (expr.kind === "not") return formulas.not(this.#translateNegated(expr.operand));
     this.#count(expr);
     if (!this.#frame.summaryOf(expr).isTemporal && !(this.#isFinest && this.#isComposed(expr)))
-      return this.#isFinest ? this.#smallestPredicate(expr) : this.#atom({ expr, is: undefined, has: undefined });
+      return this.#isFinest ? this.#smallestPredicate(expr) : this.#atom({ expr });
     switch (expr.kind) {
       case "and":
         return formulas.and(this.#translate(expr.left), this.#translate(expr.right));
@@ -156,13 +163,13 @@ class PropertyTranslator {
         return this.#translateQuantifier(expr, expr.binders);
       case "let":
         return this.#translateCases(expr.value, (value) => {
-          if (!matches(expr.pattern, value, this.#frame)) return formulas.false;
-          return this.#translate(expr.body);
+          const isMatch = matches(expr.pattern, value, this.#frame);
+          return isMatch ? this.#translate(expr.body) : this.#atom({ expr: isMatched(expr) });
         });
       case "match":
         return this.#translateCases(expr.subject, (value) => {
-          const arm = present(expr.arms.find(({ pattern }) => matches(pattern, value, this.#frame)));
-          return this.#translate(arm.body);
+          const arm = expr.arms.find(({ pattern }) => matches(pattern, value, this.#frame));
+          return arm === undefined ? this.#atom({ expr: isMatched(expr) }) : this.#translate(arm.body);
         });
       case "call":
         return this.#translateCall(expr, []);
@@ -211,28 +218,28 @@ class PropertyTranslator {
   #smallestPredicate(expr: Expr): Formula {
     const formulas = this.#formulas;
     const negatedIf = (isNegated: boolean, formula: Formula): Formula => (isNegated ? formulas.not(formula) : formula);
-    const whole = { expr, is: undefined, has: undefined };
+    const meaning = (part: Expr): Meaning => meaningOf(part, this.#frame);
+    const relation = (name: string, left: Expr, right: Expr): Formula =>
+      this.#atom({ expr }, meaning(left).concat(name, meaning(right)));
     switch (expr.kind) {
       case "literal":
-        return typeof expr.value === "boolean" ? formulas.constant(expr.value) : this.#atom(whole);
+        return typeof expr.value === "boolean" ? formulas.constant(expr.value) : this.#atom({ expr });
       case "equal": {
-        const [first = "", second = ""] = [this.#frame.text(expr.left.span), this.#frame.text(expr.right.span)].sort();
-        const equal = first === second ? formulas.true : this.#atom(whole, `${first} == ${second}`);
-        return negatedIf(expr.negated, equal);
+        const { left, right, negated } = expr;
+        if (meaning(left).equals(meaning(right))) return formulas.constant(!negated);
+        const isSwapped = this.#frame.text(right.span) < this.#frame.text(left.span);
+        return negatedIf(negated, isSwapped ? relation("==", right, left) : relation("==", left, right));
       }
       case "compare": {
         const isSwapped = expr.operator === ">" || expr.operator === "<=";
-        const sides = [expr.left, expr.right].map(({ span }) => this.#frame.text(span));
-        const [low = "", high = ""] = isSwapped ? sides.reverse() : sides;
-        const less = low === high ? formulas.false : this.#atom(whole, `${low} < ${high}`);
+        const [low, high] = isSwapped ? [expr.right, expr.left] : [expr.left, expr.right];
+        const less = meaning(low).equals(meaning(high)) ? formulas.false : relation("<", low, high);
         return negatedIf(expr.operator === "<=" || expr.operator === ">=", less);
       }
-      case "member": {
-        const [element, set] = [this.#frame.text(expr.element.span), this.#frame.text(expr.set.span)];
-        return negatedIf(expr.negated, this.#atom(whole, `${element} in ${set}`));
-      }
+      case "member":
+        return negatedIf(expr.negated, relation("in", expr.element, expr.set));
       default:
-        return this.#atom(whole);
+        return this.#atom({ expr });
     }
   }
 
@@ -257,11 +264,30 @@ class PropertyTranslator {
   }
 
   #translateCases(expr: Expr, formula: (value: Value) => Formula): Formula {
-    if (!this.#frame.summaryOf(expr).isFlexible) return formula(evaluate(expr, this.#frame));
-    return this.#valuesOf(expr.type, expr).reduce<Formula>((others, value) => {
-      const here = this.#atom({ expr, is: value, has: undefined });
-      return this.#formulas.or(others, this.#formulas.and(here, formula(value)));
-    }, this.#formulas.false);
+    const formulas = this.#formulas;
+    if (!this.#frame.summaryOf(expr).isFlexible)
+      return this.#withRigid(expr, () => evaluate(expr, this.#frame), formula);
+    return this.#withCases(expr, "value", (values) =>
+      values.reduce<Formula>((others, is) => {
+        const here = this.#atom({ expr, is });
+        return formulas.or(others, formulas.and(here, formula(is)));
+      }, formulas.false),
+    );
+  }
+
+  /** An error in the value counts only if a behaviour reaches this case, so it becomes an atom. */
+  #withRigid<T>(expr: Expr, value: () => T, formula: (value: T) => Formula): Formula {
+    const result = catchFault(value, () => undefined);
+    return result === undefined ? this.#atom({ expr: isDefined(expr) }) : formula(result);
+  }
+
+  #withCases(expr: Expr, of: "value" | "elements", formula: (values: readonly Value[]) => Formula): Formula {
+    const formulas = this.#formulas;
+    const { values, guard } = casesOf(expr, of, this.#frame) ?? this.#refuse(expr);
+    if (guard === undefined) return formula(values);
+    // Two atoms, so that no simplification removes the guard from the formula or from its negation.
+    const [isFalse, isTrue] = [this.#atom({ expr: guard, is: false }), this.#atom({ expr: guard })];
+    return formulas.or(isFalse, formulas.and(isTrue, formula(values)));
   }
 
   #translateQuantifier(expr: ExprNode<"quantifier">, binders: readonly Binder[]): Formula {
@@ -281,15 +307,19 @@ class PropertyTranslator {
     const formulas = this.#formulas;
     const isForall = expr.quantifier === "forall";
     const isFlexible = this.#frame.summaryOf(set).isFlexible;
-    const elements = isFlexible ? this.#valuesOf(elementType(set), set) : this.#elementsOf(set);
-    return elements.reduce<Formula>((others, element) => {
-      const inside = isFlexible ? this.#atom({ expr: set, is: undefined, has: element }) : formulas.true;
-      matches(pattern, element, this.#frame);
-      const one = this.#eachElement(expr, { patterns, set }, inner, body);
-      return isForall
-        ? formulas.and(others, formulas.implies(inside, one))
-        : formulas.or(others, formulas.and(inside, one));
-    }, formulas.constant(isForall));
+    const over = (elements: readonly Value[]): Formula =>
+      elements.reduce<Formula>((others, element) => {
+        // A set that depends on the state has cases for elements that the pattern skips.
+        if (!matches(pattern, element, this.#frame)) return others;
+        const inside = isFlexible ? this.#atom({ expr: set, has: element }) : formulas.true;
+        const one = this.#eachElement(expr, { patterns, set }, inner, body);
+        return isForall
+          ? formulas.and(others, formulas.implies(inside, one))
+          : formulas.or(others, formulas.and(inside, one));
+      }, formulas.constant(isForall));
+    return isFlexible
+      ? this.#withCases(set, "elements", over)
+      : this.#withRigid(set, () => this.#elementsOf(set), over);
   }
 
   /** Returns the environments for all choices of binders; undefined if a set depends on the state. */
@@ -317,75 +347,18 @@ class PropertyTranslator {
   }
 
   #elementsOf(set: Expr): readonly Value[] {
-    return this.#atMostMaxCases(elementsIn(set, this.#frame), set);
+    return atMostMaxCases(elementsIn(set, this.#frame)) ?? this.#refuse(set);
   }
 
-  #valuesOf(type: Type, at: Expr): readonly Value[] {
-    return this.#atMostMaxCases(valuesIn(type), at);
+  #refuse({ span }: Expr): never {
+    throw new TooManyCases(this.#frame.text(span), MAX_CASES);
   }
 
-  /** `elements`: undefined if they cannot be enumerated. */
-  #atMostMaxCases(elements: Elements | undefined, at: Expr): readonly Value[] {
-    const few: Value[] = [];
-    for (const value of elements === undefined ? [] : iterate(elements)) {
-      if (few.push(value) > MAX_CASES) break;
-    }
-    if (elements !== undefined && few.length <= MAX_CASES) return few;
-    throw new TooManyCases(this.#frame.text(at.span), MAX_CASES);
-  }
-
-  #atom({ expr, is, has }: Pick<Atom, "expr" | "is" | "has">, text = this.#frame.text(expr.span)): Formula {
-    const environment = this.#frame.environment.slice();
-    // The text may have the sides of `==` swapped, so names are compared in alphabetical order.
-    const bindings = [...namesIn(expr)].sort((one, other) => (one.name < other.name ? -1 : 1));
-    const values = bindings.map(({ number }) => environment[number]);
+  #atom({ expr, is, has }: AtomTest, meaning = meaningOf(expr, this.#frame)): Formula {
     const about = this.#frame.summaryOf(expr).isStep ? "step" : "state";
-    const names = this.#frame.boundOf(bindings);
-    const atom = this.#atoms.add({ text, expr, environment, names, values, is, has });
-    return this.#formulas.literal(about, atom);
+    const names = this.#frame.boundOf(freeNamesIn(expr));
+    return this.#formulas.literal(about, this.#atoms.add({ expr, names, is, has }, meaning));
   }
 }
 
-function elementType(set: Expr): Type {
-  if (set.type.kind !== "set") throw new Error("internal error: a quantifier over no set");
-  return set.type.of;
-}
-
-interface BoundAtom extends Atom {
-  readonly text: string;
-  readonly environment: readonly Value[];
-  /** The values of all names in the expression, as far as they are bound. */
-  readonly values: readonly (Value | undefined)[];
-}
-
-/** Numbers atoms. Those with the same text are one if their names have the same values: no name shadows another. */
-class Atoms {
-  readonly all: BoundAtom[] = [];
-  readonly #program: Program;
-  readonly #numbers = ImmutableMap<List<string | Value | undefined>, number>().asMutable();
-
-  constructor(program: Program) {
-    this.#program = program;
-  }
-
-  add(atom: BoundAtom): number {
-    const { text, values, is, has } = atom;
-    return cached(this.#numbers, List([text, is, has, ...values]), () => this.all.push(atom) - 1);
-  }
-
-  permute(atom: number, by: Permutation): number | undefined {
-    const { text, values, is, has } = present(this.all[atom]);
-    const image = (value: Value | undefined) => (value === undefined ? undefined : permuteUntyped(value, by));
-    return this.#numbers.get(List([text, ...[is, has, ...values].map(image)]));
-  }
-
-  evaluate(atom: number, before: State, after: State | undefined): Truth {
-    const { expr, environment, is, has } = present(this.all[atom]);
-    const frame = new Frame(this.#program, before.values, [...environment], after?.values);
-    return resultOrFault(() => {
-      if (has !== undefined) return contains(expr, has, frame);
-      const value = evaluate(expr, frame);
-      return is === undefined ? asBoolean(value) : same(value, is);
-    });
-  }
-}
+type AtomTest = Pick<Atom, "expr"> & Partial<Pick<Atom, "is" | "has">>;

@@ -35,6 +35,7 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     this.#system = system;
     this.#engineOf = engineOf;
     this.fairness = new Actors(program);
+    this.fairnessFault = this.fairness.fault && { fault: this.fairness.fault, state: undefined };
     this.#origins = transitionSources(program.model);
     this.#mayBeFair = this.#origins.map(({ stepper }) => this.fairness.mayBeFair(stepper));
     this.#isRecorded = this.#origins.some(({ stepper }, at) => stepper.kind === "action" && this.#mayBeFair[at]);

@@ -88,10 +88,11 @@ action Up(a in A) { f[a] := f[a] + 1  if f[a] == ${steps} { q := [] } }
 ${claims}`;
 
 test.each([
-  [20, "fails", 0],
-  [1, "undecided", 1],
-])("a property with an error after %i steps ends an infinite symmetric search", async (steps, status, faults) => {
-  const model = modelOf(emptiedAfter(steps, "property P: head(q) => always (forall p in A: f[p] < 2)"));
+  [20, "", "fails", 0],
+  [1, "", "fails", 0],
+  [1, "always", "undecided", 1],
+])("a property with an error after %i steps ends an infinite symmetric search", async (steps, when, status, faults) => {
+  const model = modelOf(emptiedAfter(steps, `property P: ${when} (head(q) => always (forall p in A: f[p] < 2))`));
   const result = await check(model, { maxStates: 1_000_000 });
   expect([result.status, result.cut, result.faults.length]).toEqual(["fails", undefined, faults]);
   expect(result.claims.find(({ name }) => name === "P")?.status).toBe(status);

@@ -148,6 +148,7 @@ describe("formulas", () => {
     ["always (let n = x: eventually (x == n + 2))", "fails: Tick, Tick, Tick, Tick, (Tick, Tick, Tick, Tick)"],
     ["always (if x == 0 then eventually (x == 3) else eventually (x == 0))", "holds"],
     ["always after(x)", "holds"],
+    ["always after(x + 1 - 1)", "holds"],
     ["(always eventually (x == 1)) <=> (always eventually (x == 2))", "holds"],
     ["eventually always enabled Tick", "holds"],
   ])("%s: %s", async (property, outcome) => {
@@ -164,9 +165,9 @@ describe("formulas", () => {
   });
 
   test("what would be too many cases is not checked, and says so", async () => {
-    const claim = await only(clock("always after(x + 1 - 1)"));
+    const claim = await only(clock("always after(x * 1000)"));
     expect(claim.status).toBe("not checked yet");
-    expect(claim.reason).toBe("`x + 1 - 1` has more than 1000 values, and each would need its own formula");
+    expect(claim.reason).toBe("`x * 1000` has more than 1000 values, and each would need its own formula");
   });
 
   test("an error in one is an error of the spec", async () => {

@@ -96,7 +96,8 @@ describe("always possible", () => {
     const ways = { 1: [2, 3], 2: [2], 3: [4], 4: [5], 5: [6], 6: [1] };
     const limited = (nodes: readonly number[]) =>
       check({ initial: [1], branches: ways, claims: back(nodes) }, { maxDepth: 3 });
-    expect(told(await limited([6]))).toEqual([{ name: "Back", status: "fails", nodes: [1, 2] }]);
+    const reason = expect.stringContaining("A nearer state may be a counterexample");
+    expect(told(await limited([6]))).toEqual([{ name: "Back", status: "fails", nodes: [1, 2], reason }]);
     expect(told(await limited([2]))[0]?.status).toBe("undecided");
   });
 });
