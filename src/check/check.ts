@@ -179,7 +179,7 @@ export async function checkWith<S>(
       reportProgress(started.search, started.search.counters.unexplored);
       if (options.keeper?.due()) saveSnapshot();
     });
-    const retry = reduction.retryAfter(search);
+    const retry = reduction.retryAfter(search) ?? reduction.verify(search);
     if (retry !== undefined) return explore(retry, undefined);
     if (search.counters.end === "stopped") saveSnapshot();
     const searched = elapsed();
@@ -199,7 +199,7 @@ export async function checkWith<S>(
     pausable?.dropGraph();
     return explore(unreduced, undefined);
   };
-  let finished = await explore(reductionOf(engine, selected, options), options.from);
+  let finished = await explore(reductionOf(make, engine, selected, options), options.from);
   if (options.induct !== undefined && isBaseCaseCut(engine, finished.search)) {
     limits.maxStates = undefined;
     limits.maxDepth = 1;

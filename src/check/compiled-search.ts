@@ -218,6 +218,10 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
     return this.#replay.path(this.#search.path(number));
   }
 
+  sample(): readonly (() => S)[] {
+    return this.#search.sample().map((decode) => () => this.#engine.stateOf(decode()));
+  }
+
   onVerdict(kindIndex: number, index: number, value: number, number: number): boolean {
     const kind = claimKinds[kindIndex] ?? "constraint";
     const event: SearchEvent = ["verdict", kindIndex, index, value, number];

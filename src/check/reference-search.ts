@@ -2,7 +2,9 @@ import type { Engine } from "../engine/engine.js";
 import type { TemporalSemantics } from "../engine/temporal.js";
 import { Exploration } from "../liveness/explore.js";
 import { BreadthFirst, type BreadthOptions } from "../search/breadth-first.js";
+import { nextInSample } from "../search/storage/state-sample.js";
 import type { FoundStep } from "../search/verdicts.js";
+import { present } from "../values/value.js";
 import type { GraphWithPredicates, SearchResult } from "./outcome/search-result.js";
 import { InterpretedPredicates } from "./temporal/interpreted-predicates.js";
 import { type RefinementCheck, refinementChecks } from "./temporal/refinement.js";
@@ -27,6 +29,13 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
 
   get symmetry() {
     return this.#engine.reducedBy;
+  }
+
+  sample(): readonly (() => S)[] {
+    const last = this.counters.states + this.counters.outside - 1;
+    const numbers: number[] = [];
+    for (let number = 0; number < last; number = nextInSample(number)) numbers.push(number);
+    return last < 0 ? [] : [...numbers, last].map((number) => () => present(this.path(number).at(-1)).state);
   }
 
   override checkStep(before: S, after: S, from: number, branch: number): void {

@@ -1,4 +1,4 @@
-import type { Counters, Engine, Symmetry } from "../engine/engine.js";
+import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine.js";
 import type { SymmetryUsed } from "../engine/result.js";
 import type { RefinedSpec, TemporalSemantics } from "../engine/temporal.js";
 import { TooManyCases } from "../engine/temporal.js";
@@ -14,8 +14,9 @@ import { excerptOf } from "../symmetry/order-dependence.js";
 import { Permutations } from "../symmetry/permutations.js";
 import { cached, present } from "../values/value.js";
 import { claimOf } from "./outcome/claim-outcome.js";
-import type { SearchResult } from "./outcome/search-result.js";
+import { isFinished, type SearchResult } from "./outcome/search-result.js";
 import { propertyOrbits } from "./temporal/orbit-claims.js";
+import { findAsymmetry } from "./verify-symmetry.js";
 
 /*
  * Searches one state of each orbit (symmetry/orbits.ts), if that is sufficient. A predicate of single states has the
@@ -43,11 +44,18 @@ export interface Reduction<S> {
   readonly isRestarted?: boolean;
   /** Returns how to search again; undefined if the results count. `inconclusive`: see `TemporalOutcomes`. */
   retryAfter(search: SearchResult<S>, inconclusive?: number): Reduction<S> | undefined;
+  /** Tests the symmetry on states of a search that has ended. Returns how to search again if the test fails. */
+  verify(search: SearchResult<S>): Reduction<S> | undefined;
   /** Translates the results of the search to states of the spec itself. */
   resultFor(search: SearchResult<S>): SearchResult<S>;
 }
 
-export function reductionOf<S>(engine: Engine<S>, selected: readonly number[], wanted: ReductionOptions): Reduction<S> {
+export function reductionOf<S>(
+  make: EngineFactory<S>,
+  engine: Engine<S>,
+  selected: readonly number[],
+  wanted: ReductionOptions,
+): Reduction<S> {
   const symmetry = engine.symmetry(selected);
   if (symmetry === undefined) return unreduced(engine, () => undefined);
   const [types, { permutations }] = [symmetry.types.map(({ name }) => name), symmetry];
@@ -66,6 +74,7 @@ export function reductionOf<S>(engine: Engine<S>, selected: readonly number[], w
   const isRestarted = isOld && hasOldMailboxMarks(programOf(engine.model));
   const eager = isOld && !isRestarted ? undefined : symmetry.eager;
   const searched = eager ?? engine;
+  const verified = new WeakSet<SearchResult<S>>();
   return {
     engine: { ...searched, system: new OrbitSystem(searched.system, symmetry.representative), reducedBy: symmetry },
     isReduced: true,
@@ -78,7 +87,16 @@ export function reductionOf<S>(engine: Engine<S>, selected: readonly number[], w
       const found = verdicts.faults.find(({ during }) => eager !== undefined || during.kind === "step invariant");
       return found && afterError(excerptOf(found.fault.span, engine.model));
     },
-    resultFor: (search) => new OrbitSearchResult(search, engine, symmetry, searched.counters),
+    verify: (search) => {
+      // A search that was stopped has to end soon, and nothing holds in it.
+      if (search.counters.end !== "violation" && !isFinished(search)) return undefined;
+      // Another engine, so that its evaluations do not count for the findings.
+      const found = findAsymmetry(make(searched.model, []), symmetry, selected, search);
+      if (found !== undefined) return all(`because ${found} distinguishes the values in a state that was tested`);
+      verified.add(search);
+      return undefined;
+    },
+    resultFor: (search) => new OrbitSearchResult(search, engine, symmetry, searched.counters, verified.has(search)),
   };
 }
 
@@ -91,6 +109,7 @@ function unreduced<S>(engine: Engine<S>, used: Reduction<S>["describe"], after?:
     isDecidedByLevel: false,
     symmetryNote: { reduced: false, after },
     retryAfter: () => undefined,
+    verify: () => undefined,
     resultFor: (search) => search,
   };
 }
@@ -156,7 +175,13 @@ class OrbitSearchResult<S> implements SearchResult<S> {
   readonly verdicts: Verdicts<S, number>;
   readonly evaluations: Counters;
 
-  constructor(search: SearchResult<S>, { system }: Engine<S>, symmetry: Symmetry<S>, counted: Counters) {
+  constructor(
+    search: SearchResult<S>,
+    { system }: Engine<S>,
+    symmetry: Symmetry<S>,
+    counted: Counters,
+    readonly isSymmetryVerified: boolean,
+  ) {
     this.#search = search;
     this.evaluations = search.evaluations ?? counted;
     this.#system = system;
@@ -216,6 +241,10 @@ class OrbitSearchResult<S> implements SearchResult<S> {
 
   abstractSteps(refined: RefinedSpec) {
     return this.#search.abstractSteps?.(refined);
+  }
+
+  sample() {
+    return this.#search.sample();
   }
 
   get orderDependentSites() {

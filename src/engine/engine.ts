@@ -19,6 +19,8 @@ export interface Engine<S> {
   readonly variables: readonly TraceVariable[];
   /** Returns the value of each of `variables`. */
   values(state: S): readonly Datum[];
+  /** The inverse of `values`. Throws a `RangeError` if they are not a state of this model. */
+  stateOf(values: readonly Datum[]): S;
   shows(state: S): TraceState["shows"];
   /** Describes a branch, by its index among those of `TransitionSystem.successors`, up to an error if it fails. */
   describeStep(state: S, branch: number): TraceStep;

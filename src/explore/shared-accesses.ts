@@ -1,12 +1,12 @@
 import type { Trace, TraceStep } from "../engine/result.js";
 import { type DescribedBranch, describeBranches } from "../interpreter/explain/step.js";
+import { decodeState } from "../interpreter/semantics/decode-state.js";
 import { Interpreter } from "../interpreter/semantics/interpreter.js";
 import { programOf } from "../interpreter/semantics/program.js";
 import type { Model } from "../model/ir.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatArguments, formatDatum, formatKey } from "../report/values.js";
 import { type Datum, toDatum } from "../values/datum.js";
-import { decodeState } from "./decode-state.js";
 
 /** A variable, one element of it, or the label of a process, which a step of a trace reads or writes. */
 export interface SharedAccess {

@@ -16,6 +16,7 @@ import { inTimeSlices, type Signal } from "../engine/time-slices.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
 import { interpret } from "../interpreter/engine.js";
 import { type DescribedBranch, describeBranches } from "../interpreter/explain/step.js";
+import { decodeState } from "../interpreter/semantics/decode-state.js";
 import type { State } from "../interpreter/semantics/frame.js";
 import { Interpreter } from "../interpreter/semantics/interpreter.js";
 import { programOf } from "../interpreter/semantics/program.js";
@@ -30,7 +31,6 @@ import { formatArguments, formatDatum } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import { type Datum, toDatum } from "../values/datum.js";
 import { present } from "../values/value.js";
-import { decodeState } from "./decode-state.js";
 import { findNearest } from "./find-nearest.js";
 import { QueryCompiler } from "./queries.js";
 

@@ -19,6 +19,7 @@ import { explainPredicate } from "./explain/predicate.js";
 import { describeBranch, formatTemplate } from "./explain/step.js";
 import { abstractProgramOf } from "./semantics/abstract-program.js";
 import { permuteState, representative, toRepresentative } from "./semantics/canonicalize.js";
+import { decodeState } from "./semantics/decode-state.js";
 import { evaluate } from "./semantics/expressions.js";
 import type { Frame, State } from "./semantics/frame.js";
 import { Interpreter } from "./semantics/interpreter.js";
@@ -45,6 +46,7 @@ export function engineOf(program: Program, claims: readonly number[]): Engine<St
     constants: program.constants.map(toDatum),
     variables: model.variables.map((variable) => traceVariable(variable, model)),
     values: (state) => state.values.map(toDatum),
+    stateOf: (values) => decodeState(values, model),
     shows: (state) => model.shows.map((show) => ({ name: show.name, value: evaluateShow(show, system.frame(state)) })),
     describeStep: (state, branch) => describeBranch(system, state, branch),
     explain: (claim, state) => explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state)),

@@ -147,6 +147,7 @@ export function engineOf(drawn: DrawnModel): EngineFactory<number> {
       constants: [],
       variables: [{ name: "node", role: "variable", process: undefined }],
       values: (node) => [node],
+      stateOf: ([node]) => Number(node),
       shows: () => [],
       describeStep: (node, branch) => ({
         kind: "action",

@@ -63,13 +63,14 @@ function findGap(evidence: Evidence): string | undefined {
 /** Returns what a search has covered. */
 export function coverageOf<S>(model: Model, search: SearchResult<S>): Coverage {
   const { counters, symmetry } = search;
+  const isVerified = symmetry?.obstacle === undefined && search.isSymmetryVerified === true;
   return {
     of: "states",
     hasAllInitialStates: counters.hasAllInitialStates,
     hasInitialState: counters.states > 0,
     isComplete: counters.end === "exhausted" && counters.unexplored === 0,
     assumed: cuttingConstraints(model, search),
-    reductions: symmetry === undefined ? [] : [{ name: "symmetry", isVerified: symmetry.obstacle === undefined }],
+    reductions: symmetry === undefined ? [] : [{ name: "symmetry", isVerified }],
   };
 }
 

@@ -66,6 +66,8 @@ export interface SearchResult<S> {
   readonly isInterpreted?: boolean | undefined;
   /** Defined if states stand for their orbits. */
   readonly symmetry?: Symmetry<S> | undefined;
+  /** True if the symmetry has passed its test on a sample of the states (check/verify-symmetry.ts). */
+  readonly isSymmetryVerified?: boolean | undefined;
   readonly effort?: Effort | undefined;
   /**
    * The refinements whose steps the search checks, by index into `Model.claims`. Each has the first step that is not
@@ -83,6 +85,8 @@ export interface SearchResult<S> {
   ): GraphWithPredicates<S> | undefined;
   /** Undefined for the reference interpreter. */
   abstractSteps?(refined: RefinedSpec): AbstractSteps | undefined;
+  /** Returns some states of all depths, the same ones in each run and the nearest first. Each function makes one. */
+  sample(): readonly (() => S)[];
   /** Returns a shortest path to the state. */
   path(number: number): readonly PathState<S>[];
 }

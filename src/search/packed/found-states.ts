@@ -1,5 +1,6 @@
 import { NOWHERE, Predecessors, STEP, WIDE } from "../storage/predecessors.js";
 import { type Chunks, Rows } from "../storage/row-file.js";
+import { RowSample } from "../storage/state-sample.js";
 import type { Workers } from "./workers.js";
 
 const ROWS_AT_ONCE = 1 << 16;
@@ -25,6 +26,7 @@ interface PendingStates {
  * The states accepted last may still be in the memory of the workers. Every getter of a list copies them first.
  */
 export class FoundStates {
+  readonly sample = new RowSample();
   readonly #states: Rows;
   readonly #excluded: Rows | undefined;
   readonly #sleepSets: Rows | undefined;
@@ -168,6 +170,7 @@ export class FoundStates {
 
   /** Drops what only the expansion of earlier states needs. */
   dropBefore(number: number): void {
+    this.sample.addBefore(number, this.#states);
     this.#sleepSets?.dropBefore(number);
     if (this.#retainStates) return;
     this.#states.dropBefore(number);

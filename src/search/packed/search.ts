@@ -276,6 +276,18 @@ export class PackedSearch {
     return this.#model.storage?.().values(row, new HeapNodes(this.#workers));
   }
 
+  /** Returns a sample of the states in the order of their numbers. Each function decodes one. */
+  sample(): readonly (() => readonly Datum[])[] {
+    const { states, sample } = this.#foundStates;
+    this.#endIfDiskFails(() => {
+      sample.addBefore(this.found, states);
+      sample.add(this.found - 1, states);
+    });
+    const storage = this.#model.storage?.();
+    if (storage === undefined) return [];
+    return sample.rows.map((row) => () => storage.values(new Uint32Array(row.buffer), new HeapNodes(this.#workers)));
+  }
+
   #restore(saved: SavedSearch, from: SavedBytes): void {
     const relieveMemory = (more: readonly Rows[] = []): void => {
       this.#relieveMemory(more);
@@ -362,6 +374,9 @@ export class PackedSearch {
     if (counters.end !== undefined) return false;
     this.#frontier.levelEnd = this.found;
     counters.level += 1;
+    const { states, sample } = this.#foundStates;
+    this.#endIfDiskFails(() => sample.addLevel(counters.level, this.#frontier.next, states));
+    if (counters.end !== undefined) return false;
     if (this.#frontier.next === this.#frontier.levelEnd) counters.end = "exhausted";
     else if (this.#atDepthLimit()) counters.end = "max-depth";
     return counters.end === undefined;

@@ -1,8 +1,8 @@
-import { State } from "../interpreter/semantics/frame.js";
-import type { Model, Variable } from "../model/ir.js";
-import { type Datum, fromDatum, toDatum } from "../values/datum.js";
-import { hasType } from "../values/domain.js";
-import { asFunction, type Value } from "../values/value.js";
+import type { Model, Variable } from "../../model/ir.js";
+import { type Datum, fromDatum, toDatum } from "../../values/datum.js";
+import { hasType } from "../../values/domain.js";
+import { asFunction, type Value } from "../../values/value.js";
+import { State } from "./frame.js";
 
 /**
  * Converts the plain values of a trace to the interpreter's state.
