@@ -14,8 +14,8 @@ import { type RefinementCheck, refinementChecks } from "./temporal/refinement.js
  */
 
 /** The interpreter evaluates this many steps, and one more for each `STEPS_PER_SAMPLED` steps of the search. */
-const MIN_SAMPLED_STEPS = 200;
-const STEPS_PER_SAMPLED = 10_000;
+const MIN_SAMPLED_STEPS = 100;
+const STEPS_PER_SAMPLED = 100_000;
 
 /** This many states are checked however many steps they have. */
 const MIN_STATES = 4;
