@@ -119,3 +119,24 @@ test.each([
 ])("a mistake is reported: %s", (text, message) => {
   expect(refusal(specOf(`var x: 0..3 = 0  invariant I: x >= 0\n${text}`))).toEqual([expect.stringContaining(message)]);
 });
+
+describe("a check for `none` inside an argument or a key checks nothing else", () => {
+  const declared = `var o: 0..1? = 1
+    var y: 0..5 = 5
+    var f: (0..5, bool) -> bool = [a in 0..5, b in bool: a == 5]
+    def second(a, b) = if false then a else b
+    def open(s: set of 1..2?) = s
+    def short(s: seq of bool? max 1) = s
+    def count(s: set of int) = size(s)
+    def length(s: seq of bool) = len(s)
+    type K = ((bool, 0..1?), bool)?`;
+
+  test.each([
+    ["invariant I: count(open({3})) == 1", "holds"],
+    ["invariant I: count(open({3, none})) == 2", "range error"],
+    ["invariant I: length(short([true, true])) == 2", "holds"],
+    ["invariant I: f[(second(o, y), true)]", "holds"],
+    ["def Put(s: set of int) { y := max(s) }  init { Put(open({3})) }  invariant I: y == 3", "holds"],
+    ["var g: K -> bool = [k in K: true]  invariant I: g[(true, if y == 5 then none else 0), true]", "holds"],
+  ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
+});

@@ -101,7 +101,7 @@ export function typeName(type: Type): string {
     case "int":
       return type.kind;
     case "range":
-      return `${type.low}..${type.high}`;
+      return type === ALL_INTS ? "int" : `${type.low}..${type.high}`;
     case "variants":
     case "symmetric":
       return type.name;

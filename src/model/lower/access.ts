@@ -6,7 +6,8 @@ import { lowerArgument, lowerPart, lowerValue, type NodeBase } from "./expressio
 import { lowerLocal, processOf } from "./references.js";
 
 export function lowerKey(keys: readonly ast.Expr[], type: ir.Type, context: Context): ir.Expr {
-  const items = keys.length > 1 && type.kind === "tuple" ? type.items : [type];
+  const whole = type.kind === "option" ? type.of : type;
+  const items = keys.length > 1 && whole.kind === "tuple" ? whole.items : [type];
   const lowered = keys.map((key, i) => lowerArgument(key, items[i] ?? type, context));
   const [first, ...others] = lowered;
   const final = others.at(-1);

@@ -6,7 +6,7 @@ import { lowerBuiltin } from "./builtins.js";
 import { asKind, type Context } from "./context.js";
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
 import { passByName } from "./primed-parameters.js";
-import { isAlwaysInType, mayHoldNone, withoutNone } from "./range-checks.js";
+import { isAlwaysInType, mayHoldNone, withAnyBounds, withoutNone } from "./range-checks.js";
 import { elementTypeOf, lowerAt, lowerDefinition, lowerName, lowerStepReference } from "./references.js";
 
 /** Lowers an expression and makes its implicit parts explicit. */
@@ -136,7 +136,7 @@ export function lowerArgument(expr: ast.Expr, type: ir.Type, context: Context): 
 export function asArgument(lowered: ir.Expr, type: ir.Type): ir.Expr {
   const value = type.kind === "option" ? lowered : requireValue(lowered);
   if (!mayHoldNone(value.type, type)) return value;
-  return { kind: "check", type: ir.withAllInts(withoutNone(value.type, type)), span: value.span, operand: value };
+  return { kind: "check", type: withAnyBounds(withoutNone(value.type, type)), span: value.span, operand: value };
 }
 
 function lowerCall(expr: ast.ExprNode<"call">, node: NodeBase, context: Context): ir.Expr {

@@ -66,6 +66,14 @@ export function mayHoldNone(from: ir.Type, to: ir.Type): boolean {
   });
 }
 
+/** Returns the type without its ranges and lengths. Variants and the keys of functions keep theirs. */
+export function withAnyBounds(type: ir.Type): ir.Type {
+  if (type.kind === "int" || type.kind === "range") return ir.ALL_INTS;
+  if (type.kind === "variants") return type;
+  if (type.kind === "function") return { ...type, value: withAnyBounds(type.value) };
+  return ir.mapComponents(type.kind === "seq" ? { ...type, max: undefined } : type, withAnyBounds);
+}
+
 /** Returns `from` with its own bounds, and with `none` only where `to` allows it. */
 export function withoutNone(from: ir.Type, to: ir.Type): ir.Type {
   if (from.kind === "option" && to.kind !== "option") return withoutNone(from.of, to);
