@@ -54,13 +54,21 @@ export type Type =
   | { readonly kind: "range"; readonly low: ast.Expr; readonly high: ast.Expr }
   | { readonly kind: "variants"; readonly declaration: ast.TypeDeclaration }
   | { readonly kind: "symmetric"; readonly declaration: ast.TypeDeclaration }
-  | { readonly kind: "record"; readonly fields: readonly { readonly name: string; readonly type: Type }[] }
+  | (Updatable & {
+      readonly kind: "record";
+      readonly fields: readonly { readonly name: string; readonly type: Type }[];
+    })
   | { readonly kind: "tuple"; readonly items: readonly Type[] }
   | { readonly kind: "option"; readonly of: Type }
   | { readonly kind: "set"; readonly of: Type }
-  | { readonly kind: "seq"; readonly of: Type; readonly max: ast.Expr | undefined }
-  | { readonly kind: "function"; readonly key: Type; readonly value: Type }
+  | (Updatable & { readonly kind: "seq"; readonly of: Type; readonly max: ast.Expr | undefined })
+  | (Updatable & { readonly kind: "function"; readonly key: Type; readonly value: Type })
   | TypeVariable;
+
+interface Updatable {
+  /** True for the type of a literal. The ranges of its parts are only inferred, so `with` does not check them. */
+  readonly isLiteral?: boolean;
+}
 
 /** A type variable of inference, or a type parameter of a definition, which is never bound. */
 export interface TypeVariable {

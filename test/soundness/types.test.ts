@@ -140,3 +140,27 @@ describe("a check for `none` inside an argument or a key checks nothing else", (
     ["var g: K -> bool = [k in K: true]  invariant I: g[(true, if y == 5 then none else 0), true]", "holds"],
   ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
 });
+
+describe("`with` checks declared ranges, and not those inferred for a literal", () => {
+  const declared = `var x: 0..3 = 0
+    var r: {a: 0..3} = {a: 0}
+    var q: seq of 0..3 = [0, 0]
+    var o: (1..2 -> 0..1)? = [k in 1..2: 1]
+    def wrap(v) = {a: v}
+    def all(v) = [k in bool: v]
+    def same(v) = v`;
+
+  test.each([
+    ["invariant I: ({a: {x}} with {a: {7}}).a == {7}", "holds"],
+    ["invariant I: (wrap(x) with {a: 7}).a == 7", "holds"],
+    ["invariant I: (all(x) with {[true]: 7})[true] == 7", "holds"],
+    ["invariant I: ([k in bool: none] with {[true]: x, [false]: 7})[false] == 7", "holds"],
+    ["invariant I: (tail(append([], x) ++ append([], x)[1..1]) with {[1]: 7}) == [7]", "holds"],
+    ["invariant I: (same(r) with {a: 7}).a == 7", "range error"],
+    ["invariant I: (wrap(r).a with {a: 7}).a == 7", "range error"],
+    ["invariant I: (tail([] ++ q) with {[1]: 7}) == [7]", "range error"],
+    ["init { r := wrap(x) with {a: 7} }  invariant I: true", "range error"],
+    ["invariant I: (wrap({x}) with {a: {if x == 0 then none else 1}}).a != {}", "range error"],
+    ["def g(e) = (e with {[1]: 0, [2]: 0})[1] == 0 and e == o  invariant I: g(o)", "holds"],
+  ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
+});

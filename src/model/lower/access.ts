@@ -1,7 +1,8 @@
 import type * as ast from "../../syntax/ast.js";
 import { rangeIn } from "../../syntax/visit.js";
 import type * as ir from "../ir.js";
-import { type Context, INT, readBinding } from "./context.js";
+import { isLiteralType } from "../typing/unify.js";
+import { type Context, INT, lookUp, readBinding } from "./context.js";
 import { lowerArgument, lowerPart, lowerValue, type NodeBase } from "./expressions.js";
 import { lowerLocal, processOf } from "./references.js";
 
@@ -83,18 +84,23 @@ export function fieldIndex(type: ir.Type, name: string): number {
   return index;
 }
 
-export function lowerUpdate(target: ir.Expr, update: ast.Update, node: NodeBase, context: Context): ir.Expr {
-  const { type } = target;
-  if (update.kind === "field") {
-    const field = fieldIndex(type, update.name.text);
-    const value = lowerPart(update.value, fieldType(type, field), context);
-    return { kind: "withField", ...node, target, field, value };
-  }
-  if (type.kind === "seq") {
-    const index = lowerPosition(update.keys, context);
-    return { kind: "withElement", ...node, target, index, value: lowerPart(update.value, type.of, context) };
-  }
-  if (type.kind !== "function") throw new Error("lower: `with` on neither a function nor a sequence");
-  const key = lowerKey(update.keys, type.key, context);
-  return { kind: "withKey", ...node, target, key, value: lowerPart(update.value, type.value, context) };
+/** Checks new parts against declared ranges. The parts of a literal have none. */
+export function lowerWith(expr: ast.ExprNode<"with">, context: Context): ir.Expr {
+  const lowerNew = isLiteralType(lookUp(expr, context.typed.typeOf)) ? lowerArgument : lowerPart;
+  const lowerUpdate = (target: ir.Expr, update: ast.Update): ir.Expr => {
+    const { type } = target;
+    const node = { type, span: expr.span, target };
+    if (update.kind === "field") {
+      const field = fieldIndex(type, update.name.text);
+      return { kind: "withField", ...node, field, value: lowerNew(update.value, fieldType(type, field), context) };
+    }
+    if (type.kind === "seq") {
+      const index = lowerPosition(update.keys, context);
+      return { kind: "withElement", ...node, index, value: lowerNew(update.value, type.of, context) };
+    }
+    if (type.kind !== "function") throw new Error("lower: `with` on neither a function nor a sequence");
+    const key = lowerKey(update.keys, type.key, context);
+    return { kind: "withKey", ...node, key, value: lowerNew(update.value, type.value, context) };
+  };
+  return expr.updates.reduce(lowerUpdate, lowerValue(expr.target, context));
 }

@@ -1,7 +1,7 @@
 import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import * as ir from "../ir.js";
-import { lowerField, lowerIndex, lowerUpdate } from "./access.js";
+import { lowerField, lowerIndex, lowerWith } from "./access.js";
 import { lowerBuiltin } from "./builtins.js";
 import { asKind, type Context } from "./context.js";
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
@@ -42,10 +42,7 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
     case "at":
       return { kind: "at", ...node, ...lowerAt(expr, context) };
     case "with":
-      return expr.updates.reduce<ir.Expr>(
-        (target, update) => lowerUpdate(target, update, node, context),
-        value(expr.target),
-      );
+      return lowerWith(expr, context);
     case "quantifier": {
       const binders = lowerBinders(expr.binders, context);
       const site = context.addSite("quantifier", span);

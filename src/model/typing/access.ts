@@ -27,7 +27,7 @@ export function inferIndex(t: Inference, e: ast.ExprNode<"index">): Type {
   const unwrapped = t.types.nonOptional(target);
   if (unwrapped.kind === "seq") {
     for (const key of e.keys) infer(t, key);
-    return seqOf(unwrapped.of);
+    return t.sequenceFrom(unwrapped.of, e.target);
   }
   if (unwrapped.kind !== "unknown" || unwrapped === ERROR_TYPE)
     return inferElementAt(t, e.target, target, e.keys, e.span);

@@ -35,7 +35,7 @@ export function inferBuiltin(t: Inference, e: ast.ExprNode<"call">, name: string
     case "last":
       return checkSequence(t, first, `\`${name}\` needs a sequence`, hint);
     case "tail":
-      return seqOf(checkSequence(t, first, "`tail` needs a sequence", elementHint(t, hint, "seq")));
+      return t.sequenceFrom(checkSequence(t, first, "`tail` needs a sequence", elementHint(t, hint, "seq")), first);
     case "append":
       return inferAppend(t, first, second, hint);
     case "range":
@@ -123,7 +123,7 @@ function inferAppend(t: Inference, first: ast.Expr, second: ast.Expr | undefined
   if (joined === undefined) {
     t.report(mismatch(second, t.describe.value(type), `the elements of ${quote(first)} are ${t.describe.text(of)}`));
   }
-  return seqOf(joined ?? of);
+  return t.sequenceFrom(joined ?? of, first);
 }
 
 /** `range(m)`, `domain(m)` of a function or a sequence. */

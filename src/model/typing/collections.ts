@@ -67,7 +67,7 @@ export function inferSet(t: Inference, e: ast.ExprNode<"set">, hint: Type | unde
 
 export function inferSeq(t: Inference, e: ast.ExprNode<"seq">, hint: Type | undefined): Type {
   const of = elementHint(t, hint, "seq");
-  return seqOf(unbounded(t.types.prune(inferAll(t, e.elements, "the elements of a sequence", of))));
+  return seqOf(unbounded(t.types.prune(inferAll(t, e.elements, "the elements of a sequence", of))), true);
 }
 
 function inferAll(t: Inference, elements: readonly ast.Expr[], what: string, expected: Type | undefined): Type {
@@ -99,7 +99,7 @@ function checkFunction(
   const body = check(t, e.body, expected.value, `the values of this function are ${t.describe.text(expected.value)}`);
   const value = unbounded(t.types.prune(body));
   const isPartial = t.types.prune(expected.value).kind === "option";
-  return { kind: "function", key: expected.key, value: isPartial ? optional(value) : value };
+  return { kind: "function", key: expected.key, value: isPartial ? optional(value) : value, isLiteral: true };
 }
 
 function inferFunctionOfKeys(t: Inference, e: ast.ExprNode<"function">, key: Type): Type {
@@ -110,6 +110,7 @@ function inferFunctionOfKeys(t: Inference, e: ast.ExprNode<"function">, key: Typ
     kind: "function",
     key,
     value: e.binders.every((binder) => isExhaustiveBinder(t, binder)) ? value : optional(value),
+    isLiteral: true,
   };
 }
 

@@ -12,7 +12,7 @@ import type {
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
 import { TypeDescriber } from "./describe-types.js";
 import { conversionHint } from "./error-hints.js";
-import { ERROR_TYPE, mapParts, Unifier } from "./unify.js";
+import { ERROR_TYPE, isLiteralType, mapParts, seqOf, Unifier } from "./unify.js";
 
 /** The type of an element or a field of the value of `whole`. */
 export interface LatePart {
@@ -69,6 +69,12 @@ export class Inference {
 
   fresh(): Type {
     return this.types.fresh();
+  }
+
+  /** Returns the type of a sequence that is made of the elements of others, which are already inferred. */
+  sequenceFrom(of: Type, ...sources: readonly ast.Expr[]): Type {
+    const types = sources.map((source) => this.types.nonOptional(this.typeOf.get(source) ?? ERROR_TYPE));
+    return seqOf(of, types.every(isLiteralType));
   }
 
   /** Runs `onKnown` once a type is known, or `otherwise` if it never is. */

@@ -265,7 +265,7 @@ function inferConcat(t: Inference, e: ast.ExprNode<"binary">): Type {
   const joined = t.types.join(one.of, other.of);
   if (joined === undefined)
     t.report(differentElements(e.span, "++", t.describe.text(one.of), t.describe.text(other.of)));
-  return seqOf(joined ?? one.of);
+  return t.sequenceFrom(joined ?? one.of, e.left, e.right);
 }
 
 /**

@@ -9,14 +9,12 @@ import { unbounded } from "./unify.js";
 type Field = Extract<Type, { kind: "record" }>["fields"][number];
 
 function recordLiteral(t: Inference, fields: readonly Field[]): Type {
-  return recordOf(
-    t,
-    fields.map(({ name, type }) => ({ name, type: unbounded(t.types.prune(type)) })),
-  );
+  const parts = fields.map(({ name, type }) => ({ name, type: unbounded(t.types.prune(type)) }));
+  return { ...recordOf(t, parts), isLiteral: true };
 }
 
 /** Returns a record type with its fields in the order shared by all records with these field names. */
-export function recordOf(t: Inference, fields: readonly Field[]): Type {
+export function recordOf(t: Inference, fields: readonly Field[]): Extract<Type, { kind: "record" }> {
   const order = t.fieldOrder.get(keyOf(fields.map((field) => field.name)));
   if (order === undefined) return { kind: "record", fields };
   const ordered = order.flatMap((name) => fields.filter((field) => field.name === name).slice(0, 1));

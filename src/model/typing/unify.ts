@@ -15,8 +15,12 @@ export function setOf(of: Type): Type {
   return { kind: "set", of };
 }
 
-export function seqOf(of: Type): Type {
-  return { kind: "seq", of, max: undefined };
+export function seqOf(of: Type, isLiteral = false): Type {
+  return { kind: "seq", of, max: undefined, isLiteral };
+}
+
+export function isLiteralType(type: Type): boolean {
+  return type.kind === "option" ? isLiteralType(type.of) : "isLiteral" in type && type.isLiteral === true;
 }
 
 /** Returns the type of a variable, a local or a channel. A channel is a sequence of messages, or one for each key. */
@@ -222,7 +226,7 @@ export function mapParts(type: Type, change: (part: Type, index: number) => Type
   const part = (index: number): Type => changed[index] ?? type;
   switch (type.kind) {
     case "record":
-      return { kind: "record", fields: type.fields.map((field, i) => ({ name: field.name, type: part(i) })) };
+      return { ...type, fields: type.fields.map((field, i) => ({ name: field.name, type: part(i) })) };
     case "tuple":
       return { kind: "tuple", items: changed };
     case "option":
@@ -230,9 +234,9 @@ export function mapParts(type: Type, change: (part: Type, index: number) => Type
     case "set":
       return setOf(part(0));
     case "seq":
-      return { kind: "seq", of: part(0), max: type.max };
+      return { ...type, of: part(0) };
     case "function":
-      return { kind: "function", key: part(0), value: part(1) };
+      return { ...type, key: part(0), value: part(1) };
     default:
       return type;
   }
