@@ -164,3 +164,29 @@ describe("`with` checks declared ranges, and not those inferred for a literal", 
     ["def g(e) = (e with {[1]: 0, [2]: 0})[1] == 0 and e == o  invariant I: g(o)", "holds"],
   ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
 });
+
+describe("a generic definition shares the open type of a constant", () => {
+  const declared = `const E = {}
+    var x: 0..3 = 0
+    def add(v) = E union {v}
+    def isOther(v) = E != {v}`;
+
+  test.each([
+    ["invariant I: size(add(x)) == 1 and isOther(x)", "holds"],
+    ["invariant I: add(x) == {0, 1}  model m with E = {1} { }", "holds"],
+    ["def Put(v) { x := size(E union {v}) }  init { Put((1, true)) }  invariant I: x == 1", "holds"],
+    ["action A(i in {}) { skip }  def can(v) = enabled A(v)  invariant I: not can(x)", "holds"],
+  ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
+
+  test("so a model cannot put `none` where the definition needs a number", () => {
+    const text = "invariant I: forall k in add(x): k + 1 > 0  model m with E = {none} { }";
+    expect(refusal(specOf(`${declared}\n${text}`))).toEqual([expect.stringContaining("none")]);
+  });
+});
+
+test.each(["true", "false"])("the keys of `if %s` may be `none` where those of either function are", async (b) => {
+  const text = `type K = (bool?, bool)  type L = (bool, bool?)
+    var f: K -> bool = [k in K: true]  var g: L -> bool = [k in L: true]
+    invariant I: forall (p, q) in domain(if ${b} then f else g): (p or true) and (q or true)`;
+  expect(await outcomeOf(text)).toBe("none error");
+});

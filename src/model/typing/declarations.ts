@@ -169,16 +169,30 @@ function inferBody(t: Inference, d: ast.DefDeclaration | ast.MacroDeclaration): 
   return checkDeclared(t, d.body, d.result && inferAnnotation(t, d.result), (is) => `\`${d.name.text}\` is ${is}`);
 }
 
-/** Makes the remaining type variables of a definition its type parameters. */
+/**
+ * Makes the remaining type variables of a definition its type parameters. Those that it shares with a constant, an
+ * action or a process are left out: `const E = {}` has one type in all uses.
+ */
 function generalise(t: Inference, parameters: readonly Type[], result: Type, firstId: number): Signature {
   const parametric: TypeVariable[] = [];
+  let shared: ReadonlySet<TypeVariable> | undefined;
   const add = (unknown: TypeVariable): void => {
     if (unknown.id < firstId || t.generic.has(unknown.id)) return;
+    shared ??= globalUnknowns(t);
+    if (shared.has(unknown)) return;
     t.generic.add(unknown.id);
     parametric.push(unknown);
   };
   for (const type of [...parameters, result]) t.types.eachUnknown(type, add);
   return { parametric, parameters, result };
+}
+
+function globalUnknowns(t: Inference): ReadonlySet<TypeVariable> {
+  const members = [...t.resolved.processes.values()].map(({ parameter }) => parameter && t.bindingType.get(parameter));
+  const found = new Set<TypeVariable>();
+  for (const type of [...t.declaredType.values(), ...[...t.parameterTypes.values()].flat(), ...members])
+    if (type !== undefined) t.types.eachUnknown(type, (unknown) => found.add(unknown));
+  return found;
 }
 
 export function inferActionParameters(t: Inference, d: ast.ActionDeclaration): readonly Type[] {

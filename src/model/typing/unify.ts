@@ -132,8 +132,7 @@ export class Unifier {
     if (!hasSameConstructor(a, b)) return undefined;
     if (a.kind === "function" && b.kind === "function") {
       const value = this.unify(a.key, b.key) ? this.join(a.value, b.value) : undefined;
-      const key = this.hasMoreNone(b.key, a.key) ? b.key : a.key;
-      return value && this.#preferOriginal({ ...a, key, value }, a, b);
+      return value && this.#preferOriginal({ ...a, key: this.#joinKeys(a.key, b.key), value }, a, b);
     }
     const others = partsOf(b);
     const parts = partsOf(a).map((part, i) => this.join(part, others[i] ?? part));
@@ -141,6 +140,19 @@ export class Unifier {
     const outer = a.kind === "seq" && b.kind === "seq" && !isSameBound(a.max, b.max) ? seqOf(a.of) : a;
     const joined = mapParts(outer, (part, i) => parts[i] ?? part);
     return this.#preferOriginal(joined, a, b);
+  }
+
+  /** Keys keep their bounds, so that they stay finite. They allow each `none` that either of the unified types does. */
+  #joinKeys(left: Type, right: Type): Type {
+    return this.hasMoreNone(right, left) ? this.#withNoneOf(right, left) : this.#withNoneOf(left, right);
+  }
+
+  #withNoneOf(type: Type, other: Type): Type {
+    const [own, others] = [this.nonOptional(type), partsOf(this.nonOptional(other))];
+    const wider = mapParts(own, (part, i) => this.#withNoneOf(part, others[i] ?? part));
+    const isOptional = this.prune(type).kind === "option";
+    if (isOptional && wider === own) return type;
+    return isOptional || this.prune(other).kind === "option" ? optional(wider) : wider;
   }
 
   /** True if `wider` allows a `none` where `type` does not, apart from the keys of functions. The types are unified. */
