@@ -3,6 +3,7 @@ import {
   type Binder,
   componentsOf,
   type Expr,
+  type ExprNode,
   type Model,
   type Pattern,
   type Statement,
@@ -26,7 +27,8 @@ interface Source {
 }
 
 interface Sources {
-  readonly bound: ReadonlyMap<number, Source>;
+  /** A name has several if a definition is replaced by its body (model/lower/primed-parameters.ts). */
+  readonly bound: ReadonlyMap<number, readonly Source[]>;
   /** The arguments for a parameter in all calls of its definition. */
   readonly passed: ReadonlyMap<number, readonly Expr[]>;
 }
@@ -46,14 +48,14 @@ export function isWithinType(expr: Expr, program: Program): boolean {
       case "domain":
         return true;
       case "binding": {
-        const source = bound.get(part.binding.number);
-        if (source === undefined || !hasBoundsWithin(source.type, type)) return false;
-        return source.expr === undefined || isWithin(source.expr);
+        const isGood = (source: Source): boolean =>
+          hasBoundsWithin(source.type, type) && (source.expr === undefined || isWithin(source.expr));
+        return bound.get(part.binding.number)?.every(isGood) === true;
       }
       case "apply":
       case "element":
       case "field":
-        return isWithin(part.target);
+        return hasBoundsWithin(partTypeOf(part), type) && isWithin(part.target);
       case "filter":
         return isWithin(part.binder.set, type);
       case "difference":
@@ -72,6 +74,20 @@ export function isWithinType(expr: Expr, program: Program): boolean {
     }
   };
   return isWithin(expr);
+}
+
+type PartAccess = ExprNode<"apply" | "element" | "field">;
+
+function isAccess(expr: Expr): expr is PartAccess {
+  return expr.kind === "apply" || expr.kind === "element" || expr.kind === "field";
+}
+
+/** Returns the type that the target gives its part. It differs from the node's if an argument is passed by name. */
+function partTypeOf(access: PartAccess): Type {
+  const { target } = access;
+  const whole = isAccess(target) ? partTypeOf(target) : target.type;
+  const parts = componentsOf(whole.kind === "option" ? whole.of : whole);
+  return present(parts.at(access.kind === "field" ? access.field : -1));
 }
 
 /** True if the type says more than the type checker enforces: a range, a maximum length, or the keys of a function. */
@@ -99,10 +115,10 @@ function hasBoundsWithin(inner: Type, outer: Type): boolean {
 }
 
 function sourcesIn(model: Model): Sources {
-  const bound = new Map<number, Source>();
+  const bound = new Map<number, Source[]>();
   const passed = new Map<number, Expr[]>();
   const bind = (pattern: Pattern, expr: Expr | undefined, type: Type): void => {
-    if (pattern.kind === "binding") bound.set(pattern.binding.number, { expr, type });
+    if (pattern.kind === "binding") cached(bound, pattern.binding.number, (): Source[] => []).push({ expr, type });
     for (const [at, inner] of subpatternsOf(pattern)) {
       const items = itemTypes(type.kind === "option" ? type.of : type, "variant" in pattern ? pattern.variant : 0);
       const item = items[at];
@@ -168,8 +184,9 @@ export function boundOfTerm(expr: Expr, program: Program): number | undefined {
   if (expr.kind === "call") return boundOfTerm(present(program.model.definitions[expr.definition]).body, program);
   if (expr.kind === "if") return greatest([boundOfTerm(expr.then, program), boundOfTerm(expr.else, program)]);
   let root: Expr = expr;
-  while (root.kind === "apply" || root.kind === "element" || root.kind === "field") root = root.target;
-  return root.kind === "variable" && expr.type.kind === "int" ? 2 ** 31 : absoluteBoundOf(expr, program);
+  while (isAccess(root)) root = root.target;
+  const type = isAccess(expr) ? partTypeOf(expr) : expr.type;
+  return root.kind === "variable" && type.kind === "int" ? 2 ** 31 : absoluteBoundOf(expr, program);
 }
 
 function boundOfValue(value: Value): number | undefined {
@@ -215,10 +232,9 @@ function boundOfName(name: number, program: Program): number | undefined {
 
 function boundOfSources(name: number, program: Program): number | undefined {
   const { bound, passed } = cached(sources, program.model, sourcesIn);
-  const source = bound.get(name);
-  if (source === undefined) return greatest((passed.get(name) ?? []).map((each) => absoluteBoundOf(each, program)));
-  const { expr } = source;
-  return expr && (expr.type.kind === "set" ? boundOfElements(expr, program) : absoluteBoundOf(expr, program));
+  const boundOf = (expr: Expr | undefined): number | undefined =>
+    expr && (expr.type.kind === "set" ? boundOfElements(expr, program) : absoluteBoundOf(expr, program));
+  return greatest((bound.get(name)?.map(({ expr }) => expr) ?? passed.get(name) ?? []).map(boundOf));
 }
 
 function boundOfElements(set: Expr, program: Program): number | undefined {

@@ -235,6 +235,19 @@ describe.each(["==", "!="])("an error that a member %s `me` hides", (is) => {
     expectError(`${declarations}  action Go { ${body} }  invariant I: true`),
   );
 
+  it.each([
+    ["a value of a function", "bool -> 0..1", "bool -> 0..3 = [b in bool: 3]", "g[v[true]]"],
+    ["a name for it", "bool -> 0..1", "bool -> 0..3 = [b in bool: 3]", "g[w[true]]"],
+    ["an element of a field", "{s: set of 0..1}", "{s: set of 0..3} = {s: {3}}", "forall j in v.s: g[j]"],
+    ["the keys of a part", "{f: 0..3 -> bool}", "{f: 0..1 -> bool} = {f: g}", "v.f[k]"],
+  ])("is found if an argument that is passed by name has other bounds in %s", (_, parameter, argument, failing) =>
+    expectError(`var g: 0..1 -> bool = [i in 0..1: true]  var n: ${argument}
+      var other: ${parameter} = any  var isOver: bool = false
+      def stays(v: ${parameter}) = v' == v and let w = v: exists a in A: a ${is} me or ${failing}
+      action Go { isOver := true }
+      step invariant I: stays(n) and stays(other)`),
+  );
+
   it("is found in a partial sum", () =>
     expectError(`const Big = 9007199254740991
       invariant I: sum((if j == 0 then 1 else if a ${is} me then Big else -Big) for j in 0..1, a in A) == 2`));
