@@ -1,8 +1,8 @@
 import { Map as ImmutableMap } from "immutable";
-import type { Program } from "../engine/program.js";
+import { membersOf, type Program } from "../engine/program.js";
 import { componentsOf, type Model, type Type, type Variable } from "../model/ir.js";
 import { toDatum } from "../values/datum.js";
-import { sizeOf, valuesOf } from "../values/domain.js";
+import { hasType, sizeOf, valuesOf } from "../values/domain.js";
 import { type Permutation, symmetricIn } from "../values/permute.js";
 import {
   asFunction,
@@ -70,7 +70,8 @@ const MAX_MARKED_VALUES = 64;
 const MARKS_LIMIT = 2 ** 48;
 
 /** Returns the symmetry of a program's states; undefined if no symmetric values can be permuted. */
-export function stateSymmetryOf({ model }: Program): StateSymmetry | undefined {
+export function stateSymmetryOf(program: Program): StateSymmetry | undefined {
+  const { model } = program;
   const sizes = new Map<string, number>();
   for (const { type } of model.variables) eachSymmetric(type, ({ name, size }) => sizes.set(name, size));
   const types = [...sizes].flatMap(([name, size]) => (size > 1 ? [{ name, size }] : []));
@@ -82,7 +83,7 @@ export function stateSymmetryOf({ model }: Program): StateSymmetry | undefined {
   const combinedSizes = types.map(() => 1);
   const undetermined = slots.filter((slot) => {
     const variable = present(model.variables[slot]);
-    if (isSortedMailbox(variable, model)) return true;
+    if (isSortedMailbox(variable, model) || hasKeysOutsideType(variable, program)) return true;
     const variableMarks = marksOf(sketchType(variable), types);
     let isDetermined = variableMarks.isComplete;
     for (const { type, ...mark } of variableMarks.marks) {
@@ -101,6 +102,12 @@ export function stateSymmetryOf({ model }: Program): StateSymmetry | undefined {
 /** True for a single unordered mailbox. It is sorted again after a permutation, so its positions are no marks. */
 function isSortedMailbox({ type, role }: Variable, { channels }: Model): boolean {
   return role.kind === "channel" && !present(channels[role.channel]).fifo && type.kind === "seq" && type.max !== 1;
+}
+
+/** True for a label or local of a process with members outside their inferred type. Marks would miss these. */
+function hasKeysOutsideType({ type, role }: Variable, program: Program): boolean {
+  if (!("process" in role) || type.kind !== "function") return false;
+  return membersOf(role.process, program).some((member) => !hasType(member, type.key));
 }
 
 /** True if release 0.1.0 took marks from such a mailbox. An orbit could then have several representatives. */

@@ -24,6 +24,10 @@ it.each([
   "channel c: B of set of A max 2, lossy  action Go(b in B, s in powerset(A)) { send s to c[b] }",
   choosing("{(a, b) for a, b in A when a != b}"),
   choosing("{true}"),
+  `def open(s: set of (A, 1..1)) = s  var link: A -> {to: A?} = [a in A: {to: none}]
+   process P(i in open({(a, j) for a in A, j in 0..2})) {
+     go: let (a, j) = i  when j == 2  pick b in A { link[a].to := b }
+   }`,
   `type Role = Server | Client(b: B)  ${choosing("Role \\ {Server}")}`,
 ])("visits each orbit once: %s", async (text) => {
   const model = modelOf(`spec S type A = symmetric 2 type B = symmetric 2 ${text} done when true invariant I: true`);
