@@ -1,26 +1,34 @@
 import { type Diagnostic, isError } from "../diagnostic.js";
 import type { ResolvedSpec } from "./symbols.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
-import { Inference, type LatePart } from "./typing/context.js";
+import { type GivenNumbers, Inference, type LatePart } from "./typing/context.js";
 import { declareState, inferDeclaration } from "./typing/declarations.js";
 import { orderFields } from "./typing/records.js";
 import { inferTemplate } from "./typing/statements.js";
 import { BOOL } from "./typing/unify.js";
 
-/** Infers the type of every expression of a spec, or returns the type errors. */
-export function inferTypes(resolved: ResolvedSpec): {
+/**
+ * Infers the type of every expression of a spec, or returns the type errors.
+ *
+ * @param numbers for an abstract spec, the constants that are given a number. Such a spec keeps the type variables that
+ *   nothing determines. In other specs they become `bool`
+ */
+export function inferTypes(
+  resolved: ResolvedSpec,
+  numbers?: GivenNumbers,
+): {
   readonly typed: TypedSpec;
   readonly diagnostics: readonly Diagnostic[];
 } {
-  let t = inferPass(resolved, []);
+  let t = inferPass(resolved, [], numbers);
   // Each pass makes a further part of some type optional, so there are finitely many.
   while (t.lateOptionals.length > 0 && !t.diagnostics.some(isError))
-    t = inferPass(resolved, [...t.knownOptionals, ...t.lateOptionals]);
+    t = inferPass(resolved, [...t.knownOptionals, ...t.lateOptionals], numbers);
   return { typed: toTypedSpec(t), diagnostics: t.diagnostics };
 }
 
-function inferPass(resolved: ResolvedSpec, knownOptionals: readonly LatePart[]): Inference {
-  const t = new Inference(resolved, knownOptionals);
+function inferPass(resolved: ResolvedSpec, knownOptionals: readonly LatePart[], numbers?: GivenNumbers): Inference {
+  const t = new Inference(resolved, knownOptionals, numbers);
   orderFields(t);
   declareState(t);
   for (const declaration of resolved.order) inferDeclaration(t, declaration);
@@ -34,7 +42,7 @@ function inferPass(resolved: ResolvedSpec, knownOptionals: readonly LatePart[]):
 /** Substitutes all type variables, except the type parameters of definitions. */
 function toTypedSpec(t: Inference): TypedSpec {
   const substitute = (type: Type): Type =>
-    t.types.substitute(type, (unknown) => (t.generic.has(unknown.id) ? unknown : BOOL));
+    t.types.substitute(type, (unknown) => (t.numbers !== undefined || t.generic.has(unknown.id) ? unknown : BOOL));
   const substituteAll = <K>(map: ReadonlyMap<K, Type>): ReadonlyMap<K, Type> =>
     new Map([...map].map(([key, type]) => [key, substitute(type)]));
   return {

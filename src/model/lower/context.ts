@@ -54,6 +54,8 @@ export class Context {
   readonly inTypes = new Set<ast.ConstDeclaration>();
   /** The numbers that constants of abstract specs take from the spec that refines them. */
   readonly givenNumbers = new Map<ast.ConstDeclaration, number>();
+  /** The types that they take from it, where their own spec determines none: the elements of `const E = {}`. */
+  readonly givenTypes = new Map<TypeVariable, ir.Type>();
   readonly definitionOf = new Map<string, number>();
   /** The claim being lowered. Its implications and quantifiers get sites. */
   claim: number | undefined;
@@ -240,7 +242,7 @@ export class Context {
       case "function":
         return { kind: "function", key: this.concrete(type.key), value: this.concrete(type.value) };
       case "unknown":
-        return this.#instance.substitution.get(type) ?? { kind: "bool" };
+        return this.#instance.substitution.get(type) ?? this.givenTypes.get(type) ?? { kind: "bool" };
     }
   }
 

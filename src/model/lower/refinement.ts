@@ -1,17 +1,20 @@
-import type { Diagnostic } from "../../diagnostic.js";
+import { type Diagnostic, isError } from "../../diagnostic.js";
 import { Source } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf } from "../../syntax/visit.js";
 import { differentConstant, differentType } from "../errors/claims.js";
 import { inferTypes } from "../infer-types.js";
 import type * as ir from "../ir.js";
-import { typeName, withAllInts } from "../ir.js";
+import { componentsOf, typeName, withAllInts } from "../ir.js";
 import type { ResolvedSpec } from "../symbols.js";
+import type { Type } from "../typed-spec.js";
+import { partsOf } from "../typing/unify.js";
 import { conversionOf, isSameType, withSortedFields } from "./abstract-values.js";
 import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
 import { asKind, Context, lookUp, readBinding } from "./context.js";
 import { lowerExpr, lowerValue } from "./expressions.js";
 import { lowerPattern } from "./patterns.js";
+import { withAnyBounds } from "./range-checks.js";
 import { lowerConstant } from "./references.js";
 
 /*
@@ -63,8 +66,14 @@ function lowerAbstract(
   lowerSpec: LowerSpec,
 ): ir.Model {
   const source = resolved.source ?? new Source(d.file.text, "");
-  const abstractSpec = new Context(inferTypes(resolved).typed, new Map());
+  const { typed, diagnostics } = inferTypes(resolved, context.givenNumbers);
+  // With errors, a type needs a constant that is no number. The types for the defaults show which one.
+  const abstractSpec = new Context(diagnostics.some(isError) ? inferTypes(resolved).typed : typed, new Map());
   for (const [constant, value] of context.givenNumbers) abstractSpec.givenNumbers.set(constant, value);
+  for (const constant of declarationsOf(resolved.spec.declarations, "const")) {
+    const { declaration } = asKind(context.typed.resolved.globals.get(constant.name.text), "const");
+    giveTypes(lookUp(constant, abstractSpec.typed.declaredType), context.declaredType(declaration), abstractSpec);
+  }
   checkBounds(abstractSpec);
   const abstract = reportConstantErrors(abstractSpec, () => {
     for (const each of declarationsOf(resolved.spec.declarations, "const"))
@@ -79,6 +88,27 @@ function lowerAbstract(
   if (error !== undefined || abstract === undefined) throw new ConstantError(error && { ...error, source });
   checkTypes(d, abstractSpec, context);
   return abstract;
+}
+
+/** Gives each type variable in the type of an abstract constant the type at its position in the namesake's. */
+function giveTypes(theirs: Type, ours: ir.Type, abstractSpec: Context): void {
+  const { givenTypes } = abstractSpec;
+  if (theirs.kind === "unknown") {
+    const earlier = givenTypes.get(theirs) ?? ours;
+    givenTypes.set(theirs, isSameType(earlier, ours) ? ours : withAnyBounds(ours));
+  } else if (theirs.kind === "option") giveTypes(theirs.of, ours, abstractSpec);
+  else if (ours.kind === "option") giveTypes(theirs, ours.of, abstractSpec);
+  else if (theirs.kind === "record" && ours.kind === "record") {
+    for (const { name, type } of theirs.fields) {
+      const own = ours.fields.find((field) => field.name === name);
+      if (own !== undefined) giveTypes(type, own.type, abstractSpec);
+    }
+  } else if (theirs.kind === ours.kind) {
+    for (const [at, part] of partsOf(theirs).entries()) {
+      const own = componentsOf(ours)[at];
+      if (own !== undefined) giveTypes(part, own, abstractSpec);
+    }
+  }
 }
 
 /**

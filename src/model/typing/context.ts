@@ -20,6 +20,8 @@ export interface LatePart {
   readonly type: Type;
 }
 
+export type GivenNumbers = ReadonlyMap<ast.ConstDeclaration, number>;
+
 export class Inference {
   readonly types = new Unifier();
   readonly describe = new TypeDescriber(this.types);
@@ -57,6 +59,8 @@ export class Inference {
   constructor(
     readonly resolved: ResolvedSpec,
     readonly knownOptionals: readonly LatePart[] = [],
+    /** See `inferTypes`. */
+    readonly numbers: GivenNumbers | undefined = undefined,
   ) {}
 
   report(diagnostic: Diagnostic): void {

@@ -286,6 +286,7 @@ export function isConstantBound(t: Inference, e: ast.Expr, visited: ReadonlySet<
       const symbol = t.symbol(e);
       if (symbol?.kind !== "const" || visited.has(symbol.declaration)) return false;
       const { declaration } = symbol;
+      if (t.numbers?.has(declaration) === false) return false;
       return valuesOf(t, declaration).every((value) => isConstantBound(t, value, new Set([...visited, declaration])));
     }
     default:
