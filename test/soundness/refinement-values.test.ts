@@ -253,3 +253,22 @@ describe("processes", () => {
     expect(await verdict(spec("1..3", "x := i"), spec("2..3", "x := i"))).toBe("fails after 1");
   });
 });
+
+describe("a value may lie outside its inferred type", () => {
+  const open = "def open(s: set of 1..2) = s  process P(i in open({1, 3})) { a: skip }";
+
+  test.each([
+    [open, "process P(i in {1, 3}) { a: skip }", ""],
+    ["var x: bool = false", open, "P(i) at = if i == 3 or i == 1 then a else done"],
+  ])("as a member of a process: %s, for %s", async (ours, theirs, mapping) => {
+    expect(await verdict(ours, theirs, mapping)).toBe("holds");
+  });
+
+  test.each([
+    [2, "holds"],
+    [3, "fails after 0"],
+  ])("as a function with %i keys: %s", async (keys, expected) => {
+    const ours = `var g: 1..${keys} -> {a: bool, b: bool} = any  def same(e: 1..2 -> {a: bool, b: bool}) = e`;
+    expect(await verdict(ours, "var f: 1..2 -> {b: bool, a: bool} = any", "f = same(g)")).toBe(expected);
+  });
+});

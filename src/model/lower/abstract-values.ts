@@ -1,6 +1,7 @@
 import type { Span } from "../../source.js";
 import * as ir from "../ir.js";
 import { BOOL, type Context, INT, readBinding } from "./context.js";
+import { withAnyBounds } from "./range-checks.js";
 
 /*
  * How a value of one spec becomes a value of another. This is the only such rule: it serves the variables, channels,
@@ -99,7 +100,7 @@ class Converter {
       );
     }
     if (from.kind === "function" && to.kind === "function" && isSameType(normalForm(from.key), normalForm(to.key)))
-      return this.#tabulate(to, (key) => this.convert(this.#apply(value, from, this.convert(key, from.key)), to.value));
+      return this.#convertFunction(value, from, to);
     return this.#fail(to);
   }
 
@@ -130,6 +131,18 @@ class Converter {
     if (to.kind !== "option") return body;
     const ofNone = { pattern: { kind: "literal", value: null }, body: this.#none(to.of) } as const;
     return { kind: "match", type: to, span, subject: value, arms: [ofNone, { pattern: { kind: "wildcard" }, body }] };
+  }
+
+  /** An argument may have other keys than the type of its parameter. So the keys are checked first. */
+  #convertFunction(value: ir.Expr, from: TypeOf<"function">, to: TypeOf<"function">): ir.Expr {
+    const { span } = this;
+    const checked = this.check(value, withAnyBounds(from));
+    const binding = this.context.newBinding("table", checked.type);
+    const table = readBinding(binding, span);
+    const body = this.#tabulate(to, (key) =>
+      this.convert(this.#apply(table, from, this.convert(key, from.key)), to.value),
+    );
+    return { kind: "let", type: to, span, pattern: patternOf(binding), value: checked, body };
   }
 
   #convertRecord(value: ir.Expr, from: TypeOf<"record">, to: TypeOf<"record">): ir.Expr {

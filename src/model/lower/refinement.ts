@@ -178,7 +178,7 @@ function lowerMappedPart(
   const isAbstract = isInType && (!isSorted || isUnordered(variable.name, context));
   const conversion = isAbstract ? undefined : conversionOf(value.type, type, value.span, context, isSorted);
   if (key === undefined || parameter === undefined) return { value, conversion, member: undefined };
-  const ofMember = conversionOf(key, withAllInts(parameter.type), value.span, context);
+  const ofMember = conversionOf(key, withAnyBounds(parameter.type), value.span, context);
   return { value, conversion, member: { process, parameter, conversion: ofMember, namesake } };
 }
 
