@@ -32,6 +32,7 @@ import {
   readToLocal,
   write,
 } from "../values/places.js";
+import { lengthBound } from "../values/sequences.js";
 import type { Code, Label, Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
 import { pushAllValues } from "./iterate-sets.js";
@@ -188,7 +189,7 @@ function advanceSequence(place: Place, type: TypeOf<"seq">, f: FunctionContext):
 }
 
 function maxLengthOf(type: TypeOf<"seq">): number {
-  return sizeOf(type.of) === 0 ? 0 : (type.max ?? 0);
+  return sizeOf(type.of) === 0 ? 0 : lengthBound(type.max ?? 0);
 }
 
 /** Advances a copy of an interned sequence. */

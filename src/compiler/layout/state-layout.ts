@@ -30,6 +30,9 @@ const MAX_WHOLE_WITH_HEAP = 4;
 const MAX_WHOLE = 8;
 const TAIL_WORDS = 2;
 
+/** The widest variable in bits. Positions of bits have to fit in 32-bit numbers. */
+const MAX_WIDTH = 2 ** 30;
+
 /** The position and type of a variable. `bit` counts from the start of the state. */
 export interface Slot {
   readonly type: Type;
@@ -49,6 +52,9 @@ export interface Layout {
 export function layoutOf(program: Program): Layout {
   const { model } = program;
   const types = model.variables.map((variable) => slotType(variable, program));
+  // The width is NaN for infinitely many keys whose values have no bits.
+  const tooWide = model.variables.find((_, slot) => !(widthOf(present(types[slot])) <= MAX_WIDTH));
+  if (tooWide !== undefined) throw new Unsupported("a variable of more than 128 MiB", tooWide.span);
   const slots = new Array<Slot>(types.length);
   const order = types.map((_, slot) => slot).sort((a, b) => widthOf(present(types[b])) - widthOf(present(types[a])));
   const free: { bit: number; room: number }[] = [];

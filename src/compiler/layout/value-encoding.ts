@@ -113,7 +113,12 @@ export function hasSets(type: Type): boolean {
 
 /** Returns the bits needed for the numbers from 0 to `count - 1`. */
 function bitsFor(count: number): number {
-  return count <= 1 ? 0 : Math.ceil(Math.log2(count));
+  return bitsBetween(0, count - 1);
+}
+
+/** Returns the bits needed for the numbers of a range. From 2^49 numbers on, a logarithm in doubles is not exact. */
+function bitsBetween(low: number, high: number): number {
+  return high <= low ? 0 : (BigInt(high) - BigInt(low)).toString(2).length;
 }
 
 function smallWidth(type: Type): number {
@@ -123,7 +128,7 @@ function smallWidth(type: Type): number {
     case "int":
       return 32;
     case "range":
-      return bitsFor(type.high - type.low + 1);
+      return bitsBetween(type.low, type.high);
     case "symmetric":
       return bitsFor(type.size);
     case "variants":

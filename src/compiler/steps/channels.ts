@@ -8,7 +8,7 @@ import { evaluateToLocalAs } from "../expressions/expressions.js";
 import { matchPattern } from "../expressions/patterns.js";
 import { testAfter, testDifferent } from "../values/compare.js";
 import { element, headIn, type Place, placeOf, popToCopy, read, write } from "../values/places.js";
-import { addToNode, removeFromNode, type SequenceView, viewOf } from "../values/sequences.js";
+import { addToNode, lengthBound, removeFromNode, type SequenceView, viewOf } from "../values/sequences.js";
 import type { Local } from "../wasm/function-builder.js";
 import { type Branch, onCopy, writeAlternative } from "./branches.js";
 import type { Continuation } from "./statements.js";
@@ -24,7 +24,7 @@ export function send(statement: StatementNode<"send">, f: FunctionContext, branc
   const index = mailboxIndex(channel, statement.key, f);
   const mailbox = mailboxAt(channel, index, f);
   const { type, node, place, length } = mailbox;
-  if (channel.max !== undefined) code.get(length).i32(channel.max).op("i32.ge_u").brIf(branch.next);
+  if (channel.max !== undefined) code.get(length).i32(lengthBound(channel.max)).op("i32.ge_u").brIf(branch.next);
   if (node !== undefined) {
     code.get(value);
     addToNode(node, type.of, channel.fifo ? "end" : "sorted", f);

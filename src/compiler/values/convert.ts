@@ -22,7 +22,7 @@ import {
   read,
   unwrap,
 } from "./places.js";
-import { type SequenceView, viewOf } from "./sequences.js";
+import { lengthBound, type SequenceView, viewOf } from "./sequences.js";
 import { add, emptySet, finishSortedSet, forEachElementOf } from "./set-builder.js";
 
 /** Writes code for a value that is not in the target type. The code must not continue with what follows. */
@@ -167,7 +167,7 @@ function checkLength(
   onMismatch: OnMismatch,
 ) {
   if (max !== undefined && (type.max ?? max + 1) > max)
-    f.code.get(length).i32(max).op("i32.gt_u").if("none", onMismatch);
+    f.code.get(length).i32(lengthBound(max)).op("i32.gt_u").if("none", onMismatch);
 }
 
 function moveElements(sequence: SequenceView, target: Place, f: FunctionContext, onMismatch: OnMismatch): void {

@@ -23,6 +23,11 @@ export interface SequenceView {
   element(index: Local | number): Place;
 }
 
+/** Returns a `max` as an unsigned 32-bit number. No sequence in memory reaches the greatest one. */
+export function lengthBound(max: number): number {
+  return Math.min(max, 2 ** 32 - 1);
+}
+
 /** Returns a view of the sequence in a place. It is not updated if the sequence changes. */
 export function viewOf(place: Place, f: FunctionContext): SequenceView {
   const type = kindOf(place.type, "seq");
