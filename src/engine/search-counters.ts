@@ -20,6 +20,7 @@ export class SearchCounters {
   failure: string | undefined;
   /** True if the search ended between two branches of one state. It cannot be resumed then. */
   hasPartialExpansion = false;
+  #hasPassedInitialStates = false;
 
   /** States that satisfy all constraints and are not completely expanded. */
   get unexplored(): number {
@@ -28,7 +29,15 @@ export class SearchCounters {
 
   /** False if the search may have ended among the initial states. No state is expanded before all are found. */
   get hasAllInitialStates(): boolean {
-    return this.end === "exhausted" || this.end === "max-depth" || this.steps + this.expanded > 0;
+    const hasEndedLater = this.end === "exhausted" || this.end === "max-depth";
+    return this.#hasPassedInitialStates || hasEndedLater || this.steps + this.expanded > 0;
+  }
+
+  /** Must be called after the enumeration of the initial states, also if the search has ended among them. */
+  enterFirstLevel(): void {
+    this.level = 1;
+    this.initial = this.states;
+    this.#hasPassedInitialStates = this.end === undefined;
   }
 
   /** Counts a batch that was expanded completely. */

@@ -111,8 +111,7 @@ export class BreadthFirst<S> {
       fault: (fault) => this.addError(fault, NOWHERE, branch++, 0),
     });
     this.verdicts.endLevel();
-    this.counters.level = 1;
-    this.counters.initial = this.counters.states;
+    this.counters.enterFirstLevel();
     this.#levelEnd = this.store.size;
     if (this.#atDepthLimit()) this.counters.end ??= "max-depth";
   }

@@ -333,8 +333,7 @@ export class PackedSearch {
     const counters = this.counters;
     this.#endIfDiskFails(() => this.#batches.findInitial());
     this.#listener.onLevelEnd();
-    counters.level = 1;
-    counters.initial = counters.states;
+    counters.enterFirstLevel();
     this.#frontier.levelEnd = this.found;
     if (this.#atDepthLimit()) counters.end ??= "max-depth";
   }
