@@ -18,7 +18,7 @@ import { holds } from "../semantics/expressions.js";
 import { Frame, State } from "../semantics/frame.js";
 import { bindArguments } from "../semantics/sets.js";
 import { eachBranch } from "../semantics/successors.js";
-import { type Below, cellsOf, cellsRead, drawCell } from "./state-cells.js";
+import { type Below, cellsOf, cellsRead, drawCell, isDrawable } from "./state-cells.js";
 
 /*
  * Checks an inductive step: every step from a type-correct state in which a predicate is true must lead to a state in
@@ -67,7 +67,7 @@ export class InterpretedInduction implements Induction<State> {
     const { samples, assumed } = options;
     this.#constraints = program.model.constraints.filter(({ name }) => assumed?.includes(name) ?? true);
     this.#samples = samples;
-    this.#samplesLeft = samples?.count ?? 0;
+    this.#samplesLeft = samples && this.#cells.every((cell) => isDrawable(cell, program.model)) ? samples.count : 0;
     const partsOf = (expr: Expr): readonly Part[] => split(expr, new Frame(program), [], this.#cells);
     const constraints = this.#constraints.flatMap((each) => partsOf(each.predicate));
     this.#predicateParts = partsOf(predicate);
@@ -225,5 +225,6 @@ function split(expr: Expr, frame: Frame, bound: readonly Binding[], cells: reado
   const read = cellsRead(expr, cells, frame.copy(), new Set(bound.map(({ number }) => number)));
   const slots = new Set([...read].map((cell) => present(cells[cell]).slot));
   const names = frame.boundOf(bound);
-  return [{ expr, environment: frame.environment.slice(), names, slots, lastCell: Math.max(-1, ...read) }];
+  const lastCell = [...read].reduce((last, cell) => Math.max(last, cell), -1);
+  return [{ expr, environment: frame.environment.slice(), names, slots, lastCell }];
 }

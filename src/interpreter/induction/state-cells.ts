@@ -3,7 +3,7 @@ import type { Program } from "../../engine/program.js";
 import type { InductionCell } from "../../engine/temporal.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../model/analysis/accesses.js";
-import type { Expr, Model, Type } from "../../model/ir.js";
+import { componentsOf, type Expr, type Model, type Type } from "../../model/ir.js";
 import { MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
 import { namesIn } from "../../values/evaluation-rules.js";
 import {
@@ -32,7 +32,7 @@ export function cellsOf(program: Program): readonly InductionCell[] {
   const tables = model.variables.map(({ type, role }, slot): readonly InductionCell[] => {
     if (role.kind === "channel") return channelCells(slot, role.channel, model);
     const members = "process" in role ? program.members[role.process] : undefined;
-    if (members !== undefined && members[0] !== undefined && type.kind === "function") {
+    if (members !== undefined && !members.includes(undefined) && type.kind === "function") {
       return members.map((key) => cell(slot, key, type.value));
     }
     if (type.kind !== "function" || sizeOf(type.key) > MAX_SET_SIZE) return [cell(slot, undefined, type)];
@@ -128,13 +128,25 @@ const MAX_ELEMENTS = 4;
 /** Returns a random integer in 0..bound-1. */
 export type Below = (bound: number) => number;
 
+/** True if the cell's type contains no function with more keys than the language allows. */
+export function isDrawable(cell: InductionCell, model: Model): boolean {
+  const hasTooManyKeys = (type: Type): boolean =>
+    (type.kind === "function" && sizeOf(type.key) > MAX_SET_SIZE) || componentsOf(type).some(hasTooManyKeys);
+  return !hasTooManyKeys(typeOfCell(cell, model));
+}
+
+function typeOfCell({ slot, key }: InductionCell, model: Model): Type {
+  const { type } = present(model.variables[slot]);
+  return key !== undefined && type.kind === "function" ? type.value : type;
+}
+
 /**
  * Draws a random value for a cell. Sets get smaller with the number of `rejected` values: an invariant about all
  * elements is rarely true of half of all possible ones.
  */
-export function drawCell({ slot, key }: InductionCell, model: Model, below: Below, rejected: number): Value {
-  const { type, role } = present(model.variables[slot]);
-  const value = drawValue(key !== undefined && type.kind === "function" ? type.value : type, below, rejected);
+export function drawCell(cell: InductionCell, model: Model, below: Below, rejected: number): Value {
+  const { role } = present(model.variables[cell.slot]);
+  const value = drawValue(typeOfCell(cell, model), below, rejected);
   if (role.kind !== "channel" || present(model.channels[role.channel]).fifo) return value;
   return asSequence(value).sort(compare).toList();
 }
@@ -163,7 +175,6 @@ function drawValue(type: Type, below: Below, rejected: number): Value {
     case "seq":
       return List(drawSeveral(type.of, Math.min(type.max ?? MAX_ELEMENTS, MAX_ELEMENTS)));
     case "function":
-      if (sizeOf(type.key) > MAX_SET_SIZE) throw new Error("internal error: a function with too many keys");
       return ImmutableMap(valuesOf(type.key).map((key) => [key, draw(type.value)]));
     case "symmetric":
       return product(type, below(type.size), []);
