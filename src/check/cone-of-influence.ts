@@ -1,7 +1,8 @@
 import { fairnessExprsOf, initialExprOf, slotsWrittenIn, statementsIn } from "../engine/program.js";
 import type { Finding } from "../engine/result.js";
 import { AccessWalk, type StateAccess } from "../model/analysis/accesses.js";
-import type { Action, Block, Expr, Model, Process } from "../model/ir.js";
+import type { Action, Block, Expr, Model, Process, Statement } from "../model/ir.js";
+import { summaryOf } from "../values/evaluation-rules.js";
 import { present } from "../values/value.js";
 
 /*
@@ -27,6 +28,13 @@ export function findUnrelated(model: Model): Finding[] {
   return [...constants, ...variables].sort((left, right) => left.span.start - right.span.start);
 }
 
+/** True if the statement may disable a branch. */
+function mayExclude(statement: Statement, model: Model): boolean {
+  if (statement.kind === "send") return present(model.channels[statement.channel]).max !== undefined;
+  if (statement.kind === "pick") return statement.binders.some(({ set }) => set.kind !== "domain");
+  return statement.kind === "when" || statement.kind === "receive";
+}
+
 /** The variables and constants that claims depend on. */
 class Cone {
   readonly slots = new Set<number>();
@@ -47,6 +55,7 @@ class Cone {
     for (const each of model.initialisations)
       this.#addWriter([], [each.slot], () => this.#addExpr(initialExprOf(each)));
     this.#addWriter(model.init, [], () => this.#addBlock(model.init));
+    this.#addInitialGuards();
     for (const action of model.actions) this.#addWriter(action.body, [], () => this.#addAction(action));
     for (const process of model.processes) {
       for (const { body } of process.labels)
@@ -63,6 +72,14 @@ class Cone {
   #addWriter(body: Block, alsoWritten: readonly number[], addReads: () => void): void {
     if (statementsIn(body).some(({ kind }) => kind === "assert")) addReads();
     for (const slot of [...alsoWritten, ...slotsWrittenIn(body, this.#model)]) this.#writers[slot]?.push(addReads);
+  }
+
+  /** A guard of `init`, or an empty set of initial values, excludes values of the variables before it. */
+  #addInitialGuards(): void {
+    const model = this.#model;
+    if (statementsIn(model.init).some((statement) => mayExclude(statement, model))) this.#addBlock(model.init);
+    for (const { initial } of model.initialisations)
+      if (initial.kind === "in" && summaryOf(initial.set, model).isFlexible) this.#addExpr(initial.set);
   }
 
   #addAction({ parameters, body }: Action): void {
