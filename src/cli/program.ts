@@ -204,7 +204,7 @@ function simulate(): Command {
         formatStatuses({
           0: "no violation was found",
           1: "a claim fails",
-          3: "interrupted, or --claim names a claim that a simulation cannot check",
+          3: "interrupted, no initial state, or --claim names a claim that a simulation cannot check",
         }),
     )
     .action(run(async () => (await import("./simulate.js")).runSimulate));

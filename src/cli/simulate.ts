@@ -1,6 +1,6 @@
 import { simulate } from "../index.js";
 import { formatSimulationJson } from "../report/json.js";
-import { formatSimulation } from "../report/simulation.js";
+import { formatSimulation, hasNoInitialState } from "../report/simulation.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { loadModel, refuseUnknownClaims, type SpecOptions, unsupported } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
@@ -49,6 +49,7 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   const display = { ...command, style: styleFor(process.stdout), source: model.source };
   writeOut(format === "json" ? formatSimulationJson(result, model.source) : formatSimulation(result, display));
   if (result.status === "fails") return status.fails;
+  if (hasNoInitialState(result)) return status.incomplete;
   const isNamedClaimUnchecked = claims !== undefined && result.unchecked.length > 0;
   return interrupt.signal.aborted || isNamedClaimUnchecked ? status.incomplete : status.holds;
 }

@@ -7,9 +7,18 @@ import { formatClaimBlock, formatHeadingLines } from "./text.js";
 import { formatTraceLines, type SourceDisplay } from "./trace.js";
 import { listFailures } from "./verdict.js";
 
+/** True if the runs found no initial state, so that they checked nothing. */
+export function hasNoInitialState({ status, endings, sample }: SimulationResult): boolean {
+  return status !== "fails" && endings.done > 0 && sample?.states.length === 0;
+}
+
 /** Formats the report of `simulate`: the failures, or the last run if there are none. */
 export function formatSimulation(result: SimulationResult, options: SourceDisplay): string {
   const { style } = options;
+  if (hasNoInitialState(result)) {
+    const why = "there is no initial state. `everystep check` lists the conditions that rule them all out.";
+    return joinBlocks([formatHeadingLines(result, style), [`${style.caution(style.strong("Incomplete"))}: ${why}`]]);
+  }
   const failing = result.claims.filter(({ trace }) => trace !== undefined);
   const blocks = [
     formatHeadingLines(result, style),

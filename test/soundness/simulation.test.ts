@@ -2,6 +2,8 @@ import { describe, expect, test } from "vitest";
 import { type SimulateOptions, simulate } from "../../src/check/simulate.js";
 import { compileModel } from "../../src/compiler/compile.js";
 import { programOf } from "../../src/interpreter/semantics/program.js";
+import { formatSimulation, hasNoInitialState } from "../../src/report/simulation.js";
+import { plain } from "../../src/report/style.js";
 import { Walk } from "../../src/search/random-walk.js";
 import { CompiledWalker } from "../../src/search/walk/compiled-walker.js";
 import { walkCode } from "../../src/search/walk/walk-code.js";
@@ -113,4 +115,12 @@ test.each([
   const walk = new Walk(walker, { seed: 1, length: 20 }, 0);
   for (; walk.ending === undefined; walker.collectGarbage()) walk.advance(1);
   expect(walk.ending).toBe("length");
+});
+
+test("a simulation without an initial state is incomplete", async () => {
+  const model = modelOf(`${counter}init { when false }\ninvariant I: x == 1`);
+  const report = formatSimulation(await simulate(model), { style: plain, source: model.source });
+  expect(report).toContain("Incomplete: there is no initial state");
+  const stuck = modelOf("spec T\naction A { when false }\ndone when true\ninvariant I: true");
+  expect(hasNoInitialState(await simulate(stuck))).toBe(false);
 });
