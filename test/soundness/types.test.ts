@@ -190,3 +190,21 @@ test.each(["true", "false"])("the keys of `if %s` may be `none` where those of e
     invariant I: forall (p, q) in domain(if ${b} then f else g): (p or true) and (q or true)`;
   expect(await outcomeOf(text)).toBe("none error");
 });
+
+describe("a branch of a temporal formula may be optional", () => {
+  const declared = `var x: 0..1 = any
+    var o: bool? = true
+    fair action Set { x := 1 }
+    def soon(p) = if x == 0 then eventually p else o
+    def later = match x { 0: eventually x == 1, _: o }`;
+
+  test.each([
+    ["property I: if x == 0 then eventually x == 1 else o", "holds"],
+    ["property I: if x == 0 then always x == 0 else o", "fails"],
+    ["property I: if eventually x == 1 then o else false", "holds"],
+    ["property I: always (let y = x: if y == 0 then eventually x == 1 else o)", "holds"],
+    ["property I: soon(x == 1) and later", "holds"],
+    ["property I: not later", "fails"],
+    ["init { o := none }  property I: later", "none error"],
+  ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
+});

@@ -1,6 +1,8 @@
 import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
+import { ownLevelOf } from "../analysis/levels.js";
 import * as ir from "../ir.js";
+import { hasPart } from "../visit.js";
 import { lowerField, lowerIndex, lowerWith } from "./access.js";
 import { lowerBuiltin } from "./builtins.js";
 import { asKind, type Context } from "./context.js";
@@ -92,7 +94,27 @@ export interface NodeBase {
 
 /** Lowers an expression where a T is needed: a `T?` is checked for `none`. */
 export function lowerValue(expr: ast.Expr, context: Context): ir.Expr {
-  return requireValue(lowerExpr(expr, context));
+  return requireValue(asFormula(lowerExpr(expr, context), context));
+}
+
+/** A temporal formula has no value to check for `none`. If it is optional, its branches are checked instead. */
+export function asFormula(expr: ir.Expr, context: Context): ir.Expr {
+  const isTemporal = (part: ir.Expr): boolean => ownLevelOf(part) === "temporal";
+  if (expr.type.kind !== "option" || !hasPart(expr, context.definitions, isTemporal)) return expr;
+  const type = expr.type.of;
+  const branch = (part: ir.Expr): ir.Expr => requireValue(asFormula(part, context));
+  switch (expr.kind) {
+    case "if":
+      return { ...expr, type, then: branch(expr.then), else: branch(expr.else) };
+    case "let":
+      return { ...expr, type, body: branch(expr.body) };
+    case "match":
+      return { ...expr, type, arms: expr.arms.map((arm) => ({ ...arm, body: branch(arm.body) })) };
+    case "call":
+      return { ...expr, type };
+    default:
+      return expr;
+  }
 }
 
 export function requireValue(expr: ir.Expr): ir.Expr {

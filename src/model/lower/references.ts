@@ -2,7 +2,7 @@ import type * as ast from "../../syntax/ast.js";
 import type * as ir from "../ir.js";
 import { type AnySymbol, type DefinitionSymbol, type ProcessSymbol, processNamedBy } from "../symbols.js";
 import { asKind, type Context, lookUp, readBinding } from "./context.js";
-import { lowerArgument, lowerExpr, lowerPart, type NodeBase } from "./expressions.js";
+import { asFormula, lowerArgument, lowerExpr, lowerPart, type NodeBase } from "./expressions.js";
 
 export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: Context): ir.Expr {
   const symbol = context.symbol(expr);
@@ -107,7 +107,7 @@ export function lowerDefinition(symbol: DefinitionSymbol, use: ast.Expr, context
   const definition = context.inInstance(substitution, (): ir.Definition => {
     const { declaration } = symbol;
     const parameters = declaration.parameters.map((parameter) => context.bindingOf(parameter));
-    const body = lowerExpr(declaration.body, context);
+    const body = asFormula(lowerExpr(declaration.body, context), context);
     return { name: symbol.name, parameters, body, doc: declaration.doc, span: declaration.span };
   });
   const index = context.definitions.push(definition) - 1;
