@@ -208,3 +208,22 @@ describe("a branch of a temporal formula may be optional", () => {
     ["init { o := none }  property I: later", "none error"],
   ])("%s: %s", (text, expected) => expectOutcome(`${declared}\n${text}`, expected));
 });
+
+test("a key may be `none` although its function is used before its type is known", async () => {
+  const text = `type O = bool?
+    var r: {f: O -> bool} = {f: [k in O: true]}  var g: bool -> bool = [k in bool: true]
+    def d(e) = (forall k in domain(if true then e.f else g): k or true) and e == r
+    invariant I: d(r)`;
+  expect(await outcomeOf(text)).toBe("none error");
+});
+
+test.each([
+  ["f[s]", "holds"],
+  ["f[s union {if true then none else 1}]", "range error"],
+  ["f[s union {4}]", "key error"],
+])("a set of optional numbers is a key: %s: %s", (text, expected) =>
+  expectOutcome(
+    `type S = set of 0..3  var f: S -> bool = [k in S: k == {1}]  var s: set of 0..3? = {1}  invariant I: ${text}`,
+    expected,
+  ),
+);

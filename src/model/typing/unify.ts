@@ -155,11 +155,10 @@ export class Unifier {
     return isOptional || this.prune(other).kind === "option" ? optional(wider) : wider;
   }
 
-  /** True if `wider` allows a `none` where `type` does not, apart from the keys of functions. The types are unified. */
+  /** True if `wider` allows a `none` where `type` does not. The types are unified. */
   hasMoreNone(wider: Type, type: Type): boolean {
     if (this.prune(wider).kind === "option" && this.prune(type).kind !== "option") return true;
     const [a, b] = [this.nonOptional(wider), this.nonOptional(type)];
-    if (a.kind === "function" && b.kind === "function") return this.hasMoreNone(a.value, b.value);
     const others = partsOf(b);
     return partsOf(a).some((part, i) => this.hasMoreNone(part, others[i] ?? part));
   }
