@@ -10,7 +10,7 @@ import { NUMBERS_EXHAUSTED } from "../search/packed/search.js";
 import type { Threads } from "../search/runtime/team.js";
 import type { Bounds } from "../search/storage/memory-budget.js";
 import { buildResult } from "./build-result.js";
-import { chooseEngine, startReference } from "./choose-engine.js";
+import { chooseEngine, isCompiledEngineRequired, startReference, startReferenceFor } from "./choose-engine.js";
 import { checkInductiveSteps, type InductOptions, isBaseCaseCut } from "./induction.js";
 import { type Profile, profileOf } from "./outcome/profile.js";
 import type { SearchResult } from "./outcome/search-result.js";
@@ -145,12 +145,13 @@ export async function checkWith<S>(
     options.onProgress?.({ states, steps, depth, queue, seconds: totalSeconds() });
   const initialStates = new MappedInitialStates(engine);
   const toRefute = refutable(model, selected);
+  let startSearch = begin;
   /** Searches and decides the temporal claims. Does so again without symmetry if the results do not count. */
   const explore = async (reduction: Reduction<S>, from: Checkpoint | undefined): Promise<FinishedSearch<S>> => {
     let search: Search<S> | undefined;
     const isDiscarded = (): boolean => search !== undefined && reduction.retryAfter(search) !== undefined;
     if (reduction.isRestarted) options.onRestart?.("everystep 0.1.0 may have counted symmetric states twice");
-    const started = begin(
+    const started = startSearch(
       reduction.engine,
       {
         ...limits,
@@ -179,6 +180,10 @@ export async function checkWith<S>(
       reportProgress(started.search, started.search.counters.unexplored);
       if (options.keeper?.due()) saveSnapshot();
     });
+    if (search.counters.isStackExhausted && !isCompiledEngineRequired(options)) {
+      startSearch = startReferenceFor("a `for` with this many choices");
+      return explore(reduction, undefined);
+    }
     const retry = reduction.retryAfter(search) ?? reduction.verify(search);
     if (retry !== undefined) return explore(retry, undefined);
     if (search.counters.end === "stopped") saveSnapshot();

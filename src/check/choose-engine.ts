@@ -24,7 +24,7 @@ export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
   if (options.engine === "reference") return startReference;
   const { memory, resident, available, disk, threads } = options;
   const resources = { memory, resident, available, disk, threads, workers: threads ? options.workers : 1 };
-  const isRequired = options.engine === "generated" || options.keeper !== undefined || options.from !== undefined;
+  const isRequired = isCompiledEngineRequired(options);
   const isProfiled = options.onProfile !== undefined;
   return (engine, limits, claims, isReduced) => {
     const program = programOf(engine.model);
@@ -52,9 +52,18 @@ export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
       const ofStates = [...engine.invariants, ...engine.reachables];
       const hasOthers = limits.selected.length > ofStates.length;
       if (isRequired && !(hasOthers && isSupported(() => compileModel(program, ofStates)))) throw refused;
-      return { ...startReference(engine, limits), engine: { name: "reference", refused: refused.construct } };
+      return startReferenceFor<S>(refused.construct)(engine, limits, claims, isReduced);
     }
   };
+}
+
+export function isCompiledEngineRequired({ engine, keeper, from }: CheckOptions): boolean {
+  return engine === "generated" || keeper !== undefined || from !== undefined;
+}
+
+/** Starts the interpreter in place of the compiled engine, which does not support the construct `refused`. */
+export function startReferenceFor<S>(refused: string): StartSearch<S> {
+  return (engine, limits) => ({ ...startReference(engine, limits), engine: { name: "reference", refused } });
 }
 
 export function startReference<S>(engine: Engine<S>, limits: SearchOptions): StartedSearch<S> {

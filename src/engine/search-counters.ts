@@ -20,6 +20,8 @@ export class SearchCounters {
   failure: string | undefined;
   /** True if the search ended between two branches of one state. It cannot be resumed then. */
   hasPartialExpansion = false;
+  /** True if the memory that ended the search was the stack. */
+  isStackExhausted = false;
   #hasPassedInitialStates = false;
 
   /** States that satisfy all constraints and are not completely expanded. */

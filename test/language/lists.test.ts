@@ -58,7 +58,7 @@ const CHOICES: Readonly<Record<string, string>> = {
   ),
   "rounds of a `for` with a choice": COUNTER.replace(
     "x := x + 1",
-    "for y in 1..5000 { either { when x < 3 } or { when y < 0 } }  x := x + 1",
+    "for y in 1..20000 { either { when x < 3 } or { when y < 0 } }  x := x + 1",
   ),
   "initial values with `in`": `${COUNTER}${lines(2000, (index) => `var v${index}: 0..3 in {${index % 4}}`)}\n`,
   "initial values with `any`": `${COUNTER}${lines(2000, (index) => `var v${index}: 2..2 = any`)}\n`,

@@ -36,7 +36,9 @@ class AccessLog {
   }
 
   all(): readonly Access[] {
-    return [...(this.shared?.all() ?? []), ...this.#own];
+    const parts = [this.#own];
+    for (let log = this.shared; log !== undefined; log = log.shared) parts.push(log.#own);
+    return parts.reverse().flat();
   }
 }
 

@@ -1,4 +1,5 @@
 import { isExhaustion } from "../../engine/time-slices.js";
+import { isStackOverflow } from "../../limits.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";
 import type { FoundStates } from "./found-states.js";
@@ -197,6 +198,7 @@ export class BatchSearch {
     } catch (error) {
       if (!this.#context.workers.heapIsFull && !isExhaustion(error)) throw error;
       this.#context.counters.end = "memory";
+      this.#context.counters.isStackExhausted = isStackOverflow(error);
     }
   }
 }
