@@ -18,10 +18,10 @@ import {
   specChecksum,
   VerifiedCheckpoint,
 } from "../search/packed/snapshot.js";
-import { NoSuchBranch, PathReplay, type PathState, stepTo } from "../search/path.js";
+import { PathReplay, type PathState, stepTo } from "../search/path.js";
 import { type During, type FoundStep, Verdicts } from "../search/verdicts.js";
-import type { Datum } from "../values/datum.js";
 import { present } from "../values/value.js";
+import { hasSamePaths } from "./compare-paths.js";
 import type { Effort } from "./outcome/profile.js";
 import type { AbstractSteps, GraphWithPredicates } from "./outcome/search-result.js";
 import { type CompiledGraph, compiledGraph } from "./temporal/compiled-graph.js";
@@ -34,9 +34,6 @@ import { StepLabels } from "./temporal/step-labels.js";
  * This also detects a disagreement of the two engines: if the engine finds nothing wrong, that is reported as an
  * internal error.
  */
-
-/** Number of unexplored states of a checkpoint that are compared with the states at the end of their paths. */
-const COMPARED_STATES = 16;
 
 /** The most states whose steps are added to the graph after a stop. The limit lets the check end soon. */
 const MAX_STATES_AT_STOP = 1 << 17;
@@ -317,7 +314,9 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
   #restore(from: VerifiedCheckpoint): void {
     if (this.counters.end !== undefined) return;
     from.end();
-    if (this.#search.isRebuilt) this.#compare(from);
+    const replay = (number: number) => this.#engine.values(this.#state(number));
+    if (this.#search.isRebuilt && !hasSamePaths(this.#search, from.head.search.next, replay))
+      throw from.foreign("it takes steps in another order");
     this.#isRestoring = true;
     for (const [kind, ...numbers] of from.head.told) {
       const state = numbers[kind === "verdict" ? 3 : 0] ?? 0;
@@ -325,29 +324,6 @@ export class CompiledSearch<S> implements PausableSearch<S>, SearchListener {
       this.#replayEvent(kind, numbers);
     }
     this.#isRestoring = false;
-  }
-
-  /** Replays paths to unexplored states. If one leads elsewhere, steps had another order when it was saved. */
-  #compare(from: VerifiedCheckpoint): void {
-    const { next } = from.head.search;
-    const left = this.#search.found - next;
-    const count = Math.min(left, COMPARED_STATES);
-    for (let at = 1; at <= count; at++) {
-      const number = next + Math.floor((at * left) / count) - 1;
-      const values = this.#search.valuesOf(number);
-      if (values === undefined) return;
-      if (JSON.stringify(values) !== JSON.stringify(this.#valuesAt(number)))
-        throw from.foreign("it takes steps in another order");
-    }
-  }
-
-  #valuesAt(number: number): readonly Datum[] | undefined {
-    try {
-      return this.#engine.values(this.#state(number));
-    } catch (error) {
-      if (error instanceof NoSuchBranch) return undefined;
-      throw error;
-    }
   }
 
   #replayEvent(kind: SearchEvent[0], [first = 0, second = 0, third = 0, fourth = 0]: readonly number[]): void {

@@ -280,7 +280,7 @@ class OrbitSearchResult<S> implements SearchResult<S> {
     }
   }
 
-  /** Finds the first branch of the transition that fails at the same place. */
+  /** Finds the first branch of the transition that fails at the same place, or else anywhere. */
   #failingStep(
     state: S,
     { span }: Fault,
@@ -295,9 +295,10 @@ class OrbitSearchResult<S> implements SearchResult<S> {
       },
       fault: (fault, transition) => {
         const isIt = transition === during.transition && fault.span.start === span.start && fault.span.end === span.end;
-        if (isIt) found = { fault, during: { ...during, branch } };
+        if (isIt || (transition === during.transition && found === undefined))
+          found = { fault, during: { ...during, branch } };
         branch += 1;
-        return found === undefined;
+        return !isIt;
       },
     });
     if (found === undefined) throw orbitMismatch();

@@ -82,6 +82,7 @@ class SymmetryCheck<S> {
   readonly #properties = new Map<number, Property<S>>();
   readonly #refinements: readonly RefinementCheck<S>[];
   readonly #numbers: VisitedSet<S>;
+  readonly #images = new Map<Permutation, Map<number, number>>();
 
   constructor(engine: Engine<S>, symmetry: Symmetry<S>, selected: readonly number[]) {
     this.#engine = engine;
@@ -142,8 +143,14 @@ class SymmetryCheck<S> {
     return this.#numbers.add(state, 0, 0);
   }
 
+  /** Many steps have the same successor, and permuting it takes longer than the step. */
+  #numberOfImage(state: S, by: Permutation): number {
+    const images = cached(this.#images, by, () => new Map<number, number>());
+    return cached(images, this.#numberOf(state), () => this.#numberOf(this.#symmetry.permute(state, by)));
+  }
+
   #isImage(states: readonly S[], images: readonly S[], by: Permutation): boolean {
-    const permuted = states.map((state) => this.#numberOf(this.#symmetry.permute(state, by)));
+    const permuted = states.map((state) => this.#numberOfImage(state, by));
     return isSameSet(
       permuted,
       images.map((state) => this.#numberOf(state)),
@@ -199,9 +206,7 @@ class SymmetryCheck<S> {
     // After an error in fairness, every state is visited.
     if (this.#semantics.fairnessFault !== undefined) return true;
     return isSameSet(
-      ours.map(
-        ([group, next]) => `${fairness.permuteGroup(group, by)} ${this.#numberOf(this.#symmetry.permute(next, by))}`,
-      ),
+      ours.map(([group, next]) => `${fairness.permuteGroup(group, by)} ${this.#numberOfImage(next, by)}`),
       theirs.map(([group, next]) => `${group} ${this.#numberOf(next)}`),
     );
   }

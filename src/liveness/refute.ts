@@ -15,8 +15,8 @@ import type { Graph } from "./state-graph.js";
  * Returns a fair behaviour of the graph that violates the formula, or undefined if there is none. The definitions of
  * truth and fairness confirm the result, without automata.
  *
- * If states are open, the result may be a bad prefix: every behaviour that begins with it violates the formula (Kupferman
- * and Vardi, "Model checking of safety properties", 2001). One of these is fair, because specs are machine closed.
+ * If states are open, the result may be a bad prefix: every behaviour that begins with it violates the formula
+ * (Kupferman and Vardi, "Model checking of safety properties", 2001). One of these is fair: specs are machine closed.
  *
  * @param key identifies the formula and its predicates, so that a call for a grown graph continues this one
  */

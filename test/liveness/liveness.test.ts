@@ -68,10 +68,10 @@ describe("a lasso against a formula", () => {
     expect(against(formulas.always(formulas.not(formulas.literal("step", 2))))).toBeUndefined();
   });
 
-  test("an `always` of steps minds no step to what is outside, and meets errors", () => {
+  test("an `always` of steps ends at a step to what is outside, and meets errors", () => {
     const never = formulas.always(formulas.not(intoQ));
     const outside = { ...graph, isOpen: (state: number) => state === 2 };
-    expect(summary(refuted(never, outside, fairTo(), truths))).toBeUndefined();
+    expect(summary(refuted(never, outside, fairTo(), truths))).toBe("0 1 2 ()");
     const fault: Fault = { kind: "division", message: "division by zero", span: { start: 0, end: 0 }, parts: [] };
     const broken: PredicateTable = {
       ...truths,
@@ -358,7 +358,11 @@ test("the nearest state that reaches no goal is the one that a search from each 
     });
     const expected = reaches.find(({ reach }) => reach === "no") ?? reaches.find(({ reach }) => reach === "open");
     const graph = { ...graphOf(10, [0], steps), isOpen: (state: number) => state === open };
-    expect(resultOf(nearestWithout(graph, (state) => state === goal))).toEqual(expected);
+    const unknown = reaches.find(({ state, reach }) => reach === "open" || (state === open && open !== goal));
+    const nearestOpen = expected && unknown && unknown.state <= expected.state ? unknown.state : undefined;
+    expect(resultOf(nearestWithout(graph, (state) => state === goal))).toEqual(
+      expected && { ...expected, nearestOpen },
+    );
     kinds.add(expected?.reach);
   }
   expect(kinds.size).toBe(3);

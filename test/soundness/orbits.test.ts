@@ -3,6 +3,7 @@ import { check } from "../../src/check/check.js";
 import { interpret } from "../../src/interpreter/engine.js";
 import { BreadthFirst } from "../../src/search/breadth-first.js";
 import { orbitOf } from "../support/orbits.js";
+import { expectOutcome } from "../support/outcome.js";
 import { modelOf } from "../support/spec.js";
 
 /* Wherever members occur in a state, each orbit has one representative. The orbits are counted by brute force. */
@@ -40,4 +41,12 @@ it.each([
     const { counts, symmetry } = await check(model, { engine });
     expect([engine, counts.states, symmetry?.unreduced]).toEqual([engine, new Set(orbits).size, undefined]);
   }
+});
+
+it("an error is reported although the real state has another one than its representative", async () => {
+  const spec = `type A = symmetric 2  var me: A? = none
+    action Choose(a in A) { when me == none  me := a }
+    action Go { when me != none  for a in A { assert a == me  assert a != me } }
+    invariant I: true`;
+  await expectOutcome(spec, "assert error");
 });

@@ -12,7 +12,7 @@ export const MAX_CASES = 1000;
 
 export interface Cases {
   readonly values: readonly Value[];
-  /** Defined if a state may have a value without a case. The predicate ends in an error there, and is true elsewhere. */
+  /** Defined if a state may have a value without a case. It ends in an error there, and is true elsewhere. */
   readonly guard: Expr | undefined;
 }
 

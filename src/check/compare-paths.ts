@@ -1,0 +1,34 @@
+import type { PackedSearch } from "../search/packed/search.js";
+import { NoSuchBranch } from "../search/path.js";
+import type { Datum } from "../values/datum.js";
+
+/** Number of unexplored states of a checkpoint that are compared with the states at the end of their paths. */
+const COMPARED_STATES = 16;
+
+/**
+ * Replays paths to unexplored states of a resumed search. If one leads elsewhere, steps had another order when the
+ * search was saved.
+ *
+ * @param next the number of the first unexplored state
+ * @param replay returns the values at the end of the path to a state
+ */
+export function hasSamePaths(
+  search: PackedSearch,
+  next: number,
+  replay: (number: number) => readonly Datum[],
+): boolean {
+  const left = search.found - next;
+  const count = Math.min(left, COMPARED_STATES);
+  try {
+    for (let at = 1; at <= count; at++) {
+      const number = next + Math.floor((at * left) / count) - 1;
+      const values = search.valuesOf(number);
+      if (values === undefined) break;
+      if (JSON.stringify(values) !== JSON.stringify(replay(number))) return false;
+    }
+  } catch (error) {
+    if (error instanceof NoSuchBranch) return false;
+    throw error;
+  }
+  return true;
+}
