@@ -119,8 +119,7 @@ function compileChosen(
   options: Pick<CompileOptions, "atomicity">,
 ): Compilation {
   const found = [...chosen.diagnostics, ...resolved.diagnostics, ...typed.diagnostics];
-  const mistakes = found.filter(isError);
-  const errors = mistakes.length > 0 ? mistakes : missingClaims(typed.typed);
+  const errors = found.filter(isError);
   if (errors.length > 0) {
     const isNew = ({ span }: Diagnostic) => !errors.some((each) => span && each.span && isOverlapping(span, each.span));
     const bounds = boundErrors(typed.typed, chosen.model).filter(isNew);
@@ -134,13 +133,14 @@ function compileChosen(
   return toCompilation(lowered.model, models, chosen.source, [
     ...found,
     ...steps,
+    ...missingClaims(typed.typed),
     ...lowered.diagnostics,
     ...constants,
     ...refinements,
   ]);
 }
 
-/** Reports a spec without claims, which would pass silently. Lists the definitions that look like claims. */
+/** Warns about a spec without claims that has definitions that look like claims. */
 function missingClaims({ resolved: { spec }, signature }: TypedSpec): readonly Diagnostic[] {
   if (spec.declarations.some(({ kind }) => kind === "claim" || kind === "refines")) return [];
   const candidates = [...signature].filter(
@@ -148,7 +148,7 @@ function missingClaims({ resolved: { spec }, signature }: TypedSpec): readonly D
       symbol.kind === "definition" && parameters.length === 0 && result.kind === "bool",
   );
   const names = candidates.map(([{ name }]) => name);
-  return [noClaims(spec.name.span, spec.name.text, names)];
+  return names.length === 0 ? [] : [noClaims(spec.name.span, spec.name.text, names)];
 }
 
 function toCompilation(

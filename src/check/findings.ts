@@ -26,7 +26,8 @@ export function findingsOf<S>(
   const vacuousClaims = new Set(vacuous.map((finding) => ("claim" in finding ? finding.claim : "")));
   const always = findTautologies(engine, search, temporal).filter(({ claim }) => !vacuousClaims.has(claim));
   const empty = [...vacuous, ...always, ...temporal.findings];
-  return [...findIdleSteps(engine, search), ...empty, ...findUnrelated(engine.model), ...cut];
+  const unrelated = engine.model.claims.length === 0 ? [] : findUnrelated(engine.model);
+  return [...findIdleSteps(engine, search), ...empty, ...unrelated, ...cut];
 }
 
 /** Returns the claims that no model checks. If the chosen model checks none, only this is reported. */

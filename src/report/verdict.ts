@@ -13,6 +13,8 @@ export function formatVerdictLines(result: CheckResult, style: Style): string[] 
     ...formatBlockedLines(result.noStart ?? [], style),
     formatBasis(result),
   ];
+  if (result.claims.every(({ kind }) => kind === "deadlock"))
+    lines.push("The check covers assertions, errors and deadlock. The spec has no other claim.");
   const { refused } = result.engine;
   if (refused !== undefined) {
     lines.push(

@@ -1,4 +1,4 @@
-import { type Diagnostic, error, joinCode, joinList, suggestionHint } from "../../diagnostic.js";
+import { type Diagnostic, error, joinCode, joinList, suggestionHint, warning } from "../../diagnostic.js";
 import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { type AnySymbol, declarationNote, describeKind, firstNote } from "../symbols.js";
@@ -174,12 +174,8 @@ export function unknownModel(name: string, models: readonly string[]): Diagnosti
 }
 
 export function noClaims(span: Span, spec: string, candidates: readonly string[]): Diagnostic {
-  const [first] = candidates;
-  return error("E0651", span, `\`${spec}\` has no claims, so there is nothing to check`, {
-    hint:
-      first === undefined
-        ? "add `invariant Name: p` for what is true in every state, or `reachable Name: p` for what must be possible"
-        : `these definitions look like claims: ${joinCode(candidates)}; ` + `write \`invariant Name: ${first}\``,
+  return warning("E0651", span, `\`${spec}\` has no claims, so only assertions, errors and deadlock are checked`, {
+    hint: `these definitions look like claims: ${joinCode(candidates)}; write \`invariant Name: ${candidates[0]}\``,
   });
 }
 
