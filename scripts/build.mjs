@@ -15,7 +15,7 @@ import { oneFile } from "./one-file.mjs";
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const require = createRequire(import.meta.url);
 const generated = join(root, "src/syntax/generated");
-const validators = "cli/validators.cjs";
+const validators = "node/validators.cjs";
 const bundle = ["everystep.ohm-bundle.js", "everystep.ohm-bundle.d.ts"];
 
 const workshop = mkdtempSync(join(root, ".build-"));
@@ -47,6 +47,7 @@ async function buildPackage() {
   await bundleCommand(join(dist, "cli"), workshop);
   writeFileSync(join(dist, validators), run([join(root, "scripts/schema.mjs"), "validators"], root, "pipe"));
   copyFileSync(join(dist, validators), join(root, "src", validators)); // for tests
+  copyFileSync(join(dist, validators), join(dist, "cli/validators.cjs")); // for the bundle
   await buildExplorer(join(dist, "site"));
   chmodSync(join(dist, "cli/main.js"), 0o755);
   replace(join(root, "dist"), dist);

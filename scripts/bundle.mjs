@@ -18,7 +18,7 @@ export async function bundleCommand(cli, workshop) {
       { dir: output, chunkFileNames: "[name].js" },
       workshop,
     )),
-    ...(await bundle(join(cli, "search-thread.js"), { dir: output, codeSplitting: false }, workshop)),
+    ...(await bundle(join(cli, "../node/search-thread.js"), { dir: output, codeSplitting: false }, workshop)),
     // One script of CommonJS, for which src/cli/bytecode-cache.ts keeps bytecode.
     ...(await bundle(
       join(cli, "command.js"),

@@ -20,9 +20,9 @@ function documentSchema(path, type) {
   return JSON.stringify(extensible(schema));
 }
 
-/** Returns a module with the validators that src/cli/saved-file-types.ts declares. */
+/** Returns a module with the validators that src/node/saved-file-types.ts declares. */
 function validators() {
-  const [run, SavedHead] = schemasOf("src/cli/saved-file-types.ts", ["SavedRun", "SavedHead"]);
+  const [run, SavedHead] = schemasOf("src/node/saved-file-types.ts", ["SavedRun", "SavedHead"]);
   const SavedRun = extensible(run);
   // The only member of a value tells its kind.
   SavedRun.definitions.Datum = run.definitions.Datum;

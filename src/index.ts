@@ -6,13 +6,13 @@
  * if (model !== undefined) console.log((await check(model)).status);
  */
 
-export { type CheckOptions, check, type Progress } from "./check/check.js";
+export type { CheckOptions, Progress } from "./check/check.js";
 export { type StateLayout, stateLayout, type VariableLayout } from "./check/describe-layout.js";
 export { compareExpectations, type ExpectationOutcome } from "./check/expectations.js";
 export type { InductionProgress, InductOptions } from "./check/induction.js";
 export type { Profile, StepProfile, WorkerProfile } from "./check/outcome/profile.js";
-export { type SimulateOptions, simulate } from "./check/simulate.js";
-export { type Compilation, type CompileOptions, compile } from "./compile.js";
+export type { SimulateOptions } from "./check/simulate.js";
+export type { Compilation, CompileOptions } from "./compile.js";
 export { Unsupported } from "./compiler/abi/unsupported.js";
 export type { Diagnostic, Note, Severity } from "./diagnostic.js";
 export type * from "./engine/result.js";
@@ -37,7 +37,6 @@ export {
   type GraphResult,
   graphPlaces,
   type StateGraph,
-  stateGraph,
 } from "./explore/state-graph.js";
 export {
   type BlockedStep,
@@ -51,7 +50,18 @@ export {
   type StepperState,
   type StepperStep,
 } from "./explore/stepper.js";
+export { check, compile, simulate, stateGraph, type WarningOptions } from "./library.js";
 export type { Model } from "./model/ir.js";
+export type { ReportFormat } from "./report/format-result.js";
+export {
+  type FormatOptions,
+  type FormatReportOptions,
+  type FormatTraceOptions,
+  formatDiagnostics,
+  formatReport,
+  formatTrace,
+} from "./report/library.js";
+export { formatDatum as formatValue } from "./report/values.js";
 export type {
   Checkpoint,
   /** An alias of `Checkpoint`. */

@@ -1,7 +1,6 @@
 import { spawn } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { constants } from "node:os";
-import { attempt } from "./attempt.js";
+import { readAddressLimit } from "../node/free-memory.js";
 
 /*
  * V8 reserves 10 GiB of addresses for each WebAssembly memory, so that code needs no bounds checks. A process with a
@@ -25,12 +24,6 @@ export function isRestartNeeded(): boolean {
   const { NODE_OPTIONS = "" } = process.env;
   const hasFlag = process.execArgv.includes(FLAG) || NODE_OPTIONS.includes(FLAG);
   return !hasFlag && process.allowedNodeEnvironmentFlags.has(FLAG);
-}
-
-/** Returns the limit on the address space of this process, in bytes. Only Linux both enforces and shows a limit. */
-export function readAddressLimit(): number {
-  const limits = attempt(() => readFileSync("/proc/self/limits", "latin1")) ?? "";
-  return Number(/^Max address space +(\d+)/m.exec(limits)?.[1] ?? Infinity);
 }
 
 /**

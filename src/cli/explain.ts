@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { unknownCode } from "./errors.js";
+import { unknownCode } from "../node/errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { writeOut } from "./terminal.js";
 

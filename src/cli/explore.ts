@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import type { SpecOptions } from "./compile-file.js";
-import { CallError, orCallError } from "./errors.js";
+import type { SpecOptions } from "../node/compile-file.js";
+import { CallError, orCallError } from "../node/errors.js";
+import { refuseMissingFolder } from "../node/files.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { FollowedSpec } from "./explorer-spec.js";
-import { refuseMissingFolder } from "./files.js";
 import { servePage } from "./page-server.js";
 import { writeError, writeOut } from "./terminal.js";
 

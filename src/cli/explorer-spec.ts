@@ -1,7 +1,7 @@
 import { dirname, posix, relative, sep } from "node:path";
-import { attempt } from "./attempt.js";
-import { createFileCompiler, type FileCompilation, type SpecOptions } from "./compile-file.js";
-import { createFileReader, readSpec } from "./files.js";
+import { attempt } from "../node/attempt.js";
+import { createFileCompiler, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
+import { createFileReader, readSpec } from "../node/files.js";
 
 /** A spec with the files that it refines, as the explorer takes it. */
 export interface ExplorerSpec {

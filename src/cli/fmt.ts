@@ -1,10 +1,10 @@
 import { format, Source } from "../index.js";
+import { CallError } from "../node/errors.js";
+import { findSpecs, readSpec, writeOutput } from "../node/files.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { pluralize } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
-import { CallError } from "./errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { findSpecs, readSpec, writeOutput } from "./files.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
 type Formatting = "unchanged" | "changed" | "invalid";

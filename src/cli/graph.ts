@@ -1,15 +1,16 @@
 import { createRequire } from "node:module";
-import { availableParallelism } from "node:os";
 import { graphSvg, type LayoutEngine } from "../explore/graph-svg.js";
 import { graphDot, graphMermaid } from "../explore/graph-text.js";
-import { type StateGraph, stateGraph } from "../index.js";
+import { type StateGraph, stateGraph } from "../explore/state-graph.js";
+import type { SpecOptions } from "../node/compile-file.js";
+import { tooManyNodes } from "../node/errors.js";
+import { countCores } from "../node/free-memory.js";
+import { NodeThreads } from "../node/search-threads.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
-import { loadModel, type SpecOptions } from "./compile-file.js";
-import { tooManyNodes } from "./errors.js";
+import { loadModel } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { Interrupt } from "./interrupt.js";
 import type { GraphFormat } from "./options.js";
-import { NodeThreads } from "./search-threads.js";
 import { termination } from "./supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
@@ -33,7 +34,7 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
   const maxNodes = command.maxNodes ?? (format === "json" ? MAX_NODES.data : MAX_NODES.drawn);
   const interrupt = new Interrupt();
   const threads = new NodeThreads();
-  const workers = command.workers ?? availableParallelism();
+  const workers = command.workers ?? countCores();
   try {
     const options = { by, maxNodes, workers, threads, signal: interrupt.signal };
     const { graph, diagnostics } = await stateGraph(model, options);

@@ -1,14 +1,15 @@
 import { isGranted } from "../check/outcome/grant-holds.js";
 import type { InductionProgress } from "../index.js";
+import type { SpecOptions } from "../node/compile-file.js";
+import { unknownClaim } from "../node/errors.js";
 import { formatInduction } from "../report/induction.js";
 import { formatJson } from "../report/json.js";
 import type { TraceDisplay } from "../report/trace.js";
-import { loadModel, type SpecOptions } from "./compile-file.js";
-import { unknownClaim } from "./errors.js";
+import { loadModel } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { Interrupt } from "./interrupt.js";
 import { InductionLine } from "./progress.js";
-import { checkWithin } from "./resource-limits.js";
+import { checkSupervised } from "./supervised-check.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 /** Default limit on reachable states: there may be infinitely many, and the inductive step needs none. */
@@ -39,7 +40,7 @@ export async function runInduct(path: string, command: InductCommand): Promise<E
   const line = command.progress || process.stderr.isTTY ? new InductionLine(command.claim) : undefined;
   const induct = { samples, seed, onProgress: (now: InductionProgress): void => line?.show(now) };
   const settings = { claims: [command.claim], continue: true, induct, ...options };
-  const result = await checkWithin(model, settings, { workers });
+  const result = await checkSupervised(model, settings, { workers });
   line?.clear();
   interrupt.release();
   const claim = result.claims.find(({ kind, name }) => kind !== "deadlock" && name === command.claim);

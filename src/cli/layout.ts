@@ -1,6 +1,7 @@
 import { stateLayout } from "../index.js";
+import { type SpecOptions, unsupported } from "../node/compile-file.js";
 import { formatLayout } from "../report/state-layout.js";
-import { loadModel, type SpecOptions, unsupported } from "./compile-file.js";
+import { loadModel } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { styleFor, writeOut } from "./terminal.js";
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { setPriority } from "node:os";
+import { attempt } from "../node/attempt.js";
 import { isAddressSpaceTooSmall, isRestarted, isRestartNeeded, restartWithFewerAddresses } from "./address-space.js";
-import { attempt } from "./attempt.js";
 import { launch } from "./bytecode-cache.js";
 import { status } from "./exit-status.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";

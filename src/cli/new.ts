@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { compile } from "../index.js";
+import { fileExists, invalidName } from "../node/errors.js";
+import { writeOutput } from "../node/files.js";
 import { sanitize } from "../report/printable-text.js";
-import { fileExists, invalidName } from "./errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { writeOutput } from "./files.js";
 import { writeOut } from "./terminal.js";
 
 /** Runs `everystep new NAME`: writes NAME.steps, a first spec with explanations. */

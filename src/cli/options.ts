@@ -1,6 +1,7 @@
 import { InvalidArgumentError } from "commander";
 import { limits } from "../limits.js";
-import { constantTwice, malformedConstant } from "./errors.js";
+import { constantTwice, malformedConstant } from "../node/errors.js";
+import { MIN_MEMORY } from "../node/free-memory.js";
 
 /* Options that several commands share, and parsers for their values. An invalid value is a usage error. */
 
@@ -66,9 +67,6 @@ const sizes: ReadonlyMap<string, number> = new Map([
   ["g", 2 ** 30],
   ["t", 2 ** 40],
 ]);
-
-/** Minimum memory for a search, in bytes. The process itself needs some 80 MiB. */
-export const MIN_MEMORY = 128 * 2 ** 20;
 
 /** Parses bytes: `300m`, `12g`, `1.5g`. */
 export function parseMemory(text: string): number {

@@ -1,5 +1,6 @@
 import { createRequire } from "node:module";
 import { Command, Option } from "commander";
+import { readVersion } from "../node/version.js";
 import type { ExitStatus } from "./exit-status.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
 import {
@@ -17,7 +18,6 @@ import {
   parseShard,
   parseWorkers,
 } from "./options.js";
-import { readVersion } from "./version.js";
 
 /* The commands and their options. The code of a command is imported when it runs, so that help appears at once. */
 

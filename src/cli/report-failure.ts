@@ -2,12 +2,12 @@ import { CommanderError } from "commander";
 import type { Diagnostic } from "../diagnostic.js";
 import type { DiskError } from "../index.js";
 import { isStackOverflow } from "../limits.js";
+import { CallError, errorCode, systemError, usageError } from "../node/errors.js";
+import { readAddressLimit } from "../node/free-memory.js";
 import { formatDiagnostic, formatDiagnosticsJson } from "../report/diagnostics.js";
 import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
 import { stackTooSmall } from "../syntax/errors.js";
-import { readAddressLimit } from "./address-space.js";
-import { CallError, errorCode, systemError, usageError } from "./errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { hasWritten, styleFor, writeError, writeOut } from "./terminal.js";
 

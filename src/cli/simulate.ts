@@ -1,13 +1,14 @@
-import { simulate } from "../index.js";
+import { simulate } from "../check/simulate.js";
+import { refuseUnknownClaims, type SpecOptions, unsupported } from "../node/compile-file.js";
+import { affordableWorkers, checkResources } from "../node/resource-limits.js";
+import { NodeThreads } from "../node/search-threads.js";
 import { formatSimulationJson } from "../report/json.js";
 import { formatSimulation, hasNoInitialState } from "../report/simulation.js";
 import type { TraceDisplay } from "../report/trace.js";
-import { loadModel, refuseUnknownClaims, type SpecOptions, unsupported } from "./compile-file.js";
+import { loadModel } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { Interrupt } from "./interrupt.js";
 import type { EngineName } from "./options.js";
-import { affordableWorkers, checkResources } from "./resource-limits.js";
-import { NodeThreads } from "./search-threads.js";
 import { send, termination } from "./supervisor-messages.js";
 import { styleFor, writeOut } from "./terminal.js";
 

@@ -5,13 +5,14 @@ import { Walk } from "../explore/walk.js";
 import { walkResult } from "../explore/walk-result.js";
 import type { Visit } from "../explore/walk-text.js";
 import { createStepper, type Stepper } from "../index.js";
+import type { SpecOptions } from "../node/compile-file.js";
+import { noTrace, runOfOtherSpec } from "../node/errors.js";
+import { loadRun, saveRun } from "../node/saved-run.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { formatHeadingLines } from "../report/text.js";
 import { listTraces } from "../report/titled-traces.js";
-import { loadModel, type SpecOptions } from "./compile-file.js";
-import { noTrace, runOfOtherSpec } from "./errors.js";
+import { loadModel } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { loadRun, saveRun } from "./saved-run.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export interface StepCommand extends SpecOptions {

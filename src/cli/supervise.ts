@@ -1,8 +1,8 @@
 import { closeSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import type { Progress } from "../index.js";
+import { attempt } from "../node/attempt.js";
 import { formatDuration } from "../report/phrases.js";
-import { attempt } from "./attempt.js";
 import { status } from "./exit-status.js";
 import type { CommandData, CommandMessage, ShownLine, SupervisorRequest, Termination } from "./supervisor-messages.js";
 
@@ -23,6 +23,12 @@ const REPORT_MS = 10_000;
 /** Milliseconds for the command to notice a time limit, and then to answer. */
 const NOTICE_MS = 100;
 const OVERTIME_MS = 2000;
+
+/** `setTimeout` takes at most 2^31 - 1 milliseconds. */
+const MAX_TIMER_SECONDS = 2_000_000;
+
+/** Windows raises SIGBREAK for Ctrl-Break. Other systems never raise it. */
+const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"] as const;
 
 /** Milliseconds in which one key press can arrive twice: from the terminal, and again from npx. */
 const SAME_PRESS_MS = 100;
@@ -60,7 +66,10 @@ class Supervisor {
 
   constructor(script: URL) {
     this.#script = script;
-    for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => this.#stop(signal));
+    for (const signal of SIGNALS) process.on(signal, () => this.#stop(signal));
+    // On Windows, a signal from another process kills at once. So an editor sends a message.
+    process.on("message", (message) => message === "stop" && this.#stop("SIGTERM"));
+    process.channel?.unref();
   }
 
   run(termination: Termination | undefined): void {
@@ -84,7 +93,7 @@ class Supervisor {
       process.exitCode ??= code;
       // A terminated thread that is deep in one evaluation may not end.
       if (termination !== undefined) process.exit();
-      for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.removeAllListeners(signal);
+      for (const signal of SIGNALS) process.removeAllListeners(signal);
     });
   }
 
@@ -134,8 +143,8 @@ class Supervisor {
 
   #stop(signal: NodeJS.Signals): void {
     if (signal === "SIGHUP") {
-      // With `nohup` and the like, the terminal is closed but the command continues.
-      if (!process.stdout.isTTY) return;
+      // With `nohup` and the like, the terminal is closed but the command continues. Windows ends it soon.
+      if (!process.stdout.isTTY && process.platform !== "win32") return;
       process.once("exit", closeStreams);
     }
     const now = performance.now();
@@ -146,7 +155,7 @@ class Supervisor {
     } else if (now - this.#stopRequestTime > SAME_PRESS_MS) {
       this.#line.clear();
       process.removeAllListeners(signal);
-      process.kill(process.pid, signal);
+      process.kill(process.pid, process.platform === "win32" ? "SIGKILL" : signal);
     }
   }
 
@@ -164,7 +173,9 @@ class Supervisor {
         this.#terminateAfter(OVERTIME_MS, "time");
       }
     };
-    this.#timeLimitTimer = setTimeout(onTimeout, 1000 * seconds + NOTICE_MS).unref();
+    const later = (): void => this.#setTimeLimit(seconds - MAX_TIMER_SECONDS);
+    const [act, delay] = seconds > MAX_TIMER_SECONDS ? [later, MAX_TIMER_SECONDS] : [onTimeout, seconds];
+    this.#timeLimitTimer = setTimeout(act, 1000 * delay + NOTICE_MS).unref();
   }
 
   /** A command that reports has finished its computation: it is no longer terminated for the time limit. */

@@ -1,5 +1,5 @@
-import { styleText } from "node:util";
-import { plain, type Style } from "../report/style.js";
+import { sanitize } from "../report/printable-text.js";
+import { coloured, plain, type Style } from "../report/style.js";
 
 let hasOutput = false;
 
@@ -17,23 +17,17 @@ export function writeError(text: string): void {
   process.stderr.write(text);
 }
 
-const paint = (format: Parameters<typeof styleText>[0]) => (text: string) =>
-  text && styleText(format, text, { validateStream: false });
-
-export const coloured: Style = {
-  strong: paint("bold"),
-  faint: paint("dim"),
-  good: paint("green"),
-  bad: paint(["bold", "red"]),
-  caution: paint("yellow"),
-  place: paint("cyan"),
-  changed: paint("yellow"),
-};
-
 /** Returns a style with colours for a terminal, unless `NO_COLOR` is set (no-color.org) or the terminal has none. */
 export function styleFor(stream: NodeJS.WriteStream): Style {
   const { NO_COLOR, FORCE_COLOR, TERM } = process.env;
   if (NO_COLOR !== undefined && NO_COLOR !== "") return plain;
   if (FORCE_COLOR !== undefined && FORCE_COLOR !== "" && FORCE_COLOR !== "0") return coloured;
   return stream.isTTY && TERM !== "dumb" ? coloured : plain;
+}
+
+/** Returns a path as one word of a command, for POSIX shells or those of Windows. */
+export function quoteForShell(path: string, platform = process.platform): string {
+  const text = sanitize(path.startsWith("-") ? `./${path}` : path);
+  if (platform === "win32") return /^[\p{L}\p{N}_./\\:-]+$/u.test(text) ? text : `"${text}"`;
+  return /^[\p{L}\p{N}_./:+@-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

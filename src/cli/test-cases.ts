@@ -1,11 +1,11 @@
 import { type Compilation, declaredModels } from "../compile.js";
 import { isError } from "../diagnostic.js";
+import { createFileCompiler, type FileCompilation } from "../node/compile-file.js";
+import { CallError, noModels, orCallError } from "../node/errors.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { plain } from "../report/style.js";
-import { createFileCompiler, type FileCompilation } from "./compile-file.js";
-import { CallError, noModels, orCallError } from "./errors.js";
-import { readSpec } from "./files.js";
 import type { Shard } from "./options.js";
+import { readSpec } from "./read-spec.js";
 
 /** One model to check. Without a model, the errors of the spec. */
 export interface TestCase {
@@ -56,7 +56,7 @@ export class TestFile {
   #all(root: string | undefined): readonly TestCase[] {
     const { file } = this;
     if (typeof this.text !== "string") throw this.text;
-    const compile = createFileCompiler(file, this.text, root);
+    const compile = createFileCompiler(file, this.text, root, readSpec);
     const first = compile({});
     const errors = errorsIn(first);
     const hasSameErrors = (model: string): boolean => errorsIn(compile({ model })) === errors;

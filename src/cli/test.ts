@@ -1,17 +1,18 @@
 import { unreducedOptions } from "../check/expectations.js";
 import { type CheckResult, compareExpectations, type Model } from "../index.js";
+import { CallError } from "../node/errors.js";
+import { findSpecs, isStandardOutput, pathInCheckout, refuseUnwritable, writeOutput } from "../node/files.js";
+import { checkResources, explainDefaultLimit, memoryForRetry, type Resources } from "../node/resource-limits.js";
 import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatJunit, formatOutcome, formatSummary, measureNames, type TestOutcome } from "../report/test-results.js";
-import { CallError } from "./errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { findSpecs, isStandardOutput, pathInCheckout, refuseUnwritable, writeOutput } from "./files.js";
 import { Interrupt } from "./interrupt.js";
 import type { EngineName, Shard } from "./options.js";
 import { showPhase } from "./progress.js";
-import { checkResources, checkWithin, explainDefaultLimit, memoryForRetry, type Resources } from "./resource-limits.js";
+import { checkSupervised } from "./supervised-check.js";
 import { continueAfterReport, send, termination } from "./supervisor-messages.js";
-import { styleFor, writeError, writeOut } from "./terminal.js";
+import { quoteForShell, styleFor, writeError, writeOut } from "./terminal.js";
 import { errorsIn, errorText, lineOf, type TestCase, TestFile } from "./test-cases.js";
 
 export interface TestCommand extends Resources {
@@ -77,7 +78,8 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
   }
   print(`\n${formatSummary(outcomes, style)}${notRunCount === 0 ? "" : `, ${notRunCount} not run`}\n`);
   const [failed] = outcomes.filter(({ counts, failures }) => counts !== undefined && failures.length > 0);
-  if (failed !== undefined) print(`See: everystep check ${sanitize(failed.file)} --model ${failed.model} --continue\n`);
+  if (failed !== undefined)
+    print(`See: everystep check ${quoteForShell(failed.file)} --model ${failed.model} --continue\n`);
   if (command.junit !== undefined) {
     const reported = outcomes.map((outcome) => ({ ...outcome, file: pathInCheckout(outcome.file) }));
     writeOutput(command.junit, formatJunit(reported));
@@ -123,11 +125,12 @@ async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal
   const line = lineOf(compilation);
   if (compilation.model === undefined) return notRun({ file, model, line }, errorsIn(compilation) ?? "");
   const options = { continue: true, signal, symmetry, engine, seconds };
-  const first = await checkWithin(compilation.model, options, command);
+  const first = await checkSupervised(compilation.model, options, command);
   const memory = memoryForRetry(first, command);
-  const result = memory === undefined ? first : await checkWithin(compilation.model, options, { ...command, memory });
+  const result =
+    memory === undefined ? first : await checkSupervised(compilation.model, options, { ...command, memory });
   const more = compilation.model.chosen && unreducedOptions(result, compilation.model.chosen);
-  const unreduced = more && (await checkWithin(compilation.model, { ...options, ...more }, command));
+  const unreduced = more && (await checkSupervised(compilation.model, { ...options, ...more }, command));
   const last = unreduced ?? result;
   const end = reasonForEnd(last, signal);
   const failures = end === undefined ? failuresOf(result, compilation.model, unreduced) : [end];

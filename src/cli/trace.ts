@@ -1,11 +1,13 @@
+import { createFileCompiler } from "../node/compile-file.js";
+import { noTrace } from "../node/errors.js";
+import { loadRun, type Run } from "../node/saved-run.js";
+import { formatResult } from "../report/format-result.js";
 import type { TraceDisplay } from "../report/trace.js";
-import { createFileCompiler, printDiagnostics } from "./compile-file.js";
-import { noTrace } from "./errors.js";
+import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec, splitConstants } from "./explorer-spec.js";
-import { formatHtml, formatResult } from "./format-result.js";
+import { formatHtml } from "./format-html.js";
 import type { Format } from "./options.js";
-import { loadRun, type Run } from "./saved-run.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export interface TraceCommand extends TraceDisplay {

@@ -17,3 +17,17 @@ export const plain: Style = {
   place: same,
   changed: same,
 };
+
+/** Returns a function that puts a text between two codes of ECMA-48 (SGR). */
+const paint = (on: number, off: number) => (text: string) => text && `\u001b[${on}m${text}\u001b[${off}m`;
+const bold = paint(1, 22);
+
+export const coloured: Style = {
+  strong: bold,
+  faint: paint(2, 22),
+  good: paint(32, 39),
+  bad: (text) => bold(paint(31, 39)(text)),
+  caution: paint(33, 39),
+  place: paint(36, 39),
+  changed: paint(33, 39),
+};

@@ -1,10 +1,10 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";
-import { OpenCheckpoint, saveCheckpoint } from "../../src/cli/checkpoint-file.js";
-import { type CheckFlags, restoreFlags, specPathOf } from "../../src/cli/checkpoint-settings.js";
-import { CheckpointSaver } from "../../src/cli/resumable-check.js";
-import type { CheckSettings } from "../../src/cli/saved-file-types.js";
+import { OpenCheckpoint, saveCheckpoint } from "../../src/node/checkpoint-file.js";
+import { type CheckFlags, restoreFlags, specPathOf } from "../../src/node/checkpoint-settings.js";
+import { CheckpointSaver } from "../../src/node/resumable-check.js";
+import type { CheckSettings } from "../../src/node/saved-file-types.js";
 import type { SearchHead } from "../../src/search/packed/checkpoint.js";
 import { temporaryFolder } from "../support/files.js";
 
@@ -83,15 +83,14 @@ describe("a checkpoint", () => {
 
   it("is not written over what another check has saved meanwhile", () => {
     const path = join(temporaryFolder(), "a.saved");
-    const [first, second] = [1, 2].map(() => new CheckpointSaver(path, 0, { version: "1.2.3", asked }));
-    const printed = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    const onNotice = vi.fn();
+    const [first, second] = [1, 2].map(() => new CheckpointSaver(path, 0, { version: "1.2.3", asked }, { onNotice }));
     const snapshot = { head: search, pieces: () => [] };
     for (const each of [first, second, first, second]) each?.keep(snapshot, 3);
-    const text = printed.mock.calls.join();
-    printed.mockRestore();
+    const text = onNotice.mock.calls.join();
     expect([first?.hasSaved, second?.hasSaved]).toEqual([true, false]);
     expect(text).toBe(
-      `The checkpoint \`${path}\` cannot be written (another check has written it); the search goes on.\n`,
+      `The checkpoint \`${path}\` cannot be written (another check has written it); the search goes on.`,
     );
     second?.remove();
     expect(existsSync(path)).toBe(true);

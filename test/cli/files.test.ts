@@ -1,8 +1,8 @@
 import { chmodSync, mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, type TestContext } from "vitest";
-import { createFileReader } from "../../src/cli/files.js";
 import { limits } from "../../src/limits.js";
+import { createFileReader } from "../../src/node/files.js";
 import { builtCommand, everystep, run } from "../support/command.js";
 import { folderWith, light } from "./specs.js";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type MemorySource, measureFreeMemory } from "../../src/cli/free-memory.js";
+import { countCores, type MemorySource, measureFreeMemory } from "../../src/node/free-memory.js";
 
 const MIB = 2 ** 20;
 const machine = { total: 16_000 * MIB, available: 3000 * MIB, platform: "linux" } as const;
@@ -54,4 +54,25 @@ describe("the memory that is free", () => {
     expect(mebibytes({}, { platform: "win32", available: 0 })).toBe(8000);
     expect(mebibytes({}, { platform: "win32", available: 2 ** 64 })).toBe(8000);
   });
+});
+
+describe("the limits of cgroup v2", () => {
+  const GIB = 2 ** 30;
+  const reader = (files: Readonly<Record<string, string>>) => (path: string) =>
+    path === "/proc/self/cgroup" ? "0::/a\n" : files[path.replace("/sys/fs/cgroup/", "")];
+
+  it.each([
+    ["max", `${GIB}`, GIB],
+    [`${GIB}`, `${2 * GIB}`, GIB],
+    ["max", "max", 16 * GIB],
+  ])("of memory are the smaller of %s and %s", (max, high, bytes) => {
+    const read = reader({ "a/memory.max": max, "a/memory.high": high, "a/memory.current": "0" });
+    expect(measureFreeMemory({ read, total: 32 * GIB, available: 16 * GIB, platform: "linux" }).bytes).toBe(bytes);
+  });
+
+  it.each([
+    [{ "a/cpu.max": "50000 100000\n" }, 1],
+    [{ "a/cpu.max": "max 100000\n", "cpu.max": "250000 100000\n" }, 3],
+    [{ "a/cpu.max": "max 100000\n" }, 64],
+  ])("of processor time limit the workers: %j", (files, cores) => expect(countCores(reader(files), 64)).toBe(cores));
 });

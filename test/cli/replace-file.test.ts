@@ -1,7 +1,7 @@
 import { chmodSync, chownSync, lstatSync, readdirSync, readFileSync, statSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, type TestContext } from "vitest";
-import { replaceFile, writeFully } from "../../src/cli/atomic-write.js";
+import { replaceFile, writeFully } from "../../src/node/atomic-write.js";
 import { everystep, run } from "../support/command.js";
 import { folderWith, light } from "./specs.js";
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { isInMemory, SpillFiles, spillFolder } from "../../src/cli/spill-files.js";
 import { DiskError } from "../../src/index.js";
+import { isInMemory, SpillFiles, spillFolder } from "../../src/node/spill-files.js";
 import { temporaryFolder } from "../support/files.js";
 
 describe("files for what memory does not hold", () => {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { Packr } from "msgpackr";
 import { describe, expect, it } from "vitest";
-import { loadRun, saveRun } from "../../src/cli/saved-run.js";
+import { loadRun, saveRun } from "../../src/node/saved-run.js";
 import { Source } from "../../src/source.js";
 import { everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";

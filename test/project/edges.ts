@@ -168,7 +168,7 @@ export const rows: Readonly<Record<string, Row>> = {
   service: { folders: ["texts", "syntax", "model", "values", "interpreter/semantics", "compile"] },
   /** compile.ts */
   compile: { folders: ["texts", "syntax", "model", "interpreter/semantics"] },
-  /** index.ts and threads.ts: what the package exports. */
+  /** index.ts, library.ts and threads.ts: what the package exports. */
   api: {
     folders: [
       "syntax",
@@ -182,12 +182,30 @@ export const rows: Readonly<Record<string, Row>> = {
       "check",
       "check/outcome",
       "explore",
+      "report",
       "compile",
       "service",
     ],
   },
+  /** Files, threads and the disk, for the command and for `everystep/node`. */
+  node: {
+    folders: [
+      "texts",
+      "values",
+      "engine",
+      "compiler/abi",
+      "search/storage",
+      "search/packed",
+      "check",
+      "report",
+      "compile",
+      "api",
+    ],
+    packages: ["msgpackr", "node:"],
+  },
   cli: {
     folders: [
+      "node",
       "texts",
       "syntax",
       "values",
@@ -201,7 +219,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "compile",
       "api",
     ],
-    packages: ["commander", "msgpackr", "node:", "vscode-languageserver/node"],
+    packages: ["commander", "node:", "vscode-languageserver/node"],
   },
 };
 

@@ -94,9 +94,10 @@ describe("the source outside src/cli", () => {
     expect([...errors.matchAll(/a\.ts\((\d),/g)].map(([, line]) => line)).toEqual(["1", "2", "3"]);
   });
 
-  it("writes nothing to a console", () => {
+  it("writes nothing to a console, except warnings for which the caller has no function", () => {
+    const fallback = /on\w+ = \(text\) => console\.warn\(/;
     const quiet = source.filter((path) => !path.startsWith("src/cli/"));
-    expect(quiet.filter((path) => /\bconsole\b/.test(withoutComments(read(path))))).toEqual([]);
+    expect(quiet.filter((path) => /\bconsole\b/.test(withoutComments(read(path)).replace(fallback, "")))).toEqual([]);
   });
 });
 

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { createFileReader } from "../../src/cli/files.js";
-import { loadRun, saveRun } from "../../src/cli/saved-run.js";
 import { check, compile } from "../../src/index.js";
+import { createFileReader } from "../../src/node/files.js";
+import { loadRun, saveRun } from "../../src/node/saved-run.js";
 import { formatJson } from "../../src/report/json.js";
 import { root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";

@@ -1,6 +1,6 @@
 import { pathToFileURL } from "node:url";
 import { Worker } from "node:worker_threads";
-import { NodeThreads, type ThreadData } from "../../src/cli/search-threads.js";
+import { NodeThreads, type ThreadData } from "../../src/node/search-threads.js";
 import { barrierCell } from "../../src/search/runtime/barrier.js";
 import type { Threads } from "../../src/search/runtime/team.js";
 import type { ThreadSetup } from "../../src/search/serve-thread.js";

@@ -1,10 +1,10 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { type CheckOptions, check } from "../../src/check/check.js";
-import { OpenCheckpoint, saveCheckpoint } from "../../src/cli/checkpoint-file.js";
-import type { CheckSettings } from "../../src/cli/saved-file-types.js";
 import { compile } from "../../src/compile.js";
 import type { CheckResult } from "../../src/engine/result.js";
+import { OpenCheckpoint, saveCheckpoint } from "../../src/node/checkpoint-file.js";
+import type { CheckSettings } from "../../src/node/saved-file-types.js";
 import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { temporaryFolder } from "../support/files.js";
 import { seeded } from "../support/mutations.js";

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
+import { countCores } from "../../node/free-memory.js";
 import { type CheckReport, EDITOR_CHECK } from "./protocol.js";
 
 /** The command, beside the bundle of the server. */
@@ -84,7 +84,7 @@ export class CheckProcess {
 
 function start({ path, uri, model, root }: CheckRequest): ChildProcess {
   // One core is left for the editor and this server.
-  const workers = Math.max(1, availableParallelism() - 1);
+  const workers = Math.max(1, countCores() - 1);
   const args = [EDITOR_CHECK, path, "--uri", uri, "--root", root, "--workers", String(workers)];
   return spawn(process.execPath, [fileURLToPath(MAIN), ...args, ...(model ? ["--model", model] : [])], {
     // The channel ends the check if this process is killed.

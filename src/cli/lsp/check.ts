@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import type { Progress } from "../../index.js";
-import { compileFile } from "../compile-file.js";
+import { compileFile } from "../../node/compile-file.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { explorerSpec } from "../explorer-spec.js";
-import { useOpenTexts } from "../files.js";
 import { Interrupt } from "../interrupt.js";
 import { ProgressLine } from "../progress.js";
-import { checkWithin } from "../resource-limits.js";
+import { readSpec, useOpenTexts } from "../read-spec.js";
+import { checkSupervised } from "../supervised-check.js";
 import { termination } from "../supervisor-messages.js";
 import { writeOut } from "../terminal.js";
 import type { CheckReport } from "./protocol.js";
@@ -25,7 +25,7 @@ export interface EditorCheck {
  */
 export async function runEditorCheck(path: string, { uri, model, root, workers }: EditorCheck): Promise<ExitStatus> {
   if (termination() === undefined) useOpenTexts(JSON.parse(readFileSync(0, "utf8")));
-  const compilation = compileFile(path, { model, root });
+  const compilation = compileFile(path, { model, root }, readSpec);
   const print = (report: CheckReport): void => writeOut(JSON.stringify(report));
   if (compilation.model === undefined) {
     const [first] = compilation.diagnostics;
@@ -40,7 +40,7 @@ export async function runEditorCheck(path: string, { uri, model, root, workers }
       signal: interrupt.signal,
       onProgress: (now: Progress) => progress.show(now),
     };
-    const result = await checkWithin(compilation.model, options, { workers });
+    const result = await checkSupervised(compilation.model, options, { workers });
     print(reportOf(result, compilation.model, explorerSpec(path, compilation, { root, model }), uri));
     return status.holds;
   } finally {

@@ -2,9 +2,9 @@ import { readdirSync, realpathSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { TextDocumentContentChangeEvent } from "vscode-languageserver/node";
+import { attempt } from "../../node/attempt.js";
+import { isInside, readSpec } from "../../node/files.js";
 import { createLanguageService, type LanguageService } from "../../service/service.js";
-import { attempt } from "../attempt.js";
-import { isInside, readSpec } from "../files.js";
 import type { CheckRequest } from "./check-process.js";
 
 interface Open {

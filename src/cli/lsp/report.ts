@@ -4,6 +4,7 @@ import { formatBlocked } from "../../report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../report/claims.js";
 import { formatPartLines } from "../../report/explain-violation.js";
 import { formatFinding } from "../../report/findings.js";
+import { expectedToFail } from "../../report/format-result.js";
 import { formatJson } from "../../report/json.js";
 import { formatDuration, pluralize } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
@@ -15,7 +16,6 @@ import { formatBindings } from "../../report/values.js";
 import { formatHeadline } from "../../report/verdict.js";
 import { rangeOf } from "../../service/positions.js";
 import type { Span } from "../../source.js";
-import { expectedToFail } from "../check.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
 import type { CheckedModel } from "./protocol.js";
 

@@ -6,8 +6,8 @@ import {
   type ServerCapabilities,
   TextDocumentSyncKind,
 } from "vscode-languageserver/node";
+import { readVersion } from "../../node/version.js";
 import { semanticTokensLegend } from "../../service/semantic-tokens.js";
-import { readVersion } from "../version.js";
 import { serveAnswers, toClientEdit, toMutable } from "./answers.js";
 import { CheckCommands, type Client } from "./check-commands.js";
 import { Documents } from "./documents.js";

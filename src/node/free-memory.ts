@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { totalmem } from "node:os";
+import { availableParallelism, freemem, totalmem } from "node:os";
 import { posix } from "node:path";
 import { attempt } from "./attempt.js";
 
@@ -8,6 +8,9 @@ import { attempt } from "./attempt.js";
  * a container it counts the page cache as used, and on macOS, up to Node 22, it counts only pages that are entirely
  * free.
  */
+
+/** Minimum memory for a search, in bytes. The process itself needs some 80 MiB. */
+export const MIN_MEMORY = 128 * 2 ** 20;
 
 export interface MemorySource {
   /** Returns the text of a file; undefined if it cannot be read. */
@@ -30,7 +33,7 @@ export function measureFreeMemory(source: MemorySource = systemMemory()): FreeMe
   const cached = Number(/^MemAvailable: +(\d+) kB$/m.exec(read("/proc/meminfo") ?? "")?.[1]) * 1024;
   const bytes = Number.isNaN(cached) ? available : cached;
   const machine: FreeMemory = { bytes, origin: "the memory that is free on this machine" };
-  const limited = findControlGroups(read).flatMap((folder) => {
+  const limited = findControlGroups(read, "memory").flatMap((folder) => {
     const bytes = freeInGroup(folder, total, read);
     return bytes === undefined ? [] : [{ bytes, origin: "the memory that is free in this container (cgroup)" }];
   });
@@ -40,19 +43,35 @@ export function measureFreeMemory(source: MemorySource = systemMemory()): FreeMe
   return { bytes: total / 2, origin: "half of this machine's memory, as the system does not say how much is free" };
 }
 
-function systemMemory(): MemorySource {
-  const read = (path: string) => attempt(() => readFileSync(path, "latin1"));
-  return { read, total: totalmem(), available: process.availableMemory(), platform: process.platform };
+/** Returns the number of cores that the process can keep busy. Before 22.12, Node ignores the quota of a container. */
+export function countCores(read: MemorySource["read"] = readFile, cores = availableParallelism()): number {
+  const quotas = findControlGroups(read, "cpu").flatMap((folder) => {
+    const textOf = (name: string) => read(posix.join(folder, name))?.trim();
+    const [quota, period] = textOf("cpu.max")?.split(" ") ?? [textOf("cpu.cfs_quota_us"), textOf("cpu.cfs_period_us")];
+    const share = Number(quota) / Number(period);
+    return share > 0 ? [Math.ceil(share)] : [];
+  });
+  return Math.min(cores, ...quotas);
 }
 
-/** Returns the folders of all control groups, of cgroup v1 or v2, that may limit the memory of the process. */
-function findControlGroups(read: MemorySource["read"]): readonly string[] {
+function readFile(path: string): string | undefined {
+  return attempt(() => readFileSync(path, "latin1"));
+}
+
+function systemMemory(): MemorySource {
+  // The Node of an editor may be older than 20.13.
+  const available = process.availableMemory?.() ?? freemem();
+  return { read: readFile, total: totalmem(), available, platform: process.platform };
+}
+
+/** Returns the folders of all control groups, of cgroup v1 or v2, that may limit a resource of the process. */
+function findControlGroups(read: MemorySource["read"], controller: "memory" | "cpu"): readonly string[] {
   const lines = (read("/proc/self/cgroup") ?? "").split("\n");
   return lines.flatMap((line) => {
     const [, controllers, path] = /^\d+:([^:]*):(\/.*)$/.exec(line) ?? [];
     if (path === undefined || controllers === undefined) return [];
     if (controllers === "") return withParents("/sys/fs/cgroup", path);
-    return controllers.split(",").includes("memory") ? withParents("/sys/fs/cgroup/memory", path) : [];
+    return controllers.split(",").includes(controller) ? withParents(`/sys/fs/cgroup/${controller}`, path) : [];
   });
 }
 
@@ -75,7 +94,9 @@ function freeInGroup(folder: string, total: number, read: MemorySource["read"]):
     const text = names.map((name) => read(posix.join(folder, name))).find((found) => found !== undefined);
     return text === undefined || !/^\d+\s*$/.test(text) ? Number.NaN : Number(text);
   };
-  const limit = readNumber("memory.max", "memory.limit_in_bytes");
+  // Above `memory.high`, the kernel throttles the process.
+  const limits = [readNumber("memory.max", "memory.limit_in_bytes"), readNumber("memory.high")];
+  const limit = Math.min(...limits.filter((bytes) => !Number.isNaN(bytes)));
   const usage = readNumber("memory.current", "memory.usage_in_bytes");
   if (!(limit < total) || Number.isNaN(usage)) return undefined;
   const entries = (read(posix.join(folder, "memory.stat")) ?? "").split("\n").map((line) => line.split(" "));
@@ -84,4 +105,10 @@ function freeInGroup(folder: string, total: number, read: MemorySource["read"]):
   const bytesOf = (name: string): number => stat.get(`total_${name}`) ?? stat.get(name) ?? 0;
   const reclaimable = bytesOf("inactive_file") + bytesOf("active_file") + bytesOf("slab_reclaimable");
   return Math.max(0, limit - Math.max(0, usage - reclaimable));
+}
+
+/** Returns the limit on the address space of this process, in bytes. Only Linux both enforces and shows a limit. */
+export function readAddressLimit(): number {
+  const limits = readFile("/proc/self/limits") ?? "";
+  return Number(/^Max address space +(\d+)/m.exec(limits)?.[1] ?? Infinity);
 }

@@ -30,23 +30,9 @@ import {
   tooLarge,
   unreadable,
 } from "./errors.js";
-import { send, termination } from "./supervisor-messages.js";
 
 /** Bytes of the first read from a pipe. */
 const BLOCK = 2 ** 16;
-
-let openTexts: ReadonlyMap<string, string> = new Map();
-
-/** Takes the texts of open documents, by path, instead of their files. */
-export function useOpenTexts(texts: Readonly<Record<string, string>>): void {
-  openTexts = new Map(Object.entries(texts).map(([path, text]) => [realPath(path), text]));
-}
-
-/** Follows links in the folder of a file that need not exist. */
-function realPath(path: string): string {
-  const folder = resolve(dirname(path));
-  return join(existsSync(folder) ? realpathSync(folder) : folder, basename(path));
-}
 
 /**
  * Reads the text of a spec.
@@ -54,11 +40,11 @@ function realPath(path: string): string {
  * @throws CallError E0701 to E0707
  */
 export function readSpec(path: string): string {
-  const cached = termination()?.texts.get(path);
-  if (cached !== undefined) return cached;
-  const text = (openTexts.size === 0 ? undefined : openTexts.get(realPath(path))) ?? readText(path);
+  return refuseEmpty(readText(path), path);
+}
+
+export function refuseEmpty(text: string, path: string): string {
   if (text.trim() === "") throw emptyFile(path);
-  send({ kind: "read", path, text });
   return text;
 }
 
@@ -150,14 +136,14 @@ function firstInvalidByte(bytes: Buffer): number {
  *
  * @throws CallError E0708 and those of `readSpec`
  */
-export function createFileReader(spec: string, root: string | undefined): (path: string) => string {
+export function createFileReader(spec: string, root: string | undefined, read = readSpec): (path: string) => string {
   const named = root ?? dirname(spec);
   return (path) => {
     const limit = realpathSync(named);
     const wanted = resolve(realpathSync(dirname(spec)), path);
     if (isAbsolute(path) || !isInside(wanted, limit)) throw outsideRoot(path, named);
     if (existsSync(wanted) && !isInside(realpathSync(wanted), limit)) throw outsideRoot(path, named);
-    return readSpec(wanted);
+    return read(wanted);
   };
 }
 

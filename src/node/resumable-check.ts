@@ -2,9 +2,9 @@ import { createHash } from "node:crypto";
 import { rmSync, statSync } from "node:fs";
 import type { CheckResult } from "../index.js";
 import { sanitize } from "../report/printable-text.js";
-import type { Checkpoint, CheckpointWriter, Snapshot } from "../search/packed/checkpoint.js";
+import type { CheckpointWriter, Snapshot } from "../search/packed/checkpoint.js";
 import { removeDrafts } from "./atomic-write.js";
-import { OpenCheckpoint, refuseForeignFile, saveCheckpoint } from "./checkpoint-file.js";
+import { OpenCheckpoint, refuseForeignFile, saveCheckpoint, spareOf } from "./checkpoint-file.js";
 import {
   type CheckFlags,
   refuseDifferentOptions,
@@ -12,21 +12,30 @@ import {
   settingsOf,
   specPathOf,
 } from "./checkpoint-settings.js";
-import { changedSpec, checkpointsUnsupported } from "./errors.js";
-import type { EngineName } from "./options.js";
+import { changedSpec, checkpointsUnsupported, otherSpec } from "./errors.js";
+import type { EngineName } from "./resource-limits.js";
 import type { CheckSettings } from "./saved-file-types.js";
-import { send, termination } from "./supervisor-messages.js";
-import { writeError } from "./terminal.js";
 import { readVersion } from "./version.js";
 
 export interface CheckpointOptions {
-  readonly checkpoint: string | undefined;
-  /** Seconds. */
-  readonly every: number | undefined;
-  readonly resume: string | undefined;
+  /** The file in which the search is saved. A search that is saved there is resumed. */
+  readonly checkpoint?: string | undefined;
+  /** Seconds between two checkpoints. Default 60. */
+  readonly every?: number | undefined;
+  /** A checkpoint to resume, with the options that it was saved with. */
+  readonly resume?: string | undefined;
   /** True if the check starts again and overwrites the saved search. */
-  readonly anew?: boolean;
-  readonly engine: EngineName | undefined;
+  readonly anew?: boolean | undefined;
+  readonly engine?: EngineName | undefined;
+}
+
+export interface CheckpointListener {
+  /** Receives a sentence for the user. */
+  onNotice(text: string): void;
+  /** Called before a checkpoint is written, and afterwards with true if it is complete. */
+  onSaving?(isSaved: boolean | undefined): void;
+  /** Called when a checkpoint has been read. */
+  onRestored?(): void;
 }
 
 /** A check that is saved, or resumed from a checkpoint, or both. */
@@ -34,16 +43,14 @@ export interface ResumableCheck {
   /** The path of the spec, and the options of the check. */
   readonly file: string;
   readonly flags: CheckFlags;
-  readonly writer: CheckpointWriter | undefined;
-  readonly from: Checkpoint | undefined;
+  readonly writer: CheckpointSaver | undefined;
+  readonly from: OpenCheckpoint | undefined;
   /**
    * Called when the spec and all files it refers to have been read.
    *
    * @throws CallError E0763
    */
   begin(texts: readonly string[]): void;
-  /** Prints how to resume the check, or that it cannot be resumed. */
-  printResumeHint(result: CheckResult): void;
   /** Removes the checkpoint if the check is complete. */
   finish(result: CheckResult): void;
   close(): void;
@@ -58,14 +65,31 @@ const DEFAULT_INTERVAL = 60;
  * @param file undefined if the checkpoint names it
  * @throws CallError
  */
-export function openResumableCheck(file: string | undefined, command: CheckFlags & CheckpointOptions): ResumableCheck {
+export function openResumableCheck(
+  file: string | undefined,
+  command: CheckFlags & CheckpointOptions,
+  listener: CheckpointListener,
+): ResumableCheck {
   const { checkpoint, resume, anew, every = DEFAULT_INTERVAL } = command;
   if (command.engine === "reference") throw checkpointsUnsupported();
   const hasCheckpoint = checkpoint !== undefined && refuseForeignFile(checkpoint);
   const path = checkpoint ?? resume ?? "";
-  const resumed = resume === undefined ? undefined : new OpenCheckpoint(resume);
-  const from = hasCheckpoint && !anew ? new OpenCheckpoint(path) : resumed;
-  const flags = resumed === undefined ? command : restoreFlags(resumed, command);
+  const opened: OpenCheckpoint[] = [];
+  const close = (): void => {
+    for (const each of opened) each.close();
+  };
+  const orClose = <T>(act: () => T): T => {
+    try {
+      return act();
+    } catch (error) {
+      close();
+      throw error;
+    }
+  };
+  const open = (name: string) => opened[opened.push(orClose(() => new OpenCheckpoint(name, listener.onRestored))) - 1];
+  const resumed = resume === undefined ? undefined : open(resume);
+  const from = hasCheckpoint && !anew ? open(path) : resumed;
+  const flags = resumed === undefined ? command : orClose(() => restoreFlags(resumed, command));
   const spec = resumed === undefined ? (file ?? "") : specPathOf(resumed.fileHead.asked, file);
   let writer: CheckpointSaver | undefined;
   return {
@@ -78,29 +102,27 @@ export function openResumableCheck(file: string | undefined, command: CheckFlags
     begin(texts) {
       const digest = createHash("sha256").update(JSON.stringify(texts)).digest("hex");
       const settings = settingsOf(spec, digest, flags);
-      if (from !== undefined && from.fileHead.asked.digest !== digest) throw changedSpec(from.path, spec);
+      if (from !== undefined && from.fileHead.asked.digest !== digest) {
+        const saved = from.fileHead.asked;
+        const isSameSpec = saved.path === settings.path || saved.file === settings.file;
+        throw isSameSpec ? changedSpec(from.path, spec) : otherSpec(from.path, saved.path, spec);
+      }
       if (from !== undefined && from !== resumed) {
         refuseDifferentOptions(from, settings);
-        if (termination() === undefined)
-          writeError(`Resuming the checkpoint ${sanitize(path)}. To start again, add --anew.\n`);
+        listener.onNotice(`Resuming the checkpoint ${sanitize(path)}. To start again, add --anew.`);
       }
-      writer = new CheckpointSaver(path, every, { version: readVersion(), asked: settings });
-    },
-    printResumeHint({ cut }) {
-      if (cut === undefined || writer === undefined) return;
-      const ended = termination();
-      const isSaved = ended !== undefined && (ended.isSaved || from?.path === path);
-      if (writer.hasSaved || isSaved) writeError(`To resume the search: everystep check --resume ${sanitize(path)}\n`);
-      else if (!writer.hasFailed)
-        writeError(`Nothing was saved in ${sanitize(path)}: a search that ends like this cannot be resumed.\n`);
+      const onSaving = (isSaved: boolean | undefined): void => {
+        // A search that starts again has not read its checkpoint to the end.
+        close();
+        listener.onSaving?.(isSaved);
+      };
+      writer = new CheckpointSaver(path, every, { version: readVersion(), asked: settings }, { ...listener, onSaving });
     },
     finish({ cut }) {
+      close();
       if (cut === undefined) writer?.remove();
     },
-    close() {
-      from?.close();
-      if (from !== resumed) resumed?.close();
-    },
+    close,
   };
 }
 
@@ -115,12 +137,21 @@ export class CheckpointSaver implements CheckpointWriter {
   hasFailed = false;
   readonly #every: number;
   readonly #head: { readonly version: string; readonly asked: CheckSettings };
+  readonly #listener: CheckpointListener;
+  /** True if a checkpoint of this check may be at `spareOf(path)`. */
+  #hasSpare = false;
   #next: number;
   /** Identity of the file after the last write or check. */
   #identity: string | undefined;
 
   /** @param every minimum seconds between the end of one and the beginning of the next; more if saving takes long */
-  constructor(path: string, every: number, head: { readonly version: string; readonly asked: CheckSettings }) {
+  constructor(
+    path: string,
+    every: number,
+    head: { readonly version: string; readonly asked: CheckSettings },
+    listener: CheckpointListener,
+  ) {
+    this.#listener = listener;
     this.path = path;
     this.#every = 1000 * every;
     this.#head = head;
@@ -136,26 +167,39 @@ export class CheckpointSaver implements CheckpointWriter {
   /** Saves a checkpoint. The first failure is reported, and the search continues. */
   keep(search: Snapshot, seconds: number): void {
     const begun = performance.now();
-    send({ kind: "saving", isSaved: undefined });
+    this.#listener.onSaving?.(undefined);
     const reason = this.#save(search, seconds);
     const ended = performance.now();
     this.#next = ended + Math.max(this.#every, PAUSE_FACTOR * (ended - begun));
     this.hasSaved = reason === undefined;
-    send({ kind: "saving", isSaved: this.hasSaved });
-    if (reason === undefined) return;
-    if (!this.hasFailed)
-      writeError(`The checkpoint \`${this.path}\` cannot be written (${reason}); the search goes on.\n`);
+    this.#listener.onSaving?.(this.hasSaved);
+    if (reason === undefined) this.#removeSpare();
+    else this.#reportFailure(reason);
+  }
+
+  #reportFailure(reason: string): void {
+    const spare = this.#hasSpare ? ` It is saved as \`${spareOf(this.path)}\` instead.` : "";
+    const text = `The checkpoint \`${this.path}\` cannot be written (${reason}); the search goes on.${spare}`;
+    if (!this.hasFailed) this.#listener.onNotice(sanitize(text));
     this.hasFailed = true;
   }
 
   remove(): void {
     if (identityOf(this.path) === this.#identity) rmSync(this.path, { force: true });
+    this.#removeSpare();
+  }
+
+  #removeSpare(): void {
+    if (this.#hasSpare) rmSync(spareOf(this.path), { force: true });
+    this.#hasSpare = false;
   }
 
   /** Returns the reason if nothing was saved. */
   #save(search: Snapshot, seconds: number): string | undefined {
     if (identityOf(this.path) !== this.#identity) return "another check has written it";
+    const spare = identityOf(spareOf(this.path));
     const reason = saveCheckpoint(this.path, { ...this.#head, seconds }, search);
+    this.#hasSpare ||= identityOf(spareOf(this.path)) !== spare;
     this.#identity = identityOf(this.path);
     return reason;
   }

@@ -20,6 +20,7 @@ import {
   writeSync,
 } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { attempt } from "./attempt.js";
 import { errorCode } from "./errors.js";
 
 /*
@@ -34,27 +35,55 @@ const RETRY_IN_PLACE: ReadonlySet<string | undefined> = new Set(["EACCES", "EPER
 /** Milliseconds after which an unchanged draft no longer belongs to a running process. */
 const ABANDONED_MS = 60_000;
 
+/** Milliseconds before each further attempt to rename. On Windows, a scanner or an indexer may have the file open. */
+const RENAME_DELAYS_MS = [10, 50, 200, 700];
+
+export interface ReplaceOptions {
+  /** The mode of a new file, before the process's umask applies. */
+  readonly mode?: number;
+  /** If given, the file is never overwritten in place. A draft that cannot replace it gets this path. */
+  readonly spare?: string;
+}
+
 /**
  * Writes a complete file, or leaves it unchanged.
  *
  * @param write writes the content to an open file
- * @param mode of a new file, before the process's umask applies
  */
-export function replaceFile(path: string, write: (file: number) => void, mode = 0o666): void {
+export function replaceFile(path: string, write: (file: number) => void, options: ReplaceOptions = {}): void {
   const old = statSync(path, { throwIfNoEntry: false });
-  if (old === undefined) writeViaDraft(followLinks(path), (draft) => writeTo(draft, "wx", write, mode));
-  else if (old.isFile()) replaceExisting(old, followLinks(path), write);
-  else writeTo(path, constants.O_WRONLY, write);
+  if (old !== undefined && !old.isFile()) {
+    writeTo(path, constants.O_WRONLY, write);
+    return;
+  }
+  const { mode = 0o666, spare } = options;
+  const target = followLinks(path);
+  if (old !== undefined) accessSync(target, constants.W_OK);
+  const draft = join(dirname(target), `${draftStart(target)}${randomUUID()}.tmp`);
+  let isComplete = false;
+  try {
+    if (old === undefined) writeTo(draft, "wx", write, mode);
+    else writeTo(draft, "wx", (file) => writeWithOwner(old, file, write, spare === undefined), 0o600);
+    isComplete = true;
+    renamePatiently(draft, target);
+  } catch (error) {
+    if (isComplete && spare !== undefined) attempt(() => renameSync(draft, spare));
+    // The permissions of the folder or the owner forbid a new file, or the file is a mount point.
+    if (old === undefined || spare !== undefined || !RETRY_IN_PLACE.has(errorCode(error))) throw error;
+    // After a crash, a complete draft still has the content.
+    overwrite(target, write);
+  } finally {
+    attempt(() => rmSync(draft, { force: true }));
+  }
 }
 
-function replaceExisting(old: Stats, target: string, write: (file: number) => void): void {
-  accessSync(target, constants.W_OK);
+function renamePatiently(from: string, to: string, [delay, ...later]: readonly number[] = RENAME_DELAYS_MS): void {
   try {
-    writeViaDraft(target, (draft) => writeTo(draft, "wx", (file) => writeWithOwner(old, file, write), 0o600));
+    renameSync(from, to);
   } catch (error) {
-    // The permissions of the folder or the owner forbid a new file, or the file is a mount point.
-    if (!RETRY_IN_PLACE.has(errorCode(error))) throw error;
-    overwrite(target, write);
+    if (delay === undefined || !["EACCES", "EPERM", "EBUSY"].includes(errorCode(error) ?? "")) throw error;
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, delay);
+    renamePatiently(from, to, later);
   }
 }
 
@@ -80,22 +109,12 @@ function writeTo(path: string, flags: string | number, write: (file: number) => 
   }
 }
 
-function writeWithOwner(old: Stats, file: number, write: (file: number) => void): void {
+function writeWithOwner(old: Stats, file: number, write: (file: number) => void, isOwnerRequired: boolean): void {
   write(file);
   const now = fstatSync(file);
-  if (now.uid !== old.uid || now.gid !== old.gid) fchownSync(file, old.uid, old.gid);
+  const keepOwner = (): void => fchownSync(file, old.uid, old.gid);
+  if (now.uid !== old.uid || now.gid !== old.gid) isOwnerRequired ? keepOwner() : attempt(keepOwner);
   fchmodSync(file, old.mode & 0o7777);
-}
-
-function writeViaDraft(target: string, write: (draft: string) => void): void {
-  const draft = join(dirname(target), `${draftStart(target)}${randomUUID()}.tmp`);
-  try {
-    write(draft);
-    renameSync(draft, target);
-  } catch (error) {
-    rmSync(draft, { force: true });
-    throw error;
-  }
 }
 
 /**

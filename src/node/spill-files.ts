@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Disk, DiskError, type DiskFile } from "../index.js";
+import { type Disk, DiskError, type DiskFile } from "../search/storage/disk.js";
 import { attempt } from "./attempt.js";
 import { errorCode } from "./errors.js";
 

@@ -199,6 +199,11 @@ export function changedSpec(path: string, spec: string): CallError {
   return callError("E0763", `\`${spec}\` has changed since the checkpoint \`${path}\` was saved`, hint);
 }
 
+export function otherSpec(path: string, saved: string, spec: string): CallError {
+  const hint = "choose another file for this checkpoint; `--resume` without a spec continues the saved search";
+  return callError("E0763", `the checkpoint \`${path}\` is of \`${saved}\`, and \`${spec}\` has another text`, hint);
+}
+
 /** `saved`, `given`: the option with its value, in the syntax of the command line. */
 export function differentOptions(path: string, saved: string, given: string): CallError {
   const hint = "to resume with the saved options, use `--resume`; to start again, add `--anew`";

@@ -36,7 +36,8 @@ export class NodeThreads implements Threads {
   start(setup: ThreadSetup): void {
     const opened = new Int32Array(new SharedArrayBuffer(4));
     const workerData: ThreadData = { setup, opened };
-    const worker = new Worker(this.#script, { workerData, env: {} });
+    // Some options of the program, such as `--input-type`, are errors in a thread.
+    const worker = new Worker(this.#script, { workerData, env: {}, execArgv: [] });
     worker.unref();
     worker.on("error", (error) => {
       if (this.workers.includes(worker)) this.#failure ??= String(error);

@@ -14,7 +14,6 @@ import {
 } from "./errors.js";
 import { readError, refuseUnwritable } from "./files.js";
 import { describeError, loadValidators, type SavedHead } from "./saved-file-types.js";
-import { send } from "./supervisor-messages.js";
 
 /*
  * A checkpoint: the text `everystep checkpoint` and a line break, one byte with the version of the format, then blocks
@@ -33,8 +32,13 @@ const MAX_HEAD = 1 << 28;
 
 const packr = new Packr({ useRecords: false });
 
+/** Returns the path of a complete checkpoint that could not replace the one at `path`. */
+export function spareOf(path: string): string {
+  return `${path}.new`;
+}
+
 /**
- * Writes a complete checkpoint or nothing.
+ * Writes a complete checkpoint or nothing. If the old one cannot be replaced, the new one is left at `spareOf(path)`.
  *
  * @returns the system's error code if it could not be written
  */
@@ -44,7 +48,7 @@ export function saveCheckpoint(path: string, head: Omit<SavedHead, "search">, se
       writeAll(file, { ...head, search: search.head }, search.pieces());
       fsyncSync(file);
     };
-    replaceFile(path, write, 0o600);
+    replaceFile(path, write, { mode: 0o600, spare: spareOf(path) });
     syncFolder(dirname(path));
     return undefined;
   } catch (error) {
@@ -103,13 +107,21 @@ export class OpenCheckpoint implements Checkpoint {
   readonly fileHead: SavedHead;
   readonly #file: number;
   readonly #reader: BlockReader;
+  readonly #onEnd: (() => void) | undefined;
+  #isOpen = true;
 
   /** @throws CallError if the file does not exist, is no checkpoint, has a newer format, or is damaged */
-  constructor(path: string) {
+  constructor(path: string, onEnd?: () => void) {
+    this.#onEnd = onEnd;
     this.path = path;
     this.#file = openForReading(path);
     this.#reader = new BlockReader(this.#file);
-    this.fileHead = this.#describeErrors(() => this.#readHead());
+    try {
+      this.fileHead = this.#describeErrors(() => this.#readHead());
+    } catch (error) {
+      this.close();
+      throw error;
+    }
   }
 
   get head(): SearchHead {
@@ -128,7 +140,8 @@ export class OpenCheckpoint implements Checkpoint {
   /** @throws CallError E0762 if bytes are left */
   end(): void {
     this.#describeErrors(() => this.#reader.end());
-    send({ kind: "restored" });
+    this.close();
+    this.#onEnd?.();
   }
 
   damaged(what: string): CallError {
@@ -139,8 +152,10 @@ export class OpenCheckpoint implements Checkpoint {
     return incompatibleCheckpoint(this.path, this.fileHead.version, why);
   }
 
+  /** Windows cannot replace a file that is open. */
   close(): void {
-    closeSync(this.#file);
+    if (this.#isOpen) closeSync(this.#file);
+    this.#isOpen = false;
   }
 
   #readHead(): SavedHead {

@@ -1,27 +1,19 @@
-import { availableParallelism } from "node:os";
+import { type CheckOptions, check } from "../check/check.js";
 import { graphClaims, selectClaims } from "../check/select-claims.js";
-import {
-  type CheckOptions,
-  type Checkpoint,
-  type CheckResult,
-  type ClaimResult,
-  check,
-  type Model,
-  type Progress,
-} from "../index.js";
-import { readAddressLimit } from "./address-space.js";
+import type { CheckResult, Model } from "../index.js";
+import { limits } from "../limits.js";
 import { unsupported } from "./compile-file.js";
 import { unsupportedOption } from "./errors.js";
 import { refuseUnwritableFolder } from "./files.js";
-import { type FreeMemory, measureFreeMemory } from "./free-memory.js";
-import { type EngineName, MAX_WORKERS, MIN_MEMORY } from "./options.js";
+import { countCores, type FreeMemory, MIN_MEMORY, measureFreeMemory, readAddressLimit } from "./free-memory.js";
 import { NodeThreads } from "./search-threads.js";
 import { SpillFiles } from "./spill-files.js";
-import { send, type Termination, termination } from "./supervisor-messages.js";
+
+export type EngineName = NonNullable<CheckOptions["engine"]>;
 
 export interface Resources {
   /** Number of threads. Undefined means one for each core. */
-  readonly workers: number | undefined;
+  readonly workers?: number | undefined;
   /** Maximum resident bytes of the process. Undefined means three quarters of the free memory. */
   readonly memory?: number | undefined;
   /**
@@ -59,7 +51,7 @@ export function checkResources(engine: EngineName | undefined, { workers, memory
 /** Returns the number of workers that fit into memory, at most `wanted`. It does not affect the result. */
 function workersWithin(memory: number, wanted: number): number {
   const max = Math.min(
-    MAX_WORKERS,
+    limits.workers.value,
     Math.floor((memory - BASE_MEMORY) / MEMORY_PER_WORKER),
     Math.floor(readAddressLimit() / ADDRESSES_PER_WORKER),
   );
@@ -67,7 +59,7 @@ function workersWithin(memory: number, wanted: number): number {
 }
 
 /** Returns the number of workers for a command without `--memory`. */
-export function affordableWorkers(wanted = availableParallelism()): number {
+export function affordableWorkers(wanted = countCores()): number {
   return workersWithin(defaultMemory().bytes, wanted);
 }
 
@@ -90,10 +82,6 @@ export async function checkWithin(
   options: CheckOptions,
   { workers, memory, spill }: Resources,
 ): Promise<CheckResult> {
-  const ended = termination();
-  if (ended !== undefined) return undecidedResult(model, options, ended);
-  send({ kind: "begun", seconds: options.seconds, isResumed: options.from !== undefined });
-  if (options.from !== undefined) send({ kind: "progress", progress: savedProgress(options.from) });
   const disk = spill === false ? undefined : new SpillFiles(spill);
   const threads = new NodeThreads();
   const limit = memory ?? defaultMemory().bytes;
@@ -106,11 +94,7 @@ export async function checkWithin(
     const hasGraph = graphClaims(model, selectClaims(model, options.claims)).length > 0;
     return await check(model, {
       ...options,
-      onProgress(progress) {
-        send({ kind: "progress", progress });
-        options.onProgress?.(progress);
-      },
-      workers: workersWithin(hasGraph ? limit - GRAPH_MEMORY : limit, workers ?? availableParallelism()),
+      workers: workersWithin(hasGraph ? limit - GRAPH_MEMORY : limit, workers ?? countCores()),
       threads,
       memory: limit,
       resident,
@@ -125,13 +109,6 @@ export async function checkWithin(
   }
 }
 
-/** Returns the progress of a saved search, to be shown while its checkpoint is read. */
-function savedProgress({ head, seconds }: Checkpoint): Progress {
-  const { counts, shards, next } = head.search;
-  const found = shards.reduce((sum, size) => sum + size, 0);
-  return { states: counts.states, steps: counts.steps, depth: counts.depth, queue: found - next, seconds };
-}
-
 /** Explains the default limit that ended a search; undefined if no default limit did. */
 export function explainDefaultLimit({ cut }: CheckResult, { memory }: Resources): string | undefined {
   if (memory !== undefined || cut?.kind !== "memory" || cut.limit === undefined) return undefined;
@@ -144,40 +121,4 @@ export function memoryForRetry(result: CheckResult, resources: Resources): numbe
   if (explainDefaultLimit(result, resources) === undefined || cut?.kind !== "memory") return undefined;
   const all = Math.min(0.95 * measureFreeMemory().bytes + process.memoryUsage.rss(), readAddressLimit() / 4);
   return all > 1.1 * (cut.limit ?? all) ? all : undefined;
-}
-
-/** Returns the result of a check that was terminated. */
-function undecidedResult(
-  model: Model,
-  { claims, seconds }: CheckOptions,
-  { cut, progress, seconds: taken }: Termination,
-): CheckResult {
-  const selected = selectClaims(model, claims);
-  const open = { within: [], reason: undefined, trace: undefined, why: undefined };
-  const deadlock = { ...open, kind: "deadlock", name: "deadlock", doc: undefined, span: undefined } as const;
-  const { states = 0, steps = 0, depth = 0, queue = 0 } = progress ?? {};
-  return {
-    spec: model.name,
-    file: model.source.name,
-    model: model.chosen?.name || undefined,
-    constants: [],
-    status: "incomplete",
-    exact: false,
-    counts: { states, initial: 0, steps, depth, outside: 0 },
-    cut: cut === "time" ? { kind: cut, seconds: seconds ?? 0 } : { kind: cut },
-    unexplored: queue,
-    seconds: taken,
-    claims: [
-      { ...deadlock, status: "undecided" },
-      ...model.claims.map(({ kind, name, doc, span }, index): ClaimResult => {
-        return { ...open, kind, name, doc, span, status: selected.includes(index) ? "undecided" : "not selected" };
-      }),
-    ],
-    faults: [],
-    findings: [],
-    constraints: [],
-    engine: { name: "generated", refused: undefined },
-    spilled: 0,
-    symmetry: undefined,
-  };
 }

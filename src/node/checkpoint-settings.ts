@@ -6,11 +6,11 @@ import type { CheckSettings } from "./saved-file-types.js";
 
 /** The options on which the result of a check depends. */
 export interface CheckFlags extends SpecOptions {
-  readonly claims: readonly string[] | undefined;
-  readonly continue?: boolean;
-  readonly maxStates: number | undefined;
-  readonly maxDepth: number | undefined;
-  readonly symmetry: boolean;
+  readonly claims?: readonly string[] | undefined;
+  readonly continue?: boolean | undefined;
+  readonly maxStates?: number | undefined;
+  readonly maxDepth?: number | undefined;
+  readonly symmetry?: boolean | undefined;
 }
 
 /** Returns what a checkpoint stores of a check. */
@@ -26,7 +26,7 @@ export function settingsOf(file: string, digest: string, flags: CheckFlags): Che
     continue: flags.continue ?? false,
     maxStates: flags.maxStates,
     maxDepth: flags.maxDepth,
-    symmetry: flags.symmetry,
+    symmetry: flags.symmetry ?? true,
   };
 }
 

@@ -1,0 +1,60 @@
+import { selectClaims } from "../check/select-claims.js";
+import type { CheckOptions, Checkpoint, CheckResult, ClaimResult, Model, Progress } from "../index.js";
+import { checkWithin, type Resources } from "../node/resource-limits.js";
+import { send, type Termination, termination } from "./supervisor-messages.js";
+
+/** Runs `checkWithin` and informs the main thread. Returns at once if that has terminated the same check before. */
+export async function checkSupervised(model: Model, options: CheckOptions, resources: Resources): Promise<CheckResult> {
+  const ended = termination();
+  if (ended !== undefined) return undecidedResult(model, options, ended);
+  send({ kind: "begun", seconds: options.seconds, isResumed: options.from !== undefined });
+  if (options.from !== undefined) send({ kind: "progress", progress: savedProgress(options.from) });
+  const onProgress = (progress: Progress): void => {
+    send({ kind: "progress", progress });
+    options.onProgress?.(progress);
+  };
+  return checkWithin(model, { ...options, onProgress }, resources);
+}
+
+/** Returns the progress of a saved search, to be shown while its checkpoint is read. */
+function savedProgress({ head, seconds }: Checkpoint): Progress {
+  const { counts, shards, next } = head.search;
+  const found = shards.reduce((sum, size) => sum + size, 0);
+  return { states: counts.states, steps: counts.steps, depth: counts.depth, queue: found - next, seconds };
+}
+
+/** Returns the result of a check that was terminated. */
+function undecidedResult(
+  model: Model,
+  { claims, seconds }: CheckOptions,
+  { cut, progress, seconds: taken }: Termination,
+): CheckResult {
+  const selected = selectClaims(model, claims);
+  const open = { within: [], reason: undefined, trace: undefined, why: undefined };
+  const deadlock = { ...open, kind: "deadlock", name: "deadlock", doc: undefined, span: undefined } as const;
+  const { states = 0, steps = 0, depth = 0, queue = 0 } = progress ?? {};
+  return {
+    spec: model.name,
+    file: model.source.name,
+    model: model.chosen?.name || undefined,
+    constants: [],
+    status: "incomplete",
+    exact: false,
+    counts: { states, initial: 0, steps, depth, outside: 0 },
+    cut: cut === "time" ? { kind: cut, seconds: seconds ?? 0 } : { kind: cut },
+    unexplored: queue,
+    seconds: taken,
+    claims: [
+      { ...deadlock, status: "undecided" },
+      ...model.claims.map(({ kind, name, doc, span }, index): ClaimResult => {
+        return { ...open, kind, name, doc, span, status: selected.includes(index) ? "undecided" : "not selected" };
+      }),
+    ],
+    faults: [],
+    findings: [],
+    constraints: [],
+    engine: { name: "generated", refused: undefined },
+    spilled: 0,
+    symmetry: undefined,
+  };
+}

@@ -1,0 +1,94 @@
+import { type CheckOptions, check as checkModel } from "./check/check.js";
+import { type SimulateOptions, simulate as simulateModel } from "./check/simulate.js";
+import { type Compilation, type CompileOptions, compile as compileText } from "./compile.js";
+import type { CheckResult } from "./engine/result.js";
+import type { SimulationResult } from "./engine/simulation-result.js";
+import { type GraphOptions, type GraphResult, stateGraph as graphOf } from "./explore/state-graph.js";
+import type { Model } from "./model/ir.js";
+import { suggest } from "./suggest.js";
+
+/* The exported functions with options. An option without effect gets a warning: earlier releases accepted it. */
+
+export interface WarningOptions {
+  /** Receives a sentence for each option that has no effect. Default: `console.warn`. */
+  readonly onWarning?: ((text: string) => void) | undefined;
+}
+
+/** For each option, whether the reference interpreter has it too. */
+type Known<Options> = Readonly<Record<keyof Options, "both" | "compiled">>;
+
+const ENGINE = { engine: "both", signal: "both", workers: "compiled", threads: "compiled" } as const;
+
+const COMPILE: Known<CompileOptions> = {
+  name: "both",
+  model: "both",
+  constants: "both",
+  read: "both",
+  atomicity: "both",
+};
+const GRAPH: Known<GraphOptions> = { ...ENGINE, by: "both", maxNodes: "both" };
+const SIMULATE: Known<SimulateOptions> = {
+  ...ENGINE,
+  seed: "both",
+  runs: "both",
+  steps: "both",
+  claims: "both",
+  seconds: "both",
+};
+const CHECK: Known<CheckOptions> = {
+  ...ENGINE,
+  ...{ claims: "both", continue: "both", why: "both", symmetry: "both", induct: "both" },
+  ...{ maxStates: "both", maxDepth: "both", seconds: "both", onProfile: "both", onProgress: "both", onRestart: "both" },
+  ...{ memory: "compiled", resident: "compiled", available: "compiled", disk: "compiled" },
+  ...{ keeper: "compiled", from: "compiled" },
+};
+
+function warnAbout(
+  options: WarningOptions & Pick<CheckOptions, keyof typeof ENGINE>,
+  known: Known<Record<string, 0>>,
+): void {
+  const { engine, workers = 1, threads, onWarning = (text) => console.warn(`everystep: ${text}`) } = options;
+  const warn = (name: string, why: string): void => onWarning(`the option \`${name}\` has no effect: ${why}`);
+  for (const [name, value] of Object.entries(options)) {
+    if (value === undefined || name === "onWarning" || (name === "workers" && workers === 1 && name in known)) continue;
+    if (!Object.hasOwn(known, name)) {
+      const likely = suggest(name, Object.keys(known));
+      warn(name, likely === undefined ? "there is no such option" : `did you mean \`${likely}\`?`);
+    } else if (engine === "reference" && known[name] === "compiled") {
+      warn(name, "the reference interpreter does not support it");
+    } else if (name === "engine" && engine !== "reference" && engine !== "generated") {
+      warn(name, 'it must be "generated" or "reference"');
+    } else if (name === "workers" && threads === undefined) {
+      warn(name, "it needs `threads`, such as `new NodeThreads()` of everystep/node");
+    }
+  }
+}
+
+/** Compiles a text to a model, with the constants of one of its models, or returns all errors in it. */
+export function compile(text: string, options: CompileOptions & WarningOptions = {}): Compilation {
+  warnAbout(options, COMPILE);
+  return compileText(text, options);
+}
+
+/**
+ * Visits every reachable state of a model in breadth-first order, and decides its claims.
+ *
+ * @throws RangeError if `options.claims` names a claim that the spec does not have
+ * @throws Unsupported if `options.engine` is `generated` and does not support the spec
+ */
+export function check(model: Model, options: CheckOptions & WarningOptions = {}): Promise<CheckResult> {
+  warnAbout(options, CHECK);
+  return checkModel(model, options);
+}
+
+/** Takes random steps, and checks invariants, step invariants and deadlock on the way. */
+export function simulate(model: Model, options: SimulateOptions & WarningOptions = {}): Promise<SimulationResult> {
+  warnAbout(options, SIMULATE);
+  return simulateModel(model, options);
+}
+
+/** Returns the reachable states of a model and the steps between them, or their projection by some expressions. */
+export function stateGraph(model: Model, options: GraphOptions & WarningOptions = {}): Promise<GraphResult> {
+  warnAbout(options, GRAPH);
+  return graphOf(model, options);
+}

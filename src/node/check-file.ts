@@ -1,0 +1,151 @@
+import type { CheckOptions, CheckResult, Compilation, Diagnostic, Model, Source } from "../index.js";
+import { limits } from "../limits.js";
+import { formatDiagnostics } from "../report/diagnostics.js";
+import { selectionOf } from "../report/format-result.js";
+import { plain } from "../report/style.js";
+import { formatCheck } from "../report/text.js";
+import { suggest } from "../suggest.js";
+import { compileFile as compileSpec } from "./compile-file.js";
+import { FileCheck, type FileCheckSettings } from "./file-check.js";
+import { readSpec } from "./files.js";
+import { MIN_MEMORY } from "./free-memory.js";
+import { HeapWatch } from "./heap-watch.js";
+import { checkWithin } from "./resource-limits.js";
+
+export interface CompileFileOptions {
+  /** Default: the first model of the spec. */
+  readonly model?: string | undefined;
+  /** Values of constants, as text of the language: `{ N: "4" }`. */
+  readonly constants?: Readonly<Record<string, string>> | undefined;
+  /** The folder from which the spec may read files. Default: its own. */
+  readonly root?: string | undefined;
+  /** Also warns about steps that touch several shared variables at once. */
+  readonly atomicity?: boolean | undefined;
+}
+
+export interface CheckFileOptions
+  extends CompileFileOptions,
+    Omit<FileCheckSettings, "warn" | keyof CompileFileOptions>,
+    Pick<CheckOptions, "seconds" | "signal" | "onProgress" | "onProfile"> {
+  /** Receives what the command prints to standard error about checkpoints. Default: `console.warn`. */
+  readonly onNotice?: ((text: string) => void) | undefined;
+}
+
+export interface CheckedFile {
+  readonly result: CheckResult;
+  /** The text that `everystep check` prints, without colours. */
+  readonly report: string;
+  readonly model: Model;
+  readonly source: Source;
+  readonly warnings: readonly Diagnostic[];
+}
+
+/** The spec has errors. The message lists them as the command does. */
+export class SpecError extends Error {
+  constructor(
+    readonly diagnostics: readonly Diagnostic[],
+    readonly source: Source,
+  ) {
+    super(formatDiagnostics(diagnostics, source, plain).trimEnd());
+    this.name = "SpecError";
+  }
+}
+
+/** What a value must be, and the test for that. */
+type Rule = readonly [expected: string, isValid: (value: unknown) => boolean];
+
+const isText = (value: unknown): boolean => typeof value === "string";
+const ofType = (type: string): Rule => [`a ${type}`, (value) => typeof value === type];
+const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 1;
+const [STRING, BOOLEAN, FUNCTION] = [ofType("string"), ofType("boolean"), ofType("function")];
+const COUNT: Rule = ["a whole number of 1 or more", isCount];
+const SECONDS: Rule = ["a number of seconds", (value) => typeof value === "number" && value >= 0];
+
+const COMPILE_RULES: Readonly<Record<keyof CompileFileOptions, Rule>> = {
+  model: STRING,
+  constants: [
+    'an object of strings, such as { N: "4" }',
+    (value) =>
+      typeof value === "object" && value !== null && !(Symbol.iterator in value) && Object.values(value).every(isText),
+  ],
+  root: STRING,
+  atomicity: BOOLEAN,
+};
+
+const CHECK_RULES: Readonly<Record<keyof CheckFileOptions, Rule>> = {
+  ...COMPILE_RULES,
+  claims: ["an array of names", (value) => Array.isArray(value) && value.every(isText)],
+  continue: BOOLEAN,
+  why: BOOLEAN,
+  symmetry: BOOLEAN,
+  engine: ['"generated" or "reference"', (value) => value === "generated" || value === "reference"],
+  maxStates: COUNT,
+  maxDepth: COUNT,
+  seconds: SECONDS,
+  workers: [`a whole number from 1 to ${limits.workers.value}`, (n) => isCount(n) && n <= limits.workers.value],
+  memory: [`at least ${MIN_MEMORY} bytes`, (value) => typeof value === "number" && value >= MIN_MEMORY],
+  spill: ["a folder or false", (value) => value === false || isText(value)],
+  checkpoint: STRING,
+  every: SECONDS,
+  resume: STRING,
+  anew: BOOLEAN,
+  signal: ["an AbortSignal", (value) => value instanceof AbortSignal],
+  onProgress: FUNCTION,
+  onProfile: FUNCTION,
+  onNotice: FUNCTION,
+};
+
+function refuseInvalid(path: unknown, options: object, rules: Readonly<Record<string, Rule>>): void {
+  if (!isText(path)) throw new TypeError("the path of the spec must be a string");
+  for (const [name, value] of Object.entries(options)) {
+    if (value === undefined) continue;
+    const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
+    if (rule === undefined) {
+      const likely = suggest(name, Object.keys(rules));
+      throw new TypeError(`there is no option \`${name}\`${likely ? `; did you mean \`${likely}\`?` : ""}`);
+    }
+    const [expected, isValid] = rule;
+    if (!isValid(value)) throw new TypeError(`the option \`${name}\` must be ${expected}`);
+  }
+}
+
+function withWarnings<T extends CompileFileOptions>(options: T): T & { readonly warn: readonly string[] } {
+  return { ...options, warn: options.atomicity ? ["atomicity"] : [] };
+}
+
+/**
+ * Reads and compiles a spec, with the files that it names. Its errors are in `diagnostics`.
+ *
+ * @throws CallError if the file cannot be read
+ */
+export function compileFile(path: string, options: CompileFileOptions = {}): Compilation {
+  refuseInvalid(path, options, COMPILE_RULES);
+  const { model, models, diagnostics, source } = compileSpec(path, withWarnings(options));
+  return { model, models, diagnostics, source };
+}
+
+/**
+ * Checks the spec in a file, as `everystep check` does.
+ *
+ * @throws SpecError if the spec has errors
+ * @throws CallError if a file cannot be used, or if options contradict each other or a checkpoint
+ * @throws TypeError for an unknown option, or an invalid value
+ */
+export async function checkFile(path: string, options: CheckFileOptions = {}): Promise<CheckedFile> {
+  refuseInvalid(path, options, CHECK_RULES);
+  const { seconds, onProgress, onProfile, onNotice = (text) => console.warn(`everystep: ${text}`) } = options;
+  const check = await FileCheck.open(path, withWarnings(options), { readSpec, check: checkWithin, onNotice });
+  const heap = new HeapWatch(options.signal);
+  try {
+    const { model, source, diagnostics } = check.compile();
+    if (model === undefined) throw new SpecError(diagnostics, source);
+    const result = await check.search(model, { seconds, signal: heap.signal, onProgress, onProfile });
+    const display = { style: plain, source, why: options.why, ...selectionOf(model, check.settings.claims) };
+    const report = formatCheck(result, display) + check.explainCut(result, model);
+    check.saved?.finish(result);
+    return { result, report, model, source, warnings: diagnostics };
+  } finally {
+    heap.release();
+    check.close();
+  }
+}

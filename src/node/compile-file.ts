@@ -1,0 +1,83 @@
+import { type Compilation, createCompiler } from "../compile.js";
+import { Unsupported } from "../compiler/abi/unsupported.js";
+import { type Diagnostic, inExcerpt } from "../diagnostic.js";
+import type { Model } from "../index.js";
+import { Source } from "../source.js";
+import { CallError, callError, unknownClaim } from "./errors.js";
+import { createFileReader, readSpec, refuseMissingFolder } from "./files.js";
+
+export interface SpecOptions {
+  readonly model?: string | undefined;
+  /** The parsed values of `--const`. */
+  readonly constants?: Readonly<Record<string, string>> | undefined;
+  readonly root?: string | undefined;
+  /** Optional warnings to enable. */
+  readonly warn?: readonly string[] | undefined;
+}
+
+export interface FileCompilation extends Compilation {
+  /** The text of the spec, then those of the files it refers to. */
+  readonly texts: readonly string[];
+  /** The texts of the files it refers to, by the paths in the spec; undefined for one that cannot be read. */
+  readonly others: ReadonlyMap<string, string | undefined>;
+}
+
+/**
+ * Reads and compiles the spec in a file. Its errors are in `diagnostics`.
+ *
+ * @throws CallError if the file cannot be read, or if the folder of `--root` does not exist
+ */
+export function compileFile(path: string, options: SpecOptions, readText = readSpec): FileCompilation {
+  if (options.root !== undefined) refuseMissingFolder(options.root);
+  return createFileCompiler(path, readText(path), options.root, readText)(options);
+}
+
+/** Returns a function that compiles the text of a file with different options. */
+export function createFileCompiler(
+  path: string,
+  text: string,
+  root: string | undefined,
+  readText = readSpec,
+): (options: Omit<SpecOptions, "root">) => FileCompilation {
+  const texts = [text];
+  const others = new Map<string, string | undefined>();
+  const reader = createFileReader(path, root, readText);
+  const read = (name: string): string => {
+    others.set(name, undefined);
+    const found = reader(name);
+    texts.push(found);
+    others.set(name, found);
+    return found;
+  };
+  const compile = createCompiler(text, { name: path, read });
+  return ({ model, constants, warn }) => {
+    const compilation = compile({ model, constants, atomicity: warn?.includes("atomicity") ?? false });
+    const diagnostics = compilation.diagnostics.map((diagnostic) =>
+      relocateToConst(diagnostic, text, compilation.source),
+    );
+    return { ...compilation, diagnostics, texts, others };
+  };
+}
+
+/** A position after the end of the file belongs to a value from `--const`, and is shown as such. */
+function relocateToConst(diagnostic: Diagnostic, text: string, source: Source): Diagnostic {
+  const { span } = diagnostic;
+  if (diagnostic.source !== undefined || span === undefined || span.start <= text.length) return diagnostic;
+  const start = source.text.lastIndexOf("\n", span.start - 1) + 1;
+  const next = source.text.indexOf("\n", span.start);
+  const end = next < 0 ? source.text.length : next;
+  return inExcerpt(diagnostic, new Source("--const", source.text.slice(start, end)), start);
+}
+
+/** Converts the compiler's refusal of a spec to an error for the user. Other errors stay. */
+export function unsupported(error: unknown, source: Source): unknown {
+  if (!(error instanceof Unsupported)) return error;
+  const hint = "the reference interpreter supports it: `--engine reference`";
+  const { diagnostic } = callError("E0750", `the compiled engine does not support ${error.construct}`, hint);
+  return new CallError({ ...diagnostic, source, ...(error.span && { span: error.span }) });
+}
+
+export function refuseUnknownClaims(model: Model, names: readonly string[]): void {
+  const known = [...model.claims.map(({ name }) => name), "deadlock"];
+  for (const name of names) if (!known.includes(name)) throw unknownClaim(name, known);
+}
