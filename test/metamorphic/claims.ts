@@ -78,8 +78,12 @@ function formula(d: Draw, scope: Scope, depth: number): Text {
     const binding = { text: t`${x.text} in {${value}}`, names: [x] };
     return byChange("quantifiers", t`(let ${x.text} = ${value}: ${body})`, writtenOut(d, true, binding, body));
   };
-  const defined = (x = d.bound(small())) =>
-    define(d, [x], formula(d, { names: [x] }, 0), "formula")([expression(d, x.type, scope, 0)]);
+  const defined = (x = d.bound(small())) => {
+    // A parameter alone under a temporal operator stands for its argument, and not for the argument's value.
+    const value = d.bound(x.type);
+    const body = t`(let ${value.text} = ${x.text}: ${formula(d, { names: [value] }, 0)})`;
+    return define(d, [x], body, "formula")([expression(d, x.type, scope, 0)]);
+  };
   const nested = d.form(
     ["simple formula", 3, () => simple],
     ["nested operator", 3, () => t`(${d.oneOf(["always", "always", "eventually", "not"])} ${of()})`],
