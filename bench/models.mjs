@@ -126,7 +126,7 @@ export const models = [
     states: 2_763_329,
     steps: 10_216_215,
     depth: 72,
-    source: "a program written for this algorithm alone",
+    source: tlc,
     workers: [1, 2],
   },
   {
@@ -136,7 +136,7 @@ export const models = [
     states: 6_859_761,
     steps: 25_165_147,
     depth: 89,
-    source: "a program written for this algorithm alone",
+    source: tlc,
     workers: [1, 2],
   },
   {

@@ -42,7 +42,9 @@ function row(model, outcomes, outcome) {
   const { name, skipped, seconds, processor, memory } = outcome;
   const title = outcome === outcomes[0] ? model.name : "";
   if (skipped !== undefined) return [title, name, skipped.split("\n")[0], "", "", "", "", "", ""];
-  const ours = outcomes.find(({ name }) => name === nameOfRun(model.workers[0]));
+  // A run of TLC is compared with ours with the same workers and claims.
+  const compared = name.startsWith("TLC, ") ? name.slice("TLC, ".length) : nameOfRun(model.workers[0]);
+  const ours = outcomes.find((each) => each.name === compared);
   return [
     title,
     name,

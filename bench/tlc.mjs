@@ -11,6 +11,8 @@ const PROPERTIES = ["step invariant", "property", "refines"];
 /** TLC recommends this collector. Java's default of a quarter of the memory would be a third of Everystep's. */
 const JAVA_OPTIONS = ["-XX:+UseParallelGC", "-XX:MaxRAMPercentage=75"];
 
+const MAX_SECONDS = 600;
+
 /**
  * Returns a run for each of ours that TLC can make.
  *
@@ -30,7 +32,8 @@ export function tlc(root, model, jar) {
       writeFileSync(join(cwd, `${module}.cfg`), configuration(model, property));
       // `-deadlock` turns the check for deadlock off: TLC has no `done when`.
       const options = ["-workers", String(workers), "-deadlock", "-checkpoint", "0"];
-      return readRun(await measured("java", [...JAVA_OPTIONS, "-cp", jar, "tlc2.TLC", ...options, module], { cwd }));
+      const args = [...JAVA_OPTIONS, "-cp", jar, "tlc2.TLC", ...options, module];
+      return readRun(await measured("java", args, { cwd, seconds: MAX_SECONDS }));
     } finally {
       rmSync(cwd, { recursive: true, force: true });
     }
@@ -54,5 +57,6 @@ function configuration({ constants, invariant, constraint }, property) {
 function readRun({ stdout, stderr, status, ...used }) {
   const states = /^[\d,]+ states generated, ([\d,]+) distinct states found, 0 states left/m.exec(stdout)?.[1];
   if (status === 0 && states !== undefined) return { counts: { states: Number(states.replaceAll(",", "")) }, ...used };
+  if (used.seconds >= MAX_SECONDS) return { refused: `not finished after ${MAX_SECONDS} s` };
   return { refused: /^Error: .*/m.exec(`${stdout}\n${stderr}`)?.[0] ?? `no result, exit status ${status ?? "none"}` };
 }
