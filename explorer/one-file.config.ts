@@ -1,4 +1,5 @@
 import { mergeConfig, type Plugin } from "vite";
+import { addLicences, recordModules } from "./licences-plugin.js";
 import pageConfig from "./vite.config.js";
 
 /* The page with one script, and one for its worker. scripts/one-file.mjs puts both into one document. */
@@ -13,6 +14,6 @@ const noMenu: Plugin = {
 const output = { codeSplitting: false };
 
 export default mergeConfig(
-  { ...pageConfig, plugins: [noMenu] },
+  { ...pageConfig, plugins: [noMenu, recordModules, addLicences] },
   { build: { rolldownOptions: { output } }, worker: { format: "iife", rolldownOptions: { output } } },
 );

@@ -1,5 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
+import { addLicences, recordModules } from "./licences-plugin.js";
 import { menuPlugin } from "./menu-plugin.js";
 
 const path = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
@@ -22,9 +23,9 @@ export default defineConfig({
   root: path("."),
   /** Relative addresses: the folder works under any path. */
   base: "./",
-  plugins: [menuPlugin(), preloadPage],
+  plugins: [menuPlugin(), preloadPage, recordModules, addLicences],
   resolve: { alias: { everystep: path("../src/index.ts") } },
-  worker: { format: "es" },
+  worker: { format: "es", plugins: () => [recordModules] },
   build: {
     outDir: path("../site"),
     emptyOutDir: true,

@@ -2,8 +2,9 @@
 // reading some four hundred modules takes half of the time of `everystep check` on a small spec. The library (dist/index.js
 // and what it imports) stays as it is.
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join, sep } from "node:path";
+import { join } from "node:path";
 import { rolldown } from "rolldown";
+import { licences } from "./licences.mjs";
 
 /** What a package tries to load and does without. */
 const external = ["msgpackr-extract"];
@@ -61,21 +62,4 @@ async function bundle(input, output, cwd) {
 /** A warning is of something that would go wrong when the command runs. */
 function refuse(level, log) {
   if (level === "warn") throw new Error(log.message);
-}
-
-/** The licences of the packages that modules are from: they ask to go along with their text. */
-export function licences(modules) {
-  const folders = modules.flatMap((path) => {
-    const [before, after] = path.split(`${sep}node_modules${sep}`);
-    if (after === undefined) return [];
-    return [join(before, "node_modules", ...after.split(sep, after.startsWith("@") ? 2 : 1))];
-  });
-  return [...new Set(folders)].sort().map(licence).join("\n");
-}
-
-function licence(folder) {
-  const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name));
-  if (file === undefined) throw new Error(`${folder} has no licence, so it cannot be bundled`);
-  const { name, version } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-  return `${name} ${version}\n\n${readFileSync(join(folder, file), "utf8").trim()}\n`;
 }

@@ -19,6 +19,7 @@ export async function oneFile(outDir) {
     return readFileSync(join(assets, found[0]), "utf8");
   };
   const [page, worker, style] = [inScript(read(/^index.*\.js$/)), inScript(read(/^worker.*\.js$/)), read(/\.css$/)];
+  const [licences] = /<template id="licences">.*<\/template>/s.exec(readFileSync(join(outDir, "index.html"), "utf8"));
   // The worker inherits the policy. The checker compiles a spec to WebAssembly.
   const policy = [
     "default-src 'none'",
@@ -34,7 +35,7 @@ export async function oneFile(outDir) {
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
     '<meta name="referrer" content="no-referrer"><meta name="color-scheme" content="light dark">',
-    `<title>Everystep</title><style>${style}</style></head><body>`,
+    `<title>Everystep</title><style>${style}</style>${licences}</head><body>`,
     '<script type="application/json" id="run"></script>',
     `<script type="text/plain" id="worker">${worker}</script>`,
     `<script type="module">${page}</script></body></html>\n`,

@@ -4,7 +4,23 @@ import { HELP, keys } from "./keys.js";
 const names: Readonly<Record<string, string>> = { ArrowLeft: "←", ArrowRight: "→" };
 
 export function Help() {
-  return <Dialog title={HELP} content={() => <KeyTable />} />;
+  const content = () => (
+    <>
+      <KeyTable />
+      <Licences />
+    </>
+  );
+  return <Dialog title={HELP} content={content} />;
+}
+
+/** Shows the text that licences-plugin.ts puts into the document. */
+function Licences() {
+  return (
+    <details class="licences">
+      <summary>Licences</summary>
+      <pre>{document.querySelector<HTMLTemplateElement>("#licences")?.content.textContent}</pre>
+    </details>
+  );
 }
 
 /** Each row has the keys, separated by blanks, and their effect. */
