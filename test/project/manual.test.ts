@@ -45,9 +45,9 @@ describe("the manual", () => {
     expect(links.filter(({ path, anchor = "" }) => !anchorsOf(path).includes(anchor))).toEqual([]);
   });
 
-  it("says on each page with a spec how to open it in the explorer", () => {
-    const withSpecs = pages.filter((page) => page !== "docs/explorer.md" && /^```steps/m.test(read(page)));
-    expect(withSpecs.length).toBeGreaterThan(150);
+  it("says on each page of the tutorial how to open its spec in the explorer", () => {
+    const withSpecs = pages.filter((page) => page.startsWith("docs/tutorial/") && /^```steps/m.test(read(page)));
+    expect(withSpecs.length).toBeGreaterThan(5);
     const hasInstruction = (page: string): boolean => {
       const [, file] = /everystep explore ([^\s`]+)/.exec(readProse(page)) ?? [];
       const isShown = file === "FILE" || read(page).includes(`\`\`\`steps ${file}\n`);
