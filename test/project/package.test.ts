@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { appendFileSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it, type TestContext } from "vitest";
 import { type Outcome, root, run } from "../support/command.js";
@@ -44,10 +44,16 @@ describe("a clone of the project", { timeout: 240_000 }, () => {
     succeed(context, clone, "npm", "ci", ...fromCache);
     expect(executable()).toBe(true);
     const built = statSync(join(clone, "dist")).ctimeMs;
+    const isBuiltAgain = () => statSync(join(clone, "dist")).ctimeMs !== built;
     expect(npx(context, clone, "--version")).toBe(`${version}\n`);
-    expect(statSync(join(clone, "dist")).ctimeMs, "npx built the package again").toBe(built);
+    // Yarn 1 builds a git dependency only with this script.
+    succeed(context, clone, "npm", "run", "prepare");
+    expect(isBuiltAgain(), "after no change").toBe(false);
+    appendFileSync(join(clone, "specs/conformance/peterson.steps"), "// changed\n");
     expect(npx(context, clone, "check", "specs/conformance/peterson.steps")).toContain("42");
-    succeed(context, clone, "npm", "run", "build");
+    expect(isBuiltAgain(), "by npx").toBe(false);
+    succeed(context, clone, "npm", "run", "prepare");
+    expect(isBuiltAgain(), "after a change").toBe(true);
     expect(executable()).toBe(true);
     expect(npx(context, clone, "--version")).toBe(`${version}\n`);
     expect(readdirSync(clone).filter((name) => name.startsWith(".build-"))).toEqual([]);
@@ -118,6 +124,21 @@ describe("a clone of the project", { timeout: 240_000 }, () => {
          console.log(JSON.stringify({ status, states: counts.states, steps: counts.steps, runs }));`,
       );
       expect(succeed(context, elsewhere, "node", "use.js")).toBe('{"status":"holds","states":2,"steps":2,"runs":3}\n');
+    });
+
+    it("has what everystep/node imports, and exports its JSON files", (context) => {
+      needsPackage(context);
+      write("light.steps", spec);
+      write(
+        "use-node.js",
+        `import { checkFile, loadRun, saveRun } from "everystep/node";
+         import check from "everystep/docs/check.schema.json" with { type: "json" };
+         import diagnostics from "everystep/docs/diagnostics.schema.json" with { type: "json" };
+         import grammar from "everystep/grammar/everystep.tmLanguage.json" with { type: "json" };
+         saveRun("light.run", await checkFile("light.steps"));
+         console.log(loadRun("light.run").result.status, check.type, diagnostics.type, grammar.scopeName);`,
+      );
+      expect(succeed(context, elsewhere, "node", "use-node.js")).toBe("holds object object source.everystep\n");
     });
 
     describe("brings types that a strict compiler accepts", () => {
