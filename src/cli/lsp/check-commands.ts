@@ -14,8 +14,9 @@ import {
 } from "vscode-languageserver/node";
 import type { LanguageService, TextRange } from "../../index.js";
 import { CheckProcess, type CheckRequest } from "./check-process.js";
-import { type Documents, normalizeUri, uriOf } from "./documents.js";
+import type { Documents } from "./documents.js";
 import { type CheckReport, type CheckState, commands, stateNotification } from "./protocol.js";
+import { normalizeUri, pathOf, uriOf } from "./uris.js";
 import { TrackedVerdict, type Verdict } from "./verdicts.js";
 
 /** What a client has said about itself. */
@@ -89,6 +90,9 @@ export class CheckCommands {
   /** Joins a running check of the same texts. A check of older texts is ended first. */
   async #check(uri: string, model: string | undefined): Promise<CheckReport> {
     while (this.documents.isOpen(uri)) {
+      if (this.#refinesWithoutFolder(uri)) {
+        return this.#announce({ kind: "invalid", message: "save this spec as a file to check its `refines`" }, model);
+      }
       const request = this.documents.checkOf(uri, model);
       const known = this.#running.get(keyOf(uri, model));
       if (known === undefined) return this.#announce(await this.#run(uri, request), model);
@@ -97,6 +101,12 @@ export class CheckCommands {
       await known.report;
     }
     return this.#announce({ kind: "invalid", message: "open a spec to check it" }, undefined);
+  }
+
+  /** True if `refines` names a neighbour of a document that is no file. A check would read a file in its place. */
+  #refinesWithoutFolder(uri: string): boolean {
+    if (pathOf(uri) !== undefined || uri.startsWith("untitled:")) return false;
+    return this.documents.service.symbols(uri).some(({ detail }) => detail === "refines");
   }
 
   async #run(uri: string, request: CheckRequest): Promise<CheckReport> {

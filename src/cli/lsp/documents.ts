@@ -1,11 +1,14 @@
 import { readdirSync, realpathSync } from "node:fs";
-import { dirname, join, sep } from "node:path";
-import { fileURLToPath } from "node:url";
+import { dirname, join } from "node:path";
 import type { TextDocumentContentChangeEvent } from "vscode-languageserver/node";
 import { attempt } from "../../node/attempt.js";
 import { isInside, readSpec } from "../../node/files.js";
 import { createLanguageService, type LanguageService } from "../../service/service.js";
 import type { CheckRequest } from "./check-process.js";
+import { normalizeUri, pathOf, uriOf } from "./uris.js";
+
+/** The name under which a document without a file is checked. It does not end in `.steps`, as a spec's file would. */
+const UNSAVED = "(unsaved)";
 
 interface Open {
   /** The URI as the client writes it. */
@@ -29,7 +32,7 @@ export class Documents {
   }
 
   set folders(uris: readonly string[]) {
-    this.#folders = uris.filter((uri) => uri.startsWith("file:")).map((uri) => pathOf(uri, ""));
+    this.#folders = uris.flatMap((uri) => pathOf(normalizeUri(uri)) ?? []);
   }
 
   get uris(): readonly string[] {
@@ -88,10 +91,16 @@ export class Documents {
     return this.isOpen(uri) ? this.service.text(uri) : attempt(() => this.#read(uri));
   }
 
+  /** A document without a file takes part only in its own check, as if it were in the first folder. */
   checkOf(uri: string, model: string | undefined): CheckRequest {
-    const folder = this.#folders[0] ?? process.cwd();
-    const path = pathOf(uri, folder);
-    const texts = Object.fromEntries(this.uris.map((each) => [pathOf(each, folder), this.service.text(each)]));
+    const path = pathOf(uri) ?? join(this.#folders[0] ?? process.cwd(), UNSAVED);
+    const texts: Record<string, string> = {};
+    for (const other of this.uris) {
+      const file = pathOf(other);
+      if (file !== undefined && file !== path) texts[file] = this.service.text(other);
+    }
+    // Links can give one file two paths. The last text counts.
+    texts[path] = this.service.text(uri);
     return { uri: this.toClientUri(uri), path, model, root: this.#rootOf(path), texts };
   }
 
@@ -101,18 +110,18 @@ export class Documents {
   }
 
   #read(uri: string): string {
-    const path = pathOf(uri, "");
-    const roots = [...this.#folders, ...this.uris.map((open) => dirname(pathOf(open, process.cwd())))];
+    const path = pathOf(uri);
+    const roots = [...this.#folders, ...this.uris.flatMap((open) => pathOf(open) ?? []).map(dirname)];
     const isAllowed = (at: string): boolean =>
       roots.some((root) => isInside(at, root) || isInside(at, attempt(() => realpathSync(root)) ?? root));
-    if (!uri.startsWith("file:") || !isAllowed(path)) throw new Error("it is outside of the workspace");
+    if (path === undefined || !isAllowed(path)) throw new Error("it is outside of the workspace");
     const text = readSpec(path);
     if (!isAllowed(realpathSync(path))) throw new Error("it is outside of the workspace");
     return text;
   }
 
   #listSpecs(): readonly string[] {
-    return this.#folders.flatMap((folder) => listSpecs(folder)).map(uriOf);
+    return this.#folders.flatMap((folder) => listSpecs(folder)).map((path) => uriOf(path));
   }
 }
 
@@ -123,30 +132,4 @@ function listSpecs(folder: string): readonly string[] {
     if (entry.isDirectory()) return /^\.|^node_modules$/.test(entry.name) ? [] : listSpecs(path);
     return entry.name.endsWith(".steps") ? [path] : [];
   });
-}
-
-/*
- * Editors encode the URI of a file differently: `file:///c%3A/a.steps`, `file:///c:/a.steps`. Here each file has
- * one URI, in which every part of the path is encoded.
- */
-
-export function uriOf(path: string): string {
-  const parts = path.split(sep).map(encodeURIComponent).join("/");
-  return `file://${parts.startsWith("/") ? "" : "/"}${parts}`;
-}
-
-/** Returns the one form of a URI. That of a document without a file stays as it is. */
-export function normalizeUri(uri: string): string {
-  const path = filePath(uri);
-  return path === undefined ? uri : uriOf(path);
-}
-
-/** Returns the path of a document. One that was never saved gets a place in `folder`. */
-export function pathOf(uri: string, folder: string): string {
-  return filePath(uri) ?? join(folder, decodeURIComponent(uri.split(/[:/]/).at(-1) || "unsaved.steps"));
-}
-
-function filePath(uri: string): string | undefined {
-  // The URI may have a host, or an encoded slash.
-  return uri.startsWith("file:") ? attempt(() => fileURLToPath(uri)) : undefined;
 }
