@@ -1,4 +1,4 @@
-import { spawn } from "node:child_process";
+import { type Serializable, spawn } from "node:child_process";
 import { constants } from "node:os";
 import { readAddressLimit } from "../node/free-memory.js";
 
@@ -36,6 +36,9 @@ export function restartWithFewerAddresses(): void {
   const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
   const forward = (signal: NodeJS.Signals): void => void child.kill(signal);
   for (const signal of signals) process.on(signal, forward);
+  // An editor stops a check by a message.
+  process.on("message", (message: Serializable) => child.send(message, () => {}));
+  process.channel?.unref();
   child.on("exit", (status, signal) => {
     for (const each of signals) process.removeListener(each, forward);
     process.exitCode = status ?? 128 + constants.signals[signal ?? "SIGKILL"];

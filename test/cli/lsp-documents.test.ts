@@ -47,6 +47,15 @@ describe("a check in the editor", () => {
     await editor.open("review://1/a.steps", refining("b.steps"));
     expect(await check("review://1/a.steps")).toMatchObject({ kind: "invalid" });
   });
+
+  it("reads the refined files again, if the editor does not report their changes", async () => {
+    const uri = fileUri("unwatched.steps");
+    writeFileSync(join(folder, "later.steps"), counter("z"));
+    expect(await editor.open(uri, refining("later.steps"))).not.toEqual([]);
+    writeFileSync(join(folder, "later.steps"), counter("y"));
+    expect(await check(uri)).toMatchObject({ passed: true });
+    await editor.diagnostics(uri, ({ diagnostics }) => diagnostics.every(({ severity }) => severity !== 1));
+  });
 });
 
 describe("URIs on Windows", () => {

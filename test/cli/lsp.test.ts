@@ -51,7 +51,10 @@ let editor: Editor;
 beforeAll(async () => {
   writeFileSync(join(folder, "race.steps"), "spec OnDisk");
   const completion = { completionItem: { snippetSupport: true } };
-  ({ editor } = await Editor.start(folder, { textDocument: { codeLens: {}, completion } }));
+  const codeAction = { codeActionLiteralSupport: { codeActionKind: { valueSet: [] } } };
+  const documentSymbol = { hierarchicalDocumentSymbolSupport: true };
+  const textDocument = { codeLens: {}, completion, codeAction, documentSymbol };
+  ({ editor } = await Editor.start(folder, { textDocument }));
 });
 afterAll(async () => {
   expect(await editor.close()).toBe(0);

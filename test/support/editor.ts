@@ -52,17 +52,23 @@ export class Editor {
     connection.listen();
   }
 
-  static async start(
-    folder: string,
-    capabilities: ClientCapabilities = {},
-  ): Promise<{ readonly editor: Editor; readonly result: InitializeResult }> {
+  /** Starts a server, and does not initialize it. */
+  static launch(): Editor {
     const server = spawn(process.execPath, [builtCommand(), "lsp", "--stdio"], { stdio: ["pipe", "pipe", "inherit"] });
     const connection = createProtocolConnection(
       new StreamMessageReader(server.stdout),
       new StreamMessageWriter(server.stdin),
     );
     const exit = new Promise<number | null>((resolve) => server.once("exit", resolve));
-    const editor = new Editor(connection, server.pid ?? 0, exit);
+    return new Editor(connection, server.pid ?? 0, exit);
+  }
+
+  static async start(
+    folder: string,
+    capabilities: ClientCapabilities = {},
+    editor = Editor.launch(),
+  ): Promise<{ readonly editor: Editor; readonly result: InitializeResult }> {
+    const { connection } = editor;
     const uri = pathToFileURL(folder).href;
     const result = await connection.sendRequest(InitializeRequest.type, {
       processId: process.pid,
@@ -107,6 +113,10 @@ export class Editor {
   /** Ends the server as the protocol asks for, and returns its exit status. */
   async close(): Promise<number | null> {
     await this.connection.sendRequest(ShutdownRequest.type);
+    return this.exit();
+  }
+
+  async exit(): Promise<number | null> {
     await this.connection.sendNotification(ExitNotification.type);
     const status = await this.#exit;
     this.connection.dispose();

@@ -9,6 +9,7 @@ import {
   type WorkspaceEdit,
 } from "vscode-languageserver/node";
 import type { WorkspaceEdit as Edit, Location } from "../../index.js";
+import { completionsFor, hoverFor, symbolsFor } from "./basic-forms.js";
 import type { Documents } from "./documents.js";
 import { snippetsFor } from "./snippets.js";
 
@@ -35,12 +36,13 @@ export function serveAnswers(connection: Connection, documents: Documents, clien
       return toMutable(uri === undefined ? undefined : answer(uri, params)) ?? null;
     };
 
-  connection.onHover(about((uri, { position }) => service.hover(uri, position)));
+  connection.onHover(about((uri, { position }) => hoverFor(client(), service.hover(uri, position))));
   connection.onCompletion(
     about((uri, { position }) => {
       const items = service.completion(uri, position) as readonly CompletionItem[];
       const hasSnippets = client().textDocument?.completion?.completionItem?.snippetSupport;
-      return keepOrder(hasSnippets ? items.flatMap((item) => [...snippetsFor(item), item]) : items);
+      const all = hasSnippets ? items.flatMap((item) => [...snippetsFor(item), item]) : items;
+      return completionsFor(client(), keepOrder(all));
     }),
   );
   connection.onSignatureHelp(about((uri, { position }) => service.signatureHelp(uri, position)));
@@ -62,7 +64,9 @@ export function serveAnswers(connection: Connection, documents: Documents, clien
       return toClientEdit(renamed, documents);
     }),
   );
-  connection.onDocumentSymbol(about((uri) => service.symbols(uri) as readonly DocumentSymbol[]));
+  connection.onDocumentSymbol(
+    about((uri) => symbolsFor(client(), documents.toClientUri(uri), service.symbols(uri) as readonly DocumentSymbol[])),
+  );
   connection.onFoldingRanges(about((uri) => service.foldingRanges(uri)));
   connection.onDocumentFormatting(about((uri) => service.formatting(uri)));
   connection.languages.semanticTokens.on(

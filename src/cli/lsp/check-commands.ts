@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import {
+  type CancellationToken,
   type CodeAction,
   type CodeLens,
   CodeLensRefreshRequest,
@@ -43,20 +44,21 @@ export class CheckCommands {
         lensesOf(documents.toClientUri(uri), model, this.#state(uri, model.name)),
       );
     });
-    connection.onExecuteCommand(({ command, arguments: args }, token) => {
-      // Some editors also run the lens with the verdict, whose command is empty.
-      if (!Object.values<string>(commands).includes(command)) return null;
-      const [given, name] = args ?? [];
-      const uri = typeof given === "string" ? normalizeUri(given) : (documents.current ?? "");
-      const [first] = documents.isOpen(uri) ? modelsOf(documents.service, uri) : [];
-      const model = typeof name === "string" ? name : first?.name;
-      const cancel = () => this.#running.get(keyOf(uri, model))?.cancel();
-      if (command === commands.cancel) return cancel();
-      if (command === commands.start) return void this.#check(uri, model);
-      if (token.isCancellationRequested) return { kind: "cancelled" };
-      token.onCancellationRequested(cancel);
-      return this.#check(uri, model);
-    });
+  }
+
+  execute(command: string, [given, name]: readonly unknown[], token: CancellationToken) {
+    const { documents } = this;
+    // Some editors also run the lens with the verdict, whose command is empty.
+    if (!Object.values<string>(commands).includes(command)) return null;
+    const uri = typeof given === "string" ? normalizeUri(given) : (documents.current ?? "");
+    const [first] = documents.isOpen(uri) ? modelsOf(documents.service, uri) : [];
+    const model = typeof name === "string" ? name : first?.name;
+    const cancel = () => this.#running.get(keyOf(uri, model))?.cancel();
+    if (command === commands.cancel) return cancel();
+    if (command === commands.start) return void this.#check(uri, model);
+    if (token.isCancellationRequested) return { kind: "cancelled" };
+    token.onCancellationRequested(cancel);
+    return this.#check(uri, model);
   }
 
   /** Returns the diagnostics of the models that a document still has. */
@@ -89,6 +91,7 @@ export class CheckCommands {
 
   /** Joins a running check of the same texts. A check of older texts is ended first. */
   async #check(uri: string, model: string | undefined): Promise<CheckReport> {
+    this.documents.refreshFiles();
     while (this.documents.isOpen(uri)) {
       if (this.#refinesWithoutFolder(uri)) {
         return this.#announce({ kind: "invalid", message: "save this spec as a file to check its `refines`" }, model);

@@ -60,15 +60,17 @@ export class CheckProcess {
     return !this.#isCancelled && this.#input === JSON.stringify(texts);
   }
 
-  /** Interrupts the check. It still reports what it has found. */
+  /** Interrupts the check. It still reports what it has found. On Windows, a signal would kill it at once. */
   cancel(): void {
-    this.kill("SIGTERM");
+    this.#isCancelled = true;
+    // The check may have ended already.
+    this.#child.send("stop", () => {});
     setTimeout(() => this.kill(), PATIENCE).unref();
   }
 
-  kill(signal: NodeJS.Signals = "SIGKILL"): void {
+  kill(): void {
     this.#isCancelled = true;
-    this.#child.kill(signal);
+    this.#child.kill("SIGKILL");
   }
 
   #parse(output: Buffer, errors: string): CheckReport {

@@ -23,6 +23,8 @@ export class Documents {
     specs: () => this.#listSpecs(),
   });
   readonly #open = new Map<string, Open>();
+  /** The URIs of the files that the service has tried to read. */
+  readonly #files = new Set<string>();
   #folders: readonly string[] = [];
   #current: string | undefined;
 
@@ -63,6 +65,11 @@ export class Documents {
   /** A file may have changed on the disk. The text of an open document counts instead of its file. */
   changeFile(uri: string): void {
     if (!this.isOpen(normalizeUri(uri))) this.service.refresh(normalizeUri(uri));
+  }
+
+  /** Reads all files again. Some editors do not report changes on the disk. */
+  refreshFiles(): void {
+    for (const uri of this.#files) this.changeFile(uri);
   }
 
   /** Returns the key of an open document that a request is about; undefined if it is not open. */
@@ -110,6 +117,7 @@ export class Documents {
   }
 
   #read(uri: string): string {
+    this.#files.add(uri);
     const path = pathOf(uri);
     const roots = [...this.#folders, ...this.uris.flatMap((open) => pathOf(open) ?? []).map(dirname)];
     const isAllowed = (at: string): boolean =>

@@ -1,5 +1,6 @@
 import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
 import {
+  type ClientCapabilities,
   type Connection,
   DidChangeWatchedFilesNotification,
   type FileEvent,
@@ -9,6 +10,7 @@ import {
 import { readVersion } from "../../node/version.js";
 import { semanticTokensLegend } from "../../service/semantic-tokens.js";
 import { serveAnswers, toClientEdit, toMutable } from "./answers.js";
+import { actionsFor, FIX, needsFix } from "./basic-forms.js";
 import { CheckCommands, type Client } from "./check-commands.js";
 import { Documents } from "./documents.js";
 import { commands } from "./protocol.js";
@@ -30,7 +32,7 @@ export function serve(connection: Connection): void {
     const { workspaceFolders, rootUri } = params;
     client = params;
     documents.folders = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
-    return { capabilities, serverInfo: { name: "everystep", version: readVersion() } };
+    return { capabilities: offersTo(params.capabilities), serverInfo: { name: "everystep", version: readVersion() } };
   });
   connection.onInitialized(() => {
     const { didChangeWatchedFiles, workspaceFolders } = client.capabilities.workspace ?? {};
@@ -74,7 +76,12 @@ export function serve(connection: Connection): void {
     const fixes = documents.service
       .codeActions(uri, range)
       .map((action) => ({ ...toMutable(action), edit: toClientEdit(action.edit, documents) }));
-    return [...fixes, ...checks.actions(uri, range)];
+    return actionsFor(client.capabilities, [...fixes, ...checks.actions(uri, range)]);
+  });
+  connection.onExecuteCommand(async ({ command, arguments: args = [] }, token) => {
+    if (command !== FIX) return checks.execute(command, args, token);
+    await connection.workspace.applyEdit({ edit: args[0] });
+    return null;
   });
 
   /** Publishes after the messages that have already arrived, so that fast typing is analysed once. */
@@ -101,7 +108,15 @@ export function serve(connection: Connection): void {
   }
 }
 
-/** What the server offers to a client. */
+function offersTo(client: ClientCapabilities): ServerCapabilities {
+  return {
+    ...capabilities,
+    renameProvider: client.textDocument?.rename?.prepareSupport ? { prepareProvider: true } : true,
+    executeCommandProvider: { commands: [...Object.values(commands), ...(needsFix(client) ? [FIX] : [])] },
+  };
+}
+
+/** What the server offers to every client. */
 const capabilities: ServerCapabilities = {
   // Every client supports these offsets, and the language service counts in them.
   positionEncoding: "utf-16",
@@ -112,7 +127,6 @@ const capabilities: ServerCapabilities = {
   definitionProvider: true,
   referencesProvider: true,
   documentHighlightProvider: true,
-  renameProvider: { prepareProvider: true },
   documentSymbolProvider: true,
   semanticTokensProvider: {
     legend: {
@@ -125,6 +139,5 @@ const capabilities: ServerCapabilities = {
   documentFormattingProvider: true,
   codeActionProvider: true,
   codeLensProvider: { resolveProvider: false },
-  executeCommandProvider: { commands: Object.values(commands) },
   workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
 };
