@@ -14,7 +14,10 @@ watchStreams();
 const isForEditor = process.argv[2] === EDITOR_CHECK;
 if (isForEditor) attempt(() => setPriority(10));
 if (isForEditor || isRestarted()) endWithParent();
-if (isAddressSpaceTooSmall() && SUPERVISED.includes(process.argv[2] ?? "")) {
+if (isNodeTooOld()) {
+  process.stderr.write(`error: Everystep needs Node 20.19 or newer, and this is Node ${process.versions.node}\n`);
+  process.exitCode = status.wrong;
+} else if (isAddressSpaceTooSmall() && SUPERVISED.includes(process.argv[2] ?? "")) {
   process.stderr.write("error: the address space is limited (`ulimit -v`) to less than the 3 GB that a search needs\n");
   process.exitCode = status.incomplete;
 } else if (isRestartNeeded()) {
@@ -22,6 +25,12 @@ if (isAddressSpaceTooSmall() && SUPERVISED.includes(process.argv[2] ?? "")) {
 } else {
   if (SUPERVISED.includes(process.argv[2] ?? "")) supervise(new URL("./command-thread.js", import.meta.url));
   else launch(new URL("./command.cjs", import.meta.url));
+}
+
+/** The command also runs on Node 20.9, because the extension uses the Node of VS Code, and accepts VS Code 1.91. */
+function isNodeTooOld(): boolean {
+  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
+  return major < 20 || (major === 20 && minor < 9);
 }
 
 /**

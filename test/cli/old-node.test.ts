@@ -1,0 +1,23 @@
+import { crc32 } from "node:zlib";
+import { expect, it } from "vitest";
+import { computeCrc32 } from "../../src/node/crc32.js";
+import { builtCommand, run } from "../support/command.js";
+
+function checkAs(version: string) {
+  const pretend = `data:text/javascript,Object.defineProperty(process.versions,"node",{value:"${version}"})`;
+  return run(process.execPath, ["--import", pretend, builtCommand(), "check", "examples/04-peterson.steps"]);
+}
+
+it.each(["18.20.5", "20.8.1"])("on Node %s, the command names the version that it needs", (version) => {
+  const stderr = `error: Everystep needs Node 20.19 or newer, and this is Node ${version}\n`;
+  expect(checkAs(version)).toEqual({ status: 2, stdout: "", stderr });
+});
+
+it("the command accepts the Node of the oldest VS Code", () => {
+  expect(checkAs("20.9.0")).toMatchObject({ status: 0, stderr: "" });
+});
+
+it("a Node without `crc32` computes the same checksums", () => {
+  const bytes = Uint8Array.from({ length: 1000 }, (_, at) => at * at);
+  for (const start of [0, 1, 2 ** 32 - 1]) expect(computeCrc32(bytes, start)).toBe(crc32(bytes, start));
+});
