@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import type { SpecOptions } from "../node/compile-file.js";
-import { CallError, orCallError } from "../node/errors.js";
+import { CallError, errorCode, orCallError, portUnavailable } from "../node/errors.js";
 import { refuseMissingFolder } from "../node/files.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { FollowedSpec } from "./explorer-spec.js";
@@ -11,6 +11,7 @@ import { writeError, writeOut } from "./terminal.js";
 export interface ExploreCommand extends SpecOptions {
   /** True if a browser opens the page. */
   readonly open: boolean;
+  readonly port?: number | undefined;
 }
 
 /** The built explorer. */
@@ -21,13 +22,17 @@ const INTERVAL = 250;
 /**
  * Runs `everystep explore FILE` until Ctrl-C.
  *
- * @throws CallError if the file cannot be read
+ * @throws CallError if the file cannot be read, or the port cannot be used
  */
 export async function runExplore(path: string, command: ExploreCommand): Promise<ExitStatus> {
   if (command.root !== undefined) refuseMissingFolder(command.root);
   const followed = new FollowedSpec(path, command);
   const first = followed.readIfChanged();
-  const server = await servePage(fileURLToPath(SITE));
+  const server = await servePage(fileURLToPath(SITE), command.port).catch((error: unknown) => {
+    const code = errorCode(error);
+    const isOfPort = code === "EADDRINUSE" || code === "EACCES";
+    throw isOfPort && command.port !== undefined ? portUnavailable(command.port, code) : error;
+  });
   server.send(first);
   const timer = setInterval(() => {
     // An editor may be about to replace the file. If it cannot be read, the page keeps the last text.

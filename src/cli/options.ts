@@ -22,6 +22,12 @@ export function parseWorkers(text: string): number {
   return value;
 }
 
+export function parsePort(text: string): number {
+  const value = /^[0-9]+$/.test(text) ? Number(text) : Number.NaN;
+  if (!(value <= 65_535)) throw new InvalidArgumentError("It must be a whole number from 0 to 65535.");
+  return value;
+}
+
 /** Parses a whole number from 0 to 2^32 - 1. */
 export function parseSeed(text: string): number {
   const value = /^[0-9]+$/.test(text) ? Number(text) : Number.NaN;

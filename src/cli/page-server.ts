@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { extname, join, relative, sep } from "node:path";
+import { extname, join, sep } from "node:path";
+import { attempt } from "../node/attempt.js";
 
 /*
  * Serves the explorer to the browsers of this machine, and sends them the spec whenever it changes. Pages of other
@@ -10,6 +11,8 @@ import { extname, join, relative, sep } from "node:path";
  */
 
 const HOST = "127.0.0.1";
+/** A forwarded port has another number, so only the name counts. */
+const OWN_HOST = /^(127\.0\.0\.1|localhost)(:\d*)?$/i;
 /** The stream of server-sent events with the spec. */
 const LIVE = "/live";
 
@@ -36,35 +39,38 @@ export interface PageServer {
   close(): void;
 }
 
-/** Serves the files of a folder, as they are there now, on a free port. */
-export async function servePage(folder: string): Promise<PageServer> {
-  const files = filesIn(folder);
+/** Serves the files of a folder. Port 0 means a free one. */
+export async function servePage(folder: string, port = 0): Promise<PageServer> {
+  let files = filesIn(folder);
   const pages = new Set<ServerResponse>();
   let latest = "";
-  let names: readonly string[] = [];
   const server = createServer((request, response) => {
-    const path = request.url?.split("?")[0] ?? "";
-    const file = files.get(path === "/" ? "/index.html" : path);
-    if (!names.includes(request.headers.host ?? "")) refuse(response, 421);
-    else if (request.method !== "GET") refuse(response.setHeader("allow", "GET"), 405);
-    else if (path === LIVE) {
+    const path = request.url?.split("?")[0]?.replace(/^\/$/, "/index.html") ?? "";
+    if (!OWN_HOST.test(request.headers.host ?? "")) {
+      refuse(response, 421, "Everystep answers only requests for localhost or 127.0.0.1.");
+    } else if (request.method !== "GET" && request.method !== "HEAD") {
+      refuse(response.setHeader("allow", "GET, HEAD"), 405, "Everystep answers only GET and HEAD.");
+    } else if (path === LIVE) {
       response.writeHead(200, { ...HEADERS, "content-type": "text/event-stream" }).write(latest);
-      pages.add(response);
+      if (request.method === "HEAD") response.end();
+      else pages.add(response);
       response.on("close", () => pages.delete(response));
-    } else if (file === undefined) refuse(response, 404);
-    else {
-      const type = TYPES[extname(file)] ?? "application/octet-stream";
-      response.writeHead(200, { ...HEADERS, "content-type": type }).end(readFileSync(file));
+    } else {
+      // A new build removes files, and adds others.
+      if (!files.has(path)) files = attempt(() => filesIn(folder)) ?? files;
+      const file = files.get(path);
+      const content = file === undefined ? undefined : attempt(() => readFileSync(file));
+      const type = TYPES[extname(path)] ?? "application/octet-stream";
+      if (content === undefined) refuse(response, 404, "There is no such file.");
+      else response.writeHead(200, { ...HEADERS, "content-type": type }).end(content);
     }
   });
   await new Promise<void>((resolve, reject) => {
     server.once("error", reject);
-    server.listen(0, HOST, resolve);
+    server.listen(port, HOST, resolve);
   });
-  const { port } = server.address() as AddressInfo;
-  names = [`${HOST}:${port}`, `localhost:${port}`];
   return {
-    address: `http://${HOST}:${port}/?live`,
+    address: `http://${HOST}:${(server.address() as AddressInfo).port}/?live`,
     send: (data) => {
       // JSON has no line breaks, which would end the event.
       latest = `data: ${JSON.stringify(data)}\n\n`;
@@ -77,17 +83,12 @@ export async function servePage(folder: string): Promise<PageServer> {
   };
 }
 
-function refuse(response: ServerResponse<IncomingMessage>, status: number): void {
-  response.writeHead(status, HEADERS).end();
+function refuse(response: ServerResponse<IncomingMessage>, status: number, reason: string): void {
+  response.writeHead(status, { ...HEADERS, "content-type": "text/plain; charset=utf-8" }).end(`${reason}\n`);
 }
 
 /** Maps the path of each file in the address to its path on the disk. */
 function filesIn(folder: string): ReadonlyMap<string, string> {
-  const entries = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
-  return new Map(
-    entries.map((entry) => {
-      const path = join(entry.parentPath, entry.name);
-      return [`/${relative(folder, path).split(sep).join("/")}`, path];
-    }),
-  );
+  const names = readdirSync(folder, { recursive: true, encoding: "utf8" });
+  return new Map(names.map((name) => [`/${name.replaceAll(sep, "/")}`, join(folder, name)]));
 }

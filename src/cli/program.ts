@@ -14,6 +14,7 @@ import {
   parseCount,
   parseDuration,
   parseMemory,
+  parsePort,
   parseSeed,
   parseShard,
   parseWorkers,
@@ -281,6 +282,7 @@ function explore(): Command {
     "explore",
     "Open a spec in the browser: check it, walk through it, see its diagrams. Saving the file updates the page.",
   )
+    .option("--port <n>", "listen on this port (default: a free one)", parsePort)
     .option("--no-open", "print the address, and open no browser")
     .addHelpText("after", formatExamples("everystep explore specs/bakery.steps") + statusHelp)
     .action(run(async () => (await import("./explore.js")).runExplore));

@@ -236,6 +236,11 @@ export function tooManyNodes(max: number, isProjected: boolean, isDrawn: boolean
   return callError("E0742", `the graph has more than ${max.toLocaleString("en-US")} nodes`, hint);
 }
 
+export function portUnavailable(port: number, reason: string): CallError {
+  const hint = "choose another port, or leave out `--port` to get a free one";
+  return callError("E0743", `port ${port} cannot be used (${reason})`, hint);
+}
+
 export function noModels(path: string): CallError {
   const hint = "add `model all { }` to check that every claim holds, or `model small { holds I }` to check one";
   return callError("E0741", `\`${path}\` has no model, so there is nothing to test`, hint);

@@ -1,12 +1,12 @@
 import { spawn } from "node:child_process";
-import { mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { join } from "node:path";
 import { text as textOf } from "node:stream/consumers";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { FollowedSpec } from "../../src/cli/explorer-spec.js";
 import { servePage } from "../../src/cli/page-server.js";
-import { builtCommand } from "../support/command.js";
+import { builtCommand, everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 
 const get = (address: URL, options: object = {}): Promise<IncomingMessage> =>
@@ -22,22 +22,28 @@ async function server() {
   writeFileSync(join(folder, "site/assets/a.js"), "1");
   const page = await servePage(join(folder, "site"));
   onTestFinished(page.close);
-  return { page, address: new URL(page.address) };
+  return { page, address: new URL(page.address), site: join(folder, "site") };
 }
+
+const plain = "text/plain; charset=utf-8";
 
 describe("the server of `everystep explore`", () => {
   it.each([
     ["/", {}, 200, "text/html; charset=utf-8"],
     ["/assets/a.js", {}, 200, "text/javascript; charset=utf-8"],
     ["/assets/a.js?x", {}, 200, "text/javascript; charset=utf-8"],
-    ["/assets", {}, 404, undefined],
-    ["/../secret.txt", {}, 404, undefined],
-    ["/..%2fsecret.txt", {}, 404, undefined],
-    ["//secret.txt", {}, 404, undefined],
-    ["/", { method: "POST" }, 405, undefined],
-    ["/", { method: "HEAD" }, 405, undefined],
-    ["/", { headers: { host: "example.com" } }, 421, undefined],
-    ["/live", { headers: { host: "127.0.0.1.example.com" } }, 421, undefined],
+    ["/assets", {}, 404, plain],
+    ["/../secret.txt", {}, 404, plain],
+    ["/..%2fsecret.txt", {}, 404, plain],
+    ["//secret.txt", {}, 404, plain],
+    ["/", { method: "POST" }, 405, plain],
+    ["/", { method: "HEAD" }, 200, "text/html; charset=utf-8"],
+    ["/live", { method: "HEAD" }, 200, "text/event-stream"],
+    ["/", { headers: { host: "localhost:8080" } }, 200, "text/html; charset=utf-8"],
+    ["/", { headers: { host: "LOCALHOST" } }, 200, "text/html; charset=utf-8"],
+    ["/", { headers: { host: "localhost.example.com:8080" } }, 421, plain],
+    ["/", { headers: { host: "example.com" } }, 421, plain],
+    ["/live", { headers: { host: "127.0.0.1.example.com" } }, 421, plain],
   ])("answers %s %j with %i", async (path, options, status, type) => {
     const { address } = await server();
     const { statusCode, headers } = await get(address, { path, ...options });
@@ -49,6 +55,21 @@ describe("the server of `everystep explore`", () => {
     const { address } = await server();
     expect(address.hostname).toBe("127.0.0.1");
     expect((await get(address, { headers: { host: `localhost:${address.port}` } })).statusCode).toBe(200);
+  });
+
+  it("says why it refuses a name", async () => {
+    const { address } = await server();
+    expect(await textOf(await get(address, { headers: { host: "example.com" } }))).toContain("localhost");
+  });
+
+  it("goes on while the site is built anew", async () => {
+    const { address, site } = await server();
+    const statusOf = async (path: string) => (await get(address, { path })).statusCode;
+    rmSync(site, { recursive: true });
+    expect([await statusOf("/"), await statusOf("/b.js")]).toEqual([404, 404]);
+    mkdirSync(site);
+    writeFileSync(join(site, "b.js"), "2");
+    expect(await statusOf("/b.js")).toBe(200);
   });
 
   it("sends the latest spec to every page, on one line", async () => {
@@ -94,10 +115,15 @@ describe("a spec that is followed", () => {
 });
 
 describe("everystep explore", () => {
-  it("serves the page until Ctrl-C", async () => {
-    const command = spawn(process.execPath, [builtCommand(), "explore", "--no-open", "examples/01-counter.steps"]);
+  it("serves the page on the given port, if that is free, until Ctrl-C", async () => {
+    const other = await server();
+    const args = ["explore", "--no-open", "examples/01-counter.steps", "--port", other.address.port];
+    expect(everystep(args)).toMatchObject({ status: 2, stderr: expect.stringContaining("E0743") });
+    other.page.close();
+    const command = spawn(process.execPath, [builtCommand(), ...args]);
     const [first] = await command.stdout.take(1).toArray();
     const address = new URL(String(first).trim());
+    expect(address.port).toBe(other.address.port);
     expect(await textOf(await get(address))).toContain("<title>Everystep</title>");
     const ended = new Promise((resolve) => command.on("exit", resolve));
     command.kill("SIGINT");
