@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import { graphSvg, type LayoutEngine } from "../explore/graph-svg.js";
-import { graphDot, graphMermaid } from "../explore/graph-text.js";
+import { excessForMermaid, graphDot, graphMermaid } from "../explore/graph-text.js";
 import { type StateGraph, stateGraph } from "../explore/state-graph.js";
 import type { SpecOptions } from "../node/compile-file.js";
 import { tooManyNodes } from "../node/errors.js";
@@ -47,7 +47,11 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
       return status.incomplete;
     }
     if (!graph.isComplete) throw tooManyNodes(maxNodes, by.length > 0, format !== "json");
-    writeOut(formatGraph(graph, format));
+    const text = formatGraph(graph, format);
+    writeOut(text);
+    const excess = format === "mermaid" ? excessForMermaid(graph, text) : undefined;
+    if (excess !== undefined)
+      writeError(`warning: ${excess}\nhint: group states with \`--by\`, or use \`--format svg\`\n`);
     return status.holds;
   } finally {
     threads.end();

@@ -1,4 +1,4 @@
-import { escapeMarkup } from "../report/mermaid.js";
+import { escapeMarkup, MAX_TEXT } from "../report/mermaid.js";
 import { pluralize } from "../report/phrases.js";
 import { sanitize, truncate, widthOf } from "../report/printable-text.js";
 import type { GraphNode, StateGraph } from "./state-graph.js";
@@ -94,4 +94,16 @@ export function graphMermaid(graph: StateGraph): string {
     "classDef final stroke-width:3px",
   ].filter((line) => graph.nodes.some((node) => line.startsWith(`classDef ${emphasisOf(node)} `)));
   return `flowchart TD\n${[...nodes, ...edges, ...classes].map((line) => `    ${line}\n`).join("")}`;
+}
+
+/** Mermaid's default for `maxEdges`. */
+const MAX_EDGES = 500;
+
+/** Returns why Mermaid refuses `text`, the flowchart of the graph; undefined if it draws it. */
+export function excessForMermaid({ nodes, edges }: StateGraph, text: string): string | undefined {
+  const arrows = edges.length + nodes.filter(({ isInitial }) => isInitial).length;
+  const [size, max, unit] = arrows > MAX_EDGES ? [arrows, MAX_EDGES, "edges"] : [text.length, MAX_TEXT, "characters"];
+  if (size <= max) return undefined;
+  const [has, most] = [size, max].map((count) => count.toLocaleString("en-US"));
+  return `the graph has ${has} ${unit}, and Mermaid draws at most ${most} by default`;
 }

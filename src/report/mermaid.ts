@@ -13,7 +13,7 @@ import type { TitledTrace } from "./titled-traces.js";
  */
 
 /** Mermaid shows an error instead of a longer text (`maxTextSize`). Its `maxEdges` applies only to flowcharts. */
-const MAX_TEXT = 50_000;
+export const MAX_TEXT = 50_000;
 const MAX_LABEL = 300;
 const MAX_IN_TRANSIT = 50;
 /** Width of a line beside one participant, and the additional width for each further participant. */
