@@ -2,6 +2,7 @@ import { type Diagnostic, inExcerpt, isError } from "../diagnostic.js";
 import { Source } from "../source.js";
 import type * as ast from "../syntax/ast.js";
 import { parseExpression } from "../syntax/parse.js";
+import { allExpressions, declarationsOf, definedOnly } from "../syntax/visit.js";
 import { notACondition } from "./errors/types.js";
 import { inferTypes } from "./infer-types.js";
 import { type Expr, type Model, typeName } from "./ir.js";
@@ -55,7 +56,7 @@ export function compileQueries(model: Model, texts: readonly string[]): Queries 
     ),
     ...queries.flatMap(({ declaration }) => (declaration === undefined ? [] : [declaration])),
   ];
-  const resolved = resolveNames({ ...spec, declarations });
+  const resolved = resolveWithShows({ ...spec, declarations }, queries);
   const typed = inferTypes(resolved.resolved);
   const found = [...resolved.diagnostics, ...typed.diagnostics].filter(isError);
   const lowered = found.length > 0 ? undefined : lowerToIr(typed.typed, bare, source);
@@ -69,6 +70,31 @@ export function compileQueries(model: Model, texts: readonly string[]): Queries 
     all.map((each) => ({ ...each, name: each.name.trim() }));
   const [claims, constraints] = [trimNames(lowered.model.claims), trimNames(lowered.model.constraints)];
   return { model: { ...lowered.model, claims, constraints, chosen: model.chosen }, expressions, diagnostics: [] };
+}
+
+/**
+ * Resolves the copy. An undeclared name in an expression means the `show` of that name. Its value becomes a definition
+ * whose name ends in a blank, because the spec may bind the name of a `show` for something else.
+ */
+function resolveWithShows(copy: ast.Spec, queries: readonly Query[]): ReturnType<typeof resolveNames> {
+  const plain = resolveNames(copy);
+  const undeclared = new Set(plain.diagnostics.filter(({ code }) => code === "E0203").map(({ span }) => span?.start));
+  const shows = new Set(
+    declarationsOf(copy.declarations, "show").flatMap(({ name, value }) => (value ? [name.text] : [])),
+  );
+  const uses = allExpressions(definedOnly(queries.map(({ declaration }) => declaration?.value)))
+    .filter((e) => e.kind === "name")
+    .filter(({ text, span }) => shows.has(text) && undeclared.has(span.start));
+  if (uses.length === 0) return plain;
+  const used = new Set(uses.map(({ text }) => text));
+  // These nodes belong to the expressions alone.
+  for (const use of uses) Object.assign(use, { text: `${use.text} ` });
+  const declarations = copy.declarations.flatMap((each): readonly ast.Declaration[] => {
+    if (each.kind !== "show" || each.value === undefined || !used.has(each.name.text)) return [each];
+    const name = { ...each.name, text: `${each.name.text} ` };
+    return [define({ ...each, name }, each.value), { ...each, value: nameAt(name, each.value) }];
+  });
+  return resolveNames({ ...copy, declarations });
 }
 
 /** Parses the expressions with offsets after the end of the spec, so that each span identifies its text. */
@@ -118,10 +144,20 @@ function declarationsInCopy(declaration: ast.Declaration): readonly ast.Declarat
 }
 
 function asDefinition(claim: ast.ClaimDeclaration | ast.ConstraintDeclaration): readonly ast.Declaration[] {
-  const { name, doc, span, predicate } = claim;
-  const definition = { kind: "def", name, doc, span, parameters: [], result: undefined, body: predicate } as const;
-  const use: ast.Expr = { kind: "name", text: name.text, span: predicate.span };
-  return [definition, { ...claim, name: { ...name, text: `${name.text} ` }, predicate: use }];
+  const { name, predicate } = claim;
+  const renamed = { ...name, text: `${name.text} ` };
+  return [define(claim, predicate), { ...claim, name: renamed, predicate: nameAt(name, predicate) }];
+}
+
+function define(
+  { name, doc, span }: Pick<ast.ShowDeclaration, "name" | "doc" | "span">,
+  body: ast.Expr,
+): ast.Declaration {
+  return { kind: "def", name, doc, span, parameters: [], result: undefined, body };
+}
+
+function nameAt({ text }: ast.Name, { span }: ast.Expr): ast.Expr {
+  return { kind: "name", text, span };
 }
 
 /** Moves a diagnostic from the text of all expressions to that of its own. */

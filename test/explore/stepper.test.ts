@@ -160,6 +160,27 @@ describe("an expression about a state", () => {
     expect(shown.evaluate(start, "x - N")).toMatchObject({ text: "-2" });
   });
 
+  it("can use a `show` as a part, unless the name means something else there", async () => {
+    const shown = createStepper(
+      modelOf(`spec S
+        var x: 0..3 = 0
+        action A { pick twice in 0..3 { x := twice } }
+        show twice = 2 * x
+        show share = 6 div x
+        show all = [i in 1..2: i + x]
+        show x = 7`),
+    );
+    const start = only(shown.initialStates());
+    const texts = ["twice + 1", "x > 0 and share == 2", "all[2]", "let twice = 5: twice", "x + 1", "twice or true"];
+    expect(texts.map((text) => shown.evaluate(start, text))).toMatchObject([
+      ...["1", "false", "2", "5", "1"].map((text) => ({ text })),
+      { diagnostics: [{ code: "E0301", message: expect.not.stringContaining("twice `") }] },
+    ]);
+    expect(await shown.find(start, "twice == 4")).toMatchObject({ steps: [{ state: { values: [2] } }] });
+    const { graph } = await stateGraph(shown.model, { by: ["twice", "twice > 2"] });
+    expect(graph?.nodes).toHaveLength(4);
+  });
+
   it("finds a nearest state where it is true", async () => {
     const found = await stepper.find(state, "not MutualExclusion");
     expect(found.kind === "found" && found.steps.map(({ description }) => description)).toEqual([
