@@ -71,6 +71,9 @@ export function startReference<S>(engine: Engine<S>, limits: SearchOptions): Sta
   return { search, engine: { name: "reference", refused: undefined } };
 }
 
+/** From this address on, each address takes five bytes of code. Code that fits here also fits at its real place. */
+const HIGH_BASE = 2 ** 28;
+
 /** Compiles the code that claims need on the state graph. Throws if it is unsupported. */
 function requireGraphCode<S>(engine: Engine<S>, compiled: CompiledModel, claims: readonly number[]): void {
   const semantics = engine.temporal();
@@ -79,12 +82,12 @@ function requireGraphCode<S>(engine: Engine<S>, compiled: CompiledModel, claims:
   const [ofStates, ofSteps] = [[...atomsOf("state"), ...semantics.fairness.conditions], atomsOf("step")];
   const size = { words: compiled.words, branches: 1, steps: 1, predicates: ofSteps.length };
   const steps = engine.reducedBy ? compiled.labelledSteps?.(ofStates, ofSteps) : compiled.statePredicates?.(ofStates);
-  const modules = [graphCode(present(steps), size, 0, undefined).code];
+  const modules = [graphCode(present(steps), size, HIGH_BASE, undefined).code];
   if (ofSteps.length > 0 && !engine.reducedBy)
-    modules.push(predicateTableCode(present(compiled.stepPredicates?.(ofSteps)), size, 0, undefined).code);
+    modules.push(predicateTableCode(present(compiled.stepPredicates?.(ofSteps)), size, HIGH_BASE, undefined).code);
   for (const { isFair, mapping } of refinementChecks(engine, claims)) {
     if (!isFair) continue;
-    modules.push(mappedStepsCode(present(compiled.mappedSteps?.(mapping.spec)), size.words, 0, undefined).code);
+    modules.push(mappedStepsCode(present(compiled.mappedSteps?.(mapping.spec)), size.words, HIGH_BASE, undefined).code);
   }
   for (const code of modules) new WebAssembly.Module(code);
 }

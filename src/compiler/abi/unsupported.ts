@@ -12,13 +12,17 @@ export class Unsupported extends Error {
   }
 }
 
-/** Returns the error if it says that the compiler does not take the model. A step can be too large for WebAssembly. */
+export function tooLarge(): Unsupported {
+  return new Unsupported("an expression or a step of this size", undefined);
+}
+
+/** Returns the error if it says that the compiler does not take the model. An engine may have lower size limits. */
 export function asUnsupported(error: unknown): Unsupported | undefined {
   if (error instanceof Unsupported) return error;
   const isTooLarge =
     isStackOverflow(error) ||
-    (error instanceof WebAssembly.CompileError && /too large|too many|exceeds/.test(error.message));
-  return isTooLarge ? new Unsupported("an expression or a step of this size", undefined) : undefined;
+    (error instanceof WebAssembly.CompileError && /too large|too big|too many|exceeds/.test(error.message));
+  return isTooLarge ? tooLarge() : undefined;
 }
 
 /** Runs the body, and adds the span to an `Unsupported` error that has none. */

@@ -11,6 +11,7 @@ import {
   valueTypes,
   vector,
 } from "./opcodes.js";
+import { requireSizes } from "./size-limits.js";
 
 /** A parameter or local of the function being written. */
 export interface Local {
@@ -243,6 +244,7 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
 
   /** Branches to the label whose index is on the stack, or to `otherwise`. */
   brTable(labels: readonly Label[], otherwise: Label): this {
+    requireSizes({ branchTable: labels.length });
     this.#bytes.byte(0x0e);
     this.#bytes.unsigned(labels.length);
     for (const label of [...labels, otherwise]) this.#bytes.unsigned(this.#depth - label.depth);
@@ -278,6 +280,7 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     }
     body.all(this.#bytes.view());
     body.byte(END);
+    requireSizes({ functionBytes: body.length, locals: this.parameters.length + this.#locals.length });
     return body;
   }
 

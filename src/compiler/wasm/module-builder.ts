@@ -1,6 +1,7 @@
 import { Bytes } from "./bytes.js";
 import { type Callee, Code, type Global } from "./function-builder.js";
 import { type ValueType, valueTypes } from "./opcodes.js";
+import { requireSizes } from "./size-limits.js";
 
 /*
  * Writes a WebAssembly module as bytes: a magic number, a version, then sections. Each section is an id, its length and
@@ -81,10 +82,20 @@ export class Module {
     this.#data.push({ address, bytes });
   }
 
+  /** @throws Unsupported if the module is too large for WebAssembly */
   encode(): Uint8Array<ArrayBuffer> {
+    requireSizes({
+      types: this.#signatures.length,
+      functions: this.#functions.length,
+      globals: this.#globals.length,
+      imports: this.#imports.length + 1,
+      exports: this.#exports.length,
+      dataSegments: this.#data.length,
+    });
     const module = new Bytes();
     module.all([0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00]);
     writeSection(module, 1, this.#signatures, (out, { parameters, results }) => {
+      requireSizes({ parameters: parameters.length, results: results.length });
       out.byte(0x60);
       for (const types of [parameters, results]) {
         out.unsigned(types.length);
@@ -122,6 +133,7 @@ export class Module {
       out.unsigned(bytes.length);
       out.all(bytes);
     });
+    requireSizes({ moduleBytes: module.length });
     return module.view().slice();
   }
 
