@@ -1,5 +1,8 @@
-/** Members of the JSON whose words or times may differ from release to release. */
-const free: readonly string[] = ["seconds", "reason", "message", "hint", "notes"];
+/** True for times and sentences, which may differ from release to release. The `message` of a channel is a value. */
+function isFree(name: string, value: unknown): boolean {
+  if (name === "seconds" || name === "notes") return true;
+  return ["reason", "message", "hint"].includes(name) && typeof value === "string";
+}
 
 /** The facts of an older document that a newer one lacks or contradicts, by their places. The newer one may have more members. */
 export function missingFacts(then: unknown, now: unknown, place = ""): string[] {
@@ -9,7 +12,7 @@ export function missingFacts(then: unknown, now: unknown, place = ""): string[] 
     return [`${place}: had ${then.length} items, has ${now.length}`];
   }
   return Object.entries(then).flatMap(([name, value]) =>
-    free.includes(name) ? [] : missingFacts(value, now[name], `${place}.${name}`),
+    isFree(name, value) ? [] : missingFacts(value, now[name], `${place}.${name}`),
   );
 }
 

@@ -12,13 +12,24 @@ const releases = readdirSync(here, { withFileTypes: true }).filter((entry) => en
 
 /** The files of a release with this ending, without it. */
 function stored(folder: string, ending: string): string[] {
+  if (!existsSync(folder)) return [];
   return readdirSync(folder).flatMap((name) => (extname(name) === ending ? [basename(name, ending)] : []));
 }
 
 const read = (path: string) => JSON.parse(readFileSync(path, "utf8"));
 
 it("there is a release to compare with", () => {
-  expect(releases.map(({ name }) => name)).toContain("c39dd7a");
+  expect(releases.map(({ name }) => name)).toEqual(expect.arrayContaining(["c39dd7a", "a5797dd"]));
+});
+
+it("a sentence may change, and the message of a channel may not", () => {
+  expect(missingFacts({ message: "old words" }, { message: "new words" })).toEqual([]);
+  expect(missingFacts({ message: 1 }, { message: 2 })).toEqual([".message: was 1, is 2"]);
+});
+
+it("`step` opens a walk that a5797dd saved", () => {
+  const options = { cwd: join(here, "a5797dd/specs"), input: "print 4710 + len(box[left])\n" };
+  expect(everystep(["step", "post.steps", "--from", "../runs/walk.run"], options).stdout).toContain("4711");
 });
 
 describe.each(releases.map(({ name }) => name))("what %s stored", (release) => {
@@ -61,7 +72,9 @@ describe.each(releases.map(({ name }) => name))("what %s stored", (release) => {
     const saved = join(temporaryFolder(), `${name}.saved`); // a resumed search is saved there again
     copyFileSync(join(folder, "checkpoints", `${name}.saved`), saved);
     const { stdout, stderr } = everystep(["check", end.file, "--resume", saved, "--format", "json"], { cwd: specs });
-    expect(stderr).toBe("");
+    // That release could miss a violation of a refinement, so its states do not count.
+    const isRestarted = release === "a5797dd" && name.endsWith("refinement");
+    expect(stderr).toMatch(isRestarted ? /^The search starts again/ : /^$/);
     expect(missingFacts(end, JSON.parse(stdout))).toEqual([]);
   });
 
@@ -69,6 +82,14 @@ describe.each(releases.map(({ name }) => name))("what %s stored", (release) => {
     const { stdout, stderr } = everystep(["check", `${name}.steps`, "--continue", "--format", "json"], { cwd: specs });
     expect(stderr).toBe("");
     expect(missingFacts(read(join(folder, "json", `${name}.json`)), JSON.parse(stdout))).toEqual([]);
+  });
+
+  it.each(stored(join(folder, "graphs"), ".json"))("the graph %s is the same today", (name) => {
+    const graph = read(join(folder, "graphs", `${name}.json`));
+    const by = graph.by.flatMap((each: string) => ["--by", each]);
+    const { status, stdout } = everystep(["graph", graph.file, ...by, "--format", "json"], { cwd: specs });
+    expect(status).toBe(0);
+    expect(missingFacts(graph, JSON.parse(stdout))).toEqual([]);
   });
 
   it("a program for its library compiles and prints the same", { timeout: 240_000 }, () => {
