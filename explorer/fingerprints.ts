@@ -5,12 +5,15 @@ import type { StepperState, StepperStep } from "everystep";
  * depend only on fields of the JSON output, so that a link also opens in later releases.
  */
 
+/** The members of values and bindings that count, in their order. Any change of this list breaks stored links. */
+const MEMBERS = ["variant", "arguments", "fields", "record", "tuple", "set", "seq", "function", "name", "value"];
+
 export function stateFingerprint({ values }: StepperState): number {
-  return checksum(JSON.stringify(values));
+  return checksum(JSON.stringify(values, MEMBERS));
 }
 
 export function stepFingerprint({ step, state }: StepperStep): number {
-  return checksum(JSON.stringify([step.name, step.arguments, step.bindings, state?.values]));
+  return checksum(JSON.stringify([step.name, step.arguments, step.bindings, state?.values], MEMBERS));
 }
 
 /** FNV-1a, over UTF-16 code units. */
