@@ -1,3 +1,5 @@
+import { isStackOverflow } from "../limits.js";
+import { stackTooSmall } from "../syntax/errors.js";
 import { format } from "../syntax/print.js";
 import { completionAt } from "./completion.js";
 import { definitionAt, referencesAt } from "./definition.js";
@@ -92,6 +94,16 @@ export function createLanguageService(options: LanguageServiceOptions = {}): Lan
   return new Service(options);
 }
 
+/** Returns undefined if the spec is nested too deeply for the stack of this thread. */
+function withinStack<T>(compute: () => T): T | undefined {
+  try {
+    return compute();
+  } catch (error) {
+    if (!isStackOverflow(error)) throw error;
+    return undefined;
+  }
+}
+
 class Service implements LanguageService {
   readonly #documents = new Map<string, SpecDocument>();
 
@@ -129,35 +141,41 @@ class Service implements LanguageService {
 
   diagnostics(uri: string): readonly EditorDiagnostic[] {
     const { analysis, source } = this.#document(uri);
-    return editorDiagnostics(analysis.compilation.diagnostics, source, uri);
+    return editorDiagnostics(withinStack(() => analysis.compilation.diagnostics) ?? [stackTooSmall()], source, uri);
   }
 
   hover(uri: string, position: TextPosition): Hover | undefined {
     const { analysis, source } = this.#document(uri);
-    return hoverAt(analysis, offsetAt(source, position));
+    return withinStack(() => hoverAt(analysis, offsetAt(source, position)));
   }
 
   definition(uri: string, position: TextPosition): Location | undefined {
     const document = this.#document(uri);
-    return definitionAt(document, offsetAt(document.source, position));
+    return withinStack(() => definitionAt(document, offsetAt(document.source, position)));
   }
 
   references(uri: string, position: TextPosition, { includeDeclaration = true } = {}): readonly Location[] {
     const document = this.#document(uri);
-    return referencesAt(document, offsetAt(document.source, position), this.#relatedSpecs())
+    const found = withinStack(() => referencesAt(document, offsetAt(document.source, position), this.#relatedSpecs()));
+    return (found ?? [])
       .filter(({ isDeclaration }) => includeDeclaration || !isDeclaration)
       .map(({ uri, range }) => ({ uri, range }));
   }
 
   highlights(uri: string, position: TextPosition): readonly TextRange[] {
     const { analysis, source } = this.#document(uri);
-    const named = analysis.nameAt(offsetAt(source, position))?.named;
+    const named = withinStack(() => analysis.nameAt(offsetAt(source, position)))?.named;
     return named === undefined ? [] : analysis.occurrencesOf(named).map(({ span }) => rangeOf(source, span));
   }
 
   rename(uri: string, position: TextPosition, newName: string): Renaming {
     const document = this.#document(uri);
-    return renameAt(document, offsetAt(document.source, position), newName, this.#relatedSpecs());
+    const offset = offsetAt(document.source, position);
+    return (
+      withinStack(() => renameAt(document, offset, newName, this.#relatedSpecs())) ?? {
+        refused: stackTooSmall().message,
+      }
+    );
   }
 
   symbols(uri: string): readonly DocumentSymbol[] {
@@ -167,21 +185,21 @@ class Service implements LanguageService {
 
   completion(uri: string, position: TextPosition): readonly CompletionItem[] {
     const document = this.#document(uri);
-    return completionAt(document, offsetAt(document.source, position));
+    return withinStack(() => completionAt(document, offsetAt(document.source, position))) ?? [];
   }
 
   signatureHelp(uri: string, position: TextPosition): SignatureHelp | undefined {
     const { analysis, source } = this.#document(uri);
-    return signatureHelpAt(analysis, offsetAt(source, position));
+    return withinStack(() => signatureHelpAt(analysis, offsetAt(source, position)));
   }
 
   semanticTokens(uri: string): SemanticTokens {
-    return semanticTokensOf(this.#document(uri).analysis);
+    return withinStack(() => semanticTokensOf(this.#document(uri).analysis)) ?? { data: [] };
   }
 
   foldingRanges(uri: string): readonly FoldingRange[] {
     const { analysis, source } = this.#document(uri);
-    return foldingRanges(analysis.parsed, source);
+    return withinStack(() => foldingRanges(analysis.parsed, source)) ?? [];
   }
 
   formatting(uri: string): readonly TextEdit[] {
@@ -193,7 +211,7 @@ class Service implements LanguageService {
 
   codeActions(uri: string, range: TextRange): readonly CodeAction[] {
     const document = this.#document(uri);
-    return fixesIn(document, spanOf(document.source, range));
+    return withinStack(() => fixesIn(document, spanOf(document.source, range))) ?? [];
   }
 
   #document(uri: string): SpecDocument {
