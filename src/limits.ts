@@ -10,7 +10,7 @@ export interface Limit {
 export const limits = {
   fileSize: {
     name: "Size of a spec",
-    value: 2 ** 20,
+    value: 2 ** 22,
     unit: "bytes",
     beyond: "The command refuses the file with [E0707](errors/E0707.md) and reads no further.",
   },
@@ -22,19 +22,19 @@ export const limits = {
   },
   nesting: {
     name: "Nesting of brackets, blocks, quantifiers, types or patterns",
-    value: 180,
+    value: 400,
     unit: "levels",
     beyond: "The spec is refused with [E0105](errors/E0105.md).",
   },
   levels: {
-    name: "Nesting, if each `-`, `*`, `=>`, `not`, field or index in a chain also counts as a level",
-    value: 400,
+    name: "Nesting, if each `-`, `*`, `=>`, `not`, `else if`, `let`, field or index in a chain also counts as a level",
+    value: 2000,
     unit: "levels",
     beyond: "The spec is refused with [E0105](errors/E0105.md).",
   },
   names: {
     name: "Names that one quantifier, comprehension, `pick`, `for` or action binds",
-    value: 1000,
+    value: 2000,
     unit: "names",
     beyond: "The spec is refused with [E0105](errors/E0105.md).",
   },

@@ -30,7 +30,7 @@ describe("a file that is no spec", () => {
     ["binary.steps", "E0704", "`binary.steps` is not a text file: it contains NUL bytes"],
     ["latin.steps", "E0705", "`latin.steps` is not UTF-8: the byte at offset 2 is not part of any character"],
     ["empty.steps", "E0706", "`empty.steps` is empty"],
-    ["large.steps", "E0707", "`large.steps` is too large: 5000000 bytes, and the limit is 1048576"],
+    ["large.steps", "E0707", "`large.steps` is too large: 5000000 bytes, and the limit is 4194304"],
   ])("%s is %s", (file, code, message) => {
     const { status, stdout, stderr } = check(folder(), file);
     expect(stderr).toContain(`error ${code}: ${message}`);
@@ -105,7 +105,7 @@ describe("what a spec may read", () => {
 
 describe("a spec past the greatest size", () => {
   const max = limits.fileSize.value;
-  const padded = (size: number): string => light.padEnd(size, "\n");
+  const padded = (size: number): string => `${light}//`.padEnd(size, "-");
 
   it("is refused, and one of that size is read", () => {
     const cwd = folderWith({ "limit.steps": padded(max), "more.steps": padded(max + 1) });
@@ -117,7 +117,7 @@ describe("a spec past the greatest size", () => {
     if (process.platform === "win32") context.skip("Windows has no bash that makes pipes of commands");
     const script = `"${process.execPath}" "${builtCommand()}" check <(yes)`;
     const { status, stderr } = run("bash", ["-c", script], { cwd: folderWith({}) });
-    expect(stderr).toMatch(/^error E0707: .* is too large: more than 1048576 bytes$/m);
+    expect(stderr).toMatch(/^error E0707: .* is too large: more than 4194304 bytes$/m);
     expect(status).toBe(2);
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { createLanguageService } from "../../src/index.js";
 import { limits } from "../../src/limits.js";
 import { everystep } from "../support/command.js";
 import { folderWith } from "./specs.js";
@@ -48,15 +49,50 @@ const sides: Readonly<Record<OfLanguage, Sides>> = {
   setSize: { text: (size) => `invariant I: size({y + x for y in 1..${size}}) > x`, beyond: "more than 1000000 values" },
 };
 
+const head = "spec S\nvar x: 0..3 = 0\naction Up { when x < 3  x := x + 1 }\ndone when x == 3\n";
+
 describe.each(Object.entries(sides))("the limit of %s", (key, { text, beyond }) => {
   it("holds on both sides", { timeout: 120_000 }, () => {
     const max = limits[key as OfLanguage].value;
-    const head = "spec S\nvar x: 0..3 = 0\naction Up { when x < 3  x := x + 1 }\ndone when x == 3\n";
     const cwd = folderWith({ "limit.steps": `${head}${text(max)}\n`, "more.steps": `${head}${text(max + 1)}\n` });
     const within = everystep(["check", "limit.steps"], { cwd });
     expect([within.status, within.stdout]).toEqual([0, expect.stringContaining("4 states, 3 steps")]);
     const { status, stdout, stderr } = everystep(["check", "more.steps"], { cwd });
     expect(status).toBeOneOf([1, 2]);
     expect(stdout + stderr).toContain(beyond);
+  });
+});
+
+/** Each has about the largest size that 0.1.0 checked, and the limit that ends it. */
+const shapes: readonly (readonly [string, number, OfLanguage, Sides["text"]])[] = [
+  ["`else if`", 375, "levels", (size) => `invariant I: (${repeated(size, (at) => `if x == ${at} then 1 else `)}0) < 2`],
+  ["`let`", 375, "levels", (size) => `invariant I: ${repeated(size, (at) => `let a${at} = x: `)}a0 < 4`],
+  ["`forall`", 318, "nesting", (size) => `invariant I: ${repeated(size, (at) => `forall a${at} in 0..0: `)}x < 4`],
+  ["names", 1125, "names", sides.names.text],
+  ["definitions", 713, "definitions", sides.definitions.text],
+];
+
+describe.each(shapes)("a spec with many %s", (_, old, limit, text) => {
+  const max = limits[limit].value;
+
+  it("is checked and formatted at the size that 0.1.0 checked, and near the limit at least checked", () => {
+    const cwd = folderWith({ "old.steps": head + text(old), "near.steps": head + text(max - 10) });
+    expect(everystep(["fmt", "old.steps"], { cwd })).toMatchObject({ status: 0, stderr: "" });
+    for (const file of ["old.steps", "near.steps"]) expect(everystep(["check", file], { cwd }).status).toBe(0);
+  });
+
+  it.each([max - 10, max + 1])("gets answers from the language service at size %i", (size) => {
+    const service = createLanguageService();
+    service.open("a", head + text(size));
+    const at = { line: 1, character: 4 };
+    const errors = service.diagnostics("a").filter(({ severity }) => severity === 1);
+    for (const { code } of errors) expect(code).toBeOneOf(["E0105", "E0223"]);
+    if (size > max) expect(errors).not.toEqual([]);
+    for (const ask of ["hover", "definition", "references", "highlights", "completion", "signatureHelp"] as const) {
+      service[ask]("a", at);
+    }
+    for (const ask of ["symbols", "semanticTokens", "foldingRanges", "formatting"] as const) service[ask]("a");
+    service.rename("a", at, "y");
+    service.codeActions("a", { start: at, end: at });
   });
 });

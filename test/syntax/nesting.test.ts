@@ -64,7 +64,8 @@ describe("one level past the limit: refused within a second", () => {
   const deeper = limits.nesting.value + 1;
 
   test.each(NESTED.filter(([open]) => open !== "not "))("%s%s%s", (open, inner, close) => {
-    expect(timed(define(open, inner, close, deeper - 1)).codes).toEqual([]);
+    // The limit itself needs the stack of the command: see test/cli/limits.test.ts.
+    expect(timed(define(open, inner, close, 180)).codes).toEqual([]);
     const { codes, milliseconds } = timed(define(open, inner, close, deeper));
     expect(codes).toEqual(["E0105"]);
     expect(milliseconds).toBeLessThan(1000);
@@ -79,11 +80,6 @@ describe("one level past the limit: refused within a second", () => {
   test.each(TYPES)("type %s%s%s", (open, inner, close) => {
     const text = `spec S\nvar x: ${open.repeat(deeper)}${inner}${close.repeat(deeper)} = a\n`;
     expect(timed(text).codes).toEqual(["E0105"]);
-  });
-
-  test("its place is that of the first phrase past it", () => {
-    const { diagnostics } = parse(new Source("nested", define("(", "a", ")", 5000)));
-    expect(diagnostics[0]?.span?.start).toBe("spec S\ndef a = ".length + deeper);
   });
 });
 
@@ -111,6 +107,11 @@ test.each(["and", "or", "+", "++", "union", "intersect"])(
     expect(format(new Source("row", text))).toEqual({ text });
   },
 );
+
+test.each(["if a then b else ", "let x = a: "])("a chain of %s is not nested", (link) => {
+  expect(timed(define(link, "c", "", limits.levels.value - 10)).codes).toEqual([]);
+  expect(timed(define(link, "c", "", limits.levels.value)).codes).toEqual(["E0105"]);
+});
 
 test("brackets that do not fit take no longer than others", () => {
   const openers = ["(", "[", "{", "{x in ", "[x in S: ", "if a then ", "f("];

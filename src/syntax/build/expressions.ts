@@ -27,6 +27,15 @@ import {
 } from "./ohm-nodes.js";
 import { functionTypeOf } from "./types.js";
 
+/** Nests the links of a chain. Each reaches to the end of the whole chain. */
+function chainOf(whole: Node, heads: Node, last: Node, link: (head: Node, rest: Expr) => Expr): Expr {
+  const { end } = spanOf(whole);
+  return heads.children.reduceRight(
+    (rest, head) => ({ ...link(head, rest), span: { start: spanOf(head).start, end } }),
+    exprOf(last),
+  );
+}
+
 function exprNode<K extends keyof ExprOf>(source: Node, kind: K, parts: ExprOf[K]) {
   return { kind, span: spanOf(source), ...parts };
 }
@@ -179,15 +188,19 @@ export const expressions: EverystepActionDict<Expr> = {
   Brace_set(_open, elements, _close) {
     return exprNode(this, "set", { elements: listOf(elements).map(exprOf) });
   },
-  If(_if, condition, _then, then, _else, otherwise) {
-    return exprNode(this, "if", { condition: exprOf(condition), then: exprOf(then), else: exprOf(otherwise) });
+  If(heads, last) {
+    return chainOf(this, heads, last, (head, rest) =>
+      exprNode(head, "if", { condition: exprOf(head.child(1)), then: exprOf(head.child(3)), else: rest }),
+    );
   },
   Quantifier(word, binders, _colon, body) {
     const quantifier = word.sourceString === "forall" ? "forall" : "exists";
     return exprNode(this, "quantifier", { quantifier, binders: bindersOf(binders), body: exprOf(body) });
   },
-  Let(_let, pattern, _equals, value, _colon, body) {
-    return exprNode(this, "let", { pattern: patternOf(pattern), value: exprOf(value), body: exprOf(body) });
+  Let(heads, last) {
+    return chainOf(this, heads, last, (head, body) =>
+      exprNode(head, "let", { pattern: patternOf(head.child(1)), value: exprOf(head.child(3)), body }),
+    );
   },
   Fold(_fold, accumulator, _equals, initial, _for, pattern, _in, set, condition, _colon, body) {
     return exprNode(this, "fold", {

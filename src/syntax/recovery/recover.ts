@@ -69,14 +69,14 @@ export function recover(source: Source, rule: "Spec" | "Expr", declared?: Readon
 }
 
 /**
- * Returns the bracket at which more than twice the allowed number are open. To repair such a text bracket by bracket
+ * Returns the bracket at which more than the allowed number are open. To repair such a text bracket by bracket
  * would take minutes.
  */
 function findTooDeepBracket(tokens: readonly Token[]): Token | undefined {
   let open = 0;
   return tokens.find((token) => {
     open = Math.max(0, open + nestingOf(token));
-    return open > 2 * limits.nesting.value;
+    return open > limits.nesting.value;
   });
 }
 
