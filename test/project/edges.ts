@@ -32,7 +32,7 @@ export const rows: Readonly<Record<string, Row>> = {
   interpreter: {
     folders: [...contract, "symmetry", "interpreter/semantics", "interpreter/explain", "interpreter/temporal"],
   },
-  "compiler/wasm": { folders: [] },
+  "compiler/wasm": { folders: ["texts"] },
   /** The interface between compiled code and the searches that run it. */
   "compiler/abi": { folders: ["texts", "values", "engine", "compiler/wasm"] },
   "compiler/layout": { folders: ["texts", "model", "values", "engine", "compiler/abi"], packages: ["immutable"] },

@@ -1,20 +1,8 @@
 import { isStackOverflow } from "../../limits.js";
 import type { Span } from "../../source.js";
+import { tooLarge, Unsupported } from "../wasm/unsupported.js";
 
-/** Thrown if the compiler does not support a construct of a model. `construct` is a phrase for messages. */
-export class Unsupported extends Error {
-  constructor(
-    readonly construct: string,
-    readonly span: Span | undefined,
-  ) {
-    super(`the compiled engine does not support ${construct}`);
-    this.name = "Unsupported";
-  }
-}
-
-export function tooLarge(): Unsupported {
-  return new Unsupported("an expression or a step of this size", undefined);
-}
+export { Unsupported };
 
 /** Returns the error if it says that the compiler does not take the model. An engine may have lower size limits. */
 export function asUnsupported(error: unknown): Unsupported | undefined {

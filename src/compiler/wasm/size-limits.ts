@@ -1,4 +1,4 @@
-import { tooLarge } from "../abi/unsupported.js";
+import { tooLarge } from "./unsupported.js";
 
 /** The "Implementation-defined Limits" of the WebAssembly JavaScript Interface. Engines refuse a module beyond them. */
 export const sizeLimits = {
