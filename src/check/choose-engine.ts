@@ -3,6 +3,7 @@ import { asUnsupported } from "../compiler/abi/unsupported.js";
 import { compileModel } from "../compiler/compile.js";
 import type { Engine } from "../engine/engine.js";
 import { programOf } from "../interpreter/semantics/program.js";
+import type { Model, Refinement, Type } from "../model/ir.js";
 import { blockModule, graphCode } from "../search/graph/batch-code.js";
 import { mappedStepsCode } from "../search/graph/mapped-steps.js";
 import { predicateTableCode } from "../search/graph/step-predicates.js";
@@ -35,7 +36,9 @@ export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
       const onGraph = graphClaims(engine.model, limits.selected);
       if (onGraph.length > 0) requireGraphCode(engine, compiled, onGraph);
       const isRestarted =
-        refined.length > 0 && limits.from !== undefined && hasOldStepChecks(limits.from.head, compiled);
+        !refinements.every((each) => isPlain(each, engine.model)) &&
+        limits.from !== undefined &&
+        hasOldStepChecks(limits.from.head, compiled);
       if (isRestarted) options.onRestart?.("everystep 0.2.0 may have checked a refinement wrongly");
       const search = new CompiledSearch(engine, compiled, {
         ...limits,
@@ -55,6 +58,17 @@ export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
       return startReferenceFor<S>(refused.construct)(engine, limits, claims, isReduced);
     }
   };
+}
+
+/** True if a refinement maps only numbers, booleans and literal constants, which release 0.2.0 did correctly. */
+function isPlain({ abstract, constants }: Refinement, model: Model): boolean {
+  const isScalar = ({ kind }: Type): boolean => kind === "bool" || kind === "int" || kind === "range";
+  return (
+    abstract.variables.every(
+      ({ role, type }) => role.kind === "variable" && isScalar(type.kind === "set" ? type.of : type),
+    ) &&
+    constants.every(({ value }) => value.kind === "constant" && model.constants[value.index]?.value.kind === "literal")
+  );
 }
 
 export function isCompiledEngineRequired({ engine, keeper, from }: CheckOptions): boolean {

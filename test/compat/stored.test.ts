@@ -72,9 +72,7 @@ describe.each(releases.map(({ name }) => name))("what %s stored", (release) => {
     const saved = join(temporaryFolder(), `${name}.saved`); // a resumed search is saved there again
     copyFileSync(join(folder, "checkpoints", `${name}.saved`), saved);
     const { stdout, stderr } = everystep(["check", end.file, "--resume", saved, "--format", "json"], { cwd: specs });
-    // That release could miss a violation of a refinement, so its states do not count.
-    const isRestarted = release === "a5797dd" && name.endsWith("refinement");
-    expect(stderr).toMatch(isRestarted ? /^The search starts again/ : /^$/);
+    expect(stderr).toBe("");
     expect(missingFacts(end, JSON.parse(stdout))).toEqual([]);
   });
 

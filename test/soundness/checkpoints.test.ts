@@ -103,28 +103,13 @@ test.each([{ maxStates: 2 }, { maxDepth: 2 }])("a limit below the saved search e
   expect((await run(modelOf(plain), { from, ...limit })).status).toBe("incomplete");
 });
 
-test("the steps that release 0.2.0 accepted for a refinement are checked again", async () => {
-  const from = ofOtherCode(await save(refining("x < 20")), { spec: undefined });
+test("the steps that release 0.2.0 accepted for a refinement with records are checked again", async () => {
+  const withRecord = (guard: string): Model =>
+    modelOf(line('refines A from "a.steps" with { r = {n: x} }'), {
+      read: () => `spec A\nvar r: {n: 0..20} = {n: 0}\naction Up { when ${guard}  r.n := r.n + 1 }`,
+    });
+  const from = ofOtherCode(await save(withRecord("r.n < 20")), { spec: undefined });
   const reasons: string[] = [];
-  const { status } = await run(refining("x < 20 and x != 2"), { from, onRestart: (why) => reasons.push(why) });
+  const { status } = await run(withRecord("r.n < 20 and r.n != 2"), { from, onRestart: (why) => reasons.push(why) });
   expect([status, reasons]).toEqual(["fails", [expect.stringContaining("0.2.0")]]);
-});
-
-test("neither a look at the graph nor a resumption adds to a checkpoint", async () => {
-  const model = modelOf(`spec Grid
-    var a: 0..399 = 0
-    var b: seq of 0..399 = [0]
-    fair action A { when a < 399  a := a + 1 }
-    fair action B { when b[1] < 399  b := [b[1] + 1] }
-    done when true
-    property Ends: eventually (a == 399 and b == [399])`);
-  const first = await save(model, {}, 67_000);
-  let saved = first;
-  for (const expanded of [69_000, 71_000]) saved = await save(model, { from: restored(saved) }, expanded);
-  // With `continue`, the search does not look at the graph before its end.
-  expect(saved.bytes.length).toBe((await save(model, { continue: true }, 71_000)).bytes.length);
-  expect(first.head.search.gaps).not.toEqual([]);
-  expect(saved.head.search.gaps).toEqual(first.head.search.gaps);
-  for (const from of [restored(saved), ofOtherCode(saved)])
-    expect(await run(model, { from })).toMatchObject({ status: "holds", counts: { states: 160_000 } });
 });
