@@ -24,6 +24,38 @@ describe("a quantifier or name has a case for each value that can occur", () => 
   ])("%s: %s", (formula, expected) => expectOutcome(`${declared}\nproperty I: ${formula}`, expected));
 });
 
+describe("a name for a value that depends on the state", () => {
+  const declared = `var x: 0..3 = 0
+    var wide: 0..199 = 0
+    fair action Up { when x < 3  x := x + 1  wide := 50 * x }
+    def reaches(n) = n > x and eventually x == n`;
+
+  test.each([
+    ["always let n = x': n > x and eventually x == n", "holds"],
+    ["always let n = x': n > x + 1 and eventually x == n", "fails"],
+    ["always not let n = x': n <= x or always x != n", "holds"],
+    ["always reaches(x')", "holds"],
+    ["always match x' - x { 1: x < 3 and eventually x == 3, _: false }", "holds"],
+    ["(let n = x': n <= x or always x != n) ~> false", "holds"],
+    ["eventually let n = x' > x: not n and always x == 3", "fails"],
+    ["always exists n in {x'}: n > x and eventually x == n", "holds"],
+    ["eventually forall n in {x'}: n >= 0 and always x == 3", "fails"],
+    ["eventually forall n in {x'}: n == 3 and eventually always x == 3", "holds"],
+    ["not eventually let n = x': n == x and always x == n", "holds"],
+  ])("needs a step if the value is that of a step: %s: %s", (formula, expected) =>
+    expectOutcome(`${declared}\nproperty I: ${formula}`, expected),
+  );
+
+  test.each([
+    ["always let n = wide: always wide >= n", "holds"],
+    ["always let n = wide: eventually wide > n", "fails"],
+    ["always let n = {a: x, b: 3 - x}: eventually n.a < 3", "fails"],
+    ["not eventually let n = wide: eventually wide < n", "holds"],
+  ])("may have many cases: %s: %s", (formula, expected) =>
+    expectOutcome(`${declared}\nproperty I: ${formula}`, expected),
+  );
+});
+
 describe("a pattern selects among the cases", () => {
   const declared = `type Msg = Stop | Req(c: 1..2) | Ack(c: 1..2)
     var msgs: set of Msg = {Stop}

@@ -12,7 +12,10 @@ export const MAX_CASES = 1000;
 
 export interface Cases {
   readonly values: readonly Value[];
-  /** Defined if a state may have a value without a case. It ends in an error there, and is true elsewhere. */
+  /**
+   * Defined if there may be no case. It ends in an error for a value without a case, and is true otherwise. If the
+   * value is that of a step, so is the guard: where no step is taken, its stutter value is that of the whole formula.
+   */
   readonly guard: Expr | undefined;
 }
 
@@ -23,9 +26,14 @@ export interface Cases {
 export function casesOf(expr: Expr, of: "value" | "elements", frame: Frame): Cases | undefined {
   const valuesOf = (type: Type) => atMostMaxCases(valuesIn(of === "value" ? type : elementsOf(type)));
   const inferred = valuesOf(inferType(expr, frame));
-  if (inferred !== undefined) return { values: inferred, guard: undefined };
+  if (inferred !== undefined)
+    return { values: inferred, guard: frame.summaryOf(expr).isStep ? trueOfEveryStep(expr) : undefined };
   const values = valuesOf(expr.type);
   return values && { values, guard: isDefined({ kind: "check", type: expr.type, span: expr.span, operand: expr }) };
+}
+
+function trueOfEveryStep({ span }: Expr): Expr {
+  return { kind: "prime", type: BOOL, span, operand: { kind: "literal", type: BOOL, span, value: true } };
 }
 
 function inferType(expr: Expr, frame: Frame): Type {

@@ -60,6 +60,8 @@ class PropertyTranslator {
    * predicate, except under `eventually` and in negated formulas.
    */
   #isWhole = false;
+  /** True inside an odd number of negations. It only chooses between equivalent formulas. */
+  #isNegated = false;
   #parts = 0;
 
   constructor(program: Program, isFine: boolean) {
@@ -180,7 +182,10 @@ class PropertyTranslator {
 
   /** Translates an operand that is negated, or may be. */
   #translateNegated(expr: Expr): Formula {
-    return this.#frame.summaryOf(expr).isTemporal ? this.#translateWhole(expr) : this.#translate(expr);
+    this.#isNegated = !this.#isNegated;
+    const formula = this.#frame.summaryOf(expr).isTemporal ? this.#translateWhole(expr) : this.#translate(expr);
+    this.#isNegated = !this.#isNegated;
+    return formula;
   }
 
   #translateWhole(expr: Expr): Formula {
@@ -263,16 +268,28 @@ class PropertyTranslator {
     return this.#translate(body);
   }
 
+  /**
+   * Exactly one case applies, so the cases can form a conjunction or a disjunction. In the negated property they are a
+   * disjunction: the automaton of a conjunction doubles with each case.
+   */
   #translateCases(expr: Expr, formula: (value: Value) => Formula): Formula {
     const formulas = this.#formulas;
     if (!this.#frame.summaryOf(expr).isFlexible)
       return this.#withRigid(expr, () => evaluate(expr, this.#frame), formula);
+    const isForall = !this.#isNegated;
     return this.#withCases(expr, "value", (values) =>
-      values.reduce<Formula>((others, is) => {
-        const here = this.#atom({ expr, is });
-        return formulas.or(others, formulas.and(here, formula(is)));
-      }, formulas.false),
+      values.reduce<Formula>(
+        (others, is) => this.#addCase(isForall, others, this.#atom({ expr, is }), formula(is)),
+        formulas.constant(isForall),
+      ),
     );
+  }
+
+  #addCase(isForall: boolean, others: Formula, condition: Formula, formula: Formula): Formula {
+    const formulas = this.#formulas;
+    return isForall
+      ? formulas.and(others, formulas.implies(condition, formula))
+      : formulas.or(others, formulas.and(condition, formula));
   }
 
   /** An error in the value counts only if a behaviour reaches this case, so it becomes an atom. */
@@ -313,9 +330,7 @@ class PropertyTranslator {
         if (!matches(pattern, element, this.#frame)) return others;
         const inside = isFlexible ? this.#atom({ expr: set, has: element }) : formulas.true;
         const one = this.#eachElement(expr, { patterns, set }, inner, body);
-        return isForall
-          ? formulas.and(others, formulas.implies(inside, one))
-          : formulas.or(others, formulas.and(inside, one));
+        return this.#addCase(isForall, others, inside, one);
       }, formulas.constant(isForall));
     return isFlexible
       ? this.#withCases(set, "elements", over)
