@@ -167,6 +167,19 @@ describe("a bad prefix refutes a property without a loop", () => {
     }
   });
 
+  test.each([
+    ["(always 1 div (3 - a) >= 0) and always a < 3", "fails"],
+    ["always (1 div (3 - a) >= 0 and (a < 3 or always a < 0))", "undecided"],
+    ["always (1 div (3 - a) >= 0 and not (a == 3 and eventually a == 3))", "undecided"],
+  ])("symmetry keeps the result if its last state has an error: %s: %s", async (formula, status) => {
+    const text = `${counter}  type S = symmetric 2  var s: S = any\nproperty I: ${formula}`;
+    for (const engine of ["reference", "generated"] as const)
+      for (const symmetry of [true, false]) {
+        expect((await claimOf(text, { engine, symmetry, maxDepth: 4 }))?.status).toBe(status);
+        expect((await claimOf(`${text}\nconstraint K: a < 3`, { engine, symmetry }))?.status).toBe(status);
+      }
+  });
+
   test("it ends an infinite search, and names the state", async () => {
     const claim = await claimOf(`${counter}\nproperty I: always a < 3`, {});
     expect(claim?.why?.failing).toEqual([{ kind: "false", state: 3, text: "a < 3" }]);

@@ -42,6 +42,13 @@ export function propertyOrbits<S>(
   return formulaOrbits(conjuncts, property.formulas, permuteAtom, permutations.generators);
 }
 
+interface Counterexample<S> {
+  /** States of the spec itself, the initial one first. */
+  readonly states: readonly S[];
+  /** True if the orbit of the last state was not expanded. */
+  readonly isEndOpen: boolean;
+}
+
 export class OrbitClaims<S> {
   readonly #engine: Engine<S>;
   readonly #graph: StateGraph<S>;
@@ -69,12 +76,8 @@ export class OrbitClaims<S> {
       ofStep: (atom, step) => isTrueOn(atom, graph.actors.at(step)),
     };
     if (labels.hasFault(claim) || (yield* this.#hasFault(property, table))) return MAY_FAIL;
-    const states = yield* this.#refute(
-      present(propertyOrbits(property, labels.permutations)),
-      property.formulas,
-      table,
-    );
-    if (states === undefined) {
+    const found = yield* this.#refute(present(propertyOrbits(property, labels.permutations)), property.formulas, table);
+    if (found === undefined) {
       const areImmediate = (conjuncts: readonly Formula[]): boolean => {
         const orbits = propertyOrbits(property, labels.permutations, conjuncts);
         return orbits?.every((orbit) => this.#isImmediate(orbit, property.formulas, table)) === true;
@@ -82,9 +85,11 @@ export class OrbitClaims<S> {
       return { findings: graph.isComplete ? findVacuity(claim, engine, property, graph, table, areImmediate) : [] };
     }
     const semantics = engine.temporal();
-    const replayed = yield* this.#replay(states, semantics);
+    const replayed = yield* this.#replay(found.states, semantics);
     const predicates = new InterpretedPredicates(semantics, replayed);
-    return requireFailure(yield* checkProperty(claim, engine, semantics, replayed, predicates));
+    const outcome = yield* checkProperty(claim, engine, semantics, replayed, predicates);
+    // `#hasFault` skips open states, so another part of the property may have an error at the end of a bad prefix.
+    return found.isEndOpen && !("status" in outcome) ? MAY_FAIL : requireFailure(outcome);
   }
 
   *checkAbstractFairness(
@@ -104,10 +109,10 @@ export class OrbitClaims<S> {
     const formulas = new Formulas();
     const conjuncts = mapped.groups.map(({ strength }, group) => fairnessFormula(group, strength, formulas));
     const orbits = present(formulaOrbits(conjuncts, formulas, permuteGroup, permutations.generators));
-    const states = yield* this.#refute(orbits, formulas, this.#mappedTable(mapped, steps));
-    if (states === undefined) return undefined;
+    const found = yield* this.#refute(orbits, formulas, this.#mappedTable(mapped, steps));
+    if (found === undefined) return undefined;
     const semantics = this.#engine.temporal();
-    const replayed = yield* this.#replay(states, semantics);
+    const replayed = yield* this.#replay(found.states, semantics);
     return requireFailure(yield* checkAbstractFairness(check, this.#engine, replayed, semantics.fairness, undefined));
   }
 
@@ -156,8 +161,12 @@ export class OrbitClaims<S> {
     return isImmediate(formula, formulas, { states: this.#graph.states * length, initial }, { ...table, ofState });
   }
 
-  /** Returns the states of a fair behaviour that violates an instance of some formula, the initial one first. */
-  *#refute(orbits: readonly FormulaOrbit[], formulas: Formulas, table: PredicateTable): TimeSliced<S[] | undefined> {
+  /** Returns a fair behaviour or a bad prefix that violates an instance of some formula. */
+  *#refute(
+    orbits: readonly FormulaOrbit[],
+    formulas: Formulas,
+    table: PredicateTable,
+  ): TimeSliced<Counterexample<S> | undefined> {
     const [graph, labels] = [this.#graph, this.#labels];
     const { permutations, symmetry } = labels;
     this.#addImages(labels.groups, labels.permuteGroup);
@@ -182,7 +191,7 @@ export class OrbitClaims<S> {
         states.push(stateOf(lifted));
         yield;
       }
-      return states;
+      return { states, isEndOpen: graph.isOpen(present(lasso.at(-1)).state) };
     }
     return undefined;
   }
