@@ -13,6 +13,11 @@ export interface LiftedState {
   readonly permutation: number;
 }
 
+export interface LiftedLasso {
+  readonly states: readonly LiftedState[];
+  readonly isPrefix: boolean;
+}
+
 export interface Lifting {
   /** Returns the permutation of the state of an orbit at which the lasso continues a shortest path. */
   begin(state: number): number;
@@ -29,7 +34,7 @@ export function* findLiftedLasso(
   labels: Labels,
   lifting: Lifting,
   arena: Arena,
-): TimeSliced<readonly LiftedState[] | undefined> {
+): TimeSliced<LiftedLasso | undefined> {
   yield* product.grow();
   const cycles = new OrbitCycles(product, labels, arena);
   const entry = yield* cycles.findEntry();
@@ -37,7 +42,7 @@ export function* findLiftedLasso(
   if (end === undefined) return undefined;
   const walk = new LiftedWalk(product, labels, lifting, cycles, end);
   if (entry !== undefined) yield* walk.addLoop();
-  return walk.positions;
+  return { states: walk.positions, isPrefix: entry === undefined };
 }
 
 /** `label` is that of the edge before it. */

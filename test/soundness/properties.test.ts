@@ -180,6 +180,26 @@ describe("a bad prefix refutes a property without a loop", () => {
       }
   });
 
+  test.each(["", "type S = symmetric 2  var s: S = any"])(
+    "a lasso of a later conjunct comes first %s",
+    async (more) => {
+      const text = `var a: int = 0  var b: bool = false  ${more}
+      fair action Tick { when not b  a := a + 1 }
+      action Quit { when a == 0  b := true }
+      constraint K: a < 5
+      property I: (always a < 3) and eventually a == 1`;
+      for (const engine of ["reference", "generated"] as const) {
+        const trace = (await claimOf(text, { engine }))?.trace;
+        expect([trace?.states.length, trace?.loop?.start]).toEqual([2, 1]);
+      }
+    },
+  );
+
+  test("it rules out an error in a later conjunct", async () => {
+    const text = `${counter}  property I: (always a < 3) and always 1 div (4 - a) >= 0`;
+    expect((await claimOf(text, { maxStates: 50 }))?.status).toBe("fails");
+  });
+
   test("it ends an infinite search, and names the state", async () => {
     const claim = await claimOf(`${counter}\nproperty I: always a < 3`, {});
     expect(claim?.why?.failing).toEqual([{ kind: "false", state: 3, text: "a < 3" }]);

@@ -161,7 +161,7 @@ export class OrbitClaims<S> {
     return isImmediate(formula, formulas, { states: this.#graph.states * length, initial }, { ...table, ofState });
   }
 
-  /** Returns a fair behaviour or a bad prefix that violates an instance of some formula. */
+  /** Returns a fair behaviour, or else a bad prefix, that violates an instance of some formula. */
   *#refute(
     orbits: readonly FormulaOrbit[],
     formulas: Formulas,
@@ -181,19 +181,22 @@ export class OrbitClaims<S> {
       compose: (first, second) => permutations.compose(first, second),
       isSame: (one, other) => this.#engine.system.equals(stateOf(one), stateOf(other)),
     };
+    let prefix: Counterexample<S> | undefined;
     for (const orbit of orbits) {
       const lasso = yield* graph.arena.during((arena) =>
         findLiftedLasso(new OrbitProduct(orbit, formulas, graph, labels, table, arena), labels, lifting, arena),
       );
-      if (lasso === undefined) continue;
+      if (lasso === undefined || (lasso.isPrefix && prefix !== undefined)) continue;
       const states = [...stem];
-      for (const lifted of lasso) {
+      for (const lifted of lasso.states) {
         states.push(stateOf(lifted));
         yield;
       }
-      return { states, isEndOpen: graph.isOpen(present(lasso.at(-1)).state) };
+      const found = { states, isEndOpen: graph.isOpen(present(lasso.states.at(-1)).state) };
+      if (!lasso.isPrefix) return found;
+      prefix = found;
     }
-    return undefined;
+    return prefix;
   }
 
   /** Returns the graph of the spec itself from the first of some states. All other states are open. */

@@ -52,9 +52,9 @@ export function* checkProperty<S>(
     const { model } = engine;
     const property = semantics.property(claim);
     const table = predicates.tableFor(claim, property);
-    for (const [index, conjunct] of property.conjuncts.entries()) {
-      const lasso = yield* refute(conjunct.formula, property.formulas, graph, fairness, table, `${claim} ${index}`);
-      if (lasso === undefined) continue;
+    const found = yield* findViolation(claim, property, graph, fairness, table);
+    if (found !== undefined) {
+      const { conjunct, lasso } = found;
       const trace = yield* lassoTrace(lasso, engine, fairness, graph);
       const why = explainLasso(claim, conjunct, lasso, { model, semantics, graph }, property, table);
       return { status: "fails", trace, why };
@@ -68,6 +68,34 @@ export function* checkProperty<S>(
     if (error instanceof EvaluationFault) return { fault: error.fault, path: graph.path(graph.initial[0] ?? 0) };
     throw error;
   }
+}
+
+interface Violation {
+  readonly conjunct: Conjunct;
+  readonly lasso: Lasso;
+}
+
+/** Returns the first conjunct with a lasso, else the first with a bad prefix. Models state the length of that lasso. */
+function* findViolation<S>(
+  claim: number,
+  { conjuncts, formulas }: Property<S>,
+  graph: Graph,
+  fairness: Fairness,
+  table: PredicateTable,
+): TimeSliced<Violation | undefined> {
+  let prefix: Violation | undefined;
+  try {
+    for (const [index, conjunct] of conjuncts.entries()) {
+      const lasso = yield* refute(conjunct.formula, formulas, graph, fairness, table, `${claim} ${index}`);
+      if (lasso === undefined) continue;
+      if (!isPrefix(lasso)) return { conjunct, lasso };
+      prefix ??= { conjunct, lasso };
+    }
+  } catch (error) {
+    // A false conjunct guards the later ones.
+    if (prefix === undefined || !(error instanceof FaultAt)) throw error;
+  }
+  return prefix;
 }
 
 function pathTo<S>({ state, next }: FaultAt, graph: StateGraph<S>): readonly PathState<S>[] {
