@@ -43,7 +43,7 @@ export function lowerToIr(
       giveNumbers(evaluate(lowerSpec(chosen, source, context, [])), context);
     return lowerSpec(chosen, source, context);
   });
-  return { model, diagnostics: context.diagnostics };
+  return { model, diagnostics: [...context.diagnostics, ...context.warnings.values()] };
 }
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type CheckOptions, check } from "../../src/index.js";
+import { type CheckOptions, check, compile } from "../../src/index.js";
 import { expectOutcome, specOf } from "../support/outcome.js";
 import { modelOf } from "../support/spec.js";
 
@@ -219,4 +219,15 @@ test("a counterexample to `always possible` says if a nearer one may exist", asy
   const [cut, whole] = [await check(model, { maxStates: 30 }), await check(model)].map(({ claims }) => claims[1]);
   expect([cut?.trace?.states.length, cut?.reason]).toEqual([6, expect.stringMatching(/^A nearer state may be/)]);
   expect([whole?.trace?.states.length, whole?.reason]).toEqual([2, undefined]);
+});
+
+test.each([
+  ["def f(p) = always (p => eventually x == 0)  property I: f(x == 1)", ["W0104"]],
+  ["def f(p, q) = always (p and x == 0 => eventually q)  property I: f(x == 1, x == 0)", ["W0104"]],
+  ["def f(p) = (p and x == 0)'  step invariant I: f(x == 0)", ["W0104"]],
+  ["def f(p) = always (p => eventually x == 0)  property I: let was = x == 1: f(was) and f(true)", []],
+  ["def f(p) = p => always x == 0  property I: f(x == 1)", []],
+  ["def f(n) = always x == n  property I: f(x)", []],
+])("a condition that is evaluated only once has a warning: %s", (text, codes) => {
+  expect(compile(specOf(`var x: 0..1 = 0  ${text}`)).diagnostics.map(({ code }) => code)).toEqual(codes);
 });

@@ -43,6 +43,8 @@ interface Instance {
  */
 export class Context {
   readonly diagnostics: Diagnostic[] = [];
+  /** By the start of their spans: a generic definition is lowered several times. */
+  readonly warnings = new Map<number, Diagnostic>();
   readonly constants: ir.Constant[] = [];
   readonly definitions: ir.Definition[] = [];
   readonly sites: ir.Site[] = [];

@@ -1,4 +1,5 @@
 import { ownLevelOf } from "../analysis/levels.js";
+import { evaluatedOnce } from "../errors/warnings.js";
 import type * as ir from "../ir.js";
 import { eachChild, eachExpr, hasPart, withChildren } from "../visit.js";
 import { type Context, readBinding } from "./context.js";
@@ -13,6 +14,8 @@ import { type Context, readBinding } from "./context.js";
 interface Uses {
   readonly byName: Set<number>;
   readonly primed: Set<number>;
+  /** Those below `'` or a temporal operator. */
+  readonly later: Set<number>;
 }
 
 const usesByDefinition = new WeakMap<ir.Definition, Uses>();
@@ -30,6 +33,11 @@ export function passByName(call: ir.ExprNode<"call">, context: Context): ir.Expr
     const isPrimedTwice = uses.primed.has(parameter.number) && hasPart(value, definitions, isPrime);
     return [{ parameter, value, isByName: uses.byName.has(parameter.number) && !isPrimedTwice }];
   });
+  for (const { parameter, value, isByName } of passed) {
+    if (isByName || !uses.later.has(parameter.number) || value.type.kind !== "bool") continue;
+    if (hasPart(value, definitions, (part) => ownLevelOf(part) === "state") && !hasPart(value, definitions, isPrime))
+      context.warnings.set(value.span.start, evaluatedOnce(value.span, parameter.name, definition.name));
+  }
   if (!passed.some(({ isByName }) => isByName)) return call;
   const meanings = new Map(
     passed.map(({ parameter: { number, name, type }, value, isByName }) => [
@@ -55,13 +63,14 @@ function isPrime({ kind }: ir.Expr): boolean {
 }
 
 function usesIn(body: ir.Expr, definitions: readonly ir.Definition[]): Uses {
-  const uses: Uses = { byName: new Set(), primed: new Set() };
+  const uses: Uses = { byName: new Set(), primed: new Set(), later: new Set() };
   eachExpr(body, (operator) => {
     if (!isPrime(operator) && ownLevelOf(operator) !== "temporal") return;
     eachChild(operator, (operand) => {
       const hasState = hasPart(operand, definitions, (part) => ownLevelOf(part) === "state");
       eachExpr(operand, (part) => {
         if (part.kind !== "binding") return;
+        uses.later.add(part.binding.number);
         if (!hasState) uses.byName.add(part.binding.number);
         if (isPrime(operator)) uses.primed.add(part.binding.number);
       });
