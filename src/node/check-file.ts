@@ -6,6 +6,7 @@ import { plain } from "../report/style.js";
 import { formatCheck } from "../report/text.js";
 import { suggest } from "../suggest.js";
 import { compileFile as compileSpec } from "./compile-file.js";
+import { differentOptions } from "./errors.js";
 import { FileCheck, type FileCheckSettings } from "./file-check.js";
 import { readSpec } from "./files.js";
 import { MIN_MEMORY } from "./free-memory.js";
@@ -113,6 +114,15 @@ function withWarnings<T extends CompileFileOptions>(options: T): T & { readonly 
   return { ...options, warn: options.atomicity ? ["atomicity"] : [] };
 }
 
+/** Refuses the values for which the command has no flag, if a resumed checkpoint has the opposite. */
+function refuseOverridden(options: CheckFileOptions, { settings }: FileCheck): void {
+  if (options.resume === undefined) return;
+  for (const name of ["continue", "symmetry"] as const) {
+    if (options[name] === undefined || options[name] === settings[name]) continue;
+    throw differentOptions(options.resume, `\`${name}: ${settings[name]}\``, `\`${name}: ${options[name]}\``);
+  }
+}
+
 /**
  * Reads and compiles a spec, with the files that it names. Its errors are in `diagnostics`.
  *
@@ -137,6 +147,7 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
   const check = await FileCheck.open(path, withWarnings(options), { readSpec, check: checkWithin, onNotice });
   const heap = new HeapWatch(options.signal);
   try {
+    refuseOverridden(options, check);
     const { model, source, diagnostics } = check.compile();
     if (model === undefined) throw new SpecError(diagnostics, source);
     const result = await check.search(model, { seconds, signal: heap.signal, onProgress, onProfile });

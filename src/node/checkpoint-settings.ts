@@ -83,7 +83,8 @@ function optionsOf(settings: CheckSettings): ReadonlyMap<string, string | undefi
     option("--root", settings.root),
     option("--model", settings.model),
     option("--const", ...constants.map(([name, value]) => `${name}=${value}`)),
-    option("--claim", ...(settings.claims ?? [])),
+    // An empty list selects only deadlock. No list selects the claims of the model.
+    option("--claim", ...(settings.claims?.length === 0 ? ["deadlock"] : (settings.claims ?? []))),
     ["--continue", settings.continue ? "`--continue`" : undefined],
     option("--max-states", settings.maxStates),
     option("--max-depth", settings.maxDepth),

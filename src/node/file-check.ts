@@ -33,9 +33,9 @@ export class FileCheck {
 
   /** @param file undefined if the checkpoint names it */
   static async open(file: string | undefined, settings: FileCheckSettings, host: Host): Promise<FileCheck> {
+    if (settings.anew && settings.checkpoint === undefined) throw checkpointMissing("--anew");
     if (settings.checkpoint === undefined && settings.resume === undefined) {
       if (settings.every !== undefined) throw checkpointMissing("--every");
-      if (settings.anew) throw checkpointMissing("--anew");
       return new FileCheck(file ?? "", settings, host);
     }
     const { openResumableCheck } = await import("./resumable-check.js");

@@ -77,6 +77,19 @@ describe("checkFile", () => {
     expect(existsSync(checkpoint)).toBe(false);
   });
 
+  it.each([
+    [{ continue: true }, { continue: false }, "E0764"],
+    [{ symmetry: false }, { symmetry: true }, "E0764"],
+    [{}, { claims: [] }, "E0764"],
+    [{}, { anew: true }, "E0767"],
+  ])("refuses to resume a check that had %j with %j", async (saved, given, code) => {
+    const path = fileWith(lamps);
+    const resume = `${path}.saved`;
+    await checkFile(path, { ...saved, checkpoint: resume, seconds: 0 });
+    await expect(checkFile(path, { ...given, resume })).rejects.toMatchObject({ diagnostic: { code } });
+    expect((await checkFile(path, { ...saved, resume })).result.status).toBe("holds");
+  });
+
   it("reads refined specs from the folder of the spec", async () => {
     const { result } = await checkFile(join(root, "specs/bakery.steps"), { claims: ["Mutex"] });
     expect(result.claims.find(({ kind }) => kind === "step refines")?.status).toBe("holds within");
