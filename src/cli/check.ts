@@ -88,8 +88,7 @@ function printResumeHint({ writer, from }: ResumableCheck): void {
   const ended = termination();
   const isSaved = writer.hasSaved || (ended !== undefined && (ended.isSaved || from?.path === path));
   if (isSaved) writeError(`To resume the search: everystep check --resume ${quoteForShell(path)}\n`);
-  else if (!writer.hasFailed)
-    writeError(`Nothing was saved in ${sanitize(path)}: a search that ends like this cannot be resumed.\n`);
+  else if (!writer.hasFailed) writeError(`${writer.describeUnsaved()}\n`);
 }
 
 /** Prints the verdict to standard error, for formats that contain only a trace. */

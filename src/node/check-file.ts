@@ -153,6 +153,8 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
     const result = await check.search(model, { seconds, signal: heap.signal, onProgress, onProfile });
     const display = { style: plain, source, why: options.why, ...selectionOf(model, check.settings.claims) };
     const report = formatCheck(result, display) + check.explainCut(result, model);
+    const writer = check.saved?.writer;
+    if (result.cut !== undefined && writer && !writer.hasSaved && !writer.hasFailed) onNotice(writer.describeUnsaved());
     check.saved?.finish(result);
     return { result, report, model, source, warnings: diagnostics };
   } finally {

@@ -184,6 +184,11 @@ export class CheckpointSaver implements CheckpointWriter {
     this.hasFailed = true;
   }
 
+  /** Returns the sentence for a search that ended early without a checkpoint. */
+  describeUnsaved(): string {
+    return `Nothing was saved in ${sanitize(this.path)}: a search that ends like this cannot be resumed.`;
+  }
+
   remove(): void {
     if (identityOf(this.path) === this.#identity) rmSync(this.path, { force: true });
     this.#removeSpare();

@@ -90,6 +90,13 @@ describe("checkFile", () => {
     expect((await checkFile(path, { ...saved, resume })).result.status).toBe("holds");
   });
 
+  it("reports that a search ended without a checkpoint", async () => {
+    const path = fileWith(lamps);
+    const notices: string[] = [];
+    await checkFile(path, { checkpoint: `${path}.saved`, maxStates: 9, onNotice: (text) => notices.push(text) });
+    expect(notices).toEqual([expect.stringMatching(/^Nothing was saved/)]);
+  });
+
   it("reads refined specs from the folder of the spec", async () => {
     const { result } = await checkFile(join(root, "specs/bakery.steps"), { claims: ["Mutex"] });
     expect(result.claims.find(({ kind }) => kind === "step refines")?.status).toBe("holds within");
