@@ -1,6 +1,7 @@
 import type { CheckResult, Model, Profile, Progress } from "../index.js";
+import { cannotWrite } from "../node/errors.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";
-import { refuseUnwritable } from "../node/files.js";
+import { isSameFile, refuseUnwritable } from "../node/files.js";
 import type { ResumableCheck } from "../node/resumable-check.js";
 import { formatResult, selectionOf } from "../report/format-result.js";
 import { sanitize } from "../report/printable-text.js";
@@ -51,7 +52,7 @@ export async function runCheck(file: string | undefined, command: CheckCommand):
 }
 
 async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<ExitStatus> {
-  if (command.out !== undefined) refuseUnwritable(command.out);
+  if (command.out !== undefined) refuseOutput(command.out, check.file, command);
   if (isProgressShown(command)) showPhase(`reading ${sanitize(check.file)}`);
   const start = process.uptime();
   const compilation = check.compile();
@@ -79,6 +80,13 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   }
   check.saved?.finish(result);
   return statusOf(result, command.strict);
+}
+
+/** Refuses a file for the run that cannot be written, or that the check needs. */
+function refuseOutput(out: string, spec: string, { resume, checkpoint = resume }: CheckCommand): void {
+  refuseUnwritable(out);
+  if (isSameFile(out, spec)) throw cannotWrite(out, "it is the spec");
+  if (checkpoint !== undefined && isSameFile(out, checkpoint)) throw cannotWrite(out, "it is the checkpoint");
 }
 
 /** Prints how to resume the check, or that it cannot be resumed. */

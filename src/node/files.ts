@@ -200,6 +200,12 @@ export function refuseUnwritable(path: string): void {
   });
 }
 
+/** True if two paths lead to the same file, which need not exist. */
+export function isSameFile(one: string, other: string): boolean {
+  const locate = (path: string): string => attempt(() => realpathSync(path)) ?? resolve(path);
+  return locate(one) === locate(other);
+}
+
 /** Reports a failure of the file system as the reason why `path` cannot be written. */
 function orCannotWrite<T>(path: string, act: () => T): T {
   try {

@@ -222,6 +222,14 @@ describe("a checkpoint", () => {
     expect(stderr).not.toContain("--anew");
   });
 
+  it.each(["a.saved", "./a.steps"])("and its spec are not overwritten by --out %s", (out) => {
+    const cwd = saved();
+    const before = readFileSync(join(cwd, out));
+    const { status, stderr } = everystep(["check", "--resume", "a.saved", "--out", out, ...stop], { cwd });
+    expect([status, stderr]).toEqual([2, expect.stringContaining("E0710")]);
+    expect(readFileSync(join(cwd, out)).equals(before)).toBe(true);
+  });
+
   it("is quoted in the command that resumes it", () => {
     const { stderr } = everystep(["check", "a.steps", "--checkpoint", "my run's.saved", ...stop], { cwd: saved() });
     expect(stderr).toContain(`--resume 'my run'\\''s.saved'\n`);
