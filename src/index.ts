@@ -50,8 +50,9 @@ export {
   type StepperState,
   type StepperStep,
 } from "./explore/stepper.js";
-export { check, compile, simulate, stateGraph, type WarningOptions } from "./library.js";
+export { check, compile, simulate, stateGraph } from "./library.js";
 export type { Model } from "./model/ir.js";
+export type { WarningOptions } from "./option-warnings.js";
 export type { ReportFormat } from "./report/format-result.js";
 export {
   type FormatOptions,

@@ -5,14 +5,9 @@ import type { CheckResult } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
 import { type GraphOptions, type GraphResult, stateGraph as graphOf } from "./explore/state-graph.js";
 import type { Model } from "./model/ir.js";
-import { suggest } from "./suggest.js";
+import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./option-warnings.js";
 
 /* The exported functions with options. An option without effect gets a warning: earlier releases accepted it. */
-
-export interface WarningOptions {
-  /** Receives a sentence for each option that has no effect. Default: `console.warn`. */
-  readonly onWarning?: ((text: string) => void) | undefined;
-}
 
 /** For each option, whether the reference interpreter has it too. */
 type Known<Options> = Readonly<Record<keyof Options, "both" | "compiled">>;
@@ -47,19 +42,19 @@ function warnAbout(
   options: WarningOptions & Pick<CheckOptions, keyof typeof ENGINE>,
   known: Known<Record<string, 0>>,
 ): void {
-  const { engine, workers = 1, threads, onWarning = (text) => console.warn(`everystep: ${text}`) } = options;
-  const warn = (name: string, why: string): void => onWarning(`the option \`${name}\` has no effect: ${why}`);
+  const { engine, workers = 1, threads } = options;
+  const warn = (name: string, why: string): void => warnNoEffect(options, name, why);
+  warnAboutUnknown(options, Object.keys(known));
   for (const [name, value] of Object.entries(options)) {
-    if (value === undefined || name === "onWarning" || (name === "workers" && workers === 1 && name in known)) continue;
-    if (!Object.hasOwn(known, name)) {
-      const likely = suggest(name, Object.keys(known));
-      warn(name, likely === undefined ? "there is no such option" : `did you mean \`${likely}\`?`);
-    } else if (engine === "reference" && known[name] === "compiled") {
+    if (value === undefined || !Object.hasOwn(known, name) || (name === "workers" && workers === 1)) continue;
+    if (engine === "reference" && known[name] === "compiled") {
       warn(name, "the reference interpreter does not support it");
     } else if (name === "engine" && engine !== "reference" && engine !== "generated") {
       warn(name, 'it must be "generated" or "reference"');
     } else if (name === "workers" && threads === undefined) {
       warn(name, "it needs `threads`, such as `new NodeThreads()` of everystep/node");
+    } else if (name === "threads" && options.workers === undefined) {
+      warn(name, "it needs `workers`, the number of threads");
     }
   }
 }

@@ -129,6 +129,24 @@ describe("the formatters", () => {
     expect(withoutTime(library.formatReport(result, { model, format }))).toBe(withoutTime(printed));
   });
 
+  it("write the report of a check with `why`", async () => {
+    const path = fileWith("spec A\nvar x: bool = false\naction Stay { x := false }\nproperty P: eventually x");
+    const { result, model, report } = await checkFile(path, { why: true });
+    expect(report).toContain("--why finds");
+    expect(library.formatReport(result, { model, why: true })).toBe(report);
+  });
+
+  it("warn about unknown options", async () => {
+    const { result, source } = await checkFile(fileWith(race));
+    const trace = result.claims.find(({ name }) => name === "Zero")?.trace;
+    const warnings: string[] = [];
+    const options = { colour: true, onWarning: (text: string) => warnings.push(text) };
+    library.formatReport(result, options);
+    if (trace) library.formatTrace(trace, options);
+    library.formatDiagnostics([], source, options);
+    expect(warnings).toEqual(Array(3).fill("the option `colour` has no effect: did you mean `color`?"));
+  });
+
   it("write traces, values, diagnostics, simulations and saved runs", async () => {
     const path = fileWith(race);
     const { result, model, source, report } = await checkFile(path);
@@ -147,6 +165,7 @@ describe("the formatters", () => {
 
 it.each([
   [{ workers: 2 }, ["`workers` has no effect: it needs `threads`"]],
+  [{ threads: { start() {}, end() {} } }, ["`threads` has no effect: it needs `workers`"]],
   [{ maxstates: 2 }, ["`maxstates` has no effect: did you mean `maxStates`?"]],
   [{ engine: "reference", memory: 1e9 }, ["`memory` has no effect: the reference interpreter"]],
   [{ engine: "fast" }, ["`engine` has no effect"]],
