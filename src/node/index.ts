@@ -1,3 +1,5 @@
+/// <reference types="node" preserve="true" />
+
 /**
  * Everystep for Node: files, threads, spilling and checkpoints, as the command has them.
  *

@@ -255,6 +255,10 @@ describe("a checkpoint", () => {
   });
 });
 
+it("the types of everystep/node load those of Node", () => {
+  expect(readFileSync(join(root, "dist/node/index.d.ts"), "utf8")).toContain('<reference types="node"');
+});
+
 it("a time limit may be longer than a timer of Node", () => {
   expect(everystep(["check", fileWith(lamps), "--time", "720h"])).toMatchObject({ status: 0, stderr: "" });
 });
