@@ -1,3 +1,4 @@
+import { setTimeout } from "node:timers/promises";
 import type { CheckOptions, CheckResult, Compilation, Diagnostic, Model, Source } from "../index.js";
 import { limits } from "../limits.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
@@ -10,7 +11,7 @@ import { differentOptions } from "./errors.js";
 import { FileCheck, type FileCheckSettings } from "./file-check.js";
 import { readSpec } from "./files.js";
 import { MIN_MEMORY } from "./free-memory.js";
-import { HeapWatch } from "./heap-watch.js";
+import { collectGarbage, HeapWatch } from "./heap-watch.js";
 import { checkWithin } from "./resource-limits.js";
 
 export interface CompileFileOptions {
@@ -114,6 +115,18 @@ function withWarnings<T extends CompileFileOptions>(options: T): T & { readonly 
   return { ...options, warn: options.atomicity ? ["atomicity"] : [] };
 }
 
+/** Milliseconds before each collection. The threads of a search end a little after the search. */
+const COLLECTION_DELAYS_MS = [0, 20, 100, 200];
+
+/** Frees the memory of earlier searches. Until V8 collects it, it counts against the limit of the next one. */
+async function reclaim(memory: number): Promise<void> {
+  for (const delay of COLLECTION_DELAYS_MS) {
+    if (process.memoryUsage.rss() <= memory / 2) return;
+    await setTimeout(delay);
+    collectGarbage();
+  }
+}
+
 /** Refuses the values for which the command has no flag, if a resumed checkpoint has the opposite. */
 function refuseOverridden(options: CheckFileOptions, { settings }: FileCheck): void {
   if (options.resume === undefined) return;
@@ -150,6 +163,7 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
     refuseOverridden(options, check);
     const { model, source, diagnostics } = check.compile();
     if (model === undefined) throw new SpecError(diagnostics, source);
+    if (options.memory !== undefined) await reclaim(options.memory);
     const result = await check.search(model, { seconds, signal: heap.signal, onProgress, onProfile });
     const display = { style: plain, source, why: options.why, ...selectionOf(model, check.settings.claims) };
     const report = formatCheck(result, display) + check.explainCut(result, model);

@@ -1,5 +1,6 @@
 import { constants, type PerformanceEntry, PerformanceObserver } from "node:perf_hooks";
-import { getHeapStatistics } from "node:v8";
+import { getHeapStatistics, setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 
 /** Aborts a signal if another one is aborted, or with the reason `"memory"` while enough is left to report that. */
 export class HeapWatch {
@@ -17,6 +18,19 @@ export class HeapWatch {
   release(): void {
     this.#collections.disconnect();
   }
+}
+
+let collect: (() => void) | undefined;
+
+/** Runs a full garbage collection. Node offers that only to contexts that are created with a flag of V8. */
+export function collectGarbage(): void {
+  if (collect === undefined) {
+    const isExposed = runInNewContext("typeof gc") === "function";
+    if (!isExposed) setFlagsFromString("--expose-gc");
+    collect = runInNewContext("globalThis.gc");
+    if (!isExposed) setFlagsFromString("--no-expose-gc");
+  }
+  collect?.();
 }
 
 /*

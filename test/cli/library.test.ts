@@ -97,6 +97,13 @@ describe("checkFile", () => {
     expect(notices).toEqual([expect.stringMatching(/^Nothing was saved/)]);
   });
 
+  it("does not count the memory of an earlier check against the limit", () => {
+    const input = `import { checkFile } from "everystep/node";
+      const options = { constants: { N: "23" }, memory: 200 * 2 ** 20, workers: 2 };
+      for (const _ of [1, 2]) console.log((await checkFile(${JSON.stringify(fileWith(lamps))}, options)).result.status);`;
+    expect(run(process.execPath, ["--input-type=module"], { input }).stdout).toBe("holds\nholds\n");
+  });
+
   it("reads refined specs from the folder of the spec", async () => {
     const { result } = await checkFile(join(root, "specs/bakery.steps"), { claims: ["Mutex"] });
     expect(result.claims.find(({ kind }) => kind === "step refines")?.status).toBe("holds within");
