@@ -81,13 +81,15 @@ describe("checkFile", () => {
     [{ continue: true }, { continue: false }, "E0764"],
     [{ symmetry: false }, { symmetry: true }, "E0764"],
     [{}, { claims: [] }, "E0764"],
-    [{}, { anew: true }, "E0767"],
   ])("refuses to resume a check that had %j with %j", async (saved, given, code) => {
     const path = fileWith(lamps);
     const resume = `${path}.saved`;
     await checkFile(path, { ...saved, checkpoint: resume, seconds: 0 });
     await expect(checkFile(path, { ...given, resume })).rejects.toMatchObject({ diagnostic: { code } });
-    expect((await checkFile(path, { ...saved, resume })).result.status).toBe("holds");
+    const notices: string[] = [];
+    const onNotice = (text: string) => notices.push(text);
+    expect((await checkFile(path, { ...saved, resume, anew: true, onNotice })).result.status).toBe("holds");
+    expect(notices).toEqual(["--anew has no effect without --checkpoint."]);
   });
 
   it("reports that a search ended without a checkpoint", async () => {
