@@ -147,7 +147,8 @@ export function sharedInSymmetricFor(
   return error(
     "E0314",
     target.span,
-    `a \`for\` over values of ${type}, which are interchangeable, can only access entries indexed by ${key} in a variable that it changes`,
+    `a \`for\` over values of ${type}, which are interchangeable, ` +
+      `can only access entries indexed by ${key} in a variable that it changes`,
     { hint },
   );
 }

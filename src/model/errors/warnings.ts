@@ -31,7 +31,7 @@ export function nameNeverUsed(span: Span, name: string): Diagnostic {
 }
 
 export function evaluatedOnce(span: Span, parameter: string, definition: string): Diagnostic {
-  const message = `this condition is evaluated once: \`${parameter}\` keeps its value in all states of \`${definition}\``;
+  const message = `this is evaluated once: \`${parameter}\` keeps its value in all states of \`${definition}\``;
   return warning("W0104", span, message, {
     hint: "write the condition into the definition, or give its value a name with `let`",
   });
