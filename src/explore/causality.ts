@@ -23,6 +23,8 @@ export interface Causality {
   readonly order: CausalOrder;
   /** The participants: `P(1)`, `John`, `system`. */
   readonly columns: readonly string[];
+  /** For each participant, what the spec shows about it in the first state: `traitor`, `clock 0`. */
+  readonly columnLabels?: readonly (readonly string[])[] | undefined;
   readonly events: readonly CausalEvent[];
   readonly arrows: readonly CausalArrow[];
 }
@@ -36,6 +38,8 @@ export interface CausalEvent {
   /** `P(1): ask → give`, `Send(1, 2)` */
   readonly text: string;
   readonly isLoss: boolean;
+  /** What the spec shows about the participant after this event, as far as the event changed it: `clock 3`. */
+  readonly labels?: readonly string[] | undefined;
   /** Indices of events directly before it. The others follow from these. */
   readonly after: readonly number[];
 }
@@ -50,6 +54,10 @@ export interface CausalArrow {
   readonly toColumn: number;
   /** The message, or the variables. */
   readonly text: string;
+  /** What a picture writes beside the arrow, if not `text`: `attack`, `read flag[0] = false before this write`. */
+  readonly label?: string | undefined;
+  /** For the kind `variable`: what the earlier event does with it, and what the later one does. */
+  readonly access?: "write-read" | "read-write" | "write-write" | undefined;
 }
 
 export interface CausalityOptions {
