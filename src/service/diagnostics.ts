@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../diagnostic.js";
+import { type Diagnostic, isError } from "../diagnostic.js";
 import type { Source, Span } from "../source.js";
 import type { Analysis, SpecDocument } from "./document.js";
 import { rangeOf } from "./positions.js";
@@ -36,7 +36,7 @@ export function fixesIn(document: SpecDocument, { start, end }: Span): readonly 
     const newText = proposedCode(diagnostic);
     if (span === undefined || newText === undefined || span.start > end || span.end < start) return [];
     const text = source.text.slice(0, span.start) + newText + source.text.slice(span.end);
-    if (!isBetter(document.analyse(text), analysis)) return [];
+    if (!isBetter(document.analyse(text), analysis, diagnostic)) return [];
     return {
       title: `Replace with \`${newText}\``,
       kind: "quickfix",
@@ -52,9 +52,17 @@ function proposedCode({ hint = "", message }: Diagnostic): string | undefined {
   return code;
 }
 
-function isBetter(after: Analysis, before: Analysis): boolean {
-  const count = (analysis: Analysis) => analysis.compilation.diagnostics.length;
-  // Without syntax errors, more of the text is checked, and may have other errors.
-  const syntax = (analysis: Analysis) => analysis.parsed.diagnostics.length;
-  return syntax(after) < syntax(before) || (syntax(after) === syntax(before) && count(after) < count(before));
+/**
+ * True if a text has fewer diagnostics of the kind that is corrected. A phase of the compiler runs only if the earlier
+ * ones find no error, so the first phase that differs decides. Warnings come last.
+ */
+function isBetter(after: Analysis, before: Analysis, corrected: Diagnostic): boolean {
+  const phases = [
+    ({ parsed }: Analysis) => parsed.diagnostics.length,
+    (analysis: Analysis) => analysis.nameAndTypeErrors.length,
+    ({ compilation }: Analysis) => compilation.diagnostics.filter(isError).length,
+    ({ compilation }: Analysis) => (isError(corrected) ? 0 : compilation.diagnostics.length),
+  ];
+  const count = phases.find((each) => each(after) !== each(before));
+  return count !== undefined && count(after) < count(before);
 }

@@ -1,5 +1,5 @@
 import { type Compilation, createTreeCompiler } from "../compile.js";
-import { inTextOrder } from "../diagnostic.js";
+import { type Diagnostic, inTextOrder, isError } from "../diagnostic.js";
 import { errorsInRepairedSpec } from "../model/check-repaired-spec.js";
 import { inferTypes } from "../model/infer-types.js";
 import type { Read } from "../model/names/refinement.js";
@@ -46,6 +46,10 @@ export class Analysis {
   get #inferred(): ReturnType<typeof inferTypes> {
     this.#typing ??= inferTypes(this.resolved);
     return this.#typing;
+  }
+
+  get nameAndTypeErrors(): readonly Diagnostic[] {
+    return [...this.resolving.diagnostics, ...this.#inferred.diagnostics].filter(isError);
   }
 
   /** Every name whose meaning is known, in the order of the text. */
