@@ -36,7 +36,7 @@ it("both levels of a refinement stand side by side, in text, JSON and saved runs
        half: true → false
        Clock.hr: 2 → 4
 
-Why: this step changes the mapped state of Clock, but no step of Clock does that: there it can only take Tick`);
+Why: this step changes the mapped state of Clock, but no step of Clock does that: there it can only take Tick. Tick of Clock sets hr to 3. This step sets it to 4`);
 });
 
 /** The behaviour of a claim that fails, as text. */

@@ -5,10 +5,10 @@ import type { Fault } from "../../engine/transition-system.js";
 import { isRefinement } from "../../model/ir.js";
 import type { PathState } from "../../search/path.js";
 import { VisitedSet } from "../../search/visited-set.js";
-import { datumText } from "../../values/datum.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import { stepName, traceOf } from "../outcome/trace.js";
 import { hasAbstractFairness } from "./graph-claims.js";
+import { describeNearestStep } from "./nearest-step.js";
 import type { FoundError } from "./properties.js";
 
 /*
@@ -76,9 +76,8 @@ export class RefinementCheck<S> {
   /** Explains a path that is a wrong initial state, or that ends with a wrong step. */
   explain(path: readonly PathState<S>[]): Outcome | FoundError<S> {
     const { name } = this;
-    const fail = (reason: string): Outcome => {
-      return { status: "fails", trace: this.withMappedStates(traceOf(this.#engine, path), path), reason };
-    };
+    const trace = this.withMappedStates(traceOf(this.#engine, path), path);
+    const fail = (reason: string): Outcome => ({ status: "fails", trace, reason });
     const mapped = path.slice(-2).map(({ state }) => this.#map(state));
     const fault = mapped.find(isFault);
     if (fault !== undefined) {
@@ -92,7 +91,7 @@ export class RefinementCheck<S> {
       return fail(`the initial state maps to no initial state of ${name}${this.#describeFault(this.#initialFault)}`);
     const changes = `this step changes the mapped state of ${name}, but no step of ${name} does that`;
     const error = this.#describeFault(this.#firstFaultIn(first));
-    return fail(`${changes}: ${this.#describeAlternatives(first, second)}${error}`);
+    return fail(`${changes}: ${this.#describeAlternatives(first, second, trace.states.at(-1)?.step)}${error}`);
   }
 
   /** A branch of the abstract spec that ends in an error is no step and no initial state. */
@@ -172,34 +171,23 @@ export class RefinementCheck<S> {
     return branches.map((each) => describeStep(before, each));
   }
 
-  /** Lists the steps that the abstract spec could take between these mapped states: `Enter(1) or Enter(2)`. */
-  #describeAlternatives(from: number, to: number): string {
-    const { system } = this.mapping.engine;
+  /** Lists the steps that the abstract spec could take in place of `taken`, and compares the nearest one with it. */
+  #describeAlternatives(from: number, to: number, taken: TraceStep | undefined): string {
+    const { system, variables, values } = this.mapping.engine;
     const [before, after] = [this.#store.state(from), this.#store.state(to)];
     const ends: S[] = [];
-    const steps = this.#stepsOut(before, (next) => !system.equals(before, next) && ends.push(next) > 0);
-    const names = new Set(
-      steps.map((step, at) => stepName(step) + this.#describeDifference(before, after, ends[at] ?? before)),
+    const steps = this.#stepsOut(before, (next) => ends.push(next) > 0);
+    const nearest = describeNearestStep(
+      { spec: this.name, variables, before: values(before) },
+      { step: taken, after: values(after) },
+      steps.map((step, at) => ({ step, after: values(ends[at] ?? before) })),
     );
-    if (names.size === 0) return "it has no step there that changes anything";
+    const comparison = nearest === undefined ? "" : `. ${nearest}`;
+    const names = new Set(steps.filter((_, at) => !system.equals(before, ends[at] ?? before)).map(stepName));
+    if (names.size === 0) return `it has no step there that changes anything${comparison}`;
     const listed = [...names].slice(0, names.size > MAX_NAMES + 1 ? MAX_NAMES : names.size);
     const rest = names.size > listed.length ? ` or one of ${names.size - listed.length} more` : "";
-    return `there it can only take ${listed.join(" or ")}${rest}`;
-  }
-
-  /** If an abstract step to `end` makes some of the mapped changes, says which variables differ. */
-  #describeDifference(before: S, after: S, end: S): string {
-    const { variables, values } = this.mapping.engine;
-    const [old, mapped, alternative] = [before, after, end].map((state) => values(state).map(datumText));
-    const slots = variables.map(({ name }, slot) => ({
-      name,
-      at: [old, mapped, alternative].map((texts) => texts?.[slot]),
-    }));
-    const hasCommonChange = slots.some(({ at: [was, is, would] }) => is !== was && is === would);
-    const other = slots.filter(({ at: [, is, would] }) => is !== would).map(({ name }) => name);
-    return hasCommonChange
-      ? ` (but with ${other.length === 1 ? "another value" : "other values"} of ${other.join(" and ")})`
-      : "";
+    return `there it can only take ${listed.join(" or ")}${rest}${comparison}`;
   }
 }
 

@@ -63,7 +63,7 @@ describe("refinement", () => {
     expect(claim).toMatchObject({
       status: "fails",
       reason:
-        "this step changes the mapped state of Mutex, but no step of Mutex does that: there it can only take P(1): out → cs (but with other values of inside and mode) or P(2): out → cs",
+        "this step changes the mapped state of Mutex, but no step of Mutex does that: there it can only take P(1): out → cs or P(2): out → cs. P(1): out → cs of Mutex adds 1 to inside and sets mode to loud. This step leaves inside at {} and leaves mode at quiet",
     });
     expect(steps(claim)).toEqual(["1 away"]);
     const broken = lock("", right).replace("when lock == none\n", "skip\n");
