@@ -79,8 +79,8 @@ async function formatNoReturn(
   for (const [at, state] of [...earlier.entries()].reverse()) {
     const then = await avoiding(state);
     if (then === "no") continue;
-    if (then === "unknown") return `${style.bad("Point of no return: not known.")} From here, ${event} is unavoidable.`;
-    const title = style.bad(`Point of no return: state ${groupDigits(at + 1)}.`);
+    if (then === "unknown") return `${style.bad("Last chance: not known.")} From here, ${event} is unavoidable.`;
+    const title = style.bad(`Last chance: state ${groupDigits(at + 1)}.`);
     return `${title} From there, ${event} could still be avoided${formatCaveat(then === "open")}.`;
   }
   return style.bad(`From state 1 on, ${event} is unavoidable.`);

@@ -121,7 +121,7 @@ export function describeAvoidance(claim: ClaimResult): AvoidanceText {
 /** Reports the point of no return. `states`: the number of states in the trace. */
 export function formatNoReturnLines(choices: Choices, states: number, avoided: AvoidanceText, style: Style): string[] {
   const { pointOfNoReturn: last } = choices;
-  const title = style.strong("Point of no return:");
+  const title = style.strong("Last chance:");
   if (last !== undefined)
     return [`${title} ${formatPoint(choices, last, states, avoided)}`, ...formatLegend(choices, style)];
   if (choices.initial === undefined)

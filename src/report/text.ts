@@ -60,7 +60,7 @@ function formatMissingNoReturnLines({ claims }: CheckResult, { why, style }: Rep
   );
   if (names.length === 0) return [];
   const kinds = "invariants, step invariants, deadlock, assertions and errors";
-  return [style.faint(`--why finds the point of no return of ${kinds}, not of ${joinWords(names, "or")}.`)];
+  return [style.faint(`--why finds the last chance to avoid failures of ${kinds}, not of ${joinWords(names, "or")}.`)];
 }
 
 /** Longer values of constants are truncated in a heading. */

@@ -98,7 +98,7 @@ function formatStateRows(context: TraceContext): Row[] {
     const { style, marked, choices } = options;
     const last = index > 0 && index === trace.states.length - 1 && marked;
     const loop = trace.loop?.back !== undefined && trace.loop.start === index && "the loop begins here";
-    const noReturn = choices?.pointOfNoReturn === index && "the point of no return";
+    const noReturn = choices?.pointOfNoReturn === index && "the last chance";
     const text =
       formatHeading(state.step, style, first) + formatMark(last || loop, style) + formatMark(noReturn, style);
     return [

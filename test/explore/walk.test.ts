@@ -73,7 +73,7 @@ describe("a walk by commands", () => {
     const deadlock = walkOf(stepperOf("specs/philosophers.steps", "three"));
     expect(await answerTo(deadlock, "until forall p in Phil: P(p) at one")).toContain("✗ Deadlock");
     expect(await answerTo(deadlock, "why")).toMatch(
-      /Point of no return: state \d+\. From there, a deadlock could still be avoided\.$/,
+      /Last chance: state \d+\. From there, a deadlock could still be avoided\.$/,
     );
     expect(await answerTo(deadlock, "back", "why")).toMatch(
       /After step \d, a deadlock is unavoidable\. Here, it can still/,
@@ -95,7 +95,7 @@ invariant Low: x < 30000`;
       new RegExp(`\n\nIt is not known whether a violation of Low can be avoided from here: ${reason}$`),
     );
     expect(await answerTo(walk, "1", "why")).toMatch(
-      /\n\nPoint of no return: not known\. From here, a violation of Low is unavoidable\.$/,
+      /\n\nLast chance: not known\. From here, a violation of Low is unavoidable\.$/,
     );
   });
 

@@ -41,7 +41,7 @@ describe("the point of no return", () => {
        place = 0
   2  Walk — on to 1
        place: 0 → 1
-  3  Walk — on to 2   ← the point of no return
+  3  Walk — on to 2   ← the last chance
        place: 1 → 2
        instead ✓ Back
   4  Walk — on to 3
@@ -55,7 +55,7 @@ Why: Safe is false in state 5
      where
        place < 4   is false
        place       is 4
-Point of no return: state 3. From there, Safe could still hold for ever; from state 4 on, a violation of Safe is unavoidable.
+Last chance: state 3. From there, Safe could still hold for ever; from state 4 on, a violation of Safe is unavoidable.
      instead ✓: after that step, the failure could still be avoided.`);
   });
 
@@ -86,13 +86,13 @@ Point of no return: state 3. From there, Safe could still hold for ever; from st
       'action Jump says "a jump" { when place == 1  pick n in {2, 3, 4} { place := n } }',
     );
     const report = await printedFor(two);
-    expect(lines(report, "instead ✓ ", "instead ✗ ", "no return")).toEqual([
-      "2  Walk — on to 1   ← the point of no return",
+    expect(lines(report, "instead ✓ ", "instead ✗ ", "ast chance")).toEqual([
+      "2  Walk — on to 1   ← the last chance",
       "instead ✓ Walk — on to 2",
       "instead ✓ Back",
       "instead ✓ Jump with n = 2 — a jump",
       "instead ✗ Jump with n = 4 — a jump",
-      "Point of no return: state 2. From there, Slow could still hold for ever; the next step breaks it.",
+      "Last chance: state 2. From there, Slow could still hold for ever; the next step breaks it.",
     ]);
   });
 
@@ -121,21 +121,21 @@ action Leap { when place == 2  either { place := 3 } or { place := 4 } }`,
 
   it("of an error, of a deadlock, and where there is none", async () => {
     const broken = walk("invariant Any: place >= 0", "action Fall { when place == 3  assert false }");
-    expect(lines(await printedFor(broken), "no return:")).toEqual([
-      "Point of no return: state 4. From there, the failure could still be avoided; the next step leads to it.",
+    expect(lines(await printedFor(broken), "Last chance:")).toEqual([
+      "Last chance: state 4. From there, the failure could still be avoided; the next step leads to it.",
     ]);
     const stuck = walk("invariant Any: place >= 0").replace("done when true", "");
-    expect(lines(await printedFor(stuck), "no return:")).toEqual([
-      "Point of no return: state 3. From there, a deadlock could still be avoided; from state 4 on, a deadlock is unavoidable.",
+    expect(lines(await printedFor(stuck), "Last chance:")).toEqual([
+      "Last chance: state 3. From there, a deadlock could still be avoided; from state 4 on, a deadlock is unavoidable.",
     ]);
     const lost = walk("invariant Safe: place < 4").replace("place: 0..4 = 0", "place: 0..4 in {2, 3, 4}");
-    const no = ["Point", "initial states"];
+    const no = ["Last chance", "initial states"];
     expect(lines(await printedFor(lost), ...no)).toEqual([
-      "Point of no return: none; the initial state already fails.",
+      "Last chance: none; the initial state already fails.",
       "From 1 of the 3 initial states, it can be avoided.",
     ]);
     expect(lines(await printedFor(lost.replace("{2, 3, 4}", "{2, 3}")), ...no)).toEqual([
-      "Point of no return: none; from state 1 on, a violation of Safe is unavoidable.",
+      "Last chance: none; from state 1 on, a violation of Safe is unavoidable.",
       "From 1 of the 2 initial states, it can be avoided.",
     ]);
     const result = await resultOf(lost);
@@ -153,8 +153,8 @@ action Leap { when place == 2  either { place := 3 } or { place := 4 } }`,
     const text = walk("property Ends: eventually (place == 4)");
     const report = formatCheck(await resultOf(text), { ...options, full: false, why: true });
     expect(report).toContain(
-      "\n--why finds the point of no return of invariants, step invariants, deadlock, assertions and errors, not of Ends.\n",
+      "\n--why finds the last chance to avoid failures of invariants, step invariants, deadlock, assertions and errors, not of Ends.\n",
     );
-    expect(report).not.toContain("Point of no return");
+    expect(report).not.toContain("Last chance");
   });
 });
