@@ -308,7 +308,7 @@ export interface TraceState {
   /** One for each of `Trace.variables`. */
   readonly values: readonly Datum[];
   /** Values of the `show` declarations, and the variables of the mapped state: `Mutex.inside`. */
-  readonly shows: readonly { readonly name: string; readonly value: Shown }[];
+  readonly shows: readonly ShowLine[];
   /** The step of the refined spec that this step maps to, if the mapped state changes. */
   readonly seen?: MappedStep | undefined;
 }
@@ -319,7 +319,16 @@ export interface MappedStep {
   readonly step: TraceStep;
 }
 
-/** A value, a sentence, or the error in evaluating the value. */
+/** A `show` with parameters has a line for each of their values. */
+export interface ShowLine {
+  /** With the values of the parameters: `clock(1)`. */
+  readonly name: string;
+  /** The value of the parameter, or a tuple for several. Missing without parameters. */
+  readonly key?: Datum;
+  readonly value: Shown;
+}
+
+/** A value, a sentence, or the error in evaluating the value. A sentence is empty while its condition is false. */
 export type Shown = Datum | { readonly said: string } | { readonly fault: string };
 
 export interface TraceStep {

@@ -3,6 +3,7 @@ import type { Model } from "../model/ir.js";
 import type { Arrow, DiagramStep } from "../report/space-time-diagram.js";
 import { formatChoices, formatStep } from "../report/step.js";
 import { causalPast } from "./causal-order.js";
+import { withLabels } from "./participant-labels.js";
 import { drawWithParticipants } from "./participants.js";
 import { findSharedAccesses, type SharedAccess } from "./shared-accesses.js";
 
@@ -103,7 +104,7 @@ export function causality(trace: Trace, model: Model, options: CausalityOptions 
     const text = formatStep(step) + formatChoices(step);
     return { state, column, text, isLoss: actor === undefined, after: [...(before[event] ?? [])] };
   });
-  const own = { order, columns, events, arrows: messages };
+  const own = withLabels({ order, columns, events, arrows: messages }, trace);
   return order === "messages" ? own : withVariables(own, findSharedAccesses(trace, model, options.failing));
 }
 

@@ -1,8 +1,7 @@
 import type { Engine, EngineFactory, Symmetry } from "../engine/engine.js";
 import type { Program } from "../engine/program.js";
-import type { Shown, TraceVariable } from "../engine/result.js";
-import { catchFault } from "../engine/transition-system.js";
-import type { Model, Show, Type, Variable } from "../model/ir.js";
+import type { TraceVariable } from "../engine/result.js";
+import type { Model, Type, Variable } from "../model/ir.js";
 import { eagerModel } from "../symmetry/eager-evaluation.js";
 import { countPermutations, stateSymmetryOf } from "../symmetry/orbits.js";
 import {
@@ -16,12 +15,12 @@ import { symmetricIn } from "../values/permute.js";
 import { present } from "../values/value.js";
 import { blockedAtStart, blockedIn } from "./explain/deadlock.js";
 import { explainPredicate } from "./explain/predicate.js";
-import { describeBranch, formatTemplate } from "./explain/step.js";
+import { linesOf } from "./explain/shows.js";
+import { describeBranch } from "./explain/step.js";
 import { abstractProgramOf } from "./semantics/abstract-program.js";
 import { permuteState, representative, toRepresentative } from "./semantics/canonicalize.js";
 import { decodeState } from "./semantics/decode-state.js";
-import { evaluate } from "./semantics/expressions.js";
-import type { Frame, State } from "./semantics/frame.js";
+import type { State } from "./semantics/frame.js";
 import { Interpreter } from "./semantics/interpreter.js";
 import { programOf } from "./semantics/program.js";
 import { InterpretedSemantics } from "./temporal/semantics.js";
@@ -47,7 +46,7 @@ export function engineOf(program: Program, claims: readonly number[]): Engine<St
     variables: model.variables.map((variable) => traceVariable(variable, model)),
     values: (state) => state.values.map(toDatum),
     stateOf: (values) => decodeState(values, model),
-    shows: (state) => model.shows.map((show) => ({ name: show.name, value: evaluateShow(show, system.frame(state)) })),
+    shows: (state) => model.shows.flatMap((show) => linesOf(show, system.frame(state))),
     describeStep: (state, branch) => describeBranch(system, state, branch),
     explain: (claim, state) => explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state)),
     blocked: (state) => blockedIn(system.frame(state)),
@@ -87,12 +86,4 @@ function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State
 function traceVariable({ name, role, type }: Variable, model: Model): TraceVariable {
   const process = "process" in role ? present(model.processes[role.process]).name : undefined;
   return { name, role: role.kind, process, type };
-}
-
-function evaluateShow({ value, says }: Show, frame: Frame): Shown {
-  if (says !== undefined) return { said: formatTemplate(says, frame) };
-  return catchFault(
-    () => toDatum(evaluate(present(value), frame)),
-    ({ message }) => ({ fault: message }),
-  );
 }

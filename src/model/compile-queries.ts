@@ -80,7 +80,7 @@ function resolveWithShows(copy: ast.Spec, queries: readonly Query[]): ReturnType
   const plain = resolveNames(copy);
   const undeclared = new Set(plain.diagnostics.filter(({ code }) => code === "E0203").map(({ span }) => span?.start));
   const shows = new Set(
-    declarationsOf(copy.declarations, "show").flatMap(({ name, value }) => (value ? [name.text] : [])),
+    declarationsOf(copy.declarations, "show").flatMap((show) => (shownValue(show) ? [show.name.text] : [])),
   );
   const uses = allExpressions(definedOnly(queries.map(({ declaration }) => declaration?.value)))
     .filter((e) => e.kind === "name")
@@ -106,18 +106,23 @@ function parseQueries(model: Model, texts: readonly string[]) {
     const start = text.length + 1;
     text = `${text}\n${query}`;
     const show = model.tree.spec.declarations.find((each) => each.kind === "show" && each.name.text === query.trim());
-    const shown = show?.kind === "show" && !isDeclared(query.trim(), model.tree.spec) ? show.value : undefined;
+    const shown = show?.kind === "show" && !isDeclared(query.trim(), model.tree.spec) ? shownValue(show) : undefined;
     const parsed = shown === undefined ? parseExpression(new Source("", " ".repeat(start) + query)) : undefined;
     const value = shown ?? parsed?.expr;
     const span = { start, end: text.length };
     // No name of a spec has a blank.
     const name = { text: `query ${at}`, span };
-    const base = { kind: "show", doc: undefined, says: undefined } as const;
+    const base = { kind: "show", parameters: [], doc: undefined, says: undefined } as const;
     const found: Query = { text: query, start, declaration: value && { ...base, name, value, span } };
     queries.push(found);
     errors.push(...(parsed?.diagnostics ?? []).map((each) => relocate(each, [found])));
   }
   return { queries, errors, source: new Source(model.source.name, text) };
+}
+
+/** Returns the expression that the name of a `show` stands for. One with parameters has no single value. */
+function shownValue({ parameters, value }: ast.ShowDeclaration): ast.Expr | undefined {
+  return parameters.length === 0 ? value : undefined;
 }
 
 /** True if a declaration other than a `show` has the name. Shows have a namespace of their own. */

@@ -213,6 +213,8 @@ export interface Constraint {
 /** Has either a value or a sentence. */
 export interface Show {
   readonly name: string;
+  /** They range over constant sets, so each state has the same lines. */
+  readonly parameters: readonly Binder[];
   readonly value: Expr | undefined;
   readonly says: Template | undefined;
   readonly span: Span;

@@ -113,6 +113,7 @@ function lowerSpec(
     })),
     shows: declarationsOf(declared, "show").map((show) => ({
       name: show.name.text,
+      parameters: lowerBinders(show.parameters, context),
       value: show.value === undefined ? undefined : lowerExpr(show.value, context),
       says: lowerTemplate(show.says, context),
       span: show.span,

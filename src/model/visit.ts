@@ -231,6 +231,8 @@ export function blocksOf(statement: Statement): readonly Block[] {
 
 export function eachTemplateExpr(template: Template | undefined, visit: (expr: Expr) => void): void {
   for (const part of template?.parts ?? []) if (typeof part !== "string") visit(part);
+  if (template?.condition !== undefined) visit(template.condition);
+  if (template?.otherwise !== undefined) eachTemplateExpr(template.otherwise, visit);
 }
 
 /** Calls `visit` on the names that a pattern binds, from left to right. */

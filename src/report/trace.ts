@@ -206,8 +206,10 @@ export function formatShowLines(before: TraceState | undefined, after: TraceStat
     // Variables of an abstract spec have a dot in their name, and a `show` has none.
     const path = name.includes(".") ? sanitize(name) : `show ${sanitize(name)}`;
     const old = before?.shows[at]?.value;
-    if (hasForm(value, "said"))
-      return isSameDatum(old, value) ? [] : [style.faint(`${path}: `) + style.changed(sanitize(value.said))];
+    if (hasForm(value, "said")) {
+      const isSilent = value.said === "" || isSameDatum(old, value);
+      return isSilent ? [] : [style.faint(`${path}: `) + style.changed(sanitize(value.said))];
+    }
     return old === undefined ? formatWholeLines(path, value, style) : formatChangedLines(path, old, value, style);
   });
   return [...abstractStep, ...valueTexts];

@@ -25,6 +25,7 @@ function parametersOf(d: ast.Declaration): readonly string[] {
     case "macro":
       return d.parameters.map(({ name }) => name.text);
     case "action":
+    case "show":
       return textsIn(d.parameters.flatMap(({ patterns }) => patterns));
     case "fairness":
       return textsIn(d.binders.flatMap(({ patterns }) => patterns));

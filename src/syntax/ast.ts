@@ -182,6 +182,7 @@ export interface ConstraintDeclaration extends Declared {
 export interface ShowDeclaration extends Declared {
   readonly kind: "show";
   readonly name: Name;
+  readonly parameters: readonly Binder[];
   readonly value: Expr | undefined;
   readonly says: Template | undefined;
 }

@@ -232,8 +232,14 @@ export function labelsIn(block: ast.Block): readonly ast.StatementNode<"label">[
   return statementsIn(block).filter((statement) => statement.kind === "label");
 }
 
-function templateExpressions(template: ast.Template | undefined): readonly ast.Expr[] {
-  return template?.parts.filter((part) => typeof part !== "string") ?? [];
+export function templateExpressions(template: ast.Template | undefined): readonly ast.Expr[] {
+  if (template === undefined) return [];
+  const { parts, condition, otherwise } = template;
+  return definedOnly([
+    ...parts.filter((part) => typeof part !== "string"),
+    condition,
+    ...templateExpressions(otherwise),
+  ]);
 }
 
 /** Returns the outermost expressions of a declaration, without the bounds of its types. */
@@ -269,7 +275,7 @@ export function declarationExpressions(d: ast.Declaration): readonly ast.Expr[] 
     case "constraint":
       return [d.predicate];
     case "show":
-      return definedOnly([d.value, ...templateExpressions(d.says)]);
+      return definedOnly([...d.parameters.flatMap(binderExpressions), d.value, ...templateExpressions(d.says)]);
     case "refines":
       return d.mappings.map((mapping) => mapping.value);
     case "model":

@@ -110,8 +110,8 @@ export class Grower extends ValueGrower {
       () => ({ kind: "claim", claim: this.of(CLAIMS), name, predicate: expr(), ...declared }),
       () => ({ kind: "done", condition: expr(), ...declared }),
       () => ({ kind: "constraint", name, predicate: expr(), ...declared }),
-      () => ({ kind: "show", name, value: expr(), says: undefined, ...declared }),
-      () => ({ kind: "show", name, value: undefined, says: this.template(), ...declared }),
+      () => ({ kind: "show", parameters: [], name, value: expr(), says: undefined, ...declared }),
+      () => ({ kind: "show", parameters: [], name, value: undefined, says: this.template(), ...declared }),
       () => ({
         kind: "refines",
         isOfSteps: this.flip(),

@@ -1,7 +1,7 @@
 import type { MessageEvent, TraceStep } from "../../engine/result.js";
 import { EvaluationFault, type Fault } from "../../engine/transition-system.js";
 import type { Binder, Expr, Template } from "../../model/ir.js";
-import { eachExpr } from "../../model/visit.js";
+import { eachExpr, eachTemplateExpr } from "../../model/visit.js";
 import { type Datum, datumText, toDatum } from "../../values/datum.js";
 import { present, type Value } from "../../values/value.js";
 import { matches } from "../semantics/binders.js";
@@ -71,7 +71,7 @@ function formatSays(
   parameters: readonly Value[],
   running: RunningProcess | undefined,
   frame: Frame,
-): string {
+): string | undefined {
   const after = frame.withoutBindings();
   const patterns = binders.flatMap((binder) => binder.patterns);
   for (const [at, pattern] of patterns.entries()) matches(pattern, present(parameters[at]), after);
@@ -80,13 +80,23 @@ function formatSays(
   }
   const named = (frame.trail ?? []).filter((event) => event.kind === "name");
   for (const { binding, value } of named) after.bind(binding, value);
-  for (const part of template.parts) if (typeof part !== "string") bindNamesakes(part, named, after);
+  eachTemplateExpr(template, (part) => bindNamesakes(part, named, after));
   return formatTemplate(template, after);
 }
 
-/** Formats a template. An expression that cannot be evaluated is replaced by the reason. */
-export function formatTemplate(template: Template, frame: Frame): string {
-  return template.parts.map((part) => (typeof part === "string" ? part : formatPart(part, frame))).join("");
+/**
+ * Formats the first sentence whose condition is true; undefined if there is none. An expression that cannot be evaluated
+ * is replaced by the reason. A condition with a name that this branch has not bound is false.
+ */
+export function formatTemplate({ parts, condition, otherwise }: Template, frame: Frame): string | undefined {
+  try {
+    if (condition === undefined || evaluate(condition, frame) === true)
+      return parts.map((part) => (typeof part === "string" ? part : formatPart(part, frame))).join("");
+  } catch (error) {
+    if (error instanceof EvaluationFault) return `(${error.fault.message})`;
+    if (!(error instanceof UnboundName)) throw error;
+  }
+  return otherwise && formatTemplate(otherwise, frame);
 }
 
 /**

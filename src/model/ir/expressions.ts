@@ -157,4 +157,7 @@ export interface StepReference {
 
 export interface Template {
   readonly parts: readonly (string | Expr)[];
+  /** If it is false, the sentence is `otherwise`, or there is none. */
+  readonly condition?: Expr | undefined;
+  readonly otherwise?: Template | undefined;
 }

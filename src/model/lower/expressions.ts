@@ -225,7 +225,10 @@ function lowerRecord(expr: ast.ExprNode<"record">, node: NodeBase, context: Cont
 
 export function lowerTemplate(template: ast.Template | undefined, context: Context): ir.Template | undefined {
   if (template === undefined) return undefined;
-  return { parts: template.parts.map((part) => (typeof part === "string" ? part : lowerExpr(part, context))) };
+  const parts = template.parts.map((part) => (typeof part === "string" ? part : lowerExpr(part, context)));
+  const { condition, otherwise } = template;
+  if (condition === undefined) return { parts };
+  return { parts, condition: lowerValue(condition, context), otherwise: lowerTemplate(otherwise, context) };
 }
 
 function lowerBinary(expr: ast.ExprNode<"binary">, node: NodeBase, context: Context): ir.Expr {

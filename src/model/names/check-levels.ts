@@ -61,8 +61,15 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
     case "done":
       return check(oneState("`done when`", true));
     case "constraint":
-    case "show":
-      return check(oneState(`a \`${d.kind}\``, true));
+      return check(oneState("a `constraint`", true));
+    case "show": {
+      const hint = 'to say something only in some states, write `says "…" if p`';
+      const sets = declarationExpressions({ ...d, value: undefined, says: undefined });
+      return [
+        ...check(constantsOnly("the set of a `show`", hint), sets),
+        ...check(oneState("a `show`", true), declarationExpressions({ ...d, parameters: [] })),
+      ];
+    }
     case "refines":
       return check(oneState("a refinement mapping", false));
   }

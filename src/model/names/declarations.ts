@@ -7,6 +7,7 @@ import {
   patternsBoundBy,
   repeatedNames,
   statementsIn,
+  templateExpressions,
   typesIn,
 } from "../../syntax/visit.js";
 import { listedTwice, unknownConstant, unknownInModel } from "../errors/claims.js";
@@ -47,6 +48,11 @@ export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Decla
       const within = resolveBinders(r, context, d.binders);
       for (const step of d.group) resolveStep(r, within, step);
       if (d.condition !== undefined) resolveExpression(r, within, d.condition);
+      return;
+    }
+    case "show": {
+      const within = resolveBinders(r, context, d.parameters);
+      for (const e of declarationExpressions({ ...d, parameters: [] })) resolveExpression(r, within, e);
       return;
     }
     case "refines":
@@ -138,7 +144,7 @@ function resolveSays(r: NameResolver, context: NameContext, says: ast.Template, 
       if (symbol?.kind === "binding" && within.scope.find(symbol.name) === undefined) within.scope.add(symbol);
     }
   }
-  for (const part of says.parts) if (typeof part !== "string") resolveExpression(r, within, part);
+  for (const part of templateExpressions(says)) resolveExpression(r, within, part);
 }
 
 export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDeclaration): void {

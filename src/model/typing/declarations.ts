@@ -1,5 +1,5 @@
 import type * as ast from "../../syntax/ast.js";
-import { boundsIn, declarationExpressions } from "../../syntax/visit.js";
+import { boundsIn } from "../../syntax/visit.js";
 import type { DefinitionSymbol, MacroSymbol, ProcessSymbol } from "../symbols.js";
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
 import { checkStep } from "./calls.js";
@@ -87,7 +87,9 @@ export function inferDeclaration(t: Inference, d: ast.Declaration): void {
       check(t, d.predicate, BOOL, "a `constraint` must be a bool");
       return;
     case "show":
-      for (const shown of declarationExpressions(d)) infer(t, shown);
+      inferBinders(t, d.parameters, "a `show`");
+      if (d.value !== undefined) infer(t, d.value);
+      if (d.says !== undefined) inferTemplate(t, d.says);
       return;
     case "refines":
       inferRefines(t, d);

@@ -125,6 +125,9 @@ export type Pattern =
 /** A `says` string: its literal parts and the expressions in braces, in order. `{{` is already replaced by `{`. */
 export interface Template extends Node {
   readonly parts: readonly (string | Expr)[];
+  /** `"…" if condition else otherwise`. The span ends with the first string. */
+  readonly condition?: Expr | undefined;
+  readonly otherwise?: Template | undefined;
 }
 
 export interface Node {

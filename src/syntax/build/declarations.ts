@@ -245,11 +245,13 @@ export const declarations: EverystepActionDict<Declaration> = {
   Constraint(_constraint, name, _colon, predicate) {
     return { kind: "constraint", name: nameOf(name), predicate: exprOf(predicate), ...baseOf(this) };
   },
-  Show_value(_show, name, _equals, value) {
-    return { kind: "show", name: nameOf(name), value: exprOf(value), says: undefined, ...baseOf(this) };
+  Show_value(_show, name, parameters, _equals, value) {
+    const head = { name: nameOf(name), parameters: optional(parameters, bindersOf) ?? [] };
+    return { kind: "show", ...head, value: exprOf(value), says: undefined, ...baseOf(this) };
   },
-  Show_sentence(_show, name, says) {
-    return { kind: "show", name: nameOf(name), value: undefined, says: templateOf(says), ...baseOf(this) };
+  Show_sentence(_show, name, parameters, says) {
+    const head = { name: nameOf(name), parameters: optional(parameters, bindersOf) ?? [] };
+    return { kind: "show", ...head, value: undefined, says: templateOf(says), ...baseOf(this) };
   },
   Refines(step, _refines, name, _from, file, mappings) {
     return {

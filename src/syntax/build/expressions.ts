@@ -251,8 +251,9 @@ function stepArgumentOf(argument: Node): Expr | undefined {
   return form.ctorName === "StepArgument_any" ? undefined : exprOf(form.child(0));
 }
 
+/** `says`: a word, `says` or `else`, with the sentence after it. */
 export function templateOf(says: Node): Template {
-  const string = says.child(1);
+  const string = says.child(1).child(0);
   const parts: (string | Expr)[] = [];
   for (const part of string.child(1).children) {
     const form = part.child(0);
@@ -264,7 +265,10 @@ export function templateOf(says: Node): Template {
       else parts.push(text);
     }
   }
-  return { parts, span: spanOf(string) };
+  const [choice] = says.child(1).child(1).children;
+  if (choice === undefined) return { parts, span: spanOf(string) };
+  const [other] = choice.child(2).children;
+  return { parts, span: spanOf(string), condition: exprOf(choice.child(1)), otherwise: other && templateOf(other) };
 }
 
 export const patterns: EverystepActionDict<Pattern> = {

@@ -1,4 +1,5 @@
 import type {
+  Binder,
   ChannelDeclaration,
   Declaration,
   DefDeclaration,
@@ -6,13 +7,15 @@ import type {
   Initial,
   Mapping,
   ModelDeclaration,
+  Node,
   Parameter,
   ProcessDeclaration,
   RefinesDeclaration,
+  Template,
   VarDeclaration,
 } from "../ast.js";
 import type { PrintContext } from "./context.js";
-import { bindersDoc, conditionDoc, exprDoc, stepReferenceDoc, templateText, valueAfterSign } from "./expressions.js";
+import { bindersDoc, conditionDoc, exprDoc, saysLines, stepReferenceDoc, valueAfterSign } from "./expressions.js";
 import { braced, bracketed, commaSeparated, type SequenceItem, sequence } from "./lists.js";
 import { type Doc, group, join, line, nest } from "./pretty-printer.js";
 import { blockGroup, bodyIndent, inside, statementItems } from "./statements.js";
@@ -47,19 +50,14 @@ function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
     }
     case "action": {
       const { fairness, name, parameters, says, body } = declaration;
-      const head: Doc[] = [`${FAIRNESS[fairness]}action ${name.text}`];
-      if (parameters.length > 0) head.push("(", bindersDoc(parameters, ctx), ")");
-      if (says !== undefined) {
-        const hasBreak = ctx.hasLineBreak(parameters.at(-1)?.span.end ?? name.span.end, says.span.start);
-        head.push(group(hasBreak, nest(4, line, "says ", templateText(says))));
-      }
-      return [head, " ", blockGroup(body, ctx)];
+      const head = [`${FAIRNESS[fairness]}action ${name.text}`, bindersInParentheses(parameters, ctx)];
+      return [head, saysDoc(says, parameters.at(-1) ?? name, ctx), " ", blockGroup(body, ctx)];
     }
     case "process":
       return processDoc(declaration, ctx);
     case "fairness": {
       const { strength, binders, group: steps, condition } = declaration;
-      const scope = binders.length === 0 ? "" : ["(", bindersDoc(binders, ctx), ")"];
+      const scope = bindersInParentheses(binders, ctx);
       const docs = steps.map((step) => stepReferenceDoc(step, ctx));
       return [`fairness ${strength}`, scope, ": ", join(docs, " or "), conditionDoc(condition, ctx)];
     }
@@ -74,12 +72,12 @@ function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
     case "done":
       return ["done when ", exprDoc(declaration.condition, ctx)];
     case "show": {
-      const { name, value, says } = declaration;
-      return [
-        `show ${name.text}`,
-        ...(value === undefined ? [] : [valueAfterSign(" =", name.span.end, value, ctx)]),
-        ...(says === undefined ? [] : [` says ${templateText(says)}`]),
-      ];
+      const { name, parameters, value, says } = declaration;
+      const before = parameters.at(-1) ?? name;
+      const head = [`show ${name.text}`, bindersInParentheses(parameters, ctx)];
+      if (value !== undefined) return [head, valueAfterSign(" =", before.span.end, value, ctx)];
+      const [sentence, other] = says === undefined ? [] : saysLines(says, ctx);
+      return [head, other === undefined ? ` ${sentence}` : saysDoc(says, before, ctx)];
     }
     case "refines":
       return refinesDoc(declaration, ctx);
@@ -197,4 +195,15 @@ function qualification(expectation: Extract<Expectation, { kind: "holds" | "fail
   }
   const { steps } = expectation;
   return steps === undefined ? "" : ` in ${steps} ${steps === 1 ? "step" : "steps"}`;
+}
+
+function bindersInParentheses(binders: readonly Binder[], ctx: PrintContext): Doc {
+  return binders.length === 0 ? "" : ["(", bindersDoc(binders, ctx), ")"];
+}
+
+function saysDoc(says: Template | undefined, before: Node, ctx: PrintContext): Doc {
+  if (says === undefined) return "";
+  const lines = saysLines(says, ctx);
+  const hasBreak = lines.length > 1 || ctx.hasLineBreak(before.span.end, says.span.start);
+  return group(hasBreak, nest(4, line, join(lines, line)));
 }

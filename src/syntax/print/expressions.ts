@@ -236,8 +236,20 @@ export function lineOf(expr: Expr): string {
   return render(exprDoc(expr, new PrintContext(undefined, [])), Number.POSITIVE_INFINITY).trimEnd();
 }
 
+/** Prints `says` with its sentences. Each `else` begins a line if the author began one between any two of them. */
+export function saysLines(says: Template, ctx: PrintContext): readonly string[] {
+  const lines: string[] = [];
+  let end = says.span.end;
+  for (let each: Template | undefined = says; each !== undefined; each = each.otherwise) {
+    const condition = each.condition === undefined ? "" : ` if ${lineOf(each.condition)}`;
+    lines.push(`${each === says ? "says" : "else"} ${templateText(each)}${condition}`);
+    end = each.span.end;
+  }
+  return lines.length > 1 && ctx.hasLineBreak(says.span.end, end) ? lines : [lines.join(" ")];
+}
+
 /** Prints a string with its expressions on one line of any length. It contains no comments. */
-export function templateText({ parts }: Template): string {
+function templateText({ parts }: Template): string {
   const texts = parts.map((part) => {
     if (typeof part === "string") return part.replaceAll("{", "{{");
     const text = lineOf(part);

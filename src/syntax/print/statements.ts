@@ -2,9 +2,9 @@ import type { Span } from "../../source.js";
 import type { Arm, Block, Name, Statement, Template } from "../ast.js";
 import { blocksOf } from "../visit.js";
 import type { PrintContext } from "./context.js";
-import { bindersDoc, exprDoc, patternText, templateText, valueAfterSign } from "./expressions.js";
+import { bindersDoc, exprDoc, patternText, saysLines, valueAfterSign } from "./expressions.js";
 import { braced, bracketed, type SequenceItem, sequence } from "./lists.js";
-import { type Doc, group, rowsDoc } from "./pretty-printer.js";
+import { type Doc, group, hardLine, join, rowsDoc } from "./pretty-printer.js";
 
 /** Column of labels: that of the statements of a process without labels. */
 const LABEL_COLUMN = 2;
@@ -74,8 +74,14 @@ function statementDoc(statement: Statement, ctx: PrintContext): Doc {
   switch (statement.kind) {
     case "label": {
       const { name, says } = statement;
-      const text = says === undefined ? `${name.text}:` : `${name.text} says ${templateText(says)}:`;
-      return { kind: "label", text, column: LABEL_COLUMN };
+      if (says === undefined) return { kind: "label", text: `${name.text}:`, column: LABEL_COLUMN };
+      const lines = saysLines(says, ctx).map((sentence, at, all): Doc => {
+        const text = sentence + (at === all.length - 1 ? ":" : "");
+        return at === 0
+          ? { kind: "label", text: `${name.text} ${text}`, column: LABEL_COLUMN }
+          : { kind: "label", text, column: LABEL_COLUMN + name.text.length + 1 };
+      });
+      return join(lines, hardLine());
     }
     case "assign": {
       const { target, value } = statement;
