@@ -1,11 +1,11 @@
 import type { Trace, TraceStep } from "../engine/result.js";
 import type { Model } from "../model/ir.js";
-import type { Arrow, DiagramStep } from "../report/space-time-diagram.js";
+import type { Arrow } from "../report/space-time-diagram.js";
 import { formatChoices, formatStep } from "../report/step.js";
-import { causalPast } from "./causal-order.js";
 import { withLabels } from "./participant-labels.js";
 import { drawWithParticipants } from "./participants.js";
-import { findSharedAccesses, type SharedAccess } from "./shared-accesses.js";
+import { findSharedAccesses } from "./shared-accesses.js";
+import { withVariables } from "./variable-order.js";
 
 /*
  * The causal order of the steps of a trace: L. Lamport, "Time, clocks, and the ordering of events in a
@@ -77,13 +77,19 @@ export function causality(trace: Trace, model: Model, options: CausalityOptions 
   const { participants: columns, steps, inTransit } = drawWithParticipants(trace, model, options.failing);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
-  const arrow = (kind: CausalArrow["kind"], { from, to, message, sent }: Arrow, event?: number): CausalArrow => ({
+  const eventOf = (sent: number | undefined) => (sent === undefined ? undefined : eventAt.get(sent - 1));
+  const arrow = (
+    kind: CausalArrow["kind"],
+    { from, to, message, label, sent }: Arrow,
+    event?: number,
+  ): CausalArrow => ({
     kind,
-    from: sent === undefined ? undefined : eventAt.get(sent - 1),
+    from: eventOf(sent),
     to: event,
     fromColumn: columns.indexOf(from),
     toColumn: columns.indexOf(to),
     text: message,
+    label,
   });
   const messages = [
     ...taken.flatMap(({ step }, event) =>
@@ -94,96 +100,15 @@ export function causality(trace: Trace, model: Model, options: CausalityOptions 
     ...inTransit.map((each) => arrow("in transit", each)),
   ];
   const order = options.order ?? (messages.length > 0 ? "messages" : "variables");
-  const before = taken.map((_, event) => {
-    const sent = messages.flatMap(({ from, to }) => (to === event && from !== undefined ? [from] : []));
-    const own = taken.findLastIndex(({ step }, at) => at < event && isSameActor(step, taken[event]?.step));
-    return new Set(own < 0 ? sent : [...sent, own]);
-  });
+  const lastOf = new Map<string | undefined, number>();
   const events = taken.map(({ step: { step, actor, arrows }, state }, event): CausalEvent => {
     const column = columns.indexOf(actor ?? arrows[0]?.to ?? "");
     const text = formatStep(step) + formatChoices(step);
-    return { state, column, text, isLoss: actor === undefined, after: [...(before[event] ?? [])] };
+    const sends = arrows.map(({ kind, sent }) => (kind === "send" ? undefined : eventOf(sent)));
+    const after = [...new Set([...sends, lastOf.get(actor)])].filter((other) => other !== undefined);
+    if (actor !== undefined) lastOf.set(actor, event);
+    return { state, column, text, isLoss: actor === undefined, after };
   });
   const own = withLabels({ order, columns, events, arrows: messages }, trace);
   return order === "messages" ? own : withVariables(own, findSharedAccesses(trace, model, options.failing));
-}
-
-function isSameActor(one: DiagramStep, other: DiagramStep | undefined): boolean {
-  return one.actor !== undefined && one.actor === other?.actor;
-}
-
-/** Adds the order of shared variables, and an arrow for each part of it that the others do not imply. */
-function withVariables(own: Causality, accesses: readonly (readonly SharedAccess[])[]): Causality {
-  const events: CausalEvent[] = [];
-  const arrows: CausalArrow[] = [];
-  const uses = new VariableUses();
-  for (const [at, event] of own.events.entries()) {
-    const shared = uses.add(at, accesses[event.state - 1] ?? []);
-    const after = [...event.after];
-    // The latest come first, because they imply earlier ones.
-    for (const [from, texts] of [...shared].sort(([left], [right]) => right - left)) {
-      if (after.some((other) => other === from || causalPast({ events }, other).has(from))) continue;
-      after.push(from);
-      const fromColumn = events[from]?.column ?? 0;
-      const text = [...texts].join(", ");
-      arrows.push({ kind: "variable", from, to: at, fromColumn, toColumn: event.column, text });
-    }
-    events.push({ ...event, after });
-  }
-  return { ...own, events, arrows: [...own.arrows, ...arrows] };
-}
-
-/** The last uses of a variable, or of one element of it. */
-interface LastUses {
-  readonly text: string;
-  write: number | undefined;
-  /** Since the last write. */
-  readonly reads: Set<number>;
-  /** Messages sent, received and lost since the last write. Only reads of the whole mailbox are ordered with them. */
-  readonly messages: Set<number>;
-}
-
-class VariableUses {
-  /** By variable, then by key. The whole variable has the key undefined. */
-  readonly #last = new Map<string, Map<string | undefined, LastUses>>();
-
-  /** Adds an event. Returns the events whose order with it matters, each with the names of what both use. */
-  add(event: number, accesses: readonly SharedAccess[]): ReadonlyMap<number, ReadonlySet<string>> {
-    const found = new Map<number, Set<string>>();
-    for (const access of accesses) {
-      for (const last of this.#findOverlapping(access)) {
-        const text = access.key === undefined ? last.text : access.text;
-        for (const other of findConflicts(last, access.kind))
-          found.set(other, (found.get(other) ?? new Set()).add(text));
-      }
-    }
-    for (const access of accesses) this.#record(event, access);
-    return found;
-  }
-
-  #findOverlapping({ variable, key }: SharedAccess): readonly LastUses[] {
-    const parts = this.#last.get(variable) ?? new Map<string | undefined, LastUses>();
-    if (key === undefined) return [...parts.values()];
-    return [parts.get(key), parts.get(undefined)].filter((last) => last !== undefined);
-  }
-
-  #record(event: number, { kind, variable, key, text }: SharedAccess): void {
-    const parts = this.#last.get(variable) ?? new Map<string | undefined, LastUses>();
-    this.#last.set(variable, parts);
-    const last = parts.get(key) ?? { text, write: undefined, reads: new Set(), messages: new Set() };
-    parts.set(key, last);
-    if (kind === "read") last.reads.add(event);
-    else if (kind === "message") last.messages.add(event);
-    else {
-      last.write = event;
-      last.reads.clear();
-      last.messages.clear();
-    }
-  }
-}
-
-/** Two reads do not conflict, and neither do two messages. */
-function findConflicts({ write, reads, messages }: LastUses, kind: SharedAccess["kind"]): readonly number[] {
-  const writes = write === undefined ? [] : [write];
-  return [...writes, ...(kind === "read" ? [] : reads), ...(kind === "message" ? [] : messages)];
 }

@@ -1,5 +1,6 @@
 import type { MessageEvent, Trace, TraceStep } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
+import { labelMessage } from "./message-label.js";
 import { hasForm } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { partsOf } from "./state.js";
@@ -24,6 +25,8 @@ export interface Arrow {
   readonly to: string;
   readonly mailbox: string;
   readonly message: string;
+  /** The message in few words, without the sender and the receiver. */
+  readonly label: string;
   /** Number of the state after the sending step, from 1; undefined for an initial message. */
   readonly sent: number | undefined;
 }
@@ -73,6 +76,7 @@ export function drawSpaceTime(trace: Trace, failing?: TraceStep): SpaceTimeDiagr
 interface SentMessage {
   readonly channel: string;
   readonly key: Datum | undefined;
+  readonly value: Datum;
   readonly text: string;
   readonly sender: TraceStep | undefined;
   /** Number of the state after the sending step, from 1. */
@@ -143,7 +147,8 @@ class Messages {
 }
 
 function createMessage({ channel, key, message }: MessageEvent, sender?: TraceStep, sent?: number): SentMessage {
-  return { channel, key, text: formatDatum(message), sender, sent, receiver: undefined, isLost: false };
+  const text = formatDatum(message);
+  return { channel, key, value: message, text, sender, sent, receiver: undefined, isLost: false };
 }
 
 function isInTransit({ receiver, isLost }: SentMessage): boolean {
@@ -151,10 +156,11 @@ function isInTransit({ receiver, isLost }: SentMessage): boolean {
 }
 
 function arrowOf({ kind, message, receiver = message.receiver }: MessageTransfer, actors: Actors): Arrow {
-  const { channel, key, text, sender, sent } = message;
+  const { channel, key, value, text, sender, sent } = message;
   const to = receiver === undefined ? actors.receiverOf(message) : actors.actorOf(receiver);
   const from = sender === undefined ? actors.senderOf(message) : actors.actorOf(sender);
-  return { kind, from, to, mailbox: formatMailbox(channel, key), message: text, sent };
+  const label = labelMessage(value, (end, name) => actors.isNamedBy(end === "sender" ? from : to, name));
+  return { kind, from, to, mailbox: formatMailbox(channel, key), message: text, label, sent };
 }
 
 /** Names the actors of steps, and the senders and receivers of messages. */
@@ -172,6 +178,12 @@ class Actors {
   actorOf(step: TraceStep): string {
     const [first] = step.arguments;
     return step.kind === "action" && first !== undefined ? this.#nameOf(first) : formatActor(step);
+  }
+
+  /** True if the value is this participant, or the parameter of this process. */
+  isNamedBy(participant: string, value: Datum): boolean {
+    const text = formatDatum(value);
+    return text === participant || this.#members.some(({ key, name }) => key === text && name === participant);
   }
 
   /** Returns the receiver of a message that is lost or in transit. */

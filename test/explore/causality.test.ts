@@ -104,6 +104,7 @@ describe("causality by shared variables", () => {
     expect(causal.arrows.map(({ from, to, text }) => [from, to, text])).toEqual([
       [4, 5, "turn"],
       [5, 6, "turn"],
+      [3, 6, "flag[1]"],
     ]);
     expect([...concurrentWith(causal, 2)]).toEqual([1, 3]);
   });

@@ -1,6 +1,6 @@
 import type { MessageEvent, TraceStep } from "../../engine/result.js";
 import { EvaluationFault, type Fault } from "../../engine/transition-system.js";
-import type { Binder, Expr, Template } from "../../model/ir.js";
+import type { Binder, Expr, Stepper, Template } from "../../model/ir.js";
 import { eachExpr, eachTemplateExpr } from "../../model/visit.js";
 import { type Datum, datumText, toDatum } from "../../values/datum.js";
 import { present, type Value } from "../../values/value.js";
@@ -9,7 +9,13 @@ import type { RunningProcess } from "../semantics/branches.js";
 import { evaluate } from "../semantics/expressions.js";
 import { type Access, type Frame, State, type StepEvent, UnboundName } from "../semantics/frame.js";
 import type { Interpreter } from "../semantics/interpreter.js";
-import { currentLabel, eachBranch, type TransitionSource, transitionSources } from "../semantics/successors.js";
+import {
+  currentLabel,
+  eachBranch,
+  type SuccessorVisitor,
+  type TransitionSource,
+  transitionSources,
+} from "../semantics/successors.js";
 
 /** Describes a branch from the frame at its end. If `isComplete` is false, the frame is that of its last choice. */
 export function describeStep(
@@ -132,10 +138,16 @@ export interface DescribedBranch {
   readonly accesses: readonly Access[];
 }
 
-/** Describes all branches out of a state, in their fixed order. */
-export function describeBranches(system: Interpreter, state: State): readonly DescribedBranch[] {
+/** An action, a process or a lossy channel, with values for its parameters. */
+export interface Instance {
+  readonly stepper: Stepper;
+  readonly arguments: readonly Value[];
+}
+
+/** Describes all branches out of a state, or those of one instance, in their fixed order. */
+export function describeBranches(system: Interpreter, state: State, only?: Instance): readonly DescribedBranch[] {
   const branches: DescribedBranch[] = [];
-  eachDescribableBranch(system, state, (describe) => branches.push(describe()) > 0);
+  eachDescribableBranch(system, state, (describe) => branches.push(describe()) > 0, only);
   return branches;
 }
 
@@ -154,8 +166,9 @@ function eachDescribableBranch(
   system: Interpreter,
   state: State,
   visit: (describe: () => DescribedBranch) => boolean,
+  only?: Instance,
 ): void {
-  const { model } = system.program;
+  const model = only === undefined ? system.program.model : { ...system.program.model, steppers: [only.stepper] };
   const sources = transitionSources(model);
   const visitEnd = (fault: Fault | undefined, frame: Frame, transition: number, running: RunningProcess | undefined) =>
     visit(() => ({
@@ -164,8 +177,6 @@ function eachDescribableBranch(
       fault,
       accesses: frame.accesses?.all() ?? [],
     }));
-  eachBranch(model, system.frame(state).startTrail(), {
-    end: (frame, transition, running) => visitEnd(undefined, frame, transition, running),
-    fault: visitEnd,
-  });
+  const end: SuccessorVisitor["end"] = (frame, transition, running) => visitEnd(undefined, frame, transition, running);
+  eachBranch(model, system.frame(state).startTrail(), { end, fault: visitEnd }, only?.arguments);
 }

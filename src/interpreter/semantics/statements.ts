@@ -69,7 +69,6 @@ export function runBlock(
 
 function assign({ slot, path, value }: StatementNode<"assign">, frame: Frame): Frame {
   const [first] = path;
-  frame.accesses?.add("write", slot, first?.kind === "key" ? evaluate(first.key, frame) : undefined);
   const change = (old: Value, depth: number): Value => {
     const access = path[depth];
     if (access === undefined) return evaluate(value, frame);
@@ -77,7 +76,9 @@ function assign({ slot, path, value }: StatementNode<"assign">, frame: Frame): F
     const text = outer ? frame.text(outer.span) : present(frame.program.model.variables[slot]).name;
     return updatePart(old, access, (inner) => change(inner, depth + 1), text, frame);
   };
-  return frame.assign(slot, path.length === 0 ? evaluate(value, frame) : change(frame.value(slot), 0));
+  const assigned = path.length === 0 ? evaluate(value, frame) : change(frame.value(slot), 0);
+  frame.accesses?.add("write", slot, first?.kind === "key" ? evaluate(first.key, frame) : undefined);
+  return frame.assign(slot, assigned);
 }
 
 /** Changes the part of a value that an access leads to. `text` is the source text of the value. */

@@ -128,7 +128,7 @@ function sourcesOfStepper(stepper: Stepper, model: Model): readonly TransitionSo
 }
 
 /** Enumerates all branches out of a state in their fixed order. */
-export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor): void {
+export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor, required?: RequiredArguments): void {
   let first = 0;
   for (const stepper of model.steppers) {
     const base = first;
@@ -141,11 +141,11 @@ export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor
     });
     switch (stepper.kind) {
       case "action":
-        if (!eachActionBranch(stepper.action, frame, visitorAt(0, undefined))) return;
+        if (!eachActionBranch(stepper.action, frame, visitorAt(0, undefined), required)) return;
         first += 1;
         break;
       case "process":
-        if (!eachProcessBranch(stepper.process, frame, visitorAt)) return;
+        if (!eachProcessBranch(stepper.process, frame, visitorAt, required)) return;
         first += present(model.processes[stepper.process]).labels.length - 1;
         break;
       case "lose":

@@ -1,0 +1,70 @@
+import type { Datum } from "../values/datum.js";
+import { type End, endNamedBy, type Field, fieldsOf, isKindField } from "./message-fields.js";
+import { hasForm } from "./plain-data.js";
+import { sanitize } from "./printable-text.js";
+import { formatDatum } from "./values.js";
+
+/** True if the participant at this end of the arrow has this value as its name. */
+export type IsAtEnd = (end: End, value: Datum) => boolean;
+
+/**
+ * Returns the text beside the arrow of a message: `retreat`, `Vote term 2, not granted`. The kind comes first. The only
+ * values that it omits are the sender and the receiver, if the arrow shows them.
+ */
+export function labelMessage(message: Datum, isAtEnd: IsAtEnd): string {
+  const all = fieldsOf(message);
+  const isVariant = hasForm(message, "variant");
+  const fields = withoutPrefix(
+    all.filter((field) => !isShownByArrow(field, isVariant && all.length === 1, isAtEnd)),
+    all,
+  );
+  const kind = isVariant ? undefined : findKind(fields);
+  const head = isVariant ? sanitize(message.variant) : kind && labelMessage(kind[1], isAtEnd);
+  const rest = fields.filter((field) => field !== kind);
+  const values = rest.map((field) => formatField(field, rest.length === 1 && isVariant, isAtEnd)).join(", ");
+  if (head === undefined) return values === "" ? formatValue(message) : values;
+  return values === "" ? head : `${head}${head.includes(" ") ? "," : ""} ${values}`;
+}
+
+/** `Prepared(who: RM#1)` names its sender in any field. A number there could be equal to the sender by chance. */
+function isShownByArrow([name, value]: Field, isOnlyArgument: boolean, isAtEnd: IsAtEnd): boolean {
+  const end = endNamedBy(name) ?? (isOnlyArgument && hasForm(value, "variant") ? "sender" : undefined);
+  return end !== undefined && isAtEnd(end, value);
+}
+
+/** Removes the `m` of `mterm`, if the message has a field like `mtype` or `mdest`, and all others begin with it too. */
+function withoutPrefix(fields: readonly Field[], all: readonly Field[]): readonly Field[] {
+  const hasPrefix =
+    all.every(([name]) => /^m./.test(name)) && all.some(([name]) => /^m(type|source|dest|term)$/.test(name));
+  return hasPrefix ? fields.map(([name, value]) => [name.slice(1), value]) : fields;
+}
+
+/** Returns the field that says what the message is: one named `kind` or `type`, or else the only variant. */
+function findKind(fields: readonly Field[]): Field | undefined {
+  const variants = fields.filter(([, value]) => hasForm(value, "variant"));
+  const named = variants.find(([name]) => isKindField(name));
+  const others = variants.filter(([name]) => endNamedBy(name) === undefined);
+  const [only] = others.length === 1 ? others : [];
+  return named ?? (only !== undefined && isSelfEvident(only) ? only : undefined);
+}
+
+/** A value like `attack` needs no name. `leader Zoe` and `RM#2` do. */
+function isSelfEvident([name, value]: Field): boolean {
+  if (!hasForm(value, "variant") || endNamedBy(name) !== undefined) return false;
+  return value.arguments !== undefined || /^[a-z]{2,}[a-zA-Z_]*$/.test(value.variant) || CONTENT.test(name);
+}
+
+const CONTENT = /^(body|payload|content|msg|message|order|op|operation|command|cmd|verdict|decision)$/i;
+
+function formatField([name, value]: Field, isOnlyArgument: boolean, isAtEnd: IsAtEnd): string {
+  if (name === "") return formatValue(value);
+  if (typeof value === "boolean") return `${value ? "" : "not "}${sanitize(name)}`;
+  if (isOnlyArgument && isSelfEvident([name, value])) return labelMessage(value, isAtEnd);
+  return isOnlyArgument && name.length === 1 ? formatValue(value) : `${sanitize(name)} ${formatValue(value)}`;
+}
+
+/** A function of 1 to n, such as a vector clock, is written like a sequence. */
+function formatValue(value: Datum): string {
+  const isVector = hasForm(value, "function") && value.function.every(([key], at) => key === at + 1);
+  return formatDatum(isVector ? { seq: value.function.map(([, each]) => each) } : value);
+}
