@@ -29,6 +29,7 @@ export {
 } from "./explore/causality.js";
 export { type GraphLayout, graphSvg, type LayoutEngine, layoutGraph } from "./explore/graph-svg.js";
 export { graphDot, graphMermaid } from "./explore/graph-text.js";
+export { formatSpaceTimeSvg, type SpaceTimeSvgOptions } from "./explore/space-time-svg.js";
 export {
   type GraphEdge,
   type GraphNode,
