@@ -74,8 +74,10 @@ function Done({ session, spec, report }: DoneProps) {
       </div>
     );
   }
-  const { status, isTimedOut, noStart, headline, basis, outcomes, findings } = report;
-  const tone = { holds: "good", fails: "bad", incomplete: "warn" }[status];
+  const { status, isTimedOut, noStart, headline, surprises, comment, basis, outcomes, findings } = report;
+  const isExpected = surprises === undefined ? status === "holds" : surprises.length === 0;
+  const tones = isExpected ? { holds: "good", fails: "expected" } : { holds: "warn", fails: "bad" };
+  const tone = status === "incomplete" ? "warn" : tones[status];
   const selected = outcomes.filter((outcome) => outcome.status !== "not selected");
   const omitted = outcomes.filter((outcome) => outcome.status === "not selected").map(({ name }) => name);
   const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");
@@ -83,19 +85,14 @@ function Done({ session, spec, report }: DoneProps) {
     <>
       <div class={`verdict ${tone}`} role="status">
         <strong>{headline}</strong>
-        <p class="basis">{basis}</p>
-        {noStart.map((line) => (
-          <p key={line}>{line}</p>
+        {[...(surprises ?? []), ...noStart].map((line) => (
+          <p key={line} class="surprise">
+            <Prose text={line} />
+          </p>
         ))}
-        {omitted.length > 0 && <p class="basis omitted">Not checked in this model: {omitted.join(", ")}.</p>}
-        {(spec.allClaims || omitted.length > 0 || isStoppedEarly) && (
-          <button type="button" class="link basis" onClick={() => session.configure({ allClaims: !spec.allClaims })}>
-            {spec.allClaims ? "Return to the default check" : "Check all claims"}
-          </button>
-        )}
-        {isTimedOut && (
-          <p class="basis">
-            <b>Check</b> searches without a time limit.
+        {comment && (
+          <p class="comment">
+            <Prose text={comment} />
           </p>
         )}
       </div>
@@ -104,18 +101,32 @@ function Done({ session, spec, report }: DoneProps) {
           <OutcomeLine key={outcome.name + outcome.reasons[0]} session={session} spec={spec} outcome={outcome} />
         ))}
       </ul>
-      {findings.length > 0 && (
-        <details class="notes">
-          <summary>{pluralize(findings.length, "finding")}</summary>
-          <ul>
-            {findings.map((finding) => (
-              <li key={finding}>
-                <Prose text={finding} />
-              </li>
-            ))}
-          </ul>
-        </details>
-      )}
+      <div class="footnotes">
+        <p class="basis">{basis}</p>
+        {omitted.length > 0 && <p class="omitted">Not checked in this model: {omitted.join(", ")}.</p>}
+        {(spec.allClaims || omitted.length > 0 || isStoppedEarly) && (
+          <button type="button" class="link" onClick={() => session.configure({ allClaims: !spec.allClaims })}>
+            {spec.allClaims ? "Return to the default check" : "Check all claims"}
+          </button>
+        )}
+        {isTimedOut && (
+          <p>
+            <b>Check</b> searches without a time limit.
+          </p>
+        )}
+        {findings.length > 0 && (
+          <details class="notes">
+            <summary>{pluralize(findings.length, "finding")}</summary>
+            <ul>
+              {findings.map((finding) => (
+                <li key={finding}>
+                  <Prose text={finding} />
+                </li>
+              ))}
+            </ul>
+          </details>
+        )}
+      </div>
     </>
   );
 }
@@ -152,13 +163,14 @@ function OutcomeLine({ session, spec, outcome }: OutcomeProps) {
         {sign}
       </span>
       <span>
-        <span class="name">{outcome.name}</span> <span class="text">{outcome.text}</span>
+        <span class="name">{outcome.name}</span>{" "}
+        <span class={outcome.status === "holds" ? "text brief" : "text"}>{outcome.text}</span>
       </span>
     </>
   );
   const isShown = session.shown.value?.outcome === outcome;
   return (
-    <li>
+    <li title={outcome.text}>
       {outcome.trace === undefined ? (
         <div class="outcome">{content}</div>
       ) : (
@@ -166,7 +178,7 @@ function OutcomeLine({ session, spec, outcome }: OutcomeProps) {
           type="button"
           class="outcome"
           aria-pressed={isShown}
-          title="Show the trace"
+          title={`Show the trace: ${outcome.text}`}
           onClick={() => session.showOutcome(spec, outcome)}
         >
           {content}

@@ -116,7 +116,7 @@ async function measureCheck(browser: Browser, address: string): Promise<void> {
   }`);
   await page.keyboard.press("Control+Enter");
   await page.waitForSelector(".verdict.good");
-  const inPage = secondsIn(await page.locator(".verdict .basis").textContent());
+  const inPage = secondsIn(await page.locator(".result .basis").textContent());
   const longest = await page.evaluate<number>("window.longest");
   const folder = mkdtempSync(join(tmpdir(), "everystep-"));
   writeFileSync(join(folder, "large.steps"), large);

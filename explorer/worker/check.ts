@@ -1,6 +1,7 @@
 import { type CheckResult, type ClaimResult, check, type Explanation, type Model, type Trace } from "everystep";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../src/report/claims.js";
+import { findSurprises } from "../../src/report/expected-result.js";
 import { formatFailing, quote } from "../../src/report/explain-violation.js";
 import { formatFinding } from "../../src/report/findings.js";
 import { formatFairnessLines } from "../../src/report/loop-fairness.js";
@@ -21,8 +22,12 @@ export type CheckReport =
       readonly errors?: undefined;
       readonly status: CheckResult["status"];
       readonly isTimedOut: boolean;
-      /** `Fails: MutualExclusion.` */
+      /** `Fails: MutualExclusion.`, `Fails as expected: MutualExclusion.` */
       readonly headline: string;
+      /** Differences from what the model expects; undefined if it expects nothing with these constants. */
+      readonly surprises: readonly string[] | undefined;
+      /** The comment of the model in the spec. */
+      readonly comment: string | undefined;
       readonly basis: string;
       /** Unexpected failures come first, then those that the model expects. */
       readonly outcomes: readonly Outcome[];
@@ -82,11 +87,23 @@ export async function checkSpec(
     status: result.status,
     isTimedOut: result.cut?.kind === "time",
     noStart: formatBlocked(result.noStart ?? []),
-    headline: formatHeadline(result, plain),
+    ...describeVerdict(result, model, spec),
+    comment: model.chosen?.doc,
     basis: formatBasis(result),
     outcomes: [...faults(result), ...claims.map((claim) => outcomeOf(claim, result, expected))],
     findings: result.findings.map(formatFinding),
   };
+}
+
+function describeVerdict(result: CheckResult, model: Model, { constants }: SpecInput) {
+  const headline = formatHeadline(result, plain);
+  const found = Object.keys(constants).length === 0 ? findSurprises(result, model) : undefined;
+  if (found === undefined) return { headline, surprises: undefined };
+  const surprises = [...found.missing, ...found.unexpected, ...found.others];
+  if (result.status === "incomplete") return { headline, surprises };
+  const isOtherVerdict = result.status === "holds" ? found.missing.length > 0 : found.unexpected.length > 0;
+  const remark = surprises.length === 0 ? " as expected" : isOtherVerdict ? " unexpectedly" : ", but not as expected";
+  return { headline: headline.replace(":", `${remark}:`), surprises };
 }
 
 function faults({ faults: all }: CheckResult): readonly Outcome[] {

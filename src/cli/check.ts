@@ -3,6 +3,7 @@ import { cannotWrite } from "../node/errors.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";
 import { isSameFile, refuseUnwritable } from "../node/files.js";
 import type { ResumableCheck } from "../node/resumable-check.js";
+import { formatSurprises } from "../report/expected-result.js";
 import { formatResult, selectionOf } from "../report/format-result.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatProfile, type TimedProfile } from "../report/profile.js";
@@ -70,7 +71,10 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   if (command.format !== "text" && command.format !== "json") printVerdict(result, timed);
   if (report === undefined) writeError("There is no trace to show.\n");
   else writeOut(report);
-  const notes = check.explainCut(result, model);
+  // The expectations of a model are about its own constants.
+  const isOfModel = Object.keys(command.constants ?? {}).length === 0 && command.format !== "json";
+  const style = styleFor(command.format === "text" ? process.stdout : process.stderr);
+  const notes = check.explainCut(result, model) + (isOfModel ? formatSurprises(result, model, style) : "");
   if (notes !== "") (command.format === "text" ? writeOut : writeError)(notes);
   if (check.saved !== undefined && result.cut !== undefined) printResumeHint(check.saved);
   // The report is already printed, so a run that cannot be saved still has its verdict.

@@ -238,6 +238,7 @@ export type Expectation =
 /** The chosen model of the spec. Its constants are already in `Model.constants`. */
 export interface ChosenModel {
   readonly name: string;
+  readonly doc?: string | undefined;
   readonly expectations: readonly Expectation[];
   readonly span: Span;
 }

@@ -206,5 +206,5 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
         return [{ kind: expectation.kind, count: expectation.count, span }];
     }
   });
-  return { name: chosen.name.text, expectations, span: chosen.span };
+  return { name: chosen.name.text, doc: chosen.doc, expectations, span: chosen.span };
 }

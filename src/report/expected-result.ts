@@ -1,0 +1,70 @@
+import { compareExpectations } from "../check/expectations.js";
+import type { CheckResult, ClaimResult } from "../engine/result.js";
+import type { Expectation, Model } from "../model/ir.js";
+import { joinWords } from "./phrases.js";
+import { sanitize } from "./printable-text.js";
+import type { Style } from "./style.js";
+import { listFailures } from "./verdict.js";
+
+/* Compares the result of one check with what its model expects. Unlike a test, the check may have stopped early. */
+
+/** The differences between a result and its model, one sentence each. */
+export interface Surprises {
+  /** Failures that the model expects, and that do not come. */
+  readonly missing: readonly string[];
+  /** Failures that the model does not expect. */
+  readonly unexpected: readonly string[];
+  /** Other numbers of states or steps, and claims that hold only within a constraint. */
+  readonly others: readonly string[];
+}
+
+/** Returns undefined if the check has no model, or one without expectations. Undecided claims are no surprise. */
+export function findSurprises(result: CheckResult, { chosen }: Model): Surprises | undefined {
+  if (chosen === undefined || chosen.expectations.length === 0) return undefined;
+  const expects = `Model ${sanitize(chosen.name)} expects`;
+  const failing = chosen.expectations.filter(({ kind }) => kind === "fails" || kind === "deadlock");
+  const missing = failing.flatMap((expected) => {
+    const claim = claimOf(expected, result);
+    if (claim?.status !== "holds" && claim?.status !== "holds within") return [];
+    const within = claim.status === "holds" ? "" : ` within ${joinWords(claim.within.map(sanitize))}`;
+    return claim.kind === "deadlock"
+      ? [`${expects} a deadlock, but there is none${within}.`]
+      : [`${expects} ${sanitize(claim.name)} to fail, but it holds${within}.`];
+  });
+  const claims = result.claims.filter((claim) => !failing.some((expected) => claimOf(expected, result) === claim));
+  const failures = listFailures({ claims, faults: result.faults });
+  const expectations = chosen.expectations.filter((expected) => isComparable(expected, result));
+  return {
+    missing,
+    unexpected: failures.length === 0 ? [] : [`${expects} no such failure: ${joinWords(failures)}.`],
+    others: compareExpectations(result, { ...chosen, expectations })
+      .filter(({ span, passed }) => span !== undefined && !passed)
+      .map(({ text, message }) => sanitize(`${expects} \`${text}\`, but ${message}.`)),
+  };
+}
+
+/** Returns the last lines of a report if a failure is missing, or if the model's comment may explain a failure. */
+export function formatSurprises(result: CheckResult, model: Model, style: Style): string {
+  const { missing = [], unexpected = [] } = findSurprises(result, model) ?? {};
+  const comment = model.chosen?.doc?.split("\n") ?? [];
+  const sentences = comment.length === 0 ? missing : [...missing, ...unexpected];
+  if (sentences.length === 0) return "";
+  const title = style.caution(style.strong("Not as expected"));
+  const lines = [`${title}: ${sentences.join(" ")}`, ...comment.map((line) => `  ${sanitize(line)}`.trimEnd())];
+  return `${lines.join("\n")}\n`;
+}
+
+function claimOf(expected: Expectation, { claims }: CheckResult): ClaimResult | undefined {
+  if (expected.kind === "deadlock") return claims.find(({ kind }) => kind === "deadlock");
+  return "claim" in expected
+    ? claims.find(({ kind, name }) => kind !== "deadlock" && name === expected.claim)
+    : undefined;
+}
+
+/** True if the result decides the details of an expectation. With symmetry, a model may have the unreduced numbers. */
+function isComparable(expected: Expectation, result: CheckResult): boolean {
+  const status = claimOf(expected, result)?.status;
+  if (expected.kind === "holds") return status === "holds within";
+  if (result.symmetry !== undefined) return false;
+  return "count" in expected ? result.exact : status === "fails";
+}
