@@ -1,6 +1,7 @@
 import { EditorView } from "@codemirror/view";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { activeTab, isTabVisible, openTab } from "../page/layout.js";
+import { openTab } from "../page/layout.js";
+import { isSourceVisible } from "../page/panels.js";
 import type { Session } from "../page/session.js";
 import { createEditorState } from "./editor-state.js";
 import { markState } from "./walk-markers.js";
@@ -12,7 +13,7 @@ export function Editor({ session }: { readonly session: Session }) {
   const { text } = session.spec.value;
   const shown = session.shown.value?.spec.text === text ? session.shown.value : undefined;
   const request = session.line.value;
-  const isVisible = isTabVisible.value && activeTab.value === "Spec";
+  const isVisible = isSourceVisible.value;
 
   // The editor starts empty and gets its text in the next frame, which splits a long task in two.
   useEffect(() => {
@@ -36,8 +37,7 @@ export function Editor({ session }: { readonly session: Session }) {
 
   useEffect(() => {
     if (editor === undefined || request === undefined) return;
-    openTab("Spec");
-    if (!isVisible) return;
+    if (!isVisible) return openTab("Spec");
     session.line.value = undefined;
     editor.focus();
     if (request.line === 0) return;

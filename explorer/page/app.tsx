@@ -1,13 +1,16 @@
 import { Header } from "./header.jsx";
 import { Help } from "./help.jsx";
-import { isRunVisible } from "./layout.js";
+import { activeTab, isTabVisible } from "./layout.js";
+import { NextSteps } from "./next-steps.jsx";
+import { isVisible, sizeOf } from "./panels.js";
 import { Prose } from "./prose.jsx";
 import { Result } from "./result.jsx";
 import type { Session } from "./session.js";
 import { SpecMenu } from "./spec-menu.jsx";
+import { Splitter } from "./splitter.jsx";
 import { StateView } from "./state-view.jsx";
 import { StepControls } from "./step-controls.jsx";
-import { TabBar, TabPanel } from "./tabs.jsx";
+import { SourcePanel, TabBar, TabPanel } from "./tabs.jsx";
 import { TraceList } from "./trace-list.jsx";
 
 /** The whole page: the spec, the result of its check, and a walk through it. */
@@ -27,19 +30,62 @@ export function App({ session }: { readonly session: Session }) {
         </div>
       )}
       <main>
-        <TabBar />
-        <TabPanel session={session} />
-        <div class="run" hidden={!isRunVisible.value}>
-          <Result session={session} />
-          <TraceList session={session} />
-        </div>
-        <StepControls session={session} />
-        <div class="current" hidden={!isRunVisible.value}>
-          <StateView session={session} />
-        </div>
+        <Stage session={session} />
+        <Side session={session} />
       </main>
       <SpecMenu session={session} />
       <Help />
+    </>
+  );
+}
+
+/** The active tab with the source or the steps beside it. The result stands above the last of these columns. */
+function Stage({ session }: { readonly session: Session }) {
+  const hasView = isTabVisible.value && activeTab.value !== "Spec";
+  const [hasSource, hasSteps] = [isVisible("Source"), isVisible("Steps so far")];
+  const result = isVisible("Result") && <Result session={session} />;
+  return (
+    <div class="stage">
+      <TabBar />
+      <div class="panes">
+        <div class="pane source-pane" hidden={!hasSource} style={sizeOf("source")}>
+          {!hasSteps && !hasView && result}
+          <SourcePanel session={session} />
+        </div>
+        {hasSource && hasView && <Splitter pane="source" />}
+        {hasView && (
+          <div class="pane view-pane">
+            {!hasSteps && result}
+            <TabPanel session={session} />
+          </div>
+        )}
+        {hasSteps && <Splitter pane="run" />}
+        <div class="pane run" hidden={!hasSteps} style={sizeOf("run")}>
+          {hasSteps && result}
+          {/* A list that appears scrolls to its current step. */}
+          <TraceList key={hasSteps} session={session} />
+        </div>
+      </div>
+      {!isVisible("State") && !isVisible("Next steps") && <StepControls session={session} />}
+    </div>
+  );
+}
+
+/** The current state, above the steps that lead out of it. */
+function Side({ session }: { readonly session: Session }) {
+  const [hasState, hasNext] = [isVisible("State"), isVisible("Next steps")];
+  if (!hasState && !hasNext) return null;
+  return (
+    <>
+      <Splitter pane="side" />
+      <div class="side" style={sizeOf("side")}>
+        <StepControls session={session} />
+        <div class="current" hidden={!hasState}>
+          <StateView session={session} />
+        </div>
+        {hasState && hasNext && <Splitter pane="next" />}
+        {hasNext && <NextSteps session={session} />}
+      </div>
     </>
   );
 }

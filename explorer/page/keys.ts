@@ -1,8 +1,10 @@
 import { openDialog } from "./dialog.jsx";
 import { isEmbedded } from "./embedded.js";
 import { openRun, openTab } from "./layout.js";
+import { togglePanel } from "./panels.js";
 import type { Session, Shown } from "./session.js";
 import { MENU } from "./spec-menu.jsx";
+import { stepNumbers } from "./step-keys.js";
 
 /** The title of the dialog that lists the keys. */
 export const HELP = "Keys";
@@ -23,16 +25,17 @@ export const keys: readonly Key[] = [
   { keys: ["End"], help: "go to the last state", run: goTo(({ walk }) => walk.steps.length) },
   {
     keys: digits,
-    help: "take the next step with this number",
+    help: "take the next step with this number; a process keeps its number",
     run: (session, key) =>
       session.enqueue(({ view }) => {
-        const step = view.steps[Number(key) - 1];
+        const step = view.steps[stepNumbers(view).indexOf(Number(key))];
         return step && session.take(step);
       }),
   },
   { keys: ["s"], help: "show the spec", run: () => openTab("Spec") },
   { keys: ["t"], help: "show the space-time diagram", run: () => openTab("Space-time") },
   { keys: ["g"], help: "show the state graph", run: () => openTab("State graph") },
+  { keys: ["b"], help: "show or hide the source beside a diagram", run: () => togglePanel("Source") },
   { keys: ["e"], help: "edit the spec", run: (session) => session.focusEditor() },
   { keys: ["m"], help: "choose a model", run: () => focusField("model") },
   { keys: ["x"], help: "add an expression", run: () => focusField("expression") },

@@ -4,6 +4,7 @@ import "./page.css";
 import "./layout.css";
 import "./dialog.css";
 import "./run.css";
+import "./next-steps.css";
 import "./state.css";
 
 /* The checker takes longest to start, so it starts before the page. */

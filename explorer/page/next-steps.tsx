@@ -4,8 +4,10 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { View } from "../worker/describe-state.js";
 import { actorClass } from "./actors.js";
 import { Avoidability } from "./avoidability.jsx";
+import { sizeOf } from "./panels.js";
 import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
+import { stepNumbers } from "./step-keys.js";
 import { textWithoutActor } from "./step-text.js";
 
 /** More steps than these are shown on request. */
@@ -14,15 +16,21 @@ const MAX_LISTED = 60;
 const MAX_BLOCKED = 4;
 
 /** The steps that are enabled, by process, and the conditions that block the others. */
-export function NextSteps({ session, view }: { readonly session: Session; readonly view: View }) {
+export function NextSteps({ session }: { readonly session: Session }) {
+  const view = session.shown.value?.view;
+  return view === undefined ? null : <Steps session={session} view={view} />;
+}
+
+function Steps({ session, view }: { readonly session: Session; readonly view: View }) {
   const all = useSignal(false);
   const { steps, blocked, actors, ending, claims } = view;
   const violated = claims.filter(({ kind, value }) => kind !== "reachable" && value === false).map(({ name }) => name);
   const listed = all.value ? steps : steps.slice(0, MAX_LISTED);
   const groups = new Map<string, { readonly step: StepperStep; readonly number: number }[]>();
+  const numbers = stepNumbers(view);
   for (const [at, step] of listed.entries())
-    groups.set(step.actor, [...(groups.get(step.actor) ?? []), { step, number: at + 1 }]);
-  const list = useRef<HTMLDivElement>(null);
+    groups.set(step.actor, [...(groups.get(step.actor) ?? []), { step, number: numbers[at] ?? 0 }]);
+  const list = useRef<HTMLElement>(null);
   // Taking a step can remove its button. The focus then stays in the list.
   const hadFocus = list.current?.contains(document.activeElement);
   useLayoutEffect(() => {
@@ -30,8 +38,8 @@ export function NextSteps({ session, view }: { readonly session: Session; readon
     list.current?.querySelector<HTMLElement>(".step:enabled, summary")?.focus({ preventScroll: true });
   });
   return (
-    <div class="next" ref={list}>
-      <h3>Next steps</h3>
+    <section class="next" aria-labelledby="next-title" ref={list} style={sizeOf("next")}>
+      <h3 id="next-title">Next steps</h3>
       {ending && (
         <p class={ending === "deadlock" ? "ending bad" : "ending"}>
           <Prose text={endingText(ending)} />
@@ -54,7 +62,6 @@ export function NextSteps({ session, view }: { readonly session: Session; readon
           Show {steps.length - listed.length} more
         </button>
       )}
-      <Avoidability session={session} />
       {blocked.length > 0 && (
         <details class="blocked" open={blocked.length <= MAX_BLOCKED || steps.length === 0}>
           <summary>Waiting</summary>
@@ -67,7 +74,8 @@ export function NextSteps({ session, view }: { readonly session: Session; readon
           </ul>
         </details>
       )}
-    </div>
+      <Avoidability session={session} />
+    </section>
   );
 }
 

@@ -4,7 +4,6 @@ import { ClaimValues } from "./claim-values.jsx";
 import { Expressions } from "./expressions.jsx";
 import { FindState } from "./find-state.jsx";
 import { InitialStates } from "./initial-states.jsx";
-import { NextSteps } from "./next-steps.jsx";
 import type { Session } from "./session.js";
 import { Why } from "./why.jsx";
 
@@ -24,7 +23,6 @@ export function StateView({ session }: { readonly session: Session }) {
       <Why session={session} />
       <Values view={view} />
       <ClaimValues claims={view.claims} />
-      <NextSteps session={session} view={view} />
       <Expressions session={session} />
       <FindState session={session} />
     </section>

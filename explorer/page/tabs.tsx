@@ -3,6 +3,7 @@ import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
 import { Constants } from "./constants.jsx";
 import { activeTab, isNarrow, isRunVisible, isTabVisible, openRun, openTab, TABS, type Tab } from "./layout.js";
+import { PanelMenu } from "./panel-menu.jsx";
 import type { Session } from "./session.js";
 
 interface TabProps {
@@ -33,24 +34,30 @@ export function TabBar() {
           {tab}
         </button>
       ))}
+      {!isNarrow.value && <PanelMenu />}
     </nav>
   );
 }
 
+/** The editor stays mounted while it is hidden, to keep its undo history. */
+export function SourcePanel({ session }: TabProps) {
+  if (!TABS.includes("Spec")) return null;
+  return (
+    <section class="source" aria-label="Spec">
+      <Constants session={session} />
+      <Lazy tab="Spec" session={session}>
+        <pre class="text">{session.spec.value.text}</pre>
+      </Lazy>
+    </section>
+  );
+}
+
+/** The active tab, if that is not the spec. */
 export function TabPanel({ session }: TabProps) {
   const tab = activeTab.value;
   return (
-    <section class="tab-panel" aria-label={tab} hidden={!isTabVisible.value}>
-      {/* The editor stays mounted, to keep its undo history. */}
-      {TABS.includes("Spec") && (
-        <div class="source" hidden={tab !== "Spec"}>
-          <Constants session={session} />
-          <Lazy tab="Spec" session={session}>
-            <pre class="text">{session.spec.value.text}</pre>
-          </Lazy>
-        </div>
-      )}
-      {tab !== "Spec" && isTabVisible.value && <Lazy key={tab} tab={tab} session={session} />}
+    <section class="tab-panel" aria-label={tab}>
+      <Lazy key={tab} tab={tab} session={session} />
     </section>
   );
 }

@@ -1,0 +1,68 @@
+import { computed, signal } from "@preact/signals";
+import { activeTab, isNarrow, isRunVisible, isTabVisible, TABS, type Tab } from "./layout.js";
+import { readSetting, writeSetting } from "./settings.js";
+
+/* The panels around the active tab: which of them are visible, and their sizes. A narrow screen ignores both. */
+
+export type Panel = "Result" | "Source" | "Steps so far" | "State" | "Next steps";
+/** The panels with a size. `side` is the column of the state and its next steps. */
+export type Pane = "source" | "run" | "side" | "next";
+
+/** The other tabs list the steps themselves. */
+const TABS_WITHOUT_STEPS: readonly Tab[] = ["Spec", "State graph"];
+
+/** The panels that the user has shown or hidden, and sizes in percent. */
+const choices = signal<Readonly<Record<string, unknown>>>(readChoices());
+
+/** The panels that the user can show or hide beside the active tab. */
+export const optionalPanels = computed<readonly Panel[]>(() => [
+  "Result",
+  ...(activeTab.value !== "Spec" && TABS.includes("Spec") ? (["Source"] as const) : []),
+  ...(TABS_WITHOUT_STEPS.includes(activeTab.value) ? (["Steps so far"] as const) : []),
+  "State",
+  "Next steps",
+]);
+
+export const isSourceVisible = computed(() => isVisible("Source"));
+
+export function isVisible(panel: Panel): boolean {
+  if (panel === "Source" && activeTab.value === "Spec") return isTabVisible.value;
+  if (isNarrow.value) return panel === "Next steps" || (panel !== "Source" && isRunVisible.value);
+  return optionalPanels.value.includes(panel) && isChosen(panel);
+}
+
+export function togglePanel(panel: Panel): void {
+  choose({ ...choices.peek(), [panel]: !isChosen(panel) });
+}
+
+/** Returns the style that gives a pane the size that the user chose. */
+export function sizeOf(pane: Pane): Readonly<Record<string, string>> {
+  const percent = choices.value[pane];
+  return typeof percent === "number" ? { "--size": `${percent}%` } : {};
+}
+
+/** Sets the size of a pane. Undefined restores its default. */
+export function resize(pane: Pane, percent: number | undefined): void {
+  choose({ ...choices.peek(), [pane]: percent });
+}
+
+export function resetPanels(): void {
+  choose({});
+}
+
+function isChosen(panel: Panel): boolean {
+  return (choices.value[panel] ?? panel !== "Source") === true;
+}
+
+function choose(next: Readonly<Record<string, unknown>>): void {
+  choices.value = next;
+  writeSetting("panels", JSON.stringify(next));
+}
+
+function readChoices(): Readonly<Record<string, unknown>> {
+  try {
+    return { ...JSON.parse(readSetting("panels") ?? "{}") };
+  } catch {
+    return {};
+  }
+}
