@@ -11,6 +11,7 @@ import { type Expected, expectedAt, expectedInSentence } from "./expected.js";
 import { docOf, kindText } from "./hover.js";
 import { NAME_KINDS } from "./occurrences.js";
 import type { CompletionItem } from "./protocol.js";
+import { withoutConditions } from "./sentences.js";
 
 /** Values of `CompletionItemKind` in the protocol. */
 const KIND = { function: 3, field: 5, variable: 6, class: 7, keyword: 14, enumMember: 20, constant: 21, event: 23 };
@@ -31,8 +32,8 @@ const PATTERNS = "none true false _";
 /** A name that no spec has. It stands where the next name will, so that the text around it has a tree. */
 const PLACEHOLDER = "zzz9";
 
-/** What can follow a name in a sentence: the rest of an action, or of a statement with a label. */
-const SENTENCE_ENDS = ['}"', '}": skip'];
+/** What can follow a sentence: the rest of an action, or of a statement with a label. */
+const SENTENCE_ENDS = ["", ": skip"];
 
 /** Returns what can stand at an offset. The editor selects from it by the letters that are already there. */
 export function completionAt(document: SpecDocument, offset: number): readonly CompletionItem[] {
@@ -43,10 +44,12 @@ export function completionAt(document: SpecDocument, offset: number): readonly C
   const { tokens, pieces, spec } = analysis.parsed;
   if (spec.comments.some(({ span }) => span.start < start && start <= span.end)) return [];
   const piece = pieces.findLast((each) => each.start < start) ?? { start: 0, end: start };
-  const before = tokens.filter(({ span, kind }) => span.start < start && span.start >= piece.start && kind !== "end");
-  const last = before.at(-1);
+  const written = tokens.filter(({ span, kind }) => span.start < start && span.start >= piece.start && kind !== "end");
+  const { tokens: before, condition } = withoutConditions(written);
+  const last = written.at(-1);
   const isInString = last?.kind === "open string" || (last?.kind === "string" && last.span.end > start);
-  const hole = isInString ? holeBefore(text, start) : undefined;
+  const isInCondition = condition !== undefined && text[start - 1] !== "\n";
+  const hole = isInString ? holeBefore(text, start) : isInCondition ? text.slice(condition, start) : undefined;
   if (isInString && hole === undefined) return [];
   const expected = hole === undefined ? expectedAt(before, analysis.source, start) : expectedInSentence(hole);
   if (expected === "declaration" || hasTree(analysis, start)) {
@@ -55,7 +58,8 @@ export function completionAt(document: SpecDocument, offset: number): readonly C
     if (items.length > 0 || analysis.parsed.diagnostics.length === 0) return items;
   }
   const rest = analysis.source.text.slice(piece.end);
-  for (const filler of hole === undefined ? fillers(expected) : SENTENCE_ENDS) {
+  const ends = SENTENCE_ENDS.map((each) => (isInString ? `}"${each}` : each));
+  for (const filler of hole === undefined ? fillers(expected) : ends) {
     const closed = document.probe(text.slice(0, start) + PLACEHOLDER + filler + closersOf(before) + rest);
     if (hasTree(closed, start)) return new Completion(closed, start, []).items(expected);
   }

@@ -111,7 +111,14 @@ export class Grower extends ValueGrower {
       () => ({ kind: "done", condition: expr(), ...declared }),
       () => ({ kind: "constraint", name, predicate: expr(), ...declared }),
       () => ({ kind: "show", parameters: [], name, value: expr(), says: undefined, ...declared }),
-      () => ({ kind: "show", parameters: [], name, value: undefined, says: this.template(), ...declared }),
+      () => ({
+        kind: "show",
+        name,
+        parameters: [this.binder(2)],
+        value: undefined,
+        says: this.template(),
+        ...declared,
+      }),
       () => ({
         kind: "refines",
         isOfSteps: this.flip(),

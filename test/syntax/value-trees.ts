@@ -186,7 +186,9 @@ export class ValueGrower extends Chance {
   /** Literal parts and values take turns; a part is never empty. */
   protected template(): ast.Template {
     const literal = (): string => this.of(["goes ", " to {", "}", " // "]);
-    return { parts: this.list(literal).flatMap((text) => [text, this.expr(2)]), span };
+    const parts = this.list(literal).flatMap((text) => [text, this.expr(2)]);
+    if (this.below(3) > 0) return { parts, span };
+    return { parts, span, condition: this.expr(2), otherwise: this.perhaps(() => this.template()) };
   }
 
   protected pattern(depth: number): ast.Pattern {

@@ -152,7 +152,7 @@ export function foreignComments(failure: ParseFailure): readonly Repair[] {
 /** A sentence with malformed expressions: `"n is {n"`, `"{}"`. The grammar accepts the whole sentence or nothing. */
 export function malformedSentences(failure: ParseFailure): readonly Repair[] {
   const { token } = failure;
-  if (token.kind !== "string" || failure.before.text !== "says") return [];
+  if (token.kind !== "string" || !["says", "else"].includes(failure.before.text)) return [];
   const hint = "for a brace itself, write `{{`";
   const holes = [...token.text.replaceAll("{{", "  ").matchAll(/\{[^}]*\}?/g)].map(({ 0: text, index }) => {
     const start = token.span.start + index;
