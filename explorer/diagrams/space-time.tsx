@@ -1,7 +1,19 @@
 import { useSignal } from "@preact/signals";
 import type { CausalArrow, Causality } from "everystep";
+import { type ComponentChildren, h, type RefObject, type VNode } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { causalFuture, causalPast } from "../../src/explore/causal-order.js";
+import { type Layout, layOut, type PlacedRow, type Room, type Story } from "../../src/explore/picture/layout.js";
+import {
+  drawArrow,
+  drawEvent,
+  drawHeader,
+  drawLanes,
+  drawLegend,
+  type Palette,
+  SAMPLE,
+  type Shape,
+} from "../../src/explore/picture/shapes.js";
 import { moveFocus, rovingItem } from "../page/roving-focus.js";
 import "./space-time.css";
 
@@ -10,139 +22,184 @@ import "./space-time.css";
  * row with its text, which is a button. Pointing at an event marks its causal past and future.
  */
 
-const ROW = 40;
-const DOT = 6;
-const MIN_COLUMN = 56;
-const MAX_COLUMN = 170;
-/** The share of the diagram's width that the columns take. The texts take the rest. */
-const COLUMNS_SHARE = 0.52;
-/** Width of a character in the label of an arrow. */
-const CHARACTER = 7.3;
-/** Width of the arrow from the last event back to the start of the loop. */
-const LOOP = 24;
+const PALETTE: Palette = {
+  panel: "var(--panel)",
+  hover: "var(--hover)",
+  line: "var(--line)",
+  text: "var(--text)",
+  muted: "var(--muted)",
+  accent: "var(--accent)",
+  accentSoft: "var(--accent-soft)",
+  warn: "var(--warn)",
+  warnSoft: "var(--warn-soft)",
+  bad: "var(--bad)",
+  badSoft: "var(--bad-soft)",
+};
+/** Height that stays free for a horizontal scroll bar. */
+const SCROLL_BAR = 16;
 
 export interface SpaceTimeProps {
-  readonly causality: Causality;
-  /** The text of each event. */
-  readonly texts: readonly string[];
-  /** Index of the state before the first event. */
-  readonly first: number;
-  /** Index of the state that all parts of the page show. */
-  readonly position: number;
-  /** Index of the state to which the last event returns, if it does. */
-  readonly loop: number | undefined;
+  readonly story: Story;
+  /** Index of the state to mark. */
+  readonly position: number | undefined;
   /** Shows the state after an event. */
-  go(position: number): void;
+  readonly go: ((position: number) => void) | undefined;
+  /** True if the parent is a flex column of a fixed height, which the rows may fill. */
+  readonly fillsHeight?: boolean;
+  /** Controls beside the legend. */
+  readonly children?: ComponentChildren;
 }
 
 type Relation = "selected" | "before" | "after" | "concurrent";
 
-export function SpaceTime({ causality, texts, first, position, loop, go }: SpaceTimeProps) {
-  const { columns, events } = causality;
+export function SpaceTime({ story, position, go, fillsHeight = false, children }: SpaceTimeProps) {
+  const { causality, first = 0, states = 0, loop } = story;
+  const { events } = causality;
   const pointed = useSignal<number | undefined>(undefined);
-  const selected = pointed.value ?? events.findIndex(({ state }) => state === position);
+  const isPointing = pointed.value !== undefined && pointed.value < events.length;
+  const selected = isPointing ? (pointed.value ?? -1) : events.findIndex(({ state }) => state === position);
   const relations = useMemo(() => relationsOf(causality, selected), [causality, selected]);
   const frame = useRef<HTMLDivElement>(null);
-  const available = useSignal(0);
-  useLayoutEffect(() => {
-    const observer = new ResizeObserver(([entry]) => (available.value = entry?.contentRect.width ?? 0));
-    if (frame.current?.parentElement) observer.observe(frame.current.parentElement);
-    return () => observer.disconnect();
-  }, []);
-  const width = Math.min(MAX_COLUMN, Math.max(MIN_COLUMN, (COLUMNS_SHARE * available.value) / columns.length));
-  const x = (column: number): number => (column + 0.5) * width;
-  const height = (events.length + 1) * ROW;
-  const loopTop = (Math.max(0, (loop ?? 0) - first) + 0.5) * ROW;
-  const lanes = columns.length * width + (loop === undefined ? 0 : LOOP);
+  const room = useRoom(frame, fillsHeight);
+  const layout = useMemo(() => room && layOut(story, room), [story, room]);
+  const drawn = useMemo(() => layout && draw(layout), [layout]);
+  const legend = useMemo(() => drawLegend(causality.arrows, PALETTE), [causality]);
   useEffect(() => {
     frame.current?.querySelector("[aria-current]")?.parentElement?.scrollIntoView({ block: "nearest" });
-  }, [position, causality]);
+  }, [position, layout]);
   const point = (event: number | undefined) => () => {
     pointed.value = event;
   };
+  const hasCurrent = position === first || events.some(({ state }) => state === position);
   return (
-    <div class="space-time" ref={frame} style={{ "--lanes": `${lanes}px`, "--row": `${ROW}px` }}>
-      <div class="columns" aria-hidden="true">
-        {columns.map((name) => (
-          <span key={name} style={{ width: `${width}px` }}>
-            {name}
+    <>
+      <div class="space-time" ref={frame}>
+        {layout && drawn && (
+          <div style={{ minWidth: `${layout.width}px`, "--header": `${layout.headerHeight}px` }}>
+            <div class="columns">
+              <svg width={layout.width} height={layout.headerHeight} aria-hidden="true">
+                {drawn.header}
+              </svg>
+            </div>
+            <div class="body">
+              <svg class="lanes" width={layout.numbersX} height={layout.height} aria-hidden="true">
+                {drawn.lanes}
+                {causality.arrows.map((arrow, at) => (
+                  <g key={at} class={isOnCausalPath(arrow, relations) ? "marked" : undefined}>
+                    {drawn.arrows[at]}
+                  </g>
+                ))}
+                {events.map(({ state }, event) => (
+                  <g key={state} class={relations[event]}>
+                    {drawn.events[event]}
+                  </g>
+                ))}
+              </svg>
+              <ol onKeyDown={moveFocus} onPointerLeave={point(undefined)}>
+                {layout.rows.map(({ top, bottom }, row) => {
+                  const event = row === 0 ? undefined : row - 1;
+                  const state = events[row - 1]?.state ?? first;
+                  const isLast = row === events.length;
+                  const relation = relations[row - 1];
+                  return (
+                    <li
+                      key={state}
+                      class={isLast && layout.isFailure ? "failure" : undefined}
+                      onPointerEnter={point(event)}
+                    >
+                      <button
+                        type="button"
+                        style={{ height: `${bottom - top}px` }}
+                        {...rovingItem(state === position)}
+                        {...(row === 0 && !hasCurrent && { tabindex: 0 })}
+                        onFocus={point(event)}
+                        onBlur={point(undefined)}
+                        onClick={() => go?.(isLast ? (loop ?? Math.min(state, states - 1)) : state)}
+                      >
+                        {drawn.rows[row]}
+                        {relation && relation !== "selected" && <span class="relation hidden">{relation}</span>}
+                      </button>
+                    </li>
+                  );
+                })}
+              </ol>
+            </div>
+          </div>
+        )}
+        <p class="hidden" role="status">
+          {isPointing ? describeRelations(causality, relations, selected) : ""}
+        </p>
+      </div>
+      <div class="space-time-legend">
+        {legend.map(({ text, sample }) => (
+          <span key={text}>
+            <svg {...SAMPLE} aria-hidden="true">
+              {sample.map(render)}
+            </svg>
+            {text}
           </span>
         ))}
+        <span title="Point at a step to mark the steps that are causally before it, after it, or concurrent with it.">
+          <i class="before" /> before <i class="after" /> after <i /> concurrent
+        </span>
+        {events.length + 1 < states && (
+          <span>
+            States {first + 1} to {Math.min(states, first + events.length + 1)} of {states}
+          </span>
+        )}
+        {children}
       </div>
-      <div class="body">
-        <svg class="lanes" width={lanes} height={height} aria-hidden="true">
-          <defs>
-            <marker
-              id="message-end"
-              viewBox="0 0 8 8"
-              refX="7"
-              refY="4"
-              markerWidth="10"
-              markerHeight="10"
-              markerUnits="userSpaceOnUse"
-              orient="auto"
-            >
-              <path d="M0 0L8 4L0 8z" />
-            </marker>
-          </defs>
-          {columns.map((name, column) => (
-            <line key={name} class="lane" x1={x(column)} x2={x(column)} y1={ROW / 2} y2={height} />
-          ))}
-          {causality.arrows.map((arrow) => (
-            <Arrow
-              key={`${arrow.kind} ${arrow.from} ${arrow.to} ${arrow.text}`}
-              arrow={arrow}
-              height={height}
-              x={x}
-              isMarked={isOnCausalPath(arrow, relations)}
-            />
-          ))}
-          {loop !== undefined && (
-            <path
-              class="loop"
-              d={`M${lanes - LOOP} ${height - ROW / 2}h${LOOP / 2}V${loopTop}h${-LOOP / 2}`}
-              marker-end="url(#message-end)"
-            />
-          )}
-          {events.map(({ state, column, isLoss }, event) =>
-            isLoss ? null : (
-              <circle key={state} class={`event ${relations[event]}`} cx={x(column)} cy={rowOf(event)} r={DOT} />
-            ),
-          )}
-        </svg>
-        <ol onKeyDown={moveFocus} onPointerLeave={point(undefined)}>
-          <li>
-            <button type="button" {...rovingItem(position === first)} onClick={() => go(first)}>
-              <span class="number">{first + 1}</span>
-              <span class="what">{first === 0 ? "Initial state" : ""}</span>
-            </button>
-          </li>
-          {events.map(({ state }, event) => {
-            const isReturn = loop !== undefined && event === events.length - 1;
-            const shown = isReturn ? loop : state;
-            return (
-              <li key={state} class={relations[event]} onPointerEnter={point(event)}>
-                <button
-                  type="button"
-                  {...rovingItem(state === position)}
-                  title={texts[event]}
-                  onFocus={point(event)}
-                  onBlur={point(undefined)}
-                  onClick={() => go(shown)}
-                >
-                  <span class="number">{isReturn ? `↺ ${shown + 1}` : shown + 1}</span>
-                  <span class="what">{texts[event]}</span>
-                  {relations[event] !== "selected" && <span class="relation">{relations[event]}</span>}
-                </button>
-              </li>
-            );
-          })}
-        </ol>
-      </div>
-      <p class="hidden" role="status">
-        {pointed.value === undefined ? "" : describeRelations(causality, relations, selected)}
-      </p>
-    </div>
+    </>
+  );
+}
+
+/** Returns the size of an element, which does not depend on its scroll bars. */
+function useRoom(frame: RefObject<HTMLElement>, hasHeight: boolean): Room | undefined {
+  const room = useSignal<Room | undefined>(undefined);
+  useLayoutEffect(() => {
+    const element = frame.current;
+    if (element === null) return undefined;
+    const measure = (): void => {
+      const [width, height] = [element.clientWidth - 1, hasHeight ? element.offsetHeight - SCROLL_BAR : undefined];
+      if (width !== room.peek()?.width || height !== room.peek()?.height) room.value = { width, height };
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [frame, hasHeight, room]);
+  return room.value;
+}
+
+/** Returns the parts that the causal marks do not change. Preact skips them while the layout stays the same. */
+function draw(layout: Layout) {
+  return {
+    header: drawHeader(layout, PALETTE).map(render),
+    lanes: drawLanes(layout, PALETTE).map(render),
+    arrows: layout.arrows.map((arrow) => render(drawArrow(arrow, PALETTE))),
+    events: layout.events.map((event) => render(drawEvent(event, PALETTE))),
+    rows: layout.rows.map((row) => drawRow(row, layout)),
+  };
+}
+
+function render({ tag, attributes, content }: Shape): VNode {
+  return h(tag, attributes, typeof content === "string" ? content : content?.map(render));
+}
+
+function drawRow({ top, y, number, sentence, note }: PlacedRow, { numbersX, sentencesX }: Layout): VNode {
+  const { lineHeight, size } = sentence.font;
+  const above = y - top - Math.max(lineHeight, sentence.height) / 2;
+  const style = { padding: `${above}px 0 0 ${numbersX}px`, fontSize: `${size}px`, lineHeight: `${lineHeight}px` };
+  return (
+    <span class="row" style={style}>
+      <span class="number" style={{ width: `${sentencesX - numbersX}px` }}>
+        {number}
+      </span>
+      <span class="what">
+        {sentence.lines.join(" \n")}
+        {note.lines.length > 0 && <strong>{note.lines.join(" \n")}</strong>}
+      </span>
+    </span>
   );
 }
 
@@ -181,45 +238,4 @@ function describeRelations(
     return [];
   });
   return [...messages, states("before"), states("after"), states("concurrent")].join("; ");
-}
-
-interface ArrowProps {
-  readonly arrow: CausalArrow;
-  /** Of the diagram. */
-  readonly height: number;
-  readonly isMarked: boolean;
-  x(column: number): number;
-}
-
-function Arrow({ arrow: { kind, from, to, fromColumn, toColumn, text }, height, isMarked, x }: ArrowProps) {
-  const start = { x: x(fromColumn), y: from === undefined ? ROW / 2 : rowOf(from) };
-  const end = { x: x(toColumn), y: to === undefined ? Math.min(start.y + ROW, height - DOT) : rowOf(to) };
-  if (to === undefined) end.x = start.x + (end.x - start.x) * 0.7;
-  const length = Math.hypot(end.x - start.x, end.y - start.y) || 1;
-  // The arrow ends at the edge of the event.
-  const short = kind === "received" || kind === "variable" ? (DOT + 1) / length : 0;
-  const tip = { x: end.x - (end.x - start.x) * short, y: end.y - (end.y - start.y) * short };
-  const isOwn = fromColumn === toColumn;
-  const angle = isOwn ? 90 : (Math.atan((end.y - start.y) / (end.x - start.x)) * 180) / Math.PI;
-  const middle = `${(start.x + end.x) / 2 + (isOwn ? DOT : 0)} ${(start.y + end.y) / 2}`;
-  const room = Math.max(1, Math.floor((length - 3 * DOT) / CHARACTER));
-  const bend = `Q${start.x + 2.5 * DOT} ${(start.y + tip.y) / 2} `;
-  return (
-    <g class={`arrow ${kind.replace(" ", "-")}${isMarked ? " marked" : ""}`}>
-      <title>{text}</title>
-      <path
-        d={`M${start.x} ${start.y}${isOwn ? bend : "L"}${tip.x} ${tip.y}`}
-        marker-end={kind === "lost" ? undefined : "url(#message-end)"}
-      />
-      <text transform={`translate(${middle}) rotate(${angle})`} y={-5}>
-        {text.length <= room ? text : `${text.slice(0, room - 1)}…`}
-      </text>
-      {kind === "lost" && <path class="cross" d={`M${end.x - 5} ${end.y - 5}l10 10m0 -10l-10 10`} />}
-    </g>
-  );
-}
-
-/** The first row is that of the initial state. */
-function rowOf(event: number): number {
-  return (event + 1.5) * ROW;
 }

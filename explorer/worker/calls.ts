@@ -1,5 +1,5 @@
 import type { Progress } from "everystep";
-import { causalOrder } from "./causal-order.js";
+import { causalOrder, spaceTimeSvg } from "./causal-order.js";
 import { checkSpec } from "./check.js";
 import { readSettings } from "./compile.js";
 import { describeState } from "./describe-state.js";
@@ -32,6 +32,7 @@ export const calls = {
   evaluate,
   find,
   causalOrder,
+  spaceTimeSvg,
   drawGraph,
   nodesOf,
   projections,

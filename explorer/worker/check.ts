@@ -1,4 +1,5 @@
 import { type CheckResult, type ClaimResult, check, type Explanation, type Model, type Trace } from "everystep";
+import type { Failure } from "../../src/explore/picture/failure.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../src/report/claims.js";
 import { findSurprises } from "../../src/report/expected-result.js";
@@ -49,6 +50,8 @@ export interface Outcome {
   /** `fails after 18 steps` */
   readonly text: string;
   readonly trace: Trace | undefined;
+  /** What a diagram marks at the end of the trace. */
+  readonly failure?: Failure | undefined;
   /** The comment of the claim in the spec. */
   readonly doc?: string | undefined;
   /** Explains a failure that the last state of the trace does not show. */
@@ -112,6 +115,7 @@ function faults({ faults: all }: CheckResult): readonly Outcome[] {
     status: "fails",
     text: each.trace.states.length === 0 ? "" : formatAfterSteps(each.trace.states.length),
     trace: each.trace.states.length === 0 ? undefined : each.trace,
+    failure: { error: formatFaultTitle(each), failing: each.step },
     reasons: [each.fault.message, ...formatParts(each.fault)],
   }));
 }
@@ -128,6 +132,7 @@ function outcomeOf(claim: ClaimResult, { model: name }: CheckResult, expectedToF
     status,
     text: formatOutcome(claim, name, selection),
     trace,
+    failure: status === "fails" ? { violated: claim.name } : undefined,
     doc: claim.doc,
     reasons: status === "fails" ? reasonsFor(claim) : [],
   };

@@ -1,13 +1,10 @@
 import type { Trace } from "../engine/result.js";
 import type { Model } from "../model/ir.js";
 import { type CausalityOptions, causality } from "./causality.js";
+import { type Failure, formatFailure } from "./picture/failure.js";
 import { formatStorySvg } from "./picture/svg-file.js";
 
-export interface SpaceTimeSvgOptions extends CausalityOptions {
-  /** Name of the claim that the trace violates, or `deadlock`. The picture marks the end of the trace with it. */
-  readonly violated?: string | undefined;
-  /** The error of the spec in which the trace ends, as a mark for its end. `failing` is the step that causes it. */
-  readonly error?: string | undefined;
+export interface SpaceTimeSvgOptions extends CausalityOptions, Failure {
   /** Default: the names of the spec and the model, and the violation. */
   readonly title?: string | undefined;
   /** Paragraphs below the title. Default: the comments of the model and of the violated claim. */
@@ -22,10 +19,9 @@ export interface SpaceTimeSvgOptions extends CausalityOptions {
  */
 export function formatSpaceTimeSvg(trace: Trace, model: Model, options: SpaceTimeSvgOptions = {}): string {
   const { states, loop } = trace;
-  const { violated, error } = options;
   const found = causality(trace, model, options);
   const steps = [...states.map(({ step }) => step), loop?.back ?? options.failing];
-  const failure = error ?? (violated === undefined ? undefined : formatViolation(violated));
+  const failure = formatFailure(options);
   const first = trace.omitted ?? 0;
   const story = {
     causality: { ...found, events: found.events.map((event) => ({ ...event, state: first + event.state })) },
@@ -35,13 +31,9 @@ export function formatSpaceTimeSvg(trace: Trace, model: Model, options: SpaceTim
     stays: loop !== undefined && loop.back === undefined,
     failure,
   };
-  const name = model.chosen === undefined ? model.name : `${model.name}, model ${model.chosen.name}`;
+  const name = model.chosen === undefined ? model.name : `${model.name} (${model.chosen.name})`;
   const title = options.title ?? (failure === undefined ? name : `${name}: ${failure}`);
-  return formatStorySvg(story, title, options.captions ?? commentsOf(model, violated));
-}
-
-function formatViolation(claim: string): string {
-  return claim === "deadlock" ? claim : `${claim} is violated`;
+  return formatStorySvg(story, title, options.captions ?? commentsOf(model, options.violated));
 }
 
 function commentsOf({ tree, claims }: Model, violated: string | undefined): readonly string[] {

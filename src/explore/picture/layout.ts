@@ -30,6 +30,8 @@ export interface Story {
   readonly sentences: readonly string[];
   /** Index of the state before the first event. Default 0. */
   readonly first?: number | undefined;
+  /** Number of states of the whole trace, if the events are a part of it. */
+  readonly states?: number | undefined;
   /** Index of the state to which the last event returns. */
   readonly loop?: number | undefined;
   /** True if the behaviour stays in its last state for ever. */
@@ -115,7 +117,7 @@ function planOf(story: Story, room: Room, parts: Parts, router: Router): Plan {
   const numbers = [first, ...causality.events.map(({ state }) => state)].map((state, row, { length }) =>
     loop !== undefined && row === length - 1 ? `↺ ${loop + 1}` : `${state + 1}`,
   );
-  const numbersWidth = wrap(numbers.slice(-2), SENTENCE, MAX_SENTENCE).width + 16;
+  const numbersWidth = wrap(numbers.slice(-2), SENTENCE, MAX_SENTENCE).width + 14;
   const left = loop === undefined ? 0 : LOOP_WIDTH;
   const fixed = left + sum(least) + numbersWidth + 6;
   const wrapAt = Math.min(MAX_SENTENCE, Math.max(MIN_SENTENCE, room.width - fixed));
@@ -125,7 +127,7 @@ function planOf(story: Story, room: Room, parts: Parts, router: Router): Plan {
     note: wrap(row === numbers.length - 1 ? notesOf(story) : [], NOTE, wrapAt),
   }));
   const textWidth = texts.reduce((most, { sentence, note }) => Math.max(most, sentence.width, note.width), 0);
-  const gaps = widen(least, room.width - fixed - textWidth);
+  const gaps = widen(least, room.width - fixed - textWidth, parts);
   const numbersX = left + sum(gaps);
   const width = Math.ceil(numbersX + numbersWidth + textWidth + 6);
   const heights = [
@@ -153,8 +155,9 @@ function notesOf({ loop, stays, failure }: Story): readonly string[] {
 }
 
 /** Spreads spare width over the gaps between lanes, the narrowest first. */
-function widen(gaps: readonly number[], spare: number): readonly number[] {
-  return [...gaps.slice(0, 1), ...raise(gaps.slice(1, -1), spare, ROOMY_GAP), ...gaps.slice(1).slice(-1)];
+function widen(gaps: readonly number[], spare: number, { links }: Parts): readonly number[] {
+  const limit = links.reduce((most, { label }) => Math.max(most, 2 * label.width), ROOMY_GAP);
+  return [...gaps.slice(0, 1), ...raise(gaps.slice(1, -1), spare, limit), ...gaps.slice(1).slice(-1)];
 }
 
 /** Raises the smallest sizes to a common level of at most `limit`, so that their sum grows by at most `spare`. */

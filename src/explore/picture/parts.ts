@@ -1,6 +1,6 @@
 import type { CausalArrow, Causality } from "../causality.js";
 import type { Box, Line, Size } from "./geometry.js";
-import { type Font, type Text, wrap } from "./text.js";
+import { type Font, type Text, wrap, wrapEvenly } from "./text.js";
 
 /* The parts of a space-time diagram with their sizes, before they have a place. Row 0 is that of the first state. */
 
@@ -79,9 +79,9 @@ export interface Router {
 /** `width`: that at which labels wrap. */
 export function measureParts({ columns, columnLabels, events, arrows }: Causality, width: number): Parts {
   const links = arrows.map((arrow): Link => {
-    const { kind, from, to, fromColumn, toColumn } = arrow;
+    const { from, to, fromColumn, toColumn } = arrow;
     return {
-      style: kind === "received" ? "message" : kind === "variable" ? (arrow.access ?? kind) : kind,
+      style: styleOf(arrow),
       fromRow: (from ?? -1) + 1,
       toRow: to === undefined ? undefined : to + 1,
       fromColumn,
@@ -103,8 +103,12 @@ export function measureParts({ columns, columnLabels, events, arrows }: Causalit
   return { headers, marks: [undefined, ...marks], links };
 }
 
+export function styleOf({ kind, access }: CausalArrow): ArrowStyle {
+  return kind === "received" ? "message" : kind === "variable" ? (access ?? kind) : kind;
+}
+
 function labelOf(paragraphs: readonly string[], width: number, padX: number, padY: number): Label {
-  const text = wrap(paragraphs, LABEL, width);
+  const text = wrapEvenly(paragraphs, LABEL, width);
   if (text.lines.length === 0) return { text, width: 0, height: 0 };
   return { text, width: text.width + 2 * padX, height: text.height + 2 * padY };
 }

@@ -1,6 +1,7 @@
+import type { CausalArrow } from "../causality.js";
 import { type Box, between, distance, type Line, type Point, pointAt } from "./geometry.js";
 import type { Layout, PlacedArrow, PlacedLabel } from "./layout.js";
-import type { ArrowStyle } from "./parts.js";
+import { type ArrowStyle, styleOf } from "./parts.js";
 import type { Text } from "./text.js";
 
 /*
@@ -86,9 +87,9 @@ export function drawEvent(event: Layout["events"][number], palette: Palette): Sh
 }
 
 /** Returns a short arrow of the size `SAMPLE` and its meaning, for each style that occurs. */
-export function drawLegend({ arrows }: Layout, palette: Palette) {
+export function drawLegend(arrows: readonly CausalArrow[], palette: Palette) {
   const y = SAMPLE.height / 2;
-  const styles = (Object.keys(LOOKS) as ArrowStyle[]).filter((each) => arrows.some(({ style }) => style === each));
+  const styles = (Object.keys(LOOKS) as ArrowStyle[]).filter((each) => arrows.some((arrow) => styleOf(arrow) === each));
   return styles.map((style) => {
     const end = { x: SAMPLE.width - (style === "lost" ? 7 : 1), y };
     const line = drawLine(style, [[{ x: 1, y }, end]], palette);

@@ -41,11 +41,11 @@ const MIN_WIDTH = 600;
 /** Returns an SVG document with a title, the paragraphs of a caption, the diagram and its legend. */
 export function formatStorySvg(story: Story, title: string, captions: readonly string[]): string {
   const layout = layOut(story, ROOM);
-  const width = Math.max(MIN_WIDTH, layout.width);
+  const width = Math.max(MIN_WIDTH, layout.width, wrap([title], TITLE, ROOM.width).width);
   const [heading, caption] = [wrap([title], TITLE, width), wrap(captions, CAPTION, width)];
   const headerTop = heading.height + caption.height + 16;
   const bodyTop = headerTop + layout.headerHeight;
-  const legend = drawLegendLines(layout, width);
+  const legend = drawLegendLines(story, width);
   const legendTop = bodyTop + layout.height + 10;
   const shapes = [
     ...drawText(heading, 0, 0, PALETTE.text),
@@ -77,7 +77,13 @@ function drawRows({ rows, sentencesX, isFailure }: Layout, width: number): reado
     const textTop = y - sentence.height / 2;
     return group("row", [
       { tag: "rect", attributes: { y: top, width, height: bottom - top, fill } },
-      ...drawText(wrap([number], sentence.font, width), sentencesX - 8, textTop, PALETTE.muted, "end"),
+      ...drawText(
+        wrap([number], { ...sentence.font, size: 11 }, width),
+        sentencesX - 12,
+        textTop,
+        PALETTE.muted,
+        "end",
+      ),
       ...drawText(sentence, sentencesX, textTop, at === 0 ? PALETTE.muted : PALETTE.text),
       ...drawText(note, sentencesX, textTop + sentence.height, isFailure ? PALETTE.bad : PALETTE.accent),
     ]);
@@ -85,11 +91,11 @@ function drawRows({ rows, sentencesX, isFailure }: Layout, width: number): reado
 }
 
 function drawLegendLines(
-  layout: Layout,
+  { causality }: Story,
   width: number,
 ): { readonly shapes: readonly Shape[]; readonly height: number } {
   let [x, y] = [0, 0];
-  const shapes = drawLegend(layout, PALETTE).map(({ text, sample }) => {
+  const shapes = drawLegend(causality.arrows, PALETTE).map(({ text, sample }) => {
     const meaning = wrap([text], LEGEND, width);
     const own = SAMPLE.width + 6 + meaning.width;
     if (x + own > width) [x, y] = [0, y + LEGEND.lineHeight];

@@ -61,6 +61,17 @@ export function wrap(paragraphs: readonly string[], font: Font, width: number): 
   return { lines, font, width: Math.ceil(widest), height: lines.length * font.lineHeight };
 }
 
+/** Like `wrap`, but as narrow as the same number of lines allows. */
+export function wrapEvenly(paragraphs: readonly string[], font: Font, width: number): Text {
+  let text = wrap(paragraphs, font, width);
+  while (text.lines.length > paragraphs.length) {
+    const narrower = wrap(paragraphs, font, text.width - font.size);
+    if (narrower.height > text.height || narrower.width >= text.width) break;
+    text = narrower;
+  }
+  return text;
+}
+
 function wrapParagraph(text: string, font: Font, width: number): readonly string[] {
   if (measure(text, font) <= width) return text.trim() === "" ? [] : [text.trim().replace(/ +/g, " ")];
   const lines: string[] = [];
@@ -78,7 +89,7 @@ function wrapParagraph(text: string, font: Font, width: number): readonly string
 /** `flag[0] = false` and `time: 3` count as one word if they fit a line. */
 function wordsOf(text: string, font: Font, width: number): readonly string[] {
   const longest = Math.max(width, LONGEST_WORD * font.size);
-  return (text.match(/[^ ]+(?: :?= [^ ]+|(?<=:) [^ ]+)?/g) ?? [])
+  return (text.match(/[^ ]+(?: :?= [^ ]+|(?<=:) [^ ]{1,8}(?![^ ]))?/g) ?? [])
     .flatMap((phrase) => (measure(phrase, font) <= width ? [phrase] : phrase.split(" ")))
     .flatMap((word) => (measure(word, font) <= longest ? [word] : breakWord(word, font, longest)));
 }

@@ -1,0 +1,62 @@
+import { useSignal } from "@preact/signals";
+import { useLayoutEffect } from "preact/hooks";
+import { formatFailure } from "../../src/explore/picture/failure.js";
+import type { Story } from "../../src/explore/picture/layout.js";
+import type { Session } from "../page/session.js";
+import type { DiagramRequest } from "../worker/causal-order.js";
+import { SpaceTime } from "./space-time.jsx";
+
+/** A longer walk is drawn in part: this many steps around the state that is shown. */
+const MAX_STEPS = 200;
+
+export interface WalkDiagramProps extends Pick<DiagramRequest, "spec" | "walk" | "failure"> {
+  /** Provides the worker and reports errors. Its walk and position play no part. */
+  readonly session: Session;
+  /** Index of the state to mark, if any. */
+  readonly position?: number | undefined;
+  /** Called with the index of the state whose row is chosen. */
+  readonly go?: ((position: number) => void) | undefined;
+}
+
+/** The space-time diagram of any walk. It takes the width of its parent, and the height that it needs. */
+export function WalkDiagram({ session, spec, walk, failure, position, go }: WalkDiagramProps) {
+  const story = useStory(session, { spec, walk, failure, order: undefined }, position ?? walk.steps.length);
+  return story === undefined ? null : <SpaceTime story={story} position={position} go={go} />;
+}
+
+/** Returns the content of a walk's diagram around a state. Until the worker answers, that of the previous request. */
+export function useStory(session: Session, request: DiagramRequest, position: number): Story | undefined {
+  const { spec, walk: whole, order, failure, stays } = request;
+  const first = firstStateOf(whole.steps.length, position);
+  const story = useSignal<Story | undefined>(undefined);
+  useLayoutEffect(() => {
+    let isCurrent = true;
+    const isEnd = first + MAX_STEPS >= whole.steps.length;
+    const steps = whole.steps.slice(first, first + MAX_STEPS);
+    const walk = { start: whole.steps[first - 1]?.state ?? whole.start, steps, back: isEnd ? whole.back : undefined };
+    const end = isEnd ? failure : undefined;
+    session.workers.stepper.call("causalOrder", { spec, walk, order, failure: end }).then((found) => {
+      if (!isCurrent) return;
+      const taken = [...steps.map(({ step }) => step), walk.back?.step.step ?? end?.failing];
+      story.value = {
+        causality: { ...found, events: found.events.map((event) => ({ ...event, state: first + event.state })) },
+        sentences: found.events.map(({ state, text }) => taken[state - 1]?.says ?? text),
+        first,
+        states: whole.steps.length + 1,
+        loop: walk.back?.to,
+        stays: isEnd && stays,
+        failure: end && formatFailure(end),
+      };
+    }, session.reportError);
+    return () => {
+      isCurrent = false;
+    };
+  }, [session, spec, whole, first, order, failure, stays, story]);
+  return story.value;
+}
+
+/** Returns the index of the first state to draw. It changes only after many steps. */
+function firstStateOf(steps: number, position: number): number {
+  const quarter = MAX_STEPS / 4;
+  return Math.max(0, Math.min(quarter * (Math.round(position / quarter) - 2), steps - MAX_STEPS));
+}
