@@ -37,6 +37,10 @@ const PALETTE: Palette = {
 };
 /** Height that stays free for a horizontal scroll bar. */
 const SCROLL_BAR = 16;
+const ZOOMS = [1.35, 1.15];
+const MIN_ZOOM = 0.85;
+/** A magnified diagram keeps this height for each row, and this width, before it is magnified. */
+const [ROOMY_ROW, MIN_MAGNIFIED] = [48, 540];
 
 export interface SpaceTimeProps {
   readonly story: Story;
@@ -61,7 +65,7 @@ export function SpaceTime({ story, position, go, fillsHeight = false, children }
   const relations = useMemo(() => relationsOf(causality, selected), [causality, selected]);
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame, fillsHeight);
-  const layout = useMemo(() => room && layOut(story, room), [story, room]);
+  const { layout, zoom } = useMemo(() => room && fit(story, room), [story, room]) ?? {};
   const drawn = useMemo(() => layout && draw(layout), [layout]);
   const legend = useMemo(() => drawLegend(causality.arrows, PALETTE), [causality]);
   useEffect(() => {
@@ -75,7 +79,7 @@ export function SpaceTime({ story, position, go, fillsHeight = false, children }
     <>
       <div class="space-time" ref={frame}>
         {layout && drawn && (
-          <div style={{ minWidth: `${layout.width}px`, "--header": `${layout.headerHeight}px` }}>
+          <div style={{ zoom: `${zoom}`, minWidth: `${layout.width}px`, "--header": `${layout.headerHeight}px` }}>
             <div class="columns">
               <svg width={layout.width} height={layout.headerHeight} aria-hidden="true">
                 {drawn.header}
@@ -154,7 +158,7 @@ export function SpaceTime({ story, position, go, fillsHeight = false, children }
 }
 
 /** Returns the size of an element, which does not depend on its scroll bars. */
-function useRoom(frame: RefObject<HTMLElement>, hasHeight: boolean): Room | undefined {
+function useRoom(frame: RefObject<HTMLElement | null>, hasHeight: boolean): Room | undefined {
   const room = useSignal<Room | undefined>(undefined);
   useLayoutEffect(() => {
     const element = frame.current;
@@ -169,6 +173,20 @@ function useRoom(frame: RefObject<HTMLElement>, hasHeight: boolean): Room | unde
     return () => observer.disconnect();
   }, [frame, hasHeight, room]);
   return room.value;
+}
+
+/** Magnifies a short trace as far as it fits its room. Shrinks a diagram that is only a little too wide. */
+function fit(story: Story, room: Room): { readonly layout: Layout; readonly zoom: number } {
+  const { width, height = 0 } = room;
+  const rows = story.causality.events.length + 2;
+  for (const zoom of ZOOMS.filter((each) => rows * ROOMY_ROW * each <= height && width / each >= MIN_MAGNIFIED)) {
+    const layout = layOut(story, { width: Math.floor(width / zoom), height: Math.floor(height / zoom) });
+    const isFitting = layout.width * zoom <= width && (layout.headerHeight + layout.height) * zoom <= height;
+    if (isFitting) return { layout, zoom };
+  }
+  const layout = layOut(story, room);
+  const share = width / layout.width;
+  return { layout, zoom: share < 1 && share >= MIN_ZOOM ? share : 1 };
 }
 
 /** Returns the parts that the causal marks do not change. Preact skips them while the layout stays the same. */

@@ -6,6 +6,7 @@ import {
   cutOut,
   distance,
   grow,
+  intersects,
   type Line,
   lengthOf,
   overlaps,
@@ -31,17 +32,21 @@ import {
  */
 
 const MAX_LINKS = 48;
-const ATTEMPTS = 14;
+const ATTEMPTS = 12;
+/** The search ends after it has placed this many arrows, or if this many find no place in one attempt. */
+const [BUDGET, MAX_FAILED] = [150, 6];
+/** Costs of a route, in steps along `BENDS` and `DROPS`. */
+const [CROSSING_COST, BLOCKING_COST] = [1.6, 2.5];
 /** What the rows of an arrow without a place gain in all. */
 const GROWTH = 16;
 /** At 1, a line leaves horizontally and arrives vertically. */
 const BENDS = [0, 0.3, -0.3, 0.55, -0.55, 0.8, -0.8];
 /** How far below its sender a message in transit ends. */
-const DROPS = [26, 42, 14, 60, 80, 104];
+const DROPS = [28, 44, 60, 16, 80, 104];
 /** Shares of a line at which its label is tried. */
 const SHARES = Array.from({ length: 23 }, (_, at) => 0.5 + (at % 2 === 0 ? -1 : 1) * Math.ceil(at / 2) * 0.036);
 const EVENT_CLEARANCE = 7;
-const LABEL_CLEARANCE = 4;
+const LABEL_CLEARANCE = 5;
 /** Visible length of an arrow before and after its label. */
 const [TAIL, HEAD] = [7, 14];
 const SEGMENTS = 16;
@@ -57,7 +62,7 @@ interface Scene {
 export function directRouter(parts: Parts): Router {
   const halves = halfWidthsOf(parts);
   const [before, after] = [(gap: number) => halves[gap - 1] ?? 0, (gap: number) => halves[gap] ?? 0];
-  const gaps = [0, ...halves].map((_, gap) => Math.max(before(gap), after(gap)) + (gap in halves && gap > 0 ? 24 : 6));
+  const gaps = [0, ...halves].map((_, gap) => Math.max(before(gap), after(gap)) + (gap in halves && gap > 0 ? 24 : 12));
   for (const link of parts.links) {
     const gap = lastGapOf(link);
     const beside = link.fromColumn === link.toColumn ? before(gap) : (before(gap) + after(gap)) / 3;
@@ -70,13 +75,15 @@ export function directRouter(parts: Parts): Router {
       const extents: Extent[] = parts.marks.map(() => ({ above: 0, below: 0 }));
       const span = ({ fromRow, toRow }: Link): number => (toRow ?? Number.MAX_SAFE_INTEGER) - fromRow;
       let order = parts.links.toSorted((one, other) => span(one) - span(other));
-      for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+      for (let attempt = 0; attempt < Math.min(ATTEMPTS, BUDGET / order.length); attempt++) {
         const rows = stack(extents);
         const events = rows.map((_, row) => boxAt(parts, lanes, rows, row));
         const { routes, failed } = placeAll(order, { parts, lanes, rows, events });
         if (failed.length === 0) return { rows, routes: parts.links.flatMap((link) => routes.get(link) ?? []) };
+        if (failed.length > MAX_FAILED) break;
         order = [...failed, ...order.filter((link) => !failed.includes(link))];
-        for (const link of failed) makeRoom(link, rows, extents);
+        // Another order is often enough.
+        if (attempt > 0) for (const link of failed) makeRoom(link, rows, extents);
       }
       return undefined;
     },
@@ -85,8 +92,10 @@ export function directRouter(parts: Parts): Router {
 
 function makeRoom({ fromRow, toRow = fromRow + 1 }: Link, rows: readonly Row[], extents: readonly Extent[]): void {
   for (let at = fromRow; at < toRow; at++) {
-    const [row, extent] = [rows[at], extents[at]];
-    if (row && extent) extent.below = Math.max(extent.below, row.bottom - row.y + GROWTH / (toRow - fromRow));
+    const growth = GROWTH / (toRow - fromRow) / (at + 1 in rows ? 2 : 1);
+    const [row, extent, next, nextExtent] = [rows[at], extents[at], rows[at + 1], extents[at + 1]];
+    if (row && extent) extent.below = Math.max(extent.below, row.bottom - row.y + growth);
+    if (next && nextExtent) nextExtent.above = Math.max(nextExtent.above, next.y - next.top + growth);
   }
 }
 
@@ -99,6 +108,12 @@ function placeAll(order: readonly Link[], scene: Scene) {
     const route = place(link, lines[at] ?? [], [...routes.values()], wanted, scene);
     if (route === undefined) failed.push(link);
     else routes.set(link, route);
+  }
+  // With all others in place, an arrow may find a plainer route.
+  for (const [at, link] of failed.length === 0 ? [...order.entries(), ...order.entries()] : []) {
+    const others = order.flatMap((other) => (other === link ? [] : (routes.get(other) ?? [])));
+    const route = place(link, lines[at] ?? [], others, [], scene);
+    if (route !== undefined) routes.set(link, route);
   }
   return { routes, failed };
 }
@@ -139,6 +154,8 @@ function place(link: Link, lines: readonly Line[], placed: readonly Route[], wan
     if (best !== undefined && best.cost <= rank) break;
     if (placed.some((other) => crosses(line, grow(other.label, LABEL_CLEARANCE)) || runsAlong(line, other.line)))
       continue;
+    const own = rank + CROSSING_COST * placed.filter((other) => intersects(line, other.line)).length;
+    if (best !== undefined && best.cost <= own) continue;
     const visible = ends.reduce((rest, box) => cutOut(rest, grow(box, 2))[0] ?? [], line);
     const length = lengthOf(visible);
     for (const share of SHARES) {
@@ -153,7 +170,7 @@ function place(link: Link, lines: readonly Line[], placed: readonly Route[], wan
         (width === 0 || leavesEnds(visible, label));
       if (!isFree) continue;
       const blocked = wanted.filter((other) => crosses(other, room)).length;
-      const cost = rank + 4 * blocked + Math.abs(share - 0.5);
+      const cost = own + BLOCKING_COST * blocked + 2 * Math.abs(share - 0.5);
       if (best === undefined || cost < best.cost) best = { line, label, cost };
       if (blocked === 0) break;
     }

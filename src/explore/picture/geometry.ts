@@ -51,6 +51,18 @@ export function crosses(line: Line, box: Box): boolean {
   return line.some((to, at) => at > 0 && clip(line[at - 1] ?? to, to, box) !== undefined);
 }
 
+/** True if two lines cross. A common end does not count. */
+export function intersects(one: Line, other: Line): boolean {
+  const side = (from: Point, to: Point, { x, y }: Point): number =>
+    (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x);
+  return one.some((b, at) =>
+    other.some((d, otherAt) => {
+      const [a = b, c = d] = [one[at - 1], other[otherAt - 1]];
+      return side(a, b, c) * side(a, b, d) < -1e-6 && side(c, d, a) * side(c, d, b) < -1e-6;
+    }),
+  );
+}
+
 /** Returns the pieces of a line that are outside a box. */
 export function cutOut(line: Line, box: Box): readonly Line[] {
   const pieces: Point[][] = [line.slice(0, 1)];

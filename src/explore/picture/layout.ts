@@ -19,7 +19,7 @@ const LABEL_WIDTHS = [210, 160, 124, 96, 68];
 const MANY_EVENTS = 100;
 const [MIN_SENTENCE, MAX_SENTENCE] = [190, 520];
 /** Spare room widens the gaps between lanes and heightens the rows up to these sizes. */
-const [ROOMY_GAP, ROOMY_ROW] = [190, 72];
+const [ROOMY_GAP, ROOMY_ROW] = [220, 84];
 const ROW_PADDING = 3;
 const HEADER_GAP = 10;
 const LOOP_WIDTH = 22;
