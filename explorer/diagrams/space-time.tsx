@@ -65,7 +65,7 @@ export function SpaceTime({ story, position, go, fillsHeight = false, children }
   const relations = useMemo(() => relationsOf(causality, selected), [causality, selected]);
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame, fillsHeight);
-  const { layout, zoom } = useMemo(() => room && fit(story, room), [story, room]) ?? {};
+  const { layout, zoom } = useMemo(() => room && fitInto(story, room), [story, room]) ?? {};
   const drawn = useMemo(() => layout && draw(layout), [layout]);
   const legend = useMemo(() => drawLegend(causality.arrows, PALETTE), [causality]);
   useEffect(() => {
@@ -176,7 +176,7 @@ function useRoom(frame: RefObject<HTMLElement | null>, hasHeight: boolean): Room
 }
 
 /** Magnifies a short trace as far as it fits its room. Shrinks a diagram that is only a little too wide. */
-function fit(story: Story, room: Room): { readonly layout: Layout; readonly zoom: number } {
+function fitInto(story: Story, room: Room): { readonly layout: Layout; readonly zoom: number } {
   const { width, height = 0 } = room;
   const rows = story.causality.events.length + 2;
   for (const zoom of ZOOMS.filter((each) => rows * ROOMY_ROW * each <= height && width / each >= MIN_MAGNIFIED)) {

@@ -17,7 +17,7 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeou
     await page.getByRole("button", { name: /Unheard/ }).click();
     const rows = page.locator(".space-time li");
     await poll(() => rows.count()).toBe(9);
-    expect(await page.locator(".arrow text").first().textContent()).toBe("Ask(1)");
+    expect(await page.locator(".arrow text").first().textContent()).toBe("Ask at 1");
     await rows.nth(5).getByRole("button").focus();
     const relations = page.locator(".space-time .relation");
     await poll(() => relations.allTextContents()).toEqual([

@@ -36,8 +36,8 @@ const ATTEMPTS = 12;
 /** The search ends after it has placed this many arrows, or if this many find no place in one attempt. */
 const [BUDGET, MAX_FAILED] = [150, 6];
 /** Costs of a route, in steps along `BENDS` and `DROPS`. */
-const [CROSSING_COST, BLOCKING_COST] = [1.6, 2.5];
-/** What the rows of an arrow without a place gain in all. */
+const [CROSSING_COST, BLOCKING_COST, LANE_COST] = [1.6, 2.5, 4];
+/** What an arrow without a place gains in height at each end. */
 const GROWTH = 16;
 /** At 1, a line leaves horizontally and arrives vertically. */
 const BENDS = [0, 0.3, -0.3, 0.55, -0.55, 0.8, -0.8];
@@ -91,8 +91,8 @@ export function directRouter(parts: Parts): Router {
 }
 
 function makeRoom({ fromRow, toRow = fromRow + 1 }: Link, rows: readonly Row[], extents: readonly Extent[]): void {
-  for (let at = fromRow; at < toRow; at++) {
-    const growth = GROWTH / (toRow - fromRow) / (at + 1 in rows ? 2 : 1);
+  for (const at of new Set([fromRow, toRow - 1])) {
+    const growth = GROWTH / (at + 1 in rows ? 2 : 1);
     const [row, extent, next, nextExtent] = [rows[at], extents[at], rows[at + 1], extents[at + 1]];
     if (row && extent) extent.below = Math.max(extent.below, row.bottom - row.y + growth);
     if (next && nextExtent) nextExtent.above = Math.max(nextExtent.above, next.y - next.top + growth);
@@ -161,18 +161,21 @@ function place(link: Link, lines: readonly Line[], placed: readonly Route[], wan
     for (const share of SHARES) {
       const label = { ...pointAt(visible, share * length), width, height };
       const room = grow(label, LABEL_CLEARANCE);
+      const covers = (x = 0): boolean => 2 * Math.abs(x - label.x) <= room.width;
       const isFree =
         2 * label.y > room.height &&
         2 * (bottom - label.y) > room.height &&
-        lanes.every((x) => 2 * Math.abs(x - label.x) > room.width) &&
+        !covers(lanes[0]) &&
+        !covers(lanes.at(-1)) &&
         !events.some((box) => overlaps(box, room)) &&
         !placed.some((other) => overlaps(other.label, room) || crosses(other.line, room)) &&
         (width === 0 || leavesEnds(visible, label));
       if (!isFree) continue;
       const blocked = wanted.filter((other) => crosses(other, room)).length;
-      const cost = own + BLOCKING_COST * blocked + 2 * Math.abs(share - 0.5);
+      const extra = BLOCKING_COST * blocked + (lanes.some(covers) ? LANE_COST : 0);
+      const cost = own + extra + 2 * Math.abs(share - 0.5);
       if (best === undefined || cost < best.cost) best = { line, label, cost };
-      if (blocked === 0) break;
+      if (extra === 0) break;
     }
   }
   return best;

@@ -2,7 +2,7 @@ import type { Causality } from "../causality.js";
 import { directRouter } from "./direct-router.js";
 import { type Box, cutOut, grow, type Line, roundCorners } from "./geometry.js";
 import { type ArrowStyle, boxAt, type Extent, measureParts, type Parts, type Router, type Row } from "./parts.js";
-import { type Font, type Text, wrap } from "./text.js";
+import { type Font, type Text, wrap, wrapEvenly } from "./text.js";
 import { trackRouter } from "./track-router.js";
 
 /*
@@ -23,6 +23,10 @@ const [ROOMY_GAP, ROOMY_ROW] = [220, 84];
 const ROW_PADDING = 3;
 const HEADER_GAP = 10;
 const LOOP_WIDTH = 22;
+/** Tracks replace direct routes if these exceed the room by this factor more. */
+const TRACKS_COST = 1.2;
+/** If the rows have room for two lines, sentences wrap to leave this gap between lanes. */
+const [WIDE_GAP, WIDE_SENTENCE] = [150, 230];
 
 export interface Story {
   readonly causality: Causality;
@@ -100,14 +104,27 @@ interface Plan {
 export function layOut(story: Story, room: Room): Layout {
   const widths = story.causality.events.length > MANY_EVENTS ? LABEL_WIDTHS.slice(2, 3) : LABEL_WIDTHS;
   const measured = widths.map((width) => measureParts(story.causality, width));
+  let best: { readonly layout: Layout; readonly cost: number } | undefined;
   for (const createRouter of [directRouter, trackRouter]) {
     const plans = measured.map((parts) => planOf(story, room, parts, createRouter(parts)));
     for (const plan of plans.sort((one, other) => one.cost - other.cost).slice(0, 2)) {
       const layout = complete(story, room, plan);
-      if (layout !== undefined) return layout;
+      if (layout === undefined) continue;
+      const excess = excessOf(layout, room);
+      if (excess === 1 && createRouter === directRouter) return layout;
+      const cost = excess * (createRouter === directRouter ? 1 : TRACKS_COST);
+      if (best === undefined || cost < best.cost) best = { layout, cost };
+      break;
     }
   }
-  throw new Error("internal error: a diagram without routes");
+  if (best === undefined) throw new Error("internal error: a diagram without routes");
+  return best.layout;
+}
+
+/** Returns 1 for a diagram that fits its room, and more the larger it is. */
+function excessOf({ width, height, headerHeight }: Layout, room: Room): number {
+  const high = room.height === undefined ? 1 : (headerHeight + height) / Math.max(1, room.height);
+  return Math.max(1, width / Math.max(1, room.width)) * Math.max(1, high);
 }
 
 function planOf(story: Story, room: Room, parts: Parts, router: Router): Plan {
@@ -120,14 +137,17 @@ function planOf(story: Story, room: Room, parts: Parts, router: Router): Plan {
   const numbersWidth = wrap(numbers.slice(-2), SENTENCE, MAX_SENTENCE).width + 14;
   const left = loop === undefined ? 0 : LOOP_WIDTH;
   const fixed = left + sum(least) + numbersWidth + 6;
-  const wrapAt = Math.min(MAX_SENTENCE, Math.max(MIN_SENTENCE, room.width - fixed));
+  const isRoomy = parts.links.length > 0 && (room.height ?? 0) > 3 * SENTENCE.lineHeight * (numbers.length + 1);
+  const wanted = isRoomy ? sum(least.slice(1, -1).map((gap) => Math.max(0, WIDE_GAP - gap))) : 0;
+  const free = room.width - fixed;
+  const wrapAt = Math.min(MAX_SENTENCE, Math.max(MIN_SENTENCE, Math.min(free, WIDE_SENTENCE), free - wanted));
   const texts = numbers.map((number, row) => ({
     number,
-    sentence: wrap([story.sentences[row - 1] ?? (first === 0 ? "Initial state" : "")], SENTENCE, wrapAt),
+    sentence: wrapEvenly([story.sentences[row - 1] ?? (first === 0 ? "Initial state" : "")], SENTENCE, wrapAt),
     note: wrap(row === numbers.length - 1 ? notesOf(story) : [], NOTE, wrapAt),
   }));
   const textWidth = texts.reduce((most, { sentence, note }) => Math.max(most, sentence.width, note.width), 0);
-  const gaps = widen(least, room.width - fixed - textWidth, parts);
+  const gaps = widen(least, free - textWidth, parts);
   const numbersX = left + sum(gaps);
   const width = Math.ceil(numbersX + numbersWidth + textWidth + 6);
   const heights = [
