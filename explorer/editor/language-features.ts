@@ -99,9 +99,11 @@ async function complete(
   return { from: word?.from ?? context.pos, options: items.map(optionOf), validFor: /^[\p{L}\p{N}_]*$/u };
 }
 
-function optionOf({ label, detail, documentation }: CompletionItem): Completion {
+/** Items that match equally well keep the order of the service. */
+function optionOf({ label, detail, documentation }: CompletionItem, index: number): Completion {
   return {
     label,
+    sortText: String(index).padStart(6, "0"),
     ...(detail === undefined ? {} : { detail }),
     ...(documentation === undefined ? {} : { info: documentation }),
   };

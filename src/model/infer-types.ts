@@ -48,6 +48,7 @@ function toTypedSpec(t: Inference): TypedSpec {
   return {
     resolved: t.resolved,
     typeOf: substituteAll(t.typeOf),
+    expectedType: new Map([...t.expectedType].map(([e, type]) => [e, t.types.substitute(type, (unknown) => unknown)])),
     patternType: new Map(
       [...substituteAll(t.patternType)].map(([pattern, type]) => [
         pattern,

@@ -24,6 +24,8 @@ export interface TypedSpec {
    * type. `c[k]` of a channel is `seq of T`. A type's name as a set is `set` of the declared type.
    */
   readonly typeOf: ReadonlyMap<ast.Expr, Type>;
+  /** The type that the context expects of an undeclared name, for completion. It may contain type variables. */
+  readonly expectedType: ReadonlyMap<ast.Expr, Type>;
   /** The type of the value that a pattern destructures, without its `?`. That of `== e` keeps it. */
   readonly patternType: ReadonlyMap<ast.Pattern, Type>;
   readonly bindingType: ReadonlyMap<BindingSymbol, Type>;

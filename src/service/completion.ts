@@ -8,6 +8,7 @@ import { boundAt, boundIn } from "./bindings.js";
 import { closersOf } from "./brackets.js";
 import type { Analysis, SpecDocument } from "./document.js";
 import { type Expected, expectedAt, expectedInSentence } from "./expected.js";
+import { fittingFirst } from "./expected-values.js";
 import { docOf, kindText } from "./hover.js";
 import { NAME_KINDS } from "./occurrences.js";
 import type { CompletionItem } from "./protocol.js";
@@ -176,7 +177,7 @@ class Completion {
       case "updated field":
         return this.#fields();
       case "pattern":
-        return [...this.#symbols("variant"), ...keywords(PATTERNS)];
+        return fittingFirst([...this.#symbols("variant"), ...keywords(PATTERNS)], this.analysis, this.start);
       case "mapped name":
         return mappedNames(this.#abstract());
       case "operator":
@@ -192,14 +193,16 @@ class Completion {
       case "element":
         return [...this.items("expression"), ...this.#recordFields([])];
       case "sentence":
-      case "expression":
-        return [
+      case "expression": {
+        const all = [
           ...this.#bound(boundAt),
           ...(expected === "sentence" ? this.#bound(boundIn) : []),
           ...this.#symbols("variable", "const", "variant", "definition", "type", "channel", "process"),
           ...[...builtins.keys()].map((name) => itemOf({ kind: "builtin", name })),
           ...keywords(EXPRESSIONS),
         ];
+        return fittingFirst(all, this.analysis, this.start);
+      }
     }
   }
 

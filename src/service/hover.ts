@@ -6,6 +6,7 @@ import { partsOf, Unifier } from "../model/typing/unify.js";
 import type { Source, Span } from "../source.js";
 import { briefText, toDatum } from "../values/datum.js";
 import type { Analysis } from "./document.js";
+import { keywordHelpAt } from "./keyword-help.js";
 import type { Named } from "./occurrences.js";
 import { rangeOf } from "./positions.js";
 import type { Hover } from "./protocol.js";
@@ -13,10 +14,10 @@ import type { Hover } from "./protocol.js";
 const MAX_LINES = 12;
 const MAX_VALUE_LENGTH = 200;
 
-/** Returns the declaration of a name with its type, what it is, and its documentation. */
+/** Returns the declaration of a name with its type, what it is, and its documentation; or help for a keyword. */
 export function hoverAt(analysis: Analysis, offset: number): Hover | undefined {
   const found = analysis.nameAt(offset);
-  if (found === undefined) return undefined;
+  if (found === undefined) return keywordHelpAt(analysis, offset);
   const { named, span } = found;
   const parts = [
     `\`\`\`everystep\n${headOf(analysis, named)}\n\`\`\``,

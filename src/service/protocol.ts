@@ -61,12 +61,23 @@ export interface DocumentSymbol {
   readonly children: readonly DocumentSymbol[];
 }
 
+export interface WorkspaceSymbol {
+  readonly name: string;
+  /** A `SymbolKind` of the protocol. */
+  readonly kind: number;
+  /** The name of the spec, or of the type or process that declares it. */
+  readonly containerName: string;
+  readonly location: Location;
+}
+
 export interface CompletionItem {
   readonly label: string;
   /** A `CompletionItemKind` of the protocol. */
   readonly kind: number;
   readonly detail?: string;
   readonly documentation?: string;
+  /** Present if the item replaces more than the word at the position. */
+  readonly textEdit?: TextEdit;
 }
 
 export interface SignatureHelp {

@@ -61,6 +61,12 @@ export function semanticTokensOf({ parsed, occurrences, source }: Analysis): Sem
   return { data: encode(all, source) };
 }
 
+/** True if a token that is no name of the spec is a word of the language, and not a field. */
+export function isKeyword(tokens: readonly Token[], index: number): boolean {
+  const token = tokens[index];
+  return token !== undefined && typeOf(token, tokens[index - 1]?.text, tokens[index + 1]?.text) === "keyword";
+}
+
 function typeOf({ kind, text }: Token, before: string | undefined, after: string | undefined): TokenType | undefined {
   switch (kind) {
     case "word":

@@ -5,6 +5,7 @@ import { completionAt } from "./completion.js";
 import { definitionAt, referencesAt } from "./definition.js";
 import { editorDiagnostics, fixesIn } from "./diagnostics.js";
 import { SpecDocument } from "./document.js";
+import { fileCompletionAt } from "./file-completion.js";
 import { foldingRanges } from "./folding.js";
 import { hoverAt } from "./hover.js";
 import { offsetAt, rangeOf, spanOf } from "./positions.js";
@@ -22,12 +23,14 @@ import type {
   TextEdit,
   TextPosition,
   TextRange,
+  WorkspaceSymbol,
 } from "./protocol.js";
 import { RelatedSpecs } from "./related-specs.js";
 import { type Renaming, renameAt } from "./rename.js";
 import { semanticTokensOf } from "./semantic-tokens.js";
 import { signatureHelpAt } from "./signature-help.js";
 import { symbolsIn } from "./symbols.js";
+import { SymbolIndex } from "./workspace-symbols.js";
 
 export interface LanguageServiceOptions {
   /**
@@ -40,6 +43,8 @@ export interface LanguageServiceOptions {
    * and renames. Without it, only open documents do.
    */
   readonly specs?: () => readonly string[];
+  /** Returns the URIs of the specs that a document can refine. Default: `specs` and the open documents. */
+  readonly refinable?: (uri: string) => readonly string[];
 }
 
 /**
@@ -78,7 +83,9 @@ export interface LanguageService {
    */
   rename(uri: string, position: TextPosition, newName: string): Renaming;
   symbols(uri: string): readonly DocumentSymbol[];
-  /** Everything that can stand at a position. The editor selects by the letters that are already there. */
+  /** The declarations of all known specs whose names have the letters of the query in order, ignoring case. */
+  workspaceSymbols(query: string): readonly WorkspaceSymbol[];
+  /** Everything that can stand at a position, the best first. The editor selects by the letters that are there. */
   completion(uri: string, position: TextPosition): readonly CompletionItem[];
   signatureHelp(uri: string, position: TextPosition): SignatureHelp | undefined;
   semanticTokens(uri: string): SemanticTokens;
@@ -106,6 +113,7 @@ function withinStack<T>(compute: () => T): T | undefined {
 
 class Service implements LanguageService {
   readonly #documents = new Map<string, SpecDocument>();
+  readonly #index = new SymbolIndex();
 
   constructor(readonly options: LanguageServiceOptions) {}
 
@@ -183,9 +191,16 @@ class Service implements LanguageService {
     return symbolsIn(analysis.parsed.spec, source);
   }
 
+  workspaceSymbols(query: string): readonly WorkspaceSymbol[] {
+    const documents = this.#uris().flatMap((uri) => this.#find(uri) ?? []);
+    return withinStack(() => this.#index.find(query, documents)) ?? [];
+  }
+
   completion(uri: string, position: TextPosition): readonly CompletionItem[] {
     const document = this.#document(uri);
-    return withinStack(() => completionAt(document, offsetAt(document.source, position))) ?? [];
+    const offset = offsetAt(document.source, position);
+    const specs = () => this.options.refinable?.(uri) ?? this.#uris();
+    return withinStack(() => fileCompletionAt(document, offset, specs) ?? completionAt(document, offset)) ?? [];
   }
 
   signatureHelp(uri: string, position: TextPosition): SignatureHelp | undefined {
@@ -236,14 +251,23 @@ class Service implements LanguageService {
     return this.options.read(uri);
   }
 
+  /** Returns an open document, or one with the text of a file; undefined if there is none. */
+  #find(uri: string): SpecDocument | undefined {
+    try {
+      return this.#documents.get(uri) ?? this.#newDocument(uri, this.#read(uri));
+    } catch {
+      return undefined;
+    }
+  }
+
+  #uris(): readonly string[] {
+    return [...new Set([...this.#documents.keys(), ...(this.options.specs?.() ?? [])])];
+  }
+
   #relatedSpecs(): RelatedSpecs {
-    const find = (uri: string): SpecDocument | undefined => {
-      try {
-        return this.#documents.get(uri) ?? this.#newDocument(uri, this.#read(uri));
-      } catch {
-        return undefined;
-      }
-    };
-    return new RelatedSpecs(find, () => [...new Set([...this.#documents.keys(), ...(this.options.specs?.() ?? [])])]);
+    return new RelatedSpecs(
+      (uri) => this.#find(uri),
+      () => this.#uris(),
+    );
   }
 }

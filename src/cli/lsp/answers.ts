@@ -1,15 +1,17 @@
 import {
   type ClientCapabilities,
   type CompletionItem,
+  CompletionItemKind,
   type Connection,
   type DocumentSymbol,
   LSPErrorCodes,
   ResponseError,
+  type SymbolInformation,
   type TextDocumentIdentifier,
   type WorkspaceEdit,
 } from "vscode-languageserver/node";
 import type { WorkspaceEdit as Edit, Location } from "../../index.js";
-import { completionsFor, hoverFor, symbolsFor } from "./basic-forms.js";
+import { completionsFor, hoverFor, symbolsFor, workspaceSymbolsFor } from "./basic-forms.js";
 import type { Documents } from "./documents.js";
 import { snippetsFor } from "./snippets.js";
 
@@ -38,8 +40,11 @@ export function serveAnswers(connection: Connection, documents: Documents, clien
 
   connection.onHover(about((uri, { position }) => hoverFor(client(), service.hover(uri, position))));
   connection.onCompletion(
-    about((uri, { position }) => {
-      const items = service.completion(uri, position) as readonly CompletionItem[];
+    about((uri, { position, context }) => {
+      // A quote also begins and ends sentences, where no list is wanted.
+      const items = (service.completion(uri, position) as readonly CompletionItem[]).filter(
+        ({ kind }) => context?.triggerCharacter !== '"' || kind === CompletionItemKind.File,
+      );
       const hasSnippets = client().textDocument?.completion?.completionItem?.snippetSupport;
       const all = hasSnippets ? items.flatMap((item) => [...snippetsFor(item), item]) : items;
       return completionsFor(client(), keepOrder(all));
@@ -56,7 +61,12 @@ export function serveAnswers(connection: Connection, documents: Documents, clien
   connection.onDocumentHighlight(
     about((uri, { position }) => service.highlights(uri, position).map((range) => ({ range }))),
   );
-  connection.onPrepareRename(about((uri, { position }) => service.hover(uri, position)?.range));
+  connection.onPrepareRename(
+    about((uri, { position }) =>
+      // A keyword has a hover too, but no uses.
+      service.highlights(uri, position).length === 0 ? undefined : service.hover(uri, position)?.range,
+    ),
+  );
   connection.onRenameRequest(
     about((uri, { position, newName }) => {
       const renamed = service.rename(uri, position, newName);
@@ -67,6 +77,10 @@ export function serveAnswers(connection: Connection, documents: Documents, clien
   connection.onDocumentSymbol(
     about((uri) => symbolsFor(client(), documents.toClientUri(uri), service.symbols(uri) as readonly DocumentSymbol[])),
   );
+  connection.onWorkspaceSymbol(({ query }) => {
+    const found = service.workspaceSymbols(query).map((symbol) => ({ ...symbol, location: shown(symbol.location) }));
+    return workspaceSymbolsFor(client(), found as SymbolInformation[]);
+  });
   connection.onFoldingRanges(about((uri) => service.foldingRanges(uri)));
   connection.onDocumentFormatting(about((uri) => service.formatting(uri)));
   connection.languages.semanticTokens.on(

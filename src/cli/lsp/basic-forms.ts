@@ -58,6 +58,11 @@ export function symbolsFor(
   return hierarchicalDocumentSymbolSupport ? symbols.map(tree) : symbols.flatMap((symbol) => list(symbol));
 }
 
+export function workspaceSymbolsFor({ workspace }: ClientCapabilities, all: SymbolInformation[]): SymbolInformation[] {
+  if (workspace?.symbol?.symbolKind?.valueSet) return all;
+  return all.map((symbol) => ({ ...symbol, kind: BASIC_SYMBOL_KINDS[symbol.kind] ?? symbol.kind }));
+}
+
 export function actionsFor(client: ClientCapabilities, actions: CodeAction[]): (CodeAction | Command)[] {
   if (client.textDocument?.codeAction?.codeActionLiteralSupport) return actions;
   return actions.flatMap(

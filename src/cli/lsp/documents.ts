@@ -21,6 +21,7 @@ export class Documents {
   readonly service: LanguageService = createLanguageService({
     read: (uri) => this.#read(uri),
     specs: () => this.#listSpecs(),
+    refinable: (uri) => this.#listRefinable(uri),
   });
   readonly #open = new Map<string, Open>();
   /** The URIs of the files that the service has tried to read. */
@@ -128,16 +129,24 @@ export class Documents {
     return text;
   }
 
+  /** Outside of the workspace, only the spec's own folder is listed, because it may be a whole home folder. */
+  #listRefinable(uri: string): readonly string[] {
+    const path = pathOf(uri);
+    if (path === undefined) return [];
+    const root = this.#rootOf(path);
+    return listSpecs(root, this.#folders.includes(root)).map((each) => uriOf(each));
+  }
+
   #listSpecs(): readonly string[] {
     return this.#folders.flatMap((folder) => listSpecs(folder)).map((path) => uriOf(path));
   }
 }
 
 /** Returns the specs below a folder. Skips hidden folders and those of packages. */
-function listSpecs(folder: string): readonly string[] {
+function listSpecs(folder: string, isRecursive = true): readonly string[] {
   return (attempt(() => readdirSync(folder, { withFileTypes: true })) ?? []).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return /^\.|^node_modules$/.test(entry.name) ? [] : listSpecs(path);
+    if (entry.isDirectory()) return !isRecursive || /^\.|^node_modules$/.test(entry.name) ? [] : listSpecs(path);
     return entry.name.endsWith(".steps") ? [path] : [];
   });
 }

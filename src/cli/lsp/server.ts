@@ -122,12 +122,13 @@ const capabilities: ServerCapabilities = {
   positionEncoding: "utf-16",
   textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: false },
   hoverProvider: true,
-  completionProvider: { triggerCharacters: ["."] },
+  completionProvider: { triggerCharacters: [".", '"'] },
   signatureHelpProvider: { triggerCharacters: ["(", ","] },
   definitionProvider: true,
   referencesProvider: true,
   documentHighlightProvider: true,
   documentSymbolProvider: true,
+  workspaceSymbolProvider: true,
   semanticTokensProvider: {
     legend: {
       tokenTypes: [...semanticTokensLegend.tokenTypes],

@@ -8,6 +8,7 @@ export interface Verdict {
 }
 
 const OUTDATED = ", before the last changes";
+const INFORMATION = 3;
 
 /** The verdict of one check. Its places follow all changes of the text since the check began. */
 export class TrackedVerdict {
@@ -21,7 +22,7 @@ export class TrackedVerdict {
 
   set(verdict: Verdict): void {
     this.#verdict = verdict;
-    this.#moved = verdict.diagnostics.map((each) => ({ ...each, source: each.source + OUTDATED }));
+    this.#moved = verdict.diagnostics.map(asOutdated);
     this.change(this.#pending.splice(0));
   }
 
@@ -43,6 +44,12 @@ export class TrackedVerdict {
   get #isOutdated(): boolean {
     return [...(this.#verdict?.texts ?? [])].some(([uri, text]) => this.textOf(uri) !== text);
   }
+}
+
+/** The change may have repaired the failure, so it is only information. Many editors do not show the source. */
+function asOutdated(diagnostic: Diagnostic): Diagnostic {
+  const { message, source } = diagnostic;
+  return { ...diagnostic, severity: INFORMATION, source: source + OUTDATED, message: `Out of date: ${message}` };
 }
 
 /** Moves diagnostics behind a change, and removes those whose text was replaced. */

@@ -27,6 +27,7 @@ export class Inference {
   readonly describe = new TypeDescriber(this.types);
   readonly diagnostics: Diagnostic[] = [];
   readonly typeOf = new Map<ast.Expr, Type>();
+  readonly expectedType = new Map<ast.Expr, Type>();
   readonly patternType = new Map<ast.Pattern, Type>();
   readonly bindingType = new Map<BindingSymbol, Type>();
   readonly declaredType = new Map<ast.ConstDeclaration | ast.VarDeclaration, Type>();

@@ -69,6 +69,7 @@ function inferKind(t: Inference, e: ast.Expr, hint: Type | undefined): Type {
     case "none":
       return optional(t.fresh());
     case "name":
+      if (hint !== undefined && t.symbol(e) === undefined) t.expectedType.set(e, hint);
       return inferName(t, e);
     case "call":
       return inferCall(t, e, hint);

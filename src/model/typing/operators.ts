@@ -203,6 +203,8 @@ function isOrdered(t: Inference, type: Type): boolean {
 function inferMembership(t: Inference, e: ast.ExprNode<"binary">): Type {
   const of = inferElements(t, e.right, `\`${e.operator}\` needs a set on its right`);
   const left = infer(t, e.left, of);
+  for (const element of e.right.kind === "set" ? e.right.elements : [])
+    if (element.kind === "name" && t.symbol(element) === undefined) t.expectedType.set(element, left);
   if (!t.types.unify(left, of)) {
     t.report(
       mismatch(

@@ -1,0 +1,115 @@
+import type { Analysis } from "./document.js";
+import { rangeOf } from "./positions.js";
+import type { Hover } from "./protocol.js";
+import { isKeyword } from "./semantic-tokens.js";
+
+/** Words, and one line of help for them. Two words stand for either of them, if they stand together. */
+const HELP: readonly (readonly [words: string, help: string])[] = [
+  ["spec", "`spec Name` begins a spec. One file is one spec."],
+  ["const", "`const N = 3` declares a constant. A model or `--const` can give it another value."],
+  ["assume", "`assume p` is a condition on constants. It is checked before the search."],
+  ["type", "`type T = …` names a type. The name of a finite type is also the set of its values."],
+  ["var", "`var x: T = e` declares a part of the state, with its initial value."],
+  ["any", "`var x: T = any` gives one initial state for each value of T."],
+  ["init", "`init { … }` runs on the initial values. Each branch gives one initial state."],
+  ["def", "`def f(x) = e` names an expression. `def M(x) { … }` names statements."],
+  ["action", "`action A(p in S) { … }` is one atomic step for each p. It is enabled if it can run to its end."],
+  ["process", "`process P(p in S) { … }` is one process for each p. A step runs from one label to the next."],
+  ["fair, weak", "Weak fairness: a step that stays enabled is eventually taken."],
+  ["strongly, strong, strongly fair", "Strong fairness: a step that is enabled infinitely often is eventually taken."],
+  ["fairness", "`fairness weak: A or B` declares fairness for a group of steps."],
+  ["says", '`says "…"` gives a sentence for traces. Braces in it hold expressions.'],
+  ["show", "`show name = e` adds a value to each state of a trace."],
+  ["channel", "`channel c: K of T` declares a mailbox `c[k]` for each key. Messages arrive in any order by default."],
+  ["fifo", "In a `fifo` channel, `receive` takes only the first message."],
+  ["lossy", "A `lossy` channel can lose any message, in a step of its own."],
+  ["duplicating", "In a `duplicating` channel, `receive` removes the message or leaves it there."],
+  ["max", "`max n` bounds a sequence or a mailbox. A step that sends to a full mailbox is not enabled."],
+  ["invariant", "`invariant Name: p` claims that p is true in every reachable state."],
+  [
+    "inductive, inductive invariant",
+    "An inductive invariant is true initially, and after each step from any state that satisfies it.",
+  ],
+  ["step invariant", "`step invariant Name: p` claims that p is true of every step. `x'` is the value after the step."],
+  ["step, step refines", "`step refines` checks initial states and steps against another spec, but not its fairness."],
+  ["property", "`property Name: f` claims that the temporal formula f is true of every fair behaviour."],
+  ["reachable", "`reachable Name: p` claims that p is true in some reachable state."],
+  [
+    "possible, always possible",
+    "`always possible Name: p` claims that from every reachable state, a state with p can be reached.",
+  ],
+  ["constraint", "`constraint Name: p` bounds the search. States in which p is false are checked, but not expanded."],
+  ["refines", '`refines A from "a.steps"` claims that every behaviour of this spec maps to a behaviour of A.'],
+  ["from", "`from` names the mailbox of a `receive`, or the file of a `refines`."],
+  ["model", "`model m with N = 3 { … }` chooses constants, and states the expected result."],
+  ["holds", "`holds A, B`: the model expects these claims to hold."],
+  ["fails", "`fails A in 7 steps`: the model expects A to fail, with a shortest counterexample of 7 steps."],
+  ["within", "`holds A within C`: the model expects A to hold in the search that the constraint C bounds."],
+  ["deadlock", "The model expects a deadlock: a state without an enabled step, in which the system may not stop."],
+  ["states", "`states n`: the model expects n reachable states."],
+  ["steps", "The number of steps that the model expects, in the search or in a shortest counterexample."],
+  ["depth", "`depth n`: the model expects this depth of the search."],
+  ["done when", "`done when p`: the system may stop where p is true. That is not a deadlock."],
+  ["done", "A process is at `done` after its last statement."],
+  ["when", "`when p`: the step is enabled only if p is true here. After `x in S`, it selects the elements with p."],
+  ["assert", "`assert p` claims that p is true here."],
+  ["skip", "`skip` does nothing."],
+  ["either", "`either { … } or { … }` gives one step for each branch."],
+  ["pick", "`pick x in S { … }` gives one step for each element. If S is empty, the step is not enabled."],
+  ["for", "`for x in S` ranges over all elements, in order. A `for` statement runs within one step."],
+  ["while", "`while p { … }` repeats while p is true. Each iteration must reach a label."],
+  ["goto", "`goto L` ends the step. The process continues at the label L."],
+  ["send, to", "`send m to c[k]` adds a message to a mailbox."],
+  ["receive", "`receive m from c[k]` removes a message that matches. If there is none, the step is not enabled."],
+  ["let", "`let x = e` names a value. As a statement, it lasts until the end of the block or the next label."],
+  ["if, then, else", "`if p then a else b` chooses a value. `if p { … } else { … }` chooses statements."],
+  ["match", "`match e { A(x): …, _: … }` takes the first case whose pattern matches."],
+  ["forall", "`forall x in S: p` is true if all elements satisfy p."],
+  ["exists", "`exists x in S: p` is true if some element satisfies p."],
+  ["the", "`the x in S: p` is the only element that satisfies p. It is an error if there is none, or more than one."],
+  ["fold", "`fold t = 0 for x in S: t + x` computes a new t for each element, in order."],
+  ["enabled", "`enabled A(p, _)` is true if a step of A with this p is enabled."],
+  ["at", "`P(i) at L` is true if the next step of the process begins at the label L."],
+  ["always", "`always f`: f is true now and in every later state."],
+  ["eventually", "`eventually f`: f is true now or in some later state."],
+  ["until", "`f until g`: g is eventually true, and f is true in every state before that."],
+  ["and", "`p and q` is true if both are. If p is false, q is not evaluated."],
+  ["or", "`p or q` is true if at least one is. After `either`, `or` begins another branch."],
+  ["not", "`not p` is true if p is false."],
+  ["in", "`x in S` tests membership, or lets a new name range over S."],
+  ["not in", "`x not in S` is true if x is not an element of S."],
+  ["subset, subset of", "`A subset of B` is true if every element of A is in B."],
+  ["union", "`A union B` has the elements that are in A or in B."],
+  ["intersect", "`A intersect B` has the elements that are in both sets."],
+  ["div", "`a div b` divides and rounds down. b must be positive."],
+  ["mod", "`a mod b` is the remainder, which is never negative. b must be positive."],
+  ["with", "`r with {at: 3}` is a changed copy. In a `model`, `with` sets constants. In a `refines`, it maps names."],
+  ["none", "`none` is the value of a `T?` that holds no T."],
+  ["bool, true, false", "`bool` has the values `true` and `false`."],
+  ["int", "`int` has the integers from −2³¹ to 2³¹−1. A range such as `0..9` keeps the search finite."],
+  ["set, set of", "`set of T` has the finite sets of values of T."],
+  ["seq, seq of", "`seq of T` has the sequences of values of T. Positions start at 1."],
+  ["of", "`of T` gives the type of the elements or messages."],
+  ["symmetric", "`symmetric n` has n interchangeable values. The search counts states that differ only in them once."],
+];
+
+const HELP_BY_WORDS: ReadonlyMap<string, string> = new Map(
+  HELP.flatMap(([words, help]) => words.split(", ").map((each) => [each, help] as const)),
+);
+
+/** Returns one line of help for the keyword at an offset. */
+export function keywordHelpAt({ parsed: { tokens }, source }: Analysis, offset: number): Hover | undefined {
+  const at = tokens.findIndex(({ kind, span }) => kind === "word" && span.start <= offset && offset <= span.end);
+  const token = tokens[at];
+  if (token === undefined || !isKeyword(tokens, at)) return undefined;
+  const neighbour = (index: number): string | undefined => {
+    const other = tokens[index];
+    return other && source.lineOf(other.span.start) === source.lineOf(token.span.start) ? other.text : undefined;
+  };
+  const value = [`${neighbour(at - 1)} ${token.text}`, `${token.text} ${neighbour(at + 1)}`, token.text]
+    .map((words) => HELP_BY_WORDS.get(words))
+    .find((help) => help !== undefined);
+  return value === undefined
+    ? undefined
+    : { contents: { kind: "markdown", value }, range: rangeOf(source, token.span) };
+}
