@@ -10,11 +10,11 @@ import {
   type StepperState,
   stateGraph,
 } from "everystep";
+import { layoutDots, MAX_LABELLED } from "../../src/explore/graph-dots.js";
 import { formatNodeLines } from "../../src/explore/graph-text.js";
 import type { SpecInput, Walk } from "../types.js";
 import type { Context } from "./calls.js";
 import { diagnosticText, modelOf } from "./compile.js";
-import { layoutDots } from "./dot-layout.js";
 import { replayTrace } from "./walks.js";
 
 /* The state graph, or a projection of it. The layout engine is loaded for the first graph. */
@@ -53,8 +53,6 @@ interface DrawRequest extends GraphRequest {
 /* A larger graph is unreadable. */
 const MAX_NODES = 300;
 const MAX_EDGES = 800;
-/** By default, a graph of more single states has no labels, so that it fits the screen. */
-const MAX_LABELLED = 20;
 
 let latest: { readonly key: string; readonly places: GraphPlaces } | undefined;
 

@@ -1,4 +1,6 @@
 import { createRequire } from "node:module";
+import { MAX_LABELLED } from "../explore/graph-dots.js";
+import { graphSlide } from "../explore/graph-slide.js";
 import { graphSvg, type LayoutEngine } from "../explore/graph-svg.js";
 import { excessForMermaid, graphDot, graphMermaid } from "../explore/graph-text.js";
 import { type StateGraph, stateGraph } from "../explore/state-graph.js";
@@ -17,6 +19,7 @@ import { styleFor, writeError, writeOut } from "./terminal.js";
 export interface GraphCommand extends SpecOptions {
   readonly by?: readonly string[];
   readonly format: GraphFormat;
+  readonly labels?: boolean | undefined;
   readonly maxNodes?: number | undefined;
   readonly workers?: number | undefined;
 }
@@ -31,6 +34,8 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
   const model = loadModel(path, command);
   if (model === undefined) return status.wrong;
   const { by = [], format } = command;
+  if (command.labels === false && format !== "svg")
+    writeError("warning: `--no-labels` has no effect without `--format svg`\n");
   const maxNodes = command.maxNodes ?? (format === "json" ? MAX_NODES.data : MAX_NODES.drawn);
   const interrupt = new Interrupt();
   const threads = new NodeThreads();
@@ -47,7 +52,7 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
       return status.incomplete;
     }
     if (!graph.isComplete) throw tooManyNodes(maxNodes, by.length > 0, format !== "json");
-    const text = formatGraph(graph, format);
+    const text = formatGraph(graph, command);
     writeOut(text);
     const excess = format === "mermaid" ? excessForMermaid(graph, text) : undefined;
     if (excess !== undefined)
@@ -59,7 +64,7 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
   }
 }
 
-function formatGraph(graph: StateGraph, format: GraphFormat): string {
+function formatGraph(graph: StateGraph, { format, labels }: GraphCommand): string {
   switch (format) {
     case "dot":
       return graphDot(graph);
@@ -69,7 +74,8 @@ function formatGraph(graph: StateGraph, format: GraphFormat): string {
       return `${JSON.stringify(graph, undefined, 2)}\n`;
     case "svg": {
       const dagre: LayoutEngine = createRequire(import.meta.url)("@dagrejs/dagre");
-      return graphSvg(graph, dagre);
+      const hasLabels = labels ?? (graph.by.length > 0 || graph.nodes.length <= MAX_LABELLED);
+      return hasLabels ? graphSvg(graph, dagre) : graphSlide(graph, dagre);
     }
   }
 }

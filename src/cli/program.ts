@@ -290,15 +290,17 @@ function explore(): Command {
 
 function graph(): Command {
   return specCommand("graph", "Draw the reachable states and the steps between them, or groups of states.")
-    .option("--by <expression>", "group states by this expression; can be repeated", collect)
+    .option("--by <expression>", "group states by this expression or process; can be repeated", collect)
     .addOption(new Option("-f, --format <format>", "write this format").choices(graphFormats).default("dot"))
+    .option("--labels", "write the values into an svg (default: up to 20 states)")
+    .option("--no-labels", "draw an svg as dots that fit a slide")
     .option("--max-nodes <n>", "refuse a larger graph (default: 300, for json 10000)", parseCount)
     .option("--workers <n>", "search with n threads (default: one for each core)", parseWorkers)
     .addHelpText(
       "after",
       formatExamples(
-        "everystep graph examples/04-peterson.steps --format svg > peterson.svg",
-        "everystep graph specs/bakery.steps --model three --by 'P(1) at cs' --by 'number[1]'",
+        "everystep graph examples/04-peterson.steps --model swapped --format svg > peterson.svg",
+        "everystep graph specs/bakery.steps --model three --by 'P(1)' --by 'number[1] > 0'",
       ) + formatStatuses({ 0: "success", 3: "the search ended early" }),
     )
     .action(run(async () => (await import("./graph.js")).runGraph));

@@ -6,11 +6,11 @@ import type { ViewChange } from "../engine/temporal.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import { interpret } from "../interpreter/engine.js";
 import { programOf } from "../interpreter/semantics/program.js";
-import { compileQueries } from "../model/compile-queries.js";
 import type { Model } from "../model/ir.js";
 import { isInConstraints } from "../search/traversal.js";
 import { present } from "../values/value.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
+import { compileGrouping } from "./graph-grouping.js";
 import type { GraphOptions, StateGraph } from "./state-graph.js";
 
 /*
@@ -42,7 +42,7 @@ export async function projectCompiled(
 ): Promise<Pick<StateGraph, "nodes" | "edges" | "states" | "isComplete">> {
   const invariants = model.claims.filter(({ kind }) => kind === "invariant" || kind === "inductive invariant");
   const marks = [...invariants, ...model.constraints].map(({ name }) => name);
-  const { model: copy, expressions } = compileQueries(model, [...by, ...marks, terminationText(model)]);
+  const { model: copy, expressions } = compileGrouping(model, by, [...marks, terminationText(model)]);
   if (copy === undefined) throw new Unsupported("these expressions", undefined);
   const stepInvariants = copy.claims.flatMap(({ kind }, claim) => (kind === "step invariant" ? [claim] : []));
   const compiled = compileModel(programOf(copy), stepInvariants);

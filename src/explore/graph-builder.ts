@@ -4,12 +4,11 @@ import { hasFewInstances } from "../engine/temporal.js";
 import type { State } from "../interpreter/semantics/frame.js";
 import { programOf } from "../interpreter/semantics/program.js";
 import type { Expr, Model } from "../model/ir.js";
-import { formatOneLine } from "../report/explain-violation.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
 import { formatStep } from "../report/step.js";
-import { formatDatum } from "../report/values.js";
 import { toDatum } from "../values/datum.js";
+import { formatGroup } from "./graph-grouping.js";
 import { queryOf } from "./queries.js";
 import type { GraphEdge, GraphNode, StateGraph } from "./state-graph.js";
 
@@ -103,11 +102,9 @@ export function createLabeller(engine: Engine<State>, by: readonly string[], exp
       return formatStateLines(trace, values).map(({ text }) => text);
     }
     return queries.map((query, at) => {
-      const text = formatOneLine(by[at] ?? "");
-      const separator = /^[\p{L}\p{N}_.[\](),]+$/u.test(text) ? " = " : ": ";
       const result = query.valueIn(state);
-      const value = "value" in result ? formatDatum(toDatum(result.value)) : `? (${sanitize(result.fault.message)})`;
-      return text + separator + value;
+      const value = "value" in result ? toDatum(result.value) : { error: result.fault.message };
+      return formatGroup(by[at] ?? "", value, engine.model);
     });
   };
 }

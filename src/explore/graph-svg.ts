@@ -1,5 +1,5 @@
 import { escapeXml, widthOf } from "../report/printable-text.js";
-import { emphasisOf, formatEdgeLines, formatNodeLines } from "./graph-text.js";
+import { emphasisOf, formatEdgeLines, formatNodeLines, shortestFailure } from "./graph-text.js";
 import type { GraphEdge, GraphNode, StateGraph } from "./state-graph.js";
 
 /*
@@ -43,6 +43,9 @@ const STYLE = `
   .edge path { fill: none; stroke: #777 }
   .edge text { font-size: ${FONT - 2}px; fill: #444; text-anchor: middle }
   .edge text { paint-order: stroke; stroke: #fff; stroke-width: 4 }
+  .edge.taken path { stroke: #1565c0; stroke-width: 3 }
+  .edge.taken text { fill: #1565c0; font-weight: bold }
+  #arrow-taken path { fill: #1565c0 }
   marker path { fill: #777 }`;
 
 /** Where the parts of a graph are in its picture. Lengths are in pixels. */
@@ -97,7 +100,7 @@ function endsOf({ from, to }: GraphEdge): [upper: string, lower: string] {
   return from < to ? [`n${from}`, `n${to}`] : [`n${to}`, `n${from}`];
 }
 
-/** Returns an SVG document. Each node has the id `n` and its index. */
+/** Returns an SVG document. Each node has the id `n` and its index. A shortest counterexample is blue. */
 export function graphSvg(graph: StateGraph, engine: LayoutEngine): string {
   const plan = layoutGraph(graph, engine);
   const nodes = plan.nodes.map(({ x, y, width, height, lines }, at) => {
@@ -110,17 +113,22 @@ export function graphSvg(graph: StateGraph, engine: LayoutEngine): string {
       "</g>",
     ].join("");
   });
-  const edges = plan.edges.map(({ x, y, path, lines }) => {
-    const top = y - (lines.length * LINE) / 2;
-    return `<g class="edge"><path d="${path}" marker-end="url(#arrow)"/>${drawText(lines, x, top).join("")}</g>`;
+  const failure = shortestFailure(graph);
+  const taken = new Set(failure.map((to, at) => `${failure[at - 1]} ${to}`));
+  const edges = plan.edges.map(({ x, y, path, lines }, at) => {
+    const isTaken = taken.has(`${graph.edges[at]?.from} ${graph.edges[at]?.to}`);
+    const [kind, marker] = isTaken ? ["edge taken", "arrow-taken"] : ["edge", "arrow"];
+    const text = drawText(lines, x, y - (lines.length * LINE) / 2).join("");
+    return `<g class="${kind}"><path d="${path}" marker-end="url(#${marker})"/>${text}</g>`;
   });
-  const arrow =
-    '<marker id="arrow" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="7" markerHeight="7" orient="auto">';
+  const arrow = (id: string, size: number): string =>
+    `<marker id="${id}" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="${size}" markerHeight="${size}" ` +
+    'orient="auto"><path d="M0 0L8 4L0 8z"/></marker>';
   const [wide, high] = [formatPixels(plan.width), formatPixels(plan.height)];
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${wide} ${high}" width="${wide}">`,
     `<style>${STYLE}\n</style>`,
-    `<defs>${arrow}<path d="M0 0L8 4L0 8z"/></marker></defs>`,
+    `<defs>${arrow("arrow", 7)}${arrow("arrow-taken", 4)}</defs>`,
     ...edges,
     ...nodes,
     "</svg>\n",
@@ -152,6 +160,6 @@ function pathOf(points: readonly Point[]): string {
   return `M${place(first)}${curves.length === 0 ? `L${place(last)}` : curves.join("")}`;
 }
 
-function formatPixels(length: number): string {
+export function formatPixels(length: number): string {
   return String(Math.round(10 * length) / 10);
 }

@@ -52,6 +52,19 @@ export function emphasisOf({ breaks, stepBreaks, isDeadlock, outside, isInitial,
   return isEnd ? "final" : "plain";
 }
 
+/**
+ * Returns the nodes of a shortest path to a failure; none if no node has one. A path between groups of states need not
+ * be a trace, so a projection has none either.
+ */
+export function shortestFailure({ nodes, edges, by }: StateGraph): readonly number[] {
+  // Nodes are in breadth-first order, and edges in the order of their sources.
+  const last = by.length > 0 ? -1 : nodes.findIndex((node) => emphasisOf(node) === "bad");
+  const parents = new Map(edges.toReversed().map(({ from, to }) => [to, from]));
+  const path: number[] = [];
+  for (let node = last; node >= 0; node = nodes[node]?.isInitial ? -1 : (parents.get(node) ?? -1)) path.push(node);
+  return path.reverse();
+}
+
 const DOT: Readonly<Record<Emphasis, string>> = {
   bad: ', color="#c62828", fillcolor="#ffebee", style="rounded,filled"',
   outside: ', style="rounded,dashed"',

@@ -7,12 +7,12 @@ import type { Signal } from "../engine/time-slices.js";
 import { interpret } from "../interpreter/engine.js";
 import { decodeState } from "../interpreter/semantics/decode-state.js";
 import type { State } from "../interpreter/semantics/frame.js";
-import { compileQueries } from "../model/compile-queries.js";
 import type { Model } from "../model/ir.js";
 import type { Threads } from "../search/runtime/team.js";
 import { projectCompiled } from "./compiled-projection.js";
 import { findNearest } from "./find-nearest.js";
 import { createLabeller } from "./graph-builder.js";
+import { compileGrouping } from "./graph-grouping.js";
 import { buildInterpretedGraph } from "./interpreted-graph.js";
 import type { StepperState } from "./stepper.js";
 
@@ -59,7 +59,7 @@ export interface GraphEdge {
 }
 
 export interface GraphOptions {
-  /** Expressions by which the states are grouped. Default: each state is a node. */
+  /** Expressions by which the states are grouped. A process stands for its label. Default: each state is a node. */
   readonly by?: readonly string[] | undefined;
   /** Default 300, which is about as many as a picture can show. */
   readonly maxNodes?: number | undefined;
@@ -86,7 +86,7 @@ export interface GraphResult {
  */
 export async function stateGraph(model: Model, options: GraphOptions = {}): Promise<GraphResult> {
   const by = options.by ?? [];
-  const { diagnostics, expressions, model: copy } = compileQueries(model, by);
+  const { diagnostics, expressions, model: copy } = compileGrouping(model, by);
   if (copy === undefined) return { graph: undefined, diagnostics };
   const head = { ...headOf(interpret(model, [])), by };
   const limits = { ...options, maxNodes: options.maxNodes ?? MAX_NODES };
@@ -111,7 +111,7 @@ export interface GraphPlaces {
 
 /** `model` is that of the graph. */
 export function graphPlaces(model: Model, graph: Pick<StateGraph, "nodes" | "by">): GraphPlaces {
-  const { model: copy, expressions } = compileQueries(model, graph.by);
+  const { model: copy, expressions } = compileGrouping(model, graph.by);
   if (copy === undefined) throw new RangeError("the graph does not belong to this model");
   const engine = interpret(model, []);
   const labelOf = createLabeller(interpret(copy, []), graph.by, expressions);

@@ -16,3 +16,17 @@ describe("everystep graph --format mermaid", () => {
     expect([status, stdout.match(/-->/g)?.length, stderr]).toEqual([0, states, expect.stringMatching(warning)]);
   });
 });
+
+describe("everystep graph --format svg", () => {
+  it.each([
+    [20, [], false],
+    [21, [], true],
+    [21, ["--labels"], false],
+    [21, ["--by", "x"], false],
+    [2, ["--no-labels"], true],
+  ])("of %i states with %j is a slide: %s", (states, options, isSlide) => {
+    const cwd = folderWith({ "a.steps": `spec A\nvar x: 1..${states} = 1\naction Up { x := x mod ${states} + 1 }` });
+    const { status, stdout } = everystep(["graph", "a.steps", "-f", "svg", ...options], { cwd });
+    expect([status, stdout.includes('viewBox="0 0 1280 720"')]).toEqual([0, isSlide]);
+  });
+});

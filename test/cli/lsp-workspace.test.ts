@@ -15,7 +15,8 @@ import { temporaryFolder } from "../support/files.js";
 
 const folder = temporaryFolder(afterAll);
 const uriOf = (name: string) => pathToFileURL(join(folder, name)).href;
-const counter = "spec C\nvar x: 0..1 = 0\naction Raise { when x == 0  x := 1 }\ninvariant Low: x == 0\n";
+const counter =
+  "spec C\nvar x: 0..1 = 0\naction Raise { when x == 0  x := 1 }\ninvariant Low: x == 0\ndone when true\n";
 let editor: Editor;
 
 beforeAll(async () => {

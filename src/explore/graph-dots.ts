@@ -1,4 +1,5 @@
-import type { GraphLayout, LayoutEngine, StateGraph } from "everystep";
+import { formatPixels, type GraphLayout, type LayoutEngine } from "./graph-svg.js";
+import type { StateGraph } from "./state-graph.js";
 
 /*
  * A compact layout without text: each node is a dot, in the row of its distance from the initial states. Only edges to
@@ -7,9 +8,16 @@ import type { GraphLayout, LayoutEngine, StateGraph } from "everystep";
 
 const SIZE = 32;
 
+/** By default, a graph of more single states is drawn as dots, so that it fits a screen. */
+export const MAX_LABELLED = 20;
+
 interface Point {
   readonly x: number;
   readonly y: number;
+}
+
+export interface Dot extends Point {
+  readonly radius: number;
 }
 
 export function layoutDots(graph: StateGraph, { graphlib, layout }: LayoutEngine): GraphLayout {
@@ -21,7 +29,7 @@ export function layoutDots(graph: StateGraph, { graphlib, layout }: LayoutEngine
   for (const { from, to } of graph.edges) if (isForward(from, to)) plan.setEdge(`n${from}`, `n${to}`, {}, "step");
   layout(plan);
   const { width = 0, height = 0 } = plan.graph();
-  const centre = (node: number): Point => plan.node(`n${node}`);
+  const centre = (node: number): Dot => ({ ...plan.node(`n${node}`), radius: SIZE / 2 });
   return {
     width,
     height,
@@ -42,13 +50,13 @@ function depthsOf({ nodes, edges }: StateGraph): ReadonlyMap<number, number> {
 }
 
 /** Connects the rims of two dots. The control point is `bend` pixels beside the straight line. */
-function curve(from: Point, to: Point, bend: number): GraphLayout["edges"][number] {
+export function curve(from: Dot, to: Dot, bend: number): GraphLayout["edges"][number] {
   const side = bend / Math.hypot(to.x - from.x, to.y - from.y);
   const x = (from.x + to.x) / 2 + side * (to.y - from.y);
   const y = (from.y + to.y) / 2 - side * (to.x - from.x);
-  const rim = (dot: Point): string => {
-    const share = SIZE / 2 / Math.hypot(x - dot.x, y - dot.y);
-    return `${dot.x + share * (x - dot.x)} ${dot.y + share * (y - dot.y)}`;
+  const rim = (dot: Dot): string => {
+    const share = dot.radius / Math.hypot(x - dot.x, y - dot.y);
+    return `${formatPixels(dot.x + share * (x - dot.x))} ${formatPixels(dot.y + share * (y - dot.y))}`;
   };
-  return { x, y, path: `M${rim(from)}Q${x} ${y} ${rim(to)}`, lines: [] };
+  return { x, y, path: `M${rim(from)}Q${formatPixels(x)} ${formatPixels(y)} ${rim(to)}`, lines: [] };
 }
