@@ -1,0 +1,168 @@
+import type { TraceState, TraceVariable } from "../../engine/result.js";
+import type { Datum } from "../../values/datum.js";
+import { groupBy, hasForm } from "../plain-data.js";
+import { sanitize } from "../printable-text.js";
+import { fieldOf, type Key, KIND, Shape } from "./shape.js";
+
+export type State = Pick<TraceState, "values" | "shows">;
+
+/** A variable, a `show`, or a field of one of them. */
+export interface Part {
+  /** Unique in a spec: `log`, `P.j`, `nodes.keys`, `show eating`. */
+  readonly id: string;
+  readonly name: string;
+  /** The end of the name, for the header of a column: `j`, `keys`. */
+  readonly label: string;
+  /** `mapped`: a variable of a refined spec. */
+  readonly role: TraceVariable["role"] | "show" | "mapped";
+  readonly process: string | undefined;
+  /** True for the sentence of a `show`. */
+  readonly isProse: boolean;
+  /** Undefined unless the part is a function. */
+  readonly keys: ReadonlyMap<string, Key> | undefined;
+  /** The shape of the value; for a function, the shape of its values. */
+  readonly shape: Shape;
+  read(state: State): Datum | undefined;
+}
+
+type Source = Omit<Part, "keys">;
+
+/** `addSome` adds at most this many states. */
+const MAX_STATES = 200;
+/** It adds fewer if together they have a longer text than this, so that large states do not block the page. */
+const MAX_CHARACTERS = 1_000_000;
+/** A function to variants gets a column per field if their text is longer than this. */
+const MAX_VARIANT_WIDTH = 22;
+
+/** Collects the shapes of the variables and `show` lines in states of one model. */
+export class Survey {
+  readonly #states: State[] = [];
+  readonly #seen = new WeakSet<State>();
+  readonly #sources = new Map<string, Source>();
+  #stateWidth = 1;
+
+  constructor(variables: readonly TraceVariable[]) {
+    for (const [slot, variable] of variables.entries()) {
+      const source = variableSource(variable, slot);
+      this.#sources.set(source.id, source);
+    }
+  }
+
+  /** The states that were added. The list only grows. */
+  get states(): readonly State[] {
+    return this.#states;
+  }
+
+  add(state: State): void {
+    if (this.#seen.has(state)) return;
+    this.#seen.add(state);
+    this.#states.push(state);
+    for (const name of showsOf(state).keys()) {
+      const source = this.#sources.get(`show ${name}`) ?? showSource(name, state);
+      this.#sources.set(source.id, source);
+    }
+    let width = 1;
+    for (const { shape, read } of this.#sources.values()) width += shape.add(read(state) ?? null);
+    this.#stateWidth = width;
+  }
+
+  /** Adds all states of a short run, and evenly spaced states of a long one. */
+  addSome(states: readonly State[]): void {
+    const last = states.at(-1);
+    if (last === undefined || this.#seen.has(last)) return;
+    this.add(last);
+    const gap = Math.ceil(states.length / Math.min(MAX_STATES, MAX_CHARACTERS / this.#stateWidth));
+    // A power of two selects the same states again when the run grows.
+    const stride = 2 ** Math.ceil(Math.log2(gap));
+    for (const [at, state] of states.entries()) if (at % stride === 0) this.add(state);
+  }
+
+  /** Returns the parts: `show` lines, then the labels of processes, then the rest in the order of declaration. */
+  parts(): readonly Part[] {
+    const rank = ({ role }: Source): number => (role === "show" ? 0 : role === "pc" ? 1 : 2);
+    return [...this.#sources.values()].toSorted((one, other) => rank(one) - rank(other)).flatMap(splitValue);
+  }
+}
+
+function variableSource({ name: written, role, process: owner }: TraceVariable, slot: number): Source {
+  const name = sanitize(written);
+  const process = owner === undefined ? undefined : sanitize(owner);
+  const local = name.startsWith(`${process}.`) ? name.slice(`${process}.`.length) : name;
+  const label = role === "pc" ? `${process} at` : role === "local" ? local : name;
+  const read = (state: State): Datum | undefined => state.values[slot];
+  return { id: name, name: role === "pc" ? label : name, label, role, process, isProse: false, shape: new Shape(), read };
+}
+
+function showSource(name: string, example: State): Source {
+  return {
+    id: `show ${name}`,
+    name,
+    label: name,
+    // Variables of a refined spec have a dot in their name, and a `show` has none.
+    role: name.includes(".") ? "mapped" : "show",
+    process: undefined,
+    isProse: example.shows.some((line) => nameOf(line) === name && hasForm(line.value, "said")),
+    shape: new Shape(),
+    read: (state) => showsOf(state).get(name),
+  };
+}
+
+type ShowLine = State["shows"][number] & { readonly key?: Datum };
+
+const showsByState = new WeakMap<State, ReadonlyMap<string, Datum>>();
+
+/** Returns the value of each `show`. The lines of one with parameters make a function. A text becomes a name. */
+function showsOf(state: State): ReadonlyMap<string, Datum> {
+  const known = showsByState.get(state);
+  if (known !== undefined) return known;
+  const shows = new Map<string, Datum>();
+  for (const [name, lines] of groupBy<ShowLine>(state.shows, nameOf)) {
+    const entries = lines.flatMap((line) => (line.key === undefined ? [] : [[line.key, datumOf(line)] as const]));
+    shows.set(name, entries.length === 0 ? datumOf(lines[0]) : { function: entries });
+  }
+  showsByState.set(state, shows);
+  return shows;
+}
+
+function nameOf({ name, key }: ShowLine): string {
+  return sanitize(key === undefined ? name : name.replace(/\(.*/s, ""));
+}
+
+function datumOf({ value }: ShowLine): Datum {
+  if (hasForm(value, "said")) return { variant: value.said };
+  return hasForm(value, "fault") ? { variant: `? (${value.fault})` } : value;
+}
+
+/** Splits a record into its fields. */
+function splitValue(source: Source): readonly Part[] {
+  const { shape, read } = source;
+  if (shape.is("function") && !shape.forms.has("none"))
+    return splitEntries({ ...source, keys: shape.keys, shape: shape.element });
+  if (!shape.is("record") || shape.forms.has("none")) return [{ ...source, keys: undefined }];
+  return [...shape.fields].flatMap(([field, inner]) => {
+    const named = withField(source, field);
+    return splitValue({ ...named, label: named.name, shape: inner, read: (state) => fieldOf(read(state), field) });
+  });
+}
+
+/** Splits a function to records, or to long variants, into a function for each field. */
+function splitEntries(part: Part): readonly Part[] {
+  const { shape, read } = part;
+  const isLongVariant = shape.is("variant", "name") && shape.forms.has("variant") && shape.width > MAX_VARIANT_WIDTH;
+  if (!shape.is("record") && !isLongVariant) return [part];
+  return [...shape.fields].flatMap(([field, inner]) => {
+    if (shape.forms.has("none")) inner.add(null);
+    const readField = (state: State): Datum => {
+      const whole = read(state);
+      const entries = hasForm(whole, "function") ? whole.function : [];
+      return { function: entries.map(([key, value]) => [key, fieldOf(value, field) ?? { variant: "" }]) };
+    };
+    return splitEntries({ ...withField(part, field), shape: inner, read: readField });
+  });
+}
+
+function withField<Whole extends Source>(whole: Whole, field: string): Whole {
+  if (field === KIND) return whole;
+  const label = `.${sanitize(field)}`;
+  return { ...whole, id: whole.id + label, name: whole.name + label, label };
+}
