@@ -1,10 +1,10 @@
 import { useEffect, useRef } from "preact/hooks";
-import type { View } from "../worker/describe-state.js";
 import { ClaimValues } from "./claim-values.jsx";
 import { Expressions } from "./expressions.jsx";
 import { FindState } from "./find-state.jsx";
 import { InitialStates } from "./initial-states.jsx";
 import type { Session } from "./session.js";
+import { StateValues } from "./state-values.jsx";
 import { Why } from "./why.jsx";
 
 /** The state that is shown, and where to go from it. */
@@ -21,28 +21,10 @@ export function StateView({ session }: { readonly session: Session }) {
     <section class="state" aria-labelledby="state-title" ref={section}>
       {position === 0 && <InitialStates session={session} spec={shown.spec} />}
       <Why session={session} />
-      <Values view={view} />
+      <StateValues session={session} shown={shown} />
       <ClaimValues claims={view.claims} />
       <Expressions session={session} />
       <FindState session={session} />
     </section>
-  );
-}
-
-function Values({ view }: { readonly view: View }) {
-  return (
-    <ul class="values" aria-label="Values">
-      {view.lines.map(({ text, changed }) => (
-        <li key={text} class={changed ? "changed" : ""}>
-          {text}
-          {changed && <span class="hidden"> (changed)</span>}
-        </li>
-      ))}
-      {view.shows.map((text) => (
-        <li key={text} class="show">
-          {text}
-        </li>
-      ))}
-    </ul>
   );
 }

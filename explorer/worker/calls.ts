@@ -6,6 +6,7 @@ import { describeState } from "./describe-state.js";
 import { drawGraph, nodesOf, projections, walkToNode } from "./graph.js";
 import { complete, diagnose, format, hover, tokens } from "./language-service.js";
 import { avoidability, evaluate, find } from "./queries.js";
+import { sampleStates } from "./sample-states.js";
 import { firstState, listInitialStates, replayLink, replayTrace } from "./walks.js";
 
 /** The second argument of every call. */
@@ -28,6 +29,7 @@ export const calls = {
   replayTrace,
   replayLink,
   describeState,
+  sampleStates,
   avoidability,
   evaluate,
   find,

@@ -1,17 +1,15 @@
 import type { ClaimValue, Ending, Stepper, StepperState, StepperStep } from "everystep";
+import type { TraceVariable } from "../../src/engine/result.js";
 import { processPositions } from "../../src/explore/walk-text.js";
 import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
-import { plain } from "../../src/report/style.js";
-import { formatShowLines } from "../../src/report/trace.js";
 import { formatBindings, formatBrief } from "../../src/report/values.js";
 import type { SpecInput } from "../types.js";
 import { stepperOf } from "./compile.js";
 
 /** Everything that the page shows about one state. */
 export interface View {
-  readonly lines: readonly { readonly text: string; readonly changed: boolean }[];
-  readonly shows: readonly string[];
+  readonly variables: readonly TraceVariable[];
   readonly steps: readonly StepperStep[];
   readonly blocked: readonly BlockedGroup[];
   readonly ending: Ending | undefined;
@@ -50,17 +48,16 @@ const MAX_VALUE_TEXT = 200;
 interface StateRequest {
   readonly spec: SpecInput;
   readonly state: StepperState;
-  readonly before: StepperState | undefined;
+  readonly before?: StepperState | undefined;
   readonly step: StepperStep | undefined;
 }
 
-export async function describeState({ spec, state, before, step }: StateRequest): Promise<View> {
+export async function describeState({ spec, state, step }: StateRequest): Promise<View> {
   const stepper = await stepperOf(spec);
   const processes = processNames(stepper);
   const positions = processPositions(stepper, state);
   return {
-    lines: stepper.describe(state, before),
-    shows: formatShowLines(undefined, { step: undefined, ...state }, plain),
+    variables: stepper.variables.map(({ name, role, process }) => ({ name, role, process })),
     steps: stepper.steps(state),
     blocked: groupBlocked(stepper.blocked(state)),
     ending: stepper.ending(state),

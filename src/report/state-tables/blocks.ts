@@ -40,6 +40,8 @@ export interface Table extends Common {
   readonly kind: "table";
   /** Undefined if the headings name the parts. */
   readonly title: string | undefined;
+  /** True if rows come and go with the elements of a collection. */
+  readonly isList?: boolean;
   /** Explains the cells: `term·value`. */
   readonly legend?: string | undefined;
   /** The first column holds the headings of the rows. */

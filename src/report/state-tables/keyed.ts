@@ -107,7 +107,8 @@ function splitToFit(columns: readonly Column[], room: number): readonly (readonl
   const chunks: Column[][] = [];
   for (const column of columns) {
     const last = chunks.at(-1);
-    const isFitting = last !== undefined && sum([...last, column].map((each) => leastWithHeading(each) + PADDING)) <= room;
+    const isFitting =
+      last !== undefined && sum([...last, column].map((each) => leastWithHeading(each) + PADDING)) <= room;
     if (isFitting) last.push(column);
     else chunks.push([column]);
   }
@@ -120,7 +121,8 @@ function withKeysAsColumns(read: readonly Column[], keys: readonly string[], key
   const labelWidth = widest(read.map(({ heading }) => heading.text));
   const wanted = Math.max(keyWidth, ...read.map(({ width }) => width));
   // Here a collection may wrap after each element.
-  const leastOf = ({ part: { shape }, least }: Column) => Math.min(least, shape.length > 0 ? shape.element.width + 3 : least);
+  const leastOf = ({ part: { shape }, least }: Column) =>
+    Math.min(least, shape.length > 0 ? shape.element.width + 3 : least);
   const least = Math.max(keyWidth, ...read.map(leastOf));
   const widths = fitWidths([labelWidth, ...keys.map(() => wanted)], [labelWidth, ...keys.map(() => least)], room);
   if (sum(widths) > room) return undefined;

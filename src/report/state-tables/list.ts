@@ -46,7 +46,8 @@ export function elementList(part: Part, context: Context): Table {
   const all = collect("", part.read(context.state), part.read(context.before));
   const entries = role === "channel" ? countEqual(all) : all;
   let headingWidth = hasIndex ? String(shape.length).length : widest([...(keys?.keys() ?? [])]);
-  for (let inner = shape; inner.is("function"); inner = inner.element) headingWidth += widest([...inner.keys.keys()]) + 2;
+  for (let inner = shape; inner.is("function"); inner = inner.element)
+    headingWidth += widest([...inner.keys.keys()]) + 2;
   const last = role === "channel" ? { text: "", width: 2 } : undefined;
   return listOf(part, entries, { shape: leafOf(shape).element, headingWidth, last }, context);
 }
@@ -122,12 +123,14 @@ function listOf(part: Part, entries: readonly Entry[], plan: Plan, { room }: Con
   const wanted = columns.map(({ width }) => width);
   const widths = [...fitWidths(wanted, columns.map(leastOf), room)];
   // The fields without a column get the whole width.
-  if (fields.length < shape.fields.size) widths[fields.length] = (widths[fields.length] ?? 0) + Math.max(0, room - sum(widths));
+  if (fields.length < shape.fields.size)
+    widths[fields.length] = (widths[fields.length] ?? 0) + Math.max(0, room - sum(widths));
   return {
     kind: "table",
     id: `table ${part.id}`,
     name: part.name,
     title: part.name,
+    isList: true,
     isChanged: entries.some(isChanged),
     columns: columns.map(({ text }, at) => ({ text, width: widths[at] ?? 1 })),
     rows,
@@ -152,6 +155,7 @@ function chooseFields(shape: Shape, room: number) {
   const isFitting = (columns: typeof all): boolean => sum(columns.map((column) => leastOf(column) + PADDING)) <= room;
   if (isFitting(all)) return all;
   const chosen: typeof all = [];
-  for (const column of all) if (chosen.length === 0 || (column.isCommon && isFitting([...chosen, column]))) chosen.push(column);
+  for (const column of all)
+    if (chosen.length === 0 || (column.isCommon && isFitting([...chosen, column]))) chosen.push(column);
   return chosen;
 }

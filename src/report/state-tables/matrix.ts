@@ -79,7 +79,8 @@ function matrixOf(part: Part, axes: Axes, { state, before, room, hasIdleKeys }: 
   const [grid, old] = [axes.gridOf(part.read(state)), axes.gridOf(part.read(before))];
   const [usedRows, idleRows] = splitIdle(axes.rows, hasIdleKeys);
   const [usedColumns, idleColumns] = splitIdle(axes.columns, hasIdleKeys);
-  const isChanged = (row: string, column: string) => !isSameDatum(grid.get(row)?.get(column), old.get(row)?.get(column));
+  const isChanged = (row: string, column: string) =>
+    !isSameDatum(grid.get(row)?.get(column), old.get(row)?.get(column));
   const rowKeys = limit(usedRows, MAX_ROWS, (row) => usedColumns.some((column) => isChanged(row, column)));
   const keys = limit(usedColumns, MAX_COLUMNS, (column) => rowKeys.some((row) => isChanged(row, column)));
   const rows = rowKeys.map((text) => ({

@@ -44,7 +44,8 @@ export function arrowsOf(part: Part, state: State): readonly Arrow[] {
 
 function arrowsTo(target: Datum, from: string, label: string): readonly Arrow[] {
   if (isBlank(target)) return [];
-  if (hasForm(target, "function")) return target.function.flatMap(([key, each]) => arrowsTo(each, from, formatKey(key)));
+  if (hasForm(target, "function"))
+    return target.function.flatMap(([key, each]) => arrowsTo(each, from, formatKey(key)));
   const targets = hasForm(target, "set") || hasForm(target, "seq") ? elementsOf(target) : [target];
   return targets.flatMap((each) => (each === null ? [] : [{ from, to: formatKey(each), label }]));
 }

@@ -56,7 +56,9 @@ export class StateTables {
     const drawn = possible.filter((each) => graphs?.get(each.part.id) ?? isDrawnByDefault(each, possible));
     const isVisible = ({ id }: Part): boolean => hidden?.has(id) !== true;
     const plain = all.filter((part) => isVisible(part) && !drawn.some((each) => each.part === part));
-    const details = plain.filter((part) => !possible.some((each) => each.part === part && each.pointers.isLikely(part)));
+    const details = plain.filter(
+      (part) => !possible.some((each) => each.part === part && each.pointers.isLikely(part)),
+    );
     const sameNodes = groupBy(
       drawn.filter(({ part }) => isVisible(part)),
       ({ part, pointers }) => (part.keys === undefined ? part.id : [...pointers.nodes].join("\n")),

@@ -1,4 +1,4 @@
-import type { TraceState, TraceVariable } from "../../engine/result.js";
+import type { ShowLine, TraceState, TraceVariable } from "../../engine/result.js";
 import type { Datum } from "../../values/datum.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
@@ -90,7 +90,16 @@ function variableSource({ name: written, role, process: owner }: TraceVariable, 
   const local = name.startsWith(`${process}.`) ? name.slice(`${process}.`.length) : name;
   const label = role === "pc" ? `${process} at` : role === "local" ? local : name;
   const read = (state: State): Datum | undefined => state.values[slot];
-  return { id: name, name: role === "pc" ? label : name, label, role, process, isProse: false, shape: new Shape(), read };
+  return {
+    id: name,
+    name: role === "pc" ? label : name,
+    label,
+    role,
+    process,
+    isProse: false,
+    shape: new Shape(),
+    read,
+  };
 }
 
 function showSource(name: string, example: State): Source {
@@ -107,8 +116,6 @@ function showSource(name: string, example: State): Source {
   };
 }
 
-type ShowLine = State["shows"][number] & { readonly key?: Datum };
-
 const showsByState = new WeakMap<State, ReadonlyMap<string, Datum>>();
 
 /** Returns the value of each `show`. The lines of one with parameters make a function. A text becomes a name. */
@@ -116,7 +123,7 @@ function showsOf(state: State): ReadonlyMap<string, Datum> {
   const known = showsByState.get(state);
   if (known !== undefined) return known;
   const shows = new Map<string, Datum>();
-  for (const [name, lines] of groupBy<ShowLine>(state.shows, nameOf)) {
+  for (const [name, lines] of groupBy(state.shows, nameOf)) {
     const entries = lines.flatMap((line) => (line.key === undefined ? [] : [[line.key, datumOf(line)] as const]));
     shows.set(name, entries.length === 0 ? datumOf(lines[0]) : { function: entries });
   }

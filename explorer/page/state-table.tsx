@@ -1,0 +1,177 @@
+import { Fragment } from "preact";
+import { pluralize } from "../../src/report/phrases.js";
+import { type Heading, type Row, type Scalars, sum, type Table } from "../../src/report/state-tables/blocks.js";
+import type { Cell, Elements } from "../../src/report/state-tables/cell.js";
+import { actorClass } from "./actors.js";
+
+/** More idle keys than these are only counted. */
+const MAX_NAMED_KEYS = 4;
+
+export function ScalarList({ scalars }: { readonly scalars: Scalars }) {
+  return (
+    <ul class={scalars.isShow ? "scalars shows" : "scalars"}>
+      {scalars.values.map(({ text, sign, cell, isProse, width }) => (
+        <li key={text} style={{ width: isProse ? "100%" : `${width + 1}ch` }} class={isProse ? "prose" : ""}>
+          <span class="name">{text + sign}</span>
+          <Inline cell={cell} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export interface TableProps {
+  readonly table: Table;
+  readonly actors: readonly string[];
+  /** The available width, in characters. */
+  readonly room: number;
+  readonly showIdle: () => void;
+}
+
+export function ValueTable({ table, actors, room, showIdle }: TableProps) {
+  const { title, legend, name, columns, rows, idle, omittedRows, omittedColumns } = table;
+  const omitted = [omittedRows && pluralize(omittedRows, "row"), omittedColumns && pluralize(omittedColumns, "column")];
+  const width = sum(columns.map((column) => column.width));
+  if (rows.length === 0) {
+    return (
+      <p class="title">
+        {name} <span class="faint">empty</span>
+      </p>
+    );
+  }
+  return (
+    <div class="content">
+      {title !== undefined && (
+        <p class="title">
+          {title} {legend && <span class="faint">{legend}</span>}
+        </p>
+      )}
+      <div class="scroll" tabIndex={width > room ? 0 : undefined}>
+        <table aria-label={name} style={{ width: `${width}ch` }}>
+          <colgroup>
+            {columns.map(({ width }, at) => (
+              <col key={at} style={{ width: `${width}ch` }} />
+            ))}
+          </colgroup>
+          {columns.some(({ text }) => text !== "") && (
+            <thead>
+              <tr>
+                {columns.map((column, at) => (
+                  <Header key={at} heading={column} scope="col" />
+                ))}
+              </tr>
+            </thead>
+          )}
+          <tbody>
+            {rows.map((row, at) => (
+              <TableRow key={at} row={row} actors={actors} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {idle.length > 0 && (
+        <button type="button" class="note" onClick={showIdle} title="Show empty rows">
+          empty: {idle.length > MAX_NAMED_KEYS ? pluralize(idle.length, "key") : idle.join(" · ")}
+        </button>
+      )}
+      {omitted.some(Boolean) && <p class="note">{omitted.filter(Boolean).join(" and ")} not shown</p>}
+    </div>
+  );
+}
+
+function Header({ heading, scope }: { readonly heading: Heading; readonly scope: "row" | "col" }) {
+  if (heading.text === "") return <td class="corner" />;
+  return (
+    <th scope={scope} title={heading.name} class={heading.isShow ? "show" : ""}>
+      {heading.text}
+    </th>
+  );
+}
+
+function TableRow({ row, actors }: { readonly row: Row; readonly actors: readonly string[] }) {
+  const { cells, mark, rest = [] } = row;
+  return (
+    <>
+      <tr class={`${mark ?? ""}${rest.length > 0 ? " continued" : ""}`}>
+        <Header heading={row} scope="row" />
+        {cells.map((cell, at) => {
+          const kind = cell.process === undefined ? "" : `label ${actorClass(cell.process, actors)}`;
+          return (
+            <td key={at} class={`${classOf(cell)} ${cell.isProse ? "prose" : kind}`} title={titleOf(cell)}>
+              <Value cell={cell} />
+              {at === 0 && mark && <span class="hidden"> ({mark})</span>}
+            </td>
+          );
+        })}
+      </tr>
+      {rest.length > 0 && (
+        <tr class={`rest ${mark ?? ""}`}>
+          <td class="corner" />
+          <td colSpan={cells.length}>
+            {rest.map(({ name, cell }) => (
+              <Fragment key={name}>
+                <span class="field">
+                  <span class="name">{name}</span> <Inline cell={cell} />
+                </span>{" "}
+              </Fragment>
+            ))}
+          </td>
+        </tr>
+      )}
+    </>
+  );
+}
+
+function Inline({ cell }: { readonly cell: Cell }) {
+  return (
+    <span class={`value ${classOf(cell)}`} title={titleOf(cell)}>
+      <Value cell={cell} />
+    </span>
+  );
+}
+
+/** In a collection, the elements carry the marks. */
+function classOf({ old, elements, isFaint }: Cell): string {
+  if (old !== undefined && elements === undefined) return "changed";
+  return isFaint ? "faint" : "";
+}
+
+function titleOf({ old }: Cell): string | undefined {
+  return old === undefined ? undefined : `was ${old || "empty"}`;
+}
+
+function Value({ cell: { text, old, elements } }: { readonly cell: Cell }) {
+  if (elements !== undefined) return <Collection elements={elements} />;
+  if (old === undefined) return <>{text}</>;
+  return (
+    <>
+      {text}
+      {old !== "" && (
+        <del class={text === "" ? "" : "old"}>
+          <span class="hidden"> was </span>
+          {old}
+        </del>
+      )}
+    </>
+  );
+}
+
+function Collection({ elements: { form, shown, omitted } }: { readonly elements: Elements }) {
+  const isSet = form === "set";
+  return (
+    <span class={form}>
+      {isSet && "{"}
+      {shown.map(({ text, mark }, at) => {
+        const Tag = mark === undefined ? "span" : mark === "added" ? "ins" : "del";
+        return (
+          <Fragment key={at}>
+            {at > 0 && isSet && ", "}
+            <Tag class="element">{text}</Tag>
+          </Fragment>
+        );
+      })}
+      {omitted > 0 && <span class="faint"> … {omitted.toLocaleString("en-US")} more</span>}
+      {isSet && "}"}
+    </span>
+  );
+}

@@ -1,0 +1,54 @@
+import { initialStates } from "../check/point-of-no-return.js";
+import type { TransitionSystem } from "../engine/transition-system.js";
+import { interpret } from "../interpreter/engine.js";
+import type { Model } from "../model/ir.js";
+import { Random } from "../search/random-walk.js";
+import type { StepperState } from "./stepper.js";
+
+const MAX_STATES = 192;
+const MAX_DEPTH = 48;
+/** These two limits end the sampling in models with many steps per state, or with large states. */
+const MAX_SUCCESSORS = 5000;
+const MAX_CHARACTERS = 500_000;
+
+/**
+ * Returns the states of a few short random runs, which show what values the variables take. The runs are the same at
+ * each call, unless `isLate` ends them early.
+ */
+export function sampleStates(model: Model, isLate = (): boolean => false): readonly StepperState[] {
+  const engine = interpret(model, []);
+  const starts = initialStates(engine.system, MAX_STATES);
+  const random = new Random(1);
+  const pick = <Item>(items: readonly Item[]): Item | undefined => items[random.below(items.length)];
+  const sample: StepperState[] = [];
+  let [successors, characters] = [0, 0];
+  const isDone = (): boolean =>
+    sample.length >= MAX_STATES || successors >= MAX_SUCCESSORS || characters >= MAX_CHARACTERS || isLate();
+  while (starts.length > 0 && !isDone()) {
+    let state = pick(starts);
+    for (let depth = 0; state !== undefined && depth < MAX_DEPTH && !isDone(); depth++) {
+      const plain = { values: engine.values(state), shows: engine.shows(state) };
+      sample.push(plain);
+      characters += JSON.stringify(plain).length;
+      const groups = successorsOf(engine.system, state, () => ++successors < MAX_SUCCESSORS && !isLate());
+      // Choosing the transition first keeps an action with many instances from taking all steps.
+      state = groups.length === 0 ? undefined : pick(pick(groups) ?? []);
+    }
+  }
+  return sample;
+}
+
+/** Returns the successors that differ from the state, by transition. A state outside a constraint has none. */
+function successorsOf<S>(system: TransitionSystem<S>, state: S, mayContinue: () => boolean): readonly S[][] {
+  for (let index = 0; index < system.constraints; index++) if (system.constraint(index, state) !== true) return [];
+  const groups = new Map<number, S[]>();
+  system.successors(state, {
+    step(next, transition) {
+      const group = groups.get(transition) ?? [];
+      if (!system.equals(next, state)) groups.set(transition, group).get(transition)?.push(next);
+      return mayContinue();
+    },
+    fault: mayContinue,
+  });
+  return [...groups.values()];
+}
