@@ -6,6 +6,8 @@ import { actorClass } from "./actors.js";
 
 /** More idle keys than these are only counted. */
 const MAX_NAMED_KEYS = 4;
+/** A narrow table with more rows continues beside itself. */
+const MAX_PANE_ROWS = 10;
 
 export function ScalarList({ scalars }: { readonly scalars: Scalars }) {
   return (
@@ -39,6 +41,13 @@ export function ValueTable({ table, actors, room, showIdle }: TableProps) {
       </p>
     );
   }
+  const count = table.isList
+    ? 1
+    : Math.min(Math.ceil(rows.length / MAX_PANE_ROWS), Math.floor((room + 1) / (width + 1)));
+  const length = Math.ceil(rows.length / Math.max(1, count));
+  const panes = Array.from({ length: Math.ceil(rows.length / length) }, (_, at) =>
+    rows.slice(at * length, (at + 1) * length),
+  );
   return (
     <div class="content">
       {title !== undefined && (
@@ -46,28 +55,10 @@ export function ValueTable({ table, actors, room, showIdle }: TableProps) {
           {title} {legend && <span class="faint">{legend}</span>}
         </p>
       )}
-      <div class="scroll" tabIndex={width > room ? 0 : undefined}>
-        <table aria-label={name} style={{ width: `${width}ch` }}>
-          <colgroup>
-            {columns.map(({ width }, at) => (
-              <col key={at} style={{ width: `${width}ch` }} />
-            ))}
-          </colgroup>
-          {columns.some(({ text }) => text !== "") && (
-            <thead>
-              <tr>
-                {columns.map((column, at) => (
-                  <Header key={at} heading={column} scope="col" />
-                ))}
-              </tr>
-            </thead>
-          )}
-          <tbody>
-            {rows.map((row, at) => (
-              <TableRow key={at} row={row} actors={actors} />
-            ))}
-          </tbody>
-        </table>
+      <div class="scroll grids" tabIndex={width > room ? 0 : undefined}>
+        {panes.map((pane, at) => (
+          <Grid key={at} table={table} rows={pane} actors={actors} />
+        ))}
       </div>
       {idle.length > 0 && (
         <button type="button" class="note" onClick={showIdle} title="Show empty rows">
@@ -88,11 +79,46 @@ function Header({ heading, scope }: { readonly heading: Heading; readonly scope:
   );
 }
 
-function TableRow({ row, actors }: { readonly row: Row; readonly actors: readonly string[] }) {
+function Grid({ table: { name, columns }, rows, actors }: Pick<TableProps, "table" | "actors"> & Pick<Table, "rows">) {
+  return (
+    <table aria-label={name} style={{ width: `${sum(columns.map(({ width }) => width))}ch` }}>
+      <colgroup>
+        {columns.map(({ width }, at) => (
+          <col key={at} style={{ width: `${width}ch` }} />
+        ))}
+      </colgroup>
+      {columns.some(({ text }) => text !== "") && (
+        <thead>
+          <tr>
+            {columns.map((column, at) => (
+              <Header key={at} heading={column} scope="col" />
+            ))}
+          </tr>
+        </thead>
+      )}
+      <tbody>
+        {rows.map((row, at) => (
+          <TableRow key={at} row={row} actors={actors} hasRestColumn={columns.length > row.cells.length + 1} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function TableRow(props: Pick<TableProps, "actors"> & { readonly row: Row; readonly hasRestColumn: boolean }) {
+  const { row, actors, hasRestColumn } = props;
   const { cells, mark, rest = [] } = row;
+  const isContinued = rest.length > 0 && !hasRestColumn;
+  const fields = rest.map(({ name, cell }) => (
+    <Fragment key={name}>
+      <span class="field">
+        <span class="name">{name}</span> <Inline cell={cell} />
+      </span>{" "}
+    </Fragment>
+  ));
   return (
     <>
-      <tr class={`${mark ?? ""}${rest.length > 0 ? " continued" : ""}`}>
+      <tr class={`${mark ?? ""}${isContinued ? " continued" : ""}`}>
         <Header heading={row} scope="row" />
         {cells.map((cell, at) => {
           const kind = cell.process === undefined ? "" : `label ${actorClass(cell.process, actors)}`;
@@ -103,19 +129,12 @@ function TableRow({ row, actors }: { readonly row: Row; readonly actors: readonl
             </td>
           );
         })}
+        {hasRestColumn && <td>{fields}</td>}
       </tr>
-      {rest.length > 0 && (
+      {isContinued && (
         <tr class={`rest ${mark ?? ""}`}>
           <td class="corner" />
-          <td colSpan={cells.length}>
-            {rest.map(({ name, cell }) => (
-              <Fragment key={name}>
-                <span class="field">
-                  <span class="name">{name}</span> <Inline cell={cell} />
-                </span>{" "}
-              </Fragment>
-            ))}
-          </td>
+          <td colSpan={cells.length}>{fields}</td>
         </tr>
       )}
     </>

@@ -1,5 +1,6 @@
 import type { NamedValue } from "../engine/result.js";
-import { briefText, type Datum, datumText, keyText } from "../values/datum.js";
+import type { Datum } from "../values/datum.js";
+import { briefText, datumText, keyText } from "../values/datum-text.js";
 import { sanitize } from "./printable-text.js";
 
 /** Formats a value for printing: `{1, 2}`, `[1: true, 2: false]`, `Plan(1)`, `none`. */

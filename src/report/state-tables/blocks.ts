@@ -57,7 +57,7 @@ export interface Table extends Common {
 export interface Row extends Heading {
   readonly cells: readonly TableCell[];
   readonly mark?: Mark | undefined;
-  /** Fields that have no column. */
+  /** Fields that have no column. They share the last column if the row has no cell for it. */
   readonly rest?: readonly { readonly name: string; readonly cell: Cell }[];
 }
 

@@ -48,7 +48,8 @@ export function keyedTables(parts: readonly Part[], context: Context): readonly 
   const read = parts.map((part) => readColumn(part, parts, known, context));
   const keys = limit(used, MAX_ROWS, (key) => read.some(({ isChanged }) => isChanged(key)));
   const common = { idle, omittedRows: used.length - keys.length, omittedColumns: 0 };
-  const keyWidth = Math.min(MAX_UNWRAPPED_WIDTH, widest(used));
+  const headingOf = (key: string): string => formatDatum(known.get(key)?.key ?? null);
+  const keyWidth = Math.min(MAX_UNWRAPPED_WIDTH, widest(used.slice(-MAX_ROWS).concat(keys).map(headingOf)));
   const chunks = splitToFit(read, context.room - keyWidth - PADDING);
   const turned = chunks.length > 1 ? withKeysAsColumns(read, keys, keyWidth, context.room) : undefined;
   if (turned !== undefined) return [{ ...describe(read), ...common, ...turned, isChanged: hasChange(turned.rows) }];
@@ -56,7 +57,7 @@ export function keyedTables(parts: readonly Part[], context: Context): readonly 
     const headings = [{ text: "" }, ...chunk.map(({ heading }) => heading)];
     const wanted = [keyWidth, ...chunk.map(({ width }) => width)];
     const widths = fitWidths(wanted, [keyWidth, ...chunk.map(leastWithHeading)], context.room);
-    const rows = keys.map((text) => ({ text, cells: chunk.map(({ cell }) => cell(text)) }));
+    const rows = keys.map((key) => ({ text: headingOf(key), cells: chunk.map(({ cell }) => cell(key)) }));
     const columns = headings.map((heading, column) => ({ ...heading, width: widths[column] ?? 1 }));
     const isLast = at === chunks.length - 1;
     return { ...describe(chunk), ...common, idle: isLast ? idle : [], columns, rows, isChanged: hasChange(rows) };
@@ -72,7 +73,11 @@ function readColumn(part: Part, all: readonly Part[], keys: ReadonlyMap<string, 
   const isAmbiguous = all.some((other) => other !== part && other.label === part.label);
   const hasOwner = all.filter(({ role }) => role === "pc").every(({ process }) => process === part.process);
   const isClear = !isAmbiguous && (part.role !== "local" || (hasOwner && all.some(({ role }) => role === "pc")));
-  const heading: Heading = { text: isClear ? part.label : part.name, name: part.name, isShow: part.role === "show" };
+  const owner = ownerOf(part);
+  // The title names the variable of a field. The dot is needed only beside other variables.
+  const label =
+    owner !== undefined && all.every((other) => ownerOf(other) === owner) ? part.label.slice(1) : part.label;
+  const heading: Heading = { text: isClear ? label : part.name, name: part.name, isShow: part.role === "show" };
   const processOf = (key: string) => `${part.process}(${formatDatum(keys.get(key)?.key ?? null)})`;
   return {
     part,
@@ -90,11 +95,13 @@ function readColumn(part: Part, all: readonly Part[], keys: ReadonlyMap<string, 
 
 const leastWithHeading = ({ least, heading }: Column): number => Math.max(least, heading.text.length);
 
+/** Returns the name of the variable that a part is a field of. */
+function ownerOf({ name, label }: Part): string | undefined {
+  return label.startsWith(".") ? name.slice(0, -label.length) : undefined;
+}
+
 function describe(columns: readonly Column[]) {
-  // Columns that are fields have short headings, so the title names their variables.
-  const owners = columns.flatMap(({ heading: { text, name = "" } }) =>
-    text.startsWith(".") ? [name.slice(0, -text.length)] : [],
-  );
+  const owners = columns.flatMap(({ part }) => ownerOf(part) ?? []);
   return {
     kind: "table",
     id: `table ${columns[0]?.part.id}`,

@@ -10,6 +10,7 @@ import type { Part } from "./survey.js";
 
 /** A field that is wider wraps. */
 const MAX_UNWRAPPED_WIDTH = 24;
+const MIN_REST_WIDTH = 14;
 
 interface Entry {
   /** The keys that lead to its collection, or its index. */
@@ -48,7 +49,7 @@ export function elementList(part: Part, context: Context): Table {
   let headingWidth = hasIndex ? String(shape.length).length : widest([...(keys?.keys() ?? [])]);
   for (let inner = shape; inner.is("function"); inner = inner.element)
     headingWidth += widest([...inner.keys.keys()]) + 2;
-  const last = role === "channel" ? { text: "", width: 2 } : undefined;
+  const last = entries.some((entry) => entry.last !== undefined) ? { text: "", width: 3 } : undefined;
   return listOf(part, entries, { shape: leafOf(shape).element, headingWidth, last }, context);
 }
 
@@ -122,9 +123,10 @@ function listOf(part: Part, entries: readonly Entry[], plan: Plan, { room }: Con
   const columns = [first, ...fields, ...others.slice(1)];
   const wanted = columns.map(({ width }) => width);
   const widths = [...fitWidths(wanted, columns.map(leastOf), room)];
-  // The fields without a column get the whole width.
-  if (fields.length < shape.fields.size)
-    widths[fields.length] = (widths[fields.length] ?? 0) + Math.max(0, room - sum(widths));
+  // The fields without a column share one, if there is room. Otherwise they get a line below their row.
+  const spare = fields.length < shape.fields.size ? Math.max(0, room - sum(widths)) : 0;
+  const hasRestColumn = spare >= MIN_REST_WIDTH;
+  if (!hasRestColumn) widths[fields.length] = (widths[fields.length] ?? 0) + spare;
   return {
     kind: "table",
     id: `table ${part.id}`,
@@ -132,7 +134,10 @@ function listOf(part: Part, entries: readonly Entry[], plan: Plan, { room }: Con
     title: part.name,
     isList: true,
     isChanged: entries.some(isChanged),
-    columns: columns.map(({ text }, at) => ({ text, width: widths[at] ?? 1 })),
+    columns: [
+      ...columns.map(({ text }, at) => ({ text, width: widths[at] ?? 1 })),
+      ...(hasRestColumn ? [{ text: "", width: spare }] : []),
+    ],
     rows,
     idle: [],
     omittedRows: entries.length - rows.length,

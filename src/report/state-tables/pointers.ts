@@ -1,5 +1,5 @@
 import type { Datum } from "../../values/datum.js";
-import { hasForm } from "../plain-data.js";
+import { groupBy, hasForm } from "../plain-data.js";
 import { formatKey } from "../values.js";
 import { hasPairsAsKeys, sideOf } from "./matrix.js";
 import { elementsOf, fieldsOf, isBlank } from "./shape.js";
@@ -13,10 +13,12 @@ import type { Part, State } from "./survey.js";
 /** A part with more nodes or arrows is no graph. */
 export const MAX_NODES = 40;
 export const MAX_ARROWS = 120;
-/** Pointers have loops in at most this share of the states. A faulty run may end with one. */
-const MAX_LOOP_SHARE = 0.1;
+/** In this share of the states, pointers may have a loop, and a tree a shared child. A faulty run may end so. */
+const MAX_EXCEPTIONS = 0.1;
 /** A function with more arrows per node is easier to read as a table. */
 const MAX_DENSITY = 1.5;
+/** Numbers under such a name are data, even if they happen to look like pointers. */
+const DATA_NAME = /key|val|data|item|elem|log|term|time|clock|stamp|ticket|number|count|index|ballot|round|version/i;
 
 export interface Arrow {
   readonly from: string;
@@ -81,8 +83,11 @@ export class Pointers {
   #read = 0;
   #withArrows = 0;
   #withLoops = 0;
+  /** Numbers of states with two arrows to one node, with a path of two arrows, and with such a path but no shortcut. */
+  #withSharing = 0;
+  #withPaths = 0;
+  #withOpenPaths = 0;
   #mostArrows = 0;
-  #isExcluded = false;
 
   /** The nodes, in the order of the keys or of their first occurrence. */
   get nodes(): ReadonlySet<string> {
@@ -97,15 +102,14 @@ export class Pointers {
   /** Reads the states that are new since the last call. */
   update(part: Part, states: readonly State[]): void {
     const isFunction = part.keys !== undefined;
+    if (this.#isExcluded) return;
     const isCandidate = isFunction ? targetShapeOf(part).node.is("number", "name", "tuple") : isRelation(part);
-    if (this.#isExcluded || !isCandidate || part.role === "pc" || part.role === "channel" || part.isProse) return;
+    if (!isCandidate || part.role === "pc" || part.role === "channel" || part.isProse) return;
     if (isFunction) this.#nodes = new Set(declaredNodesOf(part));
     for (const state of states.slice(this.#read)) {
-      this.#isExcluded ||= this.#strangers.size > 1 || this.#nodes.size > MAX_NODES || this.#mostArrows > MAX_ARROWS;
       if (this.#isExcluded) return;
       this.#add(arrowsOf(part, state), isFunction);
     }
-    this.#isExcluded = this.#strangers.size > 1 || this.#nodes.size > MAX_NODES || this.#mostArrows > MAX_ARROWS;
     this.#read = states.length;
   }
 
@@ -117,6 +121,17 @@ export class Pointers {
     this.#mostArrows = Math.max(this.#mostArrows, inner.length);
     if (inner.length > 0) this.#withArrows += 1;
     if (inner.some(({ from, to }) => from === to)) this.#withLoops += 1;
+    if (new Set(inner.map(({ to }) => to)).size < inner.length) this.#withSharing += 1;
+    if (inner.length > MAX_ARROWS) return;
+    const targets = groupBy(inner, ({ from }) => from);
+    const hasShortcut = (from: string, to: string) => targets.get(from)?.some((arrow) => arrow.to === to);
+    const paths = inner.flatMap(({ from, to }) => (targets.get(to) ?? []).map((next) => hasShortcut(from, next.to)));
+    if (paths.length > 0) this.#withPaths += 1;
+    if (paths.includes(false)) this.#withOpenPaths += 1;
+  }
+
+  get #isExcluded(): boolean {
+    return this.#strangers.size > 1 || this.#nodes.size > MAX_NODES || this.#mostArrows > MAX_ARROWS;
   }
 
   /** True if the part can be drawn as a graph. */
@@ -126,16 +141,22 @@ export class Pointers {
 
   /** True if the part is drawn as a graph unless the user says otherwise. */
   isLikely(part: Part): boolean {
-    if (!this.isPossible || this.#withLoops > Math.max(1, MAX_LOOP_SHARE * this.#withArrows)) return false;
-    if (this.#withLoops === this.#withArrows) return false;
+    const isRare = (states: number): boolean =>
+      states < this.#withArrows && states <= Math.max(1, MAX_EXCEPTIONS * this.#withArrows);
+    if (!this.isPossible || !isRare(this.#withLoops)) return false;
     if (part.keys === undefined) {
       const sources = new Set(this.arrows.map(({ from }) => from));
       return this.arrows.some(({ to }) => sources.has(to));
     }
     if (this.#nodes.size < 3 || this.#mostArrows > MAX_DENSITY * this.#nodes.size) return false;
+    // A transitive relation, such as happened-before, is an order and no structure of pointers.
+    if (this.#withPaths > 0 && this.#withOpenPaths === 0) return false;
     const { value, node } = targetShapeOf(part);
-    // A plain number is a counter more often than a pointer.
-    return !node.is("number") || (this.#strangers.size === 0 && (value !== node || value.forms.has("none")));
+    if (!node.is("number")) return true;
+    if (this.#strangers.size > 0 || DATA_NAME.test(part.label)) return false;
+    if (value.is("seq") || part.shape.is("function") || hasTwoKeys(part)) return isRare(this.#withSharing);
+    // A number that is never `none` is a counter more often than a pointer.
+    return value.is("set") || value.forms.has("none");
   }
 
   /** True if most arrows are those of the other part, turned round: `parent` and `children`. */

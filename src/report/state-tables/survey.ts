@@ -162,7 +162,12 @@ function splitEntries(part: Part): readonly Part[] {
     const readField = (state: State): Datum => {
       const whole = read(state);
       const entries = hasForm(whole, "function") ? whole.function : [];
-      return { function: entries.map(([key, value]) => [key, fieldOf(value, field) ?? { variant: "" }]) };
+      return {
+        function: entries.flatMap(([key, value]) => {
+          const own = fieldOf(value, field);
+          return own === undefined ? [] : [[key, own] as const];
+        }),
+      };
     };
     return splitEntries({ ...withField(part, field), shape: inner, read: readField });
   });
