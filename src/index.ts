@@ -52,9 +52,6 @@ export {
   type StepperStep,
 } from "./explore/stepper.js";
 export { check, compile, simulate, stateGraph } from "./library.js";
-export type { Model } from "./model/ir.js";
-export type { WarningOptions } from "./option-warnings.js";
-export type { ReportFormat } from "./report/format-result.js";
 export {
   type FormatOptions,
   type FormatReportOptions,
@@ -62,7 +59,10 @@ export {
   formatDiagnostics,
   formatReport,
   formatTrace,
-} from "./report/library.js";
+} from "./library-reports.js";
+export type { Model } from "./model/ir.js";
+export type { WarningOptions } from "./option-warnings.js";
+export type { ReportFormat } from "./report/format-result.js";
 export { formatDatum as formatValue } from "./report/values.js";
 export type {
   Checkpoint,

@@ -1,7 +1,11 @@
-import { useSignal, useSignalEffect } from "@preact/signals";
-import type { ExpressionValues } from "../worker/queries.js";
+import { useSignal } from "@preact/signals";
+import type { Shown } from "everystep";
+import { useMemo } from "preact/hooks";
+import { hasForm } from "../../src/report/plain-data.js";
+import { formatShown } from "../../src/report/trace-table.js";
+import { useExpressionValues } from "./expression-values.js";
 import { Prose } from "./prose.jsx";
-import { messageOf, type Session } from "./session.js";
+import type { Session } from "./session.js";
 
 /** The user's expressions, with their values in the state that is shown. */
 export function Expressions({ session }: { readonly session: Session }) {
@@ -41,19 +45,9 @@ export function Expressions({ session }: { readonly session: Session }) {
 }
 
 function Expression({ session, expression }: { readonly session: Session; readonly expression: string }) {
-  const evaluated = useSignal<ExpressionValues>({ values: [], error: undefined });
-  useSignalEffect(() => {
-    const spec = session.shown.peek()?.spec;
-    const path = session.path.value;
-    if (spec === undefined) return;
-    session.workers.stepper.call("evaluate", { spec, path, expression }).then(
-      (result) => {
-        if (path === session.path.peek()) evaluated.value = result;
-      },
-      (error) => (evaluated.value = { values: [], error: messageOf(error) }),
-    );
-  });
-  const { values, error } = evaluated.value;
+  const [evaluated] = useExpressionValues(session, [expression]);
+  const error = evaluated?.error;
+  const values = useMemo(() => evaluated?.values.map(formatValue) ?? [], [evaluated]);
   const position = session.shown.value?.position ?? 0;
   return (
     <div class="expression">
@@ -89,6 +83,10 @@ function Expression({ session, expression }: { readonly session: Session; readon
       )}
     </div>
   );
+}
+
+function formatValue(value: Shown): string {
+  return hasForm(value, "fault") ? `no value: ${value.fault}` : formatShown(value);
 }
 
 interface SameValue {

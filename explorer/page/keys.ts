@@ -34,6 +34,7 @@ export const keys: readonly Key[] = [
   },
   { keys: ["s"], help: "show the spec", run: () => openTab("Spec") },
   { keys: ["t"], help: "show the space-time diagram", run: () => openTab("Space-time") },
+  { keys: ["a"], help: "show the trace as a table", run: () => openTab("Table") },
   { keys: ["g"], help: "show the state graph", run: () => openTab("State graph") },
   { keys: ["b"], help: "show or hide the source beside a diagram", run: () => togglePanel("Source") },
   { keys: ["e"], help: "edit the spec", run: (session) => session.focusEditor() },

@@ -3,8 +3,10 @@ import { isEmbedded } from "./embedded.js";
 
 /* A wide screen shows the active tab beside the run. A narrow screen shows one of the two. */
 
-export type Tab = "Spec" | "Space-time" | "State graph";
-export const TABS: readonly Tab[] = isEmbedded ? ["Space-time", "State graph"] : ["Spec", "Space-time", "State graph"];
+export type Tab = "Spec" | "Space-time" | "Table" | "State graph";
+export const TABS: readonly Tab[] = isEmbedded
+  ? ["Space-time", "Table", "State graph"]
+  : ["Spec", "Space-time", "Table", "State graph"];
 
 const narrow = matchMedia("(max-width: 50rem)");
 const isRunOpen = signal(true);

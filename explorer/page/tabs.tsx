@@ -13,6 +13,7 @@ interface TabProps {
 const loaders: Readonly<Record<Tab, () => Promise<ComponentType<TabProps>>>> = {
   Spec: async () => (await import("../editor/editor.jsx")).Editor,
   "Space-time": async () => (await import("../diagrams/space-time-tab.jsx")).SpaceTimeTab,
+  Table: async () => (await import("../table/table-tab.jsx")).TableTab,
   "State graph": async () => (await import("../diagrams/state-graph.jsx")).GraphTab,
 };
 

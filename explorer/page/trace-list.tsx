@@ -1,16 +1,21 @@
-import type { StepperStep } from "everystep";
+import type { StepperStep, TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { actorClass } from "./actors.js";
+import { colourByParticipant } from "./actors.js";
 import { moveFocus, rovingItem } from "./roving-focus.js";
 import type { Session } from "./session.js";
-import { textAfterActor } from "./step-text.js";
+import { StepName } from "./step-name.jsx";
+import { endOf } from "./trace-end.js";
+import "./trace-list.css";
 
 /** Steps per chunk. A move along a long trace renders only the chunks that change. */
 const CHUNK_SIZE = 100;
+/** Changes below a step that is not selected. */
+const MAX_CHANGES = 2;
 
 /** Scrolls the list. If it has no scroll bar of its own, the page stays where it is. */
-function keepInView(list: HTMLElement | null): void {
+function keepInView(list: HTMLElement | null, isAtEnd: boolean): void {
   if (list === null || list.scrollHeight <= list.clientHeight) return;
+  if (isAtEnd) list.scrollTop = list.scrollHeight;
   list.querySelector("[aria-current]")?.parentElement?.scrollIntoView({ block: "nearest" });
 }
 
@@ -18,12 +23,14 @@ function keepInView(list: HTMLElement | null): void {
 export function TraceList({ session }: { readonly session: Session }) {
   const shown = session.shown.value;
   const list = useRef<HTMLElement>(null);
-  useEffect(() => keepInView(list.current), [shown, session.run.value.kind]);
+  const isAtEnd = shown?.position === shown?.walk.steps.length;
+  useEffect(() => keepInView(list.current, isAtEnd), [shown, session.run.value.kind]);
   if (shown === undefined) return null;
   const { walk, position, view, outcome } = shown;
-  const isLoop = outcome?.trace?.loop !== undefined;
-  const failure = outcome?.status === "fails" && !isLoop ? outcome.name.replace(/^no /, "") : undefined;
-  const chunks = Array.from({ length: Math.ceil(walk.steps.length / CHUNK_SIZE) }, (_, at) => at * CHUNK_SIZE);
+  const { failure, loop, failing } = endOf(shown);
+  const colourOf = colourByParticipant(walk.steps, view);
+  const last = walk.steps.length;
+  const chunks = Array.from({ length: Math.ceil(last / CHUNK_SIZE) }, (_, at) => at * CHUNK_SIZE);
   return (
     <section class="trace" aria-labelledby="trace-title" ref={list}>
       <h2 id="trace-title">Steps so far</h2>
@@ -38,20 +45,31 @@ export function TraceList({ session }: { readonly session: Session }) {
           <Steps
             key={first}
             session={session}
-            steps={walk.steps}
+            steps={walk.steps.slice(first, first + CHUNK_SIZE)}
             first={first}
             current={first < position && position <= first + CHUNK_SIZE ? position : undefined}
-            actors={view.actors}
-            failure={failure}
+            colourOf={colourOf}
+            failure={loop === undefined && failing === undefined && first === chunks.at(-1) ? failure : undefined}
           />
         ))}
-        {walk.back && (
-          <li class={actorClass(walk.back.step.actor, view.actors)}>
-            <button type="button" {...rovingItem(false)} onClick={() => session.go(walk.back?.to ?? 0)}>
-              <span class="number">↺</span>{" "}
+        {(loop || failing) && (
+          <li class={colourOfEnd(failing ?? loop?.back, colourOf)}>
+            <button type="button" {...rovingItem(false)} onClick={() => session.go(loop?.start ?? last)}>
+              <span class="number">{failing ? "✗" : "↺"}</span>{" "}
               <span class="what">
-                <StepText step={walk.back.step} />
-                <span class="loop"> back to state {walk.back.to + 1}, forever</span>
+                {failing ? (
+                  <>
+                    <StepName step={failing} hasChoices />
+                    <span class="breaks"> {failure}</span>
+                  </>
+                ) : loop?.back ? (
+                  <>
+                    <StepName step={loop.back} hasChoices={false} />
+                    <span class="loop"> back to state {loop.start + 1}, for ever</span>
+                  </>
+                ) : (
+                  <span class="loop">stays here for ever</span>
+                )}
               </span>
             </button>
           </li>
@@ -61,35 +79,40 @@ export function TraceList({ session }: { readonly session: Session }) {
   );
 }
 
+function colourOfEnd(step: TraceStep | undefined, colourOf: StepsProps["colourOf"]): string {
+  return step === undefined ? "" : colourOf(step);
+}
+
 interface StepsProps {
   readonly session: Session;
   readonly steps: readonly StepperStep[];
+  /** Index of the first of them in the walk. */
   readonly first: number;
   readonly current: number | undefined;
-  readonly actors: readonly string[];
-  /** The claim that the last step violates. */
+  readonly colourOf: (step: TraceStep) => string;
+  /** The claim that the last of them violates. */
   readonly failure: string | undefined;
 }
 
-function Steps({ session, steps, first, current, actors, failure }: StepsProps) {
-  const names = actors.join("\n");
+function Steps({ session, steps, first, current, colourOf, failure }: StepsProps) {
+  const colours = steps.map(({ step }) => colourOf(step));
+  // A step by hand replaces the rest of the walk, so the last step identifies a chunk.
   return useMemo(
     () => (
       <>
-        {steps.slice(first, first + CHUNK_SIZE).map((step, index) => {
+        {steps.map((step, index) => {
           const at = first + index + 1;
-          const isFailure = at === steps.length && failure !== undefined && !step.breaks.includes(failure);
+          const isFailure = step === steps.at(-1) && failure !== undefined && !step.breaks.includes(failure);
           const breaks = isFailure ? [...step.breaks, failure] : step.breaks;
           return (
             // A step is identified by its index.
-            <li key={at} class={actorClass(step.actor, actors)}>
+            <li key={at} class={colours[index]}>
               <button type="button" {...rovingItem(at === current)} onClick={() => session.go(at)}>
                 <span class="number">{at + 1}</span>{" "}
                 <span class="what">
-                  <StepText step={step} />
+                  <StepName step={step.step} hasChoices={at === current} />
                   {breaks.length > 0 && <span class="breaks"> ✗ {breaks.join(", ")}</span>}
-                  {(at === current || isBrief(step)) &&
-                    step.changes.map((change) => <span key={change} class="change">{` ${change}`}</span>)}
+                  <Changes step={step} isWhole={at === current} />
                 </span>
               </button>
             </li>
@@ -97,20 +120,27 @@ function Steps({ session, steps, first, current, actors, failure }: StepsProps) 
         })}
       </>
     ),
-    [session, steps, first, current, names, failure],
+    [session, steps.at(-1), first, current, colours.join(), failure],
   );
 }
 
-/** True if the list always shows the changes of a step: they are few, and no sentence of the spec describes them. */
-function isBrief({ step, changes }: StepperStep): boolean {
-  return step.says === undefined && changes.length <= 4;
+/** Returns the changes of a step that is not selected. A sentence describes the messages better than their values. */
+function firstChanges({ step, changes }: StepperStep): readonly string[] {
+  const variables = step.kind === "lose" ? changes : changes.slice(step.messages.length);
+  if (step.says && variables.length > 0) return variables.slice(0, MAX_CHANGES);
+  return changes.length <= MAX_CHANGES + 1 ? changes : changes.slice(0, MAX_CHANGES);
 }
 
-function StepText({ step }: { readonly step: StepperStep }) {
+function Changes({ step, isWhole }: { readonly step: StepperStep; readonly isWhole: boolean }) {
+  const { changes } = step;
+  const listed = isWhole ? changes : firstChanges(step);
   return (
     <>
-      <span class="actor">{step.actor}</span>
-      {textAfterActor(step)}
+      {listed.map((change, at) => (
+        // A step can send the same message twice.
+        <span key={at} class="change">{` ${change}`}</span>
+      ))}
+      {listed.length < changes.length && <span class="more">{` ${changes.length - listed.length} more`}</span>}
     </>
   );
 }

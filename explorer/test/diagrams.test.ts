@@ -41,7 +41,7 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeou
     const rows = page.locator(".space-time li");
     await poll(() => rows.count()).toBe(16);
     expect(await rows.last().textContent()).toContain("↺ 2P(2): rest → Li0");
-    expect(await page.locator(".trace li").last().textContent()).toContain("back to state 2, forever");
+    expect(await page.locator(".trace li").last().textContent()).toContain("back to state 2, for ever");
     await page.getByRole("button", { name: "Forward" }).click();
     await expectState(page).toBe("State 2 of 15");
   });

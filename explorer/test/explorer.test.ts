@@ -106,14 +106,14 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     await expectState(page).toBe("State 3 of 3");
     expect(await page.locator(".trace li").allTextContents()).toEqual([
       "1 Initial state",
-      "2 P(1) enter → leave — 1 enters",
-      "3 P(2) enter → leave — 2 enters ✗ Alone inside: 1 → 2",
+      "2 1 enters P(1) enter → leave inside: 0 → 1",
+      "3 2 enters P(2) enter → leave ✗ Alone inside: 1 → 2",
     ]);
     await page.getByRole("button", { name: "Back", exact: true }).click();
     await expectState(page).toBe("State 2 of 3");
     await page.getByRole("button", { name: "1 leaves" }).click();
     await expectState(page).toBe("State 3 of 3");
-    expect(await page.locator(".trace li").last().textContent()).toBe("3 P(1) leave → done — 1 leaves inside: 1 → 0");
+    expect(await page.locator(".trace li").last().textContent()).toBe("3 1 leaves P(1) leave → done inside: 1 → 0");
     expect(await page.locator(".claims .violated").count()).toBe(0);
   });
 

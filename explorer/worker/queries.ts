@@ -1,4 +1,4 @@
-import type { Diagnostic, Found, StepperState } from "everystep";
+import type { Diagnostic, Found, Shown, StepperState, TraceVariable } from "everystep";
 import { formatAvoidability } from "../../src/explore/avoidability-text.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { plain } from "../../src/report/style.js";
@@ -10,7 +10,7 @@ import { diagnosticText, stepperOf } from "./compile.js";
 
 /** The value of an expression in each state of a walk, or its error. */
 export interface ExpressionValues {
-  readonly values: readonly string[];
+  readonly values: readonly Shown[];
   readonly error: string | undefined;
 }
 
@@ -24,13 +24,17 @@ export async function evaluate({
   readonly expression: string;
 }): Promise<ExpressionValues> {
   const stepper = await stepperOf(spec);
-  const values: string[] = [];
+  const values: Shown[] = [];
   for (const state of path) {
     const result = stepper.evaluate(state, expression);
     if (result.kind === "invalid") return { values: [], error: messagesOf(result.diagnostics) };
-    values.push(result.kind === "value" ? result.text : `no value: ${result.fault.message}`);
+    values.push(result.kind === "value" ? result.value : { fault: result.fault.message });
   }
   return { values, error: undefined };
+}
+
+export async function listVariables(spec: SpecInput): Promise<readonly TraceVariable[]> {
+  return (await stepperOf(spec)).variables;
 }
 
 export type FindResult = Exclude<Found, { kind: "invalid" }> | { readonly kind: "invalid"; readonly message: string };

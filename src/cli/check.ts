@@ -4,14 +4,16 @@ import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check
 import { isSameFile, refuseUnwritable } from "../node/files.js";
 import type { ResumableCheck } from "../node/resumable-check.js";
 import { formatSurprises } from "../report/expected-result.js";
-import { formatResult, selectionOf } from "../report/format-result.js";
+import { formatResult, isFigureFormat, selectionOf } from "../report/format-result.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatProfile, type TimedProfile } from "../report/profile.js";
+import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { formatVerdictLines } from "../report/verdict.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec } from "./explorer-spec.js";
+import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import { Interrupt } from "./interrupt.js";
 import type { Format } from "./options.js";
@@ -21,7 +23,7 @@ import { checkSupervised } from "./supervised-check.js";
 import { send, termination } from "./supervisor-messages.js";
 import { quoteForShell, styleFor, writeError, writeOut } from "./terminal.js";
 
-export interface CheckCommand extends FileCheckSettings, TraceDisplay {
+export interface CheckCommand extends FileCheckSettings, TraceDisplay, ColumnOptions {
   /** Seconds. */
   readonly time?: number;
   readonly strict?: boolean;
@@ -60,17 +62,16 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   const compile = process.uptime() - start;
   printDiagnostics(compilation, command.format);
   const { model, source } = compilation;
-  if (model === undefined) return status.wrong;
+  if (model === undefined || !acceptColumns(model, command)) return status.wrong;
   const { result, profile } = await search(check, model, command);
   const options = { ...command, style: styleFor(process.stdout), source, ...selectionOf(model, command.claims) };
   const timed = profile && { start, compile, ...profile };
-  const report =
-    command.format === "html"
-      ? formatHtml(explorerSpec(check.file, compilation, command), result)
-      : formatResult(result, source, command.format, options, timed);
-  if (command.format !== "text" && command.format !== "json") printVerdict(result, timed);
-  if (report === undefined) writeError("There is no trace to show.\n");
-  else writeOut(report);
+  const { format } = command;
+  if (format !== "text" && format !== "json") printVerdict(result, timed);
+  let hasRightColumns = true;
+  if (isFigureFormat(format)) hasRightColumns = printFigure(figureOf(result), format, command, () => model);
+  else if (format === "html") writeOut(formatHtml(explorerSpec(check.file, compilation, command), result));
+  else printReport(formatResult(result, source, format, options, timed));
   // The expectations of a model are about its own constants.
   const isOfModel = Object.keys(command.constants ?? {}).length === 0 && command.format !== "json";
   const style = styleFor(command.format === "text" ? process.stdout : process.stderr);
@@ -83,7 +84,12 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
     saveRun(command.out, { result, source });
   }
   check.saved?.finish(result);
-  return statusOf(result, command.strict);
+  return hasRightColumns ? statusOf(result, command.strict) : status.wrong;
+}
+
+function printReport(report: string | undefined): void {
+  if (report === undefined) writeError("There is no trace to show.\n");
+  else writeOut(report);
 }
 
 /** Refuses a file for the run that cannot be written, or that the check needs. */

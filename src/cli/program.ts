@@ -18,6 +18,8 @@ import {
   parseSeed,
   parseShard,
   parseWorkers,
+  simulationFormats,
+  tableFormats,
 } from "./options.js";
 
 /* The commands and their options. The code of a command is imported when it runs, so that help appears at once. */
@@ -78,8 +80,18 @@ function addTraceOptions(command: Command): Command {
     .option("--no-lanes", "draw no columns");
 }
 
-const formatOption = (): Option =>
-  new Option("-f, --format <format>", "write this format").choices(formats).default("text");
+const formatOption = (choices: readonly string[] = formats): Option =>
+  new Option("-f, --format <format>", "write this format").choices(choices).default("text");
+
+function addTableOptions(command: Command): Command {
+  return addTraceOptions(command)
+    .option("--column <expr>", "put this in a table; can be repeated (default: what changes)", collectNames)
+    .hook("preAction", () => {
+      const { column, format } = command.opts();
+      if (column !== undefined && !tableFormats.includes(format))
+        command.error("error: option '--column' needs '--format markdown' or '--format csv'");
+    });
+}
 
 const engineOption = (): Option =>
   new Option("--engine <engine>", "interpret or compile the spec; compiles by default").choices(engines);
@@ -96,7 +108,7 @@ function check(): Command {
   const command = new Command("check")
     .description("Check the claims in every reachable state. If one fails, show a counterexample.")
     .argument("[file]", "the spec, a file that ends in .steps; optional with --resume");
-  return addTraceOptions(addResourceOptions(addSpecOptions(command)))
+  return addTableOptions(addResourceOptions(addSpecOptions(command)))
     .option("--claim <name>", "check only this claim; can be repeated", collectNames)
     .option("--continue", "go on after the first violation, and decide every claim")
     .option("--max-states <n>", "stop after n states", parseCount)
@@ -186,14 +198,14 @@ function induct(): Command {
 
 function simulate(): Command {
   const command = specCommand("simulate", "Take random steps. This finds some bugs quickly, but is not a proof.");
-  return addTraceOptions(command)
+  return addTableOptions(command)
     .option("--claim <name>", "check only this claim; can be repeated", collectNames)
     .option("--seed <n>", "repeat the run with this seed (default: a random one)", parseSeed)
     .option("--runs <n>", "make n random runs (default: 100; with --time, no limit)", parseCount)
     .option("--steps <n>", "take at most n steps in each run", parseCount, 100)
     .option("--time <duration>", "stop after this time: 30s, 5m, 1h", parseDuration)
     .option("--workers <n>", "simulate with n threads (default: one for each core)", parseWorkers)
-    .addOption(new Option("-f, --format <format>", "write this format").choices(["text", "json"]).default("text"))
+    .addOption(formatOption(simulationFormats))
     .addOption(engineOption())
     .addHelpText(
       "after",
@@ -242,7 +254,7 @@ function trace(): Command {
   const command = new Command("trace")
     .description("Show a run that `everystep check --out` saved, in any format.")
     .argument("<file>", "the saved run");
-  return addTraceOptions(command)
+  return addTableOptions(command)
     .addOption(formatOption())
     .addHelpText(
       "after",

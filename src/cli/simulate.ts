@@ -2,17 +2,20 @@ import { simulate } from "../check/simulate.js";
 import { refuseUnknownClaims, type SpecOptions, unsupported } from "../node/compile-file.js";
 import { affordableWorkers, checkResources } from "../node/resource-limits.js";
 import { NodeThreads } from "../node/search-threads.js";
+import { isFigureFormat } from "../report/format-result.js";
 import { formatSimulationJson } from "../report/json.js";
-import { formatSimulation, hasNoInitialState } from "../report/simulation.js";
+import { formatSimulation, formatVerdict, hasNoInitialState } from "../report/simulation.js";
+import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { loadModel } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
+import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import { Interrupt } from "./interrupt.js";
-import type { EngineName } from "./options.js";
+import type { EngineName, simulationFormats } from "./options.js";
 import { send, termination } from "./supervisor-messages.js";
-import { styleFor, writeOut } from "./terminal.js";
+import { styleFor, writeError, writeOut } from "./terminal.js";
 
-export interface SimulateCommand extends SpecOptions, TraceDisplay {
+export interface SimulateCommand extends SpecOptions, TraceDisplay, ColumnOptions {
   /** Undefined means a different seed for each run. */
   readonly seed: number | undefined;
   readonly runs: number | undefined;
@@ -20,7 +23,7 @@ export interface SimulateCommand extends SpecOptions, TraceDisplay {
   readonly claim: readonly string[] | undefined;
   readonly time: number | undefined;
   readonly workers: number | undefined;
-  readonly format: "text" | "json";
+  readonly format: (typeof simulationFormats)[number];
   readonly engine: EngineName | undefined;
 }
 
@@ -34,7 +37,7 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   const { runs, steps, engine, claim: claims, time: seconds, format } = command;
   checkResources(engine, command);
   const model = loadModel(path, command, format);
-  if (model === undefined) return status.wrong;
+  if (model === undefined || !acceptColumns(model, command)) return status.wrong;
   refuseUnknownClaims(model, claims ?? []);
   const interrupt = new Interrupt();
   const seed = command.seed ?? Math.floor(Math.random() * 2 ** 32);
@@ -48,7 +51,12 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   send({ kind: "begun", seconds: undefined, isResumed: false });
   interrupt.release();
   const display = { ...command, style: styleFor(process.stdout), source: model.source };
-  writeOut(format === "json" ? formatSimulationJson(result, model.source) : formatSimulation(result, display));
+  if (isFigureFormat(format)) {
+    const style = styleFor(process.stderr);
+    if (hasNoInitialState(result)) writeError(formatSimulation(result, { ...display, style }));
+    else writeError(`${formatVerdict(result, style).join("\n")}\n`);
+    if (!printFigure(figureOf(result), format, command, () => model)) return status.wrong;
+  } else writeOut(format === "json" ? formatSimulationJson(result, model.source) : formatSimulation(result, display));
   if (result.status === "fails") return status.fails;
   if (hasNoInitialState(result)) return status.incomplete;
   const isNamedClaimUnchecked = claims !== undefined && result.unchecked.length > 0;

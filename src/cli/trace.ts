@@ -1,16 +1,20 @@
+import type { Model } from "../index.js";
+import { isStackOverflow } from "../limits.js";
 import { createFileCompiler } from "../node/compile-file.js";
-import { noTrace } from "../node/errors.js";
+import { damagedRun, noTrace } from "../node/errors.js";
 import { loadRun, type Run } from "../node/saved-run.js";
-import { formatResult } from "../report/format-result.js";
+import { type FigureFormat, formatResult, isFigureFormat } from "../report/format-result.js";
+import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec, splitConstants } from "./explorer-spec.js";
+import { type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import type { Format } from "./options.js";
 import { styleFor, writeOut } from "./terminal.js";
 
-export interface TraceCommand extends TraceDisplay {
+export interface TraceCommand extends TraceDisplay, ColumnOptions {
   readonly format: Format;
 }
 
@@ -23,6 +27,7 @@ export function runTrace(path: string, { format, ...display }: TraceCommand): Ex
   const run = loadRun(path);
   const { result, source } = run;
   if (format === "html") return printPage(run);
+  if (isFigureFormat(format)) return printRunFigure(path, run, format, display);
   const options = {
     style: styleFor(process.stdout),
     ...display,
@@ -38,14 +43,34 @@ export function runTrace(path: string, { format, ...display }: TraceCommand): Ex
 }
 
 /** A run has no other files. Those that the spec refines are read where it was. */
-function printPage({ result, source }: Run): ExitStatus {
+function compileRun({ result, source }: Run) {
   const { text, constants } = splitConstants(source.text);
   const options = { model: result.model, constants };
   const compilation = createFileCompiler(source.name, text, undefined)(options);
-  if (compilation.model === undefined) {
-    printDiagnostics(compilation, "html");
-    return status.wrong;
-  }
-  writeOut(formatHtml(explorerSpec(source.name, compilation, options), result));
+  if (compilation.model === undefined) printDiagnostics(compilation, "text");
+  return { compilation, options };
+}
+
+function printPage(run: Run): ExitStatus {
+  const { compilation, options } = compileRun(run);
+  if (compilation.model === undefined) return status.wrong;
+  writeOut(formatHtml(explorerSpec(run.source.name, compilation, options), run.result));
   return status.holds;
+}
+
+function printRunFigure(path: string, run: Run, format: FigureFormat, columns: ColumnOptions): ExitStatus {
+  const figure = figureOf(run.result);
+  if (figure === undefined) throw noTrace(path);
+  let model: Model | undefined;
+  const loadModel = (): Model => {
+    model ??= compileRun(run).compilation.model;
+    if (model === undefined) throw damagedRun(path, "its spec has errors");
+    return model;
+  };
+  try {
+    return printFigure(figure, format, columns, loadModel) ? status.holds : status.wrong;
+  } catch (error) {
+    // The trace does not belong to the spec.
+    throw error instanceof RangeError && !isStackOverflow(error) ? damagedRun(path, error.message) : error;
+  }
 }

@@ -11,7 +11,13 @@ import { formatProfile, type TimedProfile } from "./profile.js";
 import { formatCheck, type ReportOptions } from "./text.js";
 import { listTraces } from "./titled-traces.js";
 
-export type ReportFormat = "text" | "json" | "itf" | "mermaid";
+/** The formats of a trace that may need the model. `formatFigure` writes them. */
+export type FigureFormat = "markdown" | "csv";
+export type ReportFormat = "text" | "json" | "itf" | "mermaid" | FigureFormat;
+
+export function isFigureFormat(format: string): format is FigureFormat {
+  return format === "markdown" || format === "csv";
+}
 
 /**
  * Formats a result. Undefined if the format contains only a trace and the result has none. Such formats have no
@@ -20,7 +26,7 @@ export type ReportFormat = "text" | "json" | "itf" | "mermaid";
 export function formatResult(
   result: CheckResult,
   source: Source | undefined,
-  format: ReportFormat,
+  format: Exclude<ReportFormat, FigureFormat>,
   options: ReportOptions,
   timed?: TimedProfile,
 ): string | undefined {

@@ -38,7 +38,8 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
   return joinBlocks(blocks);
 }
 
-function formatVerdict(result: SimulationResult, style: Style): string[] {
+/** Formats the verdict, and how to repeat the simulation. */
+export function formatVerdict(result: SimulationResult, style: Style): string[] {
   const caveat = "A simulation is not a proof: `everystep check` visits every state.";
   const verdict =
     result.status === "fails"

@@ -1,6 +1,6 @@
-import type { MessageEvent, Trace, TraceState, TraceStep } from "../engine/result.js";
+import type { MessageEvent, NamedValue, Trace, TraceState, TraceStep } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
-import { hasForm } from "./plain-data.js";
+import { groupBy, hasForm } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { partsOf, type StatePart } from "./state.js";
 import { formatArguments, formatBindings, formatDatum, formatKey } from "./values.js";
@@ -34,11 +34,23 @@ export function formatActor(step: TraceStep): string {
  * Formats the choices and bindings of a step: ` with j = 2`. A whole message is omitted, because it has a line of its
  * own.
  */
-export function formatChoices({ bindings, messages }: TraceStep): string {
-  const messageTexts = messages.map(({ message }) => formatDatum(message));
-  const hasOwnLine = (value: Datum): boolean => typeof value === "object" && messageTexts.includes(formatDatum(value));
-  const choices = formatBindings(bindings.filter(({ value }) => !hasOwnLine(value)));
+export function formatChoices(step: TraceStep): string {
+  const choices = formatBindings(listChoices(step));
   return choices === "" ? "" : ` with ${choices}`;
+}
+
+/** Like `formatChoices`, but names each binding of a loop once: ` with o = attack then retreat`. */
+export function formatMergedChoices(step: TraceStep): string {
+  const bindings = [...groupBy(listChoices(step), ({ name }) => name)].map(([name, own]) => {
+    const values = own.map(({ value }) => formatDatum(value));
+    return `${sanitize(name)} = ${new Set(values).size === 1 ? values[0] : values.join(" then ")}`;
+  });
+  return bindings.length === 0 ? "" : ` with ${bindings.join(", ")}`;
+}
+
+function listChoices({ bindings, messages }: TraceStep): readonly NamedValue[] {
+  const messageTexts = messages.map(({ message }) => formatDatum(message));
+  return bindings.filter(({ value }) => typeof value !== "object" || !messageTexts.includes(formatDatum(value)));
 }
 
 /** Formats the `says` sentence of a step: ` — 1 writes to 2`. */

@@ -1,4 +1,5 @@
-import type { CheckResult, Trace } from "../engine/result.js";
+import type { CheckResult, Trace, TraceStep } from "../engine/result.js";
+import type { SimulationResult } from "../engine/simulation-result.js";
 import { formatBlocked } from "./blocked-steps.js";
 import { formatClaimName } from "./claims.js";
 import { formatFaultTitle } from "./runtime-errors.js";
@@ -9,14 +10,26 @@ export interface TitledTrace {
   readonly trace: Trace;
   /** Further lines after the last state. */
   readonly notes?: readonly string[];
+  /** A step that began in the last state and ended in an error. */
+  readonly failing?: TraceStep | undefined;
+}
+
+/** A trace for a table or a picture. A walk or a random run has no title. */
+export type Figure = Omit<TitledTrace, "title"> & { readonly title?: string | undefined };
+
+/** Returns the most important trace. For a simulation without a failure, that is its last run. */
+export function figureOf(result: CheckResult | SimulationResult): Figure | undefined {
+  if (!("runs" in result)) return listTraces(result)[0];
+  const { sample: trace } = result;
+  return listTraces({ ...result, constraints: [] })[0] ?? (trace?.states.length ? { trace } : undefined);
 }
 
 /**
  * Returns the traces of a result, the most important first: errors, failures, witnesses, states outside a constraint.
  */
-export function listTraces(result: CheckResult): TitledTrace[] {
+export function listTraces(result: Pick<CheckResult, "faults" | "claims" | "constraints">): TitledTrace[] {
   return [
-    ...result.faults.map((fault) => ({ title: formatFaultTitle(fault), trace: fault.trace })),
+    ...result.faults.map((fault) => ({ title: formatFaultTitle(fault), trace: fault.trace, failing: fault.step })),
     ...listClaimTraces(result.claims, "fails", "fails"),
     ...listClaimTraces(result.claims, "holds", "is reached"),
     ...result.constraints.flatMap(({ name, example }) =>

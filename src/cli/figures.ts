@@ -1,0 +1,40 @@
+import { formatFigure } from "../explore/figures.js";
+import { ColumnError, refuseWrongColumns } from "../explore/tabulate.js";
+import type { Model } from "../index.js";
+import { formatDiagnostics } from "../report/diagnostics.js";
+import type { FigureFormat } from "../report/format-result.js";
+import type { Figure } from "../report/titled-traces.js";
+import { styleFor, writeError, writeOut } from "./terminal.js";
+
+export interface ColumnOptions {
+  readonly column?: readonly string[] | undefined;
+}
+
+/** Prints the errors in `--column`, so that no search runs in vain. Returns true if there are none. */
+export function acceptColumns(model: Model, { column = [] }: ColumnOptions): boolean {
+  return reportColumnError(() => refuseWrongColumns(model, column));
+}
+
+/** Prints a trace, or the errors in `--column`. Returns true if there are none. */
+export function printFigure(
+  figure: Figure | undefined,
+  format: FigureFormat,
+  { column = [] }: ColumnOptions,
+  loadModel: () => Model,
+): boolean {
+  return reportColumnError(() => {
+    if (figure === undefined) writeError("There is no trace to show.\n");
+    else writeOut(formatFigure(figure, format, column, loadModel));
+  });
+}
+
+function reportColumnError(act: () => void): boolean {
+  try {
+    act();
+    return true;
+  } catch (error) {
+    if (!(error instanceof ColumnError)) throw error;
+    writeError(formatDiagnostics(error.diagnostics, undefined, styleFor(process.stderr)));
+    return false;
+  }
+}

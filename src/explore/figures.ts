@@ -1,0 +1,26 @@
+import type { Model } from "../model/ir.js";
+import type { FigureFormat } from "../report/format-result.js";
+import { formatCsv } from "../report/table-csv.js";
+import { formatMarkdown } from "../report/table-markdown.js";
+import type { Figure } from "../report/titled-traces.js";
+import { tabulate } from "./tabulate.js";
+
+/**
+ * Formats a trace for a document, a spreadsheet or a slide. `loadModel` is called only if the trace is not enough.
+ *
+ * @throws ColumnError
+ * @throws RangeError if the trace does not belong to the model
+ */
+export function formatFigure(
+  figure: Figure,
+  format: FigureFormat,
+  columns: readonly string[],
+  loadModel: () => Model,
+): string {
+  switch (format) {
+    case "markdown":
+      return formatMarkdown(tabulate(figure, columns, loadModel));
+    case "csv":
+      return formatCsv(tabulate(figure, columns, loadModel));
+  }
+}

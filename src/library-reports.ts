@@ -1,0 +1,137 @@
+import type { Diagnostic } from "./diagnostic.js";
+import type { CheckResult, Trace } from "./engine/result.js";
+import type { SimulationResult } from "./engine/simulation-result.js";
+import { formatFigure } from "./explore/figures.js";
+import type { Model } from "./model/ir.js";
+import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./option-warnings.js";
+import { formatDiagnostics as formatAsText, formatDiagnosticsJson } from "./report/diagnostics.js";
+import {
+  describeGrowth,
+  type FigureFormat,
+  formatResult,
+  isFigureFormat,
+  type ReportFormat,
+  selectionOf,
+} from "./report/format-result.js";
+import { formatItf } from "./report/itf.js";
+import { formatSimulationJson } from "./report/json.js";
+import { formatMermaid } from "./report/mermaid.js";
+import { formatSimulation } from "./report/simulation.js";
+import { coloured, plain } from "./report/style.js";
+import { type Figure, figureOf } from "./report/titled-traces.js";
+import { formatTraceLines } from "./report/trace.js";
+import type { Source } from "./source.js";
+
+/* The formatters that the package exports. Each returns what the command prints. */
+
+export interface FormatOptions<Format> extends WarningOptions {
+  /** Default `text`. */
+  readonly format?: Format | undefined;
+  /** True for the colours of a terminal. */
+  readonly color?: boolean | undefined;
+}
+
+export interface FormatTraceOptions<Format = "text" | "itf" | "mermaid" | FigureFormat> extends FormatOptions<Format> {
+  /** Whole states in place of their changes. */
+  readonly full?: boolean | undefined;
+  /** One column for each participant. Default: if there are messages. */
+  readonly lanes?: boolean | undefined;
+  /** The columns of `markdown` and `csv`: names and expressions. Default: all that changes. */
+  readonly columns?: readonly string[] | undefined;
+  /** The model of the trace. Expressions in `columns` need it. */
+  readonly model?: Model | undefined;
+}
+
+export interface FormatReportOptions extends FormatTraceOptions<ReportFormat> {
+  /** The model that was checked. It gives positions, excerpts and the expected failures. */
+  readonly model?: Model | undefined;
+  /** The text of the spec, if there is no model. A saved run has it. */
+  readonly source?: Source | undefined;
+  /** The option `claims` of the check. The report then shows witnesses, and only counts the other claims. */
+  readonly claims?: readonly string[] | undefined;
+  /** The option `why` of the check. The report then lists the failures that have no point of no return. */
+  readonly why?: boolean | undefined;
+}
+
+const TRACE_OPTIONS = ["format", "color", "full", "lanes", "columns", "model"];
+const FIGURE_FORMATS = ["markdown", "csv"] as const;
+
+function warnAbout(options: FormatTraceOptions<string>, known: readonly string[]): void {
+  warnAboutUnknown(options, known);
+  if (options.columns !== undefined && options.format !== "markdown" && options.format !== "csv")
+    warnNoEffect(options, "columns", 'it needs the format "markdown" or "csv"');
+}
+
+function formatAsFigure(
+  figure: Figure | undefined,
+  format: FigureFormat,
+  { columns = [], model }: FormatTraceOptions<unknown>,
+): string {
+  if (figure === undefined) throw new RangeError("the result has no trace");
+  return formatFigure(figure, format, columns, () => {
+    if (model === undefined) throw new RangeError("a column that is an expression needs the option `model`");
+    return model;
+  });
+}
+
+function displayOf({ color, full = false, lanes }: FormatTraceOptions<unknown>) {
+  return { style: color ? coloured : plain, full, lanes };
+}
+
+function formatOf<Format extends string>({ format }: FormatOptions<Format>, known: readonly Format[]): Format | "text" {
+  if (format === undefined || known.includes(format)) return format ?? "text";
+  throw new RangeError(`the format must be one of ${known.join(", ")}, not ${format}`);
+}
+
+/**
+ * Formats the result of `check` or `simulate`. Formats other than `text` and `json` have only its first trace.
+ *
+ * @throws RangeError for another format, for a wrong column, or if there is no such trace
+ */
+export function formatReport(result: CheckResult | SimulationResult, options: FormatReportOptions = {}): string {
+  const { model, source = model?.source, claims, why } = options;
+  warnAbout(options, [...TRACE_OPTIONS, "source", "claims", "why"]);
+  const display = { ...displayOf(options), source };
+  if ("runs" in result) {
+    const format = formatOf(options, ["text", "json", ...FIGURE_FORMATS]);
+    if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
+    return format === "json" ? formatSimulationJson(result, source) : formatSimulation(result, display);
+  }
+  const format = formatOf(options, ["text", "json", "itf", "mermaid", ...FIGURE_FORMATS]);
+  if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
+  const report = formatResult(result, source, format, { ...display, why, ...selectionOf(model, claims) });
+  if (report === undefined) throw new RangeError("the result has no trace");
+  const growth = format === "text" && model !== undefined ? describeGrowth(result, model) : undefined;
+  return growth === undefined ? report : `${report}${growth}\n`;
+}
+
+/**
+ * Formats a trace of a result or of a stepper.
+ *
+ * @throws RangeError for another format, or for a wrong column
+ */
+export function formatTrace(trace: Trace, options: FormatTraceOptions = {}): string {
+  warnAbout(options, TRACE_OPTIONS);
+  const titled = { title: "trace", trace };
+  const format = formatOf(options, ["text", "itf", "mermaid", ...FIGURE_FORMATS]);
+  if (isFigureFormat(format)) return formatAsFigure({ trace }, format, options);
+  switch (format) {
+    case "text":
+      return `${formatTraceLines(trace, displayOf(options)).join("\n")}\n`;
+    case "itf":
+      return formatItf(titled, "");
+    case "mermaid":
+      return formatMermaid(titled);
+  }
+}
+
+/** Formats errors and warnings with excerpts of their `source`. The text is empty if there are none. */
+export function formatDiagnostics(
+  diagnostics: readonly Diagnostic[],
+  source: Source | undefined,
+  options: FormatOptions<"text" | "json"> = {},
+): string {
+  warnAboutUnknown(options, ["format", "color"]);
+  if (formatOf(options, ["text", "json"]) === "json") return formatDiagnosticsJson(diagnostics, source);
+  return formatAsText(diagnostics, source, displayOf(options).style);
+}

@@ -1,0 +1,149 @@
+import type { Shown, Trace, TraceVariable } from "../engine/result.js";
+import { groupBy, hasForm } from "./plain-data.js";
+import { sanitize } from "./printable-text.js";
+import { formatDatum, formatKey } from "./values.js";
+
+/*
+ * The columns that a table of a trace can have. They are derived from the values alone. The page lists them again
+ * after every step, so nothing here formats the values of a whole trace.
+ */
+
+export interface Column {
+  /** `number[1]`, `P(1)`, `P(1).j`, `node[1].term` */
+  readonly name: string;
+  /** Tells it from the other columns of its group: `[1]`, `P(1)`. Empty if the group is not split. */
+  readonly key: string;
+  /** One for each state. */
+  readonly values: readonly Shown[];
+  readonly isChanging: boolean;
+}
+
+/** The columns of one variable, `show` or expression. */
+export interface ColumnGroup {
+  /** `number`, `P` for the labels of a process, `P.j` */
+  readonly name: string;
+  readonly columns: readonly Column[];
+}
+
+/** A function or record is split only as far as this many of its parts change. */
+export const MAX_PARTS = 24;
+
+const ORDER: readonly TraceVariable["role"][] = ["pc", "variable", "local", "channel"];
+
+/** Returns the groups of the shows, labels, variables, locals and channels, in this order. */
+export function listColumnGroups(trace: Trace): ColumnGroup[] {
+  if (trace.states.length === 0) return [];
+  const variables = ORDER.flatMap((role) =>
+    trace.variables.flatMap((variable, slot) =>
+      variable.role === role ? [groupOfVariable(trace, variable, slot)] : [],
+    ),
+  );
+  return [...listShowGroups(trace, new Set(variables.map(({ name }) => name))), ...variables];
+}
+
+/** Returns the groups with only the columns that change; all of them if none does. */
+export function selectChanging(groups: readonly ColumnGroup[]): readonly ColumnGroup[] {
+  const changing = groups
+    .map(({ name, columns }) => ({ name, columns: columns.filter(({ isChanging }) => isChanging) }))
+    .filter(({ columns }) => columns.length > 0);
+  return changing.length > 0 ? changing : groups;
+}
+
+/** Returns the group or the single column of this name. */
+export function findColumns(groups: readonly ColumnGroup[], name: string): ColumnGroup | undefined {
+  const whole = groups.find((group) => group.name === name);
+  if (whole !== undefined) return whole;
+  const column = groups.flatMap(({ columns }) => columns).find((each) => each.name === name);
+  return column && { name, columns: [{ ...column, key: "" }] };
+}
+
+/** Returns a group of one column, for the values of an expression. */
+export function groupOfExpression(expression: string, values: readonly Shown[]): ColumnGroup {
+  const name = sanitize(expression);
+  return { name, columns: [createColumn(name, "", values)] };
+}
+
+/** Compares like `isSameDatum`, without building texts. */
+export function isSameValue(left: unknown, right: unknown): boolean {
+  if (left === right) return true;
+  if (typeof left !== "object" || typeof right !== "object" || left === null || right === null) return false;
+  if (Array.isArray(left))
+    return (
+      Array.isArray(right) && left.length === right.length && left.every((each, at) => isSameValue(each, right[at]))
+    );
+  for (const key in left) if (!isSameValue(Reflect.get(left, key), Reflect.get(right, key))) return false;
+  return true;
+}
+
+function createColumn(name: string, key: string, values: readonly Shown[]): Column {
+  return { name, key, values, isChanging: values.some((value) => !isSameValue(value, values[0])) };
+}
+
+/** The lines of a `show` with parameters, such as `clock(1)`, form one group. */
+function listShowGroups({ states }: Trace, taken: ReadonlySet<string>): ColumnGroup[] {
+  // A step by hand lacks the variables of a refined spec, which come last.
+  const count = states.reduce((least, { shows }) => Math.min(least, shows.length), Infinity);
+  const lines = (states[0]?.shows ?? []).slice(0, count).map((show, at) => {
+    const [, group = "", key = ""] = /^([^(]*)(.*)$/.exec(sanitize(show.name)) ?? [];
+    return { group, key, values: states.map(({ shows }) => shows[at]?.value ?? null) };
+  });
+  return [...groupBy(lines, ({ group }) => group)].map(([group, own]) => {
+    const name = taken.has(group) ? `show ${group}` : group;
+    const columns = own.map(({ key, values }) => createColumn(key === "" ? name : group + key, key, values));
+    return { name, columns: splitWhileFew(columns) };
+  });
+}
+
+function groupOfVariable({ states, variables }: Trace, variable: TraceVariable, slot: number): ColumnGroup {
+  const values = states.map((state) => state.values[slot] ?? null);
+  const own = sanitize(variable.name);
+  if (variable.role === "variable" || variable.role === "channel")
+    return { name: own, columns: splitWhileFew([createColumn(own, "", values)]) };
+  const process = sanitize(variable.process ?? own);
+  const local = variable.role === "pc" ? "" : `.${own.startsWith(`${process}.`) ? own.slice(process.length + 1) : own}`;
+  const name = process + local;
+  // A local may be a function in a process without a parameter, so the label decides.
+  const labels =
+    states[0]?.values[variables.findIndex((each) => each.role === "pc" && each.process === variable.process)];
+  if (!hasForm(labels, "function")) return { name, columns: splitWhileFew([createColumn(name, "", values)]) };
+  const members = labels.function.map(([key], at) => {
+    const member = `${process}(${formatDatum(key)})`;
+    return createColumn(member + local, member, partAt(values, at));
+  });
+  return { name, columns: splitWhileFew(members) };
+}
+
+/** Splits level by level. A level with too many parts keeps those that change, if they are few enough. */
+function splitWhileFew(columns: readonly Column[]): readonly Column[] {
+  const split = columns.map(splitColumn);
+  if (split.every((parts) => parts === undefined)) return columns;
+  const parts = columns.flatMap((column, at) => split[at] ?? [column]);
+  if (parts.length <= MAX_PARTS) return splitWhileFew(parts);
+  const changing = parts.filter(({ isChanging }) => isChanging);
+  return changing.length > 0 && changing.length <= MAX_PARTS ? splitWhileFew(changing) : columns;
+}
+
+/** Returns a column for each part of a function or record; undefined unless all states have the same parts. */
+function splitColumn({ name, key, values }: Column): Column[] | undefined {
+  const [first] = values;
+  const entries = entriesOf(first);
+  if (entries.length === 0) return undefined;
+  const hasSameKeys = values.every((value) => {
+    const own = entriesOf(value);
+    return own.length === entries.length && own.every(([each], at) => isSameValue(each, entries[at]?.[0]));
+  });
+  if (!hasSameKeys) return undefined;
+  const suffixes = hasForm(first, "function")
+    ? first.function.map(([each]) => `[${formatKey(each)}]`)
+    : entries.map(([field]) => `.${sanitize(String(field))}`);
+  return suffixes.map((suffix, at) => createColumn(name + suffix, key + suffix, partAt(values, at)));
+}
+
+function partAt(values: readonly Shown[], at: number): Shown[] {
+  return values.map((value) => entriesOf(value)[at]?.[1] ?? null);
+}
+
+function entriesOf(value: Shown | undefined): readonly (readonly [unknown, Shown])[] {
+  if (hasForm(value, "function")) return value.function;
+  return hasForm(value, "record") ? value.record : [];
+}

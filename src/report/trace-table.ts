@@ -1,0 +1,143 @@
+import type { Shown, TraceStep } from "../engine/result.js";
+import type { Datum } from "../values/datum.js";
+import { pluralize } from "./phrases.js";
+import { hasForm } from "./plain-data.js";
+import { sanitize } from "./printable-text.js";
+import type { Figure } from "./titled-traces.js";
+import { type Column, type ColumnGroup, isSameValue } from "./trace-columns.js";
+import { formatBrief, formatDatum, formatKey } from "./values.js";
+
+/* The rows and cells of a trace as a table. The page, Markdown and CSV share them. */
+
+export interface TraceTable {
+  /** `MutualExclusion fails`; undefined for a trace that is no result. */
+  readonly title: string | undefined;
+  readonly rows: readonly Row[];
+  readonly groups: readonly ColumnGroup[];
+  /** `wanted = attack`, for variables that are left out because they never change. */
+  readonly unchanged: readonly string[];
+}
+
+export interface Row {
+  /** A state, the step back to the start of a loop, stuttering for ever, or a step that ends in an error. */
+  readonly kind: "state" | "loop" | "stuttering" | "failing";
+  /** Index of the state whose values it has; undefined for a failing step. */
+  readonly state: number | undefined;
+  /** Index of the state before the step. */
+  readonly before: number | undefined;
+  readonly step: TraceStep | undefined;
+  /** What stands in place of a step: `initial state`. */
+  readonly text: string;
+  /** `the loop begins here`; empty for most rows. */
+  readonly note: string;
+}
+
+export function listRows({ trace, failing }: Figure): Row[] {
+  const { states, loop, omitted, arbitrary } = trace;
+  const last = states.length - 1;
+  const start = omitted ? `the state after ${pluralize(omitted, "step")}` : "initial state";
+  const rows = states.map(
+    ({ step }, state): Row => ({
+      kind: "state",
+      state,
+      before: state === 0 ? undefined : state - 1,
+      step,
+      text: state > 0 ? "" : arbitrary ? "a type-correct state" : start,
+      note: loop?.back !== undefined && loop.start === state ? "the loop begins here" : "",
+    }),
+  );
+  const end = { before: last, step: undefined, text: "", note: "" };
+  if (failing !== undefined)
+    rows.push({ ...end, kind: "failing", state: undefined, step: failing, note: "ends in an error" });
+  else if (loop?.back !== undefined) {
+    const note = `back to state ${loop.start + 1}, for ever`;
+    rows.push({ ...end, kind: "loop", state: loop.start, step: loop.back, note });
+  } else if (loop !== undefined) rows.push({ ...end, kind: "stuttering", state: last, text: "stays here for ever" });
+  return rows;
+}
+
+/** Returns the number of the state, or a sign for a row after the last state. */
+export function markerOf({ kind, state = 0 }: Row): string {
+  return kind === "state" ? String(state + 1) : kind === "failing" ? "✗" : "↻";
+}
+
+/** Formats the whole value of a cell. */
+export function formatShown(value: Shown): string {
+  if (hasForm(value, "said")) return sanitize(value.said);
+  return hasForm(value, "fault") ? `? (${sanitize(value.fault)})` : formatDatum(value);
+}
+
+/** A cell for people to read. */
+export interface Cell {
+  /** One line, or one for each change of a long value. */
+  readonly lines: readonly string[];
+  readonly isChanged: boolean;
+}
+
+/** Characters of a value that is repeated in every row. */
+const MAX_REPEATED = 40;
+/** About the most characters of a line in a cell. */
+const MAX_LINE = 120;
+/** The most changes in a cell. */
+const MAX_CHANGES = 8;
+
+/** Returns a cell. A long collection is not repeated: its cell has the change, or `…` if there is none. */
+export function cellOf({ values }: Column, { state, before }: Row): Cell {
+  const value = state === undefined ? undefined : values[state];
+  if (value === undefined) return { lines: [], isChanged: false };
+  const old = before === undefined ? undefined : values[before];
+  const isChanged = old !== undefined && !isSameValue(old, value);
+  if (!isDatum(value)) return { lines: [formatShown(value)], isChanged };
+  const text = formatBrief(value, MAX_LINE);
+  if (text.length <= MAX_REPEATED || old === undefined) return { lines: [text], isChanged };
+  if (!isChanged) return { lines: ["…"], isChanged };
+  const changes = isDatum(old) ? listChanges(old, value) : [];
+  const more = changes.length - MAX_CHANGES;
+  const lines = more > 1 ? [...changes.slice(0, MAX_CHANGES), `${more} more`] : changes;
+  return { lines: lines.length > 0 ? lines : [text], isChanged };
+}
+
+/** Returns `wanted = attack` for each variable or `show` that never changes and is not in the table. */
+export function listUnchanged(all: readonly ColumnGroup[], shown: readonly ColumnGroup[]): string[] {
+  return all
+    .filter(
+      ({ name, columns }) => !shown.some((each) => each.name === name) && !columns.some((each) => each.isChanging),
+    )
+    .flatMap(({ columns }) => columns)
+    .flatMap(({ name, values: [value = null] }) => {
+      const text = isDatum(value) ? formatBrief(value, MAX_REPEATED) : formatShown(value);
+      return text === "" ? [] : [`${name} = ${text}`];
+    });
+}
+
+function isDatum(value: Shown): value is Datum {
+  return !hasForm(value, "said") && !hasForm(value, "fault");
+}
+
+/** Returns `− old` and `+ new` for elements, and `[key]: new` for a function. Empty if that would not show the change. */
+function listChanges(before: Datum, after: Datum): string[] {
+  const brief = (value: Datum): string => formatBrief(value, MAX_LINE);
+  const signed = (sign: string, elements: readonly Datum[]) => elements.map((each) => `${sign} ${brief(each)}`);
+  if (hasForm(before, "set") && hasForm(after, "set"))
+    return [...signed("−", without(before.set, after.set)), ...signed("+", without(after.set, before.set))];
+  if (hasForm(before, "seq") && hasForm(after, "seq"))
+    return [...signed("−", without(before.seq, after.seq)), ...signed("+", without(after.seq, before.seq))];
+  if (!hasForm(before, "function") || !hasForm(after, "function")) return [];
+  const keysOf = (entries: typeof before.function): Datum[] => entries.map(([key]) => key);
+  return [
+    ...without(keysOf(before.function), keysOf(after.function)).map((key) => `− [${formatKey(key)}]`),
+    ...without(after.function, before.function).map(([key, value]) => `[${formatKey(key)}]: ${brief(value)}`),
+  ];
+}
+
+/** Returns the difference of two bags. */
+function without<Item>(items: readonly Item[], others: readonly Item[]): Item[] {
+  const counts = new Map<string, number>();
+  for (const text of others.map((each) => JSON.stringify(each))) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return items.filter((item) => {
+    const text = JSON.stringify(item);
+    const count = counts.get(text) ?? 0;
+    counts.set(text, count - 1);
+    return count <= 0;
+  });
+}
