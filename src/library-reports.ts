@@ -38,7 +38,7 @@ export interface FormatTraceOptions<Format = "text" | "itf" | "mermaid" | Figure
   readonly lanes?: boolean | undefined;
   /** The columns of `markdown` and `csv`: names and expressions. Default: all that changes. */
   readonly columns?: readonly string[] | undefined;
-  /** The model of the trace. Expressions in `columns` need it. */
+  /** The model of the trace. The format `svg` and expressions in `columns` need it. */
   readonly model?: Model | undefined;
 }
 
@@ -54,7 +54,7 @@ export interface FormatReportOptions extends FormatTraceOptions<ReportFormat> {
 }
 
 const TRACE_OPTIONS = ["format", "color", "full", "lanes", "columns", "model"];
-const FIGURE_FORMATS = ["markdown", "csv"] as const;
+const FIGURE_FORMATS = ["markdown", "csv", "svg"] as const;
 
 function warnAbout(options: FormatTraceOptions<string>, known: readonly string[]): void {
   warnAboutUnknown(options, known);
@@ -69,8 +69,9 @@ function formatAsFigure(
 ): string {
   if (figure === undefined) throw new RangeError("the result has no trace");
   return formatFigure(figure, format, columns, () => {
-    if (model === undefined) throw new RangeError("a column that is an expression needs the option `model`");
-    return model;
+    if (model !== undefined) return model;
+    const what = format === "svg" ? "the format svg" : "a column that is an expression";
+    throw new RangeError(`${what} needs the option \`model\``);
   });
 }
 

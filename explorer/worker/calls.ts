@@ -5,8 +5,8 @@ import { readSettings } from "./compile.js";
 import { describeState } from "./describe-state.js";
 import { drawGraph, nodesOf, projections, walkToNode } from "./graph.js";
 import { complete, diagnose, format, hover, tokens } from "./language-service.js";
-import { sampleStates } from "./sample-states.js";
 import { avoidability, evaluate, find, listVariables } from "./queries.js";
+import { sampleStates } from "./sample-states.js";
 import { firstState, listInitialStates, replayLink, replayTrace } from "./walks.js";
 
 /** The second argument of every call. */

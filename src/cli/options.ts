@@ -119,8 +119,8 @@ export const engines = ["reference", "generated"] as const;
 export type EngineName = (typeof engines)[number];
 
 export const tableFormats = ["markdown", "csv"] as const;
-export const simulationFormats = ["text", "json", ...tableFormats] as const;
-export const formats = ["text", "json", "itf", "mermaid", "html", ...tableFormats] as const;
+export const simulationFormats = ["text", "json", ...tableFormats, "svg"] as const;
+export const formats = ["text", "json", "itf", "mermaid", "html", ...tableFormats, "svg"] as const;
 export type Format = (typeof formats)[number];
 
 export const graphFormats = ["dot", "mermaid", "svg", "json"] as const;

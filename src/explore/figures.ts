@@ -3,6 +3,7 @@ import type { FigureFormat } from "../report/format-result.js";
 import { formatCsv } from "../report/table-csv.js";
 import { formatMarkdown } from "../report/table-markdown.js";
 import type { Figure } from "../report/titled-traces.js";
+import { formatSpaceTimeSvg } from "./space-time-svg.js";
 import { tabulate } from "./tabulate.js";
 
 /**
@@ -22,5 +23,18 @@ export function formatFigure(
       return formatMarkdown(tabulate(figure, columns, loadModel));
     case "csv":
       return formatCsv(tabulate(figure, columns, loadModel));
+    case "svg":
+      return formatPicture(figure, loadModel());
   }
+}
+
+function formatPicture({ title, trace, failing, violated, error }: Figure, model: Model): string {
+  // The default title names a violation or an error, but no witness, and no counterexample to induction.
+  const isNamed = title === undefined || error !== undefined || (violated !== undefined && !trace.arbitrary);
+  return formatSpaceTimeSvg(trace, model, {
+    title: isNamed ? undefined : `${model.name}: ${title}`,
+    failing,
+    violated,
+    error,
+  });
 }

@@ -12,11 +12,11 @@ import { formatCheck, type ReportOptions } from "./text.js";
 import { listTraces } from "./titled-traces.js";
 
 /** The formats of a trace that may need the model. `formatFigure` writes them. */
-export type FigureFormat = "markdown" | "csv";
+export type FigureFormat = "markdown" | "csv" | "svg";
 export type ReportFormat = "text" | "json" | "itf" | "mermaid" | FigureFormat;
 
 export function isFigureFormat(format: string): format is FigureFormat {
-  return format === "markdown" || format === "csv";
+  return format === "markdown" || format === "csv" || format === "svg";
 }
 
 /**

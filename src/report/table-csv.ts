@@ -2,7 +2,7 @@ import { sanitize } from "./printable-text.js";
 import { formatMergedChoices, formatStep } from "./step.js";
 import { formatShown, type TraceTable } from "./trace-table.js";
 
-/** Formats a table as CSV (RFC 4180). Every cell has its whole value. The last row has the title in its note. */
+/** Formats a table as CSV. Every cell has its whole value. The last row has the title in its note. */
 export function formatCsv({ title, rows, groups }: TraceTable): string {
   const columns = groups.flatMap((group) => group.columns);
   const hasSentences = rows.some(({ step }) => step?.says !== undefined);
@@ -16,7 +16,7 @@ export function formatCsv({ title, rows, groups }: TraceTable): string {
     ...columns.map(({ values }) => (state === undefined ? "" : formatShown(values[state] ?? null))),
     [note, at === rows.length - 1 ? title : ""].filter(Boolean).join(": "),
   ]);
-  return [[...own, ...names, "note"], ...body].map((cells) => `${cells.map(formatField).join(",")}\r\n`).join("");
+  return [[...own, ...names, "note"], ...body].map((cells) => `${cells.map(formatField).join(",")}\n`).join("");
 }
 
 /** An integer that a spreadsheet holds exactly. */
@@ -26,17 +26,18 @@ const SIGN = String.raw`[\s"]*[=+\-@\uff1d\uff0b\uff0d\uff20]`;
 const FORMULA = new RegExp(`^${SIGN}`);
 /** In many countries, a spreadsheet splits a line at semicolons, and ignores quotes that do not follow one. */
 const FORMULA_AFTER_SEMICOLON = new RegExp(`;(?=${SIGN})`, "g");
-const MONTH = "(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*";
+const MONTH = "(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(?:r?uary|ch|il|e|y|ust|t?ember|ober)?";
 /** Text that a spreadsheet would turn into a number, a date or a time: `007`, `1-2`, `1/2`, `1:30`, `(5)`, `May 1`. */
-const CONVERTED = new RegExp(
-  String.raw`^(?:[\p{Sc}.]?\d[\d\s.,:/-]*(?:e[+-]?\d+|[%\p{Sc}]|[ap]m)?|\([\d.,]+\)|${MONTH}[ /-]\d[\d ,/-]*|\d+[ /-]${MONTH}[\d /-]*)$`,
-  "iu",
-);
+const CONVERTED = [
+  /^[\p{Sc}.]?\d[\d\s.,:/-]*(?:e[+-]?\d+|[%\p{Sc}]|[ap]m)?$/iu,
+  /^\([\d.,]+\)$/,
+  new RegExp(String.raw`^(?:${MONTH}[ /-]\d[\d ,/-]*|\d+[ /-]${MONTH}[\d /-]*)$`, "i"),
+];
 
 /** An apostrophe keeps a spreadsheet from evaluating or converting a text. Control characters become visible signs. */
 function formatField(raw: string): string {
   const text = sanitize(raw).replace(FORMULA_AFTER_SEMICOLON, ";'");
   if (INTEGER.test(text)) return text;
-  const guarded = FORMULA.test(text) || CONVERTED.test(text.trim()) ? `'${text}` : text;
+  const guarded = FORMULA.test(text) || CONVERTED.some((form) => form.test(text.trim())) ? `'${text}` : text;
   return /[",;]|^\s|\s$/.test(guarded) ? `"${guarded.replaceAll('"', '""')}"` : guarded;
 }

@@ -12,6 +12,10 @@ export interface TitledTrace {
   readonly notes?: readonly string[];
   /** A step that began in the last state and ended in an error. */
   readonly failing?: TraceStep | undefined;
+  /** The name of the claim that the trace violates, or `deadlock`. */
+  readonly violated?: string | undefined;
+  /** The error of the spec in which the trace ends. */
+  readonly error?: string | undefined;
 }
 
 /** A trace for a table or a picture. A walk or a random run has no title. */
@@ -29,7 +33,12 @@ export function figureOf(result: CheckResult | SimulationResult): Figure | undef
  */
 export function listTraces(result: Pick<CheckResult, "faults" | "claims" | "constraints">): TitledTrace[] {
   return [
-    ...result.faults.map((fault) => ({ title: formatFaultTitle(fault), trace: fault.trace, failing: fault.step })),
+    ...result.faults.map((fault) => ({
+      title: formatFaultTitle(fault),
+      trace: fault.trace,
+      failing: fault.step,
+      error: formatFaultTitle(fault),
+    })),
     ...listClaimTraces(result.claims, "fails", "fails"),
     ...listClaimTraces(result.claims, "holds", "is reached"),
     ...result.constraints.flatMap(({ name, example }) =>
@@ -44,8 +53,9 @@ function listClaimTraces(claims: CheckResult["claims"], status: "fails" | "holds
     const title = claim.trace.arbitrary
       ? `${formatClaimName(claim)} is not inductive`
       : `${formatClaimName(claim)} ${verb}`;
+    const violated = status === "fails" ? claim.name : undefined;
     if (claim.kind === "deadlock")
-      return [{ title: "deadlock", trace: claim.trace, notes: formatBlocked(claim.waits ?? []) }];
-    return [{ title, trace: claim.trace }];
+      return [{ title: "deadlock", trace: claim.trace, violated, notes: formatBlocked(claim.waits ?? []) }];
+    return [{ title, trace: claim.trace, violated }];
   });
 }

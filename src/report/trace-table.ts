@@ -114,7 +114,7 @@ function isDatum(value: Shown): value is Datum {
   return !hasForm(value, "said") && !hasForm(value, "fault");
 }
 
-/** Returns `− old` and `+ new` for elements, and `[key]: new` for a function. Empty if that would not show the change. */
+/** Returns `− old` and `+ new` for elements, and `[key]: new` for a function. Empty for other changes. */
 function listChanges(before: Datum, after: Datum): string[] {
   const brief = (value: Datum): string => formatBrief(value, MAX_LINE);
   const signed = (sign: string, elements: readonly Datum[]) => elements.map((each) => `${sign} ${brief(each)}`);

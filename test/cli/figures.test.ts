@@ -1,0 +1,39 @@
+import { describe, expect, it } from "vitest";
+import { everystep } from "../support/command.js";
+import { folderWith, light, long, race } from "./specs.js";
+
+describe("tables and pictures", () => {
+  it.each([
+    ["csv", ["--column", "P(2)", "--column", "count - 1"], "5,P(2): write → done,2 writes 1,done,0,Both fails"],
+    ["svg", [], "Both is violated"],
+  ])("are the same in %s for a check and its saved run", (format, columns, part) => {
+    const cwd = folderWith({ "race.steps": race });
+    const checked = everystep(["check", "race.steps", "-o", "race.run", "-f", format, ...columns], { cwd });
+    expect(checked).toMatchObject({ status: 1, stdout: expect.stringContaining(part) });
+    expect(checked.stderr).toContain("Fails: Both.");
+    expect(everystep(["trace", "race.run", "-f", format, ...columns], { cwd })).toEqual({
+      status: 0,
+      stdout: checked.stdout,
+      stderr: "",
+    });
+  });
+
+  it("show the last run of a simulation", () => {
+    const cwd = folderWith({ "light.steps": light });
+    const { status, stdout, stderr } = everystep(["simulate", "light.steps", "--steps", "1", "-f", "csv"], { cwd });
+    expect([status, stdout]).toEqual([0, "state,step,on[1],note\n1,initial state,false,\n2,Switch(1),true,\n"]);
+    expect(stderr).toContain("No violation found");
+  });
+
+  it.each([
+    [["-f", "csv", "--column", "w[1]"], "E0203"],
+    [["--column", "v"], "needs '--format markdown' or '--format csv'"],
+  ])("refuse %j before the search", (options, message) => {
+    const cwd = folderWith({ "long.steps": long });
+    expect(everystep(["check", "long.steps", ...options], { cwd })).toEqual({
+      status: 2,
+      stdout: "",
+      stderr: expect.stringContaining(message),
+    });
+  });
+});
