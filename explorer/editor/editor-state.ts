@@ -8,6 +8,7 @@ import type { Session } from "../page/session.js";
 import { highlighting } from "./highlighting.js";
 import { indentation } from "./indentation.js";
 import { formatText, languageFeatures } from "./language-features.js";
+import { stepMarkers } from "./step-markers.js";
 import { theme } from "./theme.js";
 import { walkMarkers } from "./walk-markers.js";
 
@@ -41,6 +42,7 @@ export function createEditorState(doc: string, session: Session): EditorState {
       languageFeatures(session),
       highlighting(session),
       walkMarkers,
+      stepMarkers(session),
       theme,
     ],
   });

@@ -32,6 +32,7 @@ class ProcessMarker extends GutterMarker {
       const marker = all.appendChild(document.createElement("span"));
       marker.className = `process ${actorClass(names[at] ?? "", actors)}`;
       marker.textContent = text;
+      if (texts.length === names.length) marker.dataset.process = names[at];
     }
     return all;
   }

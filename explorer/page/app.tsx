@@ -1,3 +1,4 @@
+import { EditNotices } from "./edit-notices.jsx";
 import { Header } from "./header.jsx";
 import { Help } from "./help.jsx";
 import { activeTab, isTabVisible } from "./layout.js";
@@ -6,6 +7,7 @@ import { isVisible, sizeOf } from "./panels.js";
 import { Prose } from "./prose.jsx";
 import { Result } from "./result.jsx";
 import type { Session } from "./session.js";
+import { ShareDialog } from "./share.jsx";
 import { SpecMenu } from "./spec-menu.jsx";
 import { Splitter } from "./splitter.jsx";
 import { StateView } from "./state-view.jsx";
@@ -29,11 +31,13 @@ export function App({ session }: { readonly session: Session }) {
           </button>
         </div>
       )}
+      <EditNotices session={session} />
       <main>
         <Stage session={session} />
         <Side session={session} />
       </main>
       <SpecMenu session={session} />
+      <ShareDialog session={session} />
       <Help />
     </>
   );

@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { Session, Shown } from "./session.js";
+import { stepNumbers } from "./step-keys.js";
 import { useReply } from "./use-reply.js";
 
 /** While it is open, shows in each state which of the next steps make a failure unavoidable. */
@@ -15,7 +16,8 @@ export function Avoidability({ session }: { readonly session: Session }) {
 }
 
 function Answer({ session, shown }: { readonly session: Session; readonly shown: Shown }) {
-  const request = { spec: shown.spec, path: session.path.value.slice(0, shown.position + 1) };
+  const path = session.path.value.slice(0, shown.position + 1);
+  const request = { spec: shown.spec, path, numbers: stepNumbers(shown.view) };
   const reply = useReply((signal) => session.workers.search.call("avoidability", request, { signal }), [shown]);
   const lines = reply?.value ?? [reply?.error ?? "Searching …"];
   return (

@@ -1,12 +1,10 @@
-import { useSignal } from "@preact/signals";
 import { openDialog } from "./dialog.jsx";
 import { isEmbedded } from "./embedded.js";
 import { HELP } from "./keys.js";
 import { openRun } from "./layout.js";
-import { linkTo } from "./link.js";
-import { download } from "./local-files.js";
-import { isFileEntry, takeSnapshot } from "./navigation.js";
+import { nameOf } from "./local-files.js";
 import type { Session } from "./session.js";
+import { CopyLink, SHARE } from "./share.jsx";
 import { MENU } from "./spec-menu.jsx";
 import { toggleTheme } from "./theme.js";
 
@@ -22,18 +20,24 @@ export function Header({ session }: { readonly session: Session }) {
     <header>
       <h1>Everystep</h1>
       {isEmbedded ? (
-        <span class="file">{file.split("/").at(-1)}</span>
+        <span class="file">{nameOf(file)}</span>
       ) : (
         <button type="button" class="menu" onClick={() => openDialog(MENU)} title="Open another spec (o)">
-          <span class="file">{file.split("/").at(-1)}</span> <span aria-hidden="true">▾</span>
+          {session.edits.isUnsaved.value && (
+            <span class="warn" role="img" aria-label="Unsaved edits" title="Unsaved edits">
+              ●{" "}
+            </span>
+          )}
+          <span class="file">{nameOf(file)}</span> <span aria-hidden="true">▾</span>
           <span class="hidden"> Open another spec</span>
         </button>
       )}
       {models.length > 0 && (
         <label>
-          Model{" "}
+          <span class="wide-only">Model </span>
           <select
             id="model"
+            aria-label="Model"
             value={model ?? models[0]}
             onChange={({ currentTarget }) => session.configure({ model: currentTarget.value, constants: {} })}
           >
@@ -54,15 +58,21 @@ export function Header({ session }: { readonly session: Session }) {
           Check
         </button>
       )}
+      <button
+        type="button"
+        class="hide-verdict"
+        aria-pressed={session.verdict.value !== "shown"}
+        onClick={() =>
+          session.setVerdict(session.verdict.value === "shown" ? "hidden" : "shown").catch(session.reportError)
+        }
+        title="Hide each verdict until you reveal it (v)"
+      >
+        Hide verdict
+      </button>
       <span class="space" />
       {!isEmbedded && (
-        <button
-          type="button"
-          class="wide-only"
-          onClick={() => download(session.spec.value)}
-          title="Save the spec as a file"
-        >
-          Download
+        <button type="button" onClick={() => openDialog(SHARE)} title="Download the spec, or save it as a page">
+          Save …
         </button>
       )}
       {!isEmbedded && <CopyLink session={session} />}
@@ -73,33 +83,5 @@ export function Header({ session }: { readonly session: Session }) {
         Keys
       </button>
     </header>
-  );
-}
-
-/** Milliseconds for which the button says that the link was copied. */
-const CONFIRMATION_MS = 2000;
-
-function CopyLink({ session }: { readonly session: Session }) {
-  const confirmation = useSignal("");
-  const copy = async (): Promise<void> => {
-    const link = await linkTo(takeSnapshot(session));
-    // A page that is served over plain HTTP has no clipboard.
-    const isCopied = await navigator.clipboard?.writeText(link).then(
-      () => true,
-      () => false,
-    );
-    if (!isCopied || !isFileEntry()) history.replaceState(history.state, "", link);
-    confirmation.value = isCopied ? "Link copied" : "The link is in the address bar";
-    setTimeout(() => (confirmation.value = ""), CONFIRMATION_MS);
-  };
-  return (
-    <>
-      <button type="button" onClick={copy} title="Copy a link to this spec and this state">
-        {confirmation.value || "Copy link"}
-      </button>
-      <span class="hidden" role="status">
-        {confirmation.value}
-      </span>
-    </>
   );
 }

@@ -2,6 +2,7 @@ import { openDialog } from "./dialog.jsx";
 import { isEmbedded } from "./embedded.js";
 import { openRun, openTab } from "./layout.js";
 import { togglePanel } from "./panels.js";
+import { takeRandomStep, togglePlay } from "./playback.js";
 import type { Session, Shown } from "./session.js";
 import { MENU } from "./spec-menu.jsx";
 import { stepNumbers } from "./step-keys.js";
@@ -31,6 +32,14 @@ export const keys: readonly Key[] = [
         const step = view.steps[stepNumbers(view).indexOf(Number(key))];
         return step && session.take(step);
       }),
+  },
+  { keys: ["r"], help: "take a random step", run: (session) => session.enqueue((at) => takeRandomStep(session, at)) },
+  { keys: ["p"], help: "play or pause", run: togglePlay },
+  {
+    keys: ["v"],
+    help: "hide or reveal the verdict",
+    run: (session) =>
+      session.setVerdict(session.verdict.value === "hidden" ? "revealed" : "hidden").catch(session.reportError),
   },
   { keys: ["s"], help: "show the spec", run: () => openTab("Spec") },
   { keys: ["t"], help: "show the space-time diagram", run: () => openTab("Space-time") },

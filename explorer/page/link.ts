@@ -1,4 +1,5 @@
 import type { SpecInput } from "../types.js";
+import { VERDICT_MODES, type VerdictMode } from "./hidden-verdict.js";
 
 /*
  * A link keeps its content after `#`, so that no server sees it: either the path of a bundled spec, such as
@@ -23,10 +24,20 @@ export interface Snapshot {
   readonly tab?: string | undefined;
   readonly expressions?: readonly string[] | undefined;
   readonly groupBy?: readonly string[] | undefined;
+  readonly verdict?: VerdictMode | undefined;
 }
 
-export async function linkTo(snapshot: Snapshot): Promise<string> {
-  return new URL(`#${await pack(snapshot)}`, location.href).href;
+/** Returns a link to the explorer at an address. */
+export async function linkTo(snapshot: Snapshot, address: string): Promise<string> {
+  return new URL(`#${await pack(snapshot)}`, address).href;
+}
+
+/** Returns the reason why an address works only on this computer; undefined if it may work on others. */
+export function whyLocal(address: string): string | undefined {
+  const { protocol, hostname } = new URL(address);
+  if (protocol !== "http:" && protocol !== "https:") return "it points to a file on your disk";
+  const isLoopback = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|(.+\.)?localhost\.?)$/.test(hostname);
+  return isLoopback ? `every computer takes ${hostname} to mean itself` : undefined;
 }
 
 /** Returns the path of a bundled spec, or a snapshot; undefined for an empty fragment. */
@@ -66,13 +77,14 @@ async function unpack(text: string): Promise<string> {
 
 /** @throws TypeError if the data is not a snapshot */
 export function parseSnapshot(data: unknown): Snapshot {
-  const { spec, walk, tab, expressions, groupBy } = record(data);
+  const { spec, walk, tab, expressions, groupBy, verdict } = record(data);
   return {
     spec: parseSpec(spec),
     walk: optional(walk, parseWalk),
     tab: optional(tab, string),
     expressions: optional(expressions, strings),
     groupBy: optional(groupBy, strings),
+    verdict: VERDICT_MODES.find((mode) => mode === verdict),
   };
 }
 
@@ -95,11 +107,11 @@ function parseWalk(data: unknown): LinkedWalk {
   return { names, position };
 }
 
-function optional<Value>(value: unknown, parse: (value: unknown) => Value): Value | undefined {
+export function optional<Value>(value: unknown, parse: (value: unknown) => Value): Value | undefined {
   return value === undefined ? undefined : parse(value);
 }
 
-function string(value: unknown): string {
+export function string(value: unknown): string {
   if (typeof value !== "string" || value.length > MAX_TEXT) throw new TypeError("not a string");
   return value;
 }
@@ -112,7 +124,7 @@ function stringsByName(value: unknown): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(record(value)).map(([name, each]) => [name, string(each)]));
 }
 
-function record(value: unknown): Readonly<Record<string, unknown>> {
+export function record(value: unknown): Readonly<Record<string, unknown>> {
   if (typeof value !== "object" || value === null) throw new TypeError("not a record");
   return value as Record<string, unknown>;
 }

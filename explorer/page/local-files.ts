@@ -15,7 +15,7 @@ reachable Lit: light
 
 /** Returns a spec to start from, with a file name that no draft has. */
 export function newSpec(): SpecInput {
-  const used = new Set(readDrafts().map(({ file }) => file));
+  const used = new Set(readDrafts().map(({ spec }) => spec.file));
   let file = "new.steps";
   for (let number = 2; used.has(file); number++) file = `new-${number}.steps`;
   return { file, text: TEMPLATE, model: undefined, constants: {} };
@@ -32,14 +32,27 @@ export async function readFiles(chosen: readonly File[]): Promise<SpecInput | un
 }
 
 export function download({ file, text }: SpecInput): void {
-  const link = document.createElement("a");
-  link.href = `data:application/octet-stream,${encodeURIComponent(text)}`;
   // The file name may come from a link, so its extension is not trusted.
-  link.download = `${stemOf(file)}.steps`;
+  downloadFile(`${stemOf(file)}.steps`, text);
+}
+
+/** Milliseconds that a browser has to start a download. */
+const DOWNLOAD_MS = 60_000;
+
+export function downloadFile(name: string, text: string): void {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+  link.download = name;
   link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), DOWNLOAD_MS);
+}
+
+/** Returns `bakery.steps` for `specs/bakery.steps`. */
+export function nameOf(path: string): string {
+  return path.slice(path.lastIndexOf("/") + 1);
 }
 
 /** Returns `bakery` for `specs/bakery.steps`. */
 export function stemOf(path: string): string {
-  return path.slice(path.lastIndexOf("/") + 1).replace(/\.steps$/, "");
+  return nameOf(path).replace(/\.steps$/, "");
 }

@@ -5,6 +5,7 @@ import type { View } from "../worker/describe-state.js";
 import { actorClass } from "./actors.js";
 import { Avoidability } from "./avoidability.jsx";
 import { sizeOf } from "./panels.js";
+import { takeRandomStep } from "./playback.js";
 import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
 import { stepNumbers } from "./step-keys.js";
@@ -39,14 +40,26 @@ function Steps({ session, view }: { readonly session: Session; readonly view: Vi
   });
   return (
     <section class="next" aria-labelledby="next-title" ref={list} style={sizeOf("next")}>
-      <h3 id="next-title">Next steps</h3>
+      <div class="title">
+        <h3 id="next-title">Next steps</h3>
+        {steps.length > 1 && (
+          <button
+            type="button"
+            class="link"
+            onClick={() => session.enqueue((at) => takeRandomStep(session, at))}
+            title="Take a random step (r)"
+          >
+            Random step
+          </button>
+        )}
+      </div>
       {ending && (
         <p class={ending === "deadlock" ? "ending bad" : "ending"}>
           <Prose text={endingText(ending)} />
         </p>
       )}
       {[...groups].map(([actor, group]) => (
-        <div key={actor} class={`group ${actorClass(actor, actors)}`}>
+        <div key={actor} class={`group ${actorClass(actor, actors)}`} data-actor={actor}>
           <h4>{actor}</h4>
           <ol>
             {group.map(({ step, number }) => (
@@ -74,7 +87,7 @@ function Steps({ session, view }: { readonly session: Session; readonly view: Vi
           </ul>
         </details>
       )}
-      <Avoidability session={session} />
+      {session.verdict.value !== "hidden" && <Avoidability session={session} />}
     </section>
   );
 }

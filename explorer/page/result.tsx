@@ -28,6 +28,21 @@ export function Result({ session }: { readonly session: Session }) {
   );
 }
 
+function Hidden({ session }: { readonly session: Session }) {
+  return (
+    <div class="verdict concealed">
+      <strong role="status">The verdict is hidden</strong>
+      <button
+        type="button"
+        onClick={() => session.setVerdict("revealed").catch(session.reportError)}
+        title="Reveal (v)"
+      >
+        Reveal
+      </button>
+    </div>
+  );
+}
+
 function Running({ run }: { readonly run: Extract<Session["run"]["value"], { kind: "running" }> }) {
   const { progress } = run;
   return (
@@ -74,6 +89,7 @@ function Done({ session, spec, report }: DoneProps) {
       </div>
     );
   }
+  if (session.verdict.value === "hidden") return <Hidden session={session} />;
   const { status, isTimedOut, noStart, headline, surprises, comment, basis, outcomes, findings } = report;
   const isExpected = surprises === undefined ? status === "holds" : surprises.length === 0;
   const tones = isExpected ? { holds: "good", fails: "expected" } : { holds: "warn", fails: "bad" };

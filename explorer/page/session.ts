@@ -7,6 +7,8 @@ import type { CheckReport, Outcome } from "../worker/check.js";
 import type { Settings } from "../worker/compile.js";
 import type { View } from "../worker/describe-state.js";
 import type { Workers } from "../worker/workers.js";
+import { Edits } from "./edits.js";
+import { type VerdictMode, withoutSpoilers } from "./hidden-verdict.js";
 import type { LinkedWalk } from "./link.js";
 
 /* The state of the page. Components read the signals and call the methods. */
@@ -39,6 +41,7 @@ interface OpenOptions {
   readonly isUnchecked?: boolean;
   /** A saved result, which replaces the check. */
   readonly result?: CheckResult | undefined;
+  readonly verdict?: VerdictMode | undefined;
 }
 
 export class Session {
@@ -54,6 +57,8 @@ export class Session {
   readonly groupBy = signal<readonly string[] | undefined>(undefined);
   /** The line that the editor has to show. 0 only moves the focus there. */
   readonly line = signal<{ readonly line: number } | undefined>(undefined);
+  readonly verdict = signal<VerdictMode>("shown");
+  readonly edits = new Edits(this.spec);
 
   readonly #walk = computed(() => this.shown.value?.walk);
   /** The states of the walk. */
@@ -79,8 +84,6 @@ export class Session {
     return { names: this.#fingerprints.value, position: shown.position };
   });
 
-  /** True if the user has changed the text since it was opened. */
-  isEdited = false;
   /** The spec of the latest check. Late replies about other specs are dropped. */
   #checkedSpec: SpecInput | undefined;
   /** Aborts the calls about that spec when another one is checked. */
@@ -95,22 +98,22 @@ export class Session {
   };
 
   /** Opens a spec, checks it, and shows its first failure. */
-  async open(spec: SpecInput, { walk, result, isUnchecked }: OpenOptions = {}): Promise<void> {
-    this.isEdited = false;
+  async open(spec: SpecInput, { walk, result, isUnchecked, verdict }: OpenOptions = {}): Promise<void> {
     batch(() => {
+      this.#switchTo(spec);
+      if (verdict !== undefined) this.verdict.value = verdict;
       this.spec.value = spec;
       this.shown.value = undefined;
       this.notice.value = undefined;
     });
     if (isUnchecked) {
-      this.#switchTo(spec);
       this.run.value = { kind: "none" };
       return this.#showStart(spec);
     }
     if (walk === undefined) return this.check(AUTOMATIC_CHECK_SECONDS, result);
     // If the spec has errors, the replay throws, and the check reports them.
     const [outcomes, isShown] = await Promise.all([
-      this.#runCheck(spec, AUTOMATIC_CHECK_SECONDS),
+      this.#runCheck(spec, AUTOMATIC_CHECK_SECONDS, result),
       this.#replay(spec, walk, []).catch(() => false),
     ]);
     if (outcomes === undefined) return;
@@ -126,7 +129,6 @@ export class Session {
 
   /** Replaces the text. The result for the old text stays until the next check. */
   edit(text: string): void {
-    this.isEdited = true;
     this.spec.value = { ...this.spec.peek(), text };
   }
 
@@ -143,6 +145,24 @@ export class Session {
     const outcomes = await this.#runCheck(spec, seconds, result);
     clearTimeout(timer);
     if (outcomes !== undefined) await this.#showResult(spec, outcomes).catch(this.reportError);
+  }
+
+  /** Hides or shows the verdict. A walk of the user stays. The trace of the check comes and goes with the verdict. */
+  async setVerdict(mode: VerdictMode): Promise<void> {
+    const [shown, run] = [this.shown.peek(), this.run.peek()];
+    const wasHidden = this.verdict.peek() === "hidden";
+    this.verdict.value = mode;
+    if (shown === undefined || wasHidden === (mode === "hidden")) return;
+    const { spec, walk, position, outcome } = shown;
+    if (mode === "hidden") {
+      if (outcome === undefined) return this.#show(spec, walk, position);
+      this.shown.value = undefined;
+      return this.#showStart(spec);
+    }
+    // A replay restores the marks of the steps.
+    await this.#replay(spec, { names: this.#fingerprints.peek(), position }, [walk.start]);
+    const outcomes = run.kind === "done" && run.report.errors === undefined ? run.report.outcomes : [];
+    await (walk.steps.length === 0 ? this.#showResult(spec, outcomes) : this.#attachOutcome(spec, outcomes));
   }
 
   /** Stops a running check, which then reports its partial result. */
@@ -228,6 +248,9 @@ export class Session {
   /** Stops the check, and the calls about any other spec. */
   #switchTo(spec: SpecInput): void {
     this.cancel();
+    const question = (of: SpecInput | undefined) => [of?.text, of?.model, of?.constants];
+    if (this.verdict.peek() === "revealed" && !isSameDatum(question(spec), question(this.#checkedSpec)))
+      this.verdict.value = "hidden";
     if (spec !== this.#checkedSpec) {
       this.#specCalls.abort();
       this.#specCalls = new AbortController();
@@ -242,7 +265,8 @@ export class Session {
 
   async #showResult(spec: SpecInput, outcomes: readonly Outcome[]): Promise<void> {
     const failure = outcomes.find(({ status, trace }) => status === "fails" && trace !== undefined);
-    await (failure === undefined ? this.#showStart(spec) : this.showOutcome(spec, failure));
+    const isHidden = this.verdict.peek() === "hidden";
+    await (failure === undefined || isHidden ? this.#showStart(spec) : this.showOutcome(spec, failure));
   }
 
   /** Shows an initial state, unless the page already shows a state of this spec. */
@@ -291,8 +315,9 @@ export class Session {
         { spec, state, before: step && before, step },
         this.#specCalls,
       );
-      if (viewId === this.#lastViewId && spec === this.#checkedSpec)
-        this.shown.value = { spec, walk, position, view, outcome };
+      if (viewId !== this.#lastViewId || spec !== this.#checkedSpec) return;
+      const shown = { spec, walk, position, view, outcome };
+      this.shown.value = this.verdict.peek() === "hidden" ? withoutSpoilers(shown) : shown;
     } catch (error) {
       if (spec === this.#checkedSpec) this.reportError(error);
     }

@@ -1,18 +1,18 @@
 import groups from "virtual:menu";
 import { useSignal } from "@preact/signals";
-import { useRef } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import type { SpecInput } from "../types.js";
 import { closeDialog, Dialog } from "./dialog.jsx";
-import { readDrafts } from "./drafts.js";
+import { type Draft, deleteDraft, formatTime, readDrafts } from "./drafts.js";
 import { newSpec, readFiles, stemOf } from "./local-files.js";
 import type { MenuItem } from "./menu.js";
-import { navigate } from "./navigation.js";
+import { navigate, openDraft } from "./navigation.js";
 import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
 
 interface Group {
   readonly title: string;
-  readonly items: readonly (MenuItem & { readonly draft?: SpecInput })[];
+  readonly items: readonly (MenuItem & { readonly draft?: Draft })[];
 }
 
 export const MENU = "Open a spec";
@@ -28,15 +28,24 @@ function Specs({ session }: { readonly session: Session }) {
   const isListed = ({ path, line }: MenuItem): boolean =>
     words.every((word) => `${path} ${line}`.toLowerCase().includes(word));
   const picker = useRef<HTMLInputElement>(null);
-  const drafts = readDrafts().map((draft) => ({ path: draft.file, line: "Edited in this browser.", draft }));
+  const [stored, setStored] = useState(readDrafts);
+  const drafts = stored.map((draft) => {
+    const time = draft.time > 0 ? `, ${formatTime(draft.time)}` : "";
+    return { path: draft.spec.file, line: `Edited in this browser${time}.`, draft };
+  });
+  const remove = ({ origin }: Draft): void => {
+    deleteDraft(origin.draftId);
+    setStored(readDrafts());
+  };
   const all: readonly Group[] = [{ title: "Your drafts", items: drafts }, ...groups];
   const found = all
     .map(({ title, items }) => ({ title, items: items.filter(isListed) }))
     .filter(({ items }) => items.length > 0);
-  const open = (spec: SpecInput | string | undefined): void => {
-    if (spec === undefined) return;
+  const open = (chosen: Draft | SpecInput | string | undefined): void => {
+    if (chosen === undefined) return;
     closeDialog();
-    navigate(session, spec);
+    if (typeof chosen !== "string" && "origin" in chosen) openDraft(session, chosen);
+    else navigate(session, chosen);
   };
   const openNew = (): void => {
     open(newSpec());
@@ -76,13 +85,18 @@ function Specs({ session }: { readonly session: Session }) {
           <h3>{title}</h3>
           <ul>
             {items.map(({ path, line, draft }) => (
-              <li key={path}>
+              <li key={draft?.origin.draftId ?? path}>
                 <button type="button" onClick={() => open(draft ?? path)}>
                   <span class="file">{stemOf(path)}</span>
                   <span class="line">
                     <Prose text={line} />
                   </span>
                 </button>
+                {draft && draft.origin.draftId !== session.edits.origin.value?.draftId && (
+                  <button type="button" class="link" onClick={() => remove(draft)}>
+                    Delete
+                  </button>
+                )}
               </li>
             ))}
           </ul>

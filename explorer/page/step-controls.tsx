@@ -1,3 +1,4 @@
+import { playing, togglePlay } from "./playback.js";
 import type { Session } from "./session.js";
 
 /** The number of the current state, and buttons that move along the trace. `aria-disabled` lets them keep the focus. */
@@ -14,14 +15,25 @@ export function StepControls({ session }: { readonly session: Session }) {
         State {shown.position + 1} <small>of {count}</small>
       </h2>
       <button type="button" aria-disabled={isFirst} onClick={() => session.go(0)} title="First state (Home)">
-        Start
+        <Icon name="Start" path="M4 3v10M12 3 7 8l5 5" />
       </button>
       <button type="button" aria-disabled={isFirst} onClick={move(-1)} title="Back (←)">
-        Back
+        <Icon name="Back" path="M13 8H3m5-5L3 8l5 5" />
       </button>
       <button type="button" aria-disabled={isLast} onClick={move(1)} title="Forward (→)">
-        Forward
+        <Icon name="Forward" path="M3 8h10M8 3l5 5-5 5" />
+      </button>
+      <button type="button" class="play" onClick={() => togglePlay(session)} title="One step a second (p)">
+        {playing.value === undefined ? "Play" : "Pause"}
       </button>
     </div>
+  );
+}
+
+function Icon({ name, path }: { readonly name: string; readonly path: string }) {
+  return (
+    <svg class="icon" viewBox="0 0 16 16" role="img" aria-label={name}>
+      <path d={path} />
+    </svg>
   );
 }

@@ -2,6 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
 import { Constants } from "./constants.jsx";
+import { UnsavedEdits } from "./edit-notices.jsx";
 import { activeTab, isNarrow, isRunVisible, isTabVisible, openRun, openTab, TABS, type Tab } from "./layout.js";
 import { PanelMenu } from "./panel-menu.jsx";
 import type { Session } from "./session.js";
@@ -16,6 +17,9 @@ const loaders: Readonly<Record<Tab, () => Promise<ComponentType<TabProps>>>> = {
   Table: async () => (await import("../table/table-tab.jsx")).TableTab,
   "State graph": async () => (await import("../diagrams/state-graph.jsx")).GraphTab,
 };
+
+/** The tabs that would give a hidden verdict away. */
+const SPOILERS: readonly Tab[] = ["State graph"];
 
 export function TabBar() {
   return (
@@ -49,6 +53,7 @@ export function SourcePanel({ session }: TabProps) {
       <Lazy tab="Spec" session={session}>
         <pre class="text">{session.spec.value.text}</pre>
       </Lazy>
+      <UnsavedEdits session={session} />
     </section>
   );
 }
@@ -58,7 +63,11 @@ export function TabPanel({ session }: TabProps) {
   const tab = activeTab.value;
   return (
     <section class="tab-panel" aria-label={tab}>
-      <Lazy key={tab} tab={tab} session={session} />
+      {session.verdict.value === "hidden" && SPOILERS.includes(tab) ? (
+        <p class="withheld">This view shows failures. It appears when you reveal the verdict.</p>
+      ) : (
+        <Lazy key={tab} tab={tab} session={session} />
+      )}
     </section>
   );
 }

@@ -54,12 +54,16 @@ function messagesOf(diagnostics: readonly Diagnostic[]): string {
 
 /** Describes the failures that are unavoidable, now or after one of the next steps. */
 export async function avoidability(
-  { spec, path }: { readonly spec: SpecInput; readonly path: readonly StepperState[] },
+  {
+    spec,
+    path,
+    numbers,
+  }: { readonly spec: SpecInput; readonly path: readonly StepperState[]; readonly numbers: readonly number[] },
   { signal }: Context,
 ): Promise<readonly string[]> {
   const stepper = await stepperOf(spec);
   const state = path.at(-1);
   if (state === undefined) return [];
-  const lines = await formatAvoidability(stepper, path, stepper.steps(state), plain, signal);
+  const lines = await formatAvoidability(stepper, path, stepper.steps(state), plain, signal, numbers);
   return lines.filter((line) => line !== "");
 }

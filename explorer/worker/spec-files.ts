@@ -20,23 +20,31 @@ async function fetchBundled(path: string): Promise<Response> {
   return fetch(new URL(path, new URL(/* @vite-ignore */ "..", import.meta.url)));
 }
 
-/** Fetches the files that a spec names, and those that they name. Returns a function that reads them. */
-export async function readerFor({ file, text, files }: SpecInput): Promise<(path: string) => string> {
-  if (files === undefined) await fetchNamed(file, text);
+/** Fetches the files that a spec refines. Returns a function that reads them. */
+export async function readerFor(spec: SpecInput): Promise<(path: string) => string> {
+  const files = await refinedTexts(spec);
   return (path) => {
-    const found = files === undefined ? texts.get(path) : files[path];
+    const found = files[path];
     if (typeof found !== "string") throw new Error("there is no such file");
     return found;
   };
 }
 
-async function fetchNamed(file: string, text: string): Promise<void> {
-  const named = [...text.matchAll(/"([^"\n]+\.steps)"/g)].map(([, path = ""]) => resolvePath(file, path));
-  const fetchOne = async (path: string): Promise<void> => {
-    const found = await bundledText(path);
-    if (found !== undefined) await fetchNamed(path, found);
-  };
-  await Promise.all(named.filter((path) => !texts.has(path)).map(fetchOne));
+/** Returns the texts of the files that a spec names, and of those that they name, by path. */
+export async function refinedTexts({ file, text, files }: SpecInput): Promise<Readonly<Record<string, string>>> {
+  if (files !== undefined) return files;
+  const found = new Map([[file, text]]);
+  for (const [path, each] of found) {
+    for (const named of namedIn(path, each)) {
+      const other = found.has(named) ? undefined : await bundledText(named);
+      if (other !== undefined) found.set(named, other);
+    }
+  }
+  return Object.fromEntries([...found].slice(1));
+}
+
+function namedIn(file: string, text: string): readonly string[] {
+  return [...text.matchAll(/"([^"\n]+\.steps)"/g)].map(([, path = ""]) => resolvePath(file, path));
 }
 
 /** Returns the path of a file that another one names. */

@@ -1,23 +1,32 @@
 import { spawn } from "node:child_process";
+import { createHash } from "node:crypto";
+import { realpathSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { attempt } from "../node/attempt.js";
 import type { SpecOptions } from "../node/compile-file.js";
 import { CallError, errorCode, orCallError, portUnavailable } from "../node/errors.js";
 import { refuseMissingFolder } from "../node/files.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { FollowedSpec } from "./explorer-spec.js";
-import { servePage } from "./page-server.js";
+import { type ExplorerSpec, FollowedSpec } from "./explorer-spec.js";
+import { linkBaseOfEnvironment, ONE_FILE_PAGE } from "./format-html.js";
+import { type PageServer, servePage } from "./page-server.js";
 import { writeError, writeOut } from "./terminal.js";
 
 export interface ExploreCommand extends SpecOptions {
   /** True if a browser opens the page. */
   readonly open: boolean;
   readonly port?: number | undefined;
+  /** The address of a hosted explorer, for the links that the page copies. */
+  readonly linkBase?: string | undefined;
+  readonly hideVerdict?: boolean | undefined;
 }
 
 /** The built explorer. */
 const SITE = new URL("../site/", import.meta.url);
 /** Milliseconds between two reads of the files. Polling detects a save in every editor and file system. */
 const INTERVAL = 250;
+/** The default ports. Systems hand out higher ones to other programs, and browsers refuse some lower ones. */
+const PORTS = { first: 20_000, count: 10_000 };
 
 /**
  * Runs `everystep explore FILE` until Ctrl-C.
@@ -28,16 +37,19 @@ export async function runExplore(path: string, command: ExploreCommand): Promise
   if (command.root !== undefined) refuseMissingFolder(command.root);
   const followed = new FollowedSpec(path, command);
   const first = followed.readIfChanged();
-  const server = await servePage(fileURLToPath(SITE), command.port).catch((error: unknown) => {
-    const code = errorCode(error);
-    const isOfPort = code === "EADDRINUSE" || code === "EACCES";
-    throw isOfPort && command.port !== undefined ? portUnavailable(command.port, code) : error;
-  });
-  server.send(first);
+  const fileId = createHash("sha256")
+    .update(attempt(() => realpathSync(path)) ?? path)
+    .digest("hex")
+    .slice(0, 16);
+  const server = await serve(command.port, PORTS.first + (Number.parseInt(fileId.slice(0, 8), 16) % PORTS.count));
+  const { linkBase = linkBaseOfEnvironment(), hideVerdict } = command;
+  const send = (spec: ExplorerSpec | undefined): void =>
+    server.send({ spec, fileId, linkBase, verdict: hideVerdict ? "hidden" : undefined });
+  send(first);
   const timer = setInterval(() => {
     // An editor may be about to replace the file. If it cannot be read, the page keeps the last text.
     const next = orCallError(() => followed.readIfChanged());
-    if (next !== undefined && !(next instanceof CallError)) server.send(next);
+    if (next !== undefined && !(next instanceof CallError)) send(next);
   }, INTERVAL);
   writeOut(`${server.address}\n`);
   if (command.open) openBrowser(server.address);
@@ -48,6 +60,27 @@ export async function runExplore(path: string, command: ExploreCommand): Promise
   clearInterval(timer);
   server.close();
   return status.holds;
+}
+
+/**
+ * Listens on the given port, or else on the usual one of the file. A browser stores edits by port, so the same file has
+ * the same port at each start.
+ */
+async function serve(given: number | undefined, usual: number): Promise<PageServer> {
+  const others = new Map([["/one-file.html", fileURLToPath(ONE_FILE_PAGE)]]);
+  const listen = (port: number): Promise<PageServer> => servePage(fileURLToPath(SITE), port, others);
+  try {
+    return await listen(given ?? usual);
+  } catch (error) {
+    const code = errorCode(error);
+    if (code !== "EADDRINUSE" && code !== "EACCES") throw error;
+    if (given !== undefined) throw portUnavailable(given, code);
+    writeError(
+      `Port ${usual}, the usual one of this file, is taken. ` +
+        "The browser keeps edits by port, so download those that you make in this page.\n",
+    );
+    return listen(0);
+  }
 }
 
 /** Opens the address in the default browser, if there is one. */

@@ -5,7 +5,7 @@ import { createFileReader, readSpec } from "../node/files.js";
 
 /** A spec with the files that it refines, as the explorer takes it. */
 export interface ExplorerSpec {
-  /** Its path from the folder that `refines` can read from. */
+  /** Its name, after as many folders as its `refines` go up. Links store it, so it has no other folders. */
   readonly file: string;
   readonly text: string;
   readonly model: string | undefined;
@@ -19,7 +19,14 @@ export function explorerSpec(
   { texts: [text = ""], others }: Pick<FileCompilation, "texts" | "others">,
   { root = dirname(path), model, constants = {} }: SpecOptions,
 ): ExplorerSpec {
-  const file = relative(root, path).split(sep).join("/");
+  const levels = Math.max(
+    0,
+    ...[...others.keys()].map((name) => name.split("/").filter((part) => part === "..").length),
+  );
+  const file = relative(root, path)
+    .split(sep)
+    .slice(-1 - levels)
+    .join("/");
   const files = [...others].flatMap(([name, other]) =>
     other === undefined ? [] : [[posix.join(posix.dirname(file), name), other]],
   );

@@ -1,14 +1,23 @@
 import { readFileSync } from "node:fs";
 import type { CheckResult } from "../index.js";
+import { embedRun, readLinkBase } from "../report/html-page.js";
 import type { ExplorerSpec } from "./explorer-spec.js";
+import { writeError } from "./terminal.js";
 
 /** The explorer as one document, with an empty element for a run. */
-const PAGE = new URL("../site.html", import.meta.url);
-const RUN_ELEMENT = '<script type="application/json" id="run">';
+export const ONE_FILE_PAGE = new URL("../site.html", import.meta.url);
 
-/** Returns the explorer with a run in it. Text of the spec cannot end the element, because `<` is escaped. */
+/** Returns the explorer with a run in it. The page is passed on to others, so it does not say where the spec is. */
 export function formatHtml(spec: ExplorerSpec, result: CheckResult): string {
-  const run = JSON.stringify({ spec, result });
-  const escaped = run.replace(/[<\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`);
-  return readFileSync(PAGE, "utf8").replace(RUN_ELEMENT, () => RUN_ELEMENT + escaped);
+  const run = { spec, result: { ...result, file: spec.file }, linkBase: linkBaseOfEnvironment() };
+  return embedRun(readFileSync(ONE_FILE_PAGE, "utf8"), run);
+}
+
+/** Returns the hosted explorer that `EVERYSTEP_LINK_BASE` names. Warns if the variable holds no address. */
+export function linkBaseOfEnvironment(): string | undefined {
+  const text = process.env.EVERYSTEP_LINK_BASE ?? "";
+  const base = readLinkBase(text);
+  if (text !== "" && base === undefined)
+    writeError("EVERYSTEP_LINK_BASE is ignored: it must be an address such as https://example.org/everystep/.\n");
+  return base;
 }

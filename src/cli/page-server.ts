@@ -39,8 +39,16 @@ export interface PageServer {
   close(): void;
 }
 
-/** Serves the files of a folder. Port 0 means a free one. */
-export async function servePage(folder: string, port = 0): Promise<PageServer> {
+/**
+ * Serves the files of a folder. Port 0 means a free one.
+ *
+ * @param others further files on the disk, by their paths in the address
+ */
+export async function servePage(
+  folder: string,
+  port = 0,
+  others: ReadonlyMap<string, string> = new Map(),
+): Promise<PageServer> {
   let files = filesIn(folder);
   const pages = new Set<ServerResponse>();
   let latest = "";
@@ -58,7 +66,7 @@ export async function servePage(folder: string, port = 0): Promise<PageServer> {
     } else {
       // A new build removes files, and adds others.
       if (!files.has(path)) files = attempt(() => filesIn(folder)) ?? files;
-      const file = files.get(path);
+      const file = files.get(path) ?? others.get(path);
       const content = file === undefined ? undefined : attempt(() => readFileSync(file));
       const type = TYPES[extname(path)] ?? "application/octet-stream";
       if (content === undefined) refuse(response, 404, "There is no such file.");

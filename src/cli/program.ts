@@ -13,6 +13,7 @@ import {
   parseConstants,
   parseCount,
   parseDuration,
+  parseLinkBase,
   parseMemory,
   parsePort,
   parseSeed,
@@ -294,7 +295,9 @@ function explore(): Command {
     "explore",
     "Open a spec in the browser: check it, walk through it, see its diagrams. Saving the file updates the page.",
   )
-    .option("--port <n>", "listen on this port (default: a free one)", parsePort)
+    .option("--port <n>", "listen on this port (default: a fixed one for each file)", parsePort)
+    .option("--link-base <address>", "point copied links to this hosted explorer", parseLinkBase)
+    .option("--hide-verdict", "hide the verdict and its trace until you reveal them")
     .option("--no-open", "print the address, and open no browser")
     .addHelpText("after", formatExamples("everystep explore specs/bakery.steps") + statusHelp)
     .action(run(async () => (await import("./explore.js")).runExplore));

@@ -19,6 +19,7 @@ type AvoidabilityCheck = (state: StepperState) => Promise<Avoidable>;
  *
  * @param visited the states up to the current one
  * @param steps the steps out of the current state
+ * @param numbers the numbers that the user sees beside these steps, by default from 1 on
  */
 export async function formatAvoidability(
   stepper: Stepper,
@@ -26,6 +27,7 @@ export async function formatAvoidability(
   steps: readonly StepperStep[],
   style: Style,
   signal: Signal | undefined,
+  numbers: readonly number[] = steps.map((_, at) => at + 1),
 ): Promise<string[]> {
   const invariants = stepper.model.claims.filter(({ kind }) => kind === "invariant" || kind === "inductive invariant");
   const answers = new Set<Avoidable>();
@@ -37,7 +39,7 @@ export async function formatAvoidability(
       return answer;
     };
     const event = name === "deadlock" ? "a deadlock" : `a violation of ${sanitize(name)}`;
-    lines.push(...(await formatEventLines(event, visited, steps, avoiding, style)));
+    lines.push(...(await formatEventLines(event, visited, steps, avoiding, style, numbers)));
   }
   if (lines.length > 0) return ["", ...lines];
   const kept = "From here and after each next step, every invariant can still be kept, and a deadlock avoided";
@@ -50,6 +52,7 @@ async function formatEventLines(
   steps: readonly StepperStep[],
   check: AvoidabilityCheck,
   style: Style,
+  numbers: readonly number[],
 ): Promise<readonly string[]> {
   const notKnown = (where: string): string =>
     style.caution(
@@ -60,7 +63,7 @@ async function formatEventLines(
   if (now === "no") return [await formatNoReturn(event, visited.slice(0, -1), check, style)];
   if (now === "unknown") return [notKnown("from here")];
   const after: Record<Avoidable, string[]> = { yes: [], open: [], no: [], unknown: [] };
-  for (const [at, { state }] of steps.entries()) if (state) after[await check(state)].push(String(at + 1));
+  for (const [at, { state }] of steps.entries()) if (state) after[await check(state)].push(String(numbers[at]));
   const fatal = `After step ${joinWords(after.no, "or")}, ${event} is unavoidable.`;
   const still = `Here, it can still be avoided${formatCaveat(now === "open")}.`;
   return [

@@ -1,0 +1,109 @@
+import type { Page } from "playwright-core";
+import { describe, expect, it } from "vitest";
+import { chromium, expectState, expectText, expectVerdict, linkTo, openBrowser, poll } from "./open-browser.js";
+
+const race = `spec Race
+const Most = 1
+var inside: 0..2 = 0
+process P(i in 1..2) {
+  enter: inside := inside + 1
+  leave: inside := inside - 1
+}
+invariant Alone: inside <= Most
+/// Neither process looks.
+model narrow { fails Alone }
+/// The room is too wide.
+model wide with Most = 2 { fails Alone }
+model hopeful { holds Alone }
+`;
+
+describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout: 60_000 }, () => {
+  const opened = openBrowser("/");
+
+  async function open(width = 1440, height = 900): Promise<Page> {
+    const page = await opened.open(linkTo(race), { viewport: { width, height } });
+    await expectState(page).toBe("State 3 of 3");
+    return page;
+  }
+
+  it("says whether the result is the expected one", async () => {
+    const page = await open();
+    await expectText(page, ".verdict.expected").toBe("Fails as expected: Alone.Neither process looks.");
+    await page.getByLabel("Model").selectOption("wide");
+    await expectText(page, ".verdict.warn").toMatch(/^Holds unexpectedly.*expects Alone to fail.*too wide\.$/);
+    await page.getByLabel("Model").selectOption("hopeful");
+    await expectText(page, ".verdict.bad strong").toBe("Fails unexpectedly: Alone.");
+  });
+
+  it("gives nothing away until the verdict is revealed", async () => {
+    const page = await open();
+    const shownText = async () => (await page.locator(".run, .side").allInnerTexts()).join();
+    await page.keyboard.press("v");
+    await expectState(page).toBe("State 1 of 1");
+    for (const key of ["2", "1"]) {
+      await page.keyboard.press(key);
+      await expectState(page).toBe(key === "2" ? "State 2 of 2" : "State 3 of 3");
+      expect(await shownText()).not.toMatch(/Alone|fail|✗|Neither/i);
+    }
+    await page.getByRole("button", { name: "Reveal" }).click();
+    await poll(() => page.locator(".trace li").last().textContent()).toMatch(/P\(1\).*✗ Alone/);
+    await page.getByLabel("Model").selectOption("hopeful");
+    await expectVerdict(page).toBe("The verdict is hidden");
+    await expectState(page).toBe("State 1 of 1");
+    await page.keyboard.press("v");
+    await expectState(page).toBe("State 3 of 3");
+  });
+
+  it("takes steps by playing, by a key that stays, by a marker and at random", async () => {
+    const page = await open();
+    await page.keyboard.press("p");
+    await page.getByRole("button", { name: "Pause" }).waitFor();
+    await page.getByRole("button", { name: "Play" }).waitFor();
+    await expectState(page).toBe("State 3 of 3");
+    await page.keyboard.press("Home");
+    await page.keyboard.type("11");
+    await poll(() => page.locator(".step .number").allTextContents()).toEqual(["2"]);
+    await page.locator('.process[data-process="P(2)"]').click();
+    await expectState(page).toBe("State 4 of 4");
+    await page.keyboard.press("r");
+    await expectText(page, ".ending").toBe("The run may stop here.");
+  });
+
+  it("has panels that resize and hide, also after a reload", async () => {
+    const page = await open(960, 540);
+    const widthOfSide = async () => Math.round((await page.locator(".side").boundingBox())?.width ?? 0);
+    await page.keyboard.type("tb");
+    await page.locator(".tab-panel .diagram").waitFor();
+    expect([await page.locator(".source").isVisible(), await page.locator(".trace").isVisible()]).toEqual([
+      true,
+      false,
+    ]);
+    const splitter = page.getByRole("separator", { name: "Width of the state" });
+    await splitter.hover();
+    await page.mouse.down();
+    await page.mouse.move(480, 300);
+    await page.mouse.up();
+    await poll(widthOfSide).toBe(480);
+    await splitter.press("ArrowLeft");
+    await poll(widthOfSide).toBeGreaterThan(500);
+    await page.getByRole("button", { name: "Panels" }).click();
+    await page.getByRole("checkbox", { name: "State" }).uncheck();
+    await page.reload();
+    await expectState(page).toBe("State 3 of 3");
+    expect([await page.locator(".current").isVisible(), (await widthOfSide()) > 500]).toEqual([false, true]);
+  });
+
+  it("has a next step in the window beside a diagram", async () => {
+    const page = await open();
+    await page.keyboard.press("t");
+    for (const [width, height] of [
+      [1440, 900],
+      [960, 540],
+      [390, 844],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      const bottom = `document.querySelector(".step").getBoundingClientRect().bottom || Infinity`;
+      await poll(() => page.evaluate(bottom)).toBeLessThan(height);
+    }
+  });
+});

@@ -1,0 +1,209 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Browser, BrowserContext, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { findChromium, launch } from "../../explorer/test/browser.js";
+import { expectState, expectText, expectVerdict, poll } from "../../explorer/test/open-browser.js";
+import { builtCommand, everystep } from "../support/command.js";
+import { temporaryFolder } from "../support/files.js";
+
+const race = `spec Race
+var inside: 0..2 = 0
+process P(i in 1..2) {
+  enter: inside := inside + 1
+  leave: inside := inside - 1
+}
+invariant Alone: inside <= 1
+`;
+
+function specFile(): string {
+  const path = join(temporaryFolder(), "race.steps");
+  writeFileSync(path, race);
+  return path;
+}
+
+async function explore(path: string, ...options: readonly string[]) {
+  const command = spawn(process.execPath, [builtCommand(), "explore", "--no-open", path, ...options]);
+  const ended = once(command, "exit");
+  const stop = async (): Promise<void> => {
+    command.kill("SIGINT");
+    await ended;
+  };
+  onTestFinished(stop);
+  const [[address], [message]] = await Promise.all([once(command.stdout, "data"), once(command.stderr, "data")]);
+  return { address: String(address).trim(), message: String(message), stop };
+}
+
+describe("the port of `everystep explore`", () => {
+  it("is another one, with a warning, if the usual one is taken", async () => {
+    const path = specFile();
+    const first = await explore(path);
+    const second = await explore(path);
+    expect(second.address).not.toBe(first.address);
+    expect(second.message).toContain(`Port ${new URL(first.address).port}, the usual one of this file, is taken.`);
+  });
+});
+
+describe("what a page passes on", () => {
+  it("has no folder of the spec", () => {
+    const path = specFile();
+    const { stdout } = everystep(["check", path, "--root", "/", "--format", "html"]);
+    expect(stdout).toContain('"file":"race.steps"');
+    expect(stdout).not.toContain("/race.steps");
+  });
+
+  it.each(["example.org", "javascript:alert(1)", "https://me:secret@example.org/"])("is never at %s", (base) => {
+    const { status, stderr } = everystep(["explore", "--no-open", "a.steps", "--link-base", base]);
+    expect([status, stderr]).toEqual([2, expect.stringContaining("It must be an address")]);
+  });
+});
+
+const chromium = findChromium();
+
+describe.skipIf(chromium === undefined)("the page of `everystep explore`", { timeout: 120_000 }, () => {
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await launch(chromium ?? "");
+  });
+  afterAll(() => browser?.close());
+
+  async function newProfile(): Promise<BrowserContext> {
+    const profile = await browser.newContext({ viewport: { width: 1440, height: 900 } });
+    profile.on("weberror", (error) => expect.soft(error.error().stack).toBeUndefined());
+    onTestFinished(() => profile.close());
+    return profile;
+  }
+
+  async function open(profile: BrowserContext, address: string): Promise<Page> {
+    const page = await profile.newPage();
+    await page.goto(address);
+    await page.locator("#state-title").waitFor();
+    return page;
+  }
+
+  async function append(page: Page, text: string): Promise<void> {
+    await page.locator(".cm-content").click();
+    await page.keyboard.press("Control+End");
+    await page.keyboard.insertText(text);
+  }
+
+  const click = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
+  const expectSource = (page: Page) => expectText(page, ".cm-content");
+
+  async function downloaded(page: Page, button: string): Promise<string> {
+    const [download] = await Promise.all([page.waitForEvent("download"), click(page, button)]);
+    const path = join(temporaryFolder(), download.suggestedFilename());
+    await download.saveAs(path);
+    return path;
+  }
+
+  it("keeps edits over a reload and a save of the file, and loses neither text", async () => {
+    const path = specFile();
+    const page = await open(await newProfile(), (await explore(path)).address);
+    await append(page, "// mine");
+    await page.reload();
+    await expectSource(page).toContain("// mine");
+    await expectText(page, ".unsaved").toContain("The page never writes race.steps");
+
+    writeFileSync(path, `${race}// theirs`);
+    await expectText(page, ".conflict").toContain("has changed outside this page");
+    await page.reload();
+    expect(readFileSync(await downloaded(page, "Download my edits"), "utf8")).toBe(`${race}// mine`);
+    await click(page, "Show the file");
+    await expectSource(page).toContain("// theirs");
+    await click(page, "Restore");
+    await expectSource(page).toContain("// mine");
+    await click(page, "Keep my edits");
+    expect(await page.locator(".notice").count()).toBe(0);
+    expect(readFileSync(path, "utf8")).toBe(`${race}// theirs`);
+
+    writeFileSync(path, `${race}// mine`);
+    await poll(() => page.evaluate("localStorage.length")).toBe(0);
+    expect(await page.locator(".unsaved, .notice").count()).toBe(0);
+  });
+
+  it("keeps the edits of two tabs over a restart", async () => {
+    const [path, profile] = [specFile(), await newProfile()];
+    const first = await explore(path);
+    const one = await open(profile, first.address);
+    const countDrafts = () => one.evaluate("localStorage.length");
+    await append(one, "// both");
+    await poll(countDrafts).toBe(1);
+    const two = await open(profile, first.address);
+    await click(two, "Restore");
+    await append(one, " one");
+    await append(two, " two");
+    await poll(countDrafts).toBe(2);
+    await first.stop();
+    await expectText(one, ".ended").toContain("has ended");
+    await Promise.all([one.close(), two.close()]);
+
+    const page = await open(profile, (await explore(path)).address);
+    await click(page, "Restore");
+    await expectSource(page).toContain("// both two");
+    await page.getByRole("button", { name: "Open another spec" }).click();
+    await page.getByRole("button", { name: "Edited in this browser" }).last().click();
+    await expectSource(page).toContain("// both one");
+  });
+
+  it.each([
+    ["full", `Storage.prototype.setItem = () => { throw new DOMException("", "QuotaExceededError") }`],
+    ["forbidden", `Object.defineProperty(window, "localStorage", { get() { throw new Error("denied") } })`],
+  ])("says if the storage is %s, and asks before it is closed", async (_, script) => {
+    const profile = await newProfile();
+    await profile.addInitScript(script);
+    const page = await open(profile, (await explore(specFile())).address);
+    await append(page, "// mine");
+    await expectText(page, ".unstored").toContain("full or forbidden");
+    const asked = page.waitForEvent("dialog").then((dialog) => dialog.accept().then(() => dialog.type()));
+    await page.reload();
+    expect(await asked).toBe("beforeunload");
+    await expectSource(page).toContain("// mine");
+  });
+
+  it("opens its file for a cut link, and saves a page for a link that only works here", async () => {
+    const page = await open(await newProfile(), `${(await explore(specFile())).address}#1.abcdef`);
+    await expectText(page, ".notice").toContain("This link is damaged");
+    await expectState(page).toBe("State 3 of 3");
+    await page.keyboard.press("Home");
+    await page.keyboard.type("2212");
+    await page.keyboard.press("ArrowLeft");
+    await expectState(page).toBe("State 3 of 4");
+    await click(page, "Copy link");
+    await expectText(page, ".local").toContain("127.0.0.1");
+
+    const offline = await newProfile();
+    await offline.setOffline(true);
+    const saved = await open(offline, pathToFileURL(await downloaded(page, "Save as page")).href);
+    await expectState(saved).toBe("State 3 of 4");
+    await expectVerdict(saved).toBe("Fails: Alone.");
+    await saved.keyboard.press("Home");
+    await expectState(saved).toBe("State 1 of 4");
+    await click(saved, "Copy link");
+    await expectText(saved, ".local").toContain("a file on your disk");
+    const again = await open(offline, pathToFileURL(await downloaded(saved, "Save as page")).href);
+    await expectState(again).toBe("State 1 of 4");
+  });
+
+  it("points links to a hosted explorer, and starts with a hidden verdict", async () => {
+    const { address } = await explore(specFile(), "--link-base", "https://example.org/a/", "--hide-verdict");
+    const profile = await newProfile();
+    await profile.grantPermissions(["clipboard-read", "clipboard-write"]);
+    const page = await open(profile, address);
+    await click(page, "Copy link");
+    await page.getByRole("button", { name: "Link copied" }).waitFor();
+    expect(await page.locator("dialog[open]").count()).toBe(0);
+    const [base, fragment] = (await page.evaluate<string>("navigator.clipboard.readText()")).split("#");
+    expect(base).toBe("https://example.org/a/");
+    const other = await open(profile, `${address.replace("?live", "")}#${fragment}`);
+    await expectVerdict(other).toBe("The verdict is hidden");
+    await click(other, "Save …");
+    await other.getByLabel("Hosted explorer").fill("https://example.org/b/");
+    await other.reload();
+    await click(other, "Save …");
+    await poll(() => other.getByLabel("Link", { exact: true }).inputValue()).toContain("https://example.org/b/#1.");
+  });
+});
