@@ -345,6 +345,10 @@ export interface TraceStep {
   readonly bindings: readonly NamedValue[];
   /** Messages sent, received and lost, in order. */
   readonly messages: readonly MessageEvent[];
+  /** Records and variants that the step found in sets by `in`, `exists`, `pick` or a filter, each with its variable. */
+  readonly witnesses?: readonly NamedValue[] | undefined;
+  /** Positions of the arguments that are data by their names, such as a key. Present if the first is among them. */
+  readonly dataArguments?: readonly Count[] | undefined;
 }
 
 export interface MessageEvent {

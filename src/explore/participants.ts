@@ -1,6 +1,13 @@
 import type { Trace, TraceStep } from "../engine/result.js";
 import type { Model } from "../model/ir.js";
-import { type Arrow, drawSpaceTime, type SpaceTimeDiagram } from "../report/space-time-diagram.js";
+import { groupBy } from "../report/plain-data.js";
+import {
+  type Arrow,
+  type DiagramStep,
+  drawSpaceTime,
+  type SpaceTimeDiagram,
+  SYSTEM,
+} from "../report/space-time-diagram.js";
 import { findSharedAccesses } from "./shared-accesses.js";
 
 /*
@@ -10,24 +17,12 @@ import { findSharedAccesses } from "./shared-accesses.js";
 
 /** Returns the space-time diagram of a trace, with a column for each such group of actions. */
 export function drawWithParticipants(trace: Trace, model: Model, failing: TraceStep | undefined): SpaceTimeDiagram {
-  const { states, loop } = trace;
-  const steps = [...states.map(({ step }) => step), loop?.back ?? failing];
-  const groups = groupActions(steps.slice(1), () => findSharedAccesses(trace, model, failing));
-  // The diagram takes the first argument of an action as its participant.
-  const withGroup = (step: TraceStep | undefined): TraceStep | undefined => {
-    const group = groups.length > 1 && isAnonymous(step) && groups.find(({ actions }) => actions.has(step.name));
-    return step && group ? { ...step, arguments: [{ variant: [...group.actions].sort().join(", ") }] } : step;
-  };
-  const grouped = {
-    ...trace,
-    states: states.map((state) => ({ ...state, step: withGroup(state.step) })),
-    loop: loop && { ...loop, back: withGroup(loop.back) },
-  };
-  const diagram = drawSpaceTime(grouped, withGroup(failing));
-  return mergeMailboxes({
-    ...diagram,
-    steps: diagram.steps.map((each, at) => each && { ...each, step: steps[at] ?? each.step }),
-  });
+  const diagram = drawSpaceTime(trace, failing);
+  const groups = groupActions(diagram, trace, () => findSharedAccesses(trace, model, failing));
+  const names = groups.flatMap(({ actions }) =>
+    [...actions].map((action) => [action, [...actions].sort().join(", ")] as const),
+  );
+  return mergeMailboxes(groups.length > 1 ? drawSpaceTime(trace, failing, new Map(names)) : diagram);
 }
 
 interface Group {
@@ -36,21 +31,25 @@ interface Group {
   readonly resources: ReadonlySet<string>;
 }
 
-function isAnonymous(step: TraceStep | undefined): step is TraceStep & { readonly kind: "action" } {
-  return step?.kind === "action" && step.arguments.length === 0;
+function isAnonymous(taken: DiagramStep | undefined): taken is DiagramStep {
+  return taken?.actor === SYSTEM && taken.step.kind === "action" && taken.step.arguments.length === 0;
 }
 
 function groupActions(
-  steps: readonly (TraceStep | undefined)[],
+  { steps, slots }: SpaceTimeDiagram,
+  { variables }: Trace,
   replay: () => ReturnType<typeof findSharedAccesses>,
 ): readonly Group[] {
-  if (!steps.some((step) => isAnonymous(step) && step.messages.length > 0)) return [];
+  if (!steps.some((taken) => isAnonymous(taken) && taken.arrows.length > 0)) return [];
+  const networks = slots.map((slot) => variables[slot]?.name);
   let groups: readonly Group[] = [];
   for (const [at, accesses] of replay().entries()) {
-    const step = steps[at];
-    if (!isAnonymous(step)) continue;
+    const taken = steps[at + 1];
+    if (!isAnonymous(taken)) continue;
+    const { step } = taken;
+    const own = accesses.filter(({ kind, variable }) => kind !== "message" && !networks.includes(variable));
     const used = [
-      ...accesses.filter(({ kind }) => kind !== "message").map(({ variable }) => variable),
+      ...own.map(({ variable }) => variable),
       ...step.messages.filter(({ kind }) => kind === "receive").map(({ channel }) => channel),
     ];
     const joined = groups.filter(
@@ -64,10 +63,12 @@ function groupActions(
 }
 
 /** Removes the column of a mailbox if exactly one participant receives from it. Its arrows then end there. */
-function mergeMailboxes({ participants, steps, inTransit }: SpaceTimeDiagram): SpaceTimeDiagram {
+function mergeMailboxes({ participants, steps, inTransit, slots }: SpaceTimeDiagram): SpaceTimeDiagram {
   const received = steps.flatMap((step) => step?.arrows ?? []).filter(({ kind }) => kind === "receive");
+  const byMailbox = groupBy(received, ({ mailbox }) => mailbox);
+  const owners = new Map([...byMailbox].map(([mailbox, arrows]) => [mailbox, new Set(arrows.map(({ to }) => to))]));
   const ownerOf = (column: string): string => {
-    const [first = column, second] = new Set(received.filter(({ mailbox }) => mailbox === column).map(({ to }) => to));
+    const [first = column, second] = owners.get(column) ?? [];
     return second === undefined ? first : column;
   };
   const redirect = (arrow: Arrow): Arrow => ({ ...arrow, to: ownerOf(arrow.to) });
@@ -75,5 +76,6 @@ function mergeMailboxes({ participants, steps, inTransit }: SpaceTimeDiagram): S
     participants: participants.filter((column) => ownerOf(column) === column),
     steps: steps.map((step) => step && { ...step, arrows: step.arrows.map(redirect) }),
     inTransit: inTransit.map(redirect),
+    slots,
   };
 }

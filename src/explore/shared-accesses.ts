@@ -35,9 +35,10 @@ export interface SharedAccess {
 export function findSharedAccesses(
   trace: Trace,
   model: Model,
-  after: TraceStep | undefined,
+  failing: TraceStep | undefined,
 ): readonly (readonly SharedAccess[])[] {
   const system = new Interpreter(programOf(model));
+  const after = trace.loop?.back ?? failing;
   const steps = [...trace.states.slice(1).map(({ step }) => step), ...(after === undefined ? [] : [after])];
   let state: State | undefined;
   return steps.map((step, at) => {

@@ -331,5 +331,6 @@ function actorKey({ kind, name, arguments: values }: Pick<TraceStep, "name" | "a
 export function findStep(stepper: Stepper, from: StepperState, next: TraceState): StepperStep | undefined {
   const leading = stepper.steps(from).filter(({ state }) => isSameDatum(state?.values, next.values));
   // Several steps can lead to the same state.
-  return leading.find(({ step }) => isSameDatum(step, next.step)) ?? leading[0];
+  const identity = (step?: TraceStep) => ({ ...step, witnesses: undefined, dataArguments: undefined });
+  return leading.find(({ step }) => isSameDatum(identity(step), identity(next.step))) ?? leading[0];
 }

@@ -22,7 +22,23 @@ export function isKindField(name: string): boolean {
   return KIND.test(name);
 }
 
+/** Returns the name of a variant, or the field of a record that holds its kind. */
+export function kindOf(message: Datum): Datum | undefined {
+  if (hasForm(message, "variant")) return { variant: message.variant };
+  return fieldsOf(message).find(([name]) => isKindField(name))?.[1];
+}
+
 /** Returns the end of the message that a field of this name holds. */
 export function endNamedBy(name: string): End | undefined {
   return SENDER.test(name) ? "sender" : RECEIVER.test(name) ? "receiver" : undefined;
+}
+
+/** Returns the value of the field for this end, if the message has one that can be a participant. */
+export function addressOf(message: Datum, end: End): Datum | undefined {
+  return fieldsOf(message).find(([name, value]) => endNamedBy(name) === end && mayBeParticipant(value))?.[1];
+}
+
+/** A record, a collection, a truth value and `none` are data. */
+export function mayBeParticipant(value: Datum): boolean {
+  return typeof value === "number" || hasForm(value, "variant") || hasForm(value, "tuple");
 }

@@ -23,12 +23,15 @@ export function labelMessage(message: Datum, isAtEnd: IsAtEnd): string {
   const rest = fields.filter((field) => field !== kind);
   const values = rest.map((field) => formatField(field, rest.length === 1 && isVariant, isAtEnd)).join(", ");
   if (head === undefined) return values === "" ? formatValue(message) : values;
-  return values === "" ? head : `${head}${head.includes(" ") ? "," : ""} ${values}`;
+  return values === "" ? head : `${head}${isVariant ? "" : ","} ${values}`;
 }
 
-/** `Prepared(who: RM#1)` names its sender in any field. A number there could be equal to the sender by chance. */
+const AUTHOR = /^(by|who|author|acc|acceptor|voter|rm)$/;
+
+/** The only argument of a variant is the sender whatever its name, unless it is a number, which may be a chance. */
 function isShownByArrow([name, value]: Field, isOnlyArgument: boolean, isAtEnd: IsAtEnd): boolean {
-  const end = endNamedBy(name) ?? (isOnlyArgument && hasForm(value, "variant") ? "sender" : undefined);
+  const isAuthor = AUTHOR.test(name) || (isOnlyArgument && hasForm(value, "variant"));
+  const end = endNamedBy(name) ?? (isAuthor ? "sender" : undefined);
   return end !== undefined && isAtEnd(end, value);
 }
 

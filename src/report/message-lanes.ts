@@ -1,4 +1,4 @@
-import type { Trace, TraceStep } from "../engine/result.js";
+import type { Trace, TraceState, TraceStep } from "../engine/result.js";
 import { padToWidth, widthOf } from "./printable-text.js";
 import { type Arrow, drawSpaceTime, type SpaceTimeDiagram, SYSTEM } from "./space-time-diagram.js";
 import type { Style } from "./style.js";
@@ -64,10 +64,27 @@ export class Lanes {
   drawHeading(index: number): string {
     const step = this.#diagram.steps[index];
     if (step === undefined) return this.idle;
-    if (step.actor === undefined) return this.drawMessage(index, 0);
+    if (step.actor === undefined) return step.step.kind === "lose" ? this.drawMessage(index, 0) : this.idle;
     const signs = drawEmptyLanes(this.#diagram.participants.length);
     signs[this.#column(step.actor)] = "●";
     return signs.join("");
+  }
+
+  /** Returns a line for each message in a variable that this step sends, receives or loses. */
+  formatSetMessages(index: number): string[] {
+    const { step, arrows = [] } = this.#diagram.steps[index] ?? {};
+    return arrows.slice(step?.messages.length).map(({ kind, message, mailbox, isKept }) => {
+      if (kind === "send") return `sends ${message} to ${mailbox}`;
+      return `${kind}s ${message} from ${mailbox}${isKept ? ", which keeps a copy" : ""}`;
+    });
+  }
+
+  /** Returns the state before a step, without the differences that the lines of `formatSetMessages` show. */
+  hideSetMessages(index: number, before: TraceState, after: TraceState): TraceState {
+    const { steps, slots } = this.#diagram;
+    if (steps[index]?.arrows.length === steps[index]?.step.messages.length) return before;
+    const values = before.values.map((value, slot) => (slots.includes(slot) ? (after.values[slot] ?? null) : value));
+    return { ...before, values };
   }
 
   /** Returns the lanes beside a message of that step, counted from 0. */

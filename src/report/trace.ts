@@ -122,7 +122,11 @@ function formatFailingRows({ trace, lanes, options }: TraceContext, failing: Tra
   if (failing === undefined) return [];
   const index = trace.states.length;
   const row: Row = { marker: "✗", lanes: lanes?.drawHeading(index), text: formatHeading(failing, options.style) };
-  const messages = formatMessageRows(formatMessages(failing), index, lanes);
+  const messages = formatMessageRows(
+    [...formatMessages(failing), ...(lanes?.formatSetMessages(index) ?? [])],
+    index,
+    lanes,
+  );
   return [
     row,
     ...formatChoiceRows(failing, options.style),
@@ -170,7 +174,9 @@ function formatBodyRows(
   index: number,
 ): Row[] {
   const messages = after.step === undefined ? [] : formatMessageLines(trace, before, after, after.step);
-  const rest = formatStepBody(trace, before, after, messages.length > 0, options).map((line) => ({
+  messages.push(...(lanes?.formatSetMessages(index) ?? []));
+  const old = lanes === undefined || options.full ? before : lanes.hideSetMessages(index, before, after);
+  const rest = formatStepBody(trace, old, after, messages.length > 0, options).map((line) => ({
     text: `  ${line}`,
   }));
   return [...formatChoiceRows(after.step, options.style), ...formatMessageRows(messages, index, lanes), ...rest];

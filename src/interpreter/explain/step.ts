@@ -16,6 +16,7 @@ import {
   type TransitionSource,
   transitionSources,
 } from "../semantics/successors.js";
+import { findDataParameters } from "./data-parameters.js";
 
 /** Describes a branch from the frame at its end. If `isComplete` is false, the frame is that of its last choice. */
 export function describeStep(
@@ -29,6 +30,7 @@ export function describeStep(
   const trail = {
     bindings: bindingsIn(events),
     messages: events.flatMap((event) => messageEvent(event, frame)),
+    ...witnessesOf(frame),
   };
   const values = events.flatMap((event) => (event.kind === "argument" ? [event.value] : []));
   const says = (template: Template | undefined, binders: readonly Binder[]): string | undefined =>
@@ -37,8 +39,11 @@ export function describeStep(
   const noLabels = { from: undefined, to: undefined };
   switch (source.stepper.kind) {
     case "action": {
-      const { name, doc, parameters, says: template } = present(model.actions[source.stepper.action]);
-      return { kind: "action", name, arguments: data, ...noLabels, says: says(template, parameters), doc, ...trail };
+      const action = present(model.actions[source.stepper.action]);
+      const { name, doc, parameters, says: template } = action;
+      const dataArguments = findDataParameters(action, model);
+      const rest = dataArguments.includes(0) ? { ...trail, dataArguments } : trail;
+      return { kind: "action", name, arguments: data, ...noLabels, says: says(template, parameters), doc, ...rest };
     }
     case "process": {
       const process = present(model.processes[source.stepper.process]);
@@ -61,6 +66,15 @@ export function bindingsIn(trail: readonly StepEvent[]): TraceStep["bindings"] {
   return trail.flatMap((event) =>
     event.kind === "name" ? [{ name: event.binding.name, value: toDatum(event.value) }] : [],
   );
+}
+
+function witnessesOf({ accesses, program }: Frame): Pick<TraceStep, "witnesses"> {
+  const found = (accesses?.witnesses() ?? []).map(({ slot, value }) => ({
+    name: present(program.model.variables[slot]).name,
+    value: toDatum(value),
+  }));
+  if (found.length === 0) return {};
+  return { witnesses: [...new Map(found.map((witness) => [JSON.stringify(witness), witness])).values()] };
 }
 
 function messageEvent(event: StepEvent, frame: Frame): readonly MessageEvent[] {

@@ -4,6 +4,7 @@ import { bindingsOf } from "../../values/evaluation-rules.js";
 import { Product, present, same, type Value } from "../../values/value.js";
 import type { Frame, StepEvent } from "./frame.js";
 import { type Elements, elementsIn, iterate } from "./sets.js";
+import { withoutWitnessesOf } from "./witnesses.js";
 
 /** A point at which one value is chosen. */
 export interface ChoicePoint {
@@ -62,7 +63,7 @@ export function choicePointsOf(
       const only = required[points.length];
       points.push({
         elements: () => {
-          if (isFirst) elements = elementsIn(set, frame);
+          if (isFirst) elements = withoutWitnessesOf(set, frame, () => elementsIn(set, frame));
           return elements;
         },
         accept: (value) => {

@@ -7,14 +7,17 @@ import { missingKey, noSuchKey, notExactlyOne, tooLarge } from "./errors.js";
 import { evaluate, holds } from "./expressions.js";
 import type { Frame } from "./frame.js";
 import { elementsIn, iterate } from "./sets.js";
+import { recordWitness, recordWitnesses } from "./witnesses.js";
 
 /** Evaluates `forall` and `exists` in canonical order until they are decided. */
 export function evaluateQuantifier(expr: ExprNode<"quantifier">, frame: Frame): boolean {
   const isExists = expr.quantifier === "exists";
   let hasElement = false;
-  const isUndecided = forEachChoice(expr.binders, frame, () => {
+  const isUndecided = forEachChoice(expr.binders, frame, (values) => {
     hasElement = true;
-    return holds(expr.body, frame) !== isExists;
+    const isTrue = holds(expr.body, frame);
+    if (isTrue && isExists) recordWitnesses(expr.binders, values, frame);
+    return isTrue !== isExists;
   });
   frame.countSite(expr.site, hasElement);
   return isUndecided !== isExists;
@@ -30,17 +33,17 @@ export function evaluateThe(expr: ExprNode<"the">, frame: Frame): Value {
   const [only] = found;
   if (found.length > 1) throw notExactlyOne("several", expr, expr.binder.set, frame);
   if (only === undefined) throw notExactlyOne("none", expr, expr.binder.set, frame);
+  recordWitness(expr.binder.set, only, frame);
   return only;
 }
 
 /** `{e for x in S, y in T}` */
 export function evaluateMap(expr: ExprNode<"map">, frame: Frame): SetValue {
   const values = ImmutableSet<Value>().asMutable();
-  const isComplete = forEachChoice(
-    expr.binders,
-    frame,
-    () => values.add(evaluate(expr.element, frame)).size <= MAX_SET_SIZE,
-  );
+  const isComplete = forEachChoice(expr.binders, frame, (chosen) => {
+    recordWitnesses(expr.binders, chosen, frame);
+    return values.add(evaluate(expr.element, frame)).size <= MAX_SET_SIZE;
+  });
   if (!isComplete) throw tooLarge(expr.span, frame);
   return values.asImmutable();
 }

@@ -25,14 +25,41 @@ export interface Access {
   readonly key: Value | undefined;
 }
 
+/** An element that a step has found in a variable: see `witnesses.ts`. */
+export interface Witness {
+  readonly slot: number;
+  readonly value: Value;
+}
+
 /** The accesses on the branches through a step. They share those before the choice that separates them. */
 class AccessLog {
   readonly #own: Access[] = [];
+  #witnesses: Witness[] = [];
 
   constructor(readonly shared: AccessLog | undefined = undefined) {}
 
   add(kind: Access["kind"], slot: number, key: Value | undefined): void {
     this.#own.push({ kind, slot, key });
+  }
+
+  addWitness(slot: number, value: Value): void {
+    this.#witnesses.push({ slot, value });
+  }
+
+  /** Forgets the witnesses that `evaluate` finds in this variable. */
+  withoutWitnesses<T>(slot: number | undefined, evaluate: () => T): T {
+    const { length } = this.#witnesses;
+    const result = evaluate();
+    if (this.#witnesses.length > length)
+      this.#witnesses = this.#witnesses.filter((witness, at) => at < length || witness.slot !== slot);
+    return result;
+  }
+
+  /** The first log is left out, because the parameters of all actions are evaluated in it. */
+  witnesses(): readonly Witness[] {
+    const parts: Witness[][] = [];
+    for (let log: AccessLog = this; log.shared !== undefined; log = log.shared) parts.push(log.#witnesses);
+    return parts.reverse().flat();
   }
 
   all(): readonly Access[] {

@@ -19,6 +19,7 @@ import { emptyOperand, noneWithin, noSuchPosition, notPositive, overflow } from 
 import { evaluate } from "./expressions.js";
 import type { Frame } from "./frame.js";
 import { contains, materializeSet } from "./sets.js";
+import { recordWitness } from "./witnesses.js";
 
 export function evaluateBuiltin(expr: ExprNode<"builtin">, frame: Frame): Value {
   if (expr.name === "powerset") return materializeSet(expr, frame);
@@ -109,7 +110,9 @@ function domainOfValue(value: Value): Value {
 
 export function evaluateMember(expr: ExprNode<"member">, frame: Frame): boolean {
   const element = evaluate(expr.element, frame);
-  return contains(expr.set, element, frame) !== expr.negated;
+  const isMember = contains(expr.set, element, frame);
+  if (isMember) recordWitness(expr.set, element, frame);
+  return isMember !== expr.negated;
 }
 
 export function evaluateSubset(expr: ExprNode<"subset">, frame: Frame): boolean {

@@ -26,6 +26,7 @@ import { matches } from "./binders.js";
 import { tooLarge } from "./errors.js";
 import { evaluate, holds } from "./expressions.js";
 import type { Frame } from "./frame.js";
+import { recordWitness } from "./witnesses.js";
 
 /*
  * Evaluates sets, if possible without building them. A quantifier takes the elements one after another in canonical
@@ -130,7 +131,9 @@ function collect(elements: Elements, set: Expr, frame: Frame): readonly Value[] 
 
 export function materializeSet(set: Expr, frame: Frame): SetValue {
   if (set.kind === "domain" && !hasCollections(set.of) && sizeOf(set.of) <= MAX_SET_SIZE) return domainOf(set.of);
-  return setOfSorted(collect(enumerateSet(set, frame), set, frame));
+  const elements = collect(enumerateSet(set, frame), set, frame);
+  if (frame.accesses !== undefined) for (const element of elements) recordWitness(set, element, frame);
+  return setOfSorted(elements);
 }
 
 export function contains(set: Expr, value: Value, frame: Frame): boolean {

@@ -9,6 +9,7 @@ import { assertionFailed, noneInPath } from "./errors.js";
 import { bindLet, evaluate, holds, selectArm } from "./expressions.js";
 import type { Frame } from "./frame.js";
 import { elementsIn, iterate } from "./sets.js";
+import { recordWitnesses } from "./witnesses.js";
 
 /*
  * Nondeterminism by continuations. `runBlock` executes a block up to a choice, and each branch through the block
@@ -76,7 +77,9 @@ function assign({ slot, path, value }: StatementNode<"assign">, frame: Frame): F
     const text = outer ? frame.text(outer.span) : present(frame.program.model.variables[slot]).name;
     return updatePart(old, access, (inner) => change(inner, depth + 1), text, frame);
   };
-  const assigned = path.length === 0 ? evaluate(value, frame) : change(frame.value(slot), 0);
+  const compute = (): Value => (path.length === 0 ? evaluate(value, frame) : change(frame.value(slot), 0));
+  // The elements that `msgs := {m in msgs: …}` keeps are no witnesses.
+  const assigned = frame.accesses === undefined ? compute() : frame.accesses.withoutWitnesses(slot, compute);
   frame.accesses?.add("write", slot, first?.kind === "key" ? evaluate(first.key, frame) : undefined);
   return frame.assign(slot, assigned);
 }
@@ -111,10 +114,17 @@ function runPick(
   continuation: Continuation,
 ): Progress {
   const patterns = statement.binders.flatMap((binder) => binder.patterns);
-  return alternativesOf(choicesAt(choicePointsOf(statement.binders, frame), true), statement, frame, visitor, () => {
-    const picked = recordNames(patterns, frame);
-    return { frame: picked, run: () => runBlock(statement.body, picked, visitor, continuation) };
-  });
+  return alternativesOf(
+    choicesAt(choicePointsOf(statement.binders, frame), true),
+    statement,
+    frame,
+    visitor,
+    (values) => {
+      const picked = recordNames(patterns, frame);
+      recordWitnesses(statement.binders, values, picked);
+      return { frame: picked, run: () => runBlock(statement.body, picked, visitor, continuation) };
+    },
+  );
 }
 
 function runFor(
