@@ -3,7 +3,7 @@ import { formatBlockedLines } from "../report/blocked-steps.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
 import { hasForm } from "../report/plain-data.js";
 import { padToWidth, sanitize, widthOf } from "../report/printable-text.js";
-import { partsOf } from "../report/state.js";
+import { formatFixedLines, partsOf } from "../report/state.js";
 import type { Style } from "../report/style.js";
 import { formatShowLines } from "../report/trace.js";
 import type { Span } from "../source.js";
@@ -34,7 +34,8 @@ export function formatVisitLines(
   style: Style,
 ): string[] {
   const title = step === undefined ? "the initial state" : `after ${style.place(step.description)}`;
-  const lines = stepper.describe(state, before?.state).map(({ text, changed }) => {
+  const fixed = formatFixedLines(stepper.trace(state, []), state.values, before?.state.values);
+  const lines = fixed.map(({ text, changed }) => {
     return changed ? style.changed(`  * ${text}`) : `    ${text}`;
   });
   const shows = formatShowLines(undefined, { step: undefined, ...state }, style);

@@ -90,13 +90,24 @@ function findElementChange(path: string, before: readonly Datum[], after: readon
   return differing.length === 1 ? differing : undefined;
 }
 
-/** If the change of a set or sequence is wider than this, only the added and removed elements are shown. */
+/**
+ * If the change of a set or sequence is wider than this, only the added and removed elements are shown. For a set of
+ * records, such as messages, they always are.
+ */
 const MAX_CHANGE_WIDTH = 60;
 
 function formatChange({ before, after }: Change): string {
   const whole = `${formatDatum(before)} → ${formatDatum(after)}`;
-  if (widthOf(whole) <= MAX_CHANGE_WIDTH) return whole;
+  if (widthOf(whole) <= MAX_CHANGE_WIDTH && ![before, after].some(isSetOfRecords)) return whole;
   return formatDifference(before, after) ?? whole;
+}
+
+function isSetOfRecords(value: Datum): boolean {
+  const hasFields = (element: Datum): boolean =>
+    hasForm(element, "record") ||
+    (hasForm(element, "variant") && element.arguments !== undefined) ||
+    (hasForm(element, "tuple") && element.tuple.length > 2);
+  return hasForm(value, "set") && value.set.some(hasFields);
 }
 
 function formatDifference(before: Datum, after: Datum): string | undefined {
@@ -106,12 +117,11 @@ function formatDifference(before: Datum, after: Datum): string | undefined {
 }
 
 /** `+ Prepared(2), − Abort` */
-function formatSetDifference(before: readonly Datum[], after: readonly Datum[]): string | undefined {
+function formatSetDifference(before: readonly Datum[], after: readonly Datum[]): string {
   const old = new Set(before.map(formatDatum));
   const present = new Set(after.map(formatDatum));
   const added = [...present].filter((element) => !old.has(element));
   const removed = [...old].filter((element) => !present.has(element));
-  if (added.length + removed.length >= present.size) return undefined;
   return [...added.map((element) => `+ ${element}`), ...removed.map((element) => `− ${element}`)].join(", ");
 }
 

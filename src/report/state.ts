@@ -49,6 +49,46 @@ export function formatStateLines(
   );
 }
 
+/** A function with more keys than this has a line only for those with an unusual value. */
+const MAX_FIXED_KEYS = 20;
+
+/**
+ * Returns the lines of a state that is read after another one, so equal values share no line. Each process has one line
+ * with its label and its locals. A long function, or one to records or functions, has a line for each key.
+ */
+export function formatFixedLines(trace: Trace, values: readonly Datum[], before = values): StateLine[] {
+  const lineOf = (text: string, value: Datum, old: Datum | undefined) => ({ text, changed: !isSameDatum(value, old) });
+  const partsAt = (variable: TraceVariable, slot: number) => {
+    const old = partsOf(variable, before[slot] ?? null, trace);
+    return partsOf(variable, values[slot] ?? null, trace).map((part, at) => ({ ...part, old: old[at]?.value }));
+  };
+  return trace.variables.flatMap((variable, slot) => {
+    const [value = null, old = null] = [values[slot], before[slot]];
+    if (variable.role === "local") return [];
+    if (variable.role === "pc") {
+      const locals = trace.variables.flatMap((each, at) =>
+        each.role === "local" && each.process === variable.process ? [partsAt(each, at)] : [],
+      );
+      return partsAt(variable, slot).map((label, at) => {
+        const own = locals.flatMap((parts) => parts[at] ?? []);
+        const texts = own.map((part) => `, ${part.path.slice(label.path.length + 1)} = ${formatDatum(part.value)}`);
+        const changed = [label, ...own].some((part) => !isSameDatum(part.value, part.old));
+        return { text: `${label.path} at ${formatDatum(label.value)}${texts.join("")}`, changed };
+      });
+    }
+    if (variable.role === "channel" || !hasForm(value, "function") || value.function.length > MAX_FIXED_KEYS)
+      return formatVariableLines(trace, variable, value, old);
+    const name = sanitize(variable.name);
+    const whole = lineOf(`${name} = ${formatDatum(value)}`, value, old);
+    const isNested = value.function.some(([, each]) => hasForm(each, "record") || hasForm(each, "function"));
+    if (!isNested && widthOf(whole.text) <= MAX_FUNCTION_WIDTH) return [whole];
+    const olds = hasForm(old, "function") ? old.function : [];
+    return value.function.map(([key, each], at) =>
+      lineOf(`${name}[${formatKey(key)}] = ${formatDatum(each)}`, each, olds[at]?.[1]),
+    );
+  });
+}
+
 function formatVariableLines(trace: Trace, variable: TraceVariable, value: Datum, old: Datum): StateLine[] {
   const name = sanitize(variable.name);
   if (variable.role === "variable") return formatValueLines(name, value, old);
@@ -81,9 +121,14 @@ export function formatValueLines(name: string, value: Datum, old = value): State
   const [usual, entries] = equal.reduce((best, each) => (each[1].length > best[1].length ? each : best));
   if (entries.length === 1) return [whole];
   const before = hasForm(old, "function") ? old.function : [];
-  const shown = value.function
-    .map(([key, each], at) => ({ path: `${name}[${formatKey(key)}]`, value: each, old: before[at]?.[1] ?? null }))
-    .filter((part) => formatDatum(part.value) !== usual || !isSameDatum(part.value, part.old));
+  const parts = value.function.map(([key, each], at) => ({
+    path: `${name}[${formatKey(key)}]`,
+    value: each,
+    old: before[at]?.[1] ?? null,
+  }));
+  const shown = parts.filter((part) => formatDatum(part.value) !== usual || !isSameDatum(part.value, part.old));
+  // `_` stands for at least two keys.
+  if (parts.length - shown.length < 2) return formatSharedLines(parts, " = ");
   return [...formatSharedLines(shown, " = "), { text: `${name}[_] = ${usual}`, changed: false }];
 }
 

@@ -5,7 +5,7 @@ import { pluralize } from "./phrases.js";
 import { hasForm, isSameDatum } from "./plain-data.js";
 import { formatAlternativeLines } from "./point-of-no-return.js";
 import { sanitize, widthOf } from "./printable-text.js";
-import { formatStateLines, formatValueLines } from "./state.js";
+import { formatFixedLines, formatStateLines, formatValueLines } from "./state.js";
 import { describeChanges, findChanges, formatChangeLines } from "./state-changes.js";
 import { formatChoices, formatMessageLines, formatMessages, formatSentence, formatStep } from "./step.js";
 import type { Style } from "./style.js";
@@ -163,7 +163,9 @@ function formatChoiceRows(step: TraceStep | undefined, style: Style): Row[] {
 }
 
 function formatInitialBody(trace: Trace, state: TraceState, { style, full }: TraceOptions): string[] {
-  const lines = formatStateLines(trace, state.values).map(({ text }) => (full ? `  ${text}` : text));
+  const lines = (full ? formatFixedLines : formatStateLines)(trace, state.values).map(({ text }) =>
+    full ? `  ${text}` : text,
+  );
   return [...lines, ...formatShowLines(undefined, state, style)];
 }
 
@@ -198,7 +200,7 @@ function formatStepBody(
 }
 
 function formatWholeState(trace: Trace, before: TraceState, after: TraceState, style: Style): string[] {
-  return formatStateLines(trace, after.values, before.values).map(({ text, changed }) =>
+  return formatFixedLines(trace, after.values, before.values).map(({ text, changed }) =>
     changed ? style.changed(`* ${text}`) : `  ${text}`,
   );
 }

@@ -97,7 +97,8 @@ describe("a change", () => {
     ["none", null, variant("Plan", 1), ["x: none → Plan(1)"]],
     ["a small set", set(1, 2), set(1), ["x: {1, 2} → {1}"]],
     ["a large set", set(...numbers(1, 20)), set(...numbers(2, 21)), ["x: + 21, − 1"]],
-    ["a new large set", set(), set(...numbers(1, 20)), [`x: {} → {${numbers(1, 20).join(", ")}}`]],
+    ["a new large set", set(), set(...numbers(1, 20)), [`x: + ${numbers(1, 20).join(", + ")}`]],
+    ["a reply", set(variant("Ask", 1)), set(variant("Ok", 1)), ["x: + Ok(1), − Ask(1)"]],
     ["an appended sequence", seq(...numbers(1, 20)), seq(...numbers(1, 21)), ["x: … ++ [21]"]],
     [
       "a sequence without its head",

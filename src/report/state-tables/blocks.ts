@@ -71,7 +71,7 @@ export interface Graph extends Common {
   readonly kind: "graph";
   /** Names the details of the nodes. */
   readonly legend: string;
-  /** True if the nodes have no hierarchy, so that they keep fixed places on a circle. */
+  /** True if the arrows can form a cycle, so that the nodes keep fixed places on a circle. */
   readonly isRing: boolean;
   readonly nodes: readonly { readonly key: string; readonly details: readonly Cell[] }[];
   readonly edges: readonly Edge[];

@@ -50,7 +50,7 @@ const MAX_LIST_WIDTH = 420;
 export function layOutGraph(graph: Graph, dagre: Dagre): Picture {
   const sized = graph.nodes.map(({ key, details }) => {
     const lines: readonly Line[] = [{ text: key }, ...details];
-    const width = Math.max(22, 12 + CHARACTER * Math.max(...lines.map(({ text }) => widthOf(text))));
+    const width = Math.max(details.length > 0 ? 30 : 22, 12 + CHARACTER * Math.max(...lines.map(({ text }) => widthOf(text))));
     return { lines, width, height: 8 + LINE_HEIGHT * lines.length };
   });
   const indexOf = (key: string): number => graph.nodes.findIndex((node) => node.key === key);
@@ -95,7 +95,7 @@ function placeInLayers(sizes: readonly Size[], links: readonly Link[], { graphli
     sizes.reduce((sum, { width }) => sum + width + 24, 0) <= MAX_LIST_WIDTH;
   const hasLabels = layering.some(({ edge }) => edge.label !== "");
   const plan = new graphlib.Graph({ multigraph: true });
-  const nodesep = isList ? 8 : layering.length < links.length ? 30 : 12;
+  const nodesep = isList ? 8 : layering.length < links.length ? 38 : 12;
   plan.setGraph({ rankdir: isList ? "LR" : "TB", nodesep, edgesep: 8, ranksep: hasLabels ? 20 : 26 });
   for (const [at, { width, height }] of sizes.entries()) plan.setNode(`n${at}`, { width, height });
   for (const [at, { from, to, edge }] of layering.entries()) {

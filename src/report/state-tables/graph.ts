@@ -31,7 +31,7 @@ export function graphOf(drawn: readonly Drawn[], others: readonly Part[], { stat
     const name = drawn.length === 1 || (at === 0 && isBranching(part)) ? "" : part.label.replace(/^\./, "");
     return arrows.map((arrow) => ({ ...arrow, label: arrow.label || name, part: at, isAdded: !old.has(idOf(arrow)) }));
   });
-  const isRing = keys.length <= MAX_RING && drawn.every(isUnordered);
+  const isRing = keys.length <= MAX_RING && drawn.every(({ part, pointers }) => pointers.hasCycle && !part.shape.is("seq"));
   const details = isRing ? [] : chooseDetails(others, keys);
   const columns = details.map((part) => [entriesOf(part.read(state)), entriesOf(part.read(before))] as const);
   const linked = new Set(edges.flatMap(({ from, to }) => [from, to]));
@@ -42,7 +42,7 @@ export function graphOf(drawn: readonly Drawn[], others: readonly Part[], { stat
       return { text: truncate(inner, MAX_DETAIL_WIDTH), old: cell.old, isFaint: cell.isFaint };
     });
     const hasContent = cells.some(({ isFaint }, at) => !isFaint && details[at]?.shape.is("set", "seq"));
-    return isRing || linked.has(key) || hasContent ? [{ key, details: cells }] : [];
+    return isRing || linked.has(key) || hasContent ? [{ key, details: cells.filter(({ text }) => text !== "") }] : [];
   });
   const name = drawn.map(({ part }) => part.name).join(", ");
   const legend = details.map(({ label }) => label.replace(/^\./, "")).join(", ");
@@ -54,18 +54,6 @@ export function graphOf(drawn: readonly Drawn[], others: readonly Part[], { stat
 export function isBranching(part: Part): boolean {
   const [first] = part.keys?.values() ?? [];
   return part.shape.is("set", "seq", "function") || hasForm(first?.key, "tuple");
-}
-
-/** True for arrows among peers, such as waits-for: over time they form a cycle, and they are no ordered children. */
-function isUnordered({ part, pointers }: Drawn): boolean {
-  if (part.shape.is("seq", "function")) return false;
-  let arrows = pointers.arrows.filter(({ from, to }) => from !== to);
-  for (let count = -1; count !== arrows.length; ) {
-    count = arrows.length;
-    const sources = new Set(arrows.map(({ from }) => from));
-    arrows = arrows.filter(({ to }) => sources.has(to));
-  }
-  return arrows.length > 0;
 }
 
 /** Prefers collections, such as the keys of a node of a tree. Several plain values are left to the table. */

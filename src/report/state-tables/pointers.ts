@@ -74,6 +74,17 @@ function isRelation({ keys, shape }: Part): boolean {
   return (["number", "name"] as const).some((form) => from?.is(form) && to?.is(form));
 }
 
+/** Removes arrows to nodes without a successor, until only those on or before a cycle are left. */
+function hasCycle(all: readonly Arrow[]): boolean {
+  let arrows = all.filter(({ from, to }) => from !== to);
+  for (let count = -1; count !== arrows.length; ) {
+    count = arrows.length;
+    const sources = new Set(arrows.map(({ from }) => from));
+    arrows = arrows.filter(({ to }) => sources.has(to));
+  }
+  return arrows.length > 0;
+}
+
 /** What the states of a survey show about the arrows of one part. */
 export class Pointers {
   readonly #arrows = new Map<string, Arrow>();
@@ -88,6 +99,7 @@ export class Pointers {
   #withPaths = 0;
   #withOpenPaths = 0;
   #mostArrows = 0;
+  #hasCycle = false;
 
   /** The nodes, in the order of the keys or of their first occurrence. */
   get nodes(): ReadonlySet<string> {
@@ -97,6 +109,11 @@ export class Pointers {
   /** Every arrow between two nodes that any state had. */
   get arrows(): readonly Arrow[] {
     return [...this.#arrows.values()];
+  }
+
+  /** True if a state had a cycle through several nodes. */
+  get hasCycle(): boolean {
+    return this.#hasCycle;
   }
 
   /** Reads the states that are new since the last call. */
@@ -123,6 +140,7 @@ export class Pointers {
     if (inner.some(({ from, to }) => from === to)) this.#withLoops += 1;
     if (new Set(inner.map(({ to }) => to)).size < inner.length) this.#withSharing += 1;
     if (inner.length > MAX_ARROWS) return;
+    this.#hasCycle ||= hasCycle(inner);
     const targets = groupBy(inner, ({ from }) => from);
     const hasShortcut = (from: string, to: string) => targets.get(from)?.some((arrow) => arrow.to === to);
     const paths = inner.flatMap(({ from, to }) => (targets.get(to) ?? []).map((next) => hasShortcut(from, next.to)));

@@ -51,7 +51,8 @@ export class StateTables {
     this.#survey.add(before);
     this.#survey.add(state);
     const context = { state, before, room, hasIdleKeys };
-    const all = this.#survey.parts();
+    // Only some states have the variables of a refined spec.
+    const all = this.#survey.parts().filter((part) => part.role !== "mapped" || part.read(state) !== undefined);
     const possible = this.#possibleGraphs(all);
     const drawn = possible.filter((each) => graphs?.get(each.part.id) ?? isDrawnByDefault(each, possible));
     const isVisible = ({ id }: Part): boolean => hidden?.has(id) !== true;
@@ -64,12 +65,14 @@ export class StateTables {
       ({ part, pointers }) => (part.keys === undefined ? part.id : [...pointers.nodes].join("\n")),
     );
     const pictures = [...sameNodes.values()].map((group) => graphOf(group, details, context));
-    const { fixed, lists } = tablesOf(all.filter(isVisible), context);
+    const visible = groupBy(all.filter(isVisible), ({ role }) => (role === "mapped" ? role : "own"));
+    const { fixed, lists } = tablesOf(visible.get("own") ?? [], context);
+    const mapped = tablesOf(visible.get("mapped") ?? [], context);
     const isGraph = (part: Part): boolean | undefined =>
       possible.some((each) => each.part === part) ? drawn.some((each) => each.part === part) : undefined;
     return {
       // Graphs and lists change their height, so they come last.
-      blocks: [...fixed, ...pictures, ...lists],
+      blocks: [...fixed, ...pictures, ...lists, ...mapped.fixed, ...mapped.lists],
       parts: all.map((part) => ({ id: part.id, name: part.name, isGraph: isGraph(part) })),
     };
   }
@@ -149,7 +152,7 @@ function scalarsOf(parts: readonly [Part, ...Part[]], { state, before, room }: C
   });
   return {
     kind: "scalars",
-    id: isShow ? "shows" : "scalars",
+    id: `scalars ${isShow || parts[0].role === "mapped" ? parts[0].role : "own"}`,
     name: parts.map(({ name }) => name).join(", "),
     isShow,
     isChanged: values.some(({ cell }) => cell.old !== undefined),
