@@ -26,6 +26,9 @@ const DEFAULTS: Preferences = {
   hasOldValues: false,
 };
 
+/** A random run can meet a step that takes hours. Aborting the call frees the worker. */
+const SAMPLE_TIMEOUT_MS = 5000;
+
 const preferencesByFile = signal<ReadonlyMap<string, Preferences>>(new Map());
 
 type Choose = (change: Partial<Preferences>) => void;
@@ -39,7 +42,13 @@ export function StateValues({ session, shown }: { readonly session: Session; rea
   };
   const { ruler, room } = useRoom();
   const tables = useMemo(() => new StateTables(view.variables), [spec]);
-  const sample = useReply((signal) => session.workers.stepper.call("sampleStates", spec, { signal }), [spec]);
+  const sample = useReply(
+    (outdated) => {
+      const signal = AbortSignal.any([outdated, AbortSignal.timeout(SAMPLE_TIMEOUT_MS)]);
+      return session.workers.stepper.call("sampleStates", spec, { signal });
+    },
+    [spec],
+  );
   const { blocks, parts } = useMemo(() => {
     const path = session.path.peek();
     tables.learn(sample?.value ?? []);

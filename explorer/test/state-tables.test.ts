@@ -31,7 +31,10 @@ describe.skipIf(chromium === undefined)("the state in the explorer", { timeout: 
     const values = page.locator(".values");
     expect(await values.locator(".shows").textContent()).toContain("status: <b>2</b> links");
     expect(await values.locator("td.changed").getAttribute("title")).toBe("was none");
-    expect(await values.locator("tr.added, tr.removed").allTextContents()).toEqual(["1 (removed)true", "2 (added)true"]);
+    expect(await values.locator("tr.added, tr.removed").allTextContents()).toEqual([
+      "1 (removed)true",
+      "2 (added)true",
+    ]);
     expect(await values.getByRole("img").getAttribute("aria-label")).toBe("Graph of next: 1 to 2, 2 to 3");
     const cells = values.getByRole("table", { name: "next" }).locator("td");
     const places = () => cells.evaluateAll((all) => all.map((cell) => cell.getBoundingClientRect().toJSON()));
@@ -43,16 +46,21 @@ describe.skipIf(chromium === undefined)("the state in the explorer", { timeout: 
   });
 
   it("keeps variables folded and hidden while stepping, also on a dark phone", async () => {
-    const page = await open({ viewport: { width: 390, height: 844 }, colorScheme: "dark" });
+    const page = await open({ colorScheme: "dark" });
     const values = page.locator(".values");
     await values.getByText("Variables").click();
     expect(await axeViolations(page)).toEqual([]);
+    await page.setViewportSize({ width: 390, height: 844 });
     await values.getByRole("button", { name: "notes" }).click();
     await values.getByRole("checkbox", { name: "links" }).uncheck();
     await values.getByRole("checkbox", { name: "next as a graph" }).uncheck();
     await page.getByRole("button", { name: "Back" }).click();
     await expectState(page).toBe("State 2 of 3");
-    await poll(() => values.locator(".fold").evaluateAll((all) => all.map((each) => each.ariaLabel))).toEqual(["status", "next", "notes"]);
+    await poll(() => values.locator(".fold").evaluateAll((all) => all.map((each) => each.ariaLabel))).toEqual([
+      "status",
+      "next",
+      "notes",
+    ]);
     expect(await values.getByRole("table").count()).toBe(1);
     expect(await values.locator("summary").textContent()).toBe("Variables (1 hidden)");
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);

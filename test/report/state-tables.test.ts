@@ -37,9 +37,12 @@ function cellText({ text, old, elements }: Cell): string {
 }
 
 function textOf(block: Block): string[] {
-  if (block.kind === "scalars") return [block.values.map((each) => each.text + each.sign + cellText(each.cell)).join("; ")];
+  if (block.kind === "scalars")
+    return [block.values.map((each) => each.text + each.sign + cellText(each.cell)).join("; ")];
   if (block.kind === "graph")
-    return [`graph ${block.name}: ${block.edges.map(({ from, to, isAdded }) => `${isAdded ? "+" : ""}${from}>${to}`).join(" ")}`];
+    return [
+      `graph ${block.name}: ${block.edges.map(({ from, to, isAdded }) => `${isAdded ? "+" : ""}${from}>${to}`).join(" ")}`,
+    ];
   const rows = block.rows.map(({ mark, text, cells, rest = [] }) => {
     const others = rest.map(({ name, cell }) => `${name} ${cellText(cell)}`);
     return [signs[mark ?? "none"] + text, ...cells.map(cellText), ...others].join("|");
@@ -139,7 +142,12 @@ describe("the tables of a state", () => {
   it("list a set of messages with its added and removed rows", () => {
     const { text } = run(messages, "Reply");
     expect(text()).toEqual(["sent||src|urgent|until_when", "−|Ask|1|true|", "|Ask|2|false|", "+|Grant|2||9"]);
-    expect(text({ room: 24 })).toEqual(["sent||src", "−|Ask|1|urgent true", "|Ask|2|urgent false", "+|Grant|2|until_when 9"]);
+    expect(text({ room: 24 })).toEqual([
+      "sent||src",
+      "−|Ask|1|urgent true",
+      "|Ask|2|urgent false",
+      "+|Grant|2|until_when 9",
+    ]);
   });
 
   it("count the elements of a bag and equal messages of a channel", () => {
@@ -202,7 +210,8 @@ describe("the graph of a state", () => {
     const list = "var next: 1..3 -> (1..3)? = [n in 1..3: if n == 1 then 2 else none]  action Link { next[2] := 3 }";
     expect(graphsOf(list, "Link")).toEqual(["graph next: 1>2 +2>3"]);
     expect(graphsOf(tree, "Split")).toEqual(["graph nodes.children: +1>3 +1>2"]);
-    const relation = "type T = a | b  var waits: set of (T, T) = {(a, b)}  action Wait { waits := waits union {(b, a)} }";
+    const relation =
+      "type T = a | b  var waits: set of (T, T) = {(a, b)}  action Wait { waits := waits union {(b, a)} }";
     expect(graphsOf(relation, "Wait")).toEqual(["graph waits: a>b +b>a"]);
   });
 

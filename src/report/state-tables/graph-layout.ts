@@ -50,7 +50,10 @@ const MAX_LIST_WIDTH = 420;
 export function layOutGraph(graph: Graph, dagre: Dagre): Picture {
   const sized = graph.nodes.map(({ key, details }) => {
     const lines: readonly Line[] = [{ text: key }, ...details];
-    const width = Math.max(details.length > 0 ? 30 : 22, 12 + CHARACTER * Math.max(...lines.map(({ text }) => widthOf(text))));
+    const width = Math.max(
+      details.length > 0 ? 30 : 22,
+      12 + CHARACTER * Math.max(...lines.map(({ text }) => widthOf(text))),
+    );
     return { lines, width, height: 8 + LINE_HEIGHT * lines.length };
   });
   const indexOf = (key: string): number => graph.nodes.findIndex((node) => node.key === key);

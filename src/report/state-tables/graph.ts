@@ -31,7 +31,8 @@ export function graphOf(drawn: readonly Drawn[], others: readonly Part[], { stat
     const name = drawn.length === 1 || (at === 0 && isBranching(part)) ? "" : part.label.replace(/^\./, "");
     return arrows.map((arrow) => ({ ...arrow, label: arrow.label || name, part: at, isAdded: !old.has(idOf(arrow)) }));
   });
-  const isRing = keys.length <= MAX_RING && drawn.every(({ part, pointers }) => pointers.hasCycle && !part.shape.is("seq"));
+  const isRing =
+    keys.length <= MAX_RING && drawn.every(({ part, pointers }) => pointers.hasCycle && !part.shape.is("seq"));
   const details = isRing ? [] : chooseDetails(others, keys);
   const columns = details.map((part) => [entriesOf(part.read(state)), entriesOf(part.read(before))] as const);
   const linked = new Set(edges.flatMap(({ from, to }) => [from, to]));
