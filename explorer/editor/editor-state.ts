@@ -5,6 +5,7 @@ import { lintGutter, lintKeymap } from "@codemirror/lint";
 import { EditorState } from "@codemirror/state";
 import { drawSelection, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import type { Session } from "../page/session.js";
+import { expectationMarks } from "./expectation-marks.js";
 import { highlighting } from "./highlighting.js";
 import { indentation } from "./indentation.js";
 import { formatText, languageFeatures } from "./language-features.js";
@@ -42,6 +43,7 @@ export function createEditorState(doc: string, session: Session): EditorState {
       languageFeatures(session),
       highlighting(session),
       walkMarkers,
+      expectationMarks,
       stepMarkers(session),
       theme,
     ],

@@ -52,7 +52,8 @@ export function readDraft(id: string): Draft | undefined {
 export function saveDraft(draft: Draft): void {
   const id = draft.origin.draftId;
   try {
-    localStorage.setItem(PREFIX + id, JSON.stringify(draft));
+    // A text that is too long to be read again counts as refused.
+    localStorage.setItem(PREFIX + id, JSON.stringify({ ...draft, spec: parseSpec(draft.spec) }));
     dropUnstored(id);
   } catch {
     unstored.value = new Map(unstored.peek()).set(id, draft);
@@ -92,7 +93,7 @@ function dropUnstored(id: string): void {
 }
 
 /** Returns undefined if the storage is forbidden or its content is damaged. */
-function attempt<Value>(read: () => Value): Value | undefined {
+export function attempt<Value>(read: () => Value): Value | undefined {
   try {
     return read();
   } catch {

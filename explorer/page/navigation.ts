@@ -2,7 +2,7 @@ import { effect } from "@preact/signals";
 import { isSameDatum } from "../../src/report/plain-data.js";
 import type { SpecInput } from "../types.js";
 import { bundledText } from "../worker/spec-files.js";
-import { type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
+import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
 import { mergeFile } from "./edits.js";
 import { activeTab, TABS } from "./layout.js";
 import { optional, parseSnapshot, readLink, type Snapshot } from "./link.js";
@@ -127,7 +127,7 @@ async function openEntry(session: Session): Promise<void> {
 }
 
 function openGivenFile(session: Session, notice?: string): void {
-  const stored = history.state === null ? undefined : parseEntry(history.state);
+  const stored = attempt(() => parseEntry(history.state));
   let isFirst = true;
   const receive = (file: GivenFile): void => {
     if (!isFirst) save(session);

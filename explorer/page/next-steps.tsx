@@ -102,11 +102,24 @@ interface StepProps {
 
 function Step({ session, step, number, violated }: StepProps) {
   const breaks = step.breaks.filter((name) => !violated.includes(name));
+  const [name = "", ...sentence] = textWithoutActor(step).split(" — ");
   return (
-    <button type="button" class="step" disabled={step.state === undefined} onClick={() => session.take(step)}>
+    <button
+      type="button"
+      class={step.step.says ? "step has-sentence" : "step"}
+      title={step.changes.join("\n")}
+      disabled={step.state === undefined}
+      onClick={() => session.take(step)}
+    >
       <span class="number">{number}</span>{" "}
       <span class="what">
-        {textWithoutActor(step) || step.actor}
+        {sentence.length === 0 ? (
+          name || step.actor
+        ) : (
+          <>
+            {sentence.join(" — ")} <span class="muted">{name}</span>
+          </>
+        )}
         {step.changes.map((change) => (
           <span key={change} class="change">
             {change}

@@ -23,6 +23,9 @@ export const optionalPanels = computed<readonly Panel[]>(() => [
   "Next steps",
 ]);
 
+/** True on a projector. Details start folded there. */
+export const isLow = matchMedia("(max-height: 40rem)").matches;
+
 export const isSourceVisible = computed(() => isVisible("Source"));
 
 export function isVisible(panel: Panel): boolean {

@@ -1,8 +1,12 @@
+import { signal } from "@preact/signals";
 import { formatDuration, pluralize } from "../../src/report/phrases.js";
 import type { SpecInput } from "../types.js";
 import type { CheckReport, Outcome } from "../worker/check.js";
+import { isLow } from "./panels.js";
 import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
+
+const hasDetails = signal(!isLow);
 
 /** The result of the check: the verdict, its basis, and each claim with its trace. */
 export function Result({ session }: { readonly session: Session }) {
@@ -99,6 +103,15 @@ function Done({ session, spec, report }: DoneProps) {
   const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");
   return (
     <>
+      <button
+        type="button"
+        class="fold"
+        aria-expanded={hasDetails.value}
+        title="Show or hide the claims and the counts"
+        onClick={() => (hasDetails.value = !hasDetails.value)}
+      >
+        Claims <span aria-hidden="true">{hasDetails.value ? "▴" : "▾"}</span>
+      </button>
       <div class={`verdict ${tone}`} role="status">
         <strong>{headline}</strong>
         {[...(surprises ?? []), ...noStart].map((line) => (
@@ -112,12 +125,12 @@ function Done({ session, spec, report }: DoneProps) {
           </p>
         )}
       </div>
-      <ul class="outcomes" aria-label="Claims">
+      <ul class="outcomes" aria-label="Claims" hidden={!hasDetails.value}>
         {mergeUndecided(selected).map((outcome) => (
           <OutcomeLine key={outcome.name + outcome.reasons[0]} session={session} spec={spec} outcome={outcome} />
         ))}
       </ul>
-      <div class="footnotes">
+      <div class="footnotes" hidden={!hasDetails.value}>
         <p class="basis">{basis}</p>
         {omitted.length > 0 && <p class="omitted">Not checked in this model: {omitted.join(", ")}.</p>}
         {(spec.allClaims || omitted.length > 0 || isStoppedEarly) && (

@@ -48,7 +48,7 @@ export function TabBar() {
 export function SourcePanel({ session }: TabProps) {
   if (!TABS.includes("Spec")) return null;
   return (
-    <section class="source" aria-label="Spec">
+    <section class={session.verdict.value === "hidden" ? "source concealed" : "source"} aria-label="Spec">
       <Constants session={session} />
       <Lazy tab="Spec" session={session}>
         <pre class="text">{session.spec.value.text}</pre>

@@ -1,3 +1,4 @@
+import { isLow } from "./panels.js";
 import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
 
@@ -8,7 +9,7 @@ export function Why({ session }: { readonly session: Session }) {
   if (outcome?.status !== "fails" || (loop === undefined && !outcome.doc && outcome.reasons.length === 0)) return null;
   const last = session.path.value.length;
   return (
-    <details class="why" open>
+    <details class="why" open={!isLow}>
       <summary>
         {outcome.name} {outcome.text}
       </summary>

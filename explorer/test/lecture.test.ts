@@ -45,6 +45,10 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
       await expectState(page).toBe(key === "2" ? "State 2 of 2" : "State 3 of 3");
       expect(await shownText()).not.toMatch(/Alone|fail|✗|Neither/i);
     }
+    const readable = `[...document.querySelector(".editor").shadowRoot.querySelectorAll(".cm-line")].map((line) =>
+      [...line.childNodes].filter((part) => part.nodeType !== 1 || getComputedStyle(part).filter === "none")
+        .map((part) => part.textContent).join("")).join("")`;
+    await poll(() => page.evaluate(readable)).toMatch(/inside <= Mostmodel narrowmodel widemodel hopeful$/);
     await page.getByRole("button", { name: "Reveal" }).click();
     await poll(() => page.locator(".trace li").last().textContent()).toMatch(/P\(1\).*✗ Alone/);
     await page.getByLabel("Model").selectOption("hopeful");

@@ -96,7 +96,7 @@ async function measureSteps(browser: Browser, address: string): Promise<void> {
 async function measureCheck(browser: Browser, address: string): Promise<void> {
   const page = await newPage(browser);
   await page.goto(address);
-  await page.waitForSelector(".verdict.bad");
+  await page.waitForSelector(".verdict.expected");
   await page.locator(".cm-content").click();
   await page.keyboard.press("Control+a");
   await page.keyboard.press("Backspace");

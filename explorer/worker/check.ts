@@ -86,14 +86,17 @@ export async function checkSpec(
   const expected = expectedFailures(model);
   const rank = ({ name, status }: ClaimResult): number => (status !== "fails" ? 2 : expected.has(name) ? 1 : 0);
   const claims = result.claims.toSorted((one, other) => rank(one) - rank(other));
+  const verdict = describeVerdict(result, model, spec);
+  // If all is as expected, the headline says so.
+  const named = verdict.surprises?.length === 0 && result.status === "fails" ? new Set<string>() : expected;
   return {
     status: result.status,
     isTimedOut: result.cut?.kind === "time",
     noStart: formatBlocked(result.noStart ?? []),
-    ...describeVerdict(result, model, spec),
+    ...verdict,
     comment: model.chosen?.doc,
     basis: formatBasis(result),
-    outcomes: [...faults(result), ...claims.map((claim) => outcomeOf(claim, result, expected))],
+    outcomes: [...faults(result), ...claims.map((claim) => outcomeOf(claim, result, named))],
     findings: result.findings.map(formatFinding),
   };
 }
