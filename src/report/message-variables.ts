@@ -165,20 +165,33 @@ function elementsOf(box: Datum): readonly Datum[] {
   return hasForm(box, "set") ? box.set : hasForm(box, "seq") ? box.seq : [];
 }
 
+/** How many elements in a row are tried as added or removed. More only cost time, because equal texts cancel out. */
+const LOOKAHEAD = 32;
+
+/** Skips the elements that both lists have in the same order, and counts the others by their text. */
 function findElementChanges(before: readonly Datum[], after: readonly Datum[], keys: readonly Datum[]): Change[] {
-  const shorter = Math.min(before.length, after.length);
-  let [start, end] = [0, 0];
-  while (start < shorter && isEqual(before[start], after[start])) start++;
-  while (start + end < shorter && isEqual(before.at(-1 - end), after.at(-1 - end))) end++;
   const changes = new Map<string, Change>();
-  const add = (elements: readonly Datum[], count: number): void => {
-    for (const message of elements.slice(start, elements.length - end)) {
+  const add = (messages: readonly Datum[], count: number): void => {
+    for (const message of messages) {
       const text = formatDatum(message);
       changes.set(text, { keys, message, text, count: count + (changes.get(text)?.count ?? 0) });
     }
   };
-  add(before, -1);
-  add(after, 1);
+  let [old, next] = [0, 0];
+  while (old < before.length && next < after.length) {
+    const isAhead = (removed: number, added: number) => isEqual(before[old + removed], after[next + added]);
+    let gap = 0;
+    while (gap < LOOKAHEAD && !isAhead(gap, 0) && !isAhead(0, gap)) gap++;
+    if (gap === 0) [old, next] = [old + 1, next + 1];
+    else {
+      const [removed, added] = gap === LOOKAHEAD ? [1, 1] : isAhead(gap, 0) ? [gap, 0] : [0, gap];
+      add(before.slice(old, old + removed), -1);
+      add(after.slice(next, next + added), 1);
+      [old, next] = [old + removed, next + added];
+    }
+  }
+  add(before.slice(old), -1);
+  add(after.slice(next), 1);
   return [...changes.values()].filter(({ count }) => count !== 0);
 }
 

@@ -121,7 +121,9 @@ it.each([
 type Proc = 1..3
 var link: Proc -> Proc -> seq of {n: 0..1} max 2 = [p in Proc: [q in Proc: []]]
 action Ping(p in Proc, q in Proc \\ {p}) { link[${forth}] := [{n: 0}] }
-action Pong(p in Proc, q in Proc \\ {p}) { when link[${forth}] != []  link[${forth}] := []  link[${back}] := [{n: 1}] }`);
+action Pong(p in Proc, q in Proc \\ {p}) {
+  when link[${forth}] != []  link[${forth}] := []  link[${back}] := [{n: 1}]
+}`);
   expect(walk("Ping(1, 3)", "Pong(1, 3)").arrows).toEqual(["received 0→1 1→3: n 0", "in transit 1→ 3→1: n 1"]);
 });
 
@@ -133,7 +135,8 @@ process P(i in Proc) {
   start: inbox[i mod 3 + 1] := inbox[i mod 3 + 1] union {i}
   wait: pick n in inbox[i] { inbox[i] := inbox[i] \\ {n} }
 }`);
-  expect(walk("P(1)", "P(2)", "P(2)").arrows).toEqual(["received 0→2 P(1)→P(2): 1", "in transit 1→ P(2)→P(3): 2"]);
+  const { arrows } = walk("P(1)", "P(2)", "P(2)");
+  expect(arrows).toEqual(["received 0→2 P(1)→P(2): 1", "in transit 1→ P(2)→P(3): 2"]);
 });
 
 it("takes the participant from the index that a step writes, unless that is a key", () => {
