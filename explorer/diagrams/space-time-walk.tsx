@@ -40,7 +40,7 @@ export function useStory(session: Session, request: DiagramRequest, position: nu
       const taken = [...steps.map(({ step }) => step), walk.back?.step.step ?? end?.failing];
       story.value = {
         causality: { ...found, events: found.events.map((event) => ({ ...event, state: first + event.state })) },
-        sentences: found.events.map(({ state, text }) => taken[state - 1]?.says ?? text),
+        sentences: found.events.map(({ state, label, text }) => taken[state - 1]?.says ?? label ?? text),
         first,
         states: whole.steps.length + 1,
         loop: walk.back?.to,

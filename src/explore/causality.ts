@@ -1,5 +1,6 @@
 import type { Trace, TraceStep } from "../engine/result.js";
 import type { Model } from "../model/ir.js";
+import { labelStep } from "../report/message-label.js";
 import type { Arrow } from "../report/space-time-diagram.js";
 import { formatChoices, formatStep } from "../report/step.js";
 import { withLabels } from "./participant-labels.js";
@@ -38,6 +39,8 @@ export interface CausalEvent {
   readonly column: number;
   /** `P(1): ask → give`, `Send(1, 2)` */
   readonly text: string;
+  /** What a picture writes instead of `text`, if that repeats a message in a variable: `Receive(Vote)`. */
+  readonly label?: string | undefined;
   readonly isLoss: boolean;
   /** What the spec shows about the participant after this event, as far as the event changed it: `clock 3`. */
   readonly labels?: readonly string[] | undefined;
@@ -107,7 +110,9 @@ export function causality(trace: Trace, model: Model, options: CausalityOptions 
     const sends = arrows.map(({ kind, sent }) => (kind === "send" ? undefined : eventOf(sent)));
     const after = [...new Set([...sends, lastOf.get(actor)])].filter((other) => other !== undefined);
     if (actor !== undefined) lastOf.set(actor, event);
-    return { state, column, text, isLoss: actor === undefined, after };
+    const inVariables = arrows.slice(step.messages.length).map(({ message }) => message);
+    const label = labelStep(step, inVariables);
+    return { state, column, text, ...(label === undefined ? {} : { label }), isLoss: actor === undefined, after };
   });
   const own = withLabels({ order, columns, events, arrows: messages }, trace);
   return order === "messages" ? own : withVariables(own, findSharedAccesses(trace, model, options.failing));

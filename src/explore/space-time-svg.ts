@@ -25,7 +25,7 @@ export function formatSpaceTimeSvg(trace: Trace, model: Model, options: SpaceTim
   const first = trace.omitted ?? 0;
   const story = {
     causality: { ...found, events: found.events.map((event) => ({ ...event, state: first + event.state })) },
-    sentences: found.events.map(({ state, text }) => steps[state]?.says ?? text),
+    sentences: found.events.map(({ state, label, text }) => steps[state]?.says ?? label ?? text),
     first,
     loop: loop?.back && first + loop.start,
     stays: loop !== undefined && loop.back === undefined,

@@ -1,7 +1,9 @@
+import type { TraceStep } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
-import { type End, endNamedBy, type Field, fieldsOf, isKindField } from "./message-fields.js";
-import { hasForm } from "./plain-data.js";
+import { addressOf, type End, endNamedBy, type Field, fieldsOf, isKindField, kindOf } from "./message-fields.js";
+import { hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
+import { formatChoices, formatStep } from "./step.js";
 import { formatDatum } from "./values.js";
 
 /** True if the participant at this end of the arrow has this value as its name. */
@@ -70,4 +72,22 @@ function formatField([name, value]: Field, isOnlyArgument: boolean, isAtEnd: IsA
 function formatValue(value: Datum): string {
   const isVector = hasForm(value, "function") && value.function.every(([key], at) => key === at + 1);
   return formatDatum(isVector ? { seq: value.function.map(([, each]) => each) } : value);
+}
+
+/**
+ * Returns the text of a step without what the arrows of these messages show: `Receive(Vote)`. Undefined if the step has
+ * none of them as an argument or a binding.
+ */
+export function labelStep(step: TraceStep, messages: readonly string[]): string | undefined {
+  if (step.kind !== "action" || messages.length === 0) return undefined;
+  const values = [...step.arguments, ...step.bindings.map(({ value }) => value)];
+  const drawn = values.filter((value) => fieldsOf(value).length > 0 && messages.includes(formatDatum(value)));
+  if (drawn.length === 0) return undefined;
+  const shown = drawn.flatMap((message) => [message, addressOf(message, "sender"), addressOf(message, "receiver")]);
+  const short = {
+    ...step,
+    arguments: step.arguments.map((value) => (drawn.includes(value) ? (kindOf(value) ?? { variant: "…" }) : value)),
+    bindings: step.bindings.filter(({ value }) => !shown.some((each) => isSameDatum(each, value))),
+  };
+  return formatStep(short) + formatChoices(short);
 }

@@ -40,6 +40,7 @@ describe.each([
     const { causal, actors, arrows } = walk("Ask(1, 2)", "Ask(3, 1)", "Handle({kind: ask, src: 1", "Handle({kind: gr");
     expect(causal.columns).toEqual(["1", "2", "3"]);
     expect(actors).toEqual(["1", "3", "2", "1"]);
+    expect(causal.events.map(({ label }) => label)).toEqual([undefined, undefined, "Handle(ask)", "Handle(grant)"]);
     expect(arrows).toEqual(["received 0→2 1→2: ask", "received 2→3 2→1: grant", "in transit 1→ 3→1: ask"]);
     expect(causal.events.map(({ after }) => after)).toEqual([[], [], [0], [2, 0]]);
   });
