@@ -29,6 +29,13 @@ export {
 } from "./explore/causality.js";
 export { type GraphLayout, graphSvg, type LayoutEngine, layoutGraph } from "./explore/graph-svg.js";
 export { graphDot, graphMermaid } from "./explore/graph-text.js";
+export {
+  findIndistinguishable,
+  type Indistinguishable,
+  type IndistinguishableOptions,
+  type ViewChange,
+} from "./explore/indistinguishable.js";
+export { type Replay, type ReplayedStep, type ReplayOptions, replay } from "./explore/replay.js";
 export { formatSpaceTimeSvg, type SpaceTimeSvgOptions } from "./explore/space-time-svg.js";
 export {
   type GraphEdge,

@@ -8,7 +8,7 @@ import { EDITOR_CHECK } from "./lsp/protocol.js";
 import { supervise } from "./supervise.js";
 
 /** Commands with long computations. The others start faster without a second thread. */
-const SUPERVISED = ["check", "test", "simulate", "induct", "graph", EDITOR_CHECK];
+const SUPERVISED = ["check", "test", "simulate", "induct", "graph", "compare", EDITOR_CHECK];
 
 watchStreams();
 const isForEditor = process.argv[2] === EDITOR_CHECK;

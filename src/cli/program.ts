@@ -44,7 +44,22 @@ export function createProgram(): Command {
     .showHelpAfterError("(everystep --help lists the commands, everystep COMMAND --help their options)")
     .configureOutput({ outputError: (text, write) => write(withCheck(text)) })
     .exitOverride();
-  const commands = [check, test, induct, simulate, explore, step, graph, layout, fmt, explain, trace, newSpec, lsp];
+  const commands = [
+    check,
+    test,
+    induct,
+    simulate,
+    explore,
+    step,
+    compare,
+    graph,
+    layout,
+    fmt,
+    explain,
+    trace,
+    newSpec,
+    lsp,
+  ];
   for (const create of commands) everystep.addCommand(create().copyInheritedSettings(everystep));
   everystep.addCommand(editorCheck().copyInheritedSettings(everystep), { hidden: true });
   return everystep.addHelpText(
@@ -278,7 +293,7 @@ function step(): Command {
     "step",
     "Walk through a spec by hand: choose among the enabled steps, go back, evaluate expressions.",
   )
-    .option("--from <run>", "start at the end of the trace in a saved run")
+    .option("--from <run>", "replay the trace in a saved run, and start at its end")
     .addHelpText(
       "after",
       formatExamples(
@@ -288,6 +303,30 @@ function step(): Command {
       ) + statusHelp,
     )
     .action(run(async () => (await import("./step.js")).runStep));
+}
+
+function compare(): Command {
+  const statuses = formatStatuses({
+    0: "the replay does not fail; with --view, a run was found",
+    1: "the replay still fails; with --view, there is no such run",
+    3: "undecided",
+  });
+  const examples = formatExamples(
+    "everystep compare examples/04-peterson.steps -m swapped --with right",
+    "everystep compare specs/two_generals.steps -m two --view 'sees(Harald)' --ends 'attacks(Maniakes)'",
+  );
+  return specCommand(
+    "compare",
+    "Show two runs side by side: replay a counterexample, or find a run with the same views.",
+  )
+    .option("--from <run>", "take the first run from a saved run (default: a check)")
+    .option("--claim <name>", "take the trace of this claim as the first run", normalizeName)
+    .option("--with <model>", "use this model for the second run (default: --model)", normalizeName)
+    .option("--view <expression>", "find a run in which this takes the same values in turn")
+    .option("--ends <condition>", "with --view, require this in the last state of that run")
+    .option("--max-states <n>", "give up after n states (default: 200000 with --view)", parseCount)
+    .addHelpText("after", examples + statuses)
+    .action(run(async () => (await import("./compare.js")).runCompare));
 }
 
 function explore(): Command {

@@ -1,6 +1,8 @@
 import { createInterface } from "node:readline";
-import type { TraceState } from "../engine/result.js";
-import { findStep } from "../explore/stepper.js";
+import { firstRunOf } from "../explore/first-run.js";
+import { replay } from "../explore/replay.js";
+import { describeReplay } from "../explore/two-runs.js";
+import { formatResultLines, formatTwoRuns } from "../explore/two-runs-text.js";
 import { Walk } from "../explore/walk.js";
 import { walkResult } from "../explore/walk-result.js";
 import type { Visit } from "../explore/walk-text.js";
@@ -8,15 +10,14 @@ import { createStepper, type Stepper } from "../index.js";
 import type { SpecOptions } from "../node/compile-file.js";
 import { noTrace, runOfOtherSpec } from "../node/errors.js";
 import { loadRun, saveRun } from "../node/saved-run.js";
-import { isSameDatum } from "../report/plain-data.js";
+import type { Style } from "../report/style.js";
 import { formatHeadingLines } from "../report/text.js";
-import { listTraces } from "../report/titled-traces.js";
 import { loadModel } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export interface StepCommand extends SpecOptions {
-  /** A saved run. The walk begins at the end of its trace. */
+  /** A saved run. The walk begins where the replay of its trace ends. */
   readonly from: string | undefined;
 }
 
@@ -31,11 +32,11 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
   if (model === undefined) return status.wrong;
   const style = styleFor(process.stdout);
   const stepper = createStepper(model);
-  const start = command.from === undefined ? undefined : loadWalk(command.from, stepper);
+  const loaded = command.from === undefined ? undefined : loadWalk(command.from, stepper, style);
   const save = (file: string, visits: readonly Visit[]) =>
     saveRun(file, { result: walkResult(visits, stepper), source: model.source });
-  const walk = new Walk(stepper, { style, start, save });
-  writeOut(`${formatHeadingLines(stepper.about, style).join("\n")}\n${walk.show()}`);
+  const walk = new Walk(stepper, { style, start: loaded?.visits, save });
+  writeOut(`${formatHeadingLines(stepper.about, style).join("\n")}\n${loaded?.report ?? ""}${walk.show()}`);
   if (process.stdin.isTTY) writeOut(style.faint("\nType the number of a step. `help` lists the other commands.\n"));
   return process.stdin.isTTY ? runInteractively(walk) : runPiped(walk);
 }
@@ -74,27 +75,21 @@ async function runInteractively(walk: Walk): Promise<ExitStatus> {
 }
 
 /**
- * Returns the states of the first trace in a saved run, found again by steps of this model.
+ * Replays the first trace of a saved run on this model. The report is empty if the run is one of this model.
  *
- * @throws CallError if there is no saved run or no trace in it, or if the model does not take these steps
+ * @throws CallError if there is no saved run or no trace in it, or if it has nothing in common with this spec
  */
-function loadWalk(path: string, stepper: Stepper): readonly Visit[] {
-  const [titled] = listTraces(loadRun(path).result);
-  if (titled === undefined) throw noTrace(path);
-  const visits: Visit[] = [];
-  for (const state of titled.trace.states) {
-    const next = visitAfter(visits.at(-1), state, stepper);
-    if (next === undefined) throw runOfOtherSpec(path, stepper.about.file, visits.length + 1);
-    visits.push(next);
-  }
-  return visits;
-}
-
-function visitAfter(before: Visit | undefined, saved: TraceState, stepper: Stepper): Visit | undefined {
-  if (before === undefined) {
-    const state = stepper.initialStates().find(({ values }) => isSameDatum(values, saved.values));
-    return state && { state, step: undefined };
-  }
-  const step = findStep(stepper, before.state, saved);
-  return step?.state && { state: step.state, step };
+function loadWalk(path: string, stepper: Stepper, style: Style): { visits: readonly Visit[]; report: string } {
+  const { result, source } = loadRun(path);
+  const run = firstRunOf(result);
+  if (run === undefined) throw noTrace(path);
+  const replayed = replay(stepper, run.trace, run);
+  if (replayed === undefined) throw runOfOtherSpec(path, stepper.about.file);
+  const after = replayed.steps.flatMap((step) => (step.state === undefined ? [] : [{ state: step.state, step }]));
+  const visits = [{ state: replayed.start, step: undefined }, ...after];
+  const isSameModel = source.text === stepper.model.source.text && result.model === stepper.about.model;
+  if (isSameModel && replayed.isIdentical) return { visits, report: "" };
+  const runs = describeReplay(run, stepper, replayed);
+  const report = replayed.isIdentical ? `${formatResultLines(runs, style).join("\n")}\n` : formatTwoRuns(runs, style);
+  return { visits, report: `\n${report}` };
 }

@@ -66,9 +66,8 @@ export class Walk {
     if (word === "") return { text: "", isError: false };
     if (/^(quit|exit|q)$/.test(word)) return { text: "", isError: false, isEnd: true };
     try {
-      if (/^\d/.test(word)) return { text: joinLines(this.#take(line.trim().split(/[\s,]+/))), isError: false };
-      const named = Object.hasOwn(this.#commands, word) ? undefined : this.#findNamedStep(line.trim());
-      if (named !== undefined) return { text: joinLines(this.#take([named])), isError: false };
+      const steps = Object.hasOwn(this.#commands, word) ? undefined : this.#readSteps(line.trim());
+      if (steps !== undefined) return { text: joinLines(this.#take(steps)), isError: false };
       return { text: joinLines(await this.#findCommand(word).run(argument, signal)), isError: false };
     } catch (error) {
       if (error instanceof CommandError) return { text: `${formatMessage(error.message)}\n`, isError: true };
@@ -137,6 +136,15 @@ export class Walk {
     this.#steps = here === undefined ? [] : this.#stepper.steps(here.state);
   }
 
+  /** Returns the numbers and names of the steps on a line; undefined if it does not begin with one. */
+  #readSteps(line: string): readonly string[] | undefined {
+    const named = /^\d/.test(line) ? undefined : this.#findNamedStep(line);
+    if (named !== undefined) return [named];
+    const words = splitOutsideBrackets(line);
+    const [first = ""] = words;
+    return /^\d/.test(first) || this.#findNamedStep(first) !== undefined ? words : undefined;
+  }
+
   /**
    * Returns the number of the step that a text names: `P(1)`, `Send(1, 2)`, `P(1): ask`. Undefined if it names none.
    *
@@ -154,7 +162,7 @@ export class Walk {
     return numbers[0];
   }
 
-  /** Takes the steps with these numbers, one after another, or none of them. */
+  /** Takes the steps with these numbers or names, one after another, or none of them. */
   #take(numbers: readonly string[]): string[] {
     const [visits, at] = [this.#visits, this.#at];
     try {
@@ -168,7 +176,8 @@ export class Walk {
   }
 
   /** `before`: the steps of the same line. */
-  #takeOne(number: string, before: readonly string[]): void {
+  #takeOne(word: string, before: readonly string[]): void {
+    const number = /^\d/.test(word) ? word : (this.#findNamedStep(word) ?? word);
     const count = this.#here === undefined ? this.#initial.length : this.#steps.length;
     const index = /^\d+$/.test(number) ? Number(number) - 1 : -1;
     const where = before.length === 0 ? "here" : `after ${before.join(" ")}`;
@@ -286,7 +295,7 @@ export class Walk {
     const column = Math.max(...commands.map(({ use }) => use.length));
     return [
       `  ${"N".padEnd(column)}   take the step with this number; several numbers take several steps`,
-      `  ${"NAME".padEnd(column)}   take the only step of this process or action, such as P(1)`,
+      `  ${"NAME".padEnd(column)}   take the only step of this process or action, such as P(1), or P(1) P(2)`,
       ...commands.map(({ use, help }) => `  ${use.padEnd(column)}   ${help}`),
       "The first letters of a command are enough.",
     ];
@@ -310,6 +319,19 @@ function explainClaim(claims: readonly ClaimValue[], name: string, style: Style)
   throw new CommandError(
     `there is no invariant or reachable \`${name}\`${names.length === 0 ? "" : `: there is ${joinWords(names)}`}`,
   );
+}
+
+/** Splits `P(0), Send(1, 2) 3` into three words. */
+function splitOutsideBrackets(line: string): string[] {
+  const words = [""];
+  let depth = 0;
+  for (const character of line) {
+    if ("([{".includes(character)) depth += 1;
+    if (")]}".includes(character)) depth -= 1;
+    if (depth === 0 && /[\s,]/.test(character)) words.push("");
+    else words[words.length - 1] += character;
+  }
+  return words.filter((word) => word !== "");
 }
 
 function joinLines(lines: readonly string[]): string {

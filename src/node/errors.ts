@@ -116,10 +116,9 @@ export function noTrace(path: string): CallError {
   return callError("E0723", `the run \`${path}\` has no trace to show`, hint);
 }
 
-/** `state`: the number of the first state that the spec does not reach. */
-export function runOfOtherSpec(path: string, spec: string, state: number): CallError {
-  const hint = "use the spec, `--model` and `--const` with which the run was saved";
-  return callError("E0724", `\`${spec}\` does not reach state ${state} of the run \`${path}\``, hint);
+export function runOfOtherSpec(path: string, spec: string): CallError {
+  const hint = "a replay needs an initial state, and a variable that the run has too";
+  return callError("E0724", `\`${spec}\` does not reach state 1 of the run \`${path}\``, hint);
 }
 
 export function malformedConstant(text: string): CallError {

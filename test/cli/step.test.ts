@@ -22,14 +22,16 @@ describe("everystep step", () => {
     expect(stdout).toContain("State 2");
   });
 
-  it("saves a trace that `trace` shows and `--from` takes up, but only for the same spec", () => {
+  it("saves a trace that `trace` shows and `--from` takes up, also in another model", () => {
     const cwd = folderWith({});
     everystep(["step", spec, "--model", "swapped"], { cwd, input: "1 1 1 1\nsave a.run\n" });
     expect(everystep(["trace", "a.run"], { cwd }).stdout).toContain("LastState is reached after 4 steps");
     const again = everystep(["step", spec, "--model", "swapped", "--from", "a.run"], { cwd });
     expect(again.stdout).toContain("State 5, after P(0): wait → cs");
     const other = everystep(["step", spec, "--model", "right", "--from", "a.run"], { cwd });
-    expect([other.status, other.stderr]).toEqual([2, expect.stringContaining("error E0724")]);
+    expect([other.status, other.stdout]).toEqual([0, expect.stringContaining("The states first differ in state 3")]);
+    const foreign = everystep(["step", join(root, "specs/byzantine.steps"), "--from", "a.run"], { cwd });
+    expect([foreign.status, foreign.stderr]).toEqual([2, expect.stringContaining("error E0724")]);
     expect(everystep(["step", spec], { cwd, input: "save no/folder.run\n" })).toMatchObject({ status: 2 });
   });
 

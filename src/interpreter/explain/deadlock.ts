@@ -25,7 +25,8 @@ import { bindingsIn, describeStep } from "./step.js";
 const MAX_BRANCHES = 3;
 const MAX_INITIAL_BRANCHES = 10_000;
 
-export function blockedIn(frame: Frame): readonly Wait[] {
+/** `isWanted` selects branches by their step up to the point at which it is blocked. */
+export function blockedIn(frame: Frame, isWanted?: (step: TraceStep) => boolean): readonly Wait[] {
   const { model } = frame.program;
   const sources = transitionSources(model);
   const blockedSteps = new BlockedSteps();
@@ -33,6 +34,7 @@ export function blockedIn(frame: Frame): readonly Wait[] {
     end: () => true,
     fault: () => true,
     blocked: (point, at, transition, running) => {
+      if (isWanted?.(describeStep(present(sources[transition]), at, running, false)) === false) return true;
       const member = running?.instance === undefined ? "" : datumText(toDatum(running.instance));
       blockedSteps.add(`${transition} ${member}`, point, at, () => {
         const step = describeStep(present(sources[transition]), at, running, false);

@@ -1,0 +1,139 @@
+import { firstRunOf } from "../explore/first-run.js";
+import { findIndistinguishable } from "../explore/indistinguishable.js";
+import { replay } from "../explore/replay.js";
+import { describeIndistinguishable, describeReplay, type FirstRun } from "../explore/two-runs.js";
+import { formatTwoRuns } from "../explore/two-runs-text.js";
+import { check, createStepper, type Model, type Stepper } from "../index.js";
+import { createFileCompiler, refuseUnknownClaims, type SpecOptions } from "../node/compile-file.js";
+import { callError, runOfOtherSpec } from "../node/errors.js";
+import { loadRun } from "../node/saved-run.js";
+import { formatDiagnostics } from "../report/diagnostics.js";
+import { loadModel, printDiagnostics } from "./compile-file.js";
+import { type ExitStatus, status } from "./exit-status.js";
+import { splitConstants } from "./explorer-spec.js";
+import { Interrupt } from "./interrupt.js";
+import { termination } from "./supervisor-messages.js";
+import { styleFor, writeError, writeOut } from "./terminal.js";
+
+export interface CompareCommand extends SpecOptions {
+  /** A saved run, whose trace is the first run. */
+  readonly from?: string | undefined;
+  readonly claim?: string | undefined;
+  /** The model of the second run. */
+  readonly with?: string | undefined;
+  readonly view?: string | undefined;
+  readonly ends?: string | undefined;
+  readonly maxStates?: number | undefined;
+}
+
+/** The first run, and a function that compiles its model, or prints its errors. */
+interface Origin {
+  readonly run: FirstRun;
+  model(): Model | undefined;
+}
+
+/**
+ * Runs `everystep compare FILE`: replays a run on another model, or searches for a run with the same views.
+ *
+ * @throws CallError if the options do not say what to compare, or if there is no first run
+ */
+export async function runCompare(path: string, command: CompareCommand): Promise<ExitStatus> {
+  // The main thread has ended the computation, and there is nothing to report.
+  if (termination() !== undefined) return status.incomplete;
+  const { view, ends: condition } = command;
+  if ((view === undefined) !== (condition === undefined))
+    throw nothingToCompare(
+      "`--view` and `--ends` need each other",
+      "write `--view 'heard[Zoe]' --ends 'Romanos in Traitors'`",
+    );
+  if (view === undefined && command.with === undefined && command.from === undefined)
+    throw nothingToCompare("there is no second run", "name another model with `--with`, or give `--view` and `--ends`");
+  const other = loadModel(path, { ...command, model: command.with ?? command.model });
+  if (other === undefined) return status.wrong;
+  const interrupt = new Interrupt();
+  try {
+    const { signal } = interrupt;
+    const first =
+      command.from === undefined
+        ? await checkFirst(path, command, other, signal)
+        : loadFirst(path, command.from, command);
+    if (typeof first === "number") return first;
+    const stepper = createStepper(other);
+    if (view === undefined || condition === undefined) return printReplay(first.run, stepper, command.from ?? path);
+    return await printSearch(first, stepper, { view, condition, maxStates: command.maxStates, signal });
+  } finally {
+    interrupt.release();
+  }
+}
+
+function nothingToCompare(message: string, hint: string): Error {
+  return callError("E0725", message, hint);
+}
+
+async function checkFirst(
+  path: string,
+  command: CompareCommand,
+  other: Model,
+  signal: AbortSignal,
+): Promise<Origin | ExitStatus> {
+  const model = command.with === undefined ? other : loadModel(path, command);
+  if (model === undefined) return status.wrong;
+  const { claim, maxStates } = command;
+  if (claim !== undefined) refuseUnknownClaims(model, [claim]);
+  const result = await check(model, { claims: claim === undefined ? undefined : [claim], maxStates, signal });
+  const run = firstRunOf(result, claim);
+  if (run !== undefined) return { run, model: () => model };
+  if (result.status !== "incomplete") throw noFirstRun(result.model === undefined ? path : result.model, claim);
+  writeError("Incomplete: the check ended before it found a first run.\n");
+  return status.incomplete;
+}
+
+function loadFirst(path: string, from: string, { claim, root }: CompareCommand): Origin {
+  const { result, source } = loadRun(from);
+  const run = firstRunOf(result, claim);
+  if (run === undefined) throw noFirstRun(from, claim);
+  const model = (): Model | undefined => {
+    const { text, constants } = splitConstants(source.text);
+    const compilation = createFileCompiler(path, text, root)({ model: result.model, constants });
+    if (compilation.model === undefined) printDiagnostics(compilation, "text");
+    return compilation.model;
+  };
+  return { run, model };
+}
+
+function noFirstRun(name: string, claim: string | undefined): Error {
+  const hint =
+    "only failed claims and reached `reachable` claims have traces; `save` of `everystep step` stores any run";
+  return nothingToCompare(`\`${name}\` has no trace${claim === undefined ? "" : ` of \`${claim}\``}`, hint);
+}
+
+function printReplay(run: FirstRun, stepper: Stepper, origin: string): ExitStatus {
+  const replayed = replay(stepper, run.trace, run);
+  if (replayed === undefined) throw runOfOtherSpec(origin, stepper.about.file);
+  const runs = describeReplay(run, stepper, replayed);
+  writeOut(formatTwoRuns(runs, styleFor(process.stdout)));
+  return runs.tone === "bad" ? status.fails : runs.tone === "caution" ? status.incomplete : status.holds;
+}
+
+async function printSearch(
+  first: Origin,
+  stepper: Stepper,
+  question: Parameters<typeof findIndistinguishable>[2],
+): Promise<ExitStatus> {
+  const { run } = first;
+  if (run.trace.omitted) throw nothingToCompare("the first steps of the trace are left out", "use a shorter run");
+  const model = first.model();
+  if (model === undefined) return status.wrong;
+  const result = await findIndistinguishable(createStepper(model), run.trace, { ...question, in: stepper });
+  if (result.kind === "fault")
+    throw nothingToCompare(
+      `the view has no value in state ${result.state + 1}: ${result.fault.message}`,
+      "a view needs a value in every state of the first run",
+    );
+  if (result.kind === "invalid") {
+    writeError(formatDiagnostics(result.diagnostics, undefined, styleFor(process.stderr)));
+    return status.wrong;
+  }
+  writeOut(formatTwoRuns(describeIndistinguishable(run, stepper, result, question), styleFor(process.stdout)));
+  return { found: status.holds, none: status.fails, undecided: status.incomplete }[result.kind];
+}

@@ -1,0 +1,260 @@
+import type { Trace, TraceState, TraceStep, Wait } from "../engine/result.js";
+import { blockedIn } from "../interpreter/explain/deadlock.js";
+import { describeBranches } from "../interpreter/explain/step.js";
+import { decodeState } from "../interpreter/semantics/decode-state.js";
+import { Interpreter } from "../interpreter/semantics/interpreter.js";
+import { programOf } from "../interpreter/semantics/program.js";
+import { formatBlocked } from "../report/blocked-steps.js";
+import { groupBy, hasForm, isSameDatum } from "../report/plain-data.js";
+import { sanitize } from "../report/printable-text.js";
+import { formatActor } from "../report/step.js";
+import { formatBrief, formatKey } from "../report/values.js";
+import { type Datum, toDatum } from "../values/datum.js";
+import { LabelMapping } from "./label-mapping.js";
+import { differencesOf, namedParts, type Parts, valueKey } from "./state-differences.js";
+import { ChoiceComparison } from "./step-choices.js";
+import type { Stepper, StepperState, StepperStep } from "./stepper.js";
+
+/*
+ * Finds the step of a model that corresponds to a step of another model. It has the same process or action, and the
+ * same choices. A trace does not record the branch of an `either`, so branches are told apart by their effect. Blocked
+ * branches count too: an enabled branch never takes the place of one that a repair has blocked.
+ */
+
+/** A step of a trace. It has no state after it if it ends in an error. */
+export interface RecordedStep {
+  readonly step: TraceStep;
+  readonly before: Pick<TraceState, "values">;
+  readonly after: Pick<TraceState, "values"> | undefined;
+}
+
+/** Why no step corresponds to a recorded one. */
+export interface Mismatch {
+  /**
+   * `blocked`: it is not enabled. `missing`: the spec has no such process or action. `ambiguous`: it is not clear which
+   * step corresponds to it, if any. `error`: it ends in an error of the spec.
+   */
+  readonly kind: "blocked" | "missing" | "ambiguous" | "error";
+  /** One line each: `P(0) at wait, line 15: when turn == i — turn is 1`. */
+  readonly reasons: readonly string[];
+  /** The false conditions, with their values. */
+  readonly waits: readonly Wait[];
+  /** The enabled steps of the same process or action. */
+  readonly instead: readonly StepperStep[];
+}
+
+export type Match = { readonly kind: "step"; readonly step: StepperStep; readonly notes: readonly string[] } | Mismatch;
+
+const MAX_VALUE_LENGTH = 40;
+
+export class StepMatcher {
+  readonly labels: LabelMapping;
+  readonly #stepper: Stepper;
+  readonly #trace: Trace;
+  readonly #interpreter: Interpreter;
+  readonly #choices: ChoiceComparison;
+
+  constructor(stepper: Stepper, trace: Trace) {
+    this.#stepper = stepper;
+    this.#trace = trace;
+    this.#interpreter = new Interpreter(programOf(stepper.model));
+    this.#choices = new ChoiceComparison(stepper.model);
+    this.labels = new LabelMapping(trace, stepper.model);
+  }
+
+  /** Returns the step out of a state that corresponds to a recorded one. Steps come in the order of the trace. */
+  match(recorded: RecordedStep, state: StepperState): Match {
+    const match = this.#find(recorded, state);
+    if (match.kind !== "step") return match;
+    const { step } = match;
+    if (step.state === undefined) return mismatch("error", [sanitize(step.fault?.message ?? "")]);
+    const notes = [...match.notes, ...this.#choices.describeSubstitutes(recorded.step, step.step)];
+    const old = differencesOf(this.#oldParts(recorded.before), this.#oldParts(recorded.after ?? recorded.before));
+    this.#choices.record(recorded.step, step.step, old, differencesOf(this.#parts(state), this.#parts(step.state)));
+    return { kind: "step", step, notes };
+  }
+
+  /** Returns the only step of the process that takes a recorded step. */
+  onlyStep(of: TraceStep, state: StepperState): Match {
+    const own = distinct(this.#stepper.steps(state).filter(({ step }) => isSameActor(step, of)));
+    const [step] = own;
+    if (step === undefined)
+      return blocked(
+        this.#waits(state, (each) => isSameActor(each, of)),
+        [],
+        [],
+      );
+    if (own.length > 1)
+      return mismatch("ambiguous", [`the added label ${sanitize(step.step.from ?? "")} has several steps`], own);
+    return step.fault === undefined
+      ? { kind: "step", step, notes: [] }
+      : mismatch("error", [sanitize(step.fault.message)]);
+  }
+
+  /** Returns the label of the process that takes a recorded step; undefined if the model has no such process. */
+  labelOf({ kind, name, arguments: [member] }: TraceStep, state: StepperState): string | undefined {
+    const process = kind === "label" ? this.#stepper.model.processes.find((each) => each.name === name) : undefined;
+    const labels = process && state.values[process.pc];
+    const label = member === undefined ? labels : entryOf(labels, member);
+    return hasForm(label, "variant") ? label.variant : undefined;
+  }
+
+  /** Describes the values that a step reads, which decide where it goes: `turn is 1`. */
+  describeReads({ step }: StepperStep, state: StepperState): string {
+    const { model } = this.#stepper;
+    const branches = describeBranches(this.#interpreter, decodeState(state.values, model));
+    const accesses = branches.find((branch) => isSameDatum(branch.step, step))?.accesses ?? [];
+    const reads = accesses.flatMap(({ kind, slot, key }) => {
+      const value = key === undefined ? state.values[slot] : entryOf(state.values[slot], toDatum(key));
+      if (kind !== "read" || value === undefined) return [];
+      const index = key === undefined ? "" : `[${formatKey(toDatum(key))}]`;
+      return [`${sanitize(model.variables[slot]?.name ?? "")}${index} is ${formatBrief(value, MAX_VALUE_LENGTH)}`];
+    });
+    return [...new Set(reads)].join(", ");
+  }
+
+  #find(recorded: RecordedStep, state: StepperState): Match {
+    const { step: old } = recorded;
+    const all = this.#stepper.steps(state);
+    if (!this.#isDeclared(old, state)) return this.#findRenamed(recorded, state, all);
+    const own = all.filter(({ step }) => isSameActor(step, old));
+    const agreeing = own.filter(({ step }) => this.#choices.agree(old, step));
+    const candidates = distinct([...agreeing.filter(({ step }) => isSameDatum(step, old)), ...agreeing]);
+    const same = this.#withSameEffect(recorded, state, candidates);
+    if (same[0] !== undefined && same.length === 1) return { kind: "step", step: same[0], notes: [] };
+    if (same.length > 1) return mismatch("ambiguous", ["several steps make its choices and have its effect"], same);
+
+    const waits = this.#waits(state, (step) => isSameActor(step, old) && this.#choices.agree(old, step));
+    const [first] = candidates;
+    if (first === undefined) return blocked(waits, waits.length > 0 ? [] : [this.#whyNone(old, state, own)], own);
+    const branches = own.filter(({ step }) => isSameDatum(step.arguments, first.step.arguments));
+    const isOnly = candidates.length === 1 && waits.length === 0;
+    if (isOnly && (branches.length === 1 || this.#choices.covers(old, first.step)))
+      return { kind: "step", step: first, notes: [] };
+
+    const paths = this.#effect(recorded, state).paths;
+    const similar = candidates.filter(
+      (each) => this.#goesAlike(old, each.step) && this.#effect(recorded, state, each).paths === paths,
+    );
+    // From equal states, a branch that was not edited has the same effect. So a blocked branch may be the recorded one.
+    const mayGuess =
+      waits.length === 0 || differencesOf(this.#oldParts(recorded.before), this.#parts(state)).length > 0;
+    if (similar[0] !== undefined && similar.length === 1 && mayGuess)
+      return { kind: "step", step: similar[0], notes: ["a guess: the only branch that changes the same variables"] };
+    if (waits.length > 0 && similar.length === 0) return blocked(waits, [], own);
+    const reasons = ["no enabled branch has its effect", ...formatBlocked(waits)];
+    return { kind: "ambiguous", reasons, waits, instead: candidates };
+  }
+
+  /** An action that the trace never takes stands for one that the spec lacks, if it alone has the same effect. */
+  #findRenamed(recorded: RecordedStep, state: StepperState, all: readonly StepperStep[]): Match {
+    const { step: old } = recorded;
+    const taken = new Set(this.#trace.states.map(({ step }) => step?.name));
+    const others = all.filter(
+      ({ step }) =>
+        step.kind === "action" && old.kind === "action" && !taken.has(step.name) && this.#choices.agree(old, step),
+    );
+    const [step, ...more] = this.#withSameEffect(recorded, state, others);
+    const name = old.kind === "label" ? formatActor(old) : sanitize(old.name);
+    if (step !== undefined && more.length === 0)
+      return { kind: "step", step, notes: [`a guess: there is no ${name}, and ${step.actor} has the same effect`] };
+    const what = { action: "action", label: "process", lose: "channel" }[old.kind];
+    return mismatch("missing", [`this model has no ${what} ${name}`]);
+  }
+
+  #isDeclared(step: TraceStep, state: StepperState): boolean {
+    const { actions, channels } = this.#stepper.model;
+    if (step.kind === "label") return this.labelOf(step, state) !== undefined;
+    return (step.kind === "action" ? actions : channels).some(({ name }) => name === step.name);
+  }
+
+  /** Returns the steps that lead to the recorded state, or else those that make the recorded changes. */
+  #withSameEffect(recorded: RecordedStep, state: StepperState, steps: readonly StepperStep[]): readonly StepperStep[] {
+    const { after } = recorded;
+    if (after === undefined) return steps.filter(({ fault }) => fault !== undefined).slice(0, 1);
+    const exact = steps.filter((step) => isSameDatum(step.state?.values, after.values));
+    if (exact.length > 0) return exact.slice(0, 1);
+    const { values } = this.#effect(recorded, state);
+    return steps.filter(
+      (each) =>
+        each.state &&
+        this.#goesAlike(recorded.step, each.step) &&
+        this.#effect(recorded, state, each).values === values,
+    );
+  }
+
+  #goesAlike(old: TraceStep, { name, to }: TraceStep): boolean {
+    const expected = this.labels.counterpart(name, old.to);
+    return expected === undefined || expected === to || this.labels.isAdded(name, to);
+  }
+
+  /** Summarises what a step, or without one the recorded step, does to the variables that both models have. */
+  #effect(recorded: RecordedStep, state: StepperState, step?: StepperStep): { paths: string; values: string } {
+    const [old, now] = [this.#oldParts(recorded.before), this.#parts(state)];
+    const shared: Parts = new Map([...(step ? now : old)].filter(([path]) => old.has(path) && now.has(path)));
+    const after = step ? this.#parts(step.state ?? state) : this.#oldParts(recorded.after ?? recorded.before);
+    const changes = differencesOf(shared, after).map(({ path, first, second }) => {
+      // The other messages of a mailbox are no part of the effect.
+      if (!shared.get(path)?.isMailbox || !hasForm(first, "seq") || !hasForm(second, "seq"))
+        return { path, value: valueKey(second) };
+      return { path: `${path} ${second.seq.length - first.seq.length}`, value: "" };
+    });
+    const sent = (step ?? recorded).step.messages.flatMap(({ kind, message }) =>
+      kind === "send" ? [valueKey(message)] : [],
+    );
+    return {
+      paths: String(changes.map(({ path }) => path).sort()),
+      values: String([...changes.map(({ path, value }) => `${path}=${value}`).sort(), ...sent]),
+    };
+  }
+
+  /** Explains why a step is not enabled, if no condition blocks it. */
+  #whyNone(old: TraceStep, state: StepperState, own: readonly StepperStep[]): string {
+    const branches = own.map(({ step }) => step);
+    // Blocked branches also show which values there are to choose from.
+    this.#waits(state, (step) => isSameActor(step, old) && branches.push(step) < 0);
+    const unavailable = this.#choices.describeUnavailable(old, branches);
+    if (unavailable !== undefined) return unavailable;
+    return old.kind === "lose" ? `${sanitize(old.name)} cannot lose this message here` : `${formatActor(old)} is done`;
+  }
+
+  #waits(state: StepperState, isWanted: (step: TraceStep) => boolean): readonly Wait[] {
+    return blockedIn(this.#interpreter.frame(decodeState(state.values, this.#stepper.model)), isWanted);
+  }
+
+  #parts(state: StepperState): Parts {
+    return namedParts(this.#stepper.variables, state);
+  }
+
+  #oldParts(state: Pick<TraceState, "values">): Parts {
+    return namedParts(this.#trace.variables, state);
+  }
+}
+
+export function mismatch(
+  kind: Mismatch["kind"],
+  reasons: readonly string[],
+  instead: readonly StepperStep[] = [],
+): Mismatch {
+  return { kind, reasons, waits: [], instead };
+}
+
+function blocked(waits: readonly Wait[], reasons: readonly string[], instead: readonly StepperStep[]): Mismatch {
+  return { kind: "blocked", reasons: [...formatBlocked(waits), ...reasons], waits, instead };
+}
+
+/** True if two steps are of the same process, action or channel. The arguments of an action are among its choices. */
+function isSameActor(one: TraceStep, other: TraceStep): boolean {
+  if (one.kind !== other.kind || one.name !== other.name) return false;
+  return one.kind !== "label" || valueKey({ seq: one.arguments }) === valueKey({ seq: other.arguments });
+}
+
+/** Keeps the first of the steps that lead to the same state. */
+function distinct(steps: readonly StepperStep[]): readonly StepperStep[] {
+  return [...groupBy(steps, ({ state }) => JSON.stringify(state?.values ?? null)).values()].map(([first]) => first);
+}
+
+function entryOf(value: Datum | undefined, key: Datum): Datum | undefined {
+  const wanted = valueKey(key);
+  return hasForm(value, "function") ? value.function.find(([each]) => valueKey(each) === wanted)?.[1] : undefined;
+}

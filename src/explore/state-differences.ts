@@ -1,0 +1,59 @@
+import type { Trace, TraceState, TraceVariable } from "../engine/result.js";
+import { hasForm } from "../report/plain-data.js";
+import { sanitize } from "../report/printable-text.js";
+import { partsOf } from "../report/state.js";
+import { formatKey } from "../report/values.js";
+import type { Datum } from "../values/datum.js";
+
+/* Compares values and states of two models. Their variables, and the order of their values, may differ. */
+
+/** Returns a text that is equal for equal values, whatever the order of declarations in their specs. */
+export function valueKey(value: Datum): string {
+  if (value === null || typeof value !== "object") return String(value);
+  if ("variant" in value) return `${value.variant}(${(value.arguments ?? []).map(valueKey)})`;
+  if ("tuple" in value) return `(${value.tuple.map(valueKey)})`;
+  if ("seq" in value) return `[${value.seq.map(valueKey)}]`;
+  if ("set" in value) return `{${value.set.map(valueKey).sort()}}`;
+  if ("record" in value) return `<${value.record.map(([name, part]) => `${name}:${valueKey(part)}`).sort()}>`;
+  return `|${value.function.map(([key, part]) => `${valueKey(key)}:${valueKey(part)}`).sort()}|`;
+}
+
+export function isSameValue(one: Datum, other: Datum): boolean {
+  return one === other || valueKey(one) === valueKey(other);
+}
+
+/** The variables, locals and mailboxes of a state by their names. The labels of processes are not among them. */
+export type Parts = ReadonlyMap<string, { readonly value: Datum; readonly isMailbox: boolean }>;
+
+export function namedParts(variables: readonly TraceVariable[], { values }: Pick<TraceState, "values">): Parts {
+  const trace: Trace = { variables, states: [{ step: undefined, values, shows: [] }] };
+  const parts = variables.flatMap((variable, slot) =>
+    variable.role === "pc" ? [] : partsOf(variable, values[slot] ?? null, trace),
+  );
+  return new Map(parts.map(({ path, value, kind }) => [path, { value, isMailbox: kind === "mailbox" }]));
+}
+
+/** A part of a state, such as `flag[0]`, with its values in two states. */
+export interface ValueDifference {
+  readonly path: string;
+  readonly first: Datum;
+  readonly second: Datum;
+}
+
+/** Returns the differences between two states, in the variables, keys and fields that both have. */
+export function differencesOf(first: Parts, second: Parts): ValueDifference[] {
+  return [...first].flatMap(([path, { value }]) => differencesAt(path, value, second.get(path)?.value));
+}
+
+function differencesAt(path: string, first: Datum, second: Datum | undefined): ValueDifference[] {
+  if (second === undefined || isSameValue(first, second)) return [];
+  const [one, other] = [childrenOf(first), childrenOf(second)];
+  if (one === undefined || other === undefined) return [{ path, first, second }];
+  return [...one].flatMap(([suffix, value]) => differencesAt(path + suffix, value, other.get(suffix)));
+}
+
+function childrenOf(value: Datum): ReadonlyMap<string, Datum> | undefined {
+  if (hasForm(value, "function")) return new Map(value.function.map(([key, part]) => [`[${formatKey(key)}]`, part]));
+  if (hasForm(value, "record")) return new Map(value.record.map(([name, part]) => [`.${sanitize(name)}`, part]));
+  return undefined;
+}

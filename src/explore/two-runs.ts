@@ -1,0 +1,331 @@
+import type { CheckResult, Trace, TraceStep } from "../engine/result.js";
+import { formatOneLine } from "../report/explain-violation.js";
+import { groupDigits, joinWords, pluralize } from "../report/phrases.js";
+import { hasForm, isSameDatum } from "../report/plain-data.js";
+import { sanitize } from "../report/printable-text.js";
+import { describeChanges } from "../report/state-changes.js";
+import { formatChoices, formatMessageLines, formatStep } from "../report/step.js";
+import { formatBrief, formatDatum } from "../report/values.js";
+import { present } from "../values/value.js";
+import type { Indistinguishable, IndistinguishableOptions, ViewChange } from "./indistinguishable.js";
+import type { Replay } from "./replay.js";
+import { differencesOf, isSameValue, namedParts, type ValueDifference } from "./state-differences.js";
+import type { Stepper } from "./stepper.js";
+
+/* Arranges two runs in rows, for the terminal and the page. A step has the number of the state that it leads to. */
+
+/** A trace, and the model that it is of. */
+export interface FirstRun extends Pick<CheckResult, "model" | "constants"> {
+  readonly trace: Trace;
+  /** The claim that it violates. */
+  readonly claim?: string | undefined;
+  /** The step out of its last state that ends in an error. */
+  readonly failingStep?: TraceStep | undefined;
+}
+
+export interface RunCell {
+  /** The index of its state in the run; undefined for a step that is not taken. */
+  readonly state: number | undefined;
+  readonly text: string;
+  readonly changes: readonly string[];
+  /** How it differs from the step beside it, or why it is not taken. */
+  readonly notes: readonly string[];
+  readonly mark?: "stop" | "violation" | undefined;
+}
+
+export interface RunRow {
+  readonly cells: readonly [RunCell | undefined, RunCell | undefined];
+  /** What the observer sees after this row, if that has changed: `heard[Romanos] = attack`. */
+  readonly view?: string | undefined;
+  /** True in the first row whose states differ. */
+  readonly isFirstDifference?: boolean | undefined;
+}
+
+export interface RunTitle {
+  /** `model three` */
+  readonly name: string;
+  /** The constants in which the models differ: `N = 2`. */
+  readonly constants: string;
+}
+
+export interface TwoRuns {
+  readonly titles: readonly [RunTitle, RunTitle];
+  readonly rows: readonly RunRow[];
+  /** Sentences, with code in backquotes. */
+  readonly headline: string;
+  readonly details: readonly string[];
+  readonly tone: "good" | "bad" | "caution" | "strong";
+}
+
+const MAX_VALUE_LENGTH = 60;
+const MAX_LISTED = 5;
+
+export function describeReplay(first: FirstRun, stepper: Stepper, replay: Replay): TwoRuns {
+  const { start, pairs, stop, claim, difference } = replay;
+  const second = stepper.trace(
+    start,
+    pairs.flatMap(({ step }) => step ?? []),
+  );
+  const mark = (cell: RunCell, name: string | undefined, state: number | undefined): RunCell =>
+    name === undefined || cell.state !== state
+      ? cell
+      : { ...cell, mark: "violation", notes: [...cell.notes, formatFailure(name)] };
+  const left = (at: number) =>
+    mark(firstCell(first, at), first.claim, first.trace.states.length - (first.trace.loop?.back ? 0 : 1));
+  const right = (cell: RunCell) => mark(cell, claim?.name, claim?.status === "violated" ? claim.state : -1);
+  const [one, other] = startCells(first.trace, second);
+  const startNotes = replay.startNote === undefined ? [] : [replay.startNote];
+  const rows: RunRow[] = [
+    {
+      cells: [{ ...left(0), changes: one.changes }, right({ ...other, notes: startNotes })],
+      isFirstDifference: difference?.original === 0,
+    },
+  ];
+  let state = 0;
+  for (const { original, step, notes } of pairs) {
+    const cell = step === undefined ? { state: undefined, text: "no step", changes: [] } : stepCell(second, ++state);
+    const isFirstDifference = original !== undefined && original === difference?.original;
+    rows.push({
+      cells: [original === undefined ? undefined : left(original), right({ ...cell, notes })],
+      isFirstDifference,
+    });
+  }
+  const done = pairs.reduce((last, { original = 0 }) => Math.max(last, original), 0);
+  if (stop !== undefined) {
+    const cell: RunCell = {
+      state: undefined,
+      text: STOPS[stop.kind].cell,
+      changes: [],
+      notes: stop.reasons,
+      mark: "stop",
+    };
+    rows.push({ cells: [stop.original > done ? left(stop.original) : undefined, cell] });
+    for (let at = done + 2; at < first.trace.states.length; at++) rows.push({ cells: [left(at), undefined] });
+  }
+  return { titles: titlesOf(first, stepper, "replay"), rows, ...summarizeReplay(first, replay) };
+}
+
+const STOPS = {
+  blocked: { cell: "blocked", verb: "is blocked" },
+  missing: { cell: "no such step", verb: "does not exist here" },
+  ambiguous: { cell: "no clear counterpart", verb: "has no clear counterpart" },
+  error: { cell: "error", verb: "ends in an error" },
+} as const;
+
+function formatFailure(claim: string): string {
+  return claim === "deadlock" ? "deadlock" : `${sanitize(claim)} is violated`;
+}
+
+function summarizeReplay(first: FirstRun, replay: Replay): Pick<TwoRuns, "headline" | "details" | "tone"> {
+  const { stop, pairs, startNote, difference, isLoopClosed } = replay;
+  const name = (at: number): string =>
+    `Step ${groupDigits(at + 1)}, \`${formatStep(present(recordedStep(first, at)))}\`,`;
+  const noted = pairs.filter(({ notes }) => notes.length > 0).length;
+  const turned = pairs.findIndex(({ turn }) => turn !== undefined);
+  const headline: string[] = [];
+  const details: string[] = [];
+  if (stop !== undefined) {
+    headline.push(`${name(stop.original)} ${STOPS[stop.kind].verb}.`);
+    details.push(...stop.reasons.map((reason) => `Why: ${reason}`));
+    const others = stop.instead.map(({ step }) => `\`${formatStep(step)}${formatChoices(step)}\``);
+    if (others.length > 0) details.push(`Enabled instead: ${joinWords(abridge(others))}.`);
+    if (turned >= 0) details.push(`Before that, ${pairs[turned]?.turn}`);
+  } else if (turned >= 0) {
+    headline.push("The schedule replays, but a process takes another branch.");
+    details.push(`Why: ${pairs[turned]?.turn}`);
+  } else {
+    headline.push(noted === 0 ? "All steps replay." : "The schedule replays, with changes.");
+  }
+  const verdict = formatVerdict(replay) ?? (first.failingStep && !stop ? "The error does not occur." : undefined);
+  if (verdict !== undefined) headline.push(verdict);
+  if (startNote !== undefined) details.push(`State 1 is ${startNote}.`);
+  if (noted > 0)
+    details.push(
+      `${pluralize(noted, "step")} ${noted === 1 ? "is" : "are"} not the same in both runs, and marked with \`!\`.`,
+    );
+  if (difference !== undefined) {
+    const state = groupDigits(difference.original + 1);
+    details.push(`The states first differ in state ${state}: ${formatDifferences(difference.values)}.`);
+  }
+  if (isLoopClosed !== undefined && first.trace.loop?.back !== undefined)
+    details.push(isLoopClosed ? "The loop closes again." : "The loop does not close.");
+  return { headline: headline.join(" "), details, tone: toneOf(first, replay) };
+}
+
+function toneOf(first: FirstRun, { stop, claim }: Replay): TwoRuns["tone"] {
+  if (claim?.status === "violated" || stop?.kind === "error") return "bad";
+  if (stop === undefined ? claim?.status === "undecided" : stop.kind !== "blocked") return "caution";
+  return claim === undefined && first.failingStep === undefined ? "strong" : "good";
+}
+
+function formatVerdict({ claim, stop }: Replay): string | undefined {
+  if (claim === undefined) return undefined;
+  const name = sanitize(claim.name);
+  if (claim.status === "violated") {
+    const state = groupDigits(claim.state + 1);
+    return name === "deadlock"
+      ? `State ${state} is still a deadlock.`
+      : `${name} is still violated, in state ${state}.`;
+  }
+  if (stop !== undefined) return undefined;
+  if (claim.status === "undecided") return `Only a check can decide ${name}.`;
+  return name === "deadlock" ? "This run does not end in a deadlock." : `This run does not violate ${name}.`;
+}
+
+function formatDifferences(values: readonly ValueDifference[]): string {
+  const brief = (value: ValueDifference["first"]) => formatBrief(value, MAX_VALUE_LENGTH);
+  return abridge(
+    values.map(({ path, first, second }) => `\`${path}\` is ${brief(second)} instead of ${brief(first)}`),
+  ).join(", ");
+}
+
+function abridge(items: readonly string[]): readonly string[] {
+  return items.length <= MAX_LISTED
+    ? items
+    : [...items.slice(0, MAX_LISTED), `${groupDigits(items.length - MAX_LISTED)} more`];
+}
+
+/** Aligns the runs at the steps that change the view. If no run was found, the second column is empty. */
+export function describeIndistinguishable(
+  first: FirstRun,
+  stepper: Stepper,
+  result: Extract<Indistinguishable, { views: unknown }>,
+  question: Pick<IndistinguishableOptions, "view" | "condition">,
+): TwoRuns {
+  const [view, condition] = [formatOneLine(question.view), formatOneLine(question.condition)];
+  const second = result.kind === "found" ? stepper.trace(result.start, result.steps) : undefined;
+  const changes = result.kind === "found" ? result.changes : [];
+  const starts = startCells(first.trace, second ?? first.trace);
+  const cellsFrom = (trace: Trace | undefined, from = 0, to = trace?.states.length ?? 0, side = 0): RunCell[] =>
+    Array.from({ length: to - from }, (_, at) =>
+      from + at === 0 ? present(starts[side]) : sentenceCell(present(trace), from + at),
+    );
+  const rows = result.views.flatMap((change, at): RunRow[] => {
+    const one = cellsFrom(first.trace, change.state, result.views[at + 1]?.state);
+    const other = cellsFrom(second, changes[at], changes[at + 1], 1);
+    return Array.from({ length: Math.max(one.length, other.length) }, (_, row) => ({
+      cells: [one[row], other[row]],
+      view: row === 0 ? formatView(view, change, result.views[at - 1]) : undefined,
+    }));
+  });
+  const where = stepper.about.model === undefined ? "this spec" : `model ${sanitize(stepper.about.model)}`;
+  return { titles: titlesOf(first, stepper, "another run"), rows, ...summarizeSearch(result, view, condition, where) };
+}
+
+function summarizeSearch(
+  result: Extract<Indistinguishable, { views: unknown }>,
+  view: string,
+  condition: string,
+  where: string,
+): Pick<TwoRuns, "headline" | "details" | "tone"> {
+  if (result.kind === "found")
+    return {
+      headline: `Found: the second run has the same views, and ends with \`${condition}\` true.`,
+      details: [`An observer whose view is \`${view}\` cannot tell the two runs apart.`],
+      tone: "strong",
+    };
+  const searched = pluralize(result.states, "state");
+  if (result.kind === "undecided") {
+    const reasons = {
+      limit: `The search reached its limit after ${searched}.`,
+      aborted: `The search was stopped after ${searched}.`,
+      constraint: "There is none within the constraints, but runs with these views continue outside them.",
+      error: `A step, the view or the condition has an error in some runs: ${sanitize(result.fault?.message ?? "")}.`,
+    };
+    return {
+      headline: "Undecided: no such run was found, but there may be one.",
+      details: [reasons[result.reason]],
+      tone: "caution",
+    };
+  }
+  const complete = `The search was complete: ${searched}.`;
+  const unmatched = result.views[result.matched];
+  if (unmatched !== undefined)
+    return {
+      headline: `None: no run of ${where} has these views.`,
+      details: [
+        `An observer whose view is \`${view}\` can rule it out from state ${groupDigits(unmatched.state + 1)} on.`,
+        complete,
+      ],
+      tone: "good",
+    };
+  return {
+    headline: `None: every run of ${where} with these views ends with \`${condition}\` false.`,
+    details: [`In ${where}, an observer whose view is \`${view}\` knows that it is false.`, complete],
+    tone: "good",
+  };
+}
+
+/** Formats a view. Of a function or a record, it shows only the parts that have changed. */
+function formatView(view: string, { value }: ViewChange, before: ViewChange | undefined): string {
+  const parts = (of: ViewChange["value"]) => new Map([[view, { value: of, isMailbox: false }]]);
+  const changed = before === undefined ? [] : differencesOf(parts(before.value), parts(value));
+  const isPath = /^[\p{L}_][\p{L}\p{N}_.[\]()]*$/u.test(view);
+  const [only, ...others] = hasForm(value, "function")
+    ? new Set(value.function.map(([, each]) => formatDatum(each)))
+    : [];
+  if (isPath && changed.length === 0 && only !== undefined && others.length === 0) return `${view}[_] = ${only}`;
+  if (!isPath || changed.length === 0) return `${view} = ${formatDatum(value)}`;
+  return changed.map(({ path, second }) => `${path} = ${formatDatum(second)}`).join(", ");
+}
+
+/** `otherwise` names the second run if the models and their constants are the same. */
+function titlesOf(first: FirstRun, { about }: Stepper, otherwise: string): TwoRuns["titles"] {
+  const title = (own: Omit<FirstRun, "trace">, other: Omit<FirstRun, "trace">, unnamed: string): RunTitle => {
+    const differing = own.constants.filter(({ name, value }) =>
+      other.constants.some((each) => each.name === name && !isSameValue(each.value, value)),
+    );
+    const constants = differing.map(({ name, value }) => `${sanitize(name)} = ${formatBrief(value, MAX_VALUE_LENGTH)}`);
+    return {
+      name: own.model === undefined ? unnamed : `model ${sanitize(own.model)}`,
+      constants: constants.join(", "),
+    };
+  };
+  const [one, other] = [title(first, about, "first run"), title(about, first, "second run")];
+  return [one, isSameDatum(one, other) ? { ...other, name: `${other.name}, ${otherwise}` } : other];
+}
+
+/** The first states of two runs, each with the values in which they differ. */
+function startCells(first: Trace, second: Trace): readonly [RunCell, RunCell] {
+  const [one, other] = [first, second].map(({ variables, states }) => namedParts(variables, present(states[0])));
+  const differences = differencesOf(present(one), present(other));
+  const cell = (side: "first" | "second"): RunCell => ({
+    state: 0,
+    text: first.arbitrary || first.omitted ? "first state" : "initial state",
+    changes: abridge(differences.map((each) => `${each.path} = ${formatBrief(each[side], MAX_VALUE_LENGTH)}`)),
+    notes: [],
+  });
+  return [cell("first"), cell("second")];
+}
+
+function recordedStep({ trace, failingStep }: FirstRun, at: number): TraceStep | undefined {
+  return at < trace.states.length ? trace.states[at]?.step : (failingStep ?? trace.loop?.back);
+}
+
+function firstCell(first: FirstRun, at: number): RunCell {
+  const { trace, failingStep } = first;
+  if (at === 0) return startCells(trace, trace)[0];
+  if (at < trace.states.length) return stepCell(trace, at);
+  const text = formatText(present(recordedStep(first, at)));
+  if (failingStep !== undefined)
+    return { state: at, text, changes: [], notes: ["ends in an error"], mark: "violation" };
+  return { state: at, text, changes: [`back to state ${groupDigits((trace.loop?.start ?? 0) + 1)}`], notes: [] };
+}
+
+function stepCell(trace: Trace, state: number): RunCell {
+  const [before, after] = [present(trace.states[state - 1]), present(trace.states[state])];
+  const step = present(after.step);
+  const changes = [...formatMessageLines(trace, before, after, step), ...describeChanges(trace, before, after)];
+  return { state, text: formatText(step), changes, notes: [] };
+}
+
+/** A step with a sentence needs no list of its changes. */
+function sentenceCell(trace: Trace, state: number): RunCell {
+  const cell = stepCell(trace, state);
+  return trace.states[state]?.step?.says === undefined ? cell : { ...cell, changes: [] };
+}
+
+function formatText(step: TraceStep): string {
+  if (step.says === undefined) return formatStep(step) + formatChoices(step);
+  return step.kind === "label" ? `${formatStep(step)} — ${sanitize(step.says)}` : sanitize(step.says);
+}

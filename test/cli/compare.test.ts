@@ -1,0 +1,41 @@
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { everystep, root } from "../support/command.js";
+import { folderWith } from "./specs.js";
+
+const peterson = join(root, "examples/04-peterson.steps");
+const swapped = ["compare", peterson, "--model", "swapped"];
+
+describe("everystep compare", () => {
+  it("ends with status 1 only if the replay still fails", () => {
+    const blocked = everystep([...swapped, "--with", "right"]);
+    expect([blocked.status, blocked.stdout]).toEqual([0, expect.stringContaining("`P(1): wait → cs`, is blocked")]);
+    expect(everystep([...swapped, "--with", "swapped"]).status).toBe(1);
+  });
+
+  it("has a status for found, none and undecided", () => {
+    const cwd = folderWith({});
+    everystep(["step", peterson, "--const", "Swapped=true"], { cwd, input: "P(0) P(0)\nsave a.run\n" });
+    const ask = (...more: string[]) =>
+      everystep(["compare", peterson, "--from", "a.run", "--view", "turn", "--ends", ...more], { cwd });
+    expect(ask("flag[0]")).toMatchObject({ status: 0, stdout: expect.stringContaining("with Swapped = true") });
+    expect(ask("turn == 0")).toMatchObject({ status: 1, stdout: expect.stringContaining("knows that it is false") });
+    expect(ask("turn == 0", "--max-states", "3")).toMatchObject({
+      status: 3,
+      stdout: expect.stringContaining("Undecided"),
+    });
+  });
+
+  it.each([
+    [["--view", "turn"], "`--view` and `--ends` need each other"],
+    [["--view", "trun", "--ends", "true"], "did you mean `turn`?"],
+    [["--view", "1 div turn", "--ends", "true"], "the view has no value in state 1"],
+    [["--model", "right", "--with", "swapped", "--claim", "MutualExclusion"], "has no trace of `MutualExclusion`"],
+  ])("refuses %j", (options, message) => {
+    expect(everystep([...swapped, ...options])).toMatchObject({
+      status: 2,
+      stdout: "",
+      stderr: expect.stringContaining(message),
+    });
+  });
+});
