@@ -5,6 +5,7 @@ import { activeTab, isTabVisible } from "./layout.js";
 import { NextSteps } from "./next-steps.jsx";
 import { isVisible, sizeOf } from "./panels.js";
 import { Prose } from "./prose.jsx";
+import { ReplayOffer } from "./replay-offer.jsx";
 import { Result } from "./result.jsx";
 import type { Session } from "./session.js";
 import { ShareDialog } from "./share.jsx";
@@ -32,6 +33,7 @@ export function App({ session }: { readonly session: Session }) {
         </div>
       )}
       <EditNotices session={session} />
+      <ReplayOffer session={session} />
       <main>
         <Stage session={session} />
         <Side session={session} />

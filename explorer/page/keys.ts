@@ -45,6 +45,7 @@ export const keys: readonly Key[] = [
   { keys: ["t"], help: "show the space-time diagram", run: () => openTab("Space-time") },
   { keys: ["a"], help: "show the trace as a table", run: () => openTab("Table") },
   { keys: ["g"], help: "show the state graph", run: () => openTab("State graph") },
+  { keys: ["c"], help: "compare two runs", run: () => openTab("Two runs") },
   { keys: ["b"], help: "show or hide the source beside a diagram", run: () => togglePanel("Source") },
   { keys: ["e"], help: "edit the spec", run: (session) => session.focusEditor() },
   { keys: ["m"], help: "choose a model", run: () => focusField("model") },

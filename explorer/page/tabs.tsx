@@ -16,6 +16,7 @@ const loaders: Readonly<Record<Tab, () => Promise<ComponentType<TabProps>>>> = {
   "Space-time": async () => (await import("../diagrams/space-time-tab.jsx")).SpaceTimeTab,
   Table: async () => (await import("../table/table-tab.jsx")).TableTab,
   "State graph": async () => (await import("../diagrams/state-graph.jsx")).GraphTab,
+  "Two runs": async () => (await import("../diagrams/two-runs-tab.jsx")).TwoRunsTab,
 };
 
 /** The tabs that would give a hidden verdict away. */

@@ -7,6 +7,7 @@ import { drawGraph, nodesOf, projections, walkToNode } from "./graph.js";
 import { complete, diagnose, format, hover, tokens } from "./language-service.js";
 import { avoidability, evaluate, find, listVariables } from "./queries.js";
 import { sampleStates } from "./sample-states.js";
+import { findRun, replayRun } from "./two-runs.js";
 import { firstState, listInitialStates, replayLink, replayTrace } from "./walks.js";
 
 /** The second argument of every call. */
@@ -28,6 +29,8 @@ export const calls = {
   listInitialStates,
   replayTrace,
   replayLink,
+  replayRun,
+  findRun,
   describeState,
   sampleStates,
   avoidability,

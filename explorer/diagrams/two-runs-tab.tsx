@@ -1,0 +1,182 @@
+import { effect, signal } from "@preact/signals";
+import { type Compared, earlierRun, runOf } from "../page/earlier-run.js";
+import { Prose } from "../page/prose.jsx";
+import { messageOf, type Session, type Shown } from "../page/session.js";
+import type { Comparison, SpecRun } from "../worker/two-runs.js";
+import { SideBySide } from "./side-by-side.jsx";
+import "./two-runs.css";
+
+/* The questions and their answers are kept here, so that they outlast a change of the tab. */
+
+const MODES = { replay: "Replay", view: "Same view" } as const;
+type Mode = keyof typeof MODES;
+
+type Answer =
+  | { readonly kind: "running"; readonly cancel: () => void }
+  | { readonly kind: "error"; readonly message: string }
+  | { readonly kind: "compared"; readonly compared: Compared };
+
+const mode = signal<Mode>("replay");
+const view = signal("");
+const condition = signal("");
+/** The model of the second run; undefined until the user chooses one. */
+const chosenModel = signal<string | undefined>(undefined);
+const answers = { replay: signal<Answer | undefined>(undefined), view: signal<Answer | undefined>(undefined) };
+
+// The replay of an earlier run is the latest answer.
+effect(() => {
+  if (earlierRun.value === undefined) return;
+  answers.replay.value = undefined;
+  mode.value = "replay";
+});
+
+/** Compares the run that is shown with its replay on another model, or with a run that has the same views. */
+export function TwoRunsTab({ session }: { readonly session: Session }) {
+  const shown = session.shown.value;
+  if (shown === undefined) return <p class="two-runs muted">There is no run to compare.</p>;
+  const own = answers[mode.value].value;
+  const isOutdated = own?.kind === "compared" && own.compared.first.spec.text !== shown.spec.text;
+  const earlier = mode.value === "replay" ? earlierRun.value : undefined;
+  const answer: Answer | undefined =
+    (isOutdated ? undefined : own) ?? (earlier && { kind: "compared", compared: earlier });
+  return (
+    <div class="two-runs">
+      <Question session={session} shown={shown} />
+      {answer === undefined && <p class="muted">{HINTS[mode.value]}</p>}
+      <div role="status">
+        {answer?.kind === "running" && (
+          <p>
+            Searching …{" "}
+            <button type="button" onClick={answer.cancel}>
+              Cancel
+            </button>
+          </p>
+        )}
+        {answer?.kind === "error" && (
+          <p class="error">
+            <Prose text={answer.message} />
+          </p>
+        )}
+        {answer?.kind === "compared" && <Conclusion compared={answer.compared} />}
+      </div>
+      {answer?.kind === "compared" && <SideBySide session={session} compared={answer.compared} />}
+    </div>
+  );
+}
+
+const HINTS: Readonly<Record<Mode, string>> = {
+  replay:
+    "A replay takes the steps of this run in another model, up to the first one that is blocked. " +
+    "If you edit the spec and check it again, the replay on the new text appears here.",
+  view:
+    "What does a participant know in this state? Enter all that it sees as the view, and a condition. " +
+    "If another run has the same views and ends with the condition true, the participant cannot rule it out.",
+};
+
+function Question({ session, shown }: { readonly session: Session; readonly shown: Shown }) {
+  const { models } = session.settings.value;
+  const current = shown.spec.model ?? models[0];
+  const isView = mode.value === "view";
+  const model =
+    models.find((name) => name === chosenModel.value) ??
+    (isView ? current : (models.find((name) => name !== current) ?? current));
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    const spec = model === current ? shown.spec : { ...shown.spec, model, constants: {} };
+    const first = isView ? runUpTo(shown) : runOf(shown);
+    const { search } = session.workers;
+    const question = { first, spec, view: view.value, condition: condition.value };
+    void ask(mode.value, first, (signal) => search.call(isView ? "findRun" : "replayRun", question, { signal }));
+  };
+  return (
+    <form onSubmit={submit}>
+      <fieldset class="switch" aria-label="Second run">
+        {(Object.keys(MODES) as Mode[]).map((each) => (
+          <button key={each} type="button" aria-pressed={mode.value === each} onClick={() => (mode.value = each)}>
+            {MODES[each]}
+          </button>
+        ))}
+      </fieldset>
+      {isView && <Field label="View" text={view} placeholder="what it sees" />}
+      {isView && <Field label="Ends with" text={condition} placeholder="a condition" />}
+      {models.length > 1 && (
+        <label>
+          {isView ? "In model" : "Current run, on model"}
+          <select value={model} onChange={({ currentTarget }) => (chosenModel.value = currentTarget.value)}>
+            {models.map((name) => (
+              <option key={name} value={name}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      {(isView || models.length > 1) && (
+        <button type="submit" class="main">
+          {isView ? "Find a run" : "Replay this run"}
+        </button>
+      )}
+    </form>
+  );
+}
+
+function Field({ label, text, placeholder }: { label: string; text: typeof view; placeholder: string }) {
+  return (
+    <label class="field">
+      {label}
+      <input
+        value={text.value}
+        placeholder={placeholder}
+        required
+        spellcheck={false}
+        autocomplete="off"
+        autocapitalize="off"
+        onInput={({ currentTarget }) => (text.value = currentTarget.value)}
+      />
+    </label>
+  );
+}
+
+function Conclusion({ compared: { runs } }: { readonly compared: Compared }) {
+  return (
+    <div class={`conclusion is-${runs.tone}`}>
+      <p>
+        <strong>
+          <Prose text={runs.headline} />
+        </strong>
+      </p>
+      {runs.details.map((detail) => (
+        <p key={detail}>
+          <Prose text={detail} />
+        </p>
+      ))}
+    </div>
+  );
+}
+
+/** Returns the run up to the state that is shown. */
+function runUpTo(shown: Shown): SpecRun {
+  const { spec, walk, position } = shown;
+  if (position === walk.steps.length && walk.back === undefined) return runOf(shown);
+  return { spec, walk: { start: walk.start, steps: walk.steps.slice(0, position) } };
+}
+
+async function ask(
+  of: Mode,
+  first: SpecRun,
+  call: (signal: AbortSignal) => Promise<Comparison | undefined>,
+): Promise<void> {
+  const answer = answers[of];
+  if (answer.value?.kind === "running") answer.value.cancel();
+  const controller = new AbortController();
+  const running: Answer = { kind: "running", cancel: () => controller.abort() };
+  answer.value = running;
+  const result = await call(controller.signal).then(
+    (comparison): Answer =>
+      comparison === undefined
+        ? { kind: "error", message: "This model has no initial state." }
+        : { kind: "compared", compared: { ...comparison, first } },
+    (error): Answer => ({ kind: "error", message: messageOf(error) }),
+  );
+  if (answer.value === running) answer.value = result;
+}

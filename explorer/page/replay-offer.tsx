@@ -1,0 +1,29 @@
+import { useEffect } from "preact/hooks";
+import { dismissEarlierRun, earlierRun, followRuns, isOffered } from "./earlier-run.js";
+import { activeTab, isTabVisible, openTab } from "./layout.js";
+import { Prose } from "./prose.jsx";
+import type { Session } from "./session.js";
+import "./replay-offer.css";
+
+/** Says what has become of the earlier run, after a change of the model or the text. */
+export function ReplayOffer({ session }: { readonly session: Session }) {
+  useEffect(() => followRuns(session), [session]);
+  const earlier = earlierRun.value;
+  const isInTab = activeTab.value === "Two runs" && isTabVisible.value;
+  if (earlier === undefined || !isOffered.value || isInTab || session.verdict.value === "hidden") return null;
+  const isSameModel = earlier.first.spec.model === earlier.second?.spec.model;
+  const name = isSameModel ? "the earlier run" : `the run of ${earlier.runs.titles[0].name}`;
+  return (
+    <section class="replay-offer" aria-label="Replay">
+      <p role="status">
+        <strong>Replay of {name}:</strong> <Prose text={earlier.runs.headline} />
+      </p>
+      <button type="button" onClick={() => openTab("Two runs")}>
+        Side by side
+      </button>
+      <button type="button" onClick={dismissEarlierRun}>
+        Close
+      </button>
+    </section>
+  );
+}
