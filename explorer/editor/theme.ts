@@ -54,7 +54,12 @@ export const theme = EditorView.theme({
   ".explanation pre": { margin: "0", whiteSpace: "pre-wrap", fontFamily: "var(--mono)" },
   ".explanation p": { margin: "0.4rem 0 0" },
 
-  ".taken": { backgroundColor: "var(--accent-soft)", boxShadow: "inset 3px 0 var(--accent)" },
+  ".taken": { boxShadow: "inset 3px 0 var(--accent)" },
+  ".executed": {
+    backgroundColor: "var(--accent-soft)",
+    boxShadow: "0 0 0 2px var(--accent-soft)",
+    borderBottom: "1px solid var(--accent)",
+  },
   ".cm-line": { paddingLeft: "calc(6px + var(--hanging))", textIndent: "calc(-1 * var(--hanging))" },
   ".cm-gutter-lint": { width: "1.1em" },
   ".cm-lineNumbers .cm-gutterElement": { paddingLeft: "0" },

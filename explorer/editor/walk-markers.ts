@@ -1,6 +1,6 @@
 import { RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, GutterMarker, gutter } from "@codemirror/view";
-import { Source } from "../../src/source.js";
+import { Source, type Span } from "../../src/source.js";
 import { actorClass } from "../page/actors.js";
 import type { Shown } from "../page/session.js";
 
@@ -70,17 +70,22 @@ export function markState(editor: EditorView, shown: Shown | undefined): void {
     return;
   }
   const { doc } = editor.state;
-  const { markers, taken, actors, processes } = shown.view;
+  const { markers, taken, executed, actors, processes } = shown.view;
   // Offsets differ if the file has CRLF line ends, but lines do not.
   const source = new Source("", shown.spec.text);
   const lineStart = (offset: number): number => doc.line(Math.min(source.position(offset).line, doc.lines)).from;
+  const offsetIn = (offset: number): number =>
+    Math.min(doc.length, lineStart(offset) + offset - source.lineStart(source.lineOf(offset)));
   const byLine = new Map<number, string[]>();
   for (const { process, start } of markers)
     byLine.set(lineStart(start), [...(byLine.get(lineStart(start)) ?? []), process]);
   const ranges = [...byLine].map(([from, names]) => new ProcessMarker(names, actors).range(from));
   const effect = setMarks.of({
     processes: RangeSet.of(ranges, true),
-    taken: taken ? highlightLines(doc, lineStart(taken.start), lineStart(taken.end)) : Decoration.none,
+    taken: highlight(
+      doc,
+      executed.map(({ start, end }) => ({ start: offsetIn(start), end: offsetIn(end) })),
+    ),
     width: Math.min(MAX_WIDTH, widthOf(processes)),
   });
   const actor = shown.walk.steps[shown.position - 1]?.actor;
@@ -90,9 +95,17 @@ export function markState(editor: EditorView, shown: Shown | undefined): void {
   editor.dispatch({ effects: [effect, ...scroll] });
 }
 
-function highlightLines(doc: Text, first: number, last: number): DecorationSet {
-  const lines = [];
-  for (let at = first; at <= last; at = doc.lineAt(at).to + 1)
-    lines.push(Decoration.line({ class: "taken" }).range(at));
-  return Decoration.set(lines);
+/** Highlights the text that ran, and puts a bar beside its lines. One line can have both branches of an `if`. */
+function highlight(doc: Text, spans: readonly Span[]): DecorationSet {
+  const lines = new Set<number>();
+  for (const { start, end } of spans)
+    for (let at = doc.lineAt(start).from; at < end; at = doc.lineAt(at).to + 1) lines.add(at);
+  const texts = spans.filter(({ start, end }) => start < end);
+  return Decoration.set(
+    [
+      ...[...lines].map((at) => Decoration.line({ class: "taken" }).range(at)),
+      ...texts.map(({ start, end }) => Decoration.mark({ class: "executed" }).range(start, end)),
+    ],
+    true,
+  );
 }

@@ -13,14 +13,15 @@ import type { Session } from "./session.js";
  *   host → explorer   { type: "everystep:open", text, path, model?, constants?, files?, trace?, check? }
  *                     { type: "everystep:cancel" }
  *   explorer → host   { type: "everystep:positions",
- *                       positions: [{ process, line, column, endLine, endColumn }], taken? }
+ *                       positions: [{ process, line, column, endLine, endColumn }], taken?, executed? }
  *                     { type: "everystep:line", line }
  *
  * The host sends `open` after `ready`, and again when the text has changed. The explorer checks the spec, and shows the
  * trace or, without one, the first failure. `trace` is one that `everystep check --format json` writes, or one of the
  * library. `files` has the texts of refined specs, by path. `positions` has the label of each process in the state that
  * is shown, and `taken` the statements of the step that led there. `line` asks the host to show an error in the text; 0
- * only moves the focus there. Lines and columns count from 1, as in the JSON output.
+ * only moves the focus there. `executed` has the parts of the text that ran in the step.
+ * Lines and columns count from 1, as in the JSON output.
  *
  * A host that runs a check itself stops that of the explorer with `cancel`, and opens texts with `check: false`.
  */
@@ -72,9 +73,9 @@ export function followHost(session: Session): void {
       const [from, to] = [source.position(start), source.position(end)];
       return { line: from.line, column: from.column, endLine: to.line, endColumn: to.column };
     };
-    const { markers, taken } = shown.view;
+    const { markers, taken, executed } = shown.view;
     const positions = markers.map(({ process, ...range }) => ({ process, ...placed(range) }));
-    send("positions", { positions, taken: taken && placed(taken) });
+    send("positions", { positions, taken: taken && placed(taken), executed: taken && executed.map(placed) });
   });
   effect(() => {
     const requested = session.line.value;

@@ -51,6 +51,10 @@ describe.skipIf(chromium === undefined)("the explorer in another page", { timeou
       type: "everystep:positions",
       positions: [at("P(1)", 6), at("P(2)", 6)],
       taken: { line: 5, column: 3, endLine: 5, endColumn: 30 },
+      executed: [
+        { line: 5, column: 3, endLine: 5, endColumn: 9 },
+        { line: 5, column: 10, endLine: 5, endColumn: 30 },
+      ],
     };
     await expect.poll(latest, { timeout: 20_000 }).toEqual(failure);
 

@@ -1,5 +1,6 @@
 import type { ClaimValue, Ending, Stepper, StepperState, StepperStep } from "everystep";
 import type { TraceVariable } from "../../src/engine/result.js";
+import { executedText } from "../../src/explore/executed-text.js";
 import { processPositions } from "../../src/explore/walk-text.js";
 import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
@@ -17,6 +18,8 @@ export interface View {
   readonly markers: readonly Marker[];
   /** The statements of the step that led here. */
   readonly taken: Range | undefined;
+  /** The label or the head of that step, and those of its statements that ran. */
+  readonly executed: readonly Range[];
   /** Every process, in their order in the spec. */
   readonly processes: readonly string[];
   /** Every process and action, in their order in the spec. */
@@ -52,7 +55,7 @@ interface StateRequest {
   readonly step: StepperStep | undefined;
 }
 
-export async function describeState({ spec, state, step }: StateRequest): Promise<View> {
+export async function describeState({ spec, state, before, step }: StateRequest): Promise<View> {
   const stepper = await stepperOf(spec);
   const processes = processNames(stepper);
   const positions = processPositions(stepper, state);
@@ -64,6 +67,7 @@ export async function describeState({ spec, state, step }: StateRequest): Promis
     claims: stepper.claims(state).map(describeClaim),
     markers: positions.map(({ process, label }) => ({ process, ...label.span })),
     taken: step && statementsOf(stepper, step),
+    executed: step && before ? executedText(stepper.model, before, step) : [],
     processes,
     actors: [...processes, ...stepper.model.actions.map(({ name }) => name)],
   };

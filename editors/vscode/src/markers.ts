@@ -11,10 +11,10 @@ interface Extent extends Place {
   readonly endColumn: number;
 }
 
-/** Where the processes are, and the statements of the latest step. */
+/** Where the processes are, and the statements that ran in the latest step. */
 export interface Marked {
   readonly positions: readonly (Extent & { readonly process: string })[];
-  readonly taken?: Extent | undefined;
+  readonly executed?: readonly Extent[] | undefined;
 }
 
 /** Marks the processes of the explorer in the text of the spec. */
@@ -23,15 +23,14 @@ export class Markers implements Disposable {
     after: { margin: "0 0 0 1.5em", color: new ThemeColor("charts.blue"), fontWeight: "600" },
   });
   readonly #taken = window.createTextEditorDecorationType({
-    isWholeLine: true,
     backgroundColor: new ThemeColor("editor.stackFrameHighlightBackground"),
   });
   #shown: readonly [TextDocument, Marked] | undefined;
   /** An editor loses its decorations when another tab hides it. */
   readonly #tabs = window.onDidChangeVisibleTextEditors(() => this.#shown && this.show(...this.#shown));
 
-  show(document: TextDocument, { positions, taken }: Marked): void {
-    this.#shown = [document, { positions, taken }];
+  show(document: TextDocument, { positions, executed = [] }: Marked): void {
+    this.#shown = [document, { positions, executed }];
     const lines = new Map<number, string[]>();
     for (const { line, process } of positions) lines.set(line - 1, [...(lines.get(line - 1) ?? []), process]);
     const processes = [...lines]
@@ -40,11 +39,11 @@ export class Markers implements Disposable {
         const { end } = document.lineAt(line).range;
         return { range: new Range(end, end), renderOptions: { after: { contentText: `◀ ${names.join(", ")}` } } };
       });
-    const range = taken && new Range(toPosition(document, taken), toPosition(document, endOf(taken)));
+    const ranges = executed.map((each) => new Range(toPosition(document, each), toPosition(document, endOf(each))));
     for (const editor of window.visibleTextEditors) {
       if (editor.document !== document) continue;
       editor.setDecorations(this.#process, processes);
-      editor.setDecorations(this.#taken, range === undefined ? [] : [range]);
+      editor.setDecorations(this.#taken, ranges);
     }
   }
 

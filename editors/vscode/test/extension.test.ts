@@ -113,7 +113,7 @@ describe("the extension for VS Code", () => {
     // Columns count code points, and 𝑥 has two UTF-16 code units.
     const place = { line: 3, column: 12, endLine: 3, endColumn: 18 };
     const positions = ["P(1)", "P(2)"].map((process) => ({ process, ...place }));
-    new Markers().show(document, { positions, taken: place });
+    new Markers().show(document, { positions, executed: [place] });
     expect(shown).toEqual([
       [{ range: new Range(2, 20, 2, 20), renderOptions: { after: { contentText: "◀ P(1), P(2)" } } }],
       [new Range(2, 11, 2, 18)],

@@ -1,5 +1,6 @@
 import type { MessageEvent, TraceStep } from "../../engine/result.js";
 import { EvaluationFault, type Fault } from "../../engine/transition-system.js";
+import type { Executed } from "../../model/executed-spans.js";
 import type { Binder, Expr, Stepper, Template } from "../../model/ir.js";
 import { eachExpr, eachTemplateExpr } from "../../model/visit.js";
 import { type Datum, datumText, toDatum } from "../../values/datum.js";
@@ -150,6 +151,7 @@ export interface DescribedBranch {
   readonly fault: Fault | undefined;
   /** The variables that the branch reads and assigns. Its messages and the labels of the process are not among them. */
   readonly accesses: readonly Access[];
+  readonly executed: readonly Executed[];
 }
 
 /** An action, a process or a lossy channel, with values for its parameters. */
@@ -190,6 +192,7 @@ function eachDescribableBranch(
       next: fault === undefined ? new State(frame.values, state) : undefined,
       fault,
       accesses: frame.accesses?.all() ?? [],
+      executed: frame.accesses?.executed() ?? [],
     }));
   const end: SuccessorVisitor["end"] = (frame, transition, running) => visitEnd(undefined, frame, transition, running);
   eachBranch(model, system.frame(state).startTrail(), { end, fault: visitEnd }, only?.arguments);

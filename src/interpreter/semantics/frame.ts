@@ -1,6 +1,7 @@
 import type { Program } from "../../engine/program.js";
 import type { NamedValue } from "../../engine/result.js";
 import type { Atom } from "../../engine/temporal.js";
+import type { Executed } from "../../model/executed-spans.js";
 import type { Binding, Expr } from "../../model/ir.js";
 import type { Span } from "../../source.js";
 import { toDatum } from "../../values/datum.js";
@@ -31,15 +32,20 @@ export interface Witness {
   readonly value: Value;
 }
 
-/** The accesses on the branches through a step. They share those before the choice that separates them. */
+/** The accesses and the executed code on the branches through a step. They share the part before their choice. */
 class AccessLog {
   readonly #own: Access[] = [];
+  readonly #executed: Executed[] = [];
   #witnesses: Witness[] = [];
 
   constructor(readonly shared: AccessLog | undefined = undefined) {}
 
   add(kind: Access["kind"], slot: number, key: Value | undefined): void {
     this.#own.push({ kind, slot, key });
+  }
+
+  addExecuted(code: Executed): void {
+    this.#executed.push(code);
   }
 
   addWitness(slot: number, value: Value): void {
@@ -63,9 +69,17 @@ class AccessLog {
   }
 
   all(): readonly Access[] {
-    const parts = [this.#own];
-    for (let log = this.shared; log !== undefined; log = log.shared) parts.push(log.#own);
-    return parts.reverse().flat();
+    return this.#chain().flatMap((log) => log.#own);
+  }
+
+  executed(): readonly Executed[] {
+    return this.#chain().flatMap((log) => log.#executed);
+  }
+
+  #chain(): readonly AccessLog[] {
+    const logs: AccessLog[] = [this];
+    for (let log = this.shared; log !== undefined; log = log.shared) logs.push(log);
+    return logs.reverse();
   }
 }
 

@@ -26,8 +26,10 @@ export function runBlock(
   from = 0,
 ): Progress {
   let frame = start;
+  if (from === 0) frame.accesses?.addExecuted(block);
   for (let at = from; at < block.length; at++) {
     const statement = present(block[at]);
+    frame.accesses?.addExecuted(statement);
     const after: Continuation = (next) => () => runBlock(block, next, visitor, continuation, at + 1);
     switch (statement.kind) {
       case "assign":
