@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { View } from "../worker/describe-state.js";
 import { actorClass } from "./actors.js";
 import { Avoidability } from "./avoidability.jsx";
-import { sizeOf } from "./panels.js";
+import { isVisible, sizeOf } from "./panels.js";
 import { takeRandomStep } from "./playback.js";
 import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
@@ -13,7 +13,7 @@ import { textWithoutActor } from "./step-text.js";
 
 /** More steps than these are shown on request. */
 const MAX_LISTED = 60;
-/** A longer list of blocked steps starts collapsed, except in a deadlock. */
+/** A longer list of blocked steps starts collapsed, as does any beside a diagram, except in a deadlock. */
 const MAX_BLOCKED = 4;
 
 /** The steps that are enabled, by process, and the conditions that block the others. */
@@ -76,7 +76,10 @@ function Steps({ session, view }: { readonly session: Session; readonly view: Vi
         </button>
       )}
       {blocked.length > 0 && (
-        <details class="blocked" open={blocked.length <= MAX_BLOCKED || steps.length === 0}>
+        <details
+          class="blocked"
+          open={steps.length === 0 || (blocked.length <= MAX_BLOCKED && isVisible("Steps so far"))}
+        >
           <summary>Waiting</summary>
           <ul>
             {blocked.map(({ text, values }) => (
