@@ -99,15 +99,15 @@ export function cellOf({ values }: Column, { state, before }: Row): Cell {
 
 /** Returns `wanted = attack` for each variable or `show` that never changes and is not in the table. */
 export function listUnchanged(all: readonly ColumnGroup[], shown: readonly ColumnGroup[]): string[] {
-  return all
-    .filter(
-      ({ name, columns }) => !shown.some((each) => each.name === name) && !columns.some((each) => each.isChanging),
-    )
-    .flatMap(({ columns }) => columns)
-    .flatMap(({ name, values: [value = null] }) => {
-      const text = isDatum(value) ? formatBrief(value, MAX_REPEATED) : formatShown(value);
-      return text === "" ? [] : [`${name} = ${text}`];
-    });
+  return all.flatMap(({ name, columns }) => {
+    if (shown.some((each) => each.name === name) || columns.some(({ isChanging }) => isChanging)) return [];
+    const texts = columns.map(({ values: [value = null] }) =>
+      isDatum(value) ? formatBrief(value, MAX_REPEATED) : formatShown(value),
+    );
+    const isUniform = columns.length > 1 && columns.every(({ values }) => isSameValue(values[0], columns[0]?.values[0]));
+    if (isUniform) return texts[0] === "" ? [] : [`each ${name} = ${texts[0]}`];
+    return columns.flatMap((column, at) => (texts[at] === "" ? [] : [`${column.name} = ${texts[at]}`]));
+  });
 }
 
 function isDatum(value: Shown): value is Datum {
