@@ -12,8 +12,15 @@ export function stateFingerprint({ values }: StepperState): number {
   return checksum(JSON.stringify(values, MEMBERS));
 }
 
-export function stepFingerprint({ step, state }: StepperStep): number {
-  return checksum(JSON.stringify([step.name, step.arguments, step.bindings, state?.values], MEMBERS));
+/** The page stores its whole walk after each step. */
+const known = new WeakMap<StepperStep, number>();
+
+export function stepFingerprint(taken: StepperStep): number {
+  const { step, state } = taken;
+  const sum =
+    known.get(taken) ?? checksum(JSON.stringify([step.name, step.arguments, step.bindings, state?.values], MEMBERS));
+  known.set(taken, sum);
+  return sum;
 }
 
 /** FNV-1a, over UTF-16 code units. */

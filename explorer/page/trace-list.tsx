@@ -1,5 +1,6 @@
 import type { StepperStep, TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
+import { truncate } from "../../src/report/printable-text.js";
 import { colourByParticipant } from "./actors.js";
 import { moveFocus, rovingItem } from "./roving-focus.js";
 import type { Session } from "./session.js";
@@ -8,9 +9,12 @@ import { endOf } from "./trace-end.js";
 import "./trace-list.css";
 
 /** Steps per chunk. A move along a long trace renders only the chunks that change. */
-const CHUNK_SIZE = 100;
+const CHUNK_SIZE = 20;
+/** The browser paints the whole list after each step, so it has only this many chunks around the current state. */
+const MAX_CHUNKS = 7;
 /** Changes below a step that is not selected. */
 const MAX_CHANGES = 2;
+const MAX_CHANGE_LENGTH = 80;
 
 /** Scrolls the list. If it has no scroll bar of its own, the page stays where it is. */
 function keepInView(list: HTMLElement | null, isAtEnd: boolean): void {
@@ -30,7 +34,17 @@ export function TraceList({ session }: { readonly session: Session }) {
   const { failure, loop, failing } = endOf(shown);
   const colourOf = colourByParticipant(walk.steps, view);
   const last = walk.steps.length;
-  const chunks = Array.from({ length: Math.ceil(last / CHUNK_SIZE) }, (_, at) => at * CHUNK_SIZE);
+  const all = Array.from({ length: Math.ceil(last / CHUNK_SIZE) }, (_, at) => at * CHUNK_SIZE);
+  const skipped = Math.max(0, Math.min(Math.ceil(position / CHUNK_SIZE - MAX_CHUNKS / 2 - 1), all.length - MAX_CHUNKS));
+  const chunks = all.slice(skipped, skipped + MAX_CHUNKS);
+  const [start, end] = [skipped * CHUNK_SIZE, (skipped + MAX_CHUNKS) * CHUNK_SIZE];
+  const jump = (sign: string, text: string, to: number) => (
+    <li>
+      <button type="button" {...rovingItem(false)} onClick={() => session.go(to)}>
+        <span class="number">{sign}</span> <span class="what more">{text}</span>
+      </button>
+    </li>
+  );
   return (
     <section class="trace" aria-labelledby="trace-title" ref={list}>
       <h2 id="trace-title">Steps so far</h2>
@@ -41,6 +55,7 @@ export function TraceList({ session }: { readonly session: Session }) {
             <span class="what">{outcome?.trace?.arbitrary ? "Arbitrary state" : "Initial state"}</span>
           </button>
         </li>
+        {start > 0 && jump("↑", `${start} earlier`, start)}
         {chunks.map((first) => (
           <Steps
             key={first}
@@ -49,10 +64,11 @@ export function TraceList({ session }: { readonly session: Session }) {
             first={first}
             current={first < position && position <= first + CHUNK_SIZE ? position : undefined}
             colourOf={colourOf}
-            failure={loop === undefined && failing === undefined && first === chunks.at(-1) ? failure : undefined}
+            failure={loop === undefined && failing === undefined && first === all.at(-1) ? failure : undefined}
           />
         ))}
-        {(loop || failing) && (
+        {end < last && jump("↓", `${last - end} later`, end + 1)}
+        {end >= last && (loop || failing) && (
           <li class={colourOfEnd(failing ?? loop?.back, colourOf)}>
             <button type="button" {...rovingItem(false)} onClick={() => session.go(loop?.start ?? last)}>
               <span class="number">{failing ? "✗" : "↺"}</span>{" "}
@@ -134,13 +150,16 @@ function firstChanges({ step, changes }: StepperStep): readonly string[] {
 function Changes({ step, isWhole }: { readonly step: StepperStep; readonly isWhole: boolean }) {
   const { changes } = step;
   const listed = isWhole ? changes : firstChanges(step);
+  const more = changes.length - listed.length;
   return (
     <>
       {listed.map((change, at) => (
         // A step can send the same message twice.
-        <span key={at} class="change">{` ${change}`}</span>
+        <span key={at} class="change">
+          {` ${isWhole ? change : truncate(change, MAX_CHANGE_LENGTH)}`}
+          {at === listed.length - 1 && more > 0 && <span class="more">{` and ${more} more`}</span>}
+        </span>
       ))}
-      {listed.length < changes.length && <span class="more">{` ${changes.length - listed.length} more`}</span>}
     </>
   );
 }

@@ -69,7 +69,7 @@ export function ExpressionField({ session, file, all }: ColumnsProps & { readonl
       <input
         autocapitalize="off"
         aria-label="Expression for a new column"
-        placeholder="an expression"
+        placeholder="expression"
         value={typed.value}
         spellcheck={false}
         autocomplete="off"

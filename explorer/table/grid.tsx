@@ -9,8 +9,10 @@ import { moveFocus, rovingItem } from "../page/roving-focus.js";
 import { StepName } from "../page/step-name.jsx";
 
 /** The browser lays out the whole table after each step, so a large one is drawn in part. */
-const MAX_CELLS = 1500;
-const MIN_ROWS = 24;
+const MAX_CELLS = 1200;
+const MIN_ROWS = 30;
+/** Characters of a value that stays on one line. */
+const MAX_UNWRAPPED = 24;
 
 interface GridProps {
   readonly table: TraceTable;
@@ -34,7 +36,7 @@ export function Grid({ table: { title, rows, groups }, position, colourOf, go, r
   const [first, end] = windowOf(rows.length, columns.length, position);
   const scroller = useRef<HTMLElement>(null);
   useEffect(() => keepInView(scroller.current, position >= rows.length - 2), [position, rows]);
-  const layout = groups.map((group) => group.columns.map(({ name, values }) => [name, values.length > 0])).join("\n");
+  const layout = groups.map((group) => group.columns.map(({ name }) => name)).join("\n");
   const starts = new Set(groups.map((group) => group.columns[0]));
   const hasKeys = columns.some(({ key }) => key !== "");
   const jump = (text: string, state: number) => (
@@ -93,7 +95,7 @@ export function Grid({ table: { title, rows, groups }, position, colourOf, go, r
               failure={row === rows.at(-1) ? title : undefined}
             />
           ))}
-          {end < rows.length && jump(`↓ ${rows.length - end} later`, rows[end]?.before ?? end)}
+          {end < rows.length && jump(`↓ ${rows.length - end} later`, Math.min(end, rows.at(-1)?.before ?? end))}
         </tbody>
       </table>
     </section>
@@ -127,35 +129,36 @@ interface RowProps extends Pick<GridProps, "go"> {
 function GridRow({ row, columns, starts, layout, colour, isCurrent, failure, go }: RowProps) {
   const { kind, state, before, step, text, note } = row;
   const values = columns.map((column) => column.values[state ?? -1]);
-  const cells = useMemo(
-    () =>
-      columns.map((column, at) => {
-        const { lines, isChanged } = cellOf(column, row);
-        const isSentence = hasForm(values[at], "said");
-        const classes = [starts.has(column) && "first", isChanged && "changed", isSentence && "sentence"];
-        const isLong = lines.length > 1 || (lines[0]?.length ?? 0) > 24;
-        return (
-          <td key={at} class={[...classes, isLong && "long"].filter(Boolean).join(" ")}>
-            {lines.join("\n")}
-          </td>
-        );
-      }),
-    [layout, step, before, ...values],
-  );
-  return (
-    <tr class={`${colour} ${isCurrent ? "selected" : ""}`} onClick={() => go(state ?? before ?? 0)}>
-      <th scope="row" class="step-cell">
-        <button type="button" {...rovingItem(isCurrent)} title={step?.says ? formatStep(step) : undefined}>
-          <span class="number">{markerOf(row)}</span>{" "}
-          <span class="what">
-            {step?.says ? sanitize(step.says) : step && <StepName step={step} hasChoices={false} />}
-            {kind === "stuttering" ? <strong>{text}</strong> : text}
-            {note !== "" && kind !== "failing" && <strong> {note}</strong>}
-            {failure && <span class="breaks"> ✗ {failure}</span>}
-          </span>
-        </button>
-      </th>
-      {cells}
-    </tr>
+  return useMemo(
+    () => (
+      <tr class={`${colour} ${isCurrent ? "selected" : ""}`} onClick={() => go(state ?? before ?? 0)}>
+        <th scope="row" class="step-cell">
+          <button type="button" {...rovingItem(isCurrent)} title={step?.says ? formatStep(step) : undefined}>
+            <span class="number">{markerOf(row)}</span>{" "}
+            <span class="what">
+              {step?.says ? sanitize(step.says) : step && <StepName step={step} hasChoices={false} />}
+              {kind === "stuttering" ? <strong>{text}</strong> : text}
+              {note !== "" && kind !== "failing" && <strong> {note}</strong>}
+              {failure && <span class="breaks"> ✗ {failure}</span>}
+            </span>
+          </button>
+        </th>
+        {columns.map((column, at) => {
+          const { lines, isChanged } = cellOf(column, row);
+          const classes = [
+            starts.has(column) && "first",
+            isChanged && "changed",
+            hasForm(values[at], "said") && "sentence",
+            lines.some((line) => line.length > MAX_UNWRAPPED) && "long",
+          ];
+          return (
+            <td key={at} class={classes.filter(Boolean).join(" ")}>
+              {lines.join("\n")}
+            </td>
+          );
+        })}
+      </tr>
+    ),
+    [layout, colour, isCurrent, failure, kind, state, step, text, note, ...values],
   );
 }

@@ -92,7 +92,7 @@ function TablePanel({ session, shown, variables }: PanelProps) {
       />
       {table.unchanged.length > 0 && (
         <p class="table-note unchanged">
-          In every state: <code>{table.unchanged.join(", ")}</code>
+          In every state: <code>{table.unchanged.join("; ")}</code>
         </p>
       )}
     </div>

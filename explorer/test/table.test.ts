@@ -68,7 +68,7 @@ describe.skipIf(chromium === undefined)("the trace as a table", () => {
     const items = page.locator(".trace li");
     await poll(() => items.last().textContent()).toBe("↺ stays here for ever");
     expect(await items.nth(1).textContent()).toBe(
-      "2 <b>Zoe</b> is told Tell(Zoe) told[Zoe]: false → true n: 0 → 1 4 more",
+      "2 <b>Zoe</b> is told Tell(Zoe) told[Zoe]: false → true n: 0 → 1 and 4 more",
     );
     const [zoe, john, again] = await Promise.all([1, 2, 3].map((at) => items.nth(at).getAttribute("class")));
     expect([zoe === again, zoe === john]).toEqual([true, false]);
@@ -85,5 +85,8 @@ describe.skipIf(chromium === undefined)("the trace as a table", () => {
     await page.keyboard.press("Home");
     await expectText(page, ".trace-table .selected").toBe("1 initial state0");
     expect(await rows.last().textContent()).toMatch(/later$/);
+    await page.keyboard.press("s");
+    await page.locator(".trace").getByRole("button", { name: "860 later" }).click();
+    await expectState(page).toBe("State 142 of 1001");
   });
 });

@@ -26,7 +26,7 @@ export function formatMarkdown({ title, rows, groups, unchanged }: TraceTable): 
   const blocks = [
     ...(title === undefined ? [] : [`**${escapeMarkdown(title)}**`]),
     lines.join("\n"),
-    ...(unchanged.length === 0 ? [] : [`In every state: ${escapeMarkdown(unchanged.join(", "))}`]),
+    ...(unchanged.length === 0 ? [] : [`In every state: ${escapeMarkdown(unchanged.join("; "))}`]),
   ];
   return `${blocks.join("\n\n")}\n`;
 }

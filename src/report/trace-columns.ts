@@ -106,9 +106,10 @@ function groupOfVariable({ states, variables }: Trace, variable: TraceVariable, 
   const labels =
     states[0]?.values[variables.findIndex((each) => each.role === "pc" && each.process === variable.process)];
   if (!hasForm(labels, "function")) return { name, columns: splitWhileFew([createColumn(name, "", values)]) };
+  const all = values.map(entriesOf);
   const members = labels.function.map(([key], at) => {
     const member = `${process}(${formatDatum(key)})`;
-    return createColumn(member + local, member, partAt(values, at));
+    return createColumn(member + local, member, partAt(all, at));
   });
   return { name, columns: splitWhileFew(members) };
 }
@@ -128,22 +129,24 @@ function splitColumn({ name, key, values }: Column): Column[] | undefined {
   const [first] = values;
   const entries = entriesOf(first);
   if (entries.length === 0) return undefined;
-  const hasSameKeys = values.every((value) => {
-    const own = entriesOf(value);
-    return own.length === entries.length && own.every(([each], at) => isSameValue(each, entries[at]?.[0]));
-  });
+  const all = values.map(entriesOf);
+  const hasSameKeys = all.every(
+    (own) => own.length === entries.length && own.every((entry, at) => isSameValue(entry[0], entries[at]?.[0])),
+  );
   if (!hasSameKeys) return undefined;
   const suffixes = hasForm(first, "function")
     ? first.function.map(([each]) => `[${formatKey(each)}]`)
     : entries.map(([field]) => `.${sanitize(String(field))}`);
-  return suffixes.map((suffix, at) => createColumn(name + suffix, key + suffix, partAt(values, at)));
+  return suffixes.map((suffix, at) => createColumn(name + suffix, key + suffix, partAt(all, at)));
 }
 
-function partAt(values: readonly Shown[], at: number): Shown[] {
-  return values.map((value) => entriesOf(value)[at]?.[1] ?? null);
+type Entries = readonly (readonly [unknown, Shown])[];
+
+function partAt(all: readonly Entries[], at: number): Shown[] {
+  return all.map((entries) => entries[at]?.[1] ?? null);
 }
 
-function entriesOf(value: Shown | undefined): readonly (readonly [unknown, Shown])[] {
+function entriesOf(value: Shown | undefined): Entries {
   if (hasForm(value, "function")) return value.function;
   return hasForm(value, "record") ? value.record : [];
 }

@@ -104,7 +104,8 @@ export function listUnchanged(all: readonly ColumnGroup[], shown: readonly Colum
     const texts = columns.map(({ values: [value = null] }) =>
       isDatum(value) ? formatBrief(value, MAX_REPEATED) : formatShown(value),
     );
-    const isUniform = columns.length > 1 && columns.every(({ values }) => isSameValue(values[0], columns[0]?.values[0]));
+    const isUniform =
+      columns.length > 1 && columns.every(({ values }) => isSameValue(values[0], columns[0]?.values[0]));
     if (isUniform) return texts[0] === "" ? [] : [`each ${name} = ${texts[0]}`];
     return columns.flatMap((column, at) => (texts[at] === "" ? [] : [`${column.name} = ${texts[at]}`]));
   });
