@@ -81,6 +81,13 @@ describe("the manual", () => {
     await expect(stdout).toMatchFileSnapshot(join(root, "docs/teaching/state-graph.svg"));
   });
 
+  it("shows the picture that the command in README draws", async () => {
+    const command = /`npx everystep (.* --format svg)`/.exec(read("README.md"))?.[1]?.split(" ") ?? [];
+    const { stdout } = run(process.execPath, [builtCommand(), ...command], { cwd: root });
+    expect(stdout).toContain("traitor");
+    await expect(stdout).toMatchFileSnapshot(join(root, "docs/generals.svg"));
+  });
+
   it("has a README of at most 130 lines", () => {
     expect(read("README.md").trimEnd().split("\n").length).toBeLessThanOrEqual(130);
   });
