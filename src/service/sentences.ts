@@ -1,7 +1,7 @@
 import { nestingOf, type Token } from "../syntax/tokens.js";
 import { OPEN } from "./brackets.js";
 
-/* The conditions of a sentence look like the start of an `if` statement. Completion reads a declaration without them. */
+/* The conditions of a sentence look like `if` statements. So completion reads a declaration without them. */
 
 const BINDING = ["forall", "exists", "the", "let", "fold"];
 

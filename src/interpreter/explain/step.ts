@@ -106,8 +106,8 @@ function formatSays(
 }
 
 /**
- * Formats the first sentence whose condition is true; undefined if there is none. An expression that cannot be evaluated
- * is replaced by the reason. A condition with a name that this branch has not bound is false.
+ * Formats the first sentence whose condition is true; undefined if there is none. An expression that cannot be
+ * evaluated is replaced by the reason. A condition with a name that this branch has not bound is false.
  */
 export function formatTemplate({ parts, condition, otherwise }: Template, frame: Frame): string | undefined {
   try {
