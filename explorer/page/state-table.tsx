@@ -55,7 +55,7 @@ export function ValueTable({ table, actors, room, showIdle }: TableProps) {
           {title} {legend && <span class="faint">{legend}</span>}
         </p>
       )}
-      <div class="scroll grids" tabIndex={width > room ? 0 : undefined}>
+      <div class={table.isList ? "scroll grids list" : "scroll grids"} tabIndex={width > room ? 0 : undefined}>
         {panes.map((pane, at) => (
           <Grid key={at} table={table} rows={pane} actors={actors} />
         ))}

@@ -11,31 +11,26 @@ const MAX_DEPTH = 48;
 const MAX_SUCCESSORS = 5000;
 const MAX_CHARACTERS = 500_000;
 
-/**
- * Returns the states of a few short random runs, which show what values the variables take. The runs are the same at
- * each call, unless `isLate` ends them early.
- */
-export function sampleStates(model: Model, isLate = (): boolean => false): readonly StepperState[] {
+/** Yields the states of a few short random runs, which show what values the variables take. The seed is fixed. */
+export function* sampleStates(model: Model): Generator<StepperState> {
   const engine = interpret(model, []);
   const starts = initialStates(engine.system, MAX_STATES);
   const random = new Random(1);
   const pick = <Item>(items: readonly Item[]): Item | undefined => items[random.below(items.length)];
-  const sample: StepperState[] = [];
-  let [successors, characters] = [0, 0];
-  const isDone = (): boolean =>
-    sample.length >= MAX_STATES || successors >= MAX_SUCCESSORS || characters >= MAX_CHARACTERS || isLate();
+  let [states, successors, characters] = [0, 0, 0];
+  const isDone = (): boolean => states >= MAX_STATES || successors >= MAX_SUCCESSORS || characters >= MAX_CHARACTERS;
   while (starts.length > 0 && !isDone()) {
     let state = pick(starts);
     for (let depth = 0; state !== undefined && depth < MAX_DEPTH && !isDone(); depth++) {
       const plain = { values: engine.values(state), shows: engine.shows(state) };
-      sample.push(plain);
+      yield plain;
+      states += 1;
       characters += JSON.stringify(plain).length;
-      const groups = successorsOf(engine.system, state, () => ++successors < MAX_SUCCESSORS && !isLate());
+      const groups = successorsOf(engine.system, state, () => ++successors < MAX_SUCCESSORS);
       // Choosing the transition first keeps an action with many instances from taking all steps.
       state = groups.length === 0 ? undefined : pick(pick(groups) ?? []);
     }
   }
-  return sample;
 }
 
 /** Returns the successors that differ from the state, by transition. A state outside a constraint has none. */

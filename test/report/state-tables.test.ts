@@ -20,7 +20,7 @@ function run(declarations: string, ...steps: readonly string[]) {
   }
   // The layout must not depend on declared types.
   const tables = new StateTables(stepper.variables.map(({ type, ...untyped }) => untyped));
-  tables.learn(sampleStates(model));
+  tables.learn([...sampleStates(model)]);
   tables.learn(path);
   const layOut = (choices: Partial<Choices> = {}, at = steps.length) =>
     tables.layOut(present(path[at]), present(path[Math.max(0, at - 1)]), { room: 50, ...choices });
@@ -156,12 +156,12 @@ describe("the tables of a state", () => {
       var bag: M -> 0..2 = [m in M: 0]
       channel road: 1..2 of M
       action Send { when bag[{n: 2}] < 2  bag[{n: 2}] := bag[{n: 2}] + 1  send {n: 2} to road[1] }`;
-    expect(run(spec, "Send", "Send").text()).toEqual(["road|n|", "1|2|×1→×2", "bag|n|count", "|2|1→2"]);
+    expect(run(spec, "Send", "Send").text()).toEqual(["road|n|", "[1]|2|×1→×2", "bag|n|count", "|2|1→2"]);
   });
 
   it("mark the changed field in a sequence of records", () => {
     const spec = "var q: seq of {a: int, b: int} = [{a: 1, b: 1}, {a: 2, b: 2}]  action Set { q[1].b := 5 }";
-    expect(run(spec, "Set").text()).toEqual(["q|a|b", "1|1|1→5", "2|2|2"]);
+    expect(run(spec, "Set").text()).toEqual(["q|a|b", "[1]|1|1→5", "[2]|2|2"]);
   });
 
   it.each([

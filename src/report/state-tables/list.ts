@@ -40,13 +40,11 @@ export function elementList(part: Part, context: Context): Table {
   const collect = (heading: string, value: Datum | undefined, before: Datum | undefined): readonly Entry[] => {
     if (!hasForm(value, "function")) return collectionEntries(value, before, hasIndex ? undefined : heading);
     const old = entriesOf(before);
-    return [...entriesOf(value)].flatMap(([key, each]) =>
-      collect(heading === "" ? key : `${heading}, ${key}`, each, old.get(key)),
-    );
+    return [...entriesOf(value)].flatMap(([key, each]) => collect(`${heading}[${key}]`, each, old.get(key)));
   };
   const all = collect("", part.read(context.state), part.read(context.before));
   const entries = role === "channel" ? countEqual(all) : all;
-  let headingWidth = hasIndex ? String(shape.length).length : widest([...(keys?.keys() ?? [])]);
+  let headingWidth = hasIndex ? `[${shape.length}]`.length : keys === undefined ? 0 : widest([...keys.keys()]) + 2;
   for (let inner = shape; inner.is("function"); inner = inner.element)
     headingWidth += widest([...inner.keys.keys()]) + 2;
   const last = entries.some((entry) => entry.last !== undefined) ? { text: "", width: 3 } : undefined;
@@ -65,7 +63,7 @@ function collectionEntries(value: Datum | undefined, before: Datum | undefined, 
       isSameDatum(fieldOf(marked[place].value, KIND), fieldOf(marked[place + 1]?.value, KIND));
     if (isReplaced(at)) return [];
     const old = isReplaced(at - 1) ? marked[at - 1]?.value : undefined;
-    const text = heading ?? (index === undefined ? "" : `${index + 1}`);
+    const text = heading ?? (index === undefined ? "" : `[${index + 1}]`);
     return [{ heading: text, value: element, before: old ?? element, mark: old === undefined ? mark : undefined }];
   });
 }
@@ -100,13 +98,13 @@ export function keyList(part: Part, context: Context): Table {
     return [{ heading: "", value: key, before: key, mark, last: cellOf(shown, mark === undefined ? before : shown) }];
   });
   const last = { text: part.shape.is("number") ? "count" : "value", width: widthOfCell(part.shape) };
-  return listOf(part, entries, { shape, headingWidth: 1, last }, context);
+  return listOf(part, entries, { shape, headingWidth: 0, last }, context);
 }
 
 function listOf(part: Part, entries: readonly Entry[], plan: Plan, { room }: Context): Table {
   const { shape, last } = plan;
   // The heading of a row also holds the sign of its mark.
-  const first = { text: "", width: plan.headingWidth + (part.keys === undefined && plan.headingWidth === 1 ? 0.5 : 1) };
+  const first = { text: "", width: plan.headingWidth + 1 };
   const others = last === undefined ? [first] : [first, last];
   const fields = chooseFields(shape, room - sum(others.map((column) => leastOf(column) + PADDING)));
   const isChanged = ({ mark, value, before, last: cell }: Entry): boolean =>

@@ -167,9 +167,10 @@ export class Pointers {
       return this.arrows.some(({ to }) => sources.has(to));
     }
     if (this.#nodes.size < 3 || this.#mostArrows > MAX_DENSITY * this.#nodes.size) return false;
-    // A transitive relation, such as happened-before, is an order and no structure of pointers.
-    if (this.#withPaths > 0 && this.#withOpenPaths === 0) return false;
+    // A transitive relation, such as happened-before, is an order and no structure of pointers. Tuples, which often
+    // name events, count as an order until a state shows otherwise.
     const { value, node } = targetShapeOf(part);
+    if (this.#withOpenPaths === 0 && (this.#withPaths > 0 || node.is("tuple"))) return false;
     if (!node.is("number")) return true;
     if (this.#strangers.size > 0 || DATA_NAME.test(part.label)) return false;
     if (value.is("seq") || part.shape.is("function") || hasTwoKeys(part)) return isRare(this.#withSharing);
