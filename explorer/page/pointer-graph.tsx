@@ -1,12 +1,13 @@
 import { signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { Graph } from "../../src/report/state-tables/blocks.js";
-import { type Dagre, LINE_HEIGHT, layOutGraph } from "../../src/report/state-tables/graph-layout.js";
+import { type Dagre, LINE_HEIGHT, layOutGraph, reservedHeightOf } from "../../src/report/state-tables/graph-layout.js";
 
 const dagre = signal<Dagre | undefined>(undefined);
 
 /** A picture is scaled down to fit, but not below this share of its size. Then it scrolls. */
 const MIN_SCALE = 0.7;
+const TITLE_REM = 1.5;
 
 /** Draws pointers between nodes. The table of the same variables is its text alternative. */
 export function PointerGraph({ graph }: { readonly graph: Graph }) {
@@ -21,7 +22,7 @@ export function PointerGraph({ graph }: { readonly graph: Graph }) {
   const picture = useMemo(() => engine && layOutGraph(graph, engine), [engine, JSON.stringify(graph)]);
   const arrows = graph.edges.map(({ from, to }) => `${from} to ${to}`).join(", ");
   return (
-    <div class="content">
+    <div class="content" style={{ minHeight: `${TITLE_REM + reservedHeightOf(graph) / 16}rem` }}>
       <p class="title">
         {graph.name}{" "}
         <span class="faint">{graph.nodes.length === 0 ? "no arrows" : graph.legend && `with ${graph.legend}`}</span>

@@ -233,7 +233,7 @@ describe("the graph of a state", () => {
 
   it("puts children below their parent, in their order, with their keys", async () => {
     const dagre = (await import("@dagrejs/dagre")).default as unknown as Dagre;
-    const { nodes } = layOutGraph(run(tree, "Split").layOut().blocks.at(-1) as Graph, dagre);
+    const { nodes } = layOutGraph(run(tree, "Split").layOut().blocks[0] as Graph, dagre);
     const read = nodes.toSorted((one, other) => one.y - other.y || one.x - other.x);
     expect(read.map(({ lines }) => lines.map(({ text }) => text).join(": "))).toEqual(["1: 3", "3: 1, 2", "2: 4"]);
   });

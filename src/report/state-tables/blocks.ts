@@ -69,6 +69,8 @@ export interface TableCell extends Cell {
 
 export interface Graph extends Common {
   readonly kind: "graph";
+  /** For a tree whose nodes have details, the most levels that it is known to reach. */
+  readonly levels: number | undefined;
   /** Names the details of the nodes. */
   readonly legend: string;
   /** True if the arrows can form a cycle, so that the nodes keep fixed places on a circle. */

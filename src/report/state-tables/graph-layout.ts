@@ -47,6 +47,11 @@ const MARGIN = 4;
 /** A list that is wider runs downwards. */
 const MAX_LIST_WIDTH = 420;
 
+/** Returns the height that a tree with one detail per node needs; 0 for other graphs. */
+export function reservedHeightOf({ levels = 0 }: Graph): number {
+  return Math.max(0, levels * (8 + 2 * LINE_HEIGHT) + (levels - 1) * 32 + 2 * MARGIN);
+}
+
 export function layOutGraph(graph: Graph, dagre: Dagre): Picture {
   const sized = graph.nodes.map(({ key, details }) => {
     const lines: readonly Line[] = [{ text: key }, ...details];

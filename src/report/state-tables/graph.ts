@@ -48,7 +48,10 @@ export function graphOf(drawn: readonly Drawn[], others: readonly Part[], { stat
   const name = drawn.map(({ part }) => part.name).join(", ");
   const legend = details.map(({ label }) => label.replace(/^\./, "")).join(", ");
   isChanged ||= edges.some(({ isAdded }) => isAdded);
-  return { kind: "graph", id: `graph ${drawn[0]?.part.id}`, name, legend, isChanged, isRing, nodes, edges };
+  const [first] = drawn;
+  const isTree = first !== undefined && isBranching(first.part) && details.length > 0 && !first.pointers.hasCycle;
+  const levels = isTree ? first.pointers.levels : undefined;
+  return { kind: "graph", levels, id: `graph ${drawn[0]?.part.id}`, name, legend, isChanged, isRing, nodes, edges };
 }
 
 /** True if a node can have several arrows of this part. */

@@ -74,15 +74,17 @@ function isRelation({ keys, shape }: Part): boolean {
   return (["number", "name"] as const).some((form) => from?.is(form) && to?.is(form));
 }
 
-/** Removes arrows to nodes without a successor, until only those on or before a cycle are left. */
-function hasCycle(all: readonly Arrow[]): boolean {
+/** Returns the number of nodes on the longest path; undefined if there is a cycle through several nodes. */
+function levelsOf(all: readonly Arrow[]): number | undefined {
   let arrows = all.filter(({ from, to }) => from !== to);
-  for (let count = -1; count !== arrows.length; ) {
-    count = arrows.length;
+  let levels = 1;
+  for (; arrows.length > 0; levels++) {
     const sources = new Set(arrows.map(({ from }) => from));
-    arrows = arrows.filter(({ to }) => sources.has(to));
+    const inner = arrows.filter(({ to }) => sources.has(to));
+    if (inner.length === arrows.length) return undefined;
+    arrows = inner;
   }
-  return arrows.length > 0;
+  return levels;
 }
 
 /** What the states of a survey show about the arrows of one part. */
@@ -100,6 +102,7 @@ export class Pointers {
   #withOpenPaths = 0;
   #mostArrows = 0;
   #hasCycle = false;
+  #levels = 1;
 
   /** The nodes, in the order of the keys or of their first occurrence. */
   get nodes(): ReadonlySet<string> {
@@ -114,6 +117,11 @@ export class Pointers {
   /** True if a state had a cycle through several nodes. */
   get hasCycle(): boolean {
     return this.#hasCycle;
+  }
+
+  /** The number of nodes on the longest path of any state without a cycle. */
+  get levels(): number {
+    return this.#levels;
   }
 
   /** Reads the states that are new since the last call. */
@@ -140,7 +148,9 @@ export class Pointers {
     if (inner.some(({ from, to }) => from === to)) this.#withLoops += 1;
     if (new Set(inner.map(({ to }) => to)).size < inner.length) this.#withSharing += 1;
     if (inner.length > MAX_ARROWS) return;
-    this.#hasCycle ||= hasCycle(inner);
+    const levels = levelsOf(inner);
+    this.#hasCycle ||= levels === undefined;
+    this.#levels = Math.max(this.#levels, levels ?? 1);
     const targets = groupBy(inner, ({ from }) => from);
     const hasShortcut = (from: string, to: string) => targets.get(from)?.some((arrow) => arrow.to === to);
     const paths = inner.flatMap(({ from, to }) => (targets.get(to) ?? []).map((next) => hasShortcut(from, next.to)));

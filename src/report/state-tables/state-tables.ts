@@ -65,14 +65,23 @@ export class StateTables {
       ({ part, pointers }) => (part.keys === undefined ? part.id : [...pointers.nodes].join("\n")),
     );
     const pictures = [...sameNodes.values()].map((group) => graphOf(group, details, context));
+    const trees = pictures.filter(({ levels }) => levels !== undefined);
     const visible = groupBy(all.filter(isVisible), ({ role }) => (role === "mapped" ? role : "own"));
-    const { fixed, lists } = tablesOf(visible.get("own") ?? [], context);
+    const { shows, fixed, lists } = tablesOf(visible.get("own") ?? [], context);
     const mapped = tablesOf(visible.get("mapped") ?? [], context);
     const isGraph = (part: Part): boolean | undefined =>
       possible.some((each) => each.part === part) ? drawn.some((each) => each.part === part) : undefined;
     return {
-      // Graphs and lists change their height, so they come last.
-      blocks: [...fixed, ...pictures, ...lists, ...mapped.fixed, ...mapped.lists],
+      // Lists and other graphs change their height, so they come last. A tree reserves room for all its levels.
+      blocks: [
+        ...shows,
+        ...trees,
+        ...fixed,
+        ...pictures.filter((graph) => !trees.includes(graph)),
+        ...lists,
+        ...mapped.fixed,
+        ...mapped.lists,
+      ],
       parts: all.map((part) => ({ id: part.id, name: part.name, isGraph: isGraph(part) })),
     };
   }
@@ -117,7 +126,7 @@ function hasRows(element: Shape): boolean {
   return element.is("variant", "name") && element.forms.has("variant") && element.width > MAX_CELL_WIDTH;
 }
 
-function tablesOf(parts: readonly Part[], context: Context): Record<"fixed" | "lists", readonly Block[]> {
+function tablesOf(parts: readonly Part[], context: Context): Record<"shows" | "fixed" | "lists", readonly Block[]> {
   const displays = groupBy(parts, displayOf);
   const withDisplay = (display: Display): readonly Part[] => displays.get(display) ?? [];
   const placed: { readonly part: Part | undefined; readonly blocks: readonly Block[] }[] = [];
@@ -136,7 +145,7 @@ function tablesOf(parts: readonly Part[], context: Context): Record<"fixed" | "l
   ];
   const select = (from: typeof placed, isShow: boolean): readonly Block[] =>
     from.flatMap(({ part, blocks }) => ((part?.role === "show") === isShow ? blocks : []));
-  return { fixed: [...select([...placed, ...lists], true), ...select(placed, false)], lists: select(lists, false) };
+  return { shows: select([...placed, ...lists], true), fixed: select(placed, false), lists: select(lists, false) };
 }
 
 function fitsMatrix({ shape, role, isProse }: Part): boolean {
