@@ -6,8 +6,8 @@ import { elementsOf, fieldsOf, isBlank } from "./shape.js";
 import type { Part, State } from "./survey.js";
 
 /*
- * Decides from values whether a part points from nodes to nodes. Numbers are ambiguous: in `[1: 2, 2: 3, 3: 3]` they may
- * be successors or clocks. Data equals its own key by chance, while a pointer rarely points to its own node.
+ * Decides from values whether a part points from nodes to nodes. Numbers are ambiguous: in `[1: 2, 2: 3, 3: 3]` they
+ * may be successors or clocks. Data equals its own key by chance, while a pointer rarely points to its own node.
  */
 
 /** A part with more nodes or arrows is no graph. */
