@@ -2,6 +2,7 @@ import { startWorker } from "../worker/start-worker.js";
 import "../theme.css";
 import "./page.css";
 import "./layout.css";
+import "./small-screens.css";
 import "./dialog.css";
 import "./run.css";
 import "./next-steps.css";

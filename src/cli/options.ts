@@ -2,7 +2,6 @@ import { InvalidArgumentError } from "commander";
 import { limits } from "../limits.js";
 import { constantTwice, malformedConstant } from "../node/errors.js";
 import { MIN_MEMORY } from "../node/free-memory.js";
-import { readLinkBase } from "../report/html-page.js";
 
 /* Options that several commands share, and parsers for their values. An invalid value is a usage error. */
 
@@ -27,13 +26,6 @@ export function parsePort(text: string): number {
   const value = /^[0-9]+$/.test(text) ? Number(text) : Number.NaN;
   if (!(value <= 65_535)) throw new InvalidArgumentError("It must be a whole number from 0 to 65535.");
   return value;
-}
-
-export function parseLinkBase(text: string): string {
-  const base = readLinkBase(text);
-  if (base === undefined)
-    throw new InvalidArgumentError("It must be an address such as https://example.org/everystep/.");
-  return base;
 }
 
 /** Parses a whole number from 0 to 2^32 - 1. */

@@ -2,6 +2,7 @@ import { createRequire } from "node:module";
 import { Command, Option } from "commander";
 import { readVersion } from "../node/version.js";
 import type { ExitStatus } from "./exit-status.js";
+import { addExploreOptions } from "./explore-options.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
 import {
   collect,
@@ -13,9 +14,7 @@ import {
   parseConstants,
   parseCount,
   parseDuration,
-  parseLinkBase,
   parseMemory,
-  parsePort,
   parseSeed,
   parseShard,
   parseWorkers,
@@ -330,14 +329,11 @@ function compare(): Command {
 }
 
 function explore(): Command {
-  return specCommand(
+  const command = specCommand(
     "explore",
     "Open a spec in the browser: check it, walk through it, see its diagrams. Saving the file updates the page.",
-  )
-    .option("--port <n>", "listen on this port (default: a fixed one for each file)", parsePort)
-    .option("--link-base <address>", "point copied links to this hosted explorer", parseLinkBase)
-    .option("--hide-verdict", "hide the verdict and its trace until you reveal them")
-    .option("--no-open", "print the address, and open no browser")
+  );
+  return addExploreOptions(command)
     .addHelpText("after", formatExamples("everystep explore specs/bakery.steps") + statusHelp)
     .action(run(async () => (await import("./explore.js")).runExplore));
 }

@@ -1,0 +1,18 @@
+import { type Command, InvalidArgumentError } from "commander";
+import { readLinkBase } from "../report/html-page.js";
+import { parsePort } from "./options.js";
+
+export function addExploreOptions(command: Command): Command {
+  return command
+    .option("--port <n>", "listen on this port (default: a fixed one for each file)", parsePort)
+    .option("--link-base <address>", "point copied links to this hosted explorer", parseLinkBase)
+    .option("--hide-verdict", "hide the verdict and its trace until you reveal them")
+    .option("--no-open", "print the address, and open no browser");
+}
+
+function parseLinkBase(text: string): string {
+  const base = readLinkBase(text);
+  if (base === undefined)
+    throw new InvalidArgumentError("It must be an address such as https://example.org/everystep/.");
+  return base;
+}
