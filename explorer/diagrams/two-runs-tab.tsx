@@ -113,7 +113,7 @@ function Question({ session, shown }: { readonly session: Session; readonly show
       )}
       {(isView || models.length > 1) && (
         <button type="submit" class="main">
-          {isView ? "Find a run" : "Replay this run"}
+          {isView ? "Find" : "Replay this run"}
         </button>
       )}
     </form>

@@ -20,6 +20,8 @@ export const isOffered = signal(false);
 let origin: (SpecRun & { readonly position: number; readonly hasFailure: boolean }) | undefined;
 /** True while `openRun` changes the model. */
 let isOpening = false;
+/** Aborts a replay when the page shows another spec. */
+let replaying = new AbortController();
 
 export function runOf({ spec, walk, outcome }: Shown): SpecRun {
   return { spec, walk, trace: outcome?.trace, failure: outcome?.failure };
@@ -33,6 +35,8 @@ export function followRuns(session: Session): () => void {
     const before = last;
     last = shown;
     if (before !== undefined && before.spec !== shown.spec) {
+      replaying.abort();
+      replaying = new AbortController();
       if (!isOpening) earlierRun.value = undefined;
       isOffered.value = false;
       if (origin !== undefined && !isOpening) void replayOn(session, shown, origin).catch(session.reportError);
@@ -65,8 +69,8 @@ export async function openRun(session: Session, { spec, walk }: SpecRun): Promis
 async function replayOn(session: Session, shown: Shown, from: NonNullable<typeof origin>): Promise<void> {
   const { position, hasFailure: hadFailure, ...first } = from;
   const { spec } = shown;
-  // The earlier spec may refine a file that is gone.
-  const comparison = await session.workers.stepper.call("replayRun", { first, spec }).catch(() => undefined);
+  // The call fails if it is aborted, or if the earlier spec refines a file that is gone.
+  const comparison = await session.workers.stepper.call("replayRun", { first, spec }, replaying).catch(() => undefined);
   if (comparison?.second === undefined || session.shown.peek()?.spec !== spec) return;
   const { walk } = comparison.second;
   const compared = { ...comparison, first };

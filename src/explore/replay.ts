@@ -128,10 +128,19 @@ class Replayer {
       return undefined;
     }
     const unfinished = isProcess ? this.#unfinished.get(formatActor(old))?.step : undefined;
-    const match = this.#takeAdded(old, unfinished) ?? this.#matcher.match(recorded, this.#here);
-    if (match.kind !== "step") return stopAt(match, original);
+    const waiting = this.#takeAdded(old, unfinished);
+    if (waiting !== undefined) return stopAt(waiting, original);
+    const [label, expected] = [this.#matcher.labelOf(old, this.#here), labels.counterpart(old.name, old.from)];
+    const elsewhere =
+      isProcess && label !== expected
+        ? [`${formatActor(old)} is at ${sanitize(label ?? "")}, not at ${sanitize(expected ?? "")}`]
+        : [];
+    const match = this.#matcher.match(recorded, this.#here);
+    if (match.kind !== "step") return { ...match, reasons: [...elsewhere, ...match.reasons], original };
+    const notes =
+      elsewhere.length > 0 ? [`another step: ${elsewhere}`] : isProcess ? this.#compareLabels(old, match.step) : [];
     const { step } = match;
-    this.#add({ original, step, notes: [...match.notes, ...(isProcess ? this.#compareLabels(old, step) : [])] }, old);
+    this.#add({ original, step, notes: [...match.notes, ...notes] }, old);
     // The steps of added labels follow at once, as far as they are enabled: the trace has them in one step.
     if (isProcess) this.#unfinished.delete(formatActor(old));
     if (this.#takeAdded(old, old) !== undefined) this.#unfinished.set(formatActor(old), { step: old, original });
@@ -175,10 +184,9 @@ class Replayer {
     this.#steps.push(step);
   }
 
-  #compareLabels(old: TraceStep, { step, actor }: StepperStep): string[] {
+  #compareLabels(old: TraceStep, { step }: StepperStep): string[] {
     const { labels } = this.#matcher;
-    const [from, expected] = [sanitize(step.from ?? ""), labels.counterpart(step.name, old.from)];
-    if (step.from !== expected) return [`another step: ${actor} is at ${from}, not at ${sanitize(expected ?? "")}`];
+    const from = sanitize(step.from ?? "");
     const isRemoved = old.to !== undefined && labels.counterpart(step.name, old.to) === undefined;
     return [
       ...(step.from === old.from ? [] : [`a guess: ${from} stands for ${sanitize(old.from ?? "")}`]),

@@ -118,6 +118,14 @@ invariant Sum: (P(1) at done and P(2) at done) => x == 2`;
       expect(text).toContain("Why: P(2) goes to read, not to done — x is 1");
     });
 
+    it("says that a process is at another label, whether it has a step there or not", async () => {
+      const jumping = (to: string) => old.replace("start: skip", `start: if i == 1 { goto ${to} }`);
+      const taken = await replayOn(old, "P(1) P(1)", jumping("write"));
+      expect(notesOf(taken)).toContain("another step: P(1) is at write, not at read");
+      const ended = await replayOn(old, "P(1) P(1)", jumping("done"));
+      expect(ended.stop?.reasons[0]).toBe("P(1) is at done, not at read");
+    });
+
     it("reports a process that the model lacks", async () => {
       const { stop } = await replayOn(old, "P(2)", old.replace("i in 1..2", "i in 1..1").replace("P(2) at", "P(1) at"));
       expect(stop).toMatchObject({ kind: "missing", reasons: ["this model has no process P(2)"] });
