@@ -3,6 +3,7 @@ import { Command, Option } from "commander";
 import { readVersion } from "../node/version.js";
 import type { ExitStatus } from "./exit-status.js";
 import { addExploreOptions } from "./explore-options.js";
+import { formatExamples, formatStatuses } from "./help-text.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
 import {
   collect,
@@ -378,17 +379,6 @@ function editorCheck(): Command {
     .requiredOption("--workers <n>", "", parseWorkers)
     .option("--model <name>")
     .action(run(async () => (await import("./lsp/check.js")).runEditorCheck));
-}
-
-/** Formats the exit statuses of a command for its help. Statuses 2 and 4 mean the same for all commands. */
-function formatStatuses(meanings: { readonly 0: string; readonly 1?: string; readonly 3?: string }): string {
-  const all = { ...meanings, 2: "the input or the command is wrong", 4: "an internal error" };
-  const lines = Object.entries(all).map(([status, meaning]) => `${status} ${meaning}`);
-  return `\nExit status: ${lines.join("\n             ")}`;
-}
-
-function formatExamples(...lines: readonly string[]): string {
-  return `\nExamples:\n${lines.map((line) => `  $ ${line}\n`).join("")}`;
 }
 
 function addSpecOptions(command: Command): Command {
