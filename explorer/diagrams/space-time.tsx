@@ -38,7 +38,7 @@ const PALETTE: Palette = {
 /** Height that stays free for a horizontal scroll bar. */
 const SCROLL_BAR = 16;
 const ZOOMS = [1.35, 1.15];
-const MIN_ZOOM = 0.85;
+const MIN_ZOOM = 0.8;
 /** A magnified diagram keeps this height for each row, and this width, before it is magnified. */
 const [ROOMY_ROW, MIN_MAGNIFIED] = [48, 540];
 
@@ -175,7 +175,7 @@ function useRoom(frame: RefObject<HTMLElement | null>, hasHeight: boolean): Room
   return room.value;
 }
 
-/** Magnifies a short trace as far as it fits its room. Shrinks a diagram that is only a little too wide. */
+/** Magnifies a short trace as far as it fits its room. Shrinks a diagram that is only a little too large. */
 function fitInto(story: Story, room: Room): { readonly layout: Layout; readonly zoom: number } {
   const { width, height = 0 } = room;
   const rows = story.causality.events.length + 2;
@@ -185,8 +185,9 @@ function fitInto(story: Story, room: Room): { readonly layout: Layout; readonly 
     if (isFitting) return { layout, zoom };
   }
   const layout = layOut(story, room);
-  const share = width / layout.width;
-  return { layout, zoom: share < 1 && share >= MIN_ZOOM ? share : 1 };
+  const across = Math.min(1, width / layout.width);
+  const whole = Math.min(across, (room.height ?? Number.POSITIVE_INFINITY) / (layout.headerHeight + layout.height));
+  return { layout, zoom: [whole, across].find((zoom) => zoom >= MIN_ZOOM) ?? 1 };
 }
 
 /** Returns the parts that the causal marks do not change. Preact skips them while the layout stays the same. */

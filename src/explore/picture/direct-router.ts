@@ -12,6 +12,7 @@ import {
   overlaps,
   type Point,
   pointAt,
+  pointOfCurve,
 } from "./geometry.js";
 import {
   boxAt,
@@ -31,10 +32,10 @@ import {
  * rows grow. A crowded diagram has no such routes.
  */
 
-const MAX_LINKS = 48;
+const MAX_LINKS = 32;
 const ATTEMPTS = 12;
 /** The search ends after it has placed this many arrows, or if this many find no place in one attempt. */
-const [BUDGET, MAX_FAILED] = [150, 6];
+const [BUDGET, MAX_FAILED] = [100, 5];
 /** Costs of a route, in steps along `BENDS` and `DROPS`. */
 const [CROSSING_COST, BLOCKING_COST, LANE_COST] = [1.6, 2.5, 4];
 /** What an arrow without a place gains in height at each end. */
@@ -49,7 +50,25 @@ const EVENT_CLEARANCE = 7;
 const LABEL_CLEARANCE = 5;
 /** Visible length of an arrow before and after its label. */
 const [TAIL, HEAD] = [7, 14];
-const SEGMENTS = 16;
+const SEGMENTS = 12;
+/** Shares of a line at which its distance from other lines is tested. */
+const PROBES = [0.2, 0.35, 0.5, 0.65, 0.8];
+
+/** A line that an arrow can take. It never goes up. */
+interface Path {
+  readonly line: Line;
+  readonly from: Point;
+  readonly to: Point;
+  /** The part outside its events. */
+  readonly visible: Line;
+  readonly probes: readonly Box[];
+}
+
+interface Placed extends Route {
+  readonly path: Path;
+  /** Its label with the clearance. */
+  readonly room: Box;
+}
 
 interface Scene {
   readonly parts: Parts;
@@ -101,16 +120,17 @@ function makeRoom({ fromRow, toRow = fromRow + 1 }: Link, rows: readonly Row[], 
 
 function placeAll(order: readonly Link[], scene: Scene) {
   const lines = order.map((link) => linesOf(link, scene));
-  const routes = new Map<Link, Route>();
+  const routes = new Map<Link, Placed>();
   const failed: Link[] = [];
   for (const [at, link] of order.entries()) {
     const wanted = lines.slice(at + 1).flatMap((each) => each.slice(0, 1));
     const route = place(link, lines[at] ?? [], [...routes.values()], wanted, scene);
     if (route === undefined) failed.push(link);
     else routes.set(link, route);
+    if (failed.length > MAX_FAILED) break;
   }
   // With all others in place, an arrow may find a plainer route.
-  for (const [at, link] of failed.length === 0 ? [...order.entries(), ...order.entries()] : []) {
+  for (const [at, link] of failed.length === 0 ? order.entries() : []) {
     const others = order.flatMap((other) => (other === link ? [] : (routes.get(other) ?? [])));
     const route = place(link, lines[at] ?? [], others, [], scene);
     if (route !== undefined) routes.set(link, route);
@@ -119,62 +139,67 @@ function placeAll(order: readonly Link[], scene: Scene) {
 }
 
 /** Returns the lines for a link that pass no other event, the plainest first. */
-function linesOf(link: Link, { parts, lanes, rows, events }: Scene): readonly Line[] {
+function linesOf(link: Link, { parts, lanes, rows, events }: Scene): readonly Path[] {
   const { fromRow, toRow, fromColumn, toColumn, side, label } = link;
   const from = boxAt(parts, lanes, rows, fromRow, fromColumn);
   const isOwn = fromColumn === toColumn;
   const x = (lanes[toColumn] ?? 0) + (isOwn ? 5 : -5 * side);
   const bottom = (rows.at(-1)?.bottom ?? 0) - 6;
-  const ends: readonly Point[] =
+  const targets: readonly Point[] =
     toRow === undefined
       ? DROPS.map((drop) => ({ x, y: from.y + drop })).filter(({ y }) => y <= bottom)
       : [boxAt(parts, lanes, rows, toRow)];
-  const lines = (isOwn ? [0] : toRow === undefined ? BENDS.slice(0, 3) : BENDS).flatMap((bend) =>
-    ends.map((to): Line => {
-      const middle = between(from, to, 0.5);
-      const bulge = label.width + Math.max(from.width, events[toRow ?? 0]?.width ?? 0) + 20;
-      if (isOwn) return curve(from, { x: middle.x + bulge, y: middle.y }, to, SEGMENTS);
-      const control = { x: middle.x + (bend * (to.x - from.x)) / 2, y: middle.y - (bend * (to.y - from.y)) / 2 };
-      return curve(from, control, to, bend === 0 ? 1 : SEGMENTS);
+  const near = events.slice(Math.max(1, fromRow - 1), (toRow ?? events.length) + 2);
+  const ends = near.filter((box) => box === events[fromRow] || box === events[toRow ?? 0]);
+  const obstacles = near.filter((box) => !ends.includes(box)).map((box) => grow(box, EVENT_CLEARANCE));
+  const bulge = label.width + Math.max(0, ...ends.map(({ width }) => width)) + 20;
+  return (isOwn ? [0] : toRow === undefined ? BENDS.slice(0, 3) : BENDS).flatMap((bend) =>
+    targets.flatMap((to): Path[] => {
+      const { x, y } = between(from, to, 0.5);
+      const control = { x: x + (isOwn ? bulge : (bend * (to.x - from.x)) / 2), y: y - (bend * (to.y - from.y)) / 2 };
+      const line = curve(from, control, to, bend === 0 && !isOwn ? 1 : SEGMENTS);
+      if (obstacles.some((box) => crosses(line, box))) return [];
+      const [visible, more] = ends.reduce((rest, box) => rest.flatMap((each) => cutOut(each, grow(box, 2))), [line]);
+      if (visible === undefined || more !== undefined) return [];
+      const probes = PROBES.map((share) => squareAt(pointOfCurve(from, control, to, share), 9));
+      return [{ line, from, to, visible, probes }];
     }),
   );
-  const others = events.flatMap((box, row) => (row === 0 || row === fromRow || row === toRow ? [] : [box]));
-  const obstacles = others.map((box) => grow(box, EVENT_CLEARANCE));
-  return lines.filter((line) => !obstacles.some((box) => crosses(line, box)));
 }
 
 /** Returns the best route. `wanted`: lines of arrows that have no place yet, which its label avoids if it can. */
-function place(link: Link, lines: readonly Line[], placed: readonly Route[], wanted: readonly Line[], scene: Scene) {
-  const { parts, lanes, rows, events } = scene;
-  const ends = [link.fromRow, link.toRow].flatMap((row) => (row ? [boxAt(parts, lanes, rows, row)] : []));
+function place(link: Link, paths: readonly Path[], all: readonly Placed[], wanted: readonly Path[], scene: Scene) {
+  const { lanes, rows, events } = scene;
   const bottom = rows.at(-1)?.bottom ?? 0;
   const { width, height } = link.label;
-  let best: (Route & { readonly cost: number }) | undefined;
-  for (const [rank, line] of lines.entries()) {
+  let best: (Placed & { readonly cost: number }) | undefined;
+  for (const [rank, path] of paths.entries()) {
     if (best !== undefined && best.cost <= rank) break;
-    if (placed.some((other) => crosses(line, grow(other.label, LABEL_CLEARANCE)) || runsAlong(line, other.line)))
-      continue;
+    const { line, from, to, visible } = path;
+    const isNear = (other: Path, margin: number): boolean =>
+      other.from.y - margin < to.y && from.y < other.to.y + margin;
+    const placed = all.filter((other) => isNear(other.path, (other.room.height + height) / 2 + 8));
+    if (placed.some((other) => crosses(line, other.room) || runsAlong(path, other.path))) continue;
     const own = rank + CROSSING_COST * placed.filter((other) => intersects(line, other.line)).length;
     if (best !== undefined && best.cost <= own) continue;
-    const visible = ends.reduce((rest, box) => cutOut(rest, grow(box, 2))[0] ?? [], line);
     const length = lengthOf(visible);
     for (const share of SHARES) {
-      const label = { ...pointAt(visible, share * length), width, height };
+      const { x, y } = pointAt(visible, share * length);
+      const label = { x, y, width, height };
       const room = grow(label, LABEL_CLEARANCE);
-      const covers = (x = 0): boolean => 2 * Math.abs(x - label.x) <= room.width;
+      const covers = (lane = 0): boolean => 2 * Math.abs(lane - x) <= room.width;
       const isFree =
-        2 * label.y > room.height &&
-        2 * (bottom - label.y) > room.height &&
+        2 * Math.min(y, bottom - y) > room.height &&
         !covers(lanes[0]) &&
         !covers(lanes.at(-1)) &&
         !events.some((box) => overlaps(box, room)) &&
         !placed.some((other) => overlaps(other.label, room) || crosses(other.line, room)) &&
         (width === 0 || leavesEnds(visible, label));
       if (!isFree) continue;
-      const blocked = wanted.filter((other) => crosses(other, room)).length;
+      const blocked = wanted.filter((other) => crosses(other.line, room)).length;
       const extra = BLOCKING_COST * blocked + (lanes.some(covers) ? LANE_COST : 0);
       const cost = own + extra + 2 * Math.abs(share - 0.5);
-      if (best === undefined || cost < best.cost) best = { line, label, cost };
+      if (best === undefined || cost < best.cost) best = { line, label, path, room, cost };
       if (extra === 0) break;
     }
   }
@@ -188,18 +213,12 @@ function leavesEnds(line: Line, label: Box): boolean {
 }
 
 /** True if a reader could confuse two lines: they stay close for long, or the end of one is on the other. */
-function runsAlong(line: Line, other: Line): boolean {
-  const [first, last, otherFirst, otherLast] = [line[0], line.at(-1), other[0], other.at(-1)];
-  if (!first || !last || !otherFirst || !otherLast || first.y > otherLast.y + 8 || otherFirst.y > last.y + 8)
-    return false;
-  const isNear = (point: Point, to: Line, size: number): boolean =>
-    crosses(to, { ...point, width: size, height: size });
-  const isShared = (point: Point): boolean =>
-    [first, last].some((end) => distance(end, point) < 1) &&
-    [otherFirst, otherLast].some((end) => distance(end, point) < 1);
-  if ((!isShared(last) && isNear(last, other, 12)) || (!isShared(otherLast) && isNear(otherLast, line, 12)))
-    return true;
-  const length = lengthOf(line);
-  const samples = [0.2, 0.35, 0.5, 0.65, 0.8].map((share) => pointAt(line, share * length));
-  return samples.filter((point) => isNear(point, other, 9)).length > 1;
+function runsAlong(one: Path, other: Path): boolean {
+  const endsOn = ({ to }: Path, { line, from, to: end }: Path): boolean =>
+    distance(to, from) > 1 && distance(to, end) > 1 && crosses(line, squareAt(to, 12));
+  return endsOn(one, other) || endsOn(other, one) || one.probes.filter((box) => crosses(other.line, box)).length > 1;
+}
+
+function squareAt({ x, y }: Point, size: number): Box {
+  return { x, y, width: size, height: size };
 }

@@ -30,18 +30,22 @@ export function between(from: Point, to: Point, share: number): Point {
 }
 
 export function distance(from: Point, to: Point): number {
-  return Math.hypot(to.x - from.x, to.y - from.y);
+  return Math.sqrt((to.x - from.x) ** 2 + (to.y - from.y) ** 2);
 }
 
 /** Returns the shares of a segment at which it enters and leaves a box (Liang and Barsky); undefined if it misses. */
 function clip(from: Point, to: Point, box: Box): readonly [enter: number, leave: number] | undefined {
-  const [left, right] = [box.x - box.width / 2, box.x + box.width / 2];
-  const [top, bottom] = [box.y - box.height / 2, box.y + box.height / 2];
-  if (Math.max(from.y, to.y) <= top || Math.min(from.y, to.y) >= bottom) return undefined;
-  if (Math.max(from.x, to.x) <= left || Math.min(from.x, to.x) >= right) return undefined;
+  const top = box.y - box.height / 2;
+  const bottom = top + box.height;
+  if ((from.y <= top && to.y <= top) || (from.y >= bottom && to.y >= bottom)) return undefined;
+  const left = box.x - box.width / 2;
+  const right = left + box.width;
+  if ((from.x <= left && to.x <= left) || (from.x >= right && to.x >= right)) return undefined;
   // A division by zero gives the infinite bounds of a segment that is parallel to two sides.
-  const [x1, x2] = [(left - from.x) / (to.x - from.x), (right - from.x) / (to.x - from.x)];
-  const [y1, y2] = [(top - from.y) / (to.y - from.y), (bottom - from.y) / (to.y - from.y)];
+  const x1 = (left - from.x) / (to.x - from.x);
+  const x2 = (right - from.x) / (to.x - from.x);
+  const y1 = (top - from.y) / (to.y - from.y);
+  const y2 = (bottom - from.y) / (to.y - from.y);
   const enter = Math.max(0, Math.min(x1, x2), Math.min(y1, y2));
   const leave = Math.min(1, Math.max(x1, x2), Math.max(y1, y2));
   return enter < leave ? [enter, leave] : undefined;
@@ -57,7 +61,9 @@ export function intersects(one: Line, other: Line): boolean {
     (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x);
   return one.some((b, at) =>
     other.some((d, otherAt) => {
-      const [a = b, c = d] = [one[at - 1], other[otherAt - 1]];
+      if (at === 0 || otherAt === 0) return false;
+      const a = one[at - 1] ?? b;
+      const c = other[otherAt - 1] ?? d;
       return side(a, b, c) * side(a, b, d) < -1e-6 && side(c, d, a) * side(c, d, b) < -1e-6;
     }),
   );
@@ -81,9 +87,13 @@ export function cutOut(line: Line, box: Box): readonly Line[] {
 
 /** Returns a quadratic Bézier curve as a line of this many segments. */
 export function curve(from: Point, control: Point, to: Point, segments: number): Line {
-  return Array.from({ length: segments + 1 }, (_, at) =>
-    between(between(from, control, at / segments), between(control, to, at / segments), at / segments),
-  );
+  const line: Point[] = [];
+  for (let at = 0; at <= segments; at++) line.push(pointOfCurve(from, control, to, at / segments));
+  return line;
+}
+
+export function pointOfCurve(from: Point, control: Point, to: Point, share: number): Point {
+  return between(between(from, control, share), between(control, to, share), share);
 }
 
 export function roundCorners(corners: Line, radius: number): Line {

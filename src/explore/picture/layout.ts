@@ -17,7 +17,11 @@ const NOTE: Font = { ...SENTENCE, isBold: true };
 const LABEL_WIDTHS = [210, 160, 124, 96, 68];
 /** A diagram with more events tries only one of them. */
 const MANY_EVENTS = 100;
+/** With at most this many arrows, the second best width is tried if the best one has no direct routes. */
+const FEW_ARROWS = 12;
 const [MIN_SENTENCE, MAX_SENTENCE] = [190, 520];
+/** In a room narrower than `PHONE`, sentences wrap earlier if that nearly fits them in. */
+const [PHONE, NARROW_SENTENCE] = [480, 130];
 /** Spare room widens the gaps between lanes and heightens the rows up to these sizes. */
 const [ROOMY_GAP, ROOMY_ROW] = [220, 84];
 const ROW_PADDING = 3;
@@ -102,12 +106,13 @@ interface Plan {
 }
 
 export function layOut(story: Story, room: Room): Layout {
-  const widths = story.causality.events.length > MANY_EVENTS ? LABEL_WIDTHS.slice(2, 3) : LABEL_WIDTHS;
+  const { events, arrows } = story.causality;
+  const widths = events.length > MANY_EVENTS ? LABEL_WIDTHS.slice(2, 3) : LABEL_WIDTHS;
   const measured = widths.map((width) => measureParts(story.causality, width));
   let best: { readonly layout: Layout; readonly cost: number } | undefined;
   for (const createRouter of [directRouter, trackRouter]) {
     const plans = measured.map((parts) => planOf(story, room, parts, createRouter(parts)));
-    for (const plan of plans.sort((one, other) => one.cost - other.cost).slice(0, 2)) {
+    for (const plan of plans.sort((one, other) => one.cost - other.cost).slice(0, arrows.length > FEW_ARROWS ? 1 : 2)) {
       const layout = complete(story, room, plan);
       if (layout === undefined) continue;
       const excess = excessOf(layout, room);
@@ -140,7 +145,8 @@ function planOf(story: Story, room: Room, parts: Parts, router: Router): Plan {
   const isRoomy = parts.links.length > 0 && (room.height ?? 0) > 3 * SENTENCE.lineHeight * (numbers.length + 1);
   const wanted = isRoomy ? sum(least.slice(1, -1).map((gap) => Math.max(0, WIDE_GAP - gap))) : 0;
   const free = room.width - fixed;
-  const wrapAt = Math.min(MAX_SENTENCE, Math.max(MIN_SENTENCE, Math.min(free, WIDE_SENTENCE), free - wanted));
+  const narrowest = free > NARROW_SENTENCE / 4 && room.width < PHONE ? NARROW_SENTENCE : MIN_SENTENCE;
+  const wrapAt = Math.min(MAX_SENTENCE, Math.max(narrowest, Math.min(free, WIDE_SENTENCE), free - wanted));
   const texts = numbers.map((number, row) => ({
     number,
     sentence: wrapEvenly([story.sentences[row - 1] ?? (first === 0 ? "Initial state" : "")], SENTENCE, wrapAt),

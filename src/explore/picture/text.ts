@@ -86,11 +86,11 @@ function wrapParagraph(text: string, font: Font, width: number): readonly string
   return lines;
 }
 
-/** `flag[0] = false` and `time: 3` count as one word if they fit a line. */
+/** `flag[0] = false`, `time: 3` and a short quotation count as one word if they fit a line. */
 function wordsOf(text: string, font: Font, width: number): readonly string[] {
   const longest = Math.max(width, LONGEST_WORD * font.size);
-  return (text.match(/[^ ]+(?: :?= [^ ]+|(?<=:) [^ ]{1,8}(?![^ ]))?/g) ?? [])
-    .flatMap((phrase) => (measure(phrase, font) <= width ? [phrase] : phrase.split(" ")))
+  return (text.match(/“[^”]{1,40}”[^ ]*|[^ ]+(?: :?= [^ ]+|(?<=:) [^ ]{1,8}(?![^ ]))?/g) ?? [])
+    .flatMap((phrase) => (measure(phrase, font) <= width ? [phrase] : phrase.split(/ +/)))
     .flatMap((word) => (measure(word, font) <= longest ? [word] : breakWord(word, font, longest)));
 }
 

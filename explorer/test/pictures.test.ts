@@ -1,0 +1,140 @@
+import { readFileSync } from "node:fs";
+import type { Page } from "playwright-core";
+import { beforeAll, describe, expect, it } from "vitest";
+import { type Causality, causality, check, formatSpaceTimeSvg, type Model, type Trace } from "../../src/index.js";
+import { compileSpec, modelsOf, specsIn, textOf } from "../../test/support/models.js";
+import { type Inspection, inspectDiagram } from "./inspect-diagram.js";
+import { axeViolations, chromium, expectState, linkTo, openBrowser, poll } from "./open-browser.js";
+
+/** Of a longer trace, the test draws the end, as the page does. */
+const MAX_STATES = 201;
+
+/** Returns the claims that a model expects to fail with a counterexample. A `reachable` that fails has none. */
+function expectedFailures({ chosen, claims }: Model): readonly string[] {
+  return (chosen?.expectations ?? []).flatMap((each) => {
+    if (each.kind !== "fails") return each.kind === "deadlock" ? ["deadlock"] : [];
+    return claims.some(({ name, kind }) => name === each.claim && kind === "reachable") ? [] : [each.claim];
+  });
+}
+
+async function counterexampleOf(model: Model): Promise<{ readonly violated: string; readonly trace: Trace }> {
+  const { claims } = await check(model, { claims: expectedFailures(model).filter((name) => name !== "deadlock") });
+  const { name, trace } = claims.find((claim) => claim.status === "fails" && claim.trace !== undefined) ?? {};
+  if (name === undefined || trace === undefined) throw new Error("The model has no counterexample.");
+  return { violated: name, trace: trace.loop ? trace : { ...trace, states: trace.states.slice(-MAX_STATES) } };
+}
+
+const squeeze = (text: string): string => text.replace(/\s/g, "");
+
+function expectReadable({ flaws, arrows, rows }: Inspection, found: Causality, { states, loop }: Trace): void {
+  expect(flaws).toEqual([]);
+  expect(arrows).toEqual(
+    found.arrows.map(({ label, text, from = -1, to = -1 }) => ({ label: squeeze(label ?? text), from, to })),
+  );
+  const steps = [...states.map(({ step }) => step), loop?.back];
+  expect(rows.slice(1)).toEqual(
+    found.events.map(({ state, text }) => expect.stringContaining(squeeze(steps[state]?.says ?? text))),
+  );
+}
+
+describe.skipIf(chromium === undefined)("space-time diagrams in a browser", { timeout: 120_000 }, () => {
+  const opened = openBrowser("/");
+  let blank: Page;
+  beforeAll(async () => {
+    blank = await opened.browser.newPage();
+  });
+
+  async function inspectSvg(svg: string): Promise<Inspection> {
+    await blank.evaluate((text) => {
+      const parsed = new DOMParser().parseFromString(text, "image/svg+xml");
+      if (parsed.querySelector("parsererror") !== null) throw new Error("The picture is not well-formed XML.");
+      document.body.replaceChildren(parsed.documentElement);
+    }, svg);
+    return blank.locator("svg").evaluate(inspectDiagram);
+  }
+
+  async function openDiagram(link: string, width = 1440): Promise<Page> {
+    const page = await opened.open(link, { viewport: { width, height: 900 } });
+    await page.locator("#state-title").waitFor({ state: "attached" });
+    await page.getByRole("button", { name: "Space-time" }).click();
+    await page.locator(".space-time li.failure").waitFor();
+    return page;
+  }
+
+  const failing = modelsOf(specsIn("specs").filter((file) => /\b(fails|deadlock)\b/.test(textOf(file)))).flatMap(
+    ({ file, name }) => {
+      const { model } = compileSpec(file, name);
+      if (model === undefined) throw new Error(`${file} has errors`);
+      return expectedFailures(model).length === 0 ? [] : [{ file, name, model }];
+    },
+  );
+
+  it.each(failing)("can be read for $file, model $name", async ({ model }) => {
+    const { violated, trace } = await counterexampleOf(model);
+    const found = causality(trace, model);
+    const picture = await inspectSvg(formatSpaceTimeSvg(trace, model, { violated }));
+    expectReadable(picture, found, trace);
+    expect(picture.rows.at(-1)).toContain(`✗${violated}`);
+    if (found.order === "variables") return;
+    const crowded = await inspectSvg(formatSpaceTimeSvg(trace, model, { order: "variables" }));
+    expectReadable(crowded, causality(trace, model, { order: "variables" }), trace);
+  });
+
+  it.each(["specs/byzantine.steps", "specs/broken/bakery_no_choosing.steps"])(
+    "can be read in the page for %s, also on a phone, and are saved as the command draws them",
+    async (file) => {
+      const model = failing.find((each) => each.file === file)?.model;
+      if (model === undefined) throw new Error(`${file} has no failing model`);
+      const { violated, trace } = await counterexampleOf(model);
+      const page = await openDiagram(`#${file}`);
+      const diagram = page.locator(".space-time");
+      const saving = page.waitForEvent("download");
+      await page.getByRole("button", { name: "Save as SVG" }).click();
+      expect(readFileSync(await (await saving).path(), "utf8")).toBe(formatSpaceTimeSvg(trace, model, { violated }));
+      for (const width of [1440, 390]) {
+        await page.setViewportSize({ width, height: 900 });
+        await page.getByRole("button", { name: "Space-time" }).click();
+        await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
+        await diagram.evaluate((element) => element.scrollTo(0, 0));
+        expectReadable(await diagram.evaluate(inspectDiagram), causality(trace, model), trace);
+      }
+    },
+  );
+
+  it("are found unreadable if a label or an event is in the way", async () => {
+    const model = failing.find(({ file }) => file === "specs/byzantine.steps")?.model;
+    if (model === undefined) throw new Error("The generals have no failing model.");
+    const svg = formatSpaceTimeSvg((await counterexampleOf(model)).trace, model);
+    const flawsOf = async (text: string): Promise<string> => (await inspectSvg(text)).flaws.join();
+    expect(await flawsOf(svg.replaceAll('font-size="12"', 'font-size="60"'))).toMatch(/is cut.*overlaps/s);
+    expect(await flawsOf(svg.replaceAll('width="12" height="12"', 'width="90" height="90"'))).toContain("runs through");
+  });
+
+  it("show a failing step, and keep the text of a spec as text", async () => {
+    const text = `spec Hostile
+var count: 0..1 = 0
+channel post of 0..1
+action Send says "</text><script>alert(1)</script> & \u0007" { when count == 0  count := 1  send 1 to post }
+action Take says "takes {n}" { receive n from post  assert n == 0 }
+`;
+    const page = await openDiagram(linkTo(text));
+    const last = page.locator(".space-time li").last();
+    expect(await last.textContent()).toContain("an assertion fails in Take");
+    await page.locator(".space-time li").first().click();
+    await expectState(page).toBe("State 1 of 2");
+    await last.click();
+    await expectState(page).toBe("State 2 of 2");
+    await poll(() => page.locator(".space-time-legend svg").count()).toBe(1);
+    expect(await axeViolations(page)).toEqual([]);
+    const saving = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save as SVG" }).click();
+    const { flaws, rows } = await inspectSvg(readFileSync(await (await saving).path(), "utf8"));
+    expect(flaws).toEqual([]);
+    expect(rows).toEqual([
+      "1Initialstate",
+      "2</text><script>alert(1)</script>&␇",
+      expect.stringContaining("assertion"),
+    ]);
+    expect(await blank.locator("script").count()).toBe(0);
+  });
+});
