@@ -61,7 +61,8 @@ export function SpaceTime({ story, position, go, fillsHeight = false, children }
   const { events } = causality;
   const pointed = useSignal<number | undefined>(undefined);
   const isPointing = pointed.value !== undefined && pointed.value < events.length;
-  const selected = isPointing ? (pointed.value ?? -1) : events.findIndex(({ state }) => state === position);
+  const current = events.findIndex(({ state }) => state === position);
+  const selected = isPointing ? (pointed.value ?? -1) : current;
   const relations = useMemo(() => relationsOf(causality, selected), [causality, selected]);
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame, fillsHeight);
@@ -69,12 +70,17 @@ export function SpaceTime({ story, position, go, fillsHeight = false, children }
   const drawn = useMemo(() => layout && draw(layout), [layout]);
   const legend = useMemo(() => drawLegend(causality.arrows, PALETTE), [causality]);
   useEffect(() => {
-    frame.current?.querySelector("[aria-current]")?.parentElement?.scrollIntoView({ block: "nearest" });
-  }, [position, layout]);
+    const element = frame.current;
+    element?.querySelector("[aria-current]")?.parentElement?.scrollIntoView({ block: "nearest" });
+    const x = layout?.events[current]?.box.x;
+    if (element === null || x === undefined) return;
+    const shown = x * (zoom ?? 1) - element.scrollLeft;
+    if (shown < 0 || shown > element.clientWidth) element.scrollLeft += shown - element.clientWidth / 2;
+  }, [position, current, layout, zoom]);
   const point = (event: number | undefined) => () => {
     pointed.value = event;
   };
-  const hasCurrent = position === first || events.some(({ state }) => state === position);
+  const hasCurrent = position === first || current >= 0;
   return (
     <>
       <div class="space-time" ref={frame}>

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { gzipSync } from "node:zlib";
+import { deflateRawSync, gzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
 import { findChromium, launch } from "./browser.js";
 import { serve } from "./serve.js";
@@ -18,6 +18,31 @@ var digits: 1..6 -> Digit = [i in 1..6: 0]
 action Set(i in 1..6, to in Digit) { digits[i] := to }
 invariant Small: forall i in 1..6: digits[i] < 10
 `;
+
+/** A token goes round 20 participants. The invariant fails after 1,000 steps, and the token goes on. */
+const rings = {
+  messages: `spec Ring
+type Node = 0..19
+var hops: 0..2000 = 0
+channel link: Node of 0..2000
+action Pass(n in Node) {
+  if hops == 0 { when n == 0 } else { receive _ from link[n] }
+  when hops < 2000
+  hops := hops + 1
+  send hops to link[(n + 1) mod 20]
+}
+invariant Short: hops < 1000
+`,
+  variables: `spec Ring
+type Node = 0..19
+var hops: 0..2000 = 0
+action Pass(n in Node) {
+  when hops < 2000 and hops mod 20 == n
+  hops := hops + 1
+}
+invariant Short: hops < 1000
+`,
+};
 
 /**
  * Resolves `window.verdict` with the time from the start of the navigation to the paint of the verdict. The page takes
@@ -39,6 +64,7 @@ export async function measure(): Promise<void> {
   try {
     await measureOpening(browser, `${served.address}#specs/bakery.steps`);
     await measureSteps(browser, `${served.address}#specs/bakery.steps`);
+    for (const [name, text] of Object.entries(rings)) await measureLongTrace(browser, served.address, name, text);
     await measureCheck(browser, served.address);
   } finally {
     await browser.close();
@@ -90,6 +116,33 @@ async function measureSteps(browser: Browser, address: string): Promise<void> {
     times.push(await page.evaluate<number>(took));
   }
   print("one step by hand, from click to paint", `${Math.round(median(times))} ms`, "50 ms");
+  await page.context().close();
+}
+
+async function measureLongTrace(browser: Browser, address: string, name: string, text: string): Promise<void> {
+  const page = await newPage(browser);
+  const link = deflateRawSync(JSON.stringify({ spec: { file: "ring.steps", text } })).toString("base64url");
+  await page.goto(`${address}#1.${link}`);
+  await page.waitForSelector(".step");
+  await page.getByRole("button", { name: "Space-time" }).click();
+  await page.waitForSelector(".space-time li.failure");
+  const times: number[] = [];
+  for (let time = 0; time < 4 * TIMES; time++) {
+    const took = `(async () => {
+      const diagram = document.querySelector(".space-time");
+      const isDrawn = () => diagram.querySelector("[aria-current] .number")?.textContent === "${1002 + time}";
+      const start = performance.now();
+      const drawn = new Promise((resolve) => new MutationObserver((_, observer) => {
+        if (isDrawn()) resolve(observer.disconnect());
+      }).observe(diagram, { subtree: true, childList: true, attributes: true }));
+      document.querySelector(".step").click();
+      await drawn;
+      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      return performance.now() - start;
+    })()`;
+    times.push(await page.evaluate<number>(took));
+  }
+  print(`step 1,001 with a diagram of ${name}`, `${Math.round(median(times))} ms`, "50 ms");
   await page.context().close();
 }
 

@@ -1,13 +1,16 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it } from "vitest";
-import { type Causality, causality, check, formatSpaceTimeSvg, type Model, type Trace } from "../../src/index.js";
+import type { Story } from "../../src/explore/picture/layout.js";
+import { formatStorySvg } from "../../src/explore/picture/svg-file.js";
+import { storyOf } from "../../src/explore/space-time-svg.js";
+import { check, formatSpaceTimeSvg, type Model, type Trace } from "../../src/index.js";
 import { compileSpec, modelsOf, specsIn, textOf } from "../../test/support/models.js";
 import { type Inspection, inspectDiagram } from "./inspect-diagram.js";
 import { axeViolations, chromium, expectState, linkTo, openBrowser, poll } from "./open-browser.js";
 
-/** Of a longer trace, the test draws the end, as the page does. */
-const MAX_STATES = 201;
+/** Of a longer trace, the test draws the end. Only two models of oral messages have one. */
+const MAX_STATES = 100;
 
 /** Returns the claims that a model expects to fail with a counterexample. A `reachable` that fails has none. */
 function expectedFailures({ chosen, claims }: Model): readonly string[] {
@@ -26,15 +29,12 @@ async function counterexampleOf(model: Model): Promise<{ readonly violated: stri
 
 const squeeze = (text: string): string => text.replace(/\s/g, "");
 
-function expectReadable({ flaws, arrows, rows }: Inspection, found: Causality, { states, loop }: Trace): void {
+function expectReadable({ flaws, arrows, rows }: Inspection, { causality, sentences }: Story): void {
   expect(flaws).toEqual([]);
   expect(arrows).toEqual(
-    found.arrows.map(({ label, text, from = -1, to = -1 }) => ({ label: squeeze(label ?? text), from, to })),
+    causality.arrows.map(({ label, text, from = -1, to = -1 }) => ({ label: squeeze(label ?? text), from, to })),
   );
-  const steps = [...states.map(({ step }) => step), loop?.back];
-  expect(rows.slice(1)).toEqual(
-    found.events.map(({ state, text }) => expect.stringContaining(squeeze(steps[state]?.says ?? text))),
-  );
+  expect(rows.slice(1)).toEqual(sentences.map((sentence) => expect.stringContaining(squeeze(sentence))));
 }
 
 describe.skipIf(chromium === undefined)("space-time diagrams in a browser", { timeout: 120_000 }, () => {
@@ -53,8 +53,8 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", { ti
     return blank.locator("svg").evaluate(inspectDiagram);
   }
 
-  async function openDiagram(link: string, width = 1440): Promise<Page> {
-    const page = await opened.open(link, { viewport: { width, height: 900 } });
+  async function openDiagram(link: string): Promise<Page> {
+    const page = await opened.open(link, { viewport: { width: 1440, height: 900 } });
     await page.locator("#state-title").waitFor({ state: "attached" });
     await page.getByRole("button", { name: "Space-time" }).click();
     await page.locator(".space-time li.failure").waitFor();
@@ -71,13 +71,13 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", { ti
 
   it.each(failing)("can be read for $file, model $name", async ({ model }) => {
     const { violated, trace } = await counterexampleOf(model);
-    const found = causality(trace, model);
-    const picture = await inspectSvg(formatSpaceTimeSvg(trace, model, { violated }));
-    expectReadable(picture, found, trace);
+    const story = storyOf(trace, model, { violated });
+    const picture = await inspectSvg(formatStorySvg(story, model.name, []));
+    expectReadable(picture, story);
     expect(picture.rows.at(-1)).toContain(`✗${violated}`);
-    if (found.order === "variables") return;
-    const crowded = await inspectSvg(formatSpaceTimeSvg(trace, model, { order: "variables" }));
-    expectReadable(crowded, causality(trace, model, { order: "variables" }), trace);
+    if (story.causality.order === "variables") return;
+    const crowded = storyOf(trace, model, { order: "variables" });
+    expectReadable(await inspectSvg(formatStorySvg(crowded, model.name, [])), crowded);
   });
 
   it.each(["specs/byzantine.steps", "specs/broken/bakery_no_choosing.steps"])(
@@ -96,7 +96,7 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", { ti
         await page.getByRole("button", { name: "Space-time" }).click();
         await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
         await diagram.evaluate((element) => element.scrollTo(0, 0));
-        expectReadable(await diagram.evaluate(inspectDiagram), causality(trace, model), trace);
+        expectReadable(await diagram.evaluate(inspectDiagram), storyOf(trace, model, {}));
       }
     },
   );
@@ -110,12 +110,30 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", { ti
     expect(await flawsOf(svg.replaceAll('width="12" height="12"', 'width="90" height="90"'))).toContain("runs through");
   });
 
+  it("are well-formed and whole with control characters and other scripts in their texts", async () => {
+    const { model } = compileSpec("specs/byzantine.steps", "three");
+    if (model === undefined) throw new Error("The generals have errors.");
+    const title = "a\u0000\u001b\ud800\uffff]]> WWW 撤退 Жюри ⟹";
+    const svg = formatSpaceTimeSvg((await counterexampleOf(model)).trace, model, {
+      title,
+      captions: [title.repeat(9)],
+    });
+    expect((await inspectSvg(svg)).flaws).toEqual([]);
+  });
+
   it("show a failing step, and keep the text of a spec as text", async () => {
     const text = `spec Hostile
 var count: 0..1 = 0
 channel post of 0..1
-action Send says "</text><script>alert(1)</script> & \u0007" { when count == 0  count := 1  send 1 to post }
-action Take says "takes {n}" { receive n from post  assert n == 0 }
+action Send says "</text><script>alert(1)</script> &" {
+  when count == 0
+  count := 1
+  send 1 to post
+}
+action Take {
+  receive n from post
+  assert n == 0
+}
 `;
     const page = await openDiagram(linkTo(text));
     const last = page.locator(".space-time li").last();
@@ -130,11 +148,7 @@ action Take says "takes {n}" { receive n from post  assert n == 0 }
     await page.getByRole("button", { name: "Save as SVG" }).click();
     const { flaws, rows } = await inspectSvg(readFileSync(await (await saving).path(), "utf8"));
     expect(flaws).toEqual([]);
-    expect(rows).toEqual([
-      "1Initialstate",
-      "2</text><script>alert(1)</script>&␇",
-      expect.stringContaining("assertion"),
-    ]);
+    expect(rows).toEqual(["1Initialstate", "2</text><script>alert(1)</script>&", expect.stringContaining("assertion")]);
     expect(await blank.locator("script").count()).toBe(0);
   });
 });

@@ -2,6 +2,7 @@ import type { Trace } from "../engine/result.js";
 import type { Model } from "../model/ir.js";
 import { type CausalityOptions, causality } from "./causality.js";
 import { type Failure, formatFailure } from "./picture/failure.js";
+import type { Story } from "./picture/layout.js";
 import { formatStorySvg } from "./picture/svg-file.js";
 
 export interface SpaceTimeSvgOptions extends CausalityOptions, Failure {
@@ -18,22 +19,25 @@ export interface SpaceTimeSvgOptions extends CausalityOptions, Failure {
  * @throws RangeError if the trace does not belong to this model
  */
 export function formatSpaceTimeSvg(trace: Trace, model: Model, options: SpaceTimeSvgOptions = {}): string {
-  const { states, loop } = trace;
+  const story = storyOf(trace, model, options);
+  const name = model.chosen === undefined ? model.name : `${model.name} (${model.chosen.name})`;
+  const title = options.title ?? (story.failure === undefined ? name : `${name}: ${story.failure}`);
+  return formatStorySvg(story, title, options.captions ?? commentsOf(model, options.violated));
+}
+
+/** Returns the content of a trace's diagram. */
+export function storyOf(trace: Trace, model: Model, options: CausalityOptions & Failure): Story {
+  const { states, loop, omitted: first = 0 } = trace;
   const found = causality(trace, model, options);
   const steps = [...states.map(({ step }) => step), loop?.back ?? options.failing];
-  const failure = formatFailure(options);
-  const first = trace.omitted ?? 0;
-  const story = {
+  return {
     causality: { ...found, events: found.events.map((event) => ({ ...event, state: first + event.state })) },
     sentences: found.events.map(({ state, label, text }) => steps[state]?.says ?? label ?? text),
     first,
     loop: loop?.back && first + loop.start,
     stays: loop !== undefined && loop.back === undefined,
-    failure,
+    failure: formatFailure(options),
   };
-  const name = model.chosen === undefined ? model.name : `${model.name} (${model.chosen.name})`;
-  const title = options.title ?? (failure === undefined ? name : `${name}: ${failure}`);
-  return formatStorySvg(story, title, options.captions ?? commentsOf(model, options.violated));
 }
 
 function commentsOf({ tree, claims }: Model, violated: string | undefined): readonly string[] {

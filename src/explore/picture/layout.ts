@@ -176,13 +176,13 @@ function notesOf({ loop, stays, failure }: Story): readonly string[] {
   return [
     ...(loop === undefined ? [] : [`back to state ${loop + 1}, forever`]),
     ...(stays ? ["stays here forever"] : []),
-    ...(failure === undefined ? [] : [`✗ ${failure}`]),
+    ...(failure === undefined ? [] : [`✗\u00a0${failure}`]),
   ];
 }
 
 /** Spreads spare width over the gaps between lanes, the narrowest first. */
 function widen(gaps: readonly number[], spare: number, { links }: Parts): readonly number[] {
-  const limit = links.reduce((most, { label }) => Math.max(most, 2 * label.width), ROOMY_GAP);
+  const limit = links.reduce((most, { label }) => Math.max(most, 2 * label.width, ROOMY_GAP), ROOMY_GAP / 2);
   return [...gaps.slice(0, 1), ...raise(gaps.slice(1, -1), spare, limit), ...gaps.slice(1).slice(-1)];
 }
 

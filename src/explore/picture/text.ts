@@ -23,7 +23,7 @@ export interface Text {
 const WIDTHS: ReadonlyMap<string, number> = new Map(
   Object.entries({
     "'ijlIJ": 0.3,
-    " ,.": 0.32,
+    " \u00a0,.": 0.32,
     "/:;\\|-f": 0.36,
     "!()[]tr": 0.41,
     '"*_`s?z': 0.53,
