@@ -5,6 +5,7 @@ import type { Story } from "../../src/explore/picture/layout.js";
 import { formatStorySvg } from "../../src/explore/picture/svg-file.js";
 import { storyOf } from "../../src/explore/space-time-svg.js";
 import { check, formatSpaceTimeSvg, type Model, type Trace } from "../../src/index.js";
+import type {} from "../../test/support/build.js";
 import { compileSpec, modelsOf, specsIn, textOf } from "../../test/support/models.js";
 import { type Inspection, inspectDiagram } from "./inspect-diagram.js";
 import { axeViolations, chromium, expectState, linkTo, openBrowser, poll } from "./open-browser.js";

@@ -159,7 +159,10 @@ function linesOf(link: Link, { parts, lanes, rows, events }: Scene): readonly Pa
       const control = { x: x + (isOwn ? bulge : (bend * (to.x - from.x)) / 2), y: y - (bend * (to.y - from.y)) / 2 };
       const line = curve(from, control, to, bend === 0 && !isOwn ? 1 : SEGMENTS);
       if (obstacles.some((box) => crosses(line, box))) return [];
-      const [visible, more] = ends.reduce((rest, box) => rest.flatMap((each) => cutOut(each, grow(box, 2))), [line]);
+      const [visible, more] = ends.reduce<readonly Line[]>(
+        (rest, box) => rest.flatMap((each) => cutOut(each, grow(box, 2))),
+        [line],
+      );
       if (visible === undefined || more !== undefined) return [];
       const probes = PROBES.map((share) => squareAt(pointOfCurve(from, control, to, share), 9));
       return [{ line, from, to, visible, probes }];
