@@ -6,8 +6,8 @@ import type { Session } from "../page/session.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
 import { SpaceTime } from "./space-time.jsx";
 
-/** A longer walk is drawn in part: this many steps around the state that is shown. */
-const MAX_STEPS = 200;
+/** A longer walk is drawn in part: at most this many steps around the state that is shown. 200 miss 50 ms a step. */
+const MAX_STEPS = 100;
 
 export interface WalkDiagramProps extends Pick<DiagramRequest, "spec" | "walk" | "failure"> {
   /** Provides the worker and reports errors. Its walk and position play no part. */
@@ -55,8 +55,8 @@ export function useStory(session: Session, request: DiagramRequest, position: nu
   return story.value;
 }
 
-/** Returns the index of the first state to draw. It changes only after many steps. */
+/** Returns the index of the first state to draw. It changes only after many steps, because all rows then move. */
 function firstStateOf(steps: number, position: number): number {
   const quarter = MAX_STEPS / 4;
-  return Math.max(0, Math.min(quarter * (Math.round(position / quarter) - 2), steps - MAX_STEPS));
+  return quarter * Math.max(0, Math.min(Math.round(position / quarter) - 2, Math.ceil((steps - MAX_STEPS) / quarter)));
 }

@@ -62,7 +62,9 @@ export function SpaceTime({ story, position, go, fillsHeight = false, children }
   const pointed = useSignal<number | undefined>(undefined);
   const isPointing = pointed.value !== undefined && pointed.value < events.length;
   const current = events.findIndex(({ state }) => state === position);
-  const selected = isPointing ? (pointed.value ?? -1) : current;
+  // A new step is drawn a moment later. Until then the marks stay, which saves restyling every event twice.
+  const isAhead = position !== undefined && position >= states;
+  const selected = isPointing ? (pointed.value ?? -1) : isAhead ? events.length - 1 : current;
   const relations = useMemo(() => relationsOf(causality, selected), [causality, selected]);
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame, fillsHeight);
@@ -70,13 +72,13 @@ export function SpaceTime({ story, position, go, fillsHeight = false, children }
   const drawn = useMemo(() => layout && draw(layout), [layout]);
   const legend = useMemo(() => drawLegend(causality.arrows, PALETTE), [causality]);
   useEffect(() => {
-    const element = frame.current;
+    const element = isAhead ? null : frame.current;
     element?.querySelector("[aria-current]")?.parentElement?.scrollIntoView({ block: "nearest" });
     const x = layout?.events[current]?.box.x;
     if (element === null || x === undefined) return;
     const shown = x * (zoom ?? 1) - element.scrollLeft;
     if (shown < 0 || shown > element.clientWidth) element.scrollLeft += shown - element.clientWidth / 2;
-  }, [position, current, layout, zoom]);
+  }, [position, isAhead, current, layout, zoom]);
   const point = (event: number | undefined) => () => {
     pointed.value = event;
   };

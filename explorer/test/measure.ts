@@ -123,7 +123,7 @@ async function measureLongTrace(browser: Browser, address: string, name: string,
   const page = await newPage(browser);
   const link = deflateRawSync(JSON.stringify({ spec: { file: "ring.steps", text } })).toString("base64url");
   await page.goto(`${address}#1.${link}`);
-  await page.waitForSelector(".step");
+  await page.getByText("of 1001", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Space-time" }).click();
   await page.waitForSelector(".space-time li.failure");
   const times: number[] = [];

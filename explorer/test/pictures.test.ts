@@ -10,7 +10,7 @@ import { compileSpec, modelsOf, specsIn, textOf } from "../../test/support/model
 import { type Inspection, inspectDiagram } from "./inspect-diagram.js";
 import { axeViolations, chromium, expectState, linkTo, openBrowser, poll } from "./open-browser.js";
 
-/** Of a longer trace, the test draws the end. Only two models of oral messages have one. */
+/** Of a longer trace, the test draws the end, as the page does. Only two models of oral messages have one. */
 const MAX_STATES = 100;
 
 /** Returns the claims that a model expects to fail with a counterexample. A `reachable` that fails has none. */

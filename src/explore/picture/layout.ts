@@ -16,7 +16,7 @@ const NOTE: Font = { ...SENTENCE, isBold: true };
 /** Widths at which labels can wrap. */
 const LABEL_WIDTHS = [210, 160, 124, 96, 68];
 /** A diagram with more events tries only one of them. */
-const MANY_EVENTS = 100;
+const MANY_EVENTS = 60;
 /** With at most this many arrows, the second best width is tried if the best one has no direct routes. */
 const FEW_ARROWS = 12;
 const [MIN_SENTENCE, MAX_SENTENCE] = [190, 520];
