@@ -118,7 +118,7 @@ function faults({ faults: all }: CheckResult): readonly Outcome[] {
     status: "fails",
     text: each.trace.states.length === 0 ? "" : formatAfterSteps(each.trace.states.length),
     trace: each.trace.states.length === 0 ? undefined : each.trace,
-    failure: { error: formatFaultTitle(each), failing: each.step },
+    failure: { error: formatFaultTitle(each), errorIn: each.step ? undefined : each.during, failing: each.step },
     reasons: [each.fault.message, ...formatParts(each.fault)],
   }));
 }

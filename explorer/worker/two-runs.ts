@@ -34,9 +34,9 @@ interface Request {
 
 /** Returns undefined if the specs have nothing in common. */
 export async function replayRun({ first, spec }: Request): Promise<Comparison | undefined> {
-  const run = toFirstRun(first, await stepperOf(first.spec));
-  const stepper = await stepperOf(spec);
-  const replayed = replay(stepper, run.trace, run);
+  const [own, stepper] = [await stepperOf(first.spec), await stepperOf(spec)];
+  const run = toFirstRun(first, own);
+  const replayed = replay(stepper, run.trace, { ...run, of: own.model });
   if (replayed === undefined) return undefined;
   const { start, steps, claim, isIdentical } = replayed;
   const failure = claim?.status === "violated" && claim.state === steps.length ? { violated: claim.name } : undefined;
@@ -65,7 +65,8 @@ export async function findRun(
 
 function toFirstRun({ walk: { start, steps }, trace, failure }: SpecRun, stepper: Stepper): FirstRun {
   const { model, constants } = stepper.about;
-  if (trace !== undefined) return { model, constants, trace, claim: failure?.violated, failingStep: failure?.failing };
+  const { violated, failing, errorIn } = failure ?? {};
+  if (trace !== undefined) return { model, constants, trace, claim: violated, failingStep: failing, errorIn };
   // A walk by hand is about the first claim that is false in its last state.
   const after = steps.flatMap((step) => (step.state === undefined ? [] : [{ state: step.state, step }]));
   const claim = firstRunOf(walkResult([{ state: start, step: undefined }, ...after], stepper))?.claim;

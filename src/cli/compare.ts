@@ -3,15 +3,15 @@ import { findIndistinguishable } from "../explore/indistinguishable.js";
 import { replay } from "../explore/replay.js";
 import { describeIndistinguishable, describeReplay, type FirstRun } from "../explore/two-runs.js";
 import { formatTwoRuns } from "../explore/two-runs-text.js";
-import { check, createStepper, type Model, type Stepper } from "../index.js";
-import { createFileCompiler, refuseUnknownClaims, type SpecOptions } from "../node/compile-file.js";
+import { type Compilation, check, createStepper, type Model, type Stepper } from "../index.js";
+import { refuseUnknownClaims, type SpecOptions } from "../node/compile-file.js";
 import { callError, runOfOtherSpec } from "../node/errors.js";
 import { loadRun } from "../node/saved-run.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { loadModel, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { splitConstants } from "./explorer-spec.js";
 import { Interrupt } from "./interrupt.js";
+import { compileSaved } from "./saved-model.js";
 import { termination } from "./supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
@@ -26,10 +26,11 @@ export interface CompareCommand extends SpecOptions {
   readonly maxStates?: number | undefined;
 }
 
-/** The first run, and a function that compiles its model, or prints its errors. */
+/** The first run and its model. The text in a saved run may have errors: a file that it refines may be gone. */
 interface Origin {
   readonly run: FirstRun;
-  model(): Model | undefined;
+  readonly model: Model | undefined;
+  readonly compilation?: Compilation;
 }
 
 /**
@@ -59,7 +60,7 @@ export async function runCompare(path: string, command: CompareCommand): Promise
         : loadFirst(path, command.from, command);
     if (typeof first === "number") return first;
     const stepper = createStepper(other);
-    if (view === undefined || condition === undefined) return printReplay(first.run, stepper, command.from ?? path);
+    if (view === undefined || condition === undefined) return printReplay(first, stepper, command.from ?? path);
     return await printSearch(first, stepper, { view, condition, maxStates: command.maxStates, signal });
   } finally {
     interrupt.release();
@@ -82,23 +83,18 @@ async function checkFirst(
   if (claim !== undefined) refuseUnknownClaims(model, [claim]);
   const result = await check(model, { claims: claim === undefined ? undefined : [claim], maxStates, signal });
   const run = firstRunOf(result, claim);
-  if (run !== undefined) return { run, model: () => model };
+  if (run !== undefined) return { run, model };
   if (result.status !== "incomplete") throw noFirstRun(result.model === undefined ? path : result.model, claim);
   writeError("Incomplete: the check ended before it found a first run.\n");
   return status.incomplete;
 }
 
 function loadFirst(path: string, from: string, { claim, root }: CompareCommand): Origin {
-  const { result, source } = loadRun(from);
-  const run = firstRunOf(result, claim);
+  const saved = loadRun(from);
+  const run = firstRunOf(saved.result, claim);
   if (run === undefined) throw noFirstRun(from, claim);
-  const model = (): Model | undefined => {
-    const { text, constants } = splitConstants(source.text);
-    const compilation = createFileCompiler(path, text, root)({ model: result.model, constants });
-    if (compilation.model === undefined) printDiagnostics(compilation, "text");
-    return compilation.model;
-  };
-  return { run, model };
+  const compilation = compileSaved(path, saved, root);
+  return { run, model: compilation.model, compilation };
 }
 
 function noFirstRun(name: string, claim: string | undefined): Error {
@@ -107,8 +103,8 @@ function noFirstRun(name: string, claim: string | undefined): Error {
   return nothingToCompare(`\`${name}\` has no trace${claim === undefined ? "" : ` of \`${claim}\``}`, hint);
 }
 
-function printReplay(run: FirstRun, stepper: Stepper, origin: string): ExitStatus {
-  const replayed = replay(stepper, run.trace, run);
+function printReplay({ run, model }: Origin, stepper: Stepper, origin: string): ExitStatus {
+  const replayed = replay(stepper, run.trace, { ...run, of: model });
   if (replayed === undefined) throw runOfOtherSpec(origin, stepper.about.file);
   const runs = describeReplay(run, stepper, replayed);
   writeOut(formatTwoRuns(runs, styleFor(process.stdout)));
@@ -120,9 +116,9 @@ async function printSearch(
   stepper: Stepper,
   question: Parameters<typeof findIndistinguishable>[2],
 ): Promise<ExitStatus> {
-  const { run } = first;
+  const { run, model, compilation } = first;
   if (run.trace.omitted) throw nothingToCompare("the first steps of the trace are left out", "use a shorter run");
-  const model = first.model();
+  if (model === undefined && compilation !== undefined) printDiagnostics(compilation, "text");
   if (model === undefined) return status.wrong;
   const result = await findIndistinguishable(createStepper(model), run.trace, { ...question, in: stepper });
   if (result.kind === "fault")

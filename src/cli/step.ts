@@ -6,7 +6,7 @@ import { formatResultLines, formatTwoRuns } from "../explore/two-runs-text.js";
 import { Walk } from "../explore/walk.js";
 import { walkResult } from "../explore/walk-result.js";
 import type { Visit } from "../explore/walk-text.js";
-import { createStepper, type Stepper } from "../index.js";
+import { createStepper, type Model, type Stepper } from "../index.js";
 import type { SpecOptions } from "../node/compile-file.js";
 import { noTrace, runOfOtherSpec } from "../node/errors.js";
 import { loadRun, saveRun } from "../node/saved-run.js";
@@ -14,6 +14,7 @@ import type { Style } from "../report/style.js";
 import { formatHeadingLines } from "../report/text.js";
 import { loadModel } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
+import { compileSaved } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export interface StepCommand extends SpecOptions {
@@ -32,7 +33,10 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
   if (model === undefined) return status.wrong;
   const style = styleFor(process.stdout);
   const stepper = createStepper(model);
-  const loaded = command.from === undefined ? undefined : loadWalk(command.from, stepper, style);
+  const loaded =
+    command.from === undefined
+      ? undefined
+      : loadWalk(command.from, stepper, style, (saved) => compileSaved(path, saved, command.root).model);
   const save = (file: string, visits: readonly Visit[]) =>
     saveRun(file, { result: walkResult(visits, stepper), source: model.source });
   const walk = new Walk(stepper, { style, start: loaded?.visits, save });
@@ -79,11 +83,17 @@ async function runInteractively(walk: Walk): Promise<ExitStatus> {
  *
  * @throws CallError if there is no saved run or no trace in it, or if it has nothing in common with this spec
  */
-function loadWalk(path: string, stepper: Stepper, style: Style): { visits: readonly Visit[]; report: string } {
-  const { result, source } = loadRun(path);
+function loadWalk(
+  path: string,
+  stepper: Stepper,
+  style: Style,
+  modelOf: (saved: ReturnType<typeof loadRun>) => Model | undefined,
+): { visits: readonly Visit[]; report: string } {
+  const saved = loadRun(path);
+  const { result, source } = saved;
   const run = firstRunOf(result);
   if (run === undefined) throw noTrace(path);
-  const replayed = replay(stepper, run.trace, run);
+  const replayed = replay(stepper, run.trace, { ...run, of: modelOf(saved) });
   if (replayed === undefined) throw runOfOtherSpec(path, stepper.about.file);
   const after = replayed.steps.flatMap((step) => (step.state === undefined ? [] : [{ state: step.state, step }]));
   const visits = [{ state: replayed.start, step: undefined }, ...after];

@@ -8,6 +8,7 @@ export function firstRunOf(result: CheckResult, name?: string): FirstRun | undef
     name === undefined ? listTraces(result)[0]?.trace : result.claims.find((each) => each.name === name)?.trace;
   if (trace === undefined || trace.states.length === 0) return undefined;
   const claim = result.claims.find((each) => each.trace === trace && each.status === "fails")?.name;
-  const failingStep = result.faults.find((each) => each.trace === trace)?.step;
-  return { trace, model: result.model, constants: result.constants, claim, failingStep };
+  const fault = result.faults.find((each) => each.trace === trace);
+  const errorIn = fault?.step === undefined ? fault?.during : undefined;
+  return { trace, model: result.model, constants: result.constants, claim, failingStep: fault?.step, errorIn };
 }

@@ -4,6 +4,7 @@ import { describeBranches } from "../interpreter/explain/step.js";
 import { decodeState } from "../interpreter/semantics/decode-state.js";
 import { Interpreter } from "../interpreter/semantics/interpreter.js";
 import { programOf } from "../interpreter/semantics/program.js";
+import type { Model } from "../model/ir.js";
 import { formatBlocked } from "../report/blocked-steps.js";
 import { groupBy, hasForm, isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
@@ -11,22 +12,17 @@ import { formatActor } from "../report/step.js";
 import { formatBrief, formatKey } from "../report/values.js";
 import { type Datum, toDatum } from "../values/datum.js";
 import { LabelMapping } from "./label-mapping.js";
+import { countWaits, OtherBranches, type RecordedStep, waitsBeyond } from "./other-branches.js";
 import { differencesOf, namedParts, type Parts, valueKey } from "./state-differences.js";
-import { ChoiceComparison } from "./step-choices.js";
+import { ChoiceComparison, isSameActor } from "./step-choices.js";
 import type { Stepper, StepperState, StepperStep } from "./stepper.js";
 
 /*
  * Finds the step of a model that corresponds to a step of another model. It has the same process or action, and the
  * same choices. A trace does not record the branch of an `either`, so branches are told apart by their effect. Blocked
- * branches count too: an enabled branch never takes the place of one that a repair has blocked.
+ * branches count too: an enabled branch never takes the place of one that a repair has blocked. The model of the trace
+ * shows which branches the recorded step did not take.
  */
-
-/** A step of a trace. It has no state after it if it ends in an error. */
-export interface RecordedStep {
-  readonly step: TraceStep;
-  readonly before: Pick<TraceState, "values">;
-  readonly after: Pick<TraceState, "values"> | undefined;
-}
 
 /** Why no step corresponds to a recorded one. */
 export interface Mismatch {
@@ -53,8 +49,11 @@ export class StepMatcher {
   readonly #trace: Trace;
   readonly #interpreter: Interpreter;
   readonly #choices: ChoiceComparison;
+  readonly #others: OtherBranches | undefined;
 
-  constructor(stepper: Stepper, trace: Trace) {
+  /** `of`: the model of the trace, if it is known. */
+  constructor(stepper: Stepper, trace: Trace, of: Model | undefined) {
+    this.#others = of && new OtherBranches(of);
     this.#stepper = stepper;
     this.#trace = trace;
     this.#interpreter = new Interpreter(programOf(stepper.model));
@@ -124,24 +123,33 @@ export class StepMatcher {
     if (same[0] !== undefined && same.length === 1) return { kind: "step", step: same[0], notes: [] };
     if (same.length > 1) return mismatch("ambiguous", ["several steps make its choices and have its effect"], same);
 
-    const waits = this.#waits(state, (step) => isSameActor(step, old) && this.#choices.agree(old, step));
+    const allWaits = this.#waits(state, (step) => isSameActor(step, old) && this.#choices.agree(old, step));
+    const others = this.#others?.of(recorded) ?? { enabled: [], waits: [] };
+    // A condition that blocked another branch in the trace does not block the recorded one.
+    const waits = waitsBeyond(allWaits, others.waits);
     const [first] = candidates;
-    if (first === undefined) return blocked(waits, waits.length > 0 ? [] : [this.#whyNone(old, state, own)], own);
+    if (first === undefined) {
+      const shown = waits.length > 0 ? waits : allWaits;
+      return blocked(shown, shown.length > 0 ? [] : [this.#whyNone(old, state, own)], own);
+    }
+    const unblocked = countWaits(others.waits, allWaits);
     const branches = own.filter(({ step }) => isSameDatum(step.arguments, first.step.arguments));
-    const isOnly = candidates.length === 1 && waits.length === 0;
+    const isOnly = candidates.length === 1 && waits.length + unblocked + others.enabled.length === 0;
     if (isOnly && (branches.length === 1 || this.#choices.covers(old, first.step)))
       return { kind: "step", step: first, notes: [] };
 
-    const paths = this.#effect(recorded, state).paths;
-    const similar = candidates.filter(
-      (each) => this.#goesAlike(old, each.step) && this.#effect(recorded, state, each).paths === paths,
-    );
+    const isLike = (one: RecordedStep, each: StepperStep, by: "paths" | "values"): boolean =>
+      this.#goesAlike(one.step, each.step) && this.#effect(one, state, each)[by] === this.#effect(one, state)[by];
+    const isOther = (each: StepperStep, by: "paths" | "values") => others.enabled.some((one) => isLike(one, each, by));
+    const similar = candidates.filter((each) => isLike(recorded, each, "paths") && !isOther(each, "values"));
     // From equal states, a branch that was not edited has the same effect. So a blocked branch may be the recorded one.
     const mayGuess =
       waits.length === 0 || differencesOf(this.#oldParts(recorded.before), this.#parts(state)).length > 0;
     if (similar[0] !== undefined && similar.length === 1 && mayGuess)
       return { kind: "step", step: similar[0], notes: ["a guess: the only branch that changes the same variables"] };
-    if (waits.length > 0 && similar.length === 0) return blocked(waits, [], own);
+    // An enabled branch that the other branches do not account for may be the recorded one, with another effect.
+    const unknown = candidates.filter((each) => !isOther(each, "paths"));
+    if (waits.length > 0 && similar.length === 0 && unknown.length <= unblocked) return blocked(waits, [], own);
     const reasons = ["no enabled branch has its effect", ...formatBlocked(waits)];
     return { kind: "ambiguous", reasons, waits, instead: candidates };
   }
@@ -241,12 +249,6 @@ export function mismatch(
 
 function blocked(waits: readonly Wait[], reasons: readonly string[], instead: readonly StepperStep[]): Mismatch {
   return { kind: "blocked", reasons: [...formatBlocked(waits), ...reasons], waits, instead };
-}
-
-/** True if two steps are of the same process, action or channel. The arguments of an action are among its choices. */
-function isSameActor(one: TraceStep, other: TraceStep): boolean {
-  if (one.kind !== other.kind || one.name !== other.name) return false;
-  return one.kind !== "label" || valueKey({ seq: one.arguments }) === valueKey({ seq: other.arguments });
 }
 
 /** Keeps the first of the steps that lead to the same state. */

@@ -1,11 +1,14 @@
 import type { Trace, TraceState, TraceStep } from "../engine/result.js";
 import { interpret } from "../interpreter/engine.js";
+import type { Model } from "../model/ir.js";
 import { groupDigits } from "../report/phrases.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatActor } from "../report/step.js";
 import { present } from "../values/value.js";
-import { type Mismatch, mismatch, type RecordedStep, StepMatcher } from "./match-step.js";
+import { type Mismatch, mismatch, StepMatcher } from "./match-step.js";
+import type { RecordedStep } from "./other-branches.js";
+import { checkReplay, type ReplayVerdict } from "./replay-verdict.js";
 import { differencesOf, namedParts, type ValueDifference } from "./state-differences.js";
 import type { Stepper, StepperState, StepperStep } from "./stepper.js";
 
@@ -19,6 +22,10 @@ export interface ReplayOptions {
   readonly claim?: string | undefined;
   /** The step out of the last state that ends in an error: `FaultResult.step`. */
   readonly failingStep?: TraceStep | undefined;
+  /** What has the error in which the trace ends, if that is no step: `FaultResult.during`. */
+  readonly errorIn?: string | undefined;
+  /** The model of the trace. Without it, an edited or blocked branch of an `either` often has no clear counterpart. */
+  readonly of?: Model | undefined;
 }
 
 /** A step of the trace, and the step of the replay that corresponds to it. */
@@ -48,11 +55,7 @@ export interface Replay {
   readonly isIdentical: boolean;
   /** For a trace with a loop that was replayed to its end: true if it returns to the same state. */
   readonly isLoopClosed: boolean | undefined;
-  /** `state`: the first state of the replay that violates the claim. */
-  readonly claim:
-    | { readonly name: string; readonly status: "violated"; readonly state: number }
-    | { readonly name: string; readonly status: "not violated" | "undecided" }
-    | undefined;
+  readonly claim: ReplayVerdict | undefined;
 }
 
 const MAX_INITIAL_STATES = 200_000;
@@ -65,7 +68,7 @@ export function replay(stepper: Stepper, trace: Trace, options: ReplayOptions = 
   const names = new Set(stepper.variables.map(({ name }) => name));
   if (first === undefined || (names.size > 0 && !trace.variables.some(({ name }) => names.has(name)))) return undefined;
   const start = findStart(stepper, trace, first);
-  return start && new Replayer(stepper, trace, start.state).run(start.note, options);
+  return start && new Replayer(stepper, trace, start.state, options.of).run(start.note, options);
 }
 
 class Replayer {
@@ -81,8 +84,9 @@ class Replayer {
     readonly stepper: Stepper,
     readonly trace: Trace,
     readonly start: StepperState,
+    of: Model | undefined,
   ) {
-    this.#matcher = new StepMatcher(stepper, trace);
+    this.#matcher = new StepMatcher(stepper, trace, of);
     this.#states = [start];
   }
 
@@ -90,28 +94,41 @@ class Replayer {
     return this.#steps.at(-1)?.state ?? this.start;
   }
 
-  run(startNote: string | undefined, { claim, failingStep }: ReplayOptions): Replay {
-    const { start, trace } = this;
+  run(startNote: string | undefined, { claim: violated, failingStep, errorIn }: ReplayOptions): Replay {
+    const { stepper, start, trace } = this;
+    const claim = violated ?? errorIn?.replace(/^(step |inductive )?invariant /, "");
     const { states, loop } = trace;
     let stop: Replay["stop"];
     for (let at = 1; at < states.length && stop === undefined; at++) {
       const after = present(states[at]);
       stop = this.#take({ step: present(after.step), before: present(states[at - 1]), after }, at);
     }
-    for (const { step, original } of this.#unfinished.values()) stop ??= stopAt(this.#takeAdded(step, step), original);
+    stop ??= this.#finishAdded();
     const steps = [...this.#steps];
     const isSame = stop === undefined && steps.length + 1 === states.length && this.#hasSameStates();
     const closing = failingStep ?? loop?.back;
     const [before, after] = [present(states.at(-1)), loop && states[loop.start]];
-    if (closing !== undefined) stop ??= this.#take({ step: closing, before, after }, states.length);
+    if (closing !== undefined)
+      stop ??= this.#take({ step: closing, before, after }, states.length) ?? this.#finishAdded();
+    const visited = [start, ...this.#steps.flatMap(({ state }) => state ?? [])];
     const isLoopClosed = loop && (stop ? undefined : isSameDatum(this.#here.values, this.#states[loop.start]?.values));
     const endsAlike = failingStep === undefined ? stop === undefined && isLoopClosed !== false : stop?.kind === "error";
     return {
       ...{ start, startNote, steps, pairs: this.#pairs, stop, isLoopClosed },
       difference: this.#findDifference(),
       isIdentical: isSame && endsAlike,
-      claim: claim === undefined ? undefined : this.#decide(claim),
+      claim: claim === undefined ? undefined : checkReplay(stepper, claim, visited, trace),
     };
+  }
+
+  /** Gives each process that is blocked at an added label a last turn. */
+  #finishAdded(): Replay["stop"] {
+    for (const { step, original } of this.#unfinished.values()) {
+      const reason = this.#takeAdded(step, step);
+      if (reason !== undefined) return { ...reason, original };
+    }
+    this.#unfinished.clear();
+    return undefined;
   }
 
   #take(recorded: RecordedStep, original: number): Replay["stop"] {
@@ -129,7 +146,7 @@ class Replayer {
     }
     const unfinished = isProcess ? this.#unfinished.get(formatActor(old))?.step : undefined;
     const waiting = this.#takeAdded(old, unfinished);
-    if (waiting !== undefined) return stopAt(waiting, original);
+    if (waiting !== undefined) return { ...waiting, original };
     const [label, expected] = [this.#matcher.labelOf(old, this.#here), labels.counterpart(old.name, old.from)];
     const elsewhere =
       isProcess && label !== expected
@@ -143,7 +160,9 @@ class Replayer {
     this.#add({ original, step, notes: [...match.notes, ...notes] }, old);
     // The steps of added labels follow at once, as far as they are enabled: the trace has them in one step.
     if (isProcess) this.#unfinished.delete(formatActor(old));
-    if (this.#takeAdded(old, old) !== undefined) this.#unfinished.set(formatActor(old), { step: old, original });
+    const rest = this.#takeAdded(old, old);
+    if (rest?.kind === "error") return { ...rest, original };
+    if (rest !== undefined) this.#unfinished.set(formatActor(old), { step: old, original });
     this.#states.push(this.#here);
     return undefined;
   }
@@ -212,29 +231,6 @@ class Replayer {
     }
     return undefined;
   }
-
-  #decide(name: string): Replay["claim"] {
-    const { stepper, start } = this;
-    const steps = this.#steps;
-    const verdict = (state: number): Replay["claim"] =>
-      state < 0 ? { name, status: "not violated" } : { name, status: "violated", state };
-    if (name === "deadlock") return verdict(stepper.ending(this.#here) === "deadlock" ? steps.length : -1);
-    const kind = stepper.model.claims.find((claim) => claim.name === name)?.kind;
-    if (kind === "step invariant") {
-      const at = steps.findIndex(({ breaks }) => breaks.includes(name));
-      return verdict(at < 0 ? at : at + 1);
-    }
-    if (kind !== "invariant" && kind !== "inductive invariant") return { name, status: "undecided" };
-    const states = [start, ...steps.flatMap(({ state }) => state ?? [])];
-    const values = states.map((state) => stepper.claims(state).find((claim) => claim.name === name)?.value);
-    return values.includes(false) || !values.includes(undefined)
-      ? verdict(values.indexOf(false))
-      : { name, status: "undecided" };
-  }
-}
-
-function stopAt(reason: Mismatch | undefined, original: number): Replay["stop"] {
-  return reason && { ...reason, original };
 }
 
 /** Returns the initial state with the fewest differences from the first state of a trace. */

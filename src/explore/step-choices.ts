@@ -165,6 +165,12 @@ export class ChoiceComparison {
   }
 }
 
+/** True if two steps are of the same process, action or channel. The arguments of an action are among its choices. */
+export function isSameActor(one: TraceStep, other: TraceStep): boolean {
+  if (one.kind !== other.kind || one.name !== other.name) return false;
+  return one.kind !== "label" || valueKey({ seq: one.arguments }) === valueKey({ seq: other.arguments });
+}
+
 function sendsOf({ messages }: TraceStep): ReadonlyMap<string, readonly MessageEvent[]> {
   const sends = messages.filter(({ kind }) => kind === "send");
   return groupBy(sends, ({ channel, key }) => formatMailbox(channel, key));

@@ -21,6 +21,8 @@ export interface FirstRun extends Pick<CheckResult, "model" | "constants"> {
   readonly claim?: string | undefined;
   /** The step out of its last state that ends in an error. */
   readonly failingStep?: TraceStep | undefined;
+  /** The claim, constraint or `done when` that has an error in its last state: `invariant Safe`. */
+  readonly errorIn?: string | undefined;
 }
 
 export interface RunCell {
@@ -66,13 +68,15 @@ export function describeReplay(first: FirstRun, stepper: Stepper, replay: Replay
     start,
     pairs.flatMap(({ step }) => step ?? []),
   );
-  const mark = (cell: RunCell, name: string | undefined, state: number | undefined): RunCell =>
-    name === undefined || cell.state !== state
-      ? cell
-      : { ...cell, mark: "violation", notes: [...cell.notes, formatFailure(name)] };
+  const mark = (cell: RunCell, note: string | undefined, state: number | undefined): RunCell =>
+    note === undefined || cell.state !== state ? cell : { ...cell, mark: "violation", notes: [...cell.notes, note] };
+  const failure = first.errorIn ? `error in ${sanitize(first.errorIn)}` : first.claim && formatFailure(first.claim);
   const left = (at: number) =>
-    mark(firstCell(first, at), first.claim, first.trace.states.length - (first.trace.loop?.back ? 0 : 1));
-  const right = (cell: RunCell) => mark(cell, claim?.name, claim?.status === "violated" ? claim.state : -1);
+    mark(firstCell(first, at), failure, first.trace.states.length - (first.trace.loop?.back ? 0 : 1));
+  const right = (cell: RunCell): RunCell => {
+    if (claim?.status === "error") return mark(cell, `error in ${formatSubject(claim.name)}`, claim.state);
+    return claim?.status === "violated" ? mark(cell, formatFailure(claim.name), claim.state) : cell;
+  };
   const [one, other] = startCells(first.trace, second);
   const startNotes = replay.startNote === undefined ? [] : [replay.startNote];
   const rows: RunRow[] = [
@@ -116,6 +120,11 @@ function formatFailure(claim: string): string {
   return claim === "deadlock" ? "deadlock" : `${sanitize(claim)} is violated`;
 }
 
+/** Deciding whether a state is a deadlock evaluates `done when`. */
+function formatSubject(claim: string): string {
+  return claim === "deadlock" ? "`done when`" : sanitize(claim);
+}
+
 function summarizeReplay(first: FirstRun, replay: Replay): Pick<TwoRuns, "headline" | "details" | "tone"> {
   const { stop, pairs, startNote, difference, isLoopClosed } = replay;
   const name = (at: number): string =>
@@ -136,7 +145,8 @@ function summarizeReplay(first: FirstRun, replay: Replay): Pick<TwoRuns, "headli
   } else {
     headline.push(noted === 0 ? "All steps replay." : "The schedule replays, with changes.");
   }
-  const verdict = formatVerdict(replay) ?? (first.failingStep && !stop ? "The error does not occur." : undefined);
+  const verdict =
+    formatVerdict(first, replay) ?? (first.failingStep && !stop ? "The error does not occur." : undefined);
   if (verdict !== undefined) headline.push(verdict);
   if (startNote !== undefined) details.push(`State 1 is ${startNote}.`);
   if (noted > 0)
@@ -153,12 +163,13 @@ function summarizeReplay(first: FirstRun, replay: Replay): Pick<TwoRuns, "headli
 }
 
 function toneOf(first: FirstRun, { stop, claim }: Replay): TwoRuns["tone"] {
-  if (claim?.status === "violated" || stop?.kind === "error") return "bad";
+  if (claim?.status === "violated" || claim?.status === "error" || stop?.kind === "error") return "bad";
+  if (claim?.status === "ruled out") return "good";
   if (stop === undefined ? claim?.status === "undecided" : stop.kind !== "blocked") return "caution";
   return claim === undefined && first.failingStep === undefined ? "strong" : "good";
 }
 
-function formatVerdict({ claim, stop }: Replay): string | undefined {
+function formatVerdict({ errorIn }: FirstRun, { claim, stop }: Replay): string | undefined {
   if (claim === undefined) return undefined;
   const name = sanitize(claim.name);
   if (claim.status === "violated") {
@@ -167,7 +178,14 @@ function formatVerdict({ claim, stop }: Replay): string | undefined {
       ? `State ${state} is still a deadlock.`
       : `${name} is still violated, in state ${state}.`;
   }
+  if (claim.status === "error") {
+    const state = groupDigits(claim.state + 1);
+    return `${formatSubject(claim.name)} has an error in state ${state}: ${sanitize(claim.fault.message)}.`;
+  }
+  if (claim.status === "ruled out") return `${name} rules out state 1, so this is no counterexample to induction.`;
   if (stop !== undefined) return undefined;
+  if (claim.status === "undecided" && errorIn !== undefined)
+    return `Only a check can decide whether ${sanitize(errorIn)} still has an error.`;
   if (claim.status === "undecided") return `Only a check can decide ${name}.`;
   return name === "deadlock" ? "This run does not end in a deadlock." : `This run does not violate ${name}.`;
 }

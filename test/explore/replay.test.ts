@@ -26,13 +26,14 @@ async function traceOf(stepper: Stepper, line: string): Promise<Trace> {
 }
 
 async function replayOn(old: string, line: string, edited: string, claim?: string): Promise<Replay> {
-  return present(replay(stepperOf(edited), await traceOf(stepperOf(old), line), { claim }));
+  const first = stepperOf(old);
+  return present(replay(stepperOf(edited), await traceOf(first, line), { claim, of: first.model }));
 }
 
 /** Replays the counterexample of a model, and formats the result. */
 async function replayFailure(old: Stepper, edited: Stepper): Promise<Replay & { text: string }> {
   const run = present(firstRunOf(await check(old.model, { engine: "reference" })));
-  const replayed = present(replay(edited, run.trace, run));
+  const replayed = present(replay(edited, run.trace, { ...run, of: old.model }));
   return { ...replayed, text: formatTwoRuns(describeReplay(run, edited, replayed)) };
 }
 
@@ -140,7 +141,29 @@ invariant Sum: (P(1) at done and P(2) at done) => x == 2`;
       const { stop, steps } = await replayOn(old, "1", old.replace("x := 1", "when y > 0\nx := 1"));
       expect([stop?.kind, stop?.instead.length, steps]).toEqual(["blocked", 1, []]);
       const twins = `${vars}action A { either { x := 1 } or { x := 2 } }`;
-      expect((await replayOn(twins, "1", twins.replace("x := 1", "when y > 0\nx := 1"))).stop?.kind).toBe("ambiguous");
+      expect((await replayOn(twins, "1", twins.replace("x := 1", "when y > 0\nx := 1"))).stop?.kind).toBe("blocked");
+      const swapped = `${vars}action A { either { when y == 0\nx := 1 } or { when y == 1\ny := 2 } }`;
+      const turned = await replayOn(swapped, "1", swapped.replace("y: 0..3 = 0", "y: 0..3 = 1"));
+      expect(turned.stop).toMatchObject({ kind: "blocked", waits: [{ text: "when y == 0" }] });
+    });
+
+    it("does not blame a condition that also blocked another branch in the first run", async () => {
+      const old = `${vars}action A { either { when y > 0\nx := 0 } or { x := 1 } }`;
+      const edited = old.replace("x := 1", "x := 1\ny := 1");
+      const again = await replayOn(old, "1", edited);
+      expect([again.stop, again.steps[0]?.state?.values]).toEqual([undefined, [1, 1]]);
+      expect(replay(stepperOf(edited), await traceOf(stepperOf(old), "1"))?.stop?.kind).toBe("ambiguous");
+    });
+
+    it("does not call an edited branch blocked because the repair blocks another one", async () => {
+      const old = `${vars}action A { either { x := 1 } or { y := 2 } }`;
+      const edited = old.replace("x := 1", "x := 1\ny := 1").replace("y := 2", "when x > 0\ny := 2");
+      expect((await replayOn(old, "1", edited)).stop?.kind).toBe("ambiguous");
+    });
+
+    it("never takes another branch in place of a removed one", async () => {
+      const old = `${vars}action A { either { x := 1 } or { y := 1 } }`;
+      expect((await replayOn(old, "1", `${vars}action A { y := 1 }`)).stop?.kind).toBe("ambiguous");
     });
 
     it("never takes another value in place of a choice", async () => {
@@ -203,6 +226,34 @@ action Get { either { receive m from c\nx := m } or { y := 1 } }`;
       });
       const { text } = await replayFailure(stepperOf(old), stepperOf(old.replace("x + 2", "(x + 2) mod 4")));
       expect(text).toContain("All steps replay. The error does not occur.");
+    });
+
+    it("finds an error that has moved to an added label", async () => {
+      const old = `${vars}process P { a: x := 1\nassert x == 0\nb: skip }`;
+      const { stop } = await replayFailure(stepperOf(old), stepperOf(old.replace("assert", "c: assert")));
+      expect(stop?.kind).toBe("error");
+    });
+
+    it("reports an error in evaluating the claim", async () => {
+      const old = `${vars}action A { when x == 0\nx := 1 }\ndone when true\n`;
+      const [stepping, dividing] = [`${old}step invariant I: x' div 1 < 1`, `${old}invariant I: 1 div (1 - x) > 0`];
+      const broken = await replayFailure(stepperOf(stepping), stepperOf(stepping.replace("div 1", "div y")));
+      expect(broken.claim).toMatchObject({ status: "error", state: 1 });
+      const textOn = async (first: string, second = first) =>
+        (await replayFailure(stepperOf(first), stepperOf(second))).text;
+      expect(await textOn(dividing)).toContain("I has an error in state 2");
+      expect(await textOn(dividing, dividing.replace("1 div (1", "2 div (2"))).toContain("does not violate I");
+      expect(await textOn(dividing.replace("invariant", "constraint"))).toContain("whether constraint I still has");
+    });
+
+    it("says that a stronger invariant rules out a counterexample to induction", async () => {
+      const weak =
+        "var x: 0..5 = 0\naction A { when x < 4\nx := x + 2 }\ndone when true\ninductive invariant I: x != 5";
+      const statusOn = async (edited: string) =>
+        (await replayFailure(stepperOf(weak), stepperOf(edited))).claim?.status;
+      expect(await statusOn(weak)).toBe("violated");
+      expect(await statusOn(`${weak} and x mod 2 == 0`)).toBe("ruled out");
+      expect(await statusOn(`var y: 0..1 = 0\n${weak}`)).toBe("undecided");
     });
 
     it("says whether a loop closes, and leaves a temporal claim undecided", async () => {

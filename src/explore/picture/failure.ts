@@ -6,6 +6,8 @@ export interface Failure {
   readonly violated?: string | undefined;
   /** The error of the spec in which the trace ends. */
   readonly error?: string | undefined;
+  /** What has that error, if it is no step: `invariant Safe`. */
+  readonly errorIn?: string | undefined;
   /** A step that began in the last state and ended in that error. */
   readonly failing?: TraceStep | undefined;
 }

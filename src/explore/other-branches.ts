@@ -1,0 +1,59 @@
+import type { TraceState, TraceStep, Wait } from "../engine/result.js";
+import { blockedIn } from "../interpreter/explain/deadlock.js";
+import { describeBranches } from "../interpreter/explain/step.js";
+import { decodeState } from "../interpreter/semantics/decode-state.js";
+import { Interpreter } from "../interpreter/semantics/interpreter.js";
+import { programOf } from "../interpreter/semantics/program.js";
+import type { Model } from "../model/ir.js";
+import { isSameDatum } from "../report/plain-data.js";
+import { toDatum } from "../values/datum.js";
+import { ChoiceComparison, isSameActor } from "./step-choices.js";
+
+/** A step of a trace. It has no state after it if it ends in an error. */
+export interface RecordedStep {
+  readonly step: TraceStep;
+  readonly before: Pick<TraceState, "values">;
+  readonly after: Pick<TraceState, "values"> | undefined;
+}
+
+/** Finds the branches that a recorded step did not take in its own model, among those that agree with its choices. */
+export class OtherBranches {
+  readonly #interpreter: Interpreter;
+  readonly #choices: ChoiceComparison;
+
+  constructor(readonly model: Model) {
+    this.#interpreter = new Interpreter(programOf(model));
+    this.#choices = new ChoiceComparison(model);
+  }
+
+  /** Returns undefined if the step does not start in a state of the model. */
+  of({ step: taken, before, after }: RecordedStep): { enabled: RecordedStep[]; waits: readonly Wait[] } | undefined {
+    const isRival = (step: TraceStep): boolean => isSameActor(step, taken) && this.#choices.agree(taken, step);
+    try {
+      const state = decodeState(before.values, this.model);
+      const enabled = describeBranches(this.#interpreter, state).flatMap(({ step, next }) => {
+        const values = isRival(step) ? next?.values.map(toDatum) : undefined;
+        return values === undefined || isSameDatum(values, after?.values) ? [] : [{ step, before, after: { values } }];
+      });
+      return { enabled, waits: blockedIn(this.#interpreter.frame(state), isRival) };
+    } catch (error) {
+      if (error instanceof RangeError) return undefined;
+      throw error;
+    }
+  }
+}
+
+/** Returns the conditions that block more branches among `waits` than among `known`. They are compared by their text. */
+export function waitsBeyond(waits: readonly Wait[], known: readonly Wait[]): readonly Wait[] {
+  return waits.filter(({ text }) => branchesAt(text, waits) > branchesAt(text, known));
+}
+
+/** Returns how many of the branches that `waits` block are not among those of `known`. */
+export function countWaits(waits: readonly Wait[], known: readonly Wait[]): number {
+  const texts = [...new Set(waits.map(({ text }) => text))];
+  return texts.reduce((sum, text) => sum + Math.max(0, branchesAt(text, waits) - branchesAt(text, known)), 0);
+}
+
+function branchesAt(text: string, waits: readonly Wait[]): number {
+  return waits.reduce((sum, wait) => sum + (wait.text === text ? wait.ways.length + wait.untold : 0), 0);
+}

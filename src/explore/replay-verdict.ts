@@ -1,0 +1,52 @@
+import type { Trace } from "../engine/result.js";
+import type { Fault, Truth } from "../engine/transition-system.js";
+import { interpret } from "../interpreter/engine.js";
+import { isSameDatum } from "../report/plain-data.js";
+import { present } from "../values/value.js";
+import type { Stepper, StepperState } from "./stepper.js";
+
+/** What the states of a replay say about a claim. `state` is the first one that violates it, or has the error. */
+export type ReplayVerdict =
+  | { readonly name: string; readonly status: "violated"; readonly state: number }
+  | { readonly name: string; readonly status: "error"; readonly state: number; readonly fault: Fault }
+  /** `ruled out`: the invariant is false in the first state of a counterexample to induction. */
+  | { readonly name: string; readonly status: "not violated" | "ruled out" | "undecided" };
+
+/** Checks an invariant, a step invariant or `deadlock` on the states of the replay of a trace. */
+export function checkReplay(
+  stepper: Stepper,
+  name: string,
+  states: readonly StepperState[],
+  trace: Trace,
+): ReplayVerdict {
+  const truths = truthsOf(stepper, name, states);
+  if (truths === undefined) return { name, status: "undecided" };
+  if (trace.arbitrary) {
+    if (!isSameDatum(states[0]?.values, trace.states[0]?.values)) return { name, status: "undecided" };
+    if (truths[0] === false) return { name, status: "ruled out" };
+    // The step out of this state ends in an error, and is not in the trace.
+    if (trace.states.length === 1) return { name, status: "undecided" };
+  }
+  const state = truths.findIndex((truth) => truth !== true);
+  const truth = truths[state] ?? true;
+  if (truth === true) return { name, status: "not violated" };
+  return truth === false ? { name, status: "violated", state } : { name, status: "error", state, fault: truth };
+}
+
+/** Returns the value of the claim in each state; undefined if a finite run cannot decide it. */
+function truthsOf(stepper: Stepper, name: string, states: readonly StepperState[]): readonly Truth[] | undefined {
+  const { model } = stepper;
+  if (name === "deadlock") {
+    const ending = stepper.ending(present(states.at(-1)));
+    if (typeof ending === "object" && "outside" in ending) return undefined;
+    return [...states.slice(1).map(() => true), typeof ending === "object" ? ending.fault : ending !== "deadlock"];
+  }
+  const claim = model.claims.findIndex((each) => each.name === name);
+  const kind = model.claims[claim]?.kind;
+  if (kind !== "invariant" && kind !== "inductive invariant" && kind !== "step invariant") return undefined;
+  const engine = interpret(model, [claim]);
+  const decoded = states.map(({ values }) => engine.stateOf(values));
+  if (kind !== "step invariant") return decoded.map((state) => engine.system.invariant(0, state));
+  const semantics = engine.temporal();
+  return decoded.map((state, at) => at === 0 || semantics.stepInvariant(claim, present(decoded[at - 1]), state));
+}
