@@ -37,7 +37,7 @@ const ATTEMPTS = 12;
 /** The search ends after it has placed this many arrows, or if this many find no place in one attempt. */
 const [BUDGET, MAX_FAILED] = [100, 5];
 /** Costs of a route, in steps along `BENDS` and `DROPS`. */
-const [CROSSING_COST, BLOCKING_COST, LANE_COST] = [1.6, 2.5, 4];
+const [CROSSING_COST, BLOCKING_COST, LANE_COST, GRAZING_COST] = [1.6, 2.5, 4, 5];
 /** What an arrow without a place gains in height at each end. */
 const GROWTH = 16;
 /** At 1, a line leaves horizontally and arrives vertically. */
@@ -47,6 +47,8 @@ const DROPS = [28, 44, 60, 16, 80, 104];
 /** Shares of a line at which its label is tried. */
 const SHARES = Array.from({ length: 23 }, (_, at) => 0.5 + (at % 2 === 0 ? -1 : 1) * Math.ceil(at / 2) * 0.036);
 const EVENT_CLEARANCE = 7;
+/** A line that comes this close to the clearance of another event can look like a relay. */
+const GRAZING = 9;
 const LABEL_CLEARANCE = 5;
 /** Visible length of an arrow before and after its label. */
 const [TAIL, HEAD] = [7, 14];
@@ -62,6 +64,7 @@ interface Path {
   /** The part outside its events. */
   readonly visible: Line;
   readonly probes: readonly Box[];
+  readonly isGrazing: boolean;
 }
 
 interface Placed extends Route {
@@ -123,7 +126,7 @@ function placeAll(order: readonly Link[], scene: Scene) {
   const routes = new Map<Link, Placed>();
   const failed: Link[] = [];
   for (const [at, link] of order.entries()) {
-    const wanted = lines.slice(at + 1).flatMap((each) => each.slice(0, 1));
+    const wanted = lines.slice(at + 1).flatMap((each) => each.find(({ isGrazing }) => !isGrazing) ?? each[0] ?? []);
     const route = place(link, lines[at] ?? [], [...routes.values()], wanted, scene);
     if (route === undefined) failed.push(link);
     else routes.set(link, route);
@@ -165,7 +168,8 @@ function linesOf(link: Link, { parts, lanes, rows, events }: Scene): readonly Pa
       );
       if (visible === undefined || more !== undefined) return [];
       const probes = PROBES.map((share) => squareAt(pointOfCurve(from, control, to, share), 9));
-      return [{ line, from, to, visible, probes }];
+      const isGrazing = obstacles.some((box) => crosses(line, grow(box, GRAZING)));
+      return [{ line, from, to, visible, probes, isGrazing }];
     }),
   );
 }
@@ -183,7 +187,8 @@ function place(link: Link, paths: readonly Path[], all: readonly Placed[], wante
       other.from.y - margin < to.y && from.y < other.to.y + margin;
     const placed = all.filter((other) => isNear(other.path, (other.room.height + height) / 2 + 8));
     if (placed.some((other) => crosses(line, other.room) || runsAlong(path, other.path))) continue;
-    const own = rank + CROSSING_COST * placed.filter((other) => intersects(line, other.line)).length;
+    const crossings = placed.filter((other) => intersects(line, other.line)).length;
+    const own = rank + CROSSING_COST * crossings + (path.isGrazing ? GRAZING_COST : 0);
     if (best !== undefined && best.cost <= own) continue;
     const length = lengthOf(visible);
     for (const share of SHARES) {

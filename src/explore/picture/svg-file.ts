@@ -36,11 +36,13 @@ const LEGEND: Font = { size: 12, lineHeight: 18, isBold: false };
 const MARGIN = 20;
 /** With its title, a short trace fills a slide of 16:9. */
 const ROOM = { width: 920, height: 400 };
+/** The room for each step of a longer trace. */
+const ROW = 28;
 const MIN_WIDTH = 600;
 
 /** Returns an SVG document with a title, the paragraphs of a caption, the diagram and its legend. */
 export function formatStorySvg(story: Story, title: string, captions: readonly string[]): string {
-  const layout = layOut(story, ROOM);
+  const layout = layOut(story, { ...ROOM, height: Math.max(ROOM.height, ROW * (story.sentences.length + 2)) });
   const width = Math.max(MIN_WIDTH, layout.width, wrap([title], TITLE, ROOM.width).width);
   const [heading, caption] = [wrap([title], TITLE, width), wrap(captions, CAPTION, width)];
   const headerTop = heading.height + caption.height + 16;
