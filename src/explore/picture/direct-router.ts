@@ -41,7 +41,7 @@ const [CROSSING_COST, BLOCKING_COST, LANE_COST, GRAZING_COST] = [1.6, 2.5, 4, 5]
 /** What an arrow without a place gains in height at each end. */
 const GROWTH = 16;
 /** At 1, a line leaves horizontally and arrives vertically. */
-const BENDS = [0, 0.3, -0.3, 0.55, -0.55, 0.8, -0.8];
+const BENDS = [0, -0.3, 0.3, -0.55, 0.55, -0.8, 0.8];
 /** How far below its sender a message in transit ends. */
 const DROPS = [28, 44, 60, 16, 80, 104];
 /** Shares of a line at which its label is tried. */

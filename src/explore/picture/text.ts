@@ -89,7 +89,7 @@ function wrapParagraph(text: string, font: Font, width: number): readonly string
 /** `flag[0] = false`, `time: 3` and a short quotation count as one word if they fit a line. */
 function wordsOf(text: string, font: Font, width: number): readonly string[] {
   const longest = Math.max(width, LONGEST_WORD * font.size);
-  return (text.match(/“[^”]{1,40}”[^ ]*|[^ ]+(?: :?= [^ ]+|(?<=:) [^ ]{1,8}(?![^ ]))?/g) ?? [])
+  return (text.match(/“[^”]{1,40}”[^ ]*|[^ ]+(?: :?= [^ ]+|(?<=:) [^ “]{1,8}(?![^ ]))?/g) ?? [])
     .flatMap((phrase) => (measure(phrase, font) <= width ? [phrase] : phrase.split(/ +/)))
     .flatMap((word) => (measure(word, font) <= longest ? [word] : breakWord(word, font, longest)));
 }
