@@ -14,7 +14,8 @@ type Mode = keyof typeof MODES;
 type Answer =
   | { readonly kind: "running"; readonly cancel: () => void }
   | { readonly kind: "error"; readonly message: string }
-  | { readonly kind: "compared"; readonly compared: Compared };
+  /** `isNeutral`: the question was asked while the verdict was hidden, so the answer does not give it away. */
+  | { readonly kind: "compared"; readonly compared: Compared; readonly isNeutral?: boolean };
 
 const mode = signal<Mode>("replay");
 const view = signal("");
@@ -35,8 +36,10 @@ export function TwoRunsTab({ session }: { readonly session: Session }) {
   const shown = session.shown.value;
   if (shown === undefined) return <p class="two-runs muted">There is no run to compare.</p>;
   const own = answers[mode.value].value;
-  const isOutdated = own?.kind === "compared" && own.compared.first.spec.text !== shown.spec.text;
-  const earlier = mode.value === "replay" ? earlierRun.value : undefined;
+  const isHidden = session.verdict.value === "hidden";
+  const isOutdated =
+    own?.kind === "compared" && (own.compared.first.spec.text !== shown.spec.text || (isHidden && !own.isNeutral));
+  const earlier = mode.value === "replay" && !isHidden ? earlierRun.value : undefined;
   const answer: Answer | undefined =
     (isOutdated ? undefined : own) ?? (earlier && { kind: "compared", compared: earlier });
   return (
@@ -85,8 +88,11 @@ function Question({ session, shown }: { readonly session: Session; readonly show
     const spec = model === current ? shown.spec : { ...shown.spec, model, constants: {} };
     const first = isView ? runUpTo(shown) : runOf(shown);
     const { search } = session.workers;
-    const question = { first, spec, view: view.value, condition: condition.value };
-    void ask(mode.value, first, (signal) => search.call(isView ? "findRun" : "replayRun", question, { signal }));
+    const isNeutral = session.verdict.value === "hidden";
+    const question = { first, spec, isNeutral, view: view.value, condition: condition.value };
+    void ask(mode.value, first, isNeutral, (signal) =>
+      search.call(isView ? "findRun" : "replayRun", question, { signal }),
+    );
   };
   return (
     <form onSubmit={submit}>
@@ -164,6 +170,7 @@ function runUpTo(shown: Shown): SpecRun {
 async function ask(
   of: Mode,
   first: SpecRun,
+  isNeutral: boolean,
   call: (signal: AbortSignal) => Promise<Comparison | undefined>,
 ): Promise<void> {
   const answer = answers[of];
@@ -175,7 +182,7 @@ async function ask(
     (comparison): Answer =>
       comparison === undefined
         ? { kind: "error", message: "This model has no initial state." }
-        : { kind: "compared", compared: { ...comparison, first } },
+        : { kind: "compared", compared: { ...comparison, first }, isNeutral },
     (error): Answer => ({ kind: "error", message: messageOf(error) }),
   );
   if (answer.value === running) answer.value = result;

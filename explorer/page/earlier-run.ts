@@ -78,8 +78,8 @@ async function replayOn(session: Session, shown: Shown, from: NonNullable<typeof
   if (first.spec.file !== spec.file) return;
   // A new counterexample stays, unless the user had left one for a walk that the change does not affect.
   const isFree = shown.walk.steps.length === 0 || (comparison.isIdentical && isByHand(compared) && hadFailure);
-  // The place where a replay stops would give away a hidden verdict.
-  const isReplaced = isFree && (comparison.isIdentical || session.verdict.peek() !== "hidden");
+  // A counterexample, or the place where a replay stops, would give away a hidden verdict.
+  const isReplaced = isFree && ((comparison.isIdentical && isByHand(compared)) || session.verdict.peek() !== "hidden");
   const isKept =
     comparison.isIdentical && comparison.runs.tone !== "good" && (isReplaced || isSameWalk(walk, shown.walk));
   isOffered.value = !isKept;

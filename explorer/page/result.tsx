@@ -94,7 +94,7 @@ function Done({ session, spec, report }: DoneProps) {
     );
   }
   if (session.verdict.value === "hidden") return <Hidden session={session} />;
-  const { status, isTimedOut, noStart, headline, surprises, comment, basis, outcomes, findings } = report;
+  const { status, isTimedOut, noStart, headline, surprises, caveat, comment, basis, outcomes, findings } = report;
   const isExpected = surprises === undefined ? status === "holds" : surprises.length === 0;
   const tones = isExpected ? { holds: "good", fails: "expected" } : { holds: "warn", fails: "bad" };
   const tone = status === "incomplete" ? "warn" : tones[status];
@@ -114,7 +114,7 @@ function Done({ session, spec, report }: DoneProps) {
       </button>
       <div class={`verdict ${tone}`} role="status">
         <strong>{headline}</strong>
-        {[...(surprises ?? []), ...noStart].map((line) => (
+        {[...(surprises ?? []), ...(caveat ? [caveat] : []), ...noStart].map((line) => (
           <p key={line} class="surprise">
             <Prose text={line} />
           </p>

@@ -33,6 +33,10 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
     await expectText(page, ".verdict.warn").toMatch(/^Holds unexpectedly.*expects Alone to fail.*too wide\.$/);
     await page.getByLabel("Model").selectOption("hopeful");
     await expectText(page, ".verdict.bad strong").toBe("Fails unexpectedly: Alone.");
+    const later = await opened.open(
+      linkTo(race.replace("{ fails Alone }", "{ fails Alone  holds Ends }\nproperty Ends: eventually false")),
+    );
+    await expectText(later, ".verdict.expected .surprise").toBe("Not decided: Ends.");
   });
 
   it("gives nothing away until the verdict is revealed", async () => {

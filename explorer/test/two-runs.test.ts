@@ -28,6 +28,12 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", { timeout: 9
     await page.getByRole("button", { name: "Side by side" }).click();
     await expectText(page, ".side-by-side .stop").toContain("flag[1 - i] is true, turn == i is false");
     expect(await axeViolations(page)).toEqual([]);
+
+    await page.selectOption("#model", "swapped");
+    await expectText(page, ".conclusion").toContain("MutualExclusion is still violated");
+    await page.getByRole("button", { name: "Hide verdict" }).click();
+    await expectState(page).toBe("State 1 of 1");
+    expect(await page.locator(".conclusion, .side-by-side").count()).toBe(0);
   });
 
   it("finds the run that Zoe cannot tell from the counterexample, and opens it", async () => {

@@ -2,11 +2,11 @@ import { type CheckResult, type ClaimResult, check, type Explanation, type Model
 import type { Failure } from "../../src/explore/picture/failure.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../src/report/claims.js";
-import { findSurprises } from "../../src/report/expected-result.js";
+import { findSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
 import { formatFailing, quote } from "../../src/report/explain-violation.js";
 import { formatFinding } from "../../src/report/findings.js";
 import { formatFairnessLines } from "../../src/report/loop-fairness.js";
-import { formatAfterSteps } from "../../src/report/phrases.js";
+import { formatAfterSteps, joinWords } from "../../src/report/phrases.js";
 import { formatFaultTitle } from "../../src/report/runtime-errors.js";
 import { plain } from "../../src/report/style.js";
 import { formatBindings, formatDatum } from "../../src/report/values.js";
@@ -27,6 +27,8 @@ export type CheckReport =
       readonly headline: string;
       /** Differences from what the model expects; undefined if it expects nothing with these constants. */
       readonly surprises: readonly string[] | undefined;
+      /** Names the claims of the model that `as expected` does not cover: `Not decided: Served.` */
+      readonly caveat?: string | undefined;
       /** The comment of the model in the spec. */
       readonly comment: string | undefined;
       readonly basis: string;
@@ -109,7 +111,14 @@ function describeVerdict(result: CheckResult, model: Model, { constants }: SpecI
   if (result.status === "incomplete") return { headline, surprises };
   const isOtherVerdict = result.status === "holds" ? found.missing.length > 0 : found.unexpected.length > 0;
   const remark = surprises.length === 0 ? " as expected" : isOtherVerdict ? " unexpectedly" : ", but not as expected";
-  return { headline: headline.replace(":", `${remark}:`), surprises };
+  const open = surprises.length === 0 ? listUnconfirmed(result, model) : [];
+  // A saved result may leave out the very claim that the model expects to fail.
+  if (result.status === "holds" && open.length > 0) return { headline, surprises: undefined, caveat: caveatOf(open) };
+  return { headline: headline.replace(":", `${remark}:`), surprises, caveat: caveatOf(open) };
+}
+
+function caveatOf(claims: readonly string[]): string | undefined {
+  return claims.length === 0 ? undefined : `Not decided: ${joinWords(claims)}.`;
 }
 
 function faults({ faults: all }: CheckResult): readonly Outcome[] {

@@ -30,12 +30,14 @@ interface Request {
   readonly first: SpecRun;
   /** The spec of the second run. */
   readonly spec: SpecInput;
+  /** True if the comparison must not name a violation. */
+  readonly isNeutral?: boolean;
 }
 
 /** Returns undefined if the specs have nothing in common. */
-export async function replayRun({ first, spec }: Request): Promise<Comparison | undefined> {
+export async function replayRun({ first, spec, isNeutral }: Request): Promise<Comparison | undefined> {
   const [own, stepper] = [await stepperOf(first.spec), await stepperOf(spec)];
-  const run = toFirstRun(first, own);
+  const run = { ...toFirstRun(first, own), ...(isNeutral && { claim: undefined }) };
   const replayed = replay(stepper, run.trace, { ...run, of: own.model });
   if (replayed === undefined) return undefined;
   const { start, steps, claim, isIdentical } = replayed;

@@ -10,6 +10,7 @@ import { loadRun } from "../node/saved-run.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { loadModel, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
+import { splitConstants } from "./explorer-spec.js";
 import { Interrupt } from "./interrupt.js";
 import { compileSaved } from "./saved-model.js";
 import { termination } from "./supervisor-messages.js";
@@ -25,6 +26,8 @@ export interface CompareCommand extends SpecOptions {
   readonly ends?: string | undefined;
   readonly maxStates?: number | undefined;
 }
+
+type Saved = ReturnType<typeof loadRun> & { readonly file: string };
 
 /** The first run and its model. The text in a saved run may have errors: a file that it refines may be gone. */
 interface Origin {
@@ -49,15 +52,14 @@ export async function runCompare(path: string, command: CompareCommand): Promise
     );
   if (view === undefined && command.with === undefined && command.from === undefined)
     throw nothingToCompare("there is no second run", "name another model with `--with`, or give `--view` and `--ends`");
-  const other = loadModel(path, { ...command, model: command.with ?? command.model });
+  const saved = command.from === undefined ? undefined : { file: command.from, ...loadRun(command.from) };
+  const other = loadModel(path, secondOptions(command, saved));
   if (other === undefined) return status.wrong;
   const interrupt = new Interrupt();
   try {
     const { signal } = interrupt;
     const first =
-      command.from === undefined
-        ? await checkFirst(path, command, other, signal)
-        : loadFirst(path, command.from, command);
+      saved === undefined ? await checkFirst(path, command, other, signal) : loadFirst(path, saved, command);
     if (typeof first === "number") return first;
     const stepper = createStepper(other);
     if (view === undefined || condition === undefined) return printReplay(first, stepper, command.from ?? path);
@@ -65,6 +67,14 @@ export async function runCompare(path: string, command: CompareCommand): Promise
   } finally {
     interrupt.release();
   }
+}
+
+/** If the command names no model, the question what an observer knows in a saved run is about the model of that run. */
+function secondOptions(command: CompareCommand, saved: Saved | undefined): SpecOptions {
+  const model = command.with ?? command.model;
+  if (model !== undefined || saved === undefined || command.view === undefined) return { ...command, model };
+  const constants = { ...splitConstants(saved.source.text).constants, ...command.constants };
+  return { ...command, model: saved.result.model, constants };
 }
 
 function nothingToCompare(message: string, hint: string): Error {
@@ -89,10 +99,9 @@ async function checkFirst(
   return status.incomplete;
 }
 
-function loadFirst(path: string, from: string, { claim, root }: CompareCommand): Origin {
-  const saved = loadRun(from);
+function loadFirst(path: string, saved: Saved, { claim, root }: CompareCommand): Origin {
   const run = firstRunOf(saved.result, claim);
-  if (run === undefined) throw noFirstRun(from, claim);
+  if (run === undefined) throw noFirstRun(saved.file, claim);
   const compilation = compileSaved(path, saved, root);
   return { run, model: compilation.model, compilation };
 }

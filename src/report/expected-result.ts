@@ -43,6 +43,13 @@ export function findSurprises(result: CheckResult, { chosen }: Model): Surprises
   };
 }
 
+/** Returns the claims about which the model expects something, and which this check has not decided. */
+export function listUnconfirmed(result: CheckResult, { chosen }: Model): readonly string[] {
+  const claims = (chosen?.expectations ?? []).flatMap((expected) => claimOf(expected, result) ?? []);
+  const open = claims.filter(({ status }) => status !== "holds" && status !== "holds within" && status !== "fails");
+  return [...new Set(open.map(({ name }) => sanitize(name)))];
+}
+
 /** Returns the last lines of a report if a failure is missing, or if the model's comment may explain a failure. */
 export function formatSurprises(result: CheckResult, model: Model, style: Style): string {
   const { missing = [], unexpected = [] } = findSurprises(result, model) ?? {};

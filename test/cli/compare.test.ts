@@ -18,7 +18,9 @@ describe("everystep compare", () => {
     everystep(["step", peterson, "--const", "Swapped=true"], { cwd, input: "P(0) P(0)\nsave a.run\n" });
     const ask = (...more: string[]) =>
       everystep(["compare", peterson, "--from", "a.run", "--view", "turn", "--ends", ...more], { cwd });
-    expect(ask("flag[0]")).toMatchObject({ status: 0, stdout: expect.stringContaining("with Swapped = true") });
+    // Without a model in the command, the search has the constants of the run.
+    expect(ask("Swapped")).toMatchObject({ status: 0, stdout: expect.stringContaining("another run") });
+    expect(ask("flag[0]", "--with", "right").stdout).toMatch(/with Swapped = false.*Found/s);
     expect(ask("turn == 0")).toMatchObject({ status: 1, stdout: expect.stringContaining("knows that it is false") });
     expect(ask("turn == 0", "--max-states", "3")).toMatchObject({
       status: 3,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { check, compile, type Model } from "../../src/index.js";
-import { findSurprises, formatSurprises } from "../../src/report/expected-result.js";
+import { findSurprises, formatSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
 import { plain } from "../../src/report/style.js";
 
 async function checked(model: string, end = "done when x == 3") {
@@ -28,6 +28,11 @@ describe("a result beside the expectations of its model", () => {
   it("accepts a deadlock that the model expects", async () => {
     const surprises = findSurprises(...(await checked("model m { holds Fits  deadlock }", "")));
     expect(surprises).toEqual({ missing: [], unexpected: [], others: [] });
+  });
+
+  it("lists the claims of the model that the first violation leaves undecided", async () => {
+    expect(listUnconfirmed(...(await checked("model m { fails Tiny  holds Small }")))).toEqual(["Small"]);
+    expect(listUnconfirmed(...(await checked("model m { holds Fits }")))).toEqual([]);
   });
 
   it("has no comparison without a model", async () => {
