@@ -3,7 +3,7 @@ import { findIndistinguishable } from "../explore/indistinguishable.js";
 import { replay } from "../explore/replay.js";
 import { describeIndistinguishable, describeReplay, type FirstRun } from "../explore/two-runs.js";
 import { formatTwoRuns } from "../explore/two-runs-text.js";
-import { type Compilation, check, createStepper, type Model, type Stepper } from "../index.js";
+import { type CheckResult, type Compilation, check, createStepper, type Model, type Stepper } from "../index.js";
 import { refuseUnknownClaims, type SpecOptions } from "../node/compile-file.js";
 import { callError, runOfOtherSpec } from "../node/errors.js";
 import { loadRun } from "../node/saved-run.js";
@@ -91,12 +91,21 @@ async function checkFirst(
   if (model === undefined) return status.wrong;
   const { claim, maxStates } = command;
   if (claim !== undefined) refuseUnknownClaims(model, [claim]);
-  const result = await check(model, { claims: claim === undefined ? undefined : [claim], maxStates, signal });
+  const options = { claims: claim === undefined ? undefined : [claim], maxStates, signal };
+  let result = await check(model, options);
+  // A deadlock or an error may end the check before it decides the claim.
+  if (result.status === "fails" && isUndecided(result, claim))
+    result = await check(model, { ...options, continue: true });
   const run = firstRunOf(result, claim);
   if (run !== undefined) return { run, model };
-  if (result.status !== "incomplete") throw noFirstRun(result.model === undefined ? path : result.model, claim);
+  if (result.status !== "incomplete" && !isUndecided(result, claim))
+    throw noFirstRun(result.model === undefined ? path : result.model, claim);
   writeError("Incomplete: the check ended before it found a first run.\n");
   return status.incomplete;
+}
+
+function isUndecided({ claims }: CheckResult, claim: string | undefined): boolean {
+  return claims.some(({ name, status }) => name === claim && status === "undecided");
 }
 
 function loadFirst(path: string, saved: Saved, { claim, root }: CompareCommand): Origin {
