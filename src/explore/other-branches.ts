@@ -43,7 +43,7 @@ export class OtherBranches {
   }
 }
 
-/** Returns the conditions that block more branches among `waits` than among `known`. They are compared by their text. */
+/** Returns the conditions, compared by their text, that block more branches among `waits` than among `known`. */
 export function waitsBeyond(waits: readonly Wait[], known: readonly Wait[]): readonly Wait[] {
   return waits.filter(({ text }) => branchesAt(text, waits) > branchesAt(text, known));
 }
