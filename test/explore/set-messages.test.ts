@@ -160,8 +160,12 @@ var root: Node = 1
 var keysOf: Node -> set of 1..4 = [n in Node: {}]
 action Insert(x in 1..4) { keysOf[root] := keysOf[root] union {x} }
 action Split(n in Node) { keysOf[n] := {} }
+action SplitChild(p in domain(keysOf)) { keysOf[p] := {} }
+action Merge(p in Node) { keysOf[p] := {} }
+action Clear(p in 1..2) { keysOf[root] := {} }
 action Delete(key in 1..4, t in 1..2) { keysOf[root] := keysOf[root] \\ {key} }`);
   expect(walk("Insert(3)", "Split(2)", "Delete(3, 2)").actors).toEqual(["system", "system", "2"]);
+  expect(walk("SplitChild(3)", "Merge(2)", "Clear(1)").actors).toEqual(["system", "system", "1"]);
 });
 
 it("makes no messages of data", () => {

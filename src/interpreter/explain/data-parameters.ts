@@ -36,7 +36,9 @@ function holdsData(name: string, setName: string, model: Model): boolean {
   if (isNameOfData(setName)) return true;
   if ([setName, name].some((each) => PARTICIPANT.test(wordsOf(each).at(-1) ?? ""))) return false;
   if (isNameOfData(name) || (/^[kv]$/.test(name) && !/^[A-Z]/.test(setName))) return true;
-  return !/^[pt]$/.test(name) && isTree(model);
+  // `p` is a process in `p in Proc`, but a parent in `p in used`.
+  const isProcess = /^[pt]$/.test(name) && !/^(Node|Id|Page|Ptr|Addr)/.test(setName);
+  return !(isProcess && (name === "t" || !/^[a-z]/.test(setName))) && isTree(model);
 }
 
 /** True if the state is a tree in memory. Its nodes are data, unlike those of a network. */
