@@ -124,6 +124,11 @@ describe("the tables of a state", () => {
     expect(tablesIn(layOut().blocks)[0]?.legend).toBe("term·value");
   });
 
+  it("keep the row of a log that is always empty", () => {
+    const { text } = run(logs.replace("Add(s in 1..2,", "Add(s in {1},"), "Add(1, 1)");
+    expect(text().at(-1)).toBe("2||");
+  });
+
   it.each([
     [logs, ["Add(1, 1)", "Add(2, 2)", "Add(1, 2)"]],
     [generals, ["Hear(B, A)", "Hear(C, B)"]],

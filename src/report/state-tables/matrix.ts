@@ -11,6 +11,8 @@ import type { Part } from "./survey.js";
 
 /** Cells wrap only beyond this width. */
 const MAX_UNWRAPPED_WIDTH = 12;
+/** Up to this many sequences all have a row. An empty log is as telling as a full one. */
+const FEW_SEQUENCES = 5;
 
 type Keys = ReadonlyMap<string, Key>;
 type Grid = ReadonlyMap<string, ReadonlyMap<string, Datum>>;
@@ -68,7 +70,8 @@ export function sequenceMatrix(part: Part, context: Context): Table {
   const fitting = (context.room - widest([...rows.keys()]) - PADDING) / (compactWidthOf(shape.element) + PADDING);
   const length = Math.max(needed, Math.min(shape.length, Math.floor(fitting)));
   const columns = new Map(Array.from({ length }, (_, at) => [`${at + 1}`, { key: at + 1, isUsed: true }]));
-  return matrixOf(part, { rows, columns, shape: shape.element, gridOf }, context);
+  const hasIdleKeys = context.hasIdleKeys || rows.size <= FEW_SEQUENCES;
+  return matrixOf(part, { rows, columns, shape: shape.element, gridOf }, { ...context, hasIdleKeys });
 }
 
 function mapEntries(value: Datum | undefined, toRow: (value: Datum) => ReadonlyMap<string, Datum>): Grid {
