@@ -1,7 +1,11 @@
-import type { StepperStep, TraceStep } from "everystep";
-import { hasForm } from "../../src/report/plain-data.js";
+import type { TraceStep } from "everystep";
+import { keysOf } from "../../src/report/diagram-actors.js";
+import { addressOf, fieldsOf } from "../../src/report/message-fields.js";
+import { isSameDatum } from "../../src/report/plain-data.js";
+import { participantsIn } from "../../src/report/set-messages.js";
 import { formatActor } from "../../src/report/step.js";
 import { formatDatum } from "../../src/report/values.js";
+import type { Walk } from "../types.js";
 import type { View } from "../worker/describe-state.js";
 
 /** Number of colours in theme.css. */
@@ -13,28 +17,37 @@ export function actorClass(name: string, actors: readonly string[]): string {
   return `actor-${((at < 0 ? actors.length : at) % COLOURS) + 1}`;
 }
 
+/** Returns the value that names the participant of an action: a parameter, or the receiver of its message. */
+function participantOf(step: TraceStep): string | undefined {
+  if (step.kind !== "action") return undefined;
+  const messages = [...step.arguments, ...(step.witnesses ?? []).map(({ value }) => value)];
+  const receivers = messages.flatMap((message) => addressOf(message, "receiver") ?? []);
+  const named = participantsIn(step).filter((value) => fieldsOf(value).length === 0);
+  const value = receivers.find((each) => named.some((name) => isSameDatum(name, each))) ?? named[0] ?? receivers[0];
+  return value === undefined ? undefined : formatDatum(value);
+}
+
 /**
- * Returns a function that gives a step of a walk the colour of its participant. That is its process, or the first
- * parameter of its action if that is a name or a number. A process has the same colour as in the editor.
+ * Returns a function that gives a step the colour of its participant, or of its action if it has none. A process has
+ * the same colour as in the editor. Other participants follow the keys of a function, so that their colours stay.
  */
 export function colourByParticipant(
-  steps: readonly StepperStep[],
-  { actors, processes }: Pick<View, "actors" | "processes">,
+  { start, steps }: Pick<Walk, "start" | "steps">,
+  view: Pick<View, "actors" | "processes" | "steps">,
 ): (step: TraceStep) => string {
-  const parameterOf = ({ kind, arguments: [first] }: TraceStep): string | undefined => {
-    const isName = typeof first === "number" || (hasForm(first, "variant") && first.arguments === undefined);
-    return kind === "action" && isName ? formatDatum(first) : undefined;
-  };
-  const values = new Set(steps.flatMap(({ step }) => parameterOf(step) ?? []));
+  const { actors, processes } = view;
+  const values = [...new Set([...steps, ...view.steps].flatMap(({ step }) => participantOf(step) ?? []))];
   const processOf = (value: string): string | undefined => {
     const [only, other] = processes.filter((name) => name.endsWith(`(${value})`));
     return other === undefined ? only : undefined;
   };
-  const others = [...values].filter((value) => processOf(value) === undefined);
-  const order = [...processes, ...others, ...actors.slice(processes.length)];
+  const others = values.filter((value) => processOf(value) === undefined);
+  const functions = others.length === 0 ? [] : start.values.map((value) => keysOf(value).map(formatDatum));
+  const keys = functions.find((own) => others.some((value) => own.includes(value))) ?? [];
+  const order = [...new Set([...processes, ...keys, ...others, ...actors])];
   return (step) => {
     if (step.kind === "lose") return "";
-    const value = parameterOf(step);
+    const value = participantOf(step);
     const own = step.kind === "label" ? formatActor(step) : step.name;
     return actorClass(value === undefined ? own : (processOf(value) ?? value), order);
   };

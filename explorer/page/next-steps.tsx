@@ -1,13 +1,12 @@
 import { useSignal } from "@preact/signals";
 import type { Ending, StepperStep } from "everystep";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { View } from "../worker/describe-state.js";
-import { actorClass } from "./actors.js";
+import { colourByParticipant } from "./actors.js";
 import { Avoidability } from "./avoidability.jsx";
 import { isVisible, sizeOf } from "./panels.js";
 import { takeRandomStep } from "./playback.js";
 import { Prose } from "./prose.jsx";
-import type { Session } from "./session.js";
+import type { Session, Shown } from "./session.js";
 import { stepNumbers } from "./step-keys.js";
 import { textWithoutActor } from "./step-text.js";
 
@@ -18,13 +17,14 @@ const MAX_BLOCKED = 4;
 
 /** The steps that are enabled, by process, and the conditions that block the others. */
 export function NextSteps({ session }: { readonly session: Session }) {
-  const view = session.shown.value?.view;
-  return view === undefined ? null : <Steps session={session} view={view} />;
+  const shown = session.shown.value;
+  return shown === undefined ? null : <Steps session={session} shown={shown} />;
 }
 
-function Steps({ session, view }: { readonly session: Session; readonly view: View }) {
+function Steps({ session, shown: { view, walk } }: { readonly session: Session; readonly shown: Shown }) {
   const all = useSignal(false);
-  const { steps, blocked, actors, ending, claims } = view;
+  const { steps, blocked, processes, ending, claims } = view;
+  const colourOf = colourByParticipant(walk, view);
   const violated = claims.filter(({ kind, value }) => kind !== "reachable" && value === false).map(({ name }) => name);
   const listed = all.value ? steps : steps.slice(0, MAX_LISTED);
   const groups = new Map<string, { readonly step: StepperStep; readonly number: number }[]>();
@@ -59,11 +59,11 @@ function Steps({ session, view }: { readonly session: Session; readonly view: Vi
         </p>
       )}
       {[...groups].map(([actor, group]) => (
-        <div key={actor} class={`group ${actorClass(actor, actors)}`} data-actor={actor}>
-          <h4>{actor}</h4>
+        <div key={actor} class="group" data-actor={actor}>
+          <h4 class={processes.includes(actor) && group[0] ? colourOf(group[0].step.step) : undefined}>{actor}</h4>
           <ol>
             {group.map(({ step, number }) => (
-              <li key={number}>
+              <li key={number} class={colourOf(step.step)}>
                 <Step session={session} step={step} number={number} violated={violated} />
               </li>
             ))}

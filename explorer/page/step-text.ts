@@ -1,8 +1,11 @@
 import type { StepperStep } from "everystep";
+import { formatBriefStep } from "../../src/report/message-label.js";
+import { formatStep } from "../../src/report/step.js";
 
 /** Returns the description of a step for a list under its actor. An action with parameters keeps its name. */
 export function textWithoutActor(step: StepperStep): string {
-  const text = textAfterActor(step);
+  const description = step.description.replace(formatStep(step.step), () => formatBriefStep(step.step, true));
+  const text = textAfterActor({ ...step, description });
   if (step.step.kind === "lose") return step.description;
   return /^(\(| with )/.test(text) ? `${step.actor}${text}` : text.trimStart();
 }

@@ -32,7 +32,7 @@ export function TraceList({ session }: { readonly session: Session }) {
   if (shown === undefined) return null;
   const { walk, position, view, outcome } = shown;
   const { failure, loop, failing } = endOf(shown);
-  const colourOf = colourByParticipant(walk.steps, view);
+  const colourOf = colourByParticipant(walk, view);
   const last = walk.steps.length;
   const all = Array.from({ length: Math.ceil(last / CHUNK_SIZE) }, (_, at) => at * CHUNK_SIZE);
   const skipped = Math.max(0, Math.min(Math.ceil(position / CHUNK_SIZE - MAX_CHUNKS / 2 - 1), all.length - MAX_CHUNKS));

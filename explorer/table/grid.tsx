@@ -13,6 +13,8 @@ const MAX_CELLS = 1200;
 const MIN_ROWS = 30;
 /** Characters of a value that stays on one line. */
 const MAX_UNWRAPPED = 24;
+/** A longer line, such as a message, gets a wide column. Otherwise it would make its whole row high. */
+const MAX_NARROW = 56;
 
 interface GridProps {
   readonly table: TraceTable;
@@ -133,7 +135,7 @@ function GridRow({ row, columns, starts, layout, colour, isCurrent, failure, go 
     () => (
       <tr class={`${colour} ${isCurrent ? "selected" : ""}`} onClick={() => go(state ?? before ?? 0)}>
         <th scope="row" class="step-cell">
-          <button type="button" {...rovingItem(isCurrent)} title={step?.says ? formatStep(step) : undefined}>
+          <button type="button" {...rovingItem(isCurrent)} title={step && formatStep(step)}>
             <span class="number">{markerOf(row)}</span>{" "}
             <span class="what">
               {step?.says ? sanitize(step.says) : step && <StepName step={step} hasChoices={false} />}
@@ -150,6 +152,7 @@ function GridRow({ row, columns, starts, layout, colour, isCurrent, failure, go 
             isChanged && "changed",
             hasForm(values[at], "said") && "sentence",
             lines.some((line) => line.length > MAX_UNWRAPPED) && "long",
+            lines.some((line) => line.length > MAX_NARROW) && !hasForm(values[at], "said") && "wide",
           ];
           return (
             <td key={at} class={classes.filter(Boolean).join(" ")}>

@@ -86,7 +86,7 @@ function TablePanel({ session, shown, variables }: PanelProps) {
       <Grid
         table={table}
         position={position}
-        colourOf={colourByParticipant(walk.steps, view)}
+        colourOf={colourByParticipant(walk, view)}
         go={(state) => session.go(state)}
         remove={remove}
       />

@@ -30,6 +30,24 @@ describe.skipIf(chromium === undefined)("the trace as a table", () => {
     return page;
   };
 
+  it("names a message by its ends, and colours each step by its participant", async () => {
+    const page = await open(`spec Votes
+type Kind = Ask | Vote
+var msgs: set of {mtype: Kind, mterm: 0..1, msource: 1..2, mdest: 1..2} = {}
+var won: 1..2 -> bool = [s in 1..2: false]
+action Stand(term in {1}, s in {2}) { msgs := {{mtype: Ask, mterm: term, msource: s, mdest: 1}} }
+action HandleAsk(m in msgs) { when m.mtype == Ask  msgs := {{mtype: Vote, mterm: 1, msource: 1, mdest: 2}} }
+action Count(m in msgs) { when m.mtype == Vote  won[m.mdest] := true }
+invariant Open: not won[2]`);
+    const rows = page.locator(".trace-table tbody tr:nth-child(n + 2)");
+    const colours = (all: Element[]) => all.map((each) => each.classList[0]);
+    await poll(() => rows.locator(".message").allTextContents()).toEqual(["(2 → 1)", "(1 → 2: Vote)"]);
+    expect(await rows.evaluateAll(colours)).toEqual(["actor-2", "actor-1", "actor-2"]);
+    const next = page.locator(".next .group li");
+    expect(await next.evaluateAll(colours)).toEqual(["actor-2", "actor-2"]);
+    expect(await next.last().textContent()).toContain("Count(1 → 2: Vote, term 1)");
+  });
+
   it("has columns that the user chooses, and exports them", async () => {
     const page = await open(orders);
     await headings(page).toEqual(["Step", "told×", "n×", "heard×"]);

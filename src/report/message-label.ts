@@ -75,6 +75,31 @@ function formatValue(value: Datum): string {
 }
 
 /**
+ * Formats a step with each message among its arguments in few words: `Receive(1 → 2: Vote term 3)`. Without
+ * `hasValues`, a message has only its ends, and its kind unless the action is named after it: `HandleVote(1 → 2)`.
+ */
+export function formatBriefStep(step: TraceStep, hasValues: boolean): string {
+  if (step.kind !== "action" || !step.arguments.some(isAddressed)) return formatStep(step);
+  const texts = step.arguments.map((value) => {
+    if (!isAddressed(value)) return formatDatum(value);
+    const [from = null, to = null] = [addressOf(value, "sender"), addressOf(value, "receiver")];
+    const ends = `${formatDatum(from)} → ${formatDatum(to)}`;
+    const kind = hasValues ? undefined : kindOf(value);
+    if (kind !== undefined) return isNamedAfter(step, kind) ? ends : `${ends}: ${formatDatum(kind)}`;
+    return `${ends}: ${labelMessage(value, (end, name) => name === (end === "sender" ? from : to))}`;
+  });
+  return `${sanitize(step.name)}(${texts.join(", ")})`;
+}
+
+function isAddressed(value: Datum): boolean {
+  return addressOf(value, "sender") !== undefined && addressOf(value, "receiver") !== undefined;
+}
+
+function isNamedAfter({ name }: TraceStep, kind: Datum | undefined): boolean {
+  return hasForm(kind, "variant") && name.endsWith(kind.variant);
+}
+
+/**
  * Returns the text of a step without what the arrows of these messages show: `Receive(Vote)`. Undefined if the step has
  * none of them as an argument or a binding.
  */
@@ -89,5 +114,8 @@ export function labelStep(step: TraceStep, messages: readonly string[]): string 
     arguments: step.arguments.map((value) => (drawn.includes(value) ? (kindOf(value) ?? { variant: "…" }) : value)),
     bindings: step.bindings.filter(({ value }) => !shown.some((each) => isSameDatum(each, value))),
   };
-  return formatStep(short) + formatChoices(short);
+  // `HandleVote(Vote)` would name the kind twice.
+  const [first = null, second] = step.arguments;
+  const isNamed = second === undefined && drawn.includes(first) && isNamedAfter(step, kindOf(first));
+  return (isNamed ? sanitize(step.name) : formatStep(short)) + formatChoices(short);
 }

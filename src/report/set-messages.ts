@@ -64,7 +64,7 @@ export function findSetMessages(trace: Trace, moves: readonly Move[]): SetMessag
 }
 
 /** Returns the arguments that can name a participant. */
-function participantsIn({ kind, arguments: values, dataArguments }: TraceStep): readonly Datum[] {
+export function participantsIn({ kind, arguments: values, dataArguments }: TraceStep): readonly Datum[] {
   return kind === "label"
     ? values
     : values.filter((value, at) => mayBeParticipant(value) && !dataArguments?.includes(at));
