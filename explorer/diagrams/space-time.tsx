@@ -213,7 +213,7 @@ function render({ tag, attributes, content }: Shape): VNode {
   return h(tag, attributes, typeof content === "string" ? content : content?.map(render));
 }
 
-function drawRow({ top, y, number, sentence, note }: PlacedRow, { numbersX, sentencesX }: Layout): VNode {
+function drawRow({ top, y, number, sentence, effects, note }: PlacedRow, { numbersX, sentencesX }: Layout): VNode {
   const { lineHeight, size } = sentence.font;
   const above = y - top - Math.max(lineHeight, sentence.height) / 2;
   const style = { padding: `${above}px 0 0 ${numbersX}px`, fontSize: `${size}px`, lineHeight: `${lineHeight}px` };
@@ -224,6 +224,14 @@ function drawRow({ top, y, number, sentence, note }: PlacedRow, { numbersX, sent
       </span>
       <span class="what">
         {sentence.lines.join(" \n")}
+        {effects.lines.length > 0 && (
+          <span
+            class="effects"
+            style={{ fontSize: `${effects.font.size}px`, lineHeight: `${effects.font.lineHeight}px` }}
+          >
+            {effects.lines.join(" \n")}
+          </span>
+        )}
         {note.lines.length > 0 && <strong>{note.lines.join(" \n")}</strong>}
       </span>
     </span>

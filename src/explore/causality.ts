@@ -3,9 +3,11 @@ import type { Model } from "../model/ir.js";
 import { labelStep } from "../report/message-label.js";
 import type { Arrow } from "../report/space-time-diagram.js";
 import { formatChoices, formatStep } from "../report/step.js";
+import { withWaits } from "./deadlock-waits.js";
 import { withLabels } from "./participant-labels.js";
 import { drawWithParticipants } from "./participants.js";
 import { findSharedAccesses } from "./shared-accesses.js";
+import { listEffects, withChoicesOnly } from "./step-effects.js";
 import { withVariables } from "./variable-order.js";
 
 /*
@@ -27,6 +29,8 @@ export interface Causality {
   readonly columns: readonly string[];
   /** For each participant, what the spec shows about it in the first state: `traitor`, `clock 0`. */
   readonly columnLabels?: readonly (readonly string[])[] | undefined;
+  /** If the trace ends in a deadlock, the lines that say for each participant what it waits for. */
+  readonly waits?: readonly (readonly string[])[] | undefined;
   readonly events: readonly CausalEvent[];
   readonly arrows: readonly CausalArrow[];
 }
@@ -39,8 +43,10 @@ export interface CausalEvent {
   readonly column: number;
   /** `P(1): ask → give`, `Send(1, 2)` */
   readonly text: string;
-  /** What a picture writes instead of `text`, if that repeats a message in a variable: `Receive(Vote)`. */
+  /** What a picture writes instead of `text`, if that repeats its messages or its effects: `Receive(Vote)`. */
   readonly label?: string | undefined;
+  /** What a step without a `says` sentence assigns: `fork[1] := 0`. */
+  readonly effects?: readonly string[] | undefined;
   readonly isLoss: boolean;
   /** What the spec shows about the participant after this event, as far as the event changed it: `clock 3`. */
   readonly labels?: readonly string[] | undefined;
@@ -77,13 +83,15 @@ export interface CausalityOptions {
  * @throws RangeError if the trace does not belong to this model
  */
 export function causality(trace: Trace, model: Model, options: CausalityOptions = {}): Causality {
-  const { participants: columns, steps, inTransit } = drawWithParticipants(trace, model, options.failing);
+  const { participants: columns, steps, inTransit, slots } = drawWithParticipants(trace, model, options.failing);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
   const eventOf = (sent: number | undefined) => (sent === undefined ? undefined : eventAt.get(sent - 1));
+  const channelOf = (mailbox: string): string => mailbox.replace(/\[.*/, "");
+  const channels = new Set(taken.flatMap(({ step }) => step.arrows.map(({ mailbox }) => channelOf(mailbox))));
   const arrow = (
     kind: CausalArrow["kind"],
-    { from, to, message, label, sent }: Arrow,
+    { from, to, mailbox, message, label, sent }: Arrow,
     event?: number,
   ): CausalArrow => ({
     kind,
@@ -92,7 +100,8 @@ export function causality(trace: Trace, model: Model, options: CausalityOptions 
     fromColumn: columns.indexOf(from),
     toColumn: columns.indexOf(to),
     text: message,
-    label,
+    // Among several channels, a bare number has no meaning without the name of its channel.
+    label: channels.size > 1 && /^(-?\d+|true|false)$/.test(label) ? `${channelOf(mailbox)} ${label}` : label,
   });
   const messages = [
     ...taken.flatMap(({ step }, event) =>
@@ -111,9 +120,12 @@ export function causality(trace: Trace, model: Model, options: CausalityOptions 
     const after = [...new Set([...sends, lastOf.get(actor)])].filter((other) => other !== undefined);
     if (actor !== undefined) lastOf.set(actor, event);
     const inVariables = arrows.slice(step.messages.length).map(({ message }) => message);
-    const label = labelStep(step, inVariables);
-    return { state, column, text, ...(label === undefined ? {} : { label }), isLoss: actor === undefined, after };
+    const effects = listEffects(trace, state, { step, owner: messages.length > 0 ? actor : undefined }, slots);
+    const brief = effects.length > 0 || arrows.length > 0 ? withChoicesOnly(step, model) : step;
+    const label = labelStep(brief, inVariables) ?? formatStep(brief) + formatChoices(brief);
+    const texts = { text, ...(label !== text && { label }), ...(effects.length > 0 && { effects }) };
+    return { state, column, ...texts, isLoss: actor === undefined, after };
   });
-  const own = withLabels({ order, columns, events, arrows: messages }, trace);
+  const own = withWaits(withLabels({ order, columns, events, arrows: messages }, trace), trace, model);
   return order === "messages" ? own : withVariables(own, findSharedAccesses(trace, model, options.failing));
 }

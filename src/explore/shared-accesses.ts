@@ -108,7 +108,7 @@ function accessesOf({ accesses }: DescribedBranch, step: TraceStep, model: Model
   return [...variables, ...messages, ...label];
 }
 
-function describeAccess(
+export function describeAccess(
   { kind, slot, key }: SlotAccess,
   before: readonly Datum[],
   after: readonly Datum[],

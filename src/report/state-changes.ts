@@ -96,7 +96,7 @@ function findElementChange(path: string, before: readonly Datum[], after: readon
  */
 const MAX_CHANGE_WIDTH = 60;
 
-function formatChange({ before, after }: Change): string {
+export function formatChange({ before, after }: Change): string {
   const whole = `${formatDatum(before)} → ${formatDatum(after)}`;
   if (widthOf(whole) <= MAX_CHANGE_WIDTH && ![before, after].some(isSetOfRecords)) return whole;
   return formatDifference(before, after) ?? whole;

@@ -13,6 +13,7 @@ import { trackRouter } from "./track-router.js";
 
 const SENTENCE: Font = { size: 13, lineHeight: 16, isBold: false };
 const NOTE: Font = { ...SENTENCE, isBold: true };
+const EFFECTS: Font = { size: 12, lineHeight: 15, isBold: false };
 /** Widths at which labels can wrap. */
 const LABEL_WIDTHS = [210, 160, 124, 96, 68];
 /** A diagram with more events tries only one of them. */
@@ -64,6 +65,8 @@ export interface PlacedRow extends Row {
   /** Of the state after its event, from 1. */
   readonly number: string;
   readonly sentence: Text;
+  /** Below the sentence: what the step assigns. */
+  readonly effects: Text;
   /** Below the sentence of the last row: how the trace ends. */
   readonly note: Text;
 }
@@ -88,6 +91,8 @@ export interface Layout {
   readonly rows: readonly PlacedRow[];
   readonly events: readonly (PlacedLabel & { readonly isLoss: boolean; readonly isFailure: boolean })[];
   readonly arrows: readonly PlacedArrow[];
+  /** At the foot of the lanes: what the participants of a deadlock wait for. */
+  readonly waits: readonly PlacedLabel[];
   readonly loop: Line | undefined;
   readonly isFailure: boolean;
 }
@@ -99,7 +104,7 @@ interface Plan {
   readonly lanes: readonly number[];
   readonly numbersX: number;
   readonly sentencesX: number;
-  readonly texts: readonly Pick<PlacedRow, "number" | "sentence" | "note">[];
+  readonly texts: readonly Pick<PlacedRow, "number" | "sentence" | "effects" | "note">[];
   readonly width: number;
   /** Lower is better. */
   readonly cost: number;
@@ -134,7 +139,9 @@ function excessOf({ width, height, headerHeight }: Layout, room: Room): number {
 
 function planOf(story: Story, room: Room, parts: Parts, router: Router): Plan {
   const { causality, first = 0, loop } = story;
-  const halves = parts.headers.map(({ name, label }) => (Math.max(name.width, label.width) + HEADER_GAP) / 2);
+  const halves = parts.headers.map(
+    ({ name, label, wait }) => (Math.max(name.width, label.width, wait.width) + HEADER_GAP) / 2,
+  );
   const least = router.gaps.map((gap, at) => Math.max(gap, (halves[at - 1] ?? 0) + (halves[at] ?? 0)));
   const numbers = [first, ...causality.events.map(({ state }) => state)].map((state, row, { length }) =>
     loop !== undefined && row === length - 1 ? `↺ ${loop + 1}` : `${state + 1}`,
@@ -150,14 +157,21 @@ function planOf(story: Story, room: Room, parts: Parts, router: Router): Plan {
   const texts = numbers.map((number, row) => ({
     number,
     sentence: wrapEvenly([story.sentences[row - 1] ?? (first === 0 ? "Initial state" : "")], SENTENCE, wrapAt),
+    effects: wrap([causality.events[row - 1]?.effects?.join(", ") ?? ""], EFFECTS, wrapAt),
     note: wrap(row === numbers.length - 1 ? notesOf(story) : [], NOTE, wrapAt),
   }));
-  const textWidth = texts.reduce((most, { sentence, note }) => Math.max(most, sentence.width, note.width), 0);
+  const textWidth = texts.reduce(
+    (most, { sentence, effects, note }) => Math.max(most, sentence.width, effects.width, note.width),
+    0,
+  );
   const gaps = widen(least, free - textWidth, parts);
   const numbersX = left + sum(gaps);
   const width = Math.ceil(numbersX + numbersWidth + textWidth + 6);
   const heights = [
-    ...texts.map(({ sentence }, row) => Math.max(sentence.height, parts.marks[row]?.height ?? 0)),
+    ...texts.map(({ sentence, effects }, row) =>
+      Math.max(sentence.height + effects.height, parts.marks[row]?.height ?? 0),
+    ),
+    footHeightOf(parts),
     ...parts.links.map(({ label }) => label.height),
   ];
   return {
@@ -170,6 +184,11 @@ function planOf(story: Story, room: Room, parts: Parts, router: Router): Plan {
     width,
     cost: sum(heights) * (1 + (4 * Math.max(0, width - room.width)) / Math.max(1, room.width)),
   };
+}
+
+function footHeightOf({ headers }: Parts): number {
+  const height = Math.max(0, ...headers.map(({ wait }) => wait.height));
+  return height === 0 ? 0 : height + 2 * ROW_PADDING;
 }
 
 function notesOf({ loop, stays, failure }: Story): readonly string[] {
@@ -194,10 +213,10 @@ function raise(sizes: readonly number[], spare: number, limit: number): readonly
 }
 
 function stackRows({ texts, parts }: Plan, extents: readonly Extent[], height: number): readonly Row[] {
-  const needed = texts.map(({ sentence, note }, row) => {
+  const needed = texts.map(({ sentence, effects, note }, row) => {
     const half = Math.max(SENTENCE.lineHeight, sentence.height, parts.marks[row]?.height ?? 0) / 2 + ROW_PADDING;
     const { above = 0, below = 0 } = extents[row] ?? {};
-    const withNote = note.height === 0 ? half : Math.max(half, sentence.height / 2 + ROW_PADDING) + note.height;
+    const withNote = Math.max(half, sentence.height / 2 + effects.height + note.height + ROW_PADDING);
     return { above: Math.ceil(Math.max(half, above)), below: Math.ceil(Math.max(withNote, below)) };
   });
   const least = needed.map(({ above, below }) => above + below);
@@ -216,9 +235,15 @@ function complete(story: Story, room: Room, plan: Plan): Layout | undefined {
   const { parts, lanes, width, numbersX, sentencesX } = plan;
   const nameHeight = Math.max(0, ...parts.headers.map(({ name }) => name.height)) + 4;
   const headerHeight = nameHeight + Math.max(0, ...parts.headers.map(({ label }) => label.height)) + 5;
-  const routing = plan.router.route(lanes, (extents) => stackRows(plan, extents, (room.height ?? 0) - headerHeight));
+  const footHeight = footHeightOf(parts);
+  const height = (room.height ?? 0) - headerHeight - footHeight;
+  const routing = plan.router.route(lanes, (extents) => stackRows(plan, extents, height));
   if (routing === undefined) return undefined;
-  const { rows, routes } = routing;
+  const foot = routing.rows.at(-1)?.bottom ?? 0;
+  const rows = routing.rows.map((row) => (row.bottom === foot ? { ...row, bottom: foot + footHeight } : row));
+  const waits = parts.headers.flatMap(({ wait: { text, width, height } }, column) =>
+    width === 0 ? [] : [{ text, box: { x: lanes[column] ?? 0, y: foot + height / 2, width, height } }],
+  );
   const columns = parts.headers.map(({ name, label }, column) => {
     const x = lanes[column] ?? 0;
     return {
@@ -238,7 +263,7 @@ function complete(story: Story, room: Room, plan: Plan): Layout | undefined {
     return text ? [{ box, text, isLoss, isFailure: isFailure && hasEnd && event === length - 1 }] : [];
   });
   const arrows = parts.links.flatMap(({ style, fromRow, toRow = 0, label }, at): PlacedArrow[] => {
-    const route = routes[at];
+    const route = routing.routes[at];
     if (route === undefined) return [];
     const ends = [fromRow, toRow].flatMap((row) => events[row - 1] ?? []).map(({ box }) => grow(box, 2));
     const holes = label.width === 0 ? ends : [...ends, route.label];
@@ -255,6 +280,7 @@ function complete(story: Story, room: Room, plan: Plan): Layout | undefined {
     rows: rows.flatMap((row, at) => (plan.texts[at] ? [{ ...row, ...plan.texts[at] }] : [])),
     events,
     arrows,
+    waits,
     loop: loopOf(story, rows),
     isFailure,
   };

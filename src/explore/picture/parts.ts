@@ -37,7 +37,7 @@ export interface Mark extends Label {
 }
 
 export interface Parts {
-  readonly headers: readonly { readonly name: Text; readonly label: Label }[];
+  readonly headers: readonly { readonly name: Text; readonly label: Label; readonly wait: Label }[];
   /** By row; undefined in row 0. */
   readonly marks: readonly (Mark | undefined)[];
   readonly links: readonly Link[];
@@ -77,7 +77,7 @@ export interface Router {
 }
 
 /** `width`: that at which labels wrap. */
-export function measureParts({ columns, columnLabels, events, arrows }: Causality, width: number): Parts {
+export function measureParts({ columns, columnLabels, waits, events, arrows }: Causality, width: number): Parts {
   const links = arrows.map((arrow): Link => {
     const { from, to, fromColumn, toColumn } = arrow;
     return {
@@ -99,6 +99,7 @@ export function measureParts({ columns, columnLabels, events, arrows }: Causalit
   const headers = columns.map((name, column) => ({
     name: wrap([name], NAME, width),
     label: labelOf(columnLabels?.[column] ?? [], 0.75 * width, 6, 2),
+    wait: labelOf(waits?.[column] ?? [], 0.75 * width, 5, 2),
   }));
   return { headers, marks: [undefined, ...marks], links };
 }

@@ -54,13 +54,22 @@ export function drawHeader({ columns }: Layout, palette: Palette): readonly Shap
   );
 }
 
-export function drawLanes({ columns, rows, height, loop, isFailure }: Layout, palette: Palette): readonly Shape[] {
+export function drawLanes(
+  { columns, rows, height, loop, waits, isFailure }: Layout,
+  palette: Palette,
+): readonly Shape[] {
   const lanes = columns.map(({ x }) => `M${x} 0V${height}`).join("");
   const colour = isFailure ? palette.bad : palette.accent;
   const back = loop && rows.length > 1 ? [stroke([loop], colour, 2), drawHead(loop, "filled", colour, palette)] : [];
   return [
     { tag: "path", attributes: { d: lanes, stroke: palette.line, "stroke-width": 2 } },
     ...(back.length === 0 ? [] : [group("loop", back)]),
+    ...waits.map((wait) =>
+      group("wait", [
+        ...drawBox(wait.box, { fill: palette.panel, stroke: palette.bad, "stroke-width": 1.5, rx: 3 }),
+        ...drawLabel(wait, palette.bad),
+      ]),
+    ),
   ];
 }
 

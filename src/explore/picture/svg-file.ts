@@ -74,7 +74,7 @@ export function formatStorySvg(story: Story, title: string, captions: readonly s
 }
 
 function drawRows({ rows, sentencesX, isFailure }: Layout, width: number): readonly Shape[] {
-  return rows.map(({ top, y, bottom, number, sentence, note }, at) => {
+  return rows.map(({ top, y, bottom, number, sentence, effects, note }, at) => {
     const fill = isFailure && at === rows.length - 1 ? PALETTE.badSoft : at % 2 === 1 ? STRIPE : PALETTE.panel;
     const textTop = y - sentence.height / 2;
     return group("row", [
@@ -87,7 +87,13 @@ function drawRows({ rows, sentencesX, isFailure }: Layout, width: number): reado
         "end",
       ),
       ...drawText(sentence, sentencesX, textTop, at === 0 ? PALETTE.muted : PALETTE.text),
-      ...drawText(note, sentencesX, textTop + sentence.height, isFailure ? PALETTE.bad : PALETTE.accent),
+      ...drawText(effects, sentencesX, textTop + sentence.height, PALETTE.muted),
+      ...drawText(
+        note,
+        sentencesX,
+        textTop + sentence.height + effects.height,
+        isFailure ? PALETTE.bad : PALETTE.accent,
+      ),
     ]);
   });
 }

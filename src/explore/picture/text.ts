@@ -86,21 +86,38 @@ function wrapParagraph(text: string, font: Font, width: number): readonly string
   return lines;
 }
 
-/** `flag[0] = false`, `time: 3` and a short quotation count as one word if they fit a line. */
+/** A short quotation, `not granted`, `log := [1, 2]`, `flag[0] = false`, `time: 3`, `term 1,`, or a single word. */
+const PHRASE = new RegExp(
+  [
+    /“[^”]{1,40}”[^ ]*/,
+    /not [^ ]+/,
+    /[^ ]+ :?= (?:[[{][^\]}]{0,40}[\]}][^ ]*|[^ ]+)/,
+    /[^ ]+: [^ “]{1,8}(?![^ ])/,
+    /\w+ (?:[a-z]?\d+|\[\])(?:,(?= )|$)/,
+    /[^ ]+/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "g",
+);
+
+/** A phrase counts as one word if it fits a line. */
 function wordsOf(text: string, font: Font, width: number): readonly string[] {
   const longest = Math.max(width, LONGEST_WORD * font.size);
-  return (text.match(/“[^”]{1,40}”[^ ]*|[^ ]+(?: :?= [^ ]+|(?<=:) [^ “]{1,8}(?![^ ]))?/g) ?? [])
+  return (text.match(PHRASE) ?? [])
     .flatMap((phrase) => (measure(phrase, font) <= width ? [phrase] : phrase.split(/ +/)))
     .flatMap((word) => (measure(word, font) <= longest ? [word] : breakWord(word, font, longest)));
 }
 
+/** Breaks after a parenthesis or between the words of a name, if these fit. */
 function breakWord(word: string, font: Font, width: number): readonly string[] {
   const pieces: string[] = [];
   let used = Number.POSITIVE_INFINITY;
-  for (const character of word) {
-    const own = measure(character, font);
+  const parts = word.split(/(?<=[(_])|(?<=\p{Ll})(?=\p{Lu})/u);
+  for (const part of parts.flatMap((each) => (measure(each, font) <= width ? [each] : [...each]))) {
+    const own = measure(part, font);
     const isJoined = used + own <= width;
-    pieces.push(isJoined ? pieces.pop() + character : character);
+    pieces.push(isJoined ? pieces.pop() + part : part);
     used = isJoined ? used + own : own;
   }
   return pieces;
