@@ -84,7 +84,7 @@ invariant Small: digits[1] < 10
     await poll(() => nodes.count()).toBe(6);
     await nodes.filter({ hasText: "{1}" }).first().focus();
     await page.keyboard.press("Enter");
-    await expectText(page, ".current").toContain("P(1) at cs");
+    await expectText(page, ".current").toContain("1cs was wait");
     await field.fill("turm");
     await page.keyboard.press("Enter");
     await poll(() => page.locator(".state-graph [role=alert]").textContent()).toContain("turm");
