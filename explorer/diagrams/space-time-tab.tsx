@@ -35,7 +35,7 @@ function CausalPanel({ session, shown: { spec, walk, position, outcome } }: Caus
   const story = useStory(session, request, position);
   if (story === undefined) return null;
   const { events, arrows } = story.causality;
-  if (events.length === 0) return <p class="muted">Take a step to begin the diagram.</p>;
+  if (events.length === 0) return <p class="muted">Take a step to begin the diagram. Play takes random steps.</p>;
   return (
     <SpaceTime story={story} position={position} go={(state) => session.go(state)} fillsHeight>
       {arrows.some(({ kind }) => kind !== "variable") && (

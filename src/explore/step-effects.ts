@@ -10,7 +10,7 @@ import { bindingsOf } from "../values/evaluation-rules.js";
 
 /* A step without a `says` sentence is only a name. Its row in a diagram therefore lists what it assigns. */
 
-const MAX_EFFECTS = 6;
+const MAX_EFFECTS = 9;
 /** A longer value is replaced by its difference, or else left out. */
 const MAX_VALUE = 40;
 

@@ -39,7 +39,7 @@ var seen: set of 1..40 = 1..39
 var f: 1..9 -> bool = [k in 1..9: false]
 action All { seen := 1..40  f := [k in 1..9: true] }`)("All");
     const effects = causal.events[0]?.effects ?? [];
-    expect([effects[0], effects.length, effects.at(-1)]).toEqual(["seen: + 40", 7, "and 4 more"]);
+    expect([effects[0], effects.length, effects.at(-1)]).toEqual(["seen: + 40", 10, "and 1 more"]);
   });
 
   it.each([

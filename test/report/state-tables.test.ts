@@ -114,6 +114,15 @@ describe("the tables of a state", () => {
     expect(text({ hasIdleKeys: true })).toHaveLength(5);
   });
 
+  it("name every empty row, also if a column has its number", () => {
+    const { layOut } = run(
+      `var child: 1..3 -> 1..2 -> bool? = [n in 1..3: [i in 1..2: none]]
+      action Link(i in 1..2) { child[3][i] := true }`,
+      "Link(1)",
+    );
+    expect(tablesIn(layOut().blocks)[0]?.idle).toEqual(["1", "2"]);
+  });
+
   const logs = `
     var log: 1..2 -> seq of {term: 1..2, value: bool} max 2 = [s in 1..2: []]
     action Add(s in 1..2, t in 1..2) { when len(log[s]) < 2  log[s] := append(log[s], {term: t, value: true}) }`;

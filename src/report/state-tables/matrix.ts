@@ -93,7 +93,9 @@ function matrixOf(part: Part, axes: Axes, { state, before, room, hasIdleKeys }: 
   const width = Math.max(compactWidthOf(axes.shape), axes.shape.forms.has("none") ? "none".length : 1);
   const widthsUpTo = (cell: number) => [widest(usedRows), ...keys.map(({ length }) => Math.max(length, cell))];
   const widths = fitWidths(widthsUpTo(width), widthsUpTo(Math.min(width, MAX_UNWRAPPED_WIDTH)), room);
-  const isShown = (key: string): boolean => usedRows.includes(key) || usedColumns.includes(key);
+  // Row 1 and column 1 can be different things, such as a node and the position of a child.
+  const isIdleNumber = (key: string): boolean => typeof axes.rows.get(key)?.key === "number" && idleRows.includes(key);
+  const isShown = (key: string): boolean => usedRows.includes(key) || (usedColumns.includes(key) && !isIdleNumber(key));
   const idle = [...new Set([...idleRows, ...idleColumns])];
   return {
     kind: "table",
