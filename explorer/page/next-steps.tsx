@@ -12,7 +12,7 @@ import { textWithoutActor } from "./step-text.js";
 
 /** More steps than these are shown on request. */
 const MAX_LISTED = 60;
-/** A longer list of blocked steps starts collapsed, as does any beside a diagram, except in a deadlock. */
+/** Except in a deadlock, a longer list of blocked steps starts collapsed, as does any beside a diagram or violation. */
 const MAX_BLOCKED = 4;
 
 /** The steps that are enabled, by process, and the conditions that block the others. */
@@ -78,7 +78,9 @@ function Steps({ session, shown: { view, walk } }: { readonly session: Session; 
       {blocked.length > 0 && (
         <details
           class="blocked"
-          open={steps.length === 0 || (blocked.length <= MAX_BLOCKED && isVisible("Steps so far"))}
+          open={
+            steps.length === 0 || (blocked.length <= MAX_BLOCKED && violated.length === 0 && isVisible("Steps so far"))
+          }
         >
           <summary>Waiting</summary>
           <ul>

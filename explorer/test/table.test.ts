@@ -46,6 +46,9 @@ invariant Open: not won[2]`);
     const next = page.locator(".next .group li");
     expect(await next.evaluateAll(colours)).toEqual(["actor-2", "actor-2"]);
     expect(await next.last().textContent()).toContain("Count(1 → 2: Vote, term 1)");
+    await page.getByRole("button", { name: "Spec", exact: true }).click();
+    await page.locator(".trace li").first().waitFor();
+    expect(await page.locator(".next .blocked").getAttribute("open")).toBeNull();
   });
 
   it("has columns that the user chooses, and exports them", async () => {
