@@ -101,8 +101,11 @@ invariant A: x >= 0
 invariant B: x <= 3
 ${models}`;
 
-  async function unchecked(models: string, options: CheckOptions & { readonly model?: string } = {}) {
-    const { model } = compile(text(models), options.model === undefined ? {} : { model: options.model });
+  async function unchecked(
+    models: string,
+    { model: name, ...options }: CheckOptions & { readonly model?: string } = {},
+  ) {
+    const { model } = compile(text(models), name === undefined ? {} : { model: name });
     if (model === undefined) throw new Error("the spec has errors");
     const { findings } = await check(model, options);
     return findings.flatMap((each) => (each.kind.includes("check") && "name" in each ? [[each.kind, each.name]] : []));
