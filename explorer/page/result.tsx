@@ -113,7 +113,9 @@ function Done({ session, spec, report }: DoneProps) {
         Claims <span aria-hidden="true">{hasDetails.value ? "▴" : "▾"}</span>
       </button>
       <div class={`verdict ${tone}`} role="status">
-        <strong>{headline}</strong>
+        <div class="headline">
+          <strong>{headline}</strong> {report.remark && <span class="remark">{report.remark}</span>}
+        </div>
         {[...(surprises ?? []), ...(caveat ? [caveat] : []), ...noStart].map((line) => (
           <p key={line} class="surprise">
             <Prose text={line} />

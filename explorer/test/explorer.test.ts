@@ -73,7 +73,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
 
   it("opens at the failure of its first spec", async () => {
     const page = await open();
-    await expectVerdict(page).toBe("Fails as expected: Two.");
+    await expectVerdict(page).toBe("Fails: Two.");
     await expectState(page).toBe("State 5 of 5");
     expect(await page.locator(".claims .violated").textContent()).toContain("counter == 2false");
   });

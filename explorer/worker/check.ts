@@ -23,8 +23,10 @@ export type CheckReport =
       readonly errors?: undefined;
       readonly status: CheckResult["status"];
       readonly isTimedOut: boolean;
-      /** `Fails: MutualExclusion.`, `Fails as expected: MutualExclusion.` */
+      /** `Fails: MutualExclusion.` */
       readonly headline: string;
+      /** Stands beside the headline: `As expected.` */
+      readonly remark?: string | undefined;
       /** Differences from what the model expects; undefined if it expects nothing with these constants. */
       readonly surprises: readonly string[] | undefined;
       /** Names the claims of the model that `as expected` does not cover: `Not decided: Served.` */
@@ -110,11 +112,11 @@ function describeVerdict(result: CheckResult, model: Model, { constants }: SpecI
   const surprises = [...found.missing, ...found.unexpected, ...found.others];
   if (result.status === "incomplete") return { headline, surprises };
   const isOtherVerdict = result.status === "holds" ? found.missing.length > 0 : found.unexpected.length > 0;
-  const remark = surprises.length === 0 ? " as expected" : isOtherVerdict ? " unexpectedly" : ", but not as expected";
+  const remark = surprises.length === 0 ? "As expected." : isOtherVerdict ? "Unexpected!" : "But not as expected.";
   const open = surprises.length === 0 ? listUnconfirmed(result, model) : [];
   // A saved result may leave out the very claim that the model expects to fail.
   if (result.status === "holds" && open.length > 0) return { headline, surprises: undefined, caveat: caveatOf(open) };
-  return { headline: headline.replace(":", `${remark}:`), surprises, caveat: caveatOf(open) };
+  return { headline, remark, surprises, caveat: caveatOf(open) };
 }
 
 function caveatOf(claims: readonly string[]): string | undefined {
