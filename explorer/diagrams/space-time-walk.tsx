@@ -6,8 +6,8 @@ import type { Session } from "../page/session.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
 import { SpaceTime } from "./space-time.jsx";
 
-/** A longer walk is drawn in part: at most this many steps around the state that is shown. 200 miss 50 ms a step. */
-const MAX_STEPS = 100;
+/** A longer walk is drawn in part: `PART` steps around the state that is shown. With 100, a step takes over 50 ms. */
+const [MAX_STEPS, PART] = [100, 48];
 
 export interface WalkDiagramProps extends Pick<DiagramRequest, "spec" | "walk" | "failure"> {
   /** Provides the worker and reports errors. Its walk and position play no part. */
@@ -27,12 +27,13 @@ export function WalkDiagram({ session, spec, walk, failure, position, go }: Walk
 /** Returns the content of a walk's diagram around a state. Until the worker answers, that of the previous request. */
 export function useStory(session: Session, request: DiagramRequest, position: number): Story | undefined {
   const { spec, walk: whole, order, failure, stays } = request;
-  const first = firstStateOf(whole.steps.length, position);
+  const size = whole.steps.length > MAX_STEPS ? PART : MAX_STEPS;
+  const first = firstStateOf(whole.steps.length, position, size);
   const story = useSignal<Story | undefined>(undefined);
   useLayoutEffect(() => {
     let isCurrent = true;
-    const isEnd = first + MAX_STEPS >= whole.steps.length;
-    const steps = whole.steps.slice(first, first + MAX_STEPS);
+    const isEnd = first + size >= whole.steps.length;
+    const steps = whole.steps.slice(first, first + size);
     const walk = { start: whole.steps[first - 1]?.state ?? whole.start, steps, back: isEnd ? whole.back : undefined };
     const end = isEnd ? failure : undefined;
     session.workers.stepper.call("causalOrder", { spec, walk, order, failure: end }).then((found) => {
@@ -51,12 +52,12 @@ export function useStory(session: Session, request: DiagramRequest, position: nu
     return () => {
       isCurrent = false;
     };
-  }, [session, spec, whole, first, order, failure, stays, story]);
+  }, [session, spec, whole, first, size, order, failure, stays, story]);
   return story.value;
 }
 
 /** Returns the index of the first state to draw. It changes only after many steps, because all rows then move. */
-function firstStateOf(steps: number, position: number): number {
-  const quarter = MAX_STEPS / 4;
-  return quarter * Math.max(0, Math.min(Math.round(position / quarter) - 2, Math.ceil((steps - MAX_STEPS) / quarter)));
+function firstStateOf(steps: number, position: number, size: number): number {
+  const quarter = size / 4;
+  return quarter * Math.max(0, Math.min(Math.round(position / quarter) - 2, Math.ceil((steps - size) / quarter)));
 }

@@ -16,7 +16,7 @@ const NOTE: Font = { ...SENTENCE, isBold: true };
 const EFFECTS: Font = { size: 12, lineHeight: 15, isBold: false };
 /** Widths at which labels can wrap. */
 const LABEL_WIDTHS = [210, 160, 124, 96, 68];
-/** A diagram with more events tries only one of them. */
+/** The diagram of a longer trace tries only one of them. */
 const MANY_EVENTS = 60;
 /** With at most this many arrows, the second best width is tried if the best one has no direct routes. */
 const FEW_ARROWS = 12;
@@ -112,7 +112,7 @@ interface Plan {
 
 export function layOut(story: Story, room: Room): Layout {
   const { events, arrows } = story.causality;
-  const widths = events.length > MANY_EVENTS ? LABEL_WIDTHS.slice(2, 3) : LABEL_WIDTHS;
+  const widths = (story.states ?? events.length) > MANY_EVENTS ? LABEL_WIDTHS.slice(2, 3) : LABEL_WIDTHS;
   const measured = widths.map((width) => measureParts(story.causality, width));
   let best: { readonly layout: Layout; readonly cost: number } | undefined;
   for (const createRouter of [directRouter, trackRouter]) {
