@@ -1,9 +1,12 @@
 import { afterAll, describe, expect, test } from "vitest";
-import { check, compile } from "../../src/index.js";
 import { limits } from "../../src/limits.js";
 import { cached } from "../../src/values/value.js";
 
 /* Programs write specs with long lists. Each of these has thousands of elements, and a verdict that is known. */
+
+// Some of them overflow the compiler's stack. Vite's re-exports can swallow that error, so this uses the built package.
+const built = new URL("../../dist/index.js", import.meta.url).href;
+const { check, compile }: typeof import("../../src/index.js") = await import(built);
 
 const MANY = 5000;
 

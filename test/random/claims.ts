@@ -48,7 +48,8 @@ export function claims(
   g.isInClaim = true;
   sometimes(2, () => made.push(claim("done when", "done when $0", { 0: of(BOOL, 2) })));
   sometimes(4, () => made.push(claim("show", "show seen = $0", { 0: of(g.anySort(), 2) })));
-  sometimes(6, () => made.push(claim("show says", 'show said says "{ $0 } is shown"', { 0: of(g.anySort(), 2) })));
+  const said = 'show said(line in 1..2) says "{ $0 } is shown" if line == 1 else "nothing"';
+  sometimes(6, () => made.push(claim("show says", said, { 0: of(g.anySort(), 2) })));
   sometimes(6, () => made.push(...groups(g, scope)));
   sometimes(8, () => made.push(model(g, named)));
   sometimes(3, () => {
