@@ -3,6 +3,7 @@ import { stemOf } from "../page/local-files.js";
 import type { Session, Shown } from "../page/session.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
 import "./diagram.css";
+import { ExampleRun } from "./example-run.jsx";
 import { SpaceTime } from "./space-time.jsx";
 import { useStory } from "./space-time-walk.jsx";
 
@@ -35,7 +36,7 @@ function CausalPanel({ session, shown: { spec, walk, position, outcome } }: Caus
   const story = useStory(session, request, position);
   if (story === undefined) return null;
   const { events, arrows } = story.causality;
-  if (events.length === 0) return <p class="muted">Take a step to begin the diagram. Play takes random steps.</p>;
+  if (events.length === 0) return <ExampleRun session={session} spec={spec} />;
   return (
     <SpaceTime story={story} position={position} go={(state) => session.go(state)} fillsHeight>
       {arrows.some(({ kind }) => kind !== "variable") && (

@@ -36,6 +36,17 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeou
     expect(await axeViolations(page)).toEqual([]);
   });
 
+  it("show an example run of a model that holds, until one is taken", async () => {
+    const page = await open("#specs/clocks.steps", "Space-time");
+    await expectText(page, ".causal .example").toMatch(/^One run/);
+    await poll(() => page.locator(".space-time li").count()).toBe(7);
+    expect(await page.locator(".arrow text").count()).toBeGreaterThan(1);
+    await expectState(page).toBe("State 1 of 1");
+    await page.locator(".space-time li").nth(2).click();
+    await expectState(page).toBe("State 3 of 7");
+    await poll(() => page.locator(".causal .example").count()).toBe(0);
+  });
+
   it("show where an infinite behaviour returns", async () => {
     const page = await open("#specs/dijkstra.steps", "Space-time");
     const rows = page.locator(".space-time li");

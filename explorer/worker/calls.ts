@@ -3,6 +3,7 @@ import { causalOrder, spaceTimeSvg } from "./causal-order.js";
 import { checkSpec } from "./check.js";
 import { readSettings } from "./compile.js";
 import { describeState } from "./describe-state.js";
+import { exampleWalk } from "./example-walk.js";
 import { drawGraph, nodesOf, projections, walkToNode } from "./graph.js";
 import { complete, diagnose, format, hover, tokens } from "./language-service.js";
 import { avoidability, evaluate, find, listVariables } from "./queries.js";
@@ -26,6 +27,7 @@ export const calls = {
   format,
   tokens,
   firstState,
+  exampleWalk,
   listInitialStates,
   replayTrace,
   replayLink,

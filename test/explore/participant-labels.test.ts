@@ -96,6 +96,8 @@ describe("a show with a parameter", () => {
   test.each([
     ["show s(i in 0..n) = i", "the set of a `show`"],
     ["show s(i in 0..1 when n == i) = i", "the set of a `show`"],
+    ["show s(i: bool) = i", "needs a set to range over"],
+    ["show s(i) = i", "needs a set to range over"],
     ['show s says "a" if n', "must be a bool"],
     ['show s says "a" if true else "{m}"', "`m`"],
   ])("%s is refused", (line, words) => {

@@ -35,9 +35,9 @@ export const DECLARATIONS: readonly string[] = [
   "def $f $p… «{» $b⋮ } # def $f = 0 # def f(x) { x } # " +
     "E0132 the value of a definition is one expression after `=` # " +
     "write `def $f(…) = e`; braces are for statements: `def $f(…) { x := e }`",
-  "$w=action/process/fairness $a… ( $p… «$x» : # $w $a($p $x in # action Up(x: S) { n := x } # " +
+  "$w=action/process/fairness/show $a… ( $p… «$x» : # $w $a($p $x in # action Up(x: S) { n := x } # " +
     "E0133 the parameter `$x` needs a set to range over # write `$x in S`, with a type or a set for `S`",
-  "$w=action/process/fairness $a… ( $p… «$x» $z=)/, # $w $a($p $x in x$z # action Up(x) { n := x } # " +
+  "$w=action/process/fairness/show $a… ( $p… «$x» $z=)/, # $w $a($p $x in x$z # action Up(x) { n := x } # " +
     "E0133 the parameter `$x` needs a set to range over # write `$x in S`, with a type or a set for `S`",
   "$w=pick/for «$x» { # $w $x in x { # pick x { n := x } # E0133 `$x` needs a set to range over # write `$x in S`",
   "«$x» $z=:/)/, # $x in x $z # invariant I: forall x: x < 4 # E0133 `$x` needs a set to range over # write `$x in S`",

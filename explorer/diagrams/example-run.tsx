@@ -1,0 +1,43 @@
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import type { Session } from "../page/session.js";
+import type { SpecInput, Walk } from "../types.js";
+import { SpaceTime } from "./space-time.jsx";
+import { useStory } from "./space-time-walk.jsx";
+
+interface ExampleProps {
+  readonly session: Session;
+  readonly spec: SpecInput;
+}
+
+/** Stands in for the diagram until a step is taken: an example run if the model holds, and otherwise a hint. */
+export function ExampleRun({ session, spec }: ExampleProps) {
+  const run = session.run.value;
+  const holds = run.kind === "done" && run.report.errors === undefined && run.report.status === "holds";
+  const isWanted = holds && session.verdict.value !== "hidden";
+  const example = useSignal<{ readonly spec: SpecInput; readonly walk: Walk | undefined } | undefined>(undefined);
+  useEffect(() => {
+    if (!isWanted) return;
+    session.workers.stepper.call("exampleWalk", spec).then((walk) => {
+      example.value = { spec, walk };
+    }, session.reportError);
+  }, [session, spec, isWanted, example]);
+  const walk = isWanted && example.value?.spec === spec ? example.value.walk : undefined;
+  if (walk === undefined) return <p class="muted">Take a step to begin the diagram. Play takes random steps.</p>;
+  return <Example session={session} spec={spec} walk={walk} />;
+}
+
+function Example({ session, spec, walk }: ExampleProps & { readonly walk: Walk }) {
+  const story = useStory(session, { spec, walk, order: undefined }, 0);
+  const go = (position: number): void =>
+    session.enqueue(async () => {
+      await session.show(walk);
+      await session.go(position);
+    });
+  return (
+    <>
+      <p class="muted example">One run, as an example. Choose a row to follow it, or take a step of your own.</p>
+      {story && <SpaceTime story={story} position={undefined} go={go} fillsHeight />}
+    </>
+  );
+}
