@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { stemOf } from "../page/local-files.js";
+import { downloadFile, stemOf } from "../page/local-files.js";
 import type { Session, Shown } from "../page/session.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
 import "./diagram.css";
@@ -60,8 +60,5 @@ function CausalPanel({ session, shown: { spec, walk, position, outcome } }: Caus
 
 async function save(session: Session, request: DiagramRequest): Promise<void> {
   const svg = await session.workers.stepper.call("spaceTimeSvg", request);
-  const link = document.createElement("a");
-  link.href = `data:application/octet-stream,${encodeURIComponent(svg)}`;
-  link.download = `${stemOf(request.spec.file)}.svg`;
-  link.click();
+  downloadFile(`${stemOf(request.spec.file)}.svg`, svg);
 }

@@ -2,6 +2,7 @@ import { useSignal } from "@preact/signals";
 import { formatCsv } from "../../src/report/table-csv.js";
 import { formatMarkdown } from "../../src/report/table-markdown.js";
 import type { TraceTable } from "../../src/report/trace-table.js";
+import { downloadFile } from "../page/local-files.js";
 import { DropDown } from "./drop-down.jsx";
 
 /** `start` begins a file. Without a byte order mark, Excel does not read CSV as UTF-8. */
@@ -32,7 +33,11 @@ export function ExportMenu({ table, stem }: { readonly table: TraceTable; readon
           <button key={name} type="button" onClick={() => copy(name, format(table))}>
             Copy {name}
           </button>,
-          <button key={extension} type="button" onClick={() => save(`${stem}.${extension}`, start + format(table))}>
+          <button
+            key={extension}
+            type="button"
+            onClick={() => downloadFile(`${stem}.${extension}`, start + format(table))}
+          >
             Download {name}
           </button>,
         ])}
@@ -40,12 +45,4 @@ export function ExportMenu({ table, stem }: { readonly table: TraceTable; readon
       <p role="status">{confirmation.value}</p>
     </DropDown>
   );
-}
-
-function save(file: string, text: string): void {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
-  link.download = file;
-  link.click();
-  URL.revokeObjectURL(link.href);
 }
