@@ -111,7 +111,7 @@ function isUndecided({ claims }: CheckResult, claim: string | undefined): boolea
 function loadFirst(path: string, saved: Saved, { claim, root }: CompareCommand): Origin {
   const run = firstRunOf(saved.result, claim);
   if (run === undefined) throw noFirstRun(saved.file, claim);
-  const compilation = compileSaved(path, saved, root);
+  const { compilation } = compileSaved(path, saved, root);
   return { run, model: compilation.model, compilation };
 }
 

@@ -36,7 +36,7 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
   const loaded =
     command.from === undefined
       ? undefined
-      : loadWalk(command.from, stepper, style, (saved) => compileSaved(path, saved, command.root).model);
+      : loadWalk(command.from, stepper, style, (saved) => compileSaved(path, saved, command.root).compilation.model);
   const save = (file: string, visits: readonly Visit[]) =>
     saveRun(file, { result: walkResult(visits, stepper), source: model.source });
   const walk = new Walk(stepper, { style, start: loaded?.visits, save });

@@ -1,6 +1,5 @@
 import type { Model } from "../index.js";
 import { isStackOverflow } from "../limits.js";
-import { createFileCompiler } from "../node/compile-file.js";
 import { damagedRun, noTrace } from "../node/errors.js";
 import { loadRun, type Run } from "../node/saved-run.js";
 import { type FigureFormat, formatResult, isFigureFormat } from "../report/format-result.js";
@@ -8,10 +7,11 @@ import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { explorerSpec, splitConstants } from "./explorer-spec.js";
+import { explorerSpec } from "./explorer-spec.js";
 import { type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import type { Format } from "./options.js";
+import { compileSaved } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export interface TraceCommand extends TraceDisplay, ColumnOptions {
@@ -43,10 +43,8 @@ export function runTrace(path: string, { format, ...display }: TraceCommand): Ex
 }
 
 /** A run has no other files. Those that the spec refines are read where it was. */
-function compileRun({ result, source }: Run) {
-  const { text, constants } = splitConstants(source.text);
-  const options = { model: result.model, constants };
-  const compilation = createFileCompiler(source.name, text, undefined)(options);
+function compileRun(run: Run) {
+  const { compilation, options } = compileSaved(run.source.name, run);
   if (compilation.model === undefined) printDiagnostics(compilation, "text");
   return { compilation, options };
 }

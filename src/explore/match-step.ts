@@ -19,7 +19,7 @@ import type { Stepper, StepperState, StepperStep } from "./stepper.js";
 
 /*
  * Finds the step of a model that corresponds to a step of another model. It has the same process or action, and the
- * same choices. A trace does not record the branch of an `either`, so branches are told apart by their effect. Blocked
+ * same choices. A trace does not record the branch of an `either`, so their effects distinguish branches. Blocked
  * branches count too: an enabled branch never takes the place of one that a repair has blocked. The model of the trace
  * shows which branches the recorded step did not take.
  */

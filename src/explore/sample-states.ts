@@ -3,6 +3,7 @@ import type { TransitionSystem } from "../engine/transition-system.js";
 import { interpret } from "../interpreter/engine.js";
 import type { Model } from "../model/ir.js";
 import { Random } from "../search/random-walk.js";
+import { isInConstraints } from "../search/traversal.js";
 import type { StepperState } from "./stepper.js";
 
 const MAX_STATES = 192;
@@ -35,7 +36,7 @@ export function* sampleStates(model: Model): Generator<StepperState> {
 
 /** Returns the successors that differ from the state, by transition. A state outside a constraint has none. */
 function successorsOf<S>(system: TransitionSystem<S>, state: S, mayContinue: () => boolean): readonly S[][] {
-  for (let index = 0; index < system.constraints; index++) if (system.constraint(index, state) !== true) return [];
+  if (!isInConstraints(state, system)) return [];
   const groups = new Map<number, S[]>();
   system.successors(state, {
     step(next, transition) {

@@ -8,6 +8,7 @@ import { formatChoices, formatMessageLines, formatStep } from "../report/step.js
 import { formatBrief, formatDatum } from "../report/values.js";
 import { present } from "../values/value.js";
 import type { Indistinguishable, IndistinguishableOptions, ViewChange } from "./indistinguishable.js";
+import { formatFailure } from "./picture/failure.js";
 import type { Replay } from "./replay.js";
 import { differencesOf, isSameValue, namedParts, type ValueDifference } from "./state-differences.js";
 import type { Stepper } from "./stepper.js";
@@ -70,12 +71,13 @@ export function describeReplay(first: FirstRun, stepper: Stepper, replay: Replay
   );
   const mark = (cell: RunCell, note: string | undefined, state: number | undefined): RunCell =>
     note === undefined || cell.state !== state ? cell : { ...cell, mark: "violation", notes: [...cell.notes, note] };
-  const failure = first.errorIn ? `error in ${sanitize(first.errorIn)}` : first.claim && formatFailure(first.claim);
+  const violationOf = (name: string | undefined) => formatFailure({ violated: name && sanitize(name) });
+  const failure = first.errorIn ? `error in ${sanitize(first.errorIn)}` : violationOf(first.claim);
   const left = (at: number) =>
     mark(firstCell(first, at), failure, first.trace.states.length - (first.trace.loop?.back ? 0 : 1));
   const right = (cell: RunCell): RunCell => {
     if (claim?.status === "error") return mark(cell, `error in ${formatSubject(claim.name)}`, claim.state);
-    return claim?.status === "violated" ? mark(cell, formatFailure(claim.name), claim.state) : cell;
+    return claim?.status === "violated" ? mark(cell, violationOf(claim.name), claim.state) : cell;
   };
   const [one, other] = startCells(first.trace, second);
   const startNotes = replay.startNote === undefined ? [] : [replay.startNote];
@@ -115,10 +117,6 @@ const STOPS = {
   ambiguous: { cell: "no clear counterpart", verb: "has no clear counterpart" },
   error: { cell: "error", verb: "ends in an error" },
 } as const;
-
-function formatFailure(claim: string): string {
-  return claim === "deadlock" ? "deadlock" : `${sanitize(claim)} is violated`;
-}
 
 /** Deciding whether a state is a deadlock evaluates `done when`. */
 function formatSubject(claim: string): string {

@@ -3,7 +3,8 @@ import type { Type } from "../model/ir.js";
 import type { Datum } from "../values/datum.js";
 import { wordsOf } from "../values/words.js";
 import { addressOf, fieldsOf, kindOf } from "./message-fields.js";
-import { hasForm, isSameDatum } from "./plain-data.js";
+import { hasForm, isEqual, isSameDatum } from "./plain-data.js";
+import { elementsOf } from "./state-tables/shape.js";
 import { formatDatum } from "./values.js";
 
 /*
@@ -161,10 +162,6 @@ function findChanges(before: Datum, after: Datum, keys: readonly Datum[]): Chang
   return changes;
 }
 
-function elementsOf(box: Datum): readonly Datum[] {
-  return hasForm(box, "set") ? box.set : hasForm(box, "seq") ? box.seq : [];
-}
-
 /** How many elements in a row are tried as added or removed. More only cost time, because equal texts cancel out. */
 const LOOKAHEAD = 32;
 
@@ -193,14 +190,4 @@ function findElementChanges(before: readonly Datum[], after: readonly Datum[], k
   add(before.slice(old), -1);
   add(after.slice(next), 1);
   return [...changes.values()].filter(({ count }) => count !== 0);
-}
-
-/** Like `isSameDatum`, without making texts. A set that only grows has each of its messages compared in each step. */
-export function isEqual(left: unknown, right: unknown): boolean {
-  if (left === right) return true;
-  if (typeof left !== "object" || typeof right !== "object" || left === null || right === null) return false;
-  if (Array.isArray(left) && Array.isArray(right))
-    return left.length === right.length && left.every((item, at) => isEqual(item, right[at]));
-  for (const name in left) if (!isEqual(Reflect.get(left, name), Reflect.get(right, name))) return false;
-  return true;
 }

@@ -5,6 +5,16 @@ export function isSameDatum(left: unknown, right: unknown): boolean {
   return JSON.stringify(left) === JSON.stringify(right);
 }
 
+/** Like `isSameDatum`, without making texts. It is faster for the many values that a step leaves alone. */
+export function isEqual(left: unknown, right: unknown): boolean {
+  if (left === right) return true;
+  if (typeof left !== "object" || typeof right !== "object" || left === null || right === null) return false;
+  if (Array.isArray(left))
+    return Array.isArray(right) && left.length === right.length && left.every((item, at) => isEqual(item, right[at]));
+  for (const name in left) if (!isEqual(Reflect.get(left, name), Reflect.get(right, name))) return false;
+  return true;
+}
+
 /** True if a value is compound, and of this form: `seq`, `function`. */
 export function hasForm<T, Form extends string>(value: T, form: Form): value is Extract<T, Record<Form, unknown>> {
   return typeof value === "object" && value !== null && form in value;

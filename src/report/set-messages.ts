@@ -2,22 +2,15 @@ import type { MessageEvent, Trace, TraceStep } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
 import { isNameOfData, wordsOf } from "../values/words.js";
 import { addressOf, type End, fieldsOf, mayBeParticipant } from "./message-fields.js";
-import {
-  type Change,
-  findMessageVariables,
-  hasFields,
-  isEqual,
-  type MessageVariable,
-  type Move,
-} from "./message-variables.js";
-import { hasForm } from "./plain-data.js";
+import { type Change, findMessageVariables, hasFields, type MessageVariable, type Move } from "./message-variables.js";
+import { hasForm, isEqual } from "./plain-data.js";
 import { formatActor, formatMailbox } from "./step.js";
 import { formatDatum } from "./values.js";
 
 /*
- * Reads the steps of a spec that keeps its messages in variables as sends, receives and losses, and finds who takes
- * each step. A step sends what it adds. It receives what it removes, binds to a name, or finds by a condition. A
- * message that stays can be received many times.
+ * Reads the steps of a spec that keeps its messages in variables as sends, receives and losses, and finds the
+ * participant of each step. A step sends the messages that it adds. It receives those that it removes, binds to a name,
+ * or finds by a condition. A message that stays can be received many times.
  *
  * The participant of an action is the first of these: the receiver of the message that it takes, its first argument
  * that is not data, the sender of the messages that it adds, and the index at which it writes.

@@ -1,5 +1,5 @@
 import type { Shown, Trace, TraceVariable } from "../engine/result.js";
-import { groupBy, hasForm } from "./plain-data.js";
+import { groupBy, hasForm, isEqual } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { formatDatum, formatKey } from "./values.js";
 
@@ -63,20 +63,8 @@ export function groupOfExpression(expression: string, values: readonly Shown[]):
   return { name, columns: [createColumn(name, "", values)] };
 }
 
-/** Compares like `isSameDatum`, without building texts. */
-export function isSameValue(left: unknown, right: unknown): boolean {
-  if (left === right) return true;
-  if (typeof left !== "object" || typeof right !== "object" || left === null || right === null) return false;
-  if (Array.isArray(left))
-    return (
-      Array.isArray(right) && left.length === right.length && left.every((each, at) => isSameValue(each, right[at]))
-    );
-  for (const key in left) if (!isSameValue(Reflect.get(left, key), Reflect.get(right, key))) return false;
-  return true;
-}
-
 function createColumn(name: string, key: string, values: readonly Shown[]): Column {
-  return { name, key, values, isChanging: values.some((value) => !isSameValue(value, values[0])) };
+  return { name, key, values, isChanging: values.some((value) => !isEqual(value, values[0])) };
 }
 
 /** The lines of a `show` with parameters, such as `clock(1)`, form one group. */
@@ -131,7 +119,7 @@ function splitColumn({ name, key, values }: Column): Column[] | undefined {
   if (entries.length === 0) return undefined;
   const all = values.map(entriesOf);
   const hasSameKeys = all.every(
-    (own) => own.length === entries.length && own.every((entry, at) => isSameValue(entry[0], entries[at]?.[0])),
+    (own) => own.length === entries.length && own.every((entry, at) => isEqual(entry[0], entries[at]?.[0])),
   );
   if (!hasSameKeys) return undefined;
   const suffixes = hasForm(first, "function")

@@ -1,10 +1,10 @@
 import type { Shown, TraceStep } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
 import { pluralize } from "./phrases.js";
-import { hasForm } from "./plain-data.js";
+import { hasForm, isEqual } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import type { Figure } from "./titled-traces.js";
-import { type Column, type ColumnGroup, isSameValue } from "./trace-columns.js";
+import type { Column, ColumnGroup } from "./trace-columns.js";
 import { formatBrief, formatDatum, formatKey } from "./values.js";
 
 /* The rows and cells of a trace as a table. The page, Markdown and CSV share them. */
@@ -86,7 +86,7 @@ export function cellOf({ values }: Column, { state, before }: Row): Cell {
   const value = state === undefined ? undefined : values[state];
   if (value === undefined) return { lines: [], isChanged: false };
   const old = before === undefined ? undefined : values[before];
-  const isChanged = old !== undefined && !isSameValue(old, value);
+  const isChanged = old !== undefined && !isEqual(old, value);
   if (!isDatum(value)) return { lines: [formatShown(value)], isChanged };
   const text = formatBrief(value, MAX_LINE);
   if (text.length <= MAX_REPEATED || old === undefined) return { lines: [text], isChanged };
@@ -104,8 +104,7 @@ export function listUnchanged(all: readonly ColumnGroup[], shown: readonly Colum
     const texts = columns.map(({ values: [value = null] }) =>
       isDatum(value) ? formatBrief(value, MAX_REPEATED) : formatShown(value),
     );
-    const isUniform =
-      columns.length > 1 && columns.every(({ values }) => isSameValue(values[0], columns[0]?.values[0]));
+    const isUniform = columns.length > 1 && columns.every(({ values }) => isEqual(values[0], columns[0]?.values[0]));
     if (isUniform) return texts[0] === "" ? [] : [`each ${name} = ${texts[0]}`];
     return columns.flatMap((column, at) => (texts[at] === "" ? [] : [`${column.name} = ${texts[at]}`]));
   });

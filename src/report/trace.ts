@@ -9,7 +9,7 @@ import { formatFixedLines, formatStateLines, formatValueLines } from "./state.js
 import { describeChanges, findChanges, formatChangeLines } from "./state-changes.js";
 import { formatChoices, formatMessageLines, formatMessages, formatSentence, formatStep } from "./step.js";
 import type { Style } from "./style.js";
-import { formatDatum } from "./values.js";
+import { formatShown } from "./trace-table.js";
 
 /* Formats a trace as text. Each numbered line names a step, and the lines below it show what the step changed. */
 
@@ -244,8 +244,4 @@ function formatChangedLines(path: string, old: Shown, value: ShowValue, style: S
   return formatChangeLines(findChanges(path, old, value)).map(
     ({ paths, text }) => `${style.faint(`${paths}: `)}${style.changed(text)}`,
   );
-}
-
-function formatShown(value: ShowValue): string {
-  return hasForm(value, "fault") ? `? (${sanitize(value.fault)})` : formatDatum(value);
 }
