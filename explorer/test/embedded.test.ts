@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { chromium, openBrowser } from "./open-browser.js";
+import { chromium, openBrowser, poll } from "./open-browser.js";
 
 const text = `spec Race
 type Proc = 1..2
@@ -59,19 +59,19 @@ describe.skipIf(chromium === undefined)("the explorer in another page", { timeou
     await expect.poll(latest, { timeout: 20_000 }).toEqual(failure);
 
     await open({ text, trace });
-    await expect.poll(latest).toEqual({ ...failure, positions: [at("P(1)", 5), at("P(2)", 6)] });
+    await poll(latest).toEqual({ ...failure, positions: [at("P(1)", 5), at("P(2)", 6)] });
     const frame = page.frameLocator("iframe");
-    await expect.poll(() => frame.locator(".verdict strong").textContent()).toBe("Fails: Alone.");
+    await poll(() => frame.locator(".verdict strong").textContent()).toBe("Fails: Alone.");
     expect(await frame.locator("#state-title").textContent()).toBe("State 2 of 2");
     expect(await frame.locator(".editor").count()).toBe(0);
 
     await open({ text, check: false });
-    await expect.poll(latest).toEqual({ type: "everystep:positions", positions: [at("P(1)", 5), at("P(2)", 5)] });
+    await poll(latest).toEqual({ type: "everystep:positions", positions: [at("P(1)", 5), at("P(2)", 5)] });
     expect(await frame.getByText("Fails: Alone.").count()).toBe(0);
 
     await open({ text: text.replace("inside + 1", "insde + 1") });
     await frame.getByRole("button", { name: "Line 5" }).click();
-    await expect.poll(latest).toEqual({ type: "everystep:line", line: 5 });
+    await poll(latest).toEqual({ type: "everystep:line", line: 5 });
     await page.close();
   });
 });

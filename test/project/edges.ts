@@ -223,7 +223,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
 };
 
-const TEXTS = ["source", "diagnostic", "limits", "suggest", "option-warnings"];
+const TEXTS = ["source", "diagnostic", "limits", "suggest"];
 
 /** One import: the file (`src/model/ir.ts`), and what it names (`../source.js`, `immutable`). */
 export interface Edge {
