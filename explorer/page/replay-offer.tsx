@@ -1,5 +1,6 @@
 import { useEffect } from "preact/hooks";
 import { dismissEarlierRun, earlierRun, followRuns, isOffered } from "./earlier-run.js";
+import { isEmbedded } from "./embedded.js";
 import { activeTab, isTabVisible, openTab } from "./layout.js";
 import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
@@ -7,7 +8,8 @@ import "./replay-offer.css";
 
 /** Says what has become of the earlier run, after a change of the model or the text. */
 export function ReplayOffer({ session }: { readonly session: Session }) {
-  useEffect(() => followRuns(session), [session]);
+  // A host decides which trace its page shows.
+  useEffect(() => (isEmbedded ? undefined : followRuns(session)), [session]);
   const earlier = earlierRun.value;
   const isInTab = activeTab.value === "Two runs" && isTabVisible.value;
   if (earlier === undefined || !isOffered.value || isInTab || session.verdict.value === "hidden") return null;

@@ -68,6 +68,11 @@ describe.skipIf(chromium === undefined)("the explorer in another page", { timeou
     await open({ text, check: false });
     await poll(latest).toEqual({ type: "everystep:positions", positions: [at("P(1)", 5), at("P(2)", 5)] });
     expect(await frame.getByText("Fails: Alone.").count()).toBe(0);
+    // The worker answers in order, so a replay of the earlier trace would have come before this value.
+    await frame.getByPlaceholder("an expression").fill("inside + 40");
+    await frame.getByPlaceholder("an expression").press("Enter");
+    await frame.getByText("40", { exact: true }).first().waitFor();
+    expect(await frame.locator("#state-title").textContent()).toBe("State 1 of 1");
 
     await open({ text: text.replace("inside + 1", "insde + 1") });
     await frame.getByRole("button", { name: "Line 5" }).click();
