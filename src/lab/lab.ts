@@ -1,0 +1,66 @@
+import type { CompileOptions } from "../compile.js";
+import type { Diagnostic } from "../diagnostic.js";
+import type { CheckResult } from "../engine/result.js";
+import type { Source, Span } from "../source.js";
+import type { Declaration, Spec } from "../syntax/ast.js";
+
+/** A spec with marks in comments, such as `// @answer`. `readLab` makes it, and `docs/teaching/grading.md` has the marks. */
+export interface Lab {
+  readonly source: Source;
+  readonly spec: Spec;
+  readonly read: CompileOptions["read"];
+  readonly exercises: readonly Exercise[];
+  /** Declarations that the handout leaves out, and that an answer cannot use. */
+  readonly hidden: readonly Declaration[];
+  /** Names of the models in which an answer must allow the runs of the solution, and no others. */
+  readonly exact: ReadonlySet<string>;
+  /** False for a handout: its marked declarations are only a start. */
+  readonly hasSolution: boolean;
+}
+
+export type Answerable = Extract<Declaration, { kind: "def" | "macro" | "action" | "process" | "claim" | "const" }>;
+
+/** A declaration that the student writes. */
+export interface Exercise {
+  readonly declaration: Answerable;
+  /** The lab's names that it may use, besides types and their values. Undefined: all that are not hidden. */
+  readonly uses: readonly string[] | undefined;
+  /** The body that it has in the handout. */
+  readonly start: string | undefined;
+}
+
+export interface Grade {
+  /**
+   * - `wrong`: a model of the lab does not give the expected result
+   * - `invalid`: the answer has errors, lacks a declaration, or uses a name that it may not
+   * - `limit`: a check ran out of time or memory
+   */
+  readonly status: "right" | "wrong" | "invalid" | "limit";
+  /** One line without a full stop. Empty if the answer is right. */
+  readonly cause: string;
+  /** The errors of an invalid answer. Each has its `source`: the answer, or the lab. */
+  readonly diagnostics: readonly Diagnostic[];
+  /** The lab's other declarations that the answer's file changes, such as `invariant Fits`. They have no effect. */
+  readonly ignored: readonly string[];
+  /** The first model that shows that the answer is wrong, or that reached a limit. */
+  readonly model?: string;
+  readonly hint?: Hint;
+}
+
+/** A run that shows why an answer is wrong. */
+export interface Hint {
+  /** `allows`: the answer allows this run and should not. `forbids`: the solution has this run, and the answer not. */
+  readonly kind: "allows" | "forbids";
+  /** What to look at, in whole sentences. */
+  readonly text: string;
+  /** A result whose only trace is the run. */
+  readonly result: CheckResult;
+  /** The text that the spans of `result` refer to: the lab with the answer in it. */
+  readonly source: Source;
+}
+
+/** Where a piece of an answer stands in the lab that it was inserted into. */
+export interface Placement {
+  readonly inAnswer: Span;
+  readonly start: number;
+}
