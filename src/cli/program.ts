@@ -1,26 +1,30 @@
 import { createRequire } from "node:module";
 import { Command, Option } from "commander";
 import { readVersion } from "../node/version.js";
-import type { ExitStatus } from "./exit-status.js";
+import {
+  addResourceOptions,
+  addSpecOptions,
+  addTableOptions,
+  addTraceOptions,
+  engineOption,
+  formatOption,
+  run,
+  specCommand,
+} from "./command-parts.js";
 import { addExploreOptions } from "./explore-options.js";
 import { formatExamples, formatStatuses } from "./help-text.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
 import {
   collect,
   collectNames,
-  engines,
-  formats,
   graphFormats,
   normalizeName,
-  parseConstants,
   parseCount,
   parseDuration,
-  parseMemory,
   parseSeed,
   parseShard,
   parseWorkers,
   simulationFormats,
-  tableFormats,
 } from "./options.js";
 
 /* The commands and their options. The code of a command is imported when it runs, so that help appears at once. */
@@ -72,52 +76,6 @@ export function createProgram(): Command {
 function withCheck(text: string): string {
   const file = /^error: unknown command '(.+\.steps)'/.exec(text)?.[1];
   return file === undefined ? text : `${text.trimEnd()}\n(Did you mean everystep check ${file}?)\n`;
-}
-
-/** Returns the action of a command. Its options have the names of the flags, and `constants` those of `--const`. */
-function run<Argument, Options>(
-  load: () => Promise<(argument: Argument, options: Options) => ExitStatus | Promise<ExitStatus>>,
-) {
-  return async (argument: Argument, flags: Options & { readonly const?: readonly string[] }): Promise<void> => {
-    const runCommand = await load();
-    process.exitCode = await runCommand(argument, { ...flags, constants: parseConstants(flags.const ?? []) });
-  };
-}
-
-function specCommand(name: string, description: string): Command {
-  const command = new Command(name).description(description);
-  return addSpecOptions(command.argument("<file>", "the spec, a file that ends in .steps"));
-}
-
-function addTraceOptions(command: Command): Command {
-  return command
-    .option("--full", "show whole states in traces")
-    .option("--lanes", "draw one column per participant (default: if there are messages)")
-    .option("--no-lanes", "draw no columns");
-}
-
-const formatOption = (choices: readonly string[] = formats): Option =>
-  new Option("-f, --format <format>", "write this format").choices(choices).default("text");
-
-function addTableOptions(command: Command): Command {
-  return addTraceOptions(command)
-    .option("--column <expr>", "put this in a table; can be repeated (default: what changes)", collectNames)
-    .hook("preAction", () => {
-      const { column, format } = command.opts();
-      if (column !== undefined && !tableFormats.includes(format))
-        command.error("error: option '--column' needs '--format markdown' or '--format csv'");
-    });
-}
-
-const engineOption = (): Option =>
-  new Option("--engine <engine>", "interpret or compile the spec; compiles by default").choices(engines);
-
-function addResourceOptions(command: Command): Command {
-  return command
-    .option("--workers <n>", "search with n threads (default: one for each core)", parseWorkers)
-    .option("--memory <size>", "limit the memory: 300m, 12g (default: 3/4 of the free memory)", parseMemory)
-    .option("--spill <folder>", "write states here when memory is full (default: the temporary folder)")
-    .option("--no-spill", "stop when memory is full instead of writing to disk");
 }
 
 function check(): Command {
@@ -379,11 +337,4 @@ function editorCheck(): Command {
     .requiredOption("--workers <n>", "", parseWorkers)
     .option("--model <name>")
     .action(run(async () => (await import("./lsp/check.js")).runEditorCheck));
-}
-
-function addSpecOptions(command: Command): Command {
-  return command
-    .option("-m, --model <name>", "use this model (default: the first)", normalizeName)
-    .option("-c, --const <name=value>", "give a constant another value; can be repeated", collect)
-    .option("--root <folder>", "let `refines` read from this folder (default: the spec's)");
 }

@@ -1,0 +1,68 @@
+import { Command, Option } from "commander";
+import type { ExitStatus } from "./exit-status.js";
+import {
+  collect,
+  collectNames,
+  engines,
+  formats,
+  normalizeName,
+  parseConstants,
+  parseMemory,
+  parseWorkers,
+  tableFormats,
+} from "./options.js";
+
+/* Parts from which commands are declared. A file that declares a command imports its code only inside `run`. */
+
+/** Returns the action of a command. Its options have the names of the flags, and `constants` those of `--const`. */
+export function run<Argument, Options>(
+  load: () => Promise<(argument: Argument, options: Options) => ExitStatus | Promise<ExitStatus>>,
+) {
+  return async (argument: Argument, flags: Options & { readonly const?: readonly string[] }): Promise<void> => {
+    const runCommand = await load();
+    process.exitCode = await runCommand(argument, { ...flags, constants: parseConstants(flags.const ?? []) });
+  };
+}
+
+export function specCommand(name: string, description: string): Command {
+  const command = new Command(name).description(description);
+  return addSpecOptions(command.argument("<file>", "the spec, a file that ends in .steps"));
+}
+
+export function addTraceOptions(command: Command): Command {
+  return command
+    .option("--full", "show whole states in traces")
+    .option("--lanes", "draw one column per participant (default: if there are messages)")
+    .option("--no-lanes", "draw no columns");
+}
+
+export const formatOption = (choices: readonly string[] = formats): Option =>
+  new Option("-f, --format <format>", "write this format").choices(choices).default("text");
+
+export function addTableOptions(command: Command): Command {
+  return addTraceOptions(command)
+    .option("--column <expr>", "put this in a table; can be repeated (default: what changes)", collectNames)
+    .hook("preAction", () => {
+      const { column, format } = command.opts();
+      if (column !== undefined && !tableFormats.includes(format))
+        command.error("error: option '--column' needs '--format markdown' or '--format csv'");
+    });
+}
+
+export const engineOption = (): Option =>
+  new Option("--engine <engine>", "interpret or compile the spec; compiles by default").choices(engines);
+
+export function addResourceOptions(command: Command): Command {
+  return command
+    .option("--workers <n>", "search with n threads (default: one for each core)", parseWorkers)
+    .option("--memory <size>", "limit the memory: 300m, 12g (default: 3/4 of the free memory)", parseMemory)
+    .option("--spill <folder>", "write states here when memory is full (default: the temporary folder)")
+    .option("--no-spill", "stop when memory is full instead of writing to disk");
+}
+
+export function addSpecOptions(command: Command): Command {
+  return command
+    .option("-m, --model <name>", "use this model (default: the first)", normalizeName)
+    .option("-c, --const <name=value>", "give a constant another value; can be repeated", collect)
+    .option("--root <folder>", "let `refines` read from this folder (default: the spec's)");
+}
