@@ -5,6 +5,8 @@ import { isAddressSpaceTooSmall, isRestarted, isRestartNeeded, restartWithFewerA
 import { launch } from "./bytecode-cache.js";
 import { status } from "./exit-status.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
+import { runPoolProcess } from "./pool-process.js";
+import { POOL_PROCESS } from "./pool-protocol.js";
 import { supervise } from "./supervise.js";
 
 /** Commands with long computations. The others start faster without a second thread. */
@@ -13,7 +15,8 @@ const SUPERVISED = ["check", "test", "simulate", "induct", "graph", "compare", E
 watchStreams();
 const isForEditor = process.argv[2] === EDITOR_CHECK;
 if (isForEditor) attempt(() => setPriority(10));
-if (isForEditor || isRestarted()) endWithParent();
+const isInPool = process.argv[2] === POOL_PROCESS && process.send !== undefined;
+if (isForEditor || isInPool || isRestarted()) endWithParent();
 if (isNodeTooOld()) {
   process.stderr.write(`error: Everystep needs Node 20.19 or newer, and this is Node ${process.versions.node}\n`);
   process.exitCode = status.wrong;
@@ -22,6 +25,8 @@ if (isNodeTooOld()) {
   process.exitCode = status.incomplete;
 } else if (isRestartNeeded()) {
   restartWithFewerAddresses();
+} else if (isInPool) {
+  runPoolProcess(new URL("./command-thread.js", import.meta.url));
 } else {
   if (SUPERVISED.includes(process.argv[2] ?? "")) supervise(new URL("./command-thread.js", import.meta.url));
   else launch(new URL("./command.cjs", import.meta.url));

@@ -26,6 +26,7 @@ import {
   parseWorkers,
   simulationFormats,
 } from "./options.js";
+import { POOL_PROCESS } from "./pool-protocol.js";
 
 /* The commands and their options. The code of a command is imported when it runs, so that help appears at once. */
 
@@ -65,7 +66,8 @@ export function createProgram(): Command {
     lsp,
   ];
   for (const create of commands) everystep.addCommand(create().copyInheritedSettings(everystep));
-  everystep.addCommand(editorCheck().copyInheritedSettings(everystep), { hidden: true });
+  for (const create of [editorCheck, poolProcess])
+    everystep.addCommand(create().copyInheritedSettings(everystep), { hidden: true });
   return everystep.addHelpText(
     "after",
     formatExamples("everystep new First", "everystep check First.steps", "everystep test specs") + checkStatuses,
@@ -337,4 +339,11 @@ function editorCheck(): Command {
     .requiredOption("--workers <n>", "", parseWorkers)
     .option("--model <name>")
     .action(run(async () => (await import("./lsp/check.js")).runEditorCheck));
+}
+
+function poolProcess(): Command {
+  return new Command(POOL_PROCESS)
+    .description("Run the jobs of another command.")
+    .argument("<kind>")
+    .action(run(async () => (await import("./pool-jobs.js")).serveJobs));
 }

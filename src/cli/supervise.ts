@@ -14,7 +14,7 @@ import type { CommandData, CommandMessage, ShownLine, SupervisorRequest, Termina
  */
 
 /** Stack of the command's thread in MiB, enough for long chains of definitions. Unused pages take no memory. */
-const STACK_MIB = 64;
+export const STACK_MIB = 64;
 
 /** Milliseconds for the command to answer a request to stop, and then for its report. */
 const ANSWER_MS = 1200;
