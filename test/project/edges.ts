@@ -164,6 +164,8 @@ export const rows: Readonly<Record<string, Row>> = {
       "report",
     ],
   },
+  /** Small changes of a spec, and whether its claims notice them. */
+  mutate: { folders: ["texts", "syntax", "model", "engine", "check", "check/outcome", "report", "compile"] },
   /** The language service. */
   service: { folders: ["texts", "syntax", "model", "values", "interpreter/semantics", "compile"] },
   /** compile.ts */

@@ -1,0 +1,190 @@
+import { inferTypes } from "../model/infer-types.js";
+import { resolveNames } from "../model/resolve-names.js";
+import { characterAt, type Source, type Span } from "../source.js";
+import type * as ast from "../syntax/ast.js";
+import {
+  binderExpressions,
+  blocksOf,
+  comparedIn,
+  declarationExpressions,
+  definedOnly,
+  keysOf,
+  patternsBoundBy,
+  rootOf,
+  statementExpressions,
+} from "../syntax/visit.js";
+import { expressionMutants, fixedConditions, nameMutants } from "./expression-mutants.js";
+import { applyMutant, type Mutant, quoted, replaced } from "./mutant.js";
+import { adjacentLabels, type Context, otherNames, withBound } from "./other-names.js";
+import { systemOf } from "./targets.js";
+
+export { applyMutant, type Mutant };
+
+/*
+ * Mutation analysis (DeMillo, Lipton and Sayward, "Hints on test data selection", 1978): each mutant has one small
+ * mistake. Names and types choose plausible mistakes, but only compiling a mutant shows whether it is a valid spec.
+ */
+
+/**
+ * Returns the mutants of a spec without errors, in source order. No two give the same text.
+ *
+ * @param declarations those to change, whatever their kind. Default: the system, without claims and what only they use
+ */
+export function mutantsOf(
+  spec: ast.Spec,
+  source: Source,
+  declarations?: readonly ast.Declaration[],
+): readonly Mutant[] {
+  const { resolved } = resolveNames(spec);
+  const context: Context = { source, typed: inferTypes(resolved).typed, scope: [] };
+  return (declarations ?? systemOf(resolved))
+    .flatMap((declaration) => distinct(declarationMutants(declaration, context), declaration.span, source))
+    .sort((a, b) => a.focus.start - b.focus.start);
+}
+
+function distinct(mutants: readonly Mutant[], { start, end }: Span, source: Source): readonly Mutant[] {
+  const seen = new Set([source.text.slice(start, end)]);
+  return mutants.filter(({ span, replacement }) => {
+    const text = source.text.slice(start, span.start) + replacement + source.text.slice(span.end, end);
+    return !seen.has(text) && seen.add(text);
+  });
+}
+
+function declarationMutants(d: ast.Declaration, context: Context): readonly Mutant[] {
+  switch (d.kind) {
+    case "init":
+      return blockMutants(d.body, context);
+    case "macro":
+      return blockMutants(d.body, withBound(context, [], d.parameters));
+    case "def": {
+      const isCondition = context.typed.typeOf.get(d.body)?.kind === "bool";
+      const fixed = isCondition ? fixedConditions(d.body, context, true, false) : [];
+      return [...fixed, ...expressionMutants(d.body, withBound(context, [], d.parameters))];
+    }
+    case "claim":
+      return [...fixedConditions(d.predicate, context, true, false), ...expressionMutants(d.predicate, context)];
+    case "action": {
+      const inner = withBound(context, patternsIn(d.parameters));
+      return [...fairnessMutants(d, context), ...binderMutants(d.parameters, context), ...blockMutants(d.body, inner)];
+    }
+    case "process": {
+      const process = context.typed.resolved.processes.get(d);
+      const outer = { ...context, process, scope: definedOnly([process?.parameter]) };
+      return [
+        ...fairnessMutants(d, context),
+        ...d.locals.flatMap((local) => declarationMutants(local, outer)),
+        ...blockMutants(d.body, { ...outer, scope: [...outer.scope, ...(process?.locals ?? [])] }),
+      ];
+    }
+    case "fairness": {
+      const dropped = { span: d.span, replacement: "", focus: d.span, description: "drop this fairness" };
+      const strong = d.strength === "strong" ? [wordIn(d.span, /strong/, context.source)] : [];
+      const weak = strong.map((word) => replaced(context.source, word, "weak"));
+      return [dropped, ...weak].map((mutant) => ({ ...mutant, isOfFairness: true }));
+    }
+    case "var":
+    case "const":
+      return declarationExpressions(d).flatMap((e) => expressionMutants(e, context));
+    default:
+      return [];
+  }
+}
+
+function fairnessMutants(d: ast.ActionDeclaration | ast.ProcessDeclaration, { source }: Context): readonly Mutant[] {
+  if (d.fairness === "none") return [];
+  const span = wordIn(d.span, /(?:strongly\s+)?fair/, source);
+  const dropped = { span, replacement: "", focus: span, description: `drop ${quoted(source, span)}` };
+  const weak = d.fairness === "strong" ? [replaced(source, span, "fair")] : [];
+  return [dropped, ...weak].map((mutant) => ({ ...mutant, isOfFairness: true }));
+}
+
+/** Returns the first match in a span. */
+function wordIn(span: Span, word: RegExp, source: Source): Span {
+  const match = word.exec(source.slice(span));
+  const start = span.start + (match?.index ?? 0);
+  return { start, end: start + (match?.[0].length ?? 0) };
+}
+
+function patternsIn(binders: readonly ast.Binder[]): readonly ast.Pattern[] {
+  return binders.flatMap(({ patterns }) => patterns);
+}
+
+function binderMutants(binders: readonly ast.Binder[], context: Context): readonly Mutant[] {
+  const inner = withBound(context, patternsIn(binders));
+  return binders.flatMap((binder) => [
+    ...fixedConditions(binder.condition, context, true),
+    ...binderExpressions(binder).flatMap((e) => expressionMutants(e, e === binder.condition ? inner : context)),
+  ]);
+}
+
+function blockMutants({ statements }: ast.Block, outer: Context): readonly Mutant[] {
+  let context = outer;
+  return statements.flatMap((s) => {
+    const mutants = [...statementMutants(s, context), ...nestedMutants(s, context)];
+    if (s.kind === "label") context = outer;
+    else if (s.kind !== "pick") context = withBound(context, patternsBoundBy(s));
+    return mutants;
+  });
+}
+
+function nestedMutants(s: ast.Statement, context: Context): readonly Mutant[] {
+  if (s.kind === "match")
+    return s.arms.flatMap(({ pattern, body }) => blockMutants(body, withBound(context, [pattern])));
+  const inner = "binders" in s ? withBound(context, patternsIn(s.binders)) : context;
+  return blocksOf(s).flatMap((block) => blockMutants(block, inner));
+}
+
+function statementMutants(s: ast.Statement, context: Context): readonly Mutant[] {
+  const { source } = context;
+  const within = (parts: readonly ast.Expr[]): readonly Mutant[] => parts.flatMap((e) => expressionMutants(e, context));
+  const dropped = { span: s.span, replacement: "skip", focus: s.span, description: `drop ${quoted(source, s.span)}` };
+  switch (s.kind) {
+    case "label":
+    case "skip":
+    case "assert":
+      return [];
+    case "assign":
+      return [dropped, ...targetMutants(s.target, context), ...within([...keysOf(s.target), s.value])];
+    case "when":
+    case "send":
+    case "macro":
+      return [dropped, ...within(statementExpressions(s))];
+    case "receive": {
+      const variants = s.pattern.kind === "variant" ? nameMutants(s.pattern.name, context) : [];
+      return [...variants, ...within([s.channel, ...comparedIn(s.pattern)])];
+    }
+    case "goto": {
+      const labels = adjacentLabels(s.label.text, context.process);
+      return [dropped, ...labels.map((label) => replaced(source, s.label.span, label))];
+    }
+    case "if":
+      return s.branches.flatMap(({ condition }) => [
+        ...fixedConditions(condition, context, true, false),
+        ...within([condition]),
+      ]);
+    case "either":
+      // The branch stays in the text, because claims may name its labels.
+      return s.branches.map(({ span }) => ({
+        span: characterAt(span.start),
+        replacement: "{ when false;",
+        focus: span,
+        description: `drop the branch ${quoted(source, span)}`,
+      }));
+    case "pick":
+    case "for":
+      return binderMutants(s.binders, context);
+    case "let":
+    case "while":
+    case "match":
+      return within(statementExpressions(s));
+  }
+}
+
+/** Assigns to another variable of a like type. */
+function targetMutants(target: ast.Expr, context: Context): readonly Mutant[] {
+  const root = rootOf(target);
+  const symbol = root && context.typed.resolved.symbolOf.get(root);
+  if (root === undefined || symbol === undefined) return [];
+  const others = otherNames(symbol, { ...context, scope: context.process?.locals ?? [] });
+  return others.map((other) => replaced(context.source, root.span, other));
+}

@@ -1,0 +1,58 @@
+import type { ResolvedSpec } from "../model/symbols.js";
+import type * as ast from "../syntax/ast.js";
+import {
+  allExpressions,
+  binderExpressions,
+  declarationExpressions,
+  statementExpressions,
+  statementsIn,
+} from "../syntax/visit.js";
+
+const SYSTEM: readonly ast.Declaration["kind"][] = ["var", "init", "action", "process", "fairness"];
+
+/** Returns the declarations that say what the system does, with the definitions and macros that they use. */
+export function systemOf(resolved: ResolvedSpec): readonly ast.Declaration[] {
+  const roots = resolved.spec.declarations.filter(({ kind }) => SYSTEM.includes(kind));
+  return withUsed(roots, resolved, ({ kind }) => kind === "def" || kind === "macro");
+}
+
+/** Adds the accepted declarations that the roots use, directly or through accepted ones. */
+export function withUsed(
+  roots: readonly ast.Declaration[],
+  { symbolOf, globals }: ResolvedSpec,
+  isAccepted: (declaration: ast.Declaration) => boolean,
+): readonly ast.Declaration[] {
+  const found = new Set(roots);
+  for (const declaration of found) {
+    const statements = bodyOf(declaration);
+    const symbols = [
+      ...allExpressions(effectiveExpressions(declaration)).map((e) => symbolOf.get(e.kind === "call" ? e.callee : e)),
+      ...statements.map((s) => (s.kind === "macro" ? globals.get(s.name.text) : undefined)),
+    ];
+    for (const symbol of symbols) {
+      const isHelper = symbol?.kind === "definition" || symbol?.kind === "macro" || symbol?.kind === "const";
+      if (isHelper && isAccepted(symbol.declaration)) found.add(symbol.declaration);
+    }
+  }
+  return [...found];
+}
+
+/** Returns the outermost expressions of a declaration, without those of `assert` and `says`. */
+function effectiveExpressions(d: ast.Declaration): readonly ast.Expr[] {
+  const inBody = bodyOf(d).flatMap((s) => (s.kind === "assert" || s.kind === "label" ? [] : statementExpressions(s)));
+  switch (d.kind) {
+    case "init":
+    case "macro":
+      return inBody;
+    case "action":
+      return [...d.parameters.flatMap(binderExpressions), ...inBody];
+    case "process":
+      return [...d.locals.flatMap(declarationExpressions), ...inBody];
+    default:
+      return declarationExpressions(d);
+  }
+}
+
+function bodyOf(d: ast.Declaration): readonly ast.Statement[] {
+  return "body" in d && d.kind !== "def" ? statementsIn(d.body) : [];
+}
