@@ -1,13 +1,15 @@
 import type { CompileOptions } from "../compile.js";
 import type { Diagnostic } from "../diagnostic.js";
 import type { CheckResult } from "../engine/result.js";
-import type { Source, Span } from "../source.js";
+import type { ResolvedSpec } from "../model/symbols.js";
+import type { Source } from "../source.js";
 import type { Declaration, Spec } from "../syntax/ast.js";
 
-/** A spec with marks in comments, such as `// @answer`. `readLab` makes it, and `docs/teaching/grading.md` has the marks. */
+/** A spec with marks in comments, such as `// @answer`. `docs/teaching/grading.md` describes them. */
 export interface Lab {
   readonly source: Source;
   readonly spec: Spec;
+  readonly resolved: ResolvedSpec;
   readonly read: CompileOptions["read"];
   readonly exercises: readonly Exercise[];
   /** Declarations that the handout leaves out, and that an answer cannot use. */
@@ -57,10 +59,4 @@ export interface Hint {
   readonly result: CheckResult;
   /** The text that the spans of `result` refer to: the lab with the answer in it. */
   readonly source: Source;
-}
-
-/** Where a piece of an answer stands in the lab that it was inserted into. */
-export interface Placement {
-  readonly inAnswer: Span;
-  readonly start: number;
 }

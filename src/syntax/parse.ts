@@ -10,7 +10,7 @@ import grammar, { macrosIn, TooDeep, withMacros } from "./grammar.js";
 import { type Recovery, recover } from "./recovery/recover.js";
 import { refusedCharacter } from "./recovery/repair-characters.js";
 import { inOriginal, isInBrokenPiece, type RepairedText, tracedText } from "./recovery/repaired-text.js";
-import { isFirstOnLine, scan } from "./tokens.js";
+import { isFirstOnLine, MARK, scan } from "./tokens.js";
 
 export interface Parsed {
   /** The tree; undefined if there are errors. */
@@ -151,13 +151,17 @@ export function attachComments(spec: Spec, comments: readonly Comment[], source:
   return { ...withDoc(spec), declarations, comments };
 }
 
-/** Maps the number of the line below each block of `///` lines to its text. */
+/** Maps the number of the line below each block of `///` lines to its text. Marks of a lab do not end a block. */
 function docsByLine(comments: readonly Comment[], source: Source): ReadonlyMap<number, string> {
   const docs = new Map<number, string>();
   for (const comment of comments) {
-    if (!comment.text.startsWith("///") || !isFirstOnLine(source, comment.span.start)) continue;
+    if (!isFirstOnLine(source, comment.span.start)) continue;
     const line = source.lineOf(comment.span.start);
     const above = docs.get(line);
+    if (!comment.text.startsWith("///")) {
+      if (above !== undefined && MARK.test(comment.text)) docs.set(line + 1, above);
+      continue;
+    }
     docs.delete(line);
     const text = comment.text.replace(/^\/\/\/ ?/, "");
     docs.set(line + 1, above === undefined ? text : `${above}\n${text}`);

@@ -43,6 +43,9 @@ const LEXEMES = new RegExp(
   "msuy",
 );
 
+/** A comment that marks a part of a lab: `// @answer uses cars`. The groups are the word and the text after it. */
+export const MARK = /^\/\/+\s*@(\p{L}+) ?(.*)$/u;
+
 export interface Scan {
   readonly comments: readonly Comment[];
   /** The tokens in source order, followed by one of kind "end". */

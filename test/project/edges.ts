@@ -168,6 +168,21 @@ export const rows: Readonly<Record<string, Row>> = {
   mutate: { folders: ["texts", "syntax", "model", "engine", "check", "check/outcome", "report", "compile"] },
   /** The language service. */
   service: { folders: ["texts", "syntax", "model", "values", "interpreter/semantics", "compile"] },
+  /** Labs: their marks, handouts, grades and hints. */
+  lab: {
+    folders: [
+      "syntax",
+      ...contract,
+      "interpreter",
+      "search",
+      "check",
+      "check/outcome",
+      "report",
+      "explore",
+      "service",
+      "compile",
+    ],
+  },
   /** compile.ts */
   compile: { folders: ["texts", "syntax", "model", "interpreter/semantics"] },
   /** index.ts, library.ts and threads.ts: what the package exports. */
@@ -184,6 +199,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "check",
       "check/outcome",
       "explore",
+      "lab",
       "report",
       "compile",
       "service",
@@ -217,6 +233,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "check/outcome",
       "report",
       "explore",
+      "lab",
       "service",
       "compile",
       "api",

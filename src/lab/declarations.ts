@@ -1,0 +1,71 @@
+import type { AnySymbol, ResolvedSpec } from "../model/symbols.js";
+import { isOverlapping, type Source, type Span } from "../source.js";
+import type { Declaration, Name } from "../syntax/ast.js";
+import { scan } from "../syntax/tokens.js";
+import { variantsIn } from "../syntax/visit.js";
+import type { Answerable } from "./lab.js";
+
+/** Returns the global names that a declaration introduces. */
+export function namesOf(d: Declaration): readonly Name[] {
+  if (d.kind === "model" || d.kind === "show" || !("name" in d)) return [];
+  return d.kind === "type" ? [d.name, ...variantsIn(d).map(({ name }) => name)] : [d.name];
+}
+
+/** Returns the first words of a declaration: `invariant Fits`, `done when`. */
+export function headingOf(d: Declaration): string {
+  if (!("name" in d)) return d.kind === "done" ? "done when" : d.kind;
+  return `${d.kind === "claim" ? d.claim : d.kind === "macro" ? "def" : d.kind} ${d.name.text}`;
+}
+
+export function isAnswerable(d: Declaration): d is Answerable {
+  return ["def", "macro", "action", "process", "claim", "const"].includes(d.kind);
+}
+
+/** True for the kinds of declaration that have no effect unless another one names them. */
+export function isHelper({ kind }: Declaration): boolean {
+  return kind === "def" || kind === "macro" || kind === "const" || kind === "type";
+}
+
+/** Returns the words of a part of a text, with those in its strings and without those in its comments. */
+export function wordsIn(source: Source, span: Span): readonly string[] {
+  return scan(source.slice(span)).tokens.flatMap(({ text }) => text.normalize().match(/\p{L}[\p{L}\p{M}\d_]*/gu) ?? []);
+}
+
+export interface Use {
+  readonly span: Span;
+  readonly symbol: Extract<AnySymbol, { declaration: unknown }>;
+}
+
+/** Returns the uses of global names in a declaration, in the order of the text. */
+export function usesIn(d: Declaration, { symbolOf, globals }: ResolvedSpec): readonly Use[] {
+  const given = d.kind === "model" ? d.constants.map(({ name }) => [name, globals.get(name.text)] as const) : [];
+  const uses = [...symbolOf, ...given].flatMap(([{ span }, symbol]) =>
+    symbol && "declaration" in symbol && globals.get(symbol.name) === symbol && isOverlapping(span, d.span)
+      ? [{ span, symbol }]
+      : [],
+  );
+  return uses.toSorted((one, other) => one.span.start - other.span.start);
+}
+
+export function declarationOf({ symbol }: Use): Declaration {
+  return symbol.kind === "variant" ? symbol.type : symbol.declaration;
+}
+
+/** Returns the declarations that can be reached from `roots`, with these. */
+export function reachedFrom(roots: Iterable<Declaration>, next: (d: Declaration) => Iterable<Declaration>) {
+  const reached = new Set(roots);
+  for (const d of reached) for (const each of next(d)) reached.add(each);
+  return reached;
+}
+
+export interface Replacement {
+  readonly span: Span;
+  readonly text: string;
+}
+
+/** Applies replacements that do not overlap. */
+export function replaceSpans(text: string, replacements: readonly Replacement[]): string {
+  return replacements
+    .toSorted((one, other) => other.span.start - one.span.start)
+    .reduce((result, { span, text: added }) => result.slice(0, span.start) + added + result.slice(span.end), text);
+}

@@ -1,0 +1,61 @@
+import type { Source, Span } from "../source.js";
+import { findOpenBracket, isFirstOnLine, lineEnd, lineStart, nestingOf, scan } from "../syntax/tokens.js";
+import { type Replacement, replaceSpans } from "./declarations.js";
+import type { Exercise, Lab } from "./lab.js";
+import { marksIn } from "./marks.js";
+
+/** Returns the text for students: without the solution, hidden declarations and their comments. It is a lab too. */
+export function handoutOf({ source, spec, exercises, hidden, hasSolution }: Lab): string {
+  if (!hasSolution) return source.text;
+  const { text } = source;
+  const removed = hidden.map((d) => {
+    const before = spec.declarations[spec.declarations.indexOf(d) - 1] ?? spec.name;
+    return withComments(source, d.span, before.span.end);
+  });
+  const marks = marksIn(text)
+    .filter(({ word, span }) => word !== "answer" && !removed.some((r) => r.start <= span.start && span.end <= r.end))
+    .map(({ span }) => ({ start: lineStart(text, span.start), end: lineEnd(text, span.end) + 1 }));
+  const header = lineStart(text, scan(text).tokens[0]?.span.start ?? 0);
+  const handout = replaceSpans(text, [
+    { span: { start: header, end: header }, text: "// @handout\n" },
+    ...[...removed, ...marks].map((span) => ({ span, text: "" })),
+    ...exercises.map((exercise) => startOf(exercise, source)),
+  ]);
+  const lines = handout.replace(/\r?\n([ \t]*\r?\n){2,}/g, "\n\n").trimEnd();
+  return `${lines}\n`.replace(/\r?\n/g, text.includes("\r\n") ? "\r\n" : "\n");
+}
+
+/** Returns the offset after the comment that ends a line at `end`; `end` if there is none. */
+function afterComment(text: string, end: number): number {
+  return end + (/^[ \t]*\/\/[^\r\n]*/.exec(text.slice(end, lineEnd(text, end)))?.[0].length ?? 0);
+}
+
+/** Widens a declaration to its lines and to all comments since the declaration before it, which ends at `after`. */
+function withComments(source: Source, span: Span, after: number): Span {
+  const { text } = source;
+  const end = afterComment(text, span.end);
+  if (!isFirstOnLine(source, span.start)) return { start: span.start, end };
+  const first = lineEnd(text, after) + 1;
+  const start = lineStart(text, first + text.slice(first).search(/\S/));
+  return { start, end: text.slice(end, lineEnd(text, end)).trim() === "" ? lineEnd(text, end) + 1 : end };
+}
+
+function startOf({ declaration, start }: Exercise, source: Source): Replacement {
+  const { kind, span } = declaration;
+  const tokens = scan(source.slice(span)).tokens.slice(0, -1);
+  const isBlock = kind === "macro" || kind === "action" || kind === "process";
+  let depth = 0;
+  const opening = isBlock
+    ? tokens[findOpenBracket(tokens.slice(0, -1))]
+    : tokens.find((token) => {
+        depth += nestingOf(token);
+        return depth === 0 && token.text === (kind === "claim" ? ":" : "=");
+      });
+  const lines = (start ?? (kind === "process" ? "start: skip" : isBlock ? "skip" : "true")).split("\n");
+  const isInline = lines.length === 1 && kind !== "process" && !lines[0]?.includes("//");
+  const body = isInline ? ` ${lines[0]}` : lines.map((line) => `\n  ${line}`.trimEnd() || "\n").join("");
+  return {
+    span: { start: span.start + (opening?.span.end ?? 0), end: afterComment(source.text, span.end) },
+    text: isBlock ? `${body}${isInline ? " " : "\n"}}` : body,
+  };
+}

@@ -1,0 +1,160 @@
+import { type Compilation, type Compiler, createTreeCompiler } from "../compile.js";
+import { type Diagnostic, inExcerpt, isError } from "../diagnostic.js";
+import { inferTypes } from "../model/infer-types.js";
+import { resolveNames } from "../model/resolve-names.js";
+import type { ResolvedSpec } from "../model/symbols.js";
+import { occurrencesIn } from "../service/occurrences.js";
+import { isOverlapping, Source, type Span } from "../source.js";
+import type { Declaration } from "../syntax/ast.js";
+import { parse } from "../syntax/parse.js";
+import {
+  declarationOf,
+  headingOf,
+  isHelper,
+  namesOf,
+  reachedFrom,
+  replaceSpans,
+  usesIn,
+  wordsIn,
+} from "./declarations.js";
+import * as errors from "./errors.js";
+import type { Lab } from "./lab.js";
+import { markedLab } from "./read-lab.js";
+import type { TakenAnswer } from "./take-answer.js";
+
+/** A lab with an answer in the place of its solution. */
+export interface AnsweredLab {
+  /** The lab itself, with other names where the answer has the same ones. */
+  readonly lab: Lab;
+  /** Compiles a model. The errors have their `source`, and show nothing that is hidden. */
+  readonly compile: (model: string) => Compilation;
+}
+
+/** A declaration in the answered lab. `from`: where it starts in `TakenAnswer.source`, if the student wrote it. */
+interface Piece {
+  readonly span: Span;
+  readonly from: number | undefined;
+  readonly isHidden: boolean;
+}
+
+export function insertAnswer(original: Lab, answer: TakenAnswer): AnsweredLab {
+  const lab = withoutClashes(original, answer);
+  const { source, pieces } = combine(lab, answer);
+  const locate = (found: readonly Diagnostic[]) => locateErrors(found, source, pieces, answer);
+  const refuse = (found: readonly Diagnostic[]): AnsweredLab => {
+    return { lab, compile: () => ({ model: undefined, models: [], source, diagnostics: locate(found) }) };
+  };
+  const { spec, diagnostics } = parse(source);
+  if (spec === undefined) return refuse(diagnostics);
+  const resolved = resolveNames(spec, lab.read);
+  const isWritten = (d: Declaration) => pieces.some((p) => p.from !== undefined && isOverlapping(p.span, d.span));
+  const forbidden = forbiddenUses(lab, resolved.resolved, isWritten);
+  if (forbidden.length > 0) return refuse(forbidden);
+  const compiler: Compiler = createTreeCompiler(spec, source, lab.read, {
+    spec,
+    resolved,
+    typed: inferTypes(resolved.resolved),
+  });
+  const compile = (model: string): Compilation => {
+    const compilation = compiler({ model });
+    return { ...compilation, diagnostics: locate(compilation.diagnostics.filter(isError)) };
+  };
+  return { lab, compile };
+}
+
+/**
+ * Renames the lab's hidden names that occur in the answer, and its bound names that the answer declares. So an answer
+ * cannot use a hidden name, is free to choose one, and cannot change what a name in the lab means.
+ */
+function withoutClashes(lab: Lab, { source, written, helpers }: TakenAnswer): Lab {
+  const words = new Set([...written, ...helpers].flatMap(({ span }) => wordsIn(source, span)));
+  const declared = new Set(helpers.flatMap(namesOf).map(({ text }) => text));
+  const hidden = new Set(lab.hidden.flatMap(namesOf).flatMap(({ text }) => (words.has(text) ? [text] : [])));
+  if (hidden.size === 0 && declared.size === 0) return lab;
+  const occurrences = occurrencesIn(lab.resolved).flatMap(({ span, named }) => {
+    const isBound = named.kind === "binding" && declared.has(named.name);
+    return isBound || (hidden.has(named.name) && lab.resolved.globals.get(named.name) === named) ? [span] : [];
+  });
+  const inModels = lab.spec.declarations.flatMap((d) => (d.kind === "model" ? d.constants : []));
+  const spans = [...occurrences, ...inModels.flatMap(({ name }) => (hidden.has(name.text) ? [name.span] : []))];
+  if (spans.length === 0) return lab;
+  const texts = lab.source.text + source.text;
+  let suffix = "_";
+  while (spans.some((span) => texts.includes(lab.source.slice(span) + suffix))) suffix += "_";
+  const ends = [...new Set(spans.map(({ end }) => end))].map((end) => ({ span: { start: end, end }, text: suffix }));
+  const renamed = new Source(lab.source.name, replaceSpans(lab.source.text, ends));
+  const { spec } = parse(renamed);
+  return spec === undefined ? lab : markedLab(spec, renamed, lab.read);
+}
+
+/** Replaces the solution, drops the hidden helpers that only it uses, and appends the helpers of the answer. */
+function combine(lab: Lab, answer: TakenAnswer): { readonly source: Source; readonly pieces: readonly Piece[] } {
+  const replaced = new Map(
+    lab.exercises.map(({ declaration }, at) => [declaration as Declaration, answer.written[at]]),
+  );
+  const needed = reachedFrom(
+    lab.spec.declarations.filter((d) => !(lab.hidden.includes(d) && isHelper(d))),
+    (d) => (replaced.has(d) ? [] : usesIn(d, lab.resolved).map(declarationOf)),
+  );
+  const pieces: Piece[] = [];
+  let text = "";
+  const add = (d: Declaration, from: Source): void => {
+    const start = text.length;
+    text += from.slice(d.span);
+    const isWritten = from === answer.source;
+    const span = { start, end: text.length };
+    pieces.push({ span, from: isWritten ? d.span.start : undefined, isHidden: lab.hidden.includes(d) });
+  };
+  let copied = 0;
+  for (const d of lab.spec.declarations) {
+    text += lab.source.text.slice(copied, d.span.start);
+    copied = d.span.end;
+    const written = replaced.get(d);
+    if (written !== undefined) add(written, answer.source);
+    else if (needed.has(d)) add(d, lab.source);
+    // A blank line keeps the documentation of a dropped helper from the next declaration.
+    else text += "\n";
+  }
+  for (const helper of answer.helpers) {
+    text += "\n\n";
+    add(helper, answer.source);
+  }
+  return { source: new Source(lab.source.name, `${text}\n`), pieces };
+}
+
+/** Reports the lab's names that an exercise may not use, in its own text and in all that the student wrote for it. */
+function forbiddenUses(lab: Lab, resolved: ResolvedSpec, isWritten: (d: Declaration) => boolean): Diagnostic[] {
+  // The state of a process, and whether an action is enabled, are never free to use.
+  const isFollowed = (d: Declaration): boolean => isWritten(d) && isHelper(d);
+  return lab.exercises.flatMap(({ declaration: { name }, uses }) => {
+    if (uses === undefined) return [];
+    const roots = resolved.spec.declarations.filter((d) => namesOf(d)[0]?.text === name.text);
+    const reached = reachedFrom(roots, (d) => usesIn(d, resolved).map(declarationOf).filter(isFollowed));
+    const forbidden = [...reached]
+      .flatMap((d) => usesIn(d, resolved))
+      .filter((use) => !uses.includes(use.symbol.name))
+      .filter((use) => declarationOf(use).kind !== "type" && !isFollowed(declarationOf(use)));
+    return forbidden
+      .filter(({ symbol }, at) => forbidden.findIndex((each) => each.symbol === symbol) === at)
+      .map(({ span, symbol }) => errors.forbiddenName(span, symbol.name, name.text, uses));
+  });
+}
+
+/** Moves errors in the student's declarations into the answer's file, and leaves out those that would show a secret. */
+function locateErrors(found: readonly Diagnostic[], source: Source, pieces: readonly Piece[], answer: TakenAnswer) {
+  const pieceAt = (at: Span | undefined) =>
+    pieces.find(({ span }) => at && span.start <= at.start && at.end <= span.end);
+  const located = found.flatMap((each): Diagnostic[] => {
+    if (each.source !== undefined) return [each];
+    const piece = pieceAt(each.span);
+    if (piece?.isHidden) return [];
+    const notes = each.notes.filter(({ span }) => !pieceAt(span)?.isHidden);
+    if (piece?.from === undefined || each.span === undefined) return [{ ...each, notes, source }];
+    const word = source.slice(each.span);
+    const added = answer.added.find((d) => namesOf(d)[0]?.text === word);
+    const shown = added === undefined ? each : errors.notTaken(each.span, headingOf(added));
+    const local = shown === each ? notes.map((n) => (pieceAt(n.span) === piece ? n : { message: n.message })) : [];
+    return [inExcerpt({ ...shown, notes: local }, answer.file, piece.span.start - piece.from + answer.offset)];
+  });
+  return located.length === 0 && found[0] !== undefined ? [errors.errorInHidden(found[0].code)] : located;
+}

@@ -1,0 +1,129 @@
+import { type CompileOptions, compile, createTreeCompiler } from "../compile.js";
+import { type Diagnostic, inTextOrder, isError } from "../diagnostic.js";
+import { resolveNames } from "../model/resolve-names.js";
+import { Source } from "../source.js";
+import type { Declaration, Spec } from "../syntax/ast.js";
+import { parse } from "../syntax/parse.js";
+import { isFirstOnLine } from "../syntax/tokens.js";
+import { declarationsOf } from "../syntax/visit.js";
+import { declarationOf, isAnswerable, namesOf, usesIn } from "./declarations.js";
+import * as errors from "./errors.js";
+import { handoutOf } from "./handout.js";
+import type { Exercise, Lab } from "./lab.js";
+import { type Mark, marksIn } from "./marks.js";
+
+export interface LabReading {
+  /** Present exactly if there are no diagnostics. */
+  readonly lab: Lab | undefined;
+  /** The errors of the spec, or else those of its marks. */
+  readonly diagnostics: readonly Diagnostic[];
+  readonly source: Source;
+}
+
+/** Reads a teacher's file or a handout. It does not check that the solution is right. */
+export function readLab(text: string, { name, read }: Pick<CompileOptions, "name" | "read"> = {}): LabReading {
+  const source = new Source(name ?? "lab", text);
+  const refuse = (found: readonly Diagnostic[]) => ({ lab: undefined, diagnostics: inTextOrder(found), source });
+  const { spec, diagnostics } = parse(source);
+  if (spec === undefined) return refuse(diagnostics);
+  const compileModel = createTreeCompiler(spec, source, read);
+  const models = declarationsOf(spec.declarations, "model");
+  const compilations = (models.length === 0 ? [undefined] : models).map((d) => compileModel({ model: d?.name.text }));
+  const broken = compilations.find(({ model }) => model === undefined);
+  if (broken !== undefined) return refuse(broken.diagnostics.filter(isError));
+
+  const found: Diagnostic[] = [];
+  const lab = markedLab(spec, source, read, (each) => found.push(each));
+  if (found.length > 0) return refuse(found);
+  if (lab.exercises.length === 0) return refuse([errors.incompleteLab(spec.name.span, "answer")]);
+  if (models.length === 0) return refuse([errors.incompleteLab(spec.name.span, "model")]);
+  if (!lab.hasSolution) return { lab, diagnostics: [], source };
+  const unchecked = compilations[0]?.model?.claims.filter((claim) => claim.unnamed) ?? [];
+  found.push(...unchecked.map((claim) => errors.uncheckedClaim(claim.span, claim.name)), ...handoutErrors(lab));
+  return found.length > 0 ? refuse(found) : { lab, diagnostics: [], source };
+}
+
+type Report = (diagnostic: Diagnostic) => void;
+
+/** Returns the lab that the marks of a spec describe. */
+export function markedLab(spec: Spec, source: Source, read: Lab["read"], report: Report = () => {}): Lab {
+  const all = marksIn(source.text);
+  const marks = all.flatMap((mark) => {
+    const { start } = mark.span;
+    const below = start < spec.name.span.start ? undefined : spec.declarations.find(({ span }) => span.end > start);
+    const problem = problemOf(mark, below, spec, source);
+    if (problem !== undefined) report(problem);
+    return problem === undefined ? [{ ...mark, below }] : [];
+  });
+  const marksOf = (d: Declaration, word: string) => marks.filter((mark) => mark.below === d && mark.word === word);
+  const marked = (word: string) => spec.declarations.filter((d) => marksOf(d, word).length > 0);
+  const hidden = marked("hidden");
+  const visible = spec.declarations.flatMap((d) => (hidden.includes(d) ? [] : namesOf(d).map(({ text }) => text)));
+  const exercises = spec.declarations.filter(isAnswerable).flatMap((declaration): Exercise[] => {
+    const [mark, second] = marksOf(declaration, "answer");
+    if (mark === undefined) return [];
+    if (second !== undefined) report(errors.misplacedMark(second.span, "this declaration has `@answer` twice"));
+    if (hidden.includes(declaration)) report(errors.misplacedMark(mark.span, "an answer cannot be hidden"));
+    const uses = usesOf(mark);
+    for (const name of uses ?? []) if (!visible.includes(name)) report(errors.unknownUse(mark.span, name, visible));
+    const lines = marksOf(declaration, "start").map(({ rest }) => rest);
+    return [{ declaration, uses, start: lines.length === 0 ? undefined : lines.join("\n") }];
+  });
+  const hasSolution = !marks.some(({ word }) => word === "handout");
+  for (const { word, span, below } of marks) {
+    if (word === "start" && marks.length === all.length && !exercises.some(({ declaration }) => declaration === below))
+      report(errors.misplacedMark(span, "`@start` needs `@answer` on the same declaration"));
+    if (word === "exact" && !hasSolution) report(errors.misplacedMark(span, "a handout has no solution to compare"));
+  }
+  const exact = new Set(declarationsOf(marked("exact"), "model").map(({ name }) => name.text));
+  return { source, spec, resolved: resolveNames(spec, read).resolved, read, exercises, hidden, exact, hasSolution };
+}
+
+const ANSWERABLE = { above: "a definition, macro, action, process, claim or constant", fits: isAnswerable };
+
+/** What each mark can stand above. */
+const PLACES = new Map<string, { readonly above: string; readonly fits: (d: Declaration) => boolean }>([
+  ["answer", ANSWERABLE],
+  ["start", ANSWERABLE],
+  ["hidden", { above: "a declaration", fits: () => true }],
+  ["exact", { above: "a model", fits: ({ kind }) => kind === "model" }],
+  ["handout", { above: "`spec`", fits: () => false }],
+]);
+
+function problemOf(mark: Mark, below: Declaration | undefined, spec: Spec, source: Source): Diagnostic | undefined {
+  const { word, rest, span, isDoc } = mark;
+  const place = PLACES.get(word);
+  if (place === undefined) {
+    const known = [...PLACES.keys()].map((each) => `@${each}`);
+    return errors.unknownMark(span, word, known);
+  }
+  if (isDoc) return errors.misplacedMark(span, "a mark begins with two slashes", `write \`// @${word}\``);
+  const fits =
+    word === "handout"
+      ? span.start < spec.name.span.start
+      : below && below.span.start > span.start && place.fits(below);
+  if (!fits || !isFirstOnLine(source, span.start))
+    return errors.misplacedMark(span, `\`@${word}\` needs a line of its own above ${place.above}`);
+  if (word === "start" || rest.trim() === "") return undefined;
+  if (word !== "answer") return errors.misplacedMark(span, `\`@${word}\` takes no text`, "give each mark a line");
+  if (/^uses\s+[^\s,]+(\s*,\s*[^\s,]+)*$/.test(rest.trim())) return undefined;
+  return errors.misplacedMark(span, "only a list of names can follow `@answer`", "write `uses a, b` or `uses nothing`");
+}
+
+function usesOf({ rest }: Mark): readonly string[] | undefined {
+  const [word, ...names] = rest.normalize().match(/[^\s,]+/g) ?? [];
+  return word === undefined ? undefined : names.join() === "nothing" ? [] : names;
+}
+
+function handoutErrors(lab: Lab): readonly Diagnostic[] {
+  const { spec, hidden, exercises, resolved, read } = lab;
+  const answers = exercises.map(({ declaration }): Declaration => declaration);
+  const named = spec.declarations
+    .filter((d) => !hidden.includes(d) && !answers.includes(d))
+    .flatMap((d) => usesIn(d, resolved))
+    .filter((use) => hidden.includes(declarationOf(use)));
+  if (named.length > 0) return named.map(({ span, symbol }) => errors.hiddenIsUsed(span, symbol.name));
+  const problem = compile(handoutOf(lab), read && { read }).diagnostics.find(isError);
+  const suspect = exercises.find(({ start }) => start === undefined) ?? exercises[0];
+  return problem && suspect ? [errors.brokenHandout(suspect.declaration.name.span, problem.message)] : [];
+}

@@ -1,0 +1,101 @@
+import { type Diagnostic, inExcerpt } from "../diagnostic.js";
+import { builtins } from "../model/symbols.js";
+import { Source, type Span } from "../source.js";
+import type { Declaration } from "../syntax/ast.js";
+import { macrosIn } from "../syntax/grammar.js";
+import { parse } from "../syntax/parse.js";
+import { scan } from "../syntax/tokens.js";
+import { headingOf, isHelper, namesOf, reachedFrom, wordsIn } from "./declarations.js";
+import * as errors from "./errors.js";
+import type { Answerable, Lab } from "./lab.js";
+
+/** The parts of an answer's file that count. Spans refer to `source`, which has `offset` characters before the file. */
+export interface TakenAnswer {
+  readonly file: Source;
+  readonly source: Source;
+  readonly offset: number;
+  /** One for each exercise of the lab. */
+  readonly written: readonly Declaration[];
+  /** The answer's own definitions, macros, constants and types that `written` uses. */
+  readonly helpers: readonly Declaration[];
+  /** Other declarations that the lab does not have. */
+  readonly added: readonly Declaration[];
+  readonly ignored: readonly string[];
+}
+
+export interface Refusal {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly ignored: readonly string[];
+}
+
+/** Finds the marked declarations and their helpers in a whole spec, or in a text of only declarations. */
+export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
+  const { tokens } = scan(file.text);
+  const header = tokens[0]?.text === "spec" ? "" : "spec Answer\n";
+  const source = new Source(file.name, header + file.text);
+  const offset = header.length;
+  const visible = lab.spec.declarations.filter((d) => !lab.hidden.includes(d));
+  const given = new Set(visible.flatMap(namesOf).map(({ text }) => text));
+  const macros = new Set([...macrosIn(tokens), ...visible.flatMap((d) => (d.kind === "macro" ? [d.name.text] : []))]);
+  const declared = new Set([...given, ...tokens.map(({ text }) => text)]);
+  const { spec, diagnostics } = parse(source, header === "" ? undefined : { macros, declared });
+  const refuse = (found: readonly Diagnostic[], ignored: readonly string[]): Refusal => ({
+    diagnostics: found.map((each) => inExcerpt(each, file, offset)),
+    ignored,
+  });
+  if (spec === undefined) return refuse(diagnostics, []);
+
+  const named = (name: string) => spec.declarations.filter((d) => namesOf(d).some(({ text }) => text === name));
+  const own = new Set(
+    spec.declarations.filter((d) => namesOf(d).some((name, at) => at === 0 && !given.has(name.text))),
+  );
+  const problems = lab.exercises.flatMap(({ declaration }) => {
+    const others = [...own].flatMap(namesOf).map(({ text }) => text);
+    return mismatchOf(declaration, named(declaration.name.text), others) ?? [];
+  });
+  const written = lab.exercises.flatMap(({ declaration }) => named(declaration.name.text));
+  const reached = reachedFrom(written, ({ span }) => {
+    const words = new Set(wordsIn(source, span));
+    return [...own].filter((d) => isHelper(d) && namesOf(d).some(({ text }) => words.has(text)));
+  });
+  const helpers = [...own].filter((d) => reached.has(d));
+  const labWords = new Set(wordsIn(lab.source, { start: 0, end: lab.source.text.length }));
+  for (const { text, span } of helpers.flatMap(namesOf))
+    if (builtins.has(text) && labWords.has(text)) problems.push(errors.builtinReplaced(span, text));
+
+  const rest = spec.declarations.filter((d) => !reached.has(d) && !(own.has(d) && isHelper(d)));
+  const ignored = editsOf(lab, rest, source, header === "");
+  if (problems.length > 0) return refuse(problems, ignored);
+  return { file, source, offset, written, helpers, added: rest.filter((d) => own.has(d)), ignored };
+}
+
+const STRENGTH = { none: 0, weak: 1, strong: 2 };
+
+function mismatchOf(wanted: Answerable, found: readonly Declaration[], others: readonly string[]) {
+  const [d, second] = found;
+  const heading = headingOf(wanted);
+  const name = wanted.name.text;
+  const at = (each: Declaration): Span => namesOf(each).find(({ text }) => text === name)?.span ?? each.span;
+  if (d === undefined) return errors.missingDeclaration(heading, name, others);
+  if (second !== undefined) return errors.otherDeclaration(at(second), `the answer declares \`${name}\` twice`);
+  if (d.kind !== wanted.kind || headingOf(d) !== heading) {
+    const form = wanted.kind === "macro" ? `${heading} { … }` : wanted.kind === "def" ? `${heading} = …` : heading;
+    return errors.otherDeclaration(at(d), `the lab asks for \`${form}\``);
+  }
+  if ("fairness" in d && "fairness" in wanted && STRENGTH[d.fairness] > STRENGTH[wanted.fairness])
+    return errors.otherDeclaration(at(d), `\`${name}\` may not assume more fairness than it has in the handout`);
+  return undefined;
+}
+
+/** Returns the headings of what differs between the lab and the rest of an answer. Layout and comments do not count. */
+function editsOf(lab: Lab, rest: readonly Declaration[], source: Source, isWhole: boolean): readonly string[] {
+  const tokensOf = (d: Declaration, from: Source) =>
+    scan(from.slice(d.span))
+      .tokens.map(({ text }) => text)
+      .join(" ");
+  const given = lab.spec.declarations.filter((d) => !lab.exercises.some(({ declaration }) => declaration === d));
+  const [inLab, inAnswer] = [new Set(given.map((d) => tokensOf(d, lab.source))), new Set(rest.map(headingOf))];
+  const changed = rest.filter((d) => !inLab.has(tokensOf(d, source)));
+  const deleted = isWhole ? given.filter((d) => !lab.hidden.includes(d) && !inAnswer.has(headingOf(d))) : [];
+  return [...new Set([...changed, ...deleted].map(headingOf))];
+}

@@ -1,0 +1,195 @@
+import { describe, expect, test } from "vitest";
+import { gradeAnswer } from "../../src/lab/grade.js";
+import { handoutOf } from "../../src/lab/handout.js";
+import type { Lab } from "../../src/lab/lab.js";
+import { readLab } from "../../src/lab/read-lab.js";
+import { Source } from "../../src/source.js";
+
+const PARK = `/// A car park.
+spec Park
+const Places = 2
+type Gate = north | south
+var cars: 0..9 = 0
+var entered: bool = false
+
+// The solution needs this.
+// @hidden
+def room(taken) = Places - taken // secret
+
+/// When may a car enter?
+// @answer uses cars, Places
+// @start cars < 9
+def mayEnter = (room(cars) > 0) // secret
+
+action Enter(g in Gate) { when mayEnter  cars := cars + 1  entered := true }
+action Leave { when cars > 0  cars := cars - 1 }
+
+invariant Fits: forall n in {cars}: n <= max(Places, 0)
+model lab { holds Fits }
+
+/// A secret.
+// @hidden
+invariant Opens: forall free in {Places - cars}: free > 0 => mayEnter
+// @hidden
+model larger with Places = 4 { holds Fits, Opens }
+`;
+
+const LOCK = `spec Lock
+var taken: bool = false
+// @answer uses taken
+// @start ask: skip
+// @start cs: goto ask
+fair process P(i in 1..2) {
+  var tries: 0..1 = 0
+  ask: when not taken  taken := true  tries := 1
+  cs: taken := false  goto ask
+}
+// @answer
+inductive invariant Typed: true
+invariant Mutex: not (P(1) at cs and P(2) at cs)
+model lab { holds Mutex, Typed }
+// @hidden
+reachable Tries: P(1).tries == 1
+// @hidden
+model more { holds Tries }
+`;
+
+function labOf(text: string): Lab {
+  const { lab, diagnostics } = readLab(text);
+  if (lab === undefined) throw new Error(diagnostics.map(({ message }) => message).join("\n"));
+  return lab;
+}
+
+const [park, lock] = [labOf(PARK), labOf(LOCK)];
+const grade = (lab: Lab, text: string, seconds?: number) => gradeAnswer(lab, new Source("answer", text), { seconds });
+const edited = (body: string) => handoutOf(park).replace("= cars < 9", `= ${body}`);
+
+describe("the handout", () => {
+  test("has no solution, nothing hidden, and none of their comments", () => {
+    expect(handoutOf(park)).toBe(`/// A car park.
+// @handout
+spec Park
+const Places = 2
+type Gate = north | south
+var cars: 0..9 = 0
+var entered: bool = false
+
+/// When may a car enter?
+// @answer uses cars, Places
+def mayEnter = cars < 9
+
+action Enter(g in Gate) { when mayEnter  cars := cars + 1  entered := true }
+action Leave { when cars > 0  cars := cars - 1 }
+
+invariant Fits: forall n in {cars}: n <= max(Places, 0)
+model lab { holds Fits }
+`);
+    expect(handoutOf(lock)).toContain("fair process P(i in 1..2) {\n  ask: skip\n  cs: goto ask\n}\n");
+  });
+
+  test("keeps CRLF, and documentation above marks", () => {
+    expect(handoutOf(labOf(PARK.replaceAll("\n", "\r\n")))).toBe(handoutOf(park).replaceAll("\n", "\r\n"));
+    const handout = labOf(handoutOf(park));
+    expect([handout.spec.doc, handout.exercises[0]?.declaration.doc]).toEqual(["A car park.", "When may a car enter?"]);
+  });
+
+  test("is a lab with only the visible models", async () => {
+    expect((await grade(labOf(handoutOf(park)), edited("cars < 2"))).status).toBe("right");
+    expect(await grade(park, edited("cars < 2"))).toMatchObject({ status: "wrong", model: "larger" });
+  });
+});
+
+describe("an answer", () => {
+  test.each([
+    ["the teacher's file", PARK],
+    ["an edited handout", edited("cars < Places")],
+    ["only the declaration", "def mayEnter = cars < Places"],
+    ["a type and its value", "def mayEnter = north in Gate and cars < Places"],
+    ["helpers", "def mayEnter = spare(One) > 0\nconst One = 1\ndef spare(k: int) = k * Places - cars\ndef broken = x"],
+    ["a helper with a hidden name", "def room = Places - cars\ndef mayEnter = room > 0"],
+    ["a bound name that is hidden", "def mayEnter = forall Opens in {cars}: Opens < Places"],
+    ["helpers with names that the lab binds", "def n = cars\ndef free = n < Places\ndef mayEnter = free"],
+    ["a variant with a name that the lab binds", "type T = n | g\ndef mayEnter = n != g and cars < Places"],
+  ])("is right with %s", async (_, text) => {
+    expect(await grade(park, text)).toMatchObject({ status: "right", cause: "" });
+  });
+
+  test.each([
+    ["def mayEnter = room(cars) > 0", "E0203"],
+    ["def mayEnter = cars < Places or not entered", "E0811"],
+    ["def mayEnter = a\ndef a = b\ndef b = entered", "E0811"],
+    ["def mayEnter = enabled Leave", "E0811"],
+    ["var x: bool = true\ndef mayEnter = x", "E0811"],
+    ["def max(a: int, b: int) = 9\ndef mayEnter = cars < max(1, 2)", "E0811"],
+    ["def mayenter = true", "E0810"],
+    ["var mayEnter: bool = false", "E0810"],
+    ["def mayEnter = true\ndef mayEnter = false", "E0810"],
+    ["", "E0810"],
+  ])("%j is refused with %s", async (text, code) => {
+    const { status, diagnostics } = await grade(park, text);
+    expect([status, diagnostics[0]?.code]).toEqual(["invalid", code]);
+  });
+
+  test("has its errors at their place in its own file", async () => {
+    for (const text of [
+      "\n\ndef mayEnter = cars < Plaecs",
+      edited("cars < Plaecs"),
+      "def mayEnter = cars < < Plaecs",
+    ]) {
+      const [{ source, span } = {}] = (await grade(park, text)).diagnostics;
+      expect(source?.text).toBe(text);
+      expect(span && source?.slice(span)).toBe(text.includes("< <") ? "<" : "Plaecs");
+    }
+  });
+
+  test("cannot change the rest of the lab", async () => {
+    const text = `${edited("cars < 9").replace("n <= max(Places, 0)", "true")}done when true`.replace(/model.*/, "");
+    expect(await grade(park, text)).toMatchObject({
+      status: "wrong",
+      cause: "`Fits` fails",
+      ignored: ["invariant Fits", "done when", "model lab"],
+    });
+  });
+
+  const answer = LOCK.replace(/\/\/ @hidden\n.*\n/g, "");
+  test.each([
+    ["fair process", "strongly fair process", "E0810"],
+    ["inductive invariant", "invariant", "E0810"],
+    ["when not taken", "when not (P(3 - i) at cs)", "E0811"],
+    [/tries/g, "attempts", "E0812"],
+  ])("with %s as %s is refused", async (from, to, code) => {
+    const { status, diagnostics } = await grade(lock, answer.replace(from, to));
+    expect([status, diagnostics[0]?.code]).toEqual(["invalid", code]);
+    expect(JSON.stringify(diagnostics)).not.toContain("Tries");
+  });
+
+  test("with endless runs is wrong if a claim fails, and otherwise never right", async () => {
+    const lab = labOf(`spec Count
+var n: int = 0
+// @answer
+// @start n
+def next = (n + 1) mod 3
+action Up { n := next }
+invariant Other: n != 7
+model lab { holds Other }`);
+    expect((await grade(lab, "def next = n + 1", 20)).status).toBe("wrong");
+    expect(await grade(lab, "def next = n + 2", 0.1)).toMatchObject({ status: "limit" });
+  });
+});
+
+test.each([
+  ["// @hidden\nmodel", "// @hiden\nmodel", "E0801"],
+  ["// @hidden\nmodel", "/// @hidden\nmodel", "E0801"],
+  ["// @hidden\nmodel", "// @hidden @exact\nmodel", "E0801"],
+  ["model lab { holds Fits }", "model lab { holds Fits } // @hidden", "E0801"],
+  ["var cars", "// @answer\nvar cars", "E0801"],
+  ["action Leave", "// @start skip\naction Leave", "E0801"],
+  ["uses cars, Places", "cars", "E0801"],
+  [/\/\/ @(answer|start).*\n/g, "", "E0802"],
+  ["Fits, Opens", "Fits", "E0802"],
+  ["uses cars", "uses car", "E0803"],
+  ["// @hidden\nmodel", "model", "E0803"],
+  ["@start cars < 9", "@start room(1) > 0", "E0804"],
+])("a lab with %j as %j is refused", (from, to, code) => {
+  expect(readLab(PARK.replace(from, to)).diagnostics.map((each) => each.code)).toEqual([code]);
+});
