@@ -53,10 +53,10 @@ export interface Grade {
 export interface Hint {
   /** `allows`: the answer allows this run and should not. `forbids`: the solution has this run, and the answer not. */
   readonly kind: "allows" | "forbids";
-  /** What to look at, in whole sentences. */
+  /** Lines, some of them indented. The first paragraph introduces the run, and a second one explains its end. */
   readonly text: string;
-  /** A result whose only trace is the run. */
-  readonly result: CheckResult;
+  /** A result whose only trace is the run, as far as the answer allows it. Undefined if there is no run to show. */
+  readonly result: CheckResult | undefined;
   /** The text that the spans of `result` refer to: the lab with the answer in it. */
   readonly source: Source;
 }

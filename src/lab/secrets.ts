@@ -1,0 +1,97 @@
+import type { ClaimResult, FaultResult, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
+import type { Model } from "../model/ir.js";
+import type { Declaration } from "../syntax/ast.js";
+import type { Lab } from "./lab.js";
+
+/**
+ * Removes the text of hidden declarations, and the values of their sub-expressions, from results of a model. The model
+ * is the lab with an answer in it, so it contains no other part of the solution.
+ */
+export class Secrets {
+  readonly #model: Model;
+  readonly #hidden: readonly Declaration[];
+
+  constructor(lab: Lab, model: Model) {
+    const keys = new Set(lab.hidden.map((each) => `${each.kind} ${nameOf(each) ?? lab.source.slice(each.span)}`));
+    this.#model = model;
+    this.#hidden = model.tree.spec.declarations.filter((each) =>
+      keys.has(`${each.kind} ${nameOf(each) ?? model.source.slice(each.span)}`),
+    );
+  }
+
+  constants(constants: readonly NamedValue[]): readonly NamedValue[] {
+    return constants.filter(({ name }) => !this.#hasName(name, "const"));
+  }
+
+  claim(claim: ClaimResult): ClaimResult {
+    const { name, trace, induction, waits } = claim;
+    const isHidden = claim.kind !== "deadlock" && this.#hasName(name, "claim", "refines");
+    // The message of an error can quote any declaration that the step or the claim uses.
+    const error = induction?.error && {
+      message: isHidden || this.#hasStep(induction.error.step) ? CANNOT_EVALUATE : induction.error.message,
+      step: this.#step(induction.error.step),
+    };
+    return {
+      ...claim,
+      ...(isHidden ? { span: undefined, why: undefined, reason: undefined } : {}),
+      trace: trace && this.trace(trace),
+      induction: induction && { ...induction, error },
+      waits: waits && this.waits(waits),
+      choices: undefined,
+    };
+  }
+
+  fault({ fault, during, step, trace }: FaultResult): FaultResult {
+    const isHidden = this.#hidden.some(({ span }) => span.start <= fault.span.start && fault.span.start < span.end);
+    const message = fault.kind === "assert" ? "a hidden assertion is false" : CANNOT_EVALUATE;
+    return {
+      fault: isHidden ? { kind: fault.kind, message, span: { start: 0, end: 0 }, parts: [] } : fault,
+      during,
+      step: step && this.#step(step),
+      trace: this.trace(trace),
+    };
+  }
+
+  waits(waits: readonly Wait[]): readonly Wait[] {
+    const { source } = this.#model;
+    const lines = this.#hidden.map(({ span }) => ({ first: source.lineOf(span.start), last: source.lineOf(span.end) }));
+    return waits.filter(({ line }) => !lines.some(({ first, last }) => first <= line && line <= last));
+  }
+
+  trace(trace: Trace): Trace {
+    const { states, loop } = trace;
+    return {
+      ...trace,
+      states: states.map((state) => ({
+        ...state,
+        step: state.step && this.#step(state.step),
+        // `clock(1)` is a line of a `show`, and `Mutex.inside` one of a refinement.
+        shows: state.shows.filter(({ name }) => !this.#hasName(name.replace(/[(.].*/s, ""), "show", "refines")),
+      })),
+      loop: loop && { ...loop, back: loop.back && this.#step(loop.back) },
+    };
+  }
+
+  #step(step: TraceStep): TraceStep {
+    return this.#hasStep(step) ? withoutText(step) : step;
+  }
+
+  #hasStep({ name }: TraceStep): boolean {
+    return this.#hasName(name, "action", "process");
+  }
+
+  #hasName(name: string, ...kinds: readonly Declaration["kind"][]): boolean {
+    return this.#hidden.some((each) => kinds.includes(each.kind) && nameOf(each) === name);
+  }
+}
+
+const CANNOT_EVALUATE = "a hidden part of the lab cannot be evaluated here";
+
+/** Keeps the actor of a step and its effects, without its sentence and the names that it binds. */
+export function withoutText(step: TraceStep): TraceStep {
+  return { ...step, says: undefined, bindings: [], witnesses: undefined };
+}
+
+function nameOf(declaration: Declaration): string | undefined {
+  return "name" in declaration ? declaration.name.text : undefined;
+}

@@ -1,0 +1,136 @@
+import type { Engine } from "../engine/engine.js";
+import type { Trace, TraceState } from "../engine/result.js";
+import { interpret } from "../interpreter/engine.js";
+import type { State } from "../interpreter/semantics/frame.js";
+import type { Claim, Expr, Model, Process } from "../model/ir.js";
+import type { PathState } from "../search/path.js";
+import type { Datum } from "../values/datum.js";
+import { present } from "../values/value.js";
+import type { Lab } from "./lab.js";
+
+/** One model of a lab, with the answer or with the solution. */
+export class Side {
+  readonly engine: Engine<State>;
+  /** The slots in the order of their names. A process of the answer can declare its locals in another order. */
+  readonly #slots: readonly number[];
+
+  /** `claims`: names of the invariants and step invariants to evaluate. They are numbered in this order. */
+  constructor(model: Model, claims: readonly string[] = []) {
+    const indices = claims.map((name) => model.claims.findIndex((claim) => claim.name === name));
+    this.engine = interpret(model, indices);
+    const names = model.variables.map(({ name }) => name);
+    this.#slots = [...names].sort().map((name) => names.indexOf(name));
+  }
+
+  /** Returns a text that is the same for equal states of both sides. */
+  keyOf(state: State): string {
+    return this.keyOfValues(this.engine.values(state));
+  }
+
+  keyOfValues(values: readonly Datum[]): string {
+    return JSON.stringify(this.#slots.map((slot) => values[slot]));
+  }
+
+  /** Converts the values of a state of the other side. */
+  valuesFrom(other: Side, values: readonly Datum[]): readonly Datum[] {
+    return this.engine.variables.map((_, slot) => values[present(other.#slots[this.#slots.indexOf(slot)])] ?? null);
+  }
+
+  /**
+   * Returns the distinct successors of a state by their keys, or without a state the initial states. Branches that end
+   * in an error are omitted. Once `mayContinue` returns false, the result is incomplete.
+   */
+  successors(from: State | undefined, mayContinue: () => boolean): Map<string, PathState<State>> {
+    const found = new Map<string, PathState<State>>();
+    let branch = 0;
+    const add = (state: State): boolean => {
+      const key = this.keyOf(state);
+      if (!found.has(key)) found.set(key, { state, branch });
+      return skip();
+    };
+    const skip = (): boolean => {
+      branch += 1;
+      return mayContinue();
+    };
+    if (from === undefined) this.engine.system.initial({ state: add, fault: skip });
+    else this.engine.system.successors(from, { step: add, fault: skip });
+    return found;
+  }
+
+  /**
+   * Returns the longest beginning of a trace of the other side that is a path of this one, and whether that is all of
+   * it, with the step that closes a loop. A stuttering step that this side lacks is skipped.
+   */
+  follow(other: Side, trace: Trace, mayContinue: () => boolean): Followed {
+    const path: PathState<State>[] = [];
+    const indices: number[] = [];
+    const { states, loop } = trace;
+    const wanted = loop?.back === undefined ? states : [...states, present(states[loop.start])];
+    for (const { values } of wanted) {
+      const [key, from] = [other.keyOfValues(values), path.at(-1)?.state];
+      const next =
+        trace.arbitrary && from === undefined
+          ? this.#anyState(other, values)
+          : this.successors(from, mayContinue).get(key);
+      if (next !== undefined) path.push(next);
+      else if (from === undefined || this.keyOf(from) !== key) return { path, indices, isWhole: false };
+      indices.push(path.length - 1);
+    }
+    return { path, indices, isWhole: true };
+  }
+
+  traceOf(path: readonly PathState<State>[]): Trace {
+    const states = path.map((each, at) => this.describe(path[at - 1]?.state, each));
+    return { variables: this.engine.variables, states };
+  }
+
+  describe(from: State | undefined, { state, branch }: PathState<State>): TraceState {
+    const { engine } = this;
+    return {
+      step: from && engine.describeStep(from, branch),
+      values: engine.values(state),
+      shows: engine.shows(state),
+    };
+  }
+
+  #anyState(other: Side, values: readonly Datum[]): PathState<State> | undefined {
+    try {
+      return { state: this.engine.stateOf(this.valuesFrom(other, values)), branch: 0 };
+    } catch (error) {
+      if (error instanceof RangeError) return undefined;
+      throw error;
+    }
+  }
+}
+
+export interface Followed {
+  readonly path: readonly PathState<State>[];
+  /** For each state of the trace that the path covers, its index in the path. */
+  readonly indices: readonly number[];
+  readonly isWhole: boolean;
+}
+
+/** Returns a process whose labels or locals differ in two models. If there is one, their states cannot be compared. */
+export function findReshapedProcess(answer: Model, solution: Model): string | undefined {
+  const shapeOf = (model: Model, process: Process | undefined): string =>
+    JSON.stringify([
+      process?.parameter === undefined,
+      process?.labels.map(({ name }) => name).sort(),
+      process?.locals.map((slot) => model.variables[slot]?.name).sort(),
+    ]);
+  const namesake = ({ name }: Process) => answer.processes.find((each) => each.name === name);
+  return solution.processes.find((each) => shapeOf(solution, each) !== shapeOf(answer, namesake(each)))?.name;
+}
+
+/** True if the student writes the claim, or a definition that is one of its conjuncts. */
+export function isAnsweredClaim(lab: Lab, model: Model, claim: Pick<Claim, "name" | "predicate">): boolean {
+  const isAnswered = (kind: string, name: string | undefined): boolean =>
+    lab.exercises.some(({ declaration }) => declaration.kind === kind && declaration.name.text === name);
+  const hasAnswer = (expr: Expr): boolean => {
+    if (expr.kind === "and") return hasAnswer(expr.left) || hasAnswer(expr.right);
+    if (expr.kind === "quantifier") return expr.quantifier === "forall" && hasAnswer(expr.body);
+    if (expr.kind === "check") return hasAnswer(expr.operand);
+    return expr.kind === "call" && isAnswered("def", model.definitions[expr.definition]?.name);
+  };
+  return isAnswered("claim", claim.name) || (claim.predicate !== undefined && hasAnswer(claim.predicate));
+}
