@@ -174,6 +174,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "syntax",
       ...contract,
       "interpreter",
+      "interpreter/semantics",
       "search",
       "check",
       "check/outcome",
