@@ -17,6 +17,7 @@ const random = [
 /** Slow tests of random, long and deeply nested texts. */
 const texts = [
   "test/diagnostics/fuzz.test.ts",
+  "test/lab/labs.test.ts",
   "test/language/{growth,lists}.test.ts",
   "test/model/mutated.test.ts",
   "test/report/long.test.ts",

@@ -1,0 +1,248 @@
+/** Answers to one of the labs in `docs/teaching/labs`. Each `$` in `form` stands for one body. */
+export interface Answers {
+  readonly form: string;
+  /** The bodies, with ` ;; ` between them. */
+  readonly right: readonly string[];
+  /** The bodies, and why they are rejected: the model and the cause. */
+  readonly wrong: Readonly<Record<string, string>>;
+  /** The mutants of the solution that are right too, as their changed line, each with the reason. */
+  readonly rightMutants?: Readonly<Record<string, string>>;
+}
+
+const DEADLOCK = "a run ends in a deadlock";
+const ALONE = "forall j in Proc: j == i or not flag[j]";
+const SMALLER = "number[j] == 0 or number[i] < number[j]";
+const BRIBE = "if Rule == trustRomanos then Romanos else Michael";
+const SPLIT = "if g == Zoe then attack else retreat";
+const FLIP = "if told == attack then retreat else attack";
+const AGREE = "expected `fails Agreement`";
+
+export const answers: Readonly<Record<string, Answers>> = {
+  "1-claim": {
+    form: "def safe = $",
+    right: [
+      "red in range(light)",
+      "size({s in Street: light[s] == green}) <= 1",
+      "forall s, t in Street: light[s] == green and light[t] == green => s == t",
+      "light != [s in Street: green]",
+      "stops(north) or stops(east)\ndef stops(s: Street) = match light[s] { red: true, green: false }",
+    ],
+    wrong: {
+      false: "right: `Safe` fails",
+      "light[north] != light[east]": "right: `Safe` fails",
+      "light[north] == red": "right: `Safe` fails",
+      "light[north] == green or light[north] == red": "broken: expected `fails Safe`",
+      "not cheat\ndef cheat = Broken": "may not use `Broken`",
+      "not (enabled Go(north) and light[east] == green)": "may not use `Go`",
+      "light[the s in Street: light[s] == red and (s == north or light[north] == green)] == red": "broken: ",
+    },
+  },
+  "2-guard": {
+    form: "def mayEnter = $",
+    right: [
+      "cars != Places",
+      "cars in 0..Places - 1",
+      "exists place in 1..Places: place > cars",
+      "cars div Places == 0",
+      "free > 0\ndef free = Places - cars",
+    ],
+    wrong: {
+      false: `lab: ${DEADLOCK}`,
+      "cars <= Places": "lab: `Fits` fails",
+      "cars < Places - 1": "lab: no run reaches `Full`",
+      "cars < 3": "smallest: `Fits` fails",
+      "cars < Places and cars < 3": "large: no run reaches `Full`",
+      "cars < min(Places, 100)": "large: no run reaches `Full`",
+      "cars < Places or Places > 10": "large: `Fits` fails",
+    },
+  },
+  "3-induction": {
+    form: "def reason = $",
+    right: [
+      "put == taken + inside",
+      "taken + inside <= put",
+      "exists spare in 0..Coins: taken + inside + spare == put",
+      "size(taken + 1..put) == inside",
+    ],
+    wrong: {
+      false: "lab: `Enough` fails",
+      "inside <= put": "lab: `Enough` fails",
+      "inside > 0 => taken < put": "lab: `Enough` fails",
+      "inside >= put - taken": "lab: `Enough` fails",
+      "inside == put - taken and put <= 4": "more: `Enough` fails",
+      "inside mod 5 == (put - taken) mod 5": "more: `Enough` fails",
+    },
+    rightMutants: { "inside <= put - taken": "it is weaker, but still gives `taken < put` if a coin is inside" },
+  },
+  "4-repeat": {
+    form: "def isNew(n: int) = $",
+    right: ["n != lastPaid", "n == lastPaid + 1", "n > paid", "n in paid + 1..Orders", "n mod 2 != lastPaid mod 2"],
+    wrong: {
+      false: "lab: no run reaches `AllPaid`",
+      "n >= lastPaid": "lab: `NoneTwice` fails",
+      "lastPaid == 0": "lab: no run reaches `AllPaid`",
+      "paid < Orders": "lab: `NoneTwice` fails",
+      "n > lastPaid and n > 1": "lab: `EachOnce` fails",
+      "n > lastPaid and n <= 3": "more: no run reaches `AllPaid`",
+      "n > lastPaid and n == sent": "may not use `sent`",
+      "n > lastPaid and len(orders) < 2": "may not use `orders`",
+    },
+    rightMutants: { "n > paid": "the bank pays the orders in sequence, so `paid == lastPaid`" },
+  },
+  "5-deadlock": {
+    form: "def first(p: Seat) = $\ndef second(p: Seat) = $",
+    right: [
+      "max(p, (p + 1) mod 3) ;; min(p, (p + 1) mod 3)",
+      "(p + p mod 2) mod 3 ;; if first(p) == p then (p + 1) mod 3 else p",
+      "the f in {p, (p + 1) mod 3}: f != second(p) ;; [0, 2, 0][p + 1]",
+      "match p { 0: 0, 1: 1, _: 0 } ;; match p { 0: 1, _: 2 }",
+    ],
+    wrong: {
+      "(p + 1) mod 3 ;; p": `lab: ${DEADLOCK}`,
+      "0 ;; 1": "lab: `OwnForks` fails",
+      "p ;; p": "lab: `OwnForks` fails",
+      "min(p, p + 1) ;; max(p, p + 1)": "lab: `OwnForks` fails",
+      "if free[p] then p else (p + 1) mod 3 ;; if free[p] then (p + 1) mod 3 else p": "may not use `free`",
+    },
+  },
+  "6-clock": {
+    form: "def received(own: int, sent: int) = $",
+    right: [
+      "max(own + 1, sent + 1)",
+      "if own > sent then own + 1 else sent + 1",
+      "min({t in Time: t > own and t > sent})",
+      "own + sent - min(own, sent) + 1",
+    ],
+    wrong: {
+      "sent + 1": "lab: `Ticks` fails",
+      "max(own, sent)": "lab: `SentBefore` fails",
+      "max(own + 1, sent)": "lab: `SentBefore` fails",
+      "own + sent + 1": "lab: `NotTooFast` fails",
+      "max(own, sent) + 2": "lab: `NotTooFast` fails",
+      "if own == 0 or own > sent then max(own, sent) + 1 else max(own + 2, sent + 1)": "lab: ",
+      "min(max(own, sent) + 1, 9)": "apart: ",
+      "if own > 6 and own < 99 and own > sent then own + 2 else max(own, sent) + 1": "apart: ",
+      "max(own, sent) + 1 + 0 * events[1]": "may not use `events`",
+    },
+  },
+  "7-quorum": {
+    form: "def isEnough(votes: int) = $",
+    right: [
+      "votes > Servers div 2",
+      "votes > Servers - votes",
+      "votes >= (Servers + 2) div 2",
+      "votes in size(Server) div 2 + 1..Servers",
+      "votes >= Majority\nconst Majority = Servers div 2 + 1",
+    ],
+    wrong: {
+      false: "lab: `Elects` fails",
+      "votes >= Servers div 2": "lab: `OneLeader` fails",
+      "votes >= Servers - 1": "lab: `Elects` fails",
+      "votes == Servers div 2 + 1": "lab: `Elects` fails",
+      "2 * votes >= Servers": "four: `OneLeader` fails",
+      "votes >= (Servers + 1) div 2": "four: `OneLeader` fails",
+      "votes >= 3": "one: `Elects` fails",
+      "5 * votes >= 3 * Servers": "thousand: `EverySplit` fails",
+      "100 * votes >= 51 * Servers": "thousand: `EverySplit` fails",
+      "2 * votes > Servers - down": "may not use `down`",
+      "votes == tally[Anna] and votes > tally[Ben]": "may not use `tally`",
+    },
+  },
+  "8-fairness": {
+    form: "def mayTake(p: Proc) = $",
+    right: [
+      "queue[1] == p",
+      "p not in range(tail(queue))",
+      "free and len(queue) > 0 and queue[1..1] == [p]",
+      "forall i in 1..len(queue): queue[i] == p => i == 1",
+    ],
+    wrong: {
+      false: `lab: ${DEADLOCK}`,
+      "last(queue) == p": "lab: `Served` fails",
+      "p == min(range(queue))": "lab: `Served` fails",
+      "p in range(queue[1..min(2, len(queue))])": "lab: `Served` fails",
+      "len(queue) == 1": `lab: ${DEADLOCK}`,
+      "head(queue) == p and p in {1, 2, 3}": `more: ${DEADLOCK}`,
+      "p == queue[if len(queue) > 3 then 4 else 1]": "more: `Served` fails",
+      "head(queue) == p and forall q in Proc: not Use(q) at away": "may not use `Use`",
+    },
+  },
+  "9-dijkstra": {
+    form: "def mayTakeTurn(i: Proc) = $\ndef mayEnter(i: Proc) = $",
+    right: [
+      "not wants[turn] ;; {j in Proc: flag[j]} == {i}",
+      `not wants[turn] and not flag[turn] ;; turn == i and ${ALONE}`,
+      `i == min({j in Proc: wants[j]}) ;; ${ALONE}`,
+    ],
+    wrong: {
+      "not wants[turn] ;; true": "lab: `OneInside` fails",
+      "not wants[turn] ;; turn == i": "lab: `OneInside` fails",
+      "not wants[turn] ;; false": "lab: `Progress` fails",
+      "not wants[turn] ;; forall j in Proc: not flag[j]": "lab: `Progress` fails",
+      "not wants[turn] ;; forall j in Proc: j == i or not wants[j]": "lab: `Progress` fails",
+      [`true ;; ${ALONE}`]: "lab: `Progress` fails",
+      [`not flag[turn] ;; ${ALONE}`]: "lab: `Progress` fails",
+      "false ;; true": `lab: ${DEADLOCK}`,
+      "not wants[turn] ;; not flag[i mod Procs + 1]": "three: `OneInside` fails",
+      "not wants[turn] ;; not flag[i mod Procs + 1] and not flag[(i - 2) mod Procs + 1]": "four: `OneInside` fails",
+      "not wants[turn] ;; forall j in Proc: not P(j) at cs": "may not use `P`",
+    },
+    rightMutants: {
+      "forall j in Proc \\ {turn}: not flag[j]": "the flag of i is up, so this says that i has the turn and is alone",
+    },
+  },
+  "10-bakery": {
+    form: "def mayPass(i: Proc, j: Proc) = $",
+    right: [
+      `not choosing[j] and (${SMALLER} or number[i] == number[j] and i > j)`,
+      "if number[j] == 0 then not choosing[j] else number[i] * Procs + i < number[j] * Procs + j",
+      "true not in range(choosing) and (number[j] > 0 => (number[j], j) > (number[i], i))",
+    ],
+    wrong: {
+      false: `lab: ${DEADLOCK}`,
+      "number[j] == 0 or (number[i], i) < (number[j], j)": "lab: `OneInside` fails",
+      [`not choosing[j] and (${SMALLER})`]: `lab: ${DEADLOCK}`,
+      "not choosing[j] and (number[j] == 0 or number[i] <= number[j])": "lab: `OneInside` fails",
+      "not choosing[j] and (number[i], i) < (number[j], j)": `lab: ${DEADLOCK}`,
+      "not choosing[j] and (number[j] == 0 or i < j)": "lab: `",
+      [`not choosing[j] and (${SMALLER} or number[i] == number[j] and i == 1)`]: `three: ${DEADLOCK}`,
+      [`not choosing[j] and (${SMALLER} or number[i] == number[j] and (i == 1 or j == Procs))`]: `four: ${DEADLOCK}`,
+      "not choosing[j] and (number[j] == 0 or number[i] + 10 * i < number[j] + 10 * j)": "lab: `",
+      "not choosing[j] and (number[j] == 0 or (number[i] mod 10, i) < (number[j] mod 10, j))": "busy: ",
+      "not choosing[j] and (number[i], i) < (if number[j] == 0 then 100 else number[j], j)": `busy: ${DEADLOCK}`,
+      "earlier[i] == {} and not P(j) at cs": "may not use `earlier`",
+    },
+    rightMutants: {
+      "not choosing[j] and (number[j] == 0 or (number[i], i) <= (number[j], j))": "j is not i, so the pairs differ",
+    },
+  },
+  "11-traitor": {
+    form: [
+      "def traitor: General = $",
+      "def falseOrder(g: General): Order = $",
+      "def falseReport(told: Order, g: General): Order = $",
+    ].join("\n"),
+    right: [
+      `if Rule in {trustRomanos, trustColleague} then Romanos else Zoe ;; ${SPLIT} ;; the o in Order: o != told`,
+      `${BRIBE} ;; if g == Michael then attack else retreat ;; if Rule == alwaysAttack then attack else retreat`,
+      `if Rule == trustRomanos then Romanos else the h in Lieutenants: h not in {Zoe, John} ;; ${SPLIT} ;; ${FLIP}`,
+    ],
+    wrong: {
+      [`Romanos ;; ${SPLIT} ;; ${FLIP}`]: `retreating: ${AGREE}`,
+      [`John ;; ${SPLIT} ;; ${FLIP}`]: `retreating: ${AGREE}`,
+      [`Michael ;; ${SPLIT} ;; ${FLIP}`]: `obedient: ${AGREE}`,
+      [`${BRIBE} ;; ${SPLIT} ;; retreat`]: `attacking: ${AGREE}`,
+      [`${BRIBE} ;; retreat ;; ${FLIP}`]: `obedient: ${AGREE}`,
+      [`${BRIBE} ;; ${SPLIT} ;; if Rule == trustColleague then told else ${FLIP}`]: `trusting: ${AGREE}`,
+      [`${BRIBE} ;; ${SPLIT} ;; the o in Order: false`]: "retreating: ",
+      [`${BRIBE} ;; the o in Order: g != John and o == (${SPLIT}) ;; ${FLIP}`]: "four_obedient: ",
+      [`if commanded then Romanos else Michael ;; ${SPLIT} ;; ${FLIP}`]: "may not use `commanded`",
+      [`${BRIBE} ;; ${SPLIT} ;; if heard[g][Romanos] == attack then retreat else attack`]: "may not use `heard`",
+    },
+    rightMutants: {
+      "if Rule == trustRomanos then Romanos else Zoe": "either lieutenant can be the traitor",
+      "if g != Zoe then attack else retreat": "the two lieutenants still get different orders",
+      "if g == Michael then attack else retreat": "the two lieutenants still get different orders",
+    },
+  },
+};
