@@ -9,7 +9,9 @@ export type JobRunner<Job, Result> = (job: Job, limits: JobLimits) => Result | P
 type Prepare = (setup: never) => JobRunner<never, unknown> | Promise<JobRunner<never, unknown>>;
 
 /** The kinds of job that a `ProcessPool` can run. */
-const kinds: Readonly<Record<string, () => Promise<Prepare>>> = {};
+const kinds: Readonly<Record<string, () => Promise<Prepare>>> = {
+  grade: async () => (await import("./grade-job.js")).prepareGrading,
+};
 
 /** Runs the jobs that the main thread of a pool's process passes on. */
 export function serveJobs(kind: string): ExitStatus {

@@ -12,6 +12,7 @@ import {
   specCommand,
 } from "./command-parts.js";
 import { addExploreOptions } from "./explore-options.js";
+import { grade } from "./grade-command.js";
 import { formatExamples, formatStatuses } from "./help-text.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
 import {
@@ -52,6 +53,7 @@ export function createProgram(): Command {
   const commands = [
     check,
     test,
+    grade,
     induct,
     simulate,
     explore,

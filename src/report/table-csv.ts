@@ -16,7 +16,11 @@ export function formatCsv({ title, rows, groups }: TraceTable): string {
     ...columns.map(({ values }) => (state === undefined ? "" : formatShown(values[state] ?? null))),
     [note, at === rows.length - 1 ? title : ""].filter(Boolean).join(": "),
   ]);
-  return [[...own, ...names, "note"], ...body].map((cells) => `${cells.map(formatField).join(",")}\n`).join("");
+  return [[...own, ...names, "note"], ...body].map(formatCsvRow).join("");
+}
+
+export function formatCsvRow(cells: readonly string[]): string {
+  return `${cells.map(formatField).join(",")}\n`;
 }
 
 /** An integer that a spreadsheet holds exactly. */
