@@ -210,6 +210,7 @@ export const answers: Readonly<Record<string, Answers>> = {
       "not choosing[j] and (number[j] == 0 or number[i] + 10 * i < number[j] + 10 * j)": "lab: `",
       "not choosing[j] and (number[j] == 0 or (number[i] mod 10, i) < (number[j] mod 10, j))": "busy: ",
       "not choosing[j] and (number[i], i) < (if number[j] == 0 then 100 else number[j], j)": `busy: ${DEADLOCK}`,
+      "not choosing[j] and (number[j] == 0 or 10 * number[i] + i < 10 * number[j] + j)": "busy: `",
       "earlier[i] == {} and not P(j) at cs": "may not use `earlier`",
     },
     rightMutants: {
