@@ -134,7 +134,9 @@ export function braced(docs: Doc, isFlat: boolean): Doc {
 function documentationDoc({ documentation }: SequenceItem, comments: readonly CommentDoc[]): readonly Doc[] {
   if (documentation === undefined) return [];
   const lines = documentation.split("\n").map((text) => (text === "" ? "///" : `/// ${text}`));
-  const above = comments.slice(-lines.length).map(({ text }) => text.replace(/^\/\/\/ ?/, "/// ").trimEnd());
+  // Marks of a lab can stand between the documentation and its declaration.
+  const written = comments.filter(({ text }) => text.startsWith("///"));
+  const above = written.slice(-lines.length).map(({ text }) => text.replace(/^\/\/\/ ?/, "/// ").trimEnd());
   if (above.join("\n") === lines.join("\n")) return [];
   return lines.flatMap((text) => [hardLine(), text]);
 }
