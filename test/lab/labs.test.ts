@@ -6,6 +6,7 @@ import type { Grade, Lab } from "../../src/lab/lab.js";
 import { readLab } from "../../src/lab/read-lab.js";
 import { applyMutant, mutantsOf } from "../../src/mutate/mutants.js";
 import { Source } from "../../src/source.js";
+import { format } from "../../src/syntax/print.js";
 import { specsIn, textOf } from "../support/models.js";
 import { answers } from "./lab-answers.js";
 
@@ -67,6 +68,10 @@ describe.each(Object.entries(answers))("lab %s", (name, { form, right, wrong, ri
       expect(await verdictOf(each, text)).toBe("right");
       expect((await grade(each, handout)).status).toBe("wrong");
     }
+  });
+
+  it("is formatted, with its marks below the documentation", () => {
+    expect(format(lab.source)).toMatchObject({ text });
   });
 
   it.each(right)("accepts %s", async (bodies) => {
