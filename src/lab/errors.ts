@@ -38,7 +38,7 @@ export function hiddenIsUsed(span: Span, name: string): Diagnostic {
 
 export function brokenHandout(span: Span, cause: string): Diagnostic {
   return error("E0804", span, `the handout would have an error: ${cause}`, {
-    hint: "give each answer a first body of the right type, such as `// @start 0`",
+    hint: "give each answer a `// @start` of the right type",
   });
 }
 

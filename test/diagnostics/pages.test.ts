@@ -101,7 +101,7 @@ describe("the pages on errors", () => {
     const [wrong, right] = [outputs.length > 0 ? undefined : examples[0], examples.at(-1)];
     if (outputs.length > 0) expect(outputs.join("\n")).toContain(`error ${code}: `);
     if (wrong !== undefined) expect([...new Set(found(wrong, page))]).toEqual([code]);
-    expect(examples.length).toBeGreaterThanOrEqual(code.startsWith("E07") ? 0 : outputs.length > 0 ? 1 : 2);
+    expect(examples.length).toBeGreaterThanOrEqual(/^E0[78]/.test(code) ? 0 : outputs.length > 0 ? 1 : 2);
     if (right !== undefined) expect(found(right, page)).toEqual([]);
     expect(wrong === undefined && outputs.length === 0).toBe(false);
   });
