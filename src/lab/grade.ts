@@ -6,6 +6,7 @@ import type { CheckResult } from "../engine/result.js";
 import type { ChosenModel, Model } from "../model/ir.js";
 import type { Source } from "../source.js";
 import { declarationsOf } from "../syntax/visit.js";
+import { checkQuickly } from "./check-quickly.js";
 import { compareRuns } from "./exact.js";
 import { findHint } from "./hint.js";
 import { insertAnswer } from "./insert-answer.js";
@@ -33,6 +34,10 @@ export async function gradeAnswer(given: Lab, file: Source, options: GradeOption
   const taken = takeAnswer(given, file);
   const { ignored } = taken;
   if ("diagnostics" in taken) return invalid(taken.diagnostics, ignored);
+  const right: Grade = { status: "right", cause: "", diagnostics: [], ignored };
+  const known = rightAnswers.get(given) ?? new Set();
+  const key = JSON.stringify([...taken.written, ...taken.helpers].map(({ span }) => taken.source.slice(span)));
+  if (known.has(key)) return right;
   const { lab, compile } = insertAnswer(given, taken);
   for (const { name } of declarationsOf(lab.spec.declarations, "model")) {
     const answer = compile(name.text);
@@ -40,7 +45,7 @@ export async function gradeAnswer(given: Lab, file: Source, options: GradeOption
     const grade = (status: Grade["status"], cause: string): Grade => {
       return { status, cause, diagnostics: [], ignored, model: name.text };
     };
-    const { result, cause, isCut } = await checkModel(answer.model, answer.model.chosen, remaining);
+    const { result, cause, isCut } = await checkModel(given, answer.model, answer.model.chosen, remaining);
     const input = () => {
       const solution = lab.hasSolution ? solutionOf(lab)({ model: name.text }) : undefined;
       return { lab, answer, solution, result, options: remaining() };
@@ -53,8 +58,12 @@ export async function gradeAnswer(given: Lab, file: Source, options: GradeOption
     if (runs?.status === "differs") return { ...grade("wrong", runs.cause), ...(isHinted && { hint: runs.hint }) };
     if (isCut || runs?.status === "limit") return grade("limit", describeLimit(result, options));
   }
-  return { status: "right", cause: "", diagnostics: [], ignored };
+  rightAnswers.set(given, known.add(key));
+  return right;
 }
+
+/** The declarations of the answers that were right. In a class, many right answers have the same ones. */
+const rightAnswers = new WeakMap<Lab, Set<string>>();
 
 const solutions = new WeakMap<Lab, Compiler>();
 
@@ -75,11 +84,11 @@ interface Checked {
   readonly isCut: boolean;
 }
 
-async function checkModel(model: Model, chosen: ChosenModel, options: () => CheckOptions): Promise<Checked> {
+async function checkModel(lab: Lab, model: Model, chosen: ChosenModel, options: () => CheckOptions): Promise<Checked> {
   const { expectations } = chosen;
   // If only `holds` is expected, the first violation decides, even among infinitely many states.
   const limits = (): CheckOptions => ({ ...options(), continue: expectations.some(({ kind }) => kind !== "holds") });
-  const result = await check(model, limits());
+  const result = await checkQuickly(lab, model, limits);
   const more = unreducedOptions(result, chosen);
   const unreduced = more && (await check(model, { ...limits(), ...more }));
   const violation = violationIn(result, chosen);

@@ -1,0 +1,28 @@
+import { type CheckOptions, check } from "../check/check.js";
+import type { CheckResult } from "../engine/result.js";
+import type { Model } from "../model/ir.js";
+import type { Lab } from "./lab.js";
+
+/** Up to this size, the reference interpreter finishes a model of a lab in the 30 to 60 ms that compiling it takes. */
+const SMALL = { maxStates: 300, seconds: 0.25 };
+
+/** For each lab, the models that were not small with the last answer. */
+const largeModels = new WeakMap<Lab, Set<string | undefined>>();
+
+/** Checks a model of a lab with the engine that is likely to be faster. Both engines give the same result. */
+export async function checkQuickly(lab: Lab, model: Model, options: () => CheckOptions): Promise<CheckResult> {
+  const large = largeModels.get(lab) ?? new Set();
+  largeModels.set(lab, large);
+  const name = model.chosen?.name;
+  const { engine, seconds = SMALL.seconds } = options();
+  if (engine === undefined && !large.has(name)) {
+    const limits = { maxStates: SMALL.maxStates, seconds: Math.min(seconds, SMALL.seconds) };
+    const result = await check(model, { ...options(), ...limits, engine: "reference" });
+    if (result.cut === undefined) return result;
+  }
+  const result = await check(model, options());
+  if (result.counts.states > SMALL.maxStates) large.add(name);
+  // A search that stopped at a violation says nothing about the size.
+  else if (result.claims.every(({ status }) => status !== "fails")) large.delete(name);
+  return result;
+}
