@@ -39,7 +39,7 @@ export function menuPlugin(): Plugin {
 
 function pathsIn(folder: string): string[] {
   const names = readdirSync(fileURLToPath(new URL(folder, root))).filter((name) => name.endsWith(".steps"));
-  return names.sort().map((name) => `${folder}/${name}`);
+  return names.sort(new Intl.Collator("en", { numeric: true }).compare).map((name) => `${folder}/${name}`);
 }
 
 function itemsIn(folder: string): MenuItem[] {

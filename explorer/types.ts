@@ -7,6 +7,8 @@ export interface SpecInput {
   /** Name of the file: `bakery.steps`. Files that a `refines` names are found beside it. */
   readonly file: string;
   readonly text: string;
+  /** The teacher's file, if the text is an answer to a lab. */
+  readonly lab?: string | undefined;
   /** Undefined means the first model of the spec. */
   readonly model: string | undefined;
   /** Constants that replace those of the model, as they were typed. */

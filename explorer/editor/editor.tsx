@@ -11,7 +11,8 @@ export function Editor({ session }: { readonly session: Session }) {
   const host = useRef<HTMLDivElement>(null);
   const [editor, setEditor] = useState<EditorView>();
   const { text } = session.spec.value;
-  const shown = session.shown.value?.spec.text === text ? session.shown.value : undefined;
+  const ofShown = session.shownHint.value?.editorText ?? session.shown.value?.spec.text;
+  const shown = ofShown === text ? session.shown.value : undefined;
   const request = session.line.value;
   const isVisible = isSourceVisible.value;
 
@@ -41,8 +42,9 @@ export function Editor({ session }: { readonly session: Session }) {
     session.line.value = undefined;
     editor.focus();
     if (request.line === 0) return;
-    const { from } = editor.state.doc.line(Math.min(request.line, editor.state.doc.lines));
-    editor.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: "center" }) });
+    const { from, to } = editor.state.doc.line(Math.min(request.line, editor.state.doc.lines));
+    const anchor = request.isAtEnd ? to : from;
+    editor.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(from, { y: "center" }) });
   }, [editor, request, isVisible]);
 
   return <div class="editor" ref={host} />;

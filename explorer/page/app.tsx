@@ -1,7 +1,7 @@
 import { EditNotices } from "./edit-notices.jsx";
 import { Header } from "./header.jsx";
 import { Help } from "./help.jsx";
-import { activeTab, isTabVisible } from "./layout.js";
+import { activeTab, isNarrow, isTabVisible } from "./layout.js";
 import { NextSteps } from "./next-steps.jsx";
 import { isVisible, sizeOf } from "./panels.js";
 import { Prose } from "./prose.jsx";
@@ -49,7 +49,9 @@ export function App({ session }: { readonly session: Session }) {
 function Stage({ session }: { readonly session: Session }) {
   const hasView = isTabVisible.value && activeTab.value !== "Spec";
   const [hasSource, hasSteps] = [isVisible("Source"), isVisible("Steps so far")];
-  const result = isVisible("Result") && <Result session={session} />;
+  // On a phone, a student sees the grade above the editor too.
+  const isGradeAbove = isNarrow.value && hasSource && session.spec.value.lab !== undefined;
+  const result = (isVisible("Result") || isGradeAbove) && <Result session={session} />;
   return (
     <div class="stage">
       <TabBar />

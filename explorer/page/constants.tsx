@@ -3,8 +3,9 @@ import type { Session } from "./session.js";
 
 /** The constants of the spec. A value that is typed in replaces that of the model. */
 export function Constants({ session }: { readonly session: Session }) {
-  const { constants: typed } = session.spec.value;
-  const { constants, errors } = session.settings.value;
+  const hint = session.shownHint.value;
+  const { constants: typed } = hint?.spec ?? session.spec.value;
+  const { constants, errors } = hint?.settings ?? session.settings.value;
   // With an error there, the spec has no constants; those that were typed in can still be corrected.
   const listed = constants.length > 0 ? constants : Object.entries(typed).map(([name, value]) => ({ name, value }));
   if (listed.length === 0) return null;

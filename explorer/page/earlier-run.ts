@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import { isSameDatum } from "../../src/report/plain-data.js";
 import type { Walk } from "../types.js";
 import type { Comparison, SpecRun } from "../worker/two-runs.js";
+import { labOf } from "./lab.js";
 import type { Session, Shown } from "./session.js";
 
 /* Keeps the run that another model or an edit would discard, and replays it on the new spec. */
@@ -32,6 +33,12 @@ export function followRuns(session: Session): () => void {
   let last: Shown | undefined;
   return session.shown.subscribe((shown) => {
     if (shown === undefined) return;
+    // A lab shows the run of its hint instead.
+    if (labOf(shown.spec) !== undefined) {
+      replaying.abort();
+      last = origin = earlierRun.value = undefined;
+      return;
+    }
     const before = last;
     last = shown;
     if (before !== undefined && before.spec !== shown.spec) {

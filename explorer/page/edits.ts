@@ -73,8 +73,10 @@ export function mergeFile(
   const isOtherCommand = original.model !== file.model || !isSameDatum(original.constants, file.constants);
   const { model, constants } = isOtherCommand ? file : page;
   const isEdited = !isSameText(page, original) && !isSameText(page, file);
+  const text = isEdited ? page.text : file.text;
+  const lab = page.lab === file.lab ? {} : { lab: file.lab };
   return {
-    spec: { ...page, file: file.file, text: isEdited ? page.text : file.text, model, constants, files: file.files },
+    spec: { ...page, ...lab, file: file.file, text, model, constants, files: file.files },
     hasConflict: isEdited && (hasConflict || !isSameText(original, file)),
   };
 }

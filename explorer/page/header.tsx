@@ -9,7 +9,8 @@ import { MENU } from "./spec-menu.jsx";
 import { toggleTheme } from "./theme.js";
 
 export function Header({ session }: { readonly session: Session }) {
-  const { file, model } = session.spec.value;
+  const { file } = session.spec.value;
+  const { model } = session.shownHint.value?.spec ?? session.spec.value;
   const { models } = session.settings.value;
   const isRunning = session.run.value.kind === "running";
   const check = (): void => {
@@ -46,6 +47,11 @@ export function Header({ session }: { readonly session: Session }) {
                 {name}
               </option>
             ))}
+            {session.shownHint.value && model !== undefined && !models.includes(model) && (
+              <option value={model} disabled>
+                {model} (hidden)
+              </option>
+            )}
           </select>
         </label>
       )}

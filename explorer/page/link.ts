@@ -61,7 +61,7 @@ async function pack(snapshot: Snapshot): Promise<string> {
   return `${VERSION}.${btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
 }
 
-/** Decompresses no more than a spec can have: a short link could hold gigabytes. */
+/** Decompresses no more than a lab and its answer can have: a short link could hold gigabytes. */
 async function unpack(text: string): Promise<string> {
   const bytes = Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (each) => each.charCodeAt(0));
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw")).getReader();
@@ -71,7 +71,7 @@ async function unpack(text: string): Promise<string> {
     const { done, value } = await reader.read();
     if (done) return result + decoder.decode();
     result += decoder.decode(value, { stream: true });
-    if (result.length > 2 * MAX_TEXT) throw new RangeError("too long");
+    if (result.length > 3 * MAX_TEXT) throw new RangeError("too long");
   }
 }
 
@@ -90,10 +90,11 @@ export function parseSnapshot(data: unknown): Snapshot {
 
 /** @throws TypeError if the data is not a spec */
 export function parseSpec(data: unknown): SpecInput {
-  const { file, text, model, constants = {}, allClaims, files } = record(data);
+  const { file, text, lab, model, constants = {}, allClaims, files } = record(data);
   return {
     file: string(file),
     text: string(text),
+    ...(lab === undefined ? {} : { lab: string(lab) }),
     model: optional(model, string),
     constants: stringsByName(constants),
     allClaims: allClaims === true,

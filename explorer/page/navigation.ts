@@ -4,6 +4,7 @@ import type { SpecInput } from "../types.js";
 import { bundledText } from "../worker/spec-files.js";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
 import { mergeFile } from "./edits.js";
+import { firstExerciseLine, withHandout } from "./lab.js";
 import { activeTab, TABS } from "./layout.js";
 import { optional, parseSnapshot, readLink, type Snapshot } from "./link.js";
 import { linkBase } from "./link-base.js";
@@ -29,6 +30,8 @@ const hasGivenFile = savedRun !== undefined || location.search === "?live";
 let stopFollowing: (() => void) | undefined;
 /** False while the session still has the spec of another history entry. */
 let maySave = false;
+/** Counts the entries and files that were to be opened. Making a handout takes time, and only the latest is shown. */
+let lastRequest = 0;
 
 /** Opens the current history entry, and keeps it up to date. */
 export function startNavigation(session: Session): void {
@@ -111,14 +114,19 @@ function save(session: Session): void {
 }
 
 async function openEntry(session: Session): Promise<void> {
+  const request = ++lastRequest;
   stopFollowing?.();
   maySave = false;
   session.edits.store();
   if (isFileEntry()) return openGivenFile(session);
   const { hash } = location;
   try {
-    const entry = await readEntry();
-    if (hash === location.hash) show(session, entry);
+    const read = await readEntry();
+    // An entry with an origin is the page's own. Marks in its text were typed into the editor.
+    const entry = read.origin === undefined ? await withHandout(read, session.workers) : read;
+    if (request !== lastRequest) return;
+    show(session, entry);
+    if (read.origin === undefined && entry.spec.lab !== undefined) session.edits.offerDraft();
   } catch (error) {
     if (!hasGivenFile || hash !== location.hash) throw error;
     history.replaceState(null, "", location.pathname + location.search);
@@ -129,12 +137,16 @@ async function openEntry(session: Session): Promise<void> {
 function openGivenFile(session: Session, notice?: string): void {
   const stored = attempt(() => parseEntry(history.state));
   let isFirst = true;
-  const receive = (file: GivenFile): void => {
+  const open = async (given: GivenFile): Promise<void> => {
+    const request = ++lastRequest;
+    const file = await withHandout(given, session.workers);
+    if (request !== lastRequest) return;
     if (!isFirst) save(session);
     showFile(session, file, isFirst ? stored : takeEntry(session), isFirst);
     if (isFirst && notice !== undefined) session.notice.value = notice;
     isFirst = false;
   };
+  const receive = (file: GivenFile): void => void open(file).catch(session.reportError);
   if (savedRun === undefined) stopFollowing = followFile(receive);
   else receive(savedRun);
 }
@@ -167,6 +179,8 @@ function show(session: Session, { spec, walk, tab, expressions = [], groupBy, ve
   session.edits.start(origin ?? { original: spec }, spec);
   maySave = true;
   session.open(spec, { walk, verdict, result: savedResultOf(spec) }).catch(session.reportError);
+  const line = spec.lab === undefined || activeTab.peek() !== "Spec" ? undefined : firstExerciseLine(spec.text);
+  session.line.value = line === undefined ? undefined : { line, isAtEnd: true };
 }
 
 async function readEntry(): Promise<Entry> {

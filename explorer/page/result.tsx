@@ -2,9 +2,13 @@ import { signal } from "@preact/signals";
 import { formatDuration, pluralize } from "../../src/report/phrases.js";
 import type { SpecInput } from "../types.js";
 import type { CheckReport, Outcome } from "../worker/check.js";
+import type { LabReport } from "../worker/lab.js";
+import { labOf } from "./lab.js";
+import { LabResult } from "./lab-result.jsx";
 import { isLow } from "./panels.js";
 import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
+import { SpecErrors } from "./spec-errors.jsx";
 
 const hasDetails = signal(!isLow);
 
@@ -22,13 +26,32 @@ export function Result({ session }: { readonly session: Session }) {
           The check has no result. {run.message}
         </p>
       )}
-      {run.kind === "done" && session.isStale.value && (
+      {run.kind === "done" && run.lab === undefined && session.isStale.value && (
         <p class="stale">
           The spec has changed since this check. <kbd>Ctrl</kbd> <kbd>Enter</kbd> checks it again.
         </p>
       )}
-      {run.kind === "done" && <Done session={session} {...run} />}
+      {run.kind === "done" && run.lab === undefined && <Done session={session} {...run} />}
+      {run.kind === "done" && run.lab !== undefined && <Graded session={session} {...run} lab={run.lab} />}
     </section>
+  );
+}
+
+/** The grade of a lab, above the check of the chosen model. */
+function Graded({ session, spec, report, lab }: DoneProps & { readonly lab: LabReport }) {
+  const isChecked = report.errors?.length !== 0;
+  if (session.verdict.value === "hidden" && report.errors === undefined) return <Hidden session={session} />;
+  const model = spec.model ?? session.settings.value.models[0];
+  return (
+    <>
+      <LabResult session={session} spec={spec} report={lab} />
+      {isChecked && !session.isStale.value && (
+        <details class="one-model">
+          <summary>This text in the model {model}</summary>
+          <Done session={session} spec={spec} report={report} />
+        </details>
+      )}
+    </>
   );
 }
 
@@ -72,19 +95,7 @@ function Done({ session, spec, report }: DoneProps) {
     return (
       <div class="verdict bad" role="status">
         <strong>{report.errors.length === 1 ? "The spec has an error" : "The spec has errors"}</strong>
-        <ul class="errors">
-          {report.errors.map(({ message, line }) => (
-            <li key={`${line} ${message}`}>
-              {line === undefined ? (
-                <Prose text={message} />
-              ) : (
-                <button type="button" class="link" onClick={() => (session.line.value = { line })}>
-                  Line {line}: <Prose text={message} />
-                </button>
-              )}
-            </li>
-          ))}
-        </ul>
+        <SpecErrors session={session} errors={report.errors} />
         {spec.model !== undefined && !session.settings.value.models.includes(spec.model) && (
           <button type="button" onClick={() => session.configure({ model: undefined, constants: {} })}>
             Use the default model
@@ -97,7 +108,8 @@ function Done({ session, spec, report }: DoneProps) {
   const { status, isTimedOut, noStart, headline, surprises, caveat, comment, basis, outcomes, findings } = report;
   const isExpected = surprises === undefined ? status === "holds" : surprises.length === 0;
   const tones = isExpected ? { holds: "good", fails: "expected" } : { holds: "warn", fails: "bad" };
-  const tone = status === "incomplete" ? "warn" : tones[status];
+  // Only the grade of a lab has a colour.
+  const tone = labOf(spec) !== undefined ? "expected" : status === "incomplete" ? "warn" : tones[status];
   const selected = outcomes.filter((outcome) => outcome.status !== "not selected");
   const omitted = outcomes.filter((outcome) => outcome.status === "not selected").map(({ name }) => name);
   const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");

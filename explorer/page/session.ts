@@ -6,9 +6,11 @@ import type { SpecInput, Walk } from "../types.js";
 import type { CheckReport, Outcome } from "../worker/check.js";
 import type { Settings } from "../worker/compile.js";
 import type { View } from "../worker/describe-state.js";
+import type { LabReport } from "../worker/lab.js";
 import type { Workers } from "../worker/workers.js";
 import { Edits } from "./edits.js";
 import { type VerdictMode, withoutSpoilers } from "./hidden-verdict.js";
+import { grade, labOf } from "./lab.js";
 import type { LinkedWalk } from "./link.js";
 
 /* The state of the page. Components read the signals and call the methods. */
@@ -16,7 +18,7 @@ import type { LinkedWalk } from "./link.js";
 export type Run =
   | { readonly kind: "none" }
   | { readonly kind: "running"; readonly progress: Progress | undefined; readonly cancel: () => void }
-  | { readonly kind: "done"; readonly spec: SpecInput; readonly report: CheckReport }
+  | { readonly kind: "done"; readonly spec: SpecInput; readonly report: CheckReport; readonly lab?: LabReport }
   | { readonly kind: "failed"; readonly message: string };
 
 /** A walk with the state that is shown. */
@@ -56,7 +58,7 @@ export class Session {
   /** The projection of the state graph; undefined until the user chooses one. */
   readonly groupBy = signal<readonly string[] | undefined>(undefined);
   /** The line that the editor has to show. 0 only moves the focus there. */
-  readonly line = signal<{ readonly line: number } | undefined>(undefined);
+  readonly line = signal<{ readonly line: number; readonly isAtEnd?: boolean } | undefined>(undefined);
   readonly verdict = signal<VerdictMode>("shown");
   readonly edits = new Edits(this.spec);
 
@@ -73,6 +75,13 @@ export class Session {
     return of !== undefined && !isSameDatum(of, this.spec.value);
   });
 
+  /** The run of a lab's hint. It may be in another model than the chosen one, so it has a spec of its own. */
+  readonly #hintRun = computed(() => (this.run.value.kind === "done" ? this.run.value.lab?.run : undefined));
+  /** That run, while the page shows one of its states. */
+  readonly shownHint = computed(() =>
+    this.#hintRun.value?.spec === this.shown.value?.spec ? this.#hintRun.value : undefined,
+  );
+
   readonly #fingerprints = computed(() => {
     const walk = this.#walk.value;
     return walk === undefined ? [] : [stateFingerprint(walk.start), ...walk.steps.map(stepFingerprint)];
@@ -88,6 +97,8 @@ export class Session {
   #checkedSpec: SpecInput | undefined;
   /** Aborts the calls about that spec when another one is checked. */
   #specCalls = new AbortController();
+  /** False after the user has chosen a model or a constant. The page then shows that model instead of a hint. */
+  #isHintWanted = true;
   #lastViewId = 0;
   #moves: Promise<unknown> = Promise.resolve();
 
@@ -106,6 +117,7 @@ export class Session {
       this.shown.value = undefined;
       this.notice.value = undefined;
     });
+    this.#isHintWanted = true;
     if (isUnchecked) {
       this.run.value = { kind: "none" };
       return this.#showStart(spec);
@@ -134,14 +146,16 @@ export class Session {
 
   async configure(change: Partial<Pick<SpecInput, "model" | "constants" | "allClaims">>): Promise<void> {
     this.spec.value = { ...this.spec.peek(), ...change };
-    await this.check(AUTOMATIC_CHECK_SECONDS);
+    await this.check(AUTOMATIC_CHECK_SECONDS, undefined, false);
   }
 
   /** Checks the spec and shows its first failure. */
-  async check(seconds?: number, result?: CheckResult): Promise<void> {
+  async check(seconds?: number, result?: CheckResult, isHintWanted = true): Promise<void> {
     const spec = this.spec.peek();
+    this.#isHintWanted = isHintWanted;
     // If the spec has errors, the check reports them.
-    const timer = setTimeout(() => this.#showStart(spec).catch(() => {}), LONG_CHECK_MS);
+    const showStart = (): unknown => labOf(spec) === undefined && this.#showStart(spec).catch(() => {});
+    const timer = setTimeout(showStart, LONG_CHECK_MS);
     const outcomes = await this.#runCheck(spec, seconds, result);
     clearTimeout(timer);
     if (outcomes !== undefined) await this.#showResult(spec, outcomes).catch(this.reportError);
@@ -157,7 +171,7 @@ export class Session {
     if (mode === "hidden") {
       if (outcome === undefined) return this.#show(spec, walk, position);
       this.shown.value = undefined;
-      return this.#showStart(spec);
+      return this.#showStart(this.#checkedSpec ?? spec);
     }
     // A replay restores the marks of the steps.
     await this.#replay(spec, { names: this.#fingerprints.peek(), position }, [walk.start]);
@@ -233,11 +247,16 @@ export class Session {
     // If compiling throws, the check reports it.
     this.#readSettings(spec).catch(() => {});
     try {
-      const options = { signal: controller.signal, onProgress };
-      const report = await this.workers.search.call("checkSpec", { spec, seconds, result }, options);
+      const lab = await grade(spec, this.workers, controller.signal);
       if (!isCurrent()) return undefined;
-      this.run.value = { kind: "done", spec, report };
+      const options = { signal: controller.signal, onProgress };
+      const request = { spec, seconds: lab === undefined ? seconds : AUTOMATIC_CHECK_SECONDS, result };
+      const isGraded = lab === undefined || lab.status === "right" || lab.status === "wrong";
+      const report = isGraded ? await this.workers.search.call("checkSpec", request, options) : { errors: [] };
+      if (!isCurrent()) return undefined;
+      this.run.value = { kind: "done", spec, report, ...(lab && { lab }) };
       if (report.errors === undefined) return report.outcomes;
+      if (lab?.run !== undefined && this.verdict.peek() !== "hidden") return [lab.run.outcome];
       this.shown.value = undefined;
     } catch (error) {
       if (isCurrent()) this.run.value = { kind: "failed", message: messageOf(error) };
@@ -266,6 +285,9 @@ export class Session {
   async #showResult(spec: SpecInput, outcomes: readonly Outcome[]): Promise<void> {
     const failure = outcomes.find(({ status, trace }) => status === "fails" && trace !== undefined);
     const isHidden = this.verdict.peek() === "hidden";
+    const hint = this.#hintRun.peek();
+    if (hint !== undefined && !isHidden && (this.#isHintWanted || failure === hint.outcome))
+      return this.showOutcome(hint.spec, hint.outcome);
     await (failure === undefined || isHidden ? this.#showStart(spec) : this.showOutcome(spec, failure));
   }
 
@@ -304,7 +326,8 @@ export class Session {
   }
 
   async #show(spec: SpecInput, walk: Walk, position: number, outcome?: Outcome): Promise<void> {
-    if (spec !== this.#checkedSpec) return;
+    const isCurrent = (): boolean => spec === this.#checkedSpec || spec === this.#hintRun.peek()?.spec;
+    if (!isCurrent()) return;
     const viewId = ++this.#lastViewId;
     const step = walk.steps[position - 1];
     const state = step?.state ?? walk.start;
@@ -315,11 +338,11 @@ export class Session {
         { spec, state, before: step && before, step },
         this.#specCalls,
       );
-      if (viewId !== this.#lastViewId || spec !== this.#checkedSpec) return;
+      if (viewId !== this.#lastViewId || !isCurrent()) return;
       const shown = { spec, walk, position, view, outcome };
       this.shown.value = this.verdict.peek() === "hidden" ? withoutSpoilers(shown) : shown;
     } catch (error) {
-      if (spec === this.#checkedSpec) this.reportError(error);
+      if (isCurrent()) this.reportError(error);
     }
   }
 }

@@ -64,6 +64,9 @@ function Share({ session }: { readonly session: Session }) {
         <input readOnly aria-label="Link" value={link} onFocus={({ currentTarget }) => currentTarget.select()} />
         <CopyLink session={session} />
       </div>
+      {session.spec.value.lab !== undefined && (
+        <p>Links and pages hold the whole file of the lab, with any solution and hidden models in it.</p>
+      )}
       <LinkBase />
       <h3>Files</h3>
       <div class="row">

@@ -1,10 +1,12 @@
 import type { Progress } from "everystep";
+import type { SpecInput } from "../types.js";
 import { causalOrder, spaceTimeSvg } from "./causal-order.js";
 import { checkSpec } from "./check.js";
 import { readSettings } from "./compile.js";
 import { describeState } from "./describe-state.js";
 import { exampleWalk } from "./example-walk.js";
 import { drawGraph, nodesOf, projections, walkToNode } from "./graph.js";
+import type { GradeRequest } from "./lab.js";
 import { complete, diagnose, format, hover, tokens } from "./language-service.js";
 import { avoidability, evaluate, find, listVariables } from "./queries.js";
 import { sampleStates } from "./sample-states.js";
@@ -17,9 +19,14 @@ export interface Context {
   progress(progress: Progress): void;
 }
 
+/** Only a lab needs this code. */
+const loadLabs = () => import("./lab.js");
+
 /** The functions that the page can call in a worker. Arguments and results are plain data. */
 export const calls = {
   checkSpec,
+  openLab: async (spec: SpecInput) => (await loadLabs()).openLab(spec),
+  gradeLab: async (request: GradeRequest, context: Context) => (await loadLabs()).gradeLab(request, context),
   readSettings,
   diagnose,
   complete,

@@ -63,7 +63,7 @@ export interface Outcome {
 }
 
 /** Bytes that a search may take. Browsers give a page about twice as much. */
-const MEMORY = 2 ** 31;
+export const MEMORY = 2 ** 31;
 
 interface CheckRequest {
   readonly spec: SpecInput;
@@ -121,6 +121,11 @@ function describeVerdict(result: CheckResult, model: Model, { constants }: SpecI
 
 function caveatOf(claims: readonly string[]): string | undefined {
   return claims.length === 0 ? undefined : `Not decided: ${joinWords(claims)}.`;
+}
+
+/** Returns the outcomes of a result, without regard to what its model expects. */
+export function outcomesOf(result: CheckResult): readonly Outcome[] {
+  return [...faults(result), ...result.claims.map((claim) => outcomeOf(claim, result, new Set()))];
 }
 
 function faults({ faults: all }: CheckResult): readonly Outcome[] {

@@ -31,9 +31,9 @@ export async function readerFor(spec: SpecInput): Promise<(path: string) => stri
 }
 
 /** Returns the texts of the files that a spec names, and of those that they name, by path. */
-export async function refinedTexts({ file, text, files }: SpecInput): Promise<Readonly<Record<string, string>>> {
+export async function refinedTexts({ file, text, lab, files }: SpecInput): Promise<Readonly<Record<string, string>>> {
   if (files !== undefined) return files;
-  const found = new Map([[file, text]]);
+  const found = new Map([[file, `${text}\n${lab ?? ""}`]]);
   for (const [path, each] of found) {
     for (const named of namedIn(path, each)) {
       const other = found.has(named) ? undefined : await bundledText(named);

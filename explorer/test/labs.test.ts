@@ -1,0 +1,156 @@
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { axeViolations, chromium, expectState, expectText, linkTo, openBrowser, poll } from "./open-browser.js";
+
+const lab = `spec CarPark
+const Places = 3
+var cars: 0..Places + 1 = 0
+
+// @hidden
+def secret = Places - cars
+
+// @answer uses cars, Places
+def mayEnter = secret > 0
+
+action Enter {
+  when mayEnter and cars <= Places
+  cars := cars + 1
+}
+action Leave {
+  when cars > 0
+  cars := cars - 1
+}
+invariant Fits: cars <= Places
+// @hidden
+invariant Same: mayEnter == (secret > 0)
+
+/// One car too many gets in.
+model small { holds Fits }
+model tiny with Places = 0 { holds Fits }
+// @hidden
+// @exact
+model larger with Places = 5 { holds Fits }
+// @hidden
+model single with Places = 1 { holds Same }
+`;
+
+const editorText = async (page: Page) => (await page.locator(".cm-line").allTextContents()).join("\n");
+const expectHeadline = (page: Page) => poll(() => page.locator(".verdict strong").first().textContent());
+
+async function replace(page: Page, old: string | RegExp, text: string): Promise<void> {
+  const next = (await editorText(page)).replace(old, text);
+  await page.locator(".cm-content").focus();
+  await page.keyboard.press("Control+a");
+  await page.keyboard.insertText(next);
+  await expectHeadline(page).toBe("Edited, not checked yet");
+  await page.keyboard.press("Control+Enter");
+}
+
+const answer = (page: Page, body: string) => replace(page, /def mayEnter = .*/, `def mayEnter = ${body}`);
+
+describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_000 }, () => {
+  const opened = openBrowser("/");
+
+  async function open(hash = linkTo(lab), headline = "Not solved"): Promise<Page> {
+    const page = await opened.open(hash);
+    await expectHeadline(page).toBe(headline);
+    await page.locator(".cm-content").waitFor();
+    return page;
+  }
+
+  it("shows the handout, and grades what is typed at the cursor", async () => {
+    const page = await open();
+    await expectText(page, ".lab .comment").toBe("One car too many gets in.");
+    await expectState(page).toBe("State 5 of 5");
+    await poll(() => page.locator(".cm-focused").count()).toBe(1);
+    expect(await axeViolations(page)).toEqual([]);
+    await page.keyboard.insertText(" and cars < Places");
+    await page.getByRole("button", { name: "Check my answer" }).click();
+    await expectText(page, ".verdict.good strong").toBe("Solved");
+    await page.locator(".cm-content").press("x");
+    expect(await page.locator(".verdict.good").count()).toBe(0);
+  });
+
+  it("steps through runs of hidden models, and shows nothing of the solution", async () => {
+    const page = await open();
+    await answer(page, "cars < Places and cars < 3");
+    await expectText(page, ".hint-run").toMatch(/hidden model larger, as far as your answer allows/);
+    await expectState(page).toBe("State 4 of 4");
+    expect(await page.getByLabel("Places").inputValue()).toBe("5");
+    await page.locator(".trace li button").first().click();
+    await expectState(page).toBe("State 1 of 4");
+    await page.getByLabel("Model").selectOption("tiny");
+    await page.getByRole("button", { name: /Show this run/ }).waitFor();
+    await expectHeadline(page).toBe("Not solved");
+    expect(await page.locator(".verdict.good").count()).toBe(0);
+    await answer(page, "cars < Places and Places != 1");
+    await expectText(page, ".hint-run").toMatch(/hidden model single/);
+    await expectState(page).toBe("State 1 of 1");
+    expect(`${await page.locator("body").textContent()}${await editorText(page)}`).not.toContain("secret");
+  });
+
+  it("ignores a deleted claim and a deleted mark", async () => {
+    const page = await open();
+    await replace(page, /invariant Fits.*|\/\/ @.*|model .*/g, "");
+    await expectText(page, ".lab .ignored").toMatch(/invariant Fits.* are ignored/);
+    await expectHeadline(page).toBe("Not solved");
+    await expectState(page).toBe("State 5 of 5");
+    await answer(page, "missing");
+    await expectText(page, ".lab .errors button").toMatch(/^Line \d+: .*missing/);
+  });
+
+  it("keeps the lab and the answer in links, after a reload and in drafts", async () => {
+    const page = await open();
+    await answer(page, "cars < Places and cars < 3");
+    await expectText(page, ".hint-run").toMatch(/larger/);
+    await page.reload();
+    await expectText(page, ".hint-run").toMatch(/larger/);
+    await page.getByRole("button", { name: "Save …" }).click();
+    const link = page.getByRole("textbox", { name: "Link" });
+    await poll(() => link.inputValue()).toContain("#1.");
+    await expectText(await open(new URL(await link.inputValue()).hash), ".hint-run").toMatch(/larger/);
+    const later = await page.context().newPage();
+    await later.goto(opened.address + linkTo(lab));
+    await later.getByRole("button", { name: "Restore" }).click();
+    await expectText(later, ".hint-run").toMatch(/larger/);
+  });
+
+  it("says what a handout covers, and reports a broken lab without showing it", async () => {
+    const page = await open();
+    const folder = mkdtempSync(join(tmpdir(), "everystep-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const choose = async (text: string): Promise<void> => {
+      writeFileSync(join(folder, "lab.steps"), text);
+      await page.locator("header .menu").click();
+      await page.locator("input[type=file]").setInputFiles(join(folder, "lab.steps"));
+    };
+    await poll(() => editorText(page)).toContain("@handout");
+    await choose((await editorText(page)).replace("= true", "= cars < Places and cars < 3"));
+    await expectText(page, ".lab").toMatch(/^Solved.*visible models only/);
+    await choose(lab.replace("@exact", "@exakt"));
+    await expectText(page, ".lab").toMatch(/^The lab has errors.*Line 27 of the lab's file.*exakt/);
+    await poll(() => editorText(page)).toBe("");
+  });
+
+  it("gives up on an endless answer, and grades the next one", async () => {
+    const page = await open();
+    await page.clock.install();
+    await answer(page, "forall a in 1..9999, b in 1..9999, c in 1..9999: a + b + c > cars - 9");
+    await expectHeadline(page).toBe("Checking …");
+    await page.clock.runFor(40_000);
+    await expectText(page, ".verdict.warn").toMatch(/^Not solved.*within 30 s/);
+    await answer(page, "cars < Places");
+    await expectHeadline(page).toBe("Solved");
+  });
+
+  it("lists the labs in numeric order", async () => {
+    const page = await open("#docs/teaching/labs/2-guard.steps");
+    await page.locator("header .menu").click();
+    const names = await page.locator(".specs section", { hasText: "Exercises" }).locator(".file").allTextContents();
+    const files = readdirSync("docs/teaching/labs").filter((name) => name.endsWith(".steps"));
+    expect(names.map((name) => Number.parseInt(name, 10))).toEqual(files.map((_, at) => at + 1));
+  });
+});

@@ -1,0 +1,78 @@
+import type { Trace } from "everystep";
+import { headingOf, replaceSpans } from "../../src/lab/declarations.js";
+import type { Grade, Lab } from "../../src/lab/lab.js";
+import { isSameDatum } from "../../src/report/plain-data.js";
+import type { Source } from "../../src/source.js";
+import type { Declaration, ModelDeclaration } from "../../src/syntax/ast.js";
+import { parse } from "../../src/syntax/parse.js";
+import { declarationsOf } from "../../src/syntax/visit.js";
+import type { SpecInput } from "../types.js";
+import { type Outcome, outcomesOf } from "./check.js";
+import { compileSpec, readSettings, type Settings, stepperOf } from "./compile.js";
+import { replayTrace } from "./walks.js";
+
+/* Prepares the run of a hint for stepping. Its spec has the student's answer, and neither solution nor hidden claims. */
+
+export interface HintRun {
+  readonly spec: SpecInput;
+  readonly settings: Settings;
+  readonly outcome: Outcome;
+  /** The text of the editor, if `spec` begins with it, so that the editor can mark the steps. */
+  readonly editorText: string | undefined;
+  readonly isModelHidden: boolean;
+  /** The steps of the run that the answer takes. */
+  readonly steps: number;
+}
+
+export async function runOfHint(answer: SpecInput, lab: Lab, grade: Grade): Promise<HintRun | undefined> {
+  const { hint, ignored } = grade;
+  const model = declarationsOf(lab.spec.declarations, "model").find(({ name }) => name.text === grade.model);
+  const found = hint && outcomesOf(hint.result).find(({ trace }) => trace !== undefined);
+  if (hint === undefined || model === undefined || found?.trace === undefined) return undefined;
+  const { trace, name, text, status, failure } = found;
+  // The hint has its own explanation. That of a claim could quote a hidden one.
+  const outcome: Outcome =
+    hint.kind === "allows"
+      ? { name, text, status, failure, trace, reasons: [] }
+      : { name, text, status: "undecided", trace, reasons: [] };
+  const isModelHidden = lab.hidden.includes(model);
+  const own = isModelHidden ? `${answer.text}\n${withoutExpectations(model, lab.source)}\n` : answer.text;
+  const answered = withoutHiddenClaims(hint.source, lab);
+  let best: HintRun | undefined;
+  for (const each of ignored.length === 0 ? [own, answered] : [answered]) {
+    const spec = { ...answer, text: each, model: model.name.text, constants: {}, allClaims: false };
+    const steps = await countReplayed(spec, trace);
+    if (steps === undefined || steps <= (best?.steps ?? -1)) continue;
+    const editorText = each === own ? answer.text : undefined;
+    best = { spec, settings: await readSettings(spec), outcome, editorText, isModelHidden, steps };
+    if (steps + 1 === trace.states.length) break;
+  }
+  return best;
+}
+
+/** Returns how many steps of a trace a spec takes; undefined if it has errors or other variables. */
+async function countReplayed(spec: SpecInput, trace: Trace): Promise<number | undefined> {
+  if ((await compileSpec(spec)).model === undefined) return undefined;
+  const namesIn = ({ variables }: { readonly variables: readonly { readonly name: string }[] }) =>
+    variables.map(({ name }) => name);
+  if (!isSameDatum(namesIn(await stepperOf(spec)), namesIn(trace))) return undefined;
+  return (await replayTrace({ spec, trace })).steps.length;
+}
+
+function withoutHiddenClaims(source: Source, lab: Lab): string {
+  const visible = new Set(lab.spec.declarations.filter((d) => !lab.hidden.includes(d)).map(headingOf));
+  const replace = (d: Declaration): string | undefined => {
+    if (d.kind === "model") return withoutExpectations(d, source);
+    return (d.kind === "claim" || d.kind === "show") && !visible.has(headingOf(d)) ? "\n" : undefined;
+  };
+  const replacements = (parse(source).spec?.declarations ?? []).flatMap((d) => {
+    const text = replace(d);
+    return text === undefined ? [] : [{ span: d.span, text }];
+  });
+  return replaceSpans(source.text, replacements);
+}
+
+function withoutExpectations({ span, name, constants }: ModelDeclaration, source: Source): string {
+  const from = (constants.at(-1)?.value ?? name).span.end;
+  return `${source.text.slice(span.start, source.text.indexOf("{", from))}{}`;
+}

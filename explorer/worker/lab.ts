@@ -1,0 +1,92 @@
+import type { Diagnostic } from "everystep";
+import { gradeAnswer } from "../../src/lab/grade.js";
+import { handoutOf } from "../../src/lab/handout.js";
+import type { Grade, Lab } from "../../src/lab/lab.js";
+import { marksIn } from "../../src/lab/marks.js";
+import { readLab } from "../../src/lab/read-lab.js";
+import { Source } from "../../src/source.js";
+import type { SpecInput } from "../types.js";
+import type { Context } from "./calls.js";
+import { MEMORY, type SpecError } from "./check.js";
+import { diagnosticText } from "./compile.js";
+import { type HintRun, runOfHint } from "./hint-run.js";
+import { readerFor, resolvePath } from "./spec-files.js";
+
+/* Makes the handout of a lab, and grades the text of the editor. */
+
+export interface LabReport {
+  /** `broken`: the lab itself has errors. */
+  readonly status: Grade["status"] | "broken";
+  readonly cause: string;
+  readonly errors?: readonly SpecError[];
+  /** The teacher's comment on the model that shows the answer to be wrong. */
+  readonly comment?: string | undefined;
+  readonly hint?: string | undefined;
+  readonly run?: HintRun | undefined;
+  readonly ignored?: readonly string[];
+  /** Names of the declarations that the student writes. */
+  readonly exercises?: readonly string[];
+  readonly isHandout?: boolean;
+}
+
+export interface GradeRequest {
+  readonly spec: SpecInput;
+  readonly lab: string;
+  readonly seconds: number;
+}
+
+/** The latest grade. Another model or constant in the page does not change it. */
+let latest: { readonly key: string; readonly report: LabReport } | undefined;
+
+/** Returns a spec whose text is the handout of the given one. A teacher's file with errors has an empty handout. */
+export async function openLab(spec: SpecInput): Promise<SpecInput> {
+  const { lab } = await read(spec, spec.text);
+  // A handout may hold a student's work, with errors that only the editor can correct.
+  const isHandout = marksIn(spec.text).some(({ word }) => word === "handout");
+  if (lab === undefined) return isHandout ? spec : { ...spec, lab: spec.text, text: "" };
+  const isHidden = lab.hidden.some((each) => each.kind === "model" && each.name.text === spec.model);
+  return { ...spec, lab: spec.text, text: handoutOf(lab), model: isHidden ? undefined : spec.model };
+}
+
+export async function gradeLab({ spec, lab: text, seconds }: GradeRequest, { signal }: Context): Promise<LabReport> {
+  const key = JSON.stringify([spec.file, spec.text, text, spec.files]);
+  if (latest?.key === key) return latest.report;
+  const { lab, diagnostics, source } = await read(spec, text);
+  const answer = new Source(spec.file, spec.text);
+  if (lab === undefined) {
+    const errors = diagnostics.map((each) => errorOf({ source, ...each }, answer));
+    return { status: "broken", cause: "the lab has errors", errors };
+  }
+  const grade = await gradeAnswer(lab, answer, { seconds, memory: MEMORY, signal, hint: true });
+  const report: LabReport = {
+    status: grade.status,
+    cause: grade.status === "right" ? "your answer passes every model of the lab" : grade.cause,
+    errors: grade.diagnostics.map((each) => errorOf(each, answer)),
+    comment: grade.status === "wrong" ? commentOn(lab, grade.model) : undefined,
+    hint: grade.hint?.text,
+    run: await runOfHint(spec, lab, grade),
+    ignored: grade.ignored,
+    exercises: lab.exercises.map(({ declaration }) => declaration.name.text),
+    isHandout: !lab.hasSolution,
+  };
+  if (grade.status !== "limit" && !signal.aborted) latest = { key, report };
+  return report;
+}
+
+async function read(spec: SpecInput, text: string): Promise<ReturnType<typeof readLab>> {
+  const readFile = await readerFor(spec);
+  return readLab(text, { name: spec.file, read: (path) => readFile(resolvePath(spec.file, path)) });
+}
+
+/** Only an error in the text of the editor has a line to go to. */
+function errorOf(diagnostic: Diagnostic, answer: Source): SpecError {
+  const { span, source = answer } = diagnostic;
+  const message = diagnosticText(diagnostic);
+  const line = span && source.position(span.start).line;
+  if (line === undefined || source.text === answer.text) return { message, line };
+  return { message: `Line ${line} of the lab's file: ${message}`, line: undefined };
+}
+
+function commentOn({ spec }: Lab, model: string | undefined): string | undefined {
+  return spec.declarations.find((each) => each.kind === "model" && each.name.text === model)?.doc;
+}
