@@ -39,10 +39,16 @@ export function LabResult({ session, spec, report }: LabProps) {
       </div>
       <div class="footnotes">
         {report.run && <HintRun session={session} run={report.run} />}
-        {ignored.length > 0 && <p class="ignored"><Prose text={`Your edits of ${listOf(ignored)} are ignored.`} /></p>}
+        {ignored.length > 0 && (
+          <p class="ignored">
+            <Prose text={`Your edits of ${listOf(ignored)} are ignored.`} />
+          </p>
+        )}
         {exercises.length > 0 && (
           <p>
-            <Prose text={`You write ${listOf(exercises)}, and any helpers. Edits of other declarations and of marks are ignored.`} />
+            <Prose
+              text={`You write ${listOf(exercises)}, and any helpers. Edits of other declarations and of marks are ignored.`}
+            />
           </p>
         )}
         {report.isHandout && (
