@@ -1,6 +1,7 @@
 import { joinWords } from "../../src/report/phrases.js";
 import type { SpecInput } from "../types.js";
 import type { LabReport } from "../worker/lab.js";
+import { openRun } from "./layout.js";
 import { Prose } from "./prose.jsx";
 import type { Session } from "./session.js";
 import { SpecErrors } from "./spec-errors.jsx";
@@ -35,7 +36,14 @@ export function LabResult({ session, spec, report }: LabProps) {
         {errors.length === 0 && <Sentence text={`${cause.charAt(0).toUpperCase()}${cause.slice(1)}.`} />}
         {errors.length > 0 && <SpecErrors session={session} errors={errors} />}
         {comment && <Sentence text={comment} kind="comment" />}
-        {hint && <Sentence text={hint} />}
+        {hint?.split(/\n+/).map((line, at) => (
+          <Sentence key={at} text={line} kind={line.startsWith(" ") ? "comment indented" : "comment"} />
+        ))}
+        {status === "wrong" && (
+          <button type="button" class="link to-run" onClick={openRun}>
+            See why
+          </button>
+        )}
       </div>
       <div class="footnotes">
         {report.run && <HintRun session={session} run={report.run} />}
@@ -45,7 +53,7 @@ export function LabResult({ session, spec, report }: LabProps) {
           </p>
         )}
         {exercises.length > 0 && (
-          <p>
+          <p class="task">
             <Prose
               text={`You write ${listOf(exercises)}, and any helpers. Edits of other declarations and of marks are ignored.`}
             />
@@ -74,11 +82,10 @@ function Sentence({ text, kind = "surprise" }: { readonly text: string; readonly
 function HintRun({ session, run }: { readonly session: Session; readonly run: NonNullable<LabReport["run"]> }) {
   const isShown = session.shown.value?.outcome === run.outcome;
   const where = `in the ${run.isModelHidden ? "hidden " : ""}model \`${run.spec.model}\``;
-  const isCut = run.steps + 1 < (run.outcome.trace?.states.length ?? 0);
   return (
     <p class="hint-run">
       {isShown ? (
-        <Prose text={`The steps show this run ${where}${isCut ? ", as far as your answer allows it" : ""}.`} />
+        <Prose text={`The steps show this run ${where}.`} />
       ) : (
         <button type="button" class="link" onClick={() => session.showOutcome(run.spec, run.outcome)}>
           <Prose text={`Show this run ${where}`} />

@@ -27,13 +27,15 @@ export interface HintRun {
 export async function runOfHint(answer: SpecInput, lab: Lab, grade: Grade): Promise<HintRun | undefined> {
   const { hint, ignored } = grade;
   const model = declarationsOf(lab.spec.declarations, "model").find(({ name }) => name.text === grade.model);
-  const found = hint && outcomesOf(hint.result).find(({ trace }) => trace !== undefined);
+  const found = hint?.result && outcomesOf(hint.result).find(({ trace }) => trace !== undefined);
   if (hint === undefined || model === undefined || found?.trace === undefined) return undefined;
   const { trace, name, text, status, failure } = found;
-  // The hint has its own explanation. That of a claim could quote a hidden one.
+  // The explanation of a hidden claim or of an error could quote the solution.
+  const isVisible = (d: Declaration) => d.kind === "claim" && d.name.text === name && !lab.hidden.includes(d);
+  const reasons = lab.spec.declarations.some(isVisible) ? found.reasons : [];
   const outcome: Outcome =
     hint.kind === "allows"
-      ? { name, text, status, failure, trace, reasons: [] }
+      ? { name, text, status, failure, trace, reasons }
       : { name, text, status: "undecided", trace, reasons: [] };
   const isModelHidden = lab.hidden.includes(model);
   const own = isModelHidden ? `${answer.text}\n${withoutExpectations(model, lab.source)}\n` : answer.text;

@@ -19,7 +19,7 @@ export interface LabReport {
   readonly status: Grade["status"] | "broken";
   readonly cause: string;
   readonly errors?: readonly SpecError[];
-  /** The teacher's comment on the model that shows the answer to be wrong. */
+  /** The teacher's comment on the model that shows the answer to be wrong. A hint includes it. */
   readonly comment?: string | undefined;
   readonly hint?: string | undefined;
   readonly run?: HintRun | undefined;
@@ -62,7 +62,7 @@ export async function gradeLab({ spec, lab: text, seconds }: GradeRequest, { sig
     status: grade.status,
     cause: grade.status === "right" ? "your answer passes every model of the lab" : grade.cause,
     errors: grade.diagnostics.map((each) => errorOf(each, answer)),
-    comment: grade.status === "wrong" ? commentOn(lab, grade.model) : undefined,
+    comment: grade.status === "wrong" && grade.hint === undefined ? commentOn(lab, grade.model) : undefined,
     hint: grade.hint?.text,
     run: await runOfHint(spec, lab, grade),
     ignored: grade.ignored,
