@@ -45,6 +45,7 @@ async function replace(page: Page, old: string | RegExp, text: string): Promise<
   const next = (await editorText(page)).replace(old, text);
   await page.locator(".cm-content").focus();
   await page.keyboard.press("Control+a");
+  await page.keyboard.press("Backspace");
   await page.keyboard.insertText(next);
   await expectHeadline(page).toBe("Edited, not checked yet");
   await page.keyboard.press("Control+Enter");
