@@ -42,7 +42,7 @@ type Graded = Verdict & { readonly seconds: number };
 type Grader = (job: GradeJob) => Promise<Graded>;
 
 export async function runGrade(path: string, paths: readonly string[], flags: GradeCommand): Promise<ExitStatus> {
-  const output = flags.output === undefined || isStandardOutput(flags.output) ? undefined : flags.output;
+  const output = attempt(() => isStandardOutput(flags.output ?? "")) ? undefined : flags.output;
   const command = { ...flags, output };
   const others = new Map<string, string>();
   const lab = loadLab(path, others, command);
