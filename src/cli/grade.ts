@@ -167,7 +167,7 @@ function reportLab(path: string, seconds: number, { format, output }: GradeComma
   return status.holds;
 }
 
-/** Waits for the rows and writes the report. Standard output gets the table row by row, unless it gets another format. */
+/** Waits for the rows, and writes the report. The table appears row by row. */
 async function report(
   path: string,
   submissions: readonly Submission[],

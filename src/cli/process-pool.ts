@@ -6,7 +6,7 @@ import { type JobLimits, type JobOutcome, POOL_PROCESS, type PoolRequest } from 
 /** The command, beside its bundle. */
 const MAIN = new URL("./main.js", import.meta.url);
 
-/** All cores are busy, so helper threads of V8 only add work. With these flags, small checks take a fifth less time. */
+/** All cores are busy, so helper threads of V8 only add work. With these flags, small checks take 12 % less time. */
 const V8_FLAGS = ["--single-threaded-gc", "--no-turbo-inlining"];
 
 /** Characters of standard error that are kept to explain a crash. */
