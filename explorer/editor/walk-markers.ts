@@ -92,6 +92,9 @@ export function markState(editor: EditorView, shown: Shown | undefined): void {
   const target = editor.hasFocus ? undefined : (markers.find(({ process }) => process === actor) ?? taken);
   const yMargin = editor.scrollDOM.clientHeight / 4;
   const scroll = target ? [EditorView.scrollIntoView(lineStart(target.start), { yMargin })] : [];
+  // A gutter of another width wraps the lines anew, which can move the cursor out of sight.
+  if (editor.hasFocus && effect.value.width !== editor.state.field(marks).width)
+    scroll.push(EditorView.scrollIntoView(editor.state.selection.main.head, { y: "center" }));
   editor.dispatch({ effects: [effect, ...scroll] });
 }
 
