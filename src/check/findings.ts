@@ -1,5 +1,6 @@
 import type { Engine } from "../engine/engine.js";
 import type { Finding } from "../engine/result.js";
+import { findStutteringBranches } from "../model/analysis/stuttering-branches.js";
 import { isRefinement, type Model } from "../model/ir.js";
 import { findUnrelated } from "./cone-of-influence.js";
 import type { SearchResult } from "./outcome/search-result.js";
@@ -19,7 +20,11 @@ export function findingsOf<S>(
   temporal: TemporalOutcomes,
   hasNamedClaims: boolean,
 ): Finding[] {
-  const written = [...findMergedSums(engine.model), ...(hasNamedClaims ? [] : findUncheckedClaims(engine.model))];
+  const written = [
+    ...findMergedSums(engine.model),
+    ...findStutteringBranches(engine.model).map((each): Finding => ({ kind: "fair branch only stutters", ...each })),
+    ...(hasNamedClaims ? [] : findUncheckedClaims(engine.model)),
+  ];
   const cut = [...written, ...findCuts(engine, search)];
   if (search.counters.end !== "exhausted") return cut;
   const vacuous = findVacuous(engine, search);

@@ -381,6 +381,11 @@ export type UnplacedFinding =
     }
   /** No step of the `fairness` is ever enabled and changes the state. */
   | { readonly kind: "fair to nothing"; readonly name: string }
+  /**
+   * A branch of a fair label or action changes nothing, so it cannot put off the other branches. `instead`: for a
+   * process, a `fairness` declaration that leaves the label out.
+   */
+  | { readonly kind: "fair branch only stutters"; readonly name: string; readonly instead: string | undefined }
   /** Numbers are added over a set, which merges equal values. `instead`: an expression that adds each. */
   | { readonly kind: "equal values add once"; readonly name: string; readonly instead: string }
   /** No model of the spec names the claim; or the chosen model expects counts and names no claim. */

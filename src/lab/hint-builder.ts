@@ -6,12 +6,13 @@ import { StepMatcher } from "../explore/match-step.js";
 import { isSameActor } from "../explore/step-choices.js";
 import { createStepper, type StepperStep } from "../explore/stepper.js";
 import type { Model } from "../model/ir.js";
-import { formatBlocked } from "../report/blocked-steps.js";
+import { formatBlockedLines } from "../report/blocked-steps.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
 import { describeChanges } from "../report/state-changes.js";
 import { formatMessageLines, formatStep } from "../report/step.js";
+import { plain } from "../report/style.js";
 import { formatBrief } from "../report/values.js";
 import { present } from "../values/value.js";
 import { withoutLineNumber } from "./hint-text.js";
@@ -67,10 +68,9 @@ export class HintBuilder {
   build(kind: Hint["kind"], { lead, claim }: Topic, shown?: Shown, why: readonly string[] = []): Hint {
     const constants = this.#secrets.constants(this.#input.result.constants);
     const values = constants.map(({ name, value }) => `${name} = ${formatBrief(value, MAX_CONSTANT_LENGTH)}`);
-    const { name, doc } = this.model.chosen ?? {};
-    const having = values.length === 0 ? "" : `, with ${values.join(", ")}`;
-    const model = name || having ? [`This is ${name ? `the model ${name}` : "the lab"}${having}.`] : [];
-    const lines = [lead, ...indent(claim?.doc), ...model, ...indent(doc), ...(why.length === 0 ? [] : ["", ...why])];
+    const { name, doc } = present(this.model.chosen);
+    const model = `The model is \`${name}\`${values.length === 0 ? "" : `, with ${values.join(", ")}`}.`;
+    const lines = [lead, ...indent(claim?.doc), model, ...indent(doc), ...(why.length === 0 ? [] : ["", ...why])];
     return {
       kind,
       text: lines.map(sanitize).join("\n"),
@@ -103,9 +103,9 @@ export class HintBuilder {
       .flatMap(({ step, fault, changes }) => formatEffect(step, fault ? ["ends in an error"] : changes));
     const isBlocked = blocked.length > 0 && (match.kind === "blocked" || others.length === 0);
     const instead =
-      others.length === 0 ? ["With your answer, it is not."] : ["Your answer does this instead:", ...others];
+      others.length === 0 ? ["With your answer, it is not enabled."] : ["Your answer does this instead:", ...others];
     return this.build("forbids", topic, { trace: run }, [
-      `In state ${run.states.length}, this step should be enabled:`,
+      `In state ${run.states.length}, the solution can take this step:`,
       ...formatEffect(after.step, effect),
       ...(isBlocked ? ["With your answer, it is blocked:", ...blocked] : instead),
     ]);
@@ -113,7 +113,7 @@ export class HintBuilder {
 
   /** Returns indented lines with the conditions that block steps, and their values. */
   explainBlocked(waits: readonly Wait[]): string[] {
-    return formatBlocked(this.#secrets.waits(waits)).map((line) => `  ${withoutLineNumber(line)}`);
+    return formatBlockedLines(this.#secrets.waits(waits), plain).map((line) => withoutLineNumber(line).slice(3));
   }
 
   #resultOf(shown: Shown): CheckResult {

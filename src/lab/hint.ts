@@ -75,7 +75,7 @@ class HintFinder {
   /** Violations come first. Counts come late, because almost every mistake changes them. */
   #listUnmet(): Unmet[] {
     const { result } = this.#input;
-    const chosen = this.#hints.model.chosen ?? { name: "", expectations: [], span: { start: 0, end: 0 } };
+    const chosen = present(this.#hints.model.chosen);
     const unmet = compareExpectations(result, chosen).flatMap((outcome, index): Unmet[] => {
       const expected = chosen.expectations[index];
       const name = expected && "claim" in expected ? expected.claim : /^holds (.*)/.exec(outcome.text)?.[1];

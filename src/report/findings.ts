@@ -40,6 +40,8 @@ export function formatFinding(finding: Finding): string {
       return `no claim depends on the ${finding.what} ${sanitize(finding.name)}`;
     case "fair to nothing":
       return `${quote(finding.name)} has no effect: none of these steps ever changes anything`;
+    case "fair branch only stutters":
+      return formatStutteringBranch(finding.name, finding.instead);
     case "equal values add once":
       return `equal values in ${quote(finding.name)} are added once; to add each: ${quote(finding.instead)}`;
     case "no model checks":
@@ -49,6 +51,14 @@ export function formatFinding(finding: Finding): string {
     case "cut off by a constraint":
       return `constraint ${sanitize(finding.name)} cut off ${formatCutOff(finding.outside)}`;
   }
+}
+
+function formatStutteringBranch(name: string, fairness: string | undefined): string {
+  const advice =
+    fairness === undefined
+      ? "to let it do nothing for ever, remove its fairness"
+      : `to let the process stay for ever, write \`goto done\` there, or make it fair only by ${quote(fairness)}`;
+  return `a branch of ${sanitize(name)} only stutters, so fairness still forces another branch; ${advice}`;
 }
 
 function formatCutOff(states: number): string {
