@@ -11,6 +11,7 @@ import { compareRuns } from "./exact.js";
 import { findHint } from "./hint.js";
 import { insertAnswer } from "./insert-answer.js";
 import type { Grade, Lab } from "./lab.js";
+import { Secrets } from "./secrets.js";
 import { takeAnswer } from "./take-answer.js";
 
 export interface GradeOptions extends Pick<CheckOptions, "memory" | "signal" | "engine"> {
@@ -45,7 +46,8 @@ export async function gradeAnswer(given: Lab, file: Source, options: GradeOption
     const grade = (status: Grade["status"], cause: string): Grade => {
       return { status, cause, diagnostics: [], ignored, model: name.text };
     };
-    const { result, cause, isCut } = await checkModel(given, answer.model, answer.model.chosen, remaining);
+    const secrets = new Secrets(lab, answer.model);
+    const { result, cause, isCut } = await checkModel(given, answer.model, answer.model.chosen, secrets, remaining);
     const input = () => {
       const solution = lab.hasSolution ? solutionOf(lab)({ model: name.text }) : undefined;
       return { lab, answer, solution, result, options: remaining() };
@@ -84,14 +86,20 @@ interface Checked {
   readonly isCut: boolean;
 }
 
-async function checkModel(lab: Lab, model: Model, chosen: ChosenModel, options: () => CheckOptions): Promise<Checked> {
+async function checkModel(
+  lab: Lab,
+  model: Model,
+  chosen: ChosenModel,
+  secrets: Secrets,
+  options: () => CheckOptions,
+): Promise<Checked> {
   const { expectations } = chosen;
   // If only `holds` is expected, the first violation decides, even among infinitely many states.
   const limits = (): CheckOptions => ({ ...options(), continue: expectations.some(({ kind }) => kind !== "holds") });
   const result = await checkQuickly(lab, model, limits);
   const more = unreducedOptions(result, chosen);
   const unreduced = more && (await check(model, { ...limits(), ...more }));
-  const violation = violationIn(result, chosen);
+  const violation = violationIn(result, chosen, secrets);
   const isCut = result.cut !== undefined || (unreduced?.cut !== undefined && unreduced.cut.kind !== "max-states");
   if (violation !== undefined || isCut) return { result, cause: violation, isCut };
   const failed = compareExpectations(result, chosen, unreduced).find(({ passed }) => !passed);
@@ -100,9 +108,13 @@ async function checkModel(lab: Lab, model: Model, chosen: ChosenModel, options: 
 }
 
 /** Describes the first error or violation that the model does not expect. A longer search could not undo it. */
-function violationIn({ faults, claims }: CheckResult, { expectations }: ChosenModel): string | undefined {
+function violationIn(
+  { faults, claims }: CheckResult,
+  { expectations }: ChosenModel,
+  secrets: Secrets,
+): string | undefined {
   const [first] = faults;
-  if (first !== undefined) return `${first.during}: ${first.fault.message}`;
+  if (first !== undefined) return `${first.during}: ${secrets.fault(first).fault.message}`;
   const failed = claims.find(
     ({ kind, name, status }) =>
       status === "fails" &&

@@ -93,7 +93,8 @@ describe("a run that the answer allows", () => {
 describe("a run of the solution that the answer forbids", () => {
   test("has the comments, the constants and the false condition", async () => {
     const rest =
-      "done when true\n/// Count to the end.\nreachable Full: n == Top\n/// Short.\nmodel m with Top = 2 { holds Full }";
+      "done when true\n/// Count to the end.\nreachable Full: n == Top\n" +
+      "/// Short.\nmodel m with Top = 2 { holds Full }";
     expect(
       (await grade(counter(rest), up("n < 1"))).text,
     ).toBe(`Some run should reach Full, but with your answer none does.
@@ -206,7 +207,8 @@ describe("exact models", () => {
 
   test("compare initial states", async () => {
     const text =
-      "spec S\n// @answer\n// @start {0}\ndef first = {0, 1}\nvar n: 0..9 in first\ndone when true\n// @exact\nmodel m {}";
+      "spec S\n// @answer\n// @start {0}\ndef first = {0, 1}\nvar n: 0..9 in first\n" +
+      "done when true\n// @exact\nmodel m {}";
     expect((await grade(text, "def first = {0}")).text).toContain("lacks this initial state:\n  n = 1");
     expect((await grade(text, "def first = 0..2")).text).toContain("should not be an initial state");
   });
