@@ -135,6 +135,8 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", { tim
     const two = await open(profile, first.address);
     await click(two, "Restore");
     await append(one, " one");
+    // A draft has the time at which it is stored, a moment after the edit.
+    await poll(() => one.evaluate("Object.values(localStorage).join()")).toContain("// both one");
     await append(two, " two");
     await poll(countDrafts).toBe(2);
     await first.stop();
