@@ -1,0 +1,54 @@
+import { readLab } from "../lab/read-lab.js";
+import type { Baseline } from "../mutate/check-mutant.js";
+import { labSubject } from "../mutate/lab-subject.js";
+import type { Mutant } from "../mutate/mutant.js";
+import type { Outcome } from "../mutate/outcome.js";
+import { type Original, specSubject } from "../mutate/subject.js";
+import type { JobRunner } from "./pool-jobs.js";
+
+export interface MutateSetup {
+  readonly name: string;
+  readonly text: string;
+  /** The texts of the files that `refines` names. */
+  readonly others: ReadonlyMap<string, string | undefined>;
+  readonly isLab: boolean;
+  readonly model: string | undefined;
+  readonly constants: Readonly<Record<string, string>> | undefined;
+  readonly claims: readonly string[] | undefined;
+}
+
+export interface MutateJob {
+  /** Undefined checks the original. */
+  readonly change?: { readonly mutant: Mutant; readonly baselines: readonly Baseline[] };
+  readonly maxStates: number | undefined;
+  /** The processor time after which a search stops by itself, and keeps what it has found. */
+  readonly seconds: number;
+}
+
+/** The part of a process's memory that a search may use for its states. */
+const SEARCH_SHARE = 0.6;
+
+export function prepareMutate(setup: MutateSetup): JobRunner<MutateJob, Original | Outcome> {
+  const options = { ...setup, read: readerOf(setup) };
+  const lab = setup.isLab ? readLab(setup.text, options).lab : undefined;
+  const subject = lab === undefined ? specSubject(setup.text, options) : labSubject(lab);
+  return ({ change, maxStates, seconds }, { memory }) => {
+    const start = process.cpuUsage();
+    const signal = {
+      get aborted(): boolean {
+        const { user, system } = process.cpuUsage(start);
+        return (user + system) / 1e6 > seconds;
+      },
+    };
+    const limits = { maxStates, signal, memory: Math.floor(memory * SEARCH_SHARE) };
+    return change ? subject.checkMutant(change.mutant, change.baselines, limits) : subject.checkOriginal(limits);
+  };
+}
+
+export function readerOf({ others }: Pick<MutateSetup, "others">): (path: string) => string {
+  return (path) => {
+    const text = others.get(path);
+    if (text === undefined) throw new Error("the file was not read");
+    return text;
+  };
+}

@@ -1,0 +1,85 @@
+import { type CheckOptions, check } from "../check/check.js";
+import { isGranted } from "../check/outcome/grant-holds.js";
+import type { CheckResult, ClaimResult, Cut } from "../engine/result.js";
+import type { Model } from "../model/ir.js";
+import { groupDigits } from "../report/phrases.js";
+import type { Effect, Notice, Outcome, Size } from "./outcome.js";
+
+/** The result of the unchanged spec with one model. */
+export interface Baseline extends Size {
+  /** The selected claims, and deadlock. */
+  readonly claims: readonly Pick<ClaimResult, "kind" | "name" | "status">[];
+}
+
+export function baselineOf({ model, counts: { states, steps }, claims }: CheckResult): Baseline {
+  const selected = claims.filter(({ status }) => status !== "not selected");
+  return { model, states, steps, claims: selected.map(({ kind, name, status }) => ({ kind, name, status })) };
+}
+
+/** Checks a mutant, and compares its verdicts with those of the original. */
+export async function checkMutant(
+  model: Model,
+  baseline: Baseline,
+  options: CheckOptions,
+): Promise<{ readonly outcome: Outcome; readonly result: CheckResult }> {
+  // If nothing fails in the original, the first violation decides, even among infinitely many states.
+  const hasFailure = baseline.claims.some(({ status }) => status === "fails");
+  const result = await check(model, { ...options, continue: hasFailure });
+  const isComplete = result.cut === undefined && result.exact;
+  const notice = refutationIn(result, baseline) ?? (isComplete ? weakerVerdictIn(result, baseline, model) : undefined);
+  if (notice !== undefined) return { result, outcome: { status: "noticed", by: { ...notice, model: result.model } } };
+  if (!isComplete) return { result, outcome: { status: "undecided", reason: describeCut(result.cut) } };
+  const size = { model: result.model, states: result.counts.states, steps: result.counts.steps };
+  return { result, outcome: { status: "unnoticed", effect: effectOf(size, baseline), ...size } };
+}
+
+export function describeCut(cut: Cut | undefined): string {
+  if (cut?.kind === "max-states") return `more than ${groupDigits(cut.limit)} states`;
+  return cut?.kind === "memory" ? "memory ran out" : "time ran out";
+}
+
+type Found = Omit<Notice, "model">;
+
+/** Returns a difference that a longer search could not undo. A claim comes first, and an error last. */
+function refutationIn(result: CheckResult, baseline: Baseline): Found | undefined {
+  const changed = withOriginals(result, baseline).flatMap(([now, before]) =>
+    (before.status === "fails" ? isGranted(now) : now.status === "fails") ? [now] : [],
+  );
+  const claim = changed.find(({ kind }) => kind !== "deadlock");
+  const { fault, during } = result.faults.find((each) => each.fault.kind === "assert") ?? result.faults[0] ?? {};
+  // An error ends runs, which may be the only reason for a verdict that needs a complete search.
+  if (claim !== undefined && (fault === undefined || claim.trace !== undefined))
+    return { kind: "claim", name: claim.name, message: `${claim.name} ${claim.status}` };
+  if (fault !== undefined)
+    return { kind: fault.kind === "assert" ? "assertion" : "error", message: `${during}: ${fault.message}` };
+  const [deadlock] = changed;
+  if (deadlock === undefined) return undefined;
+  return { kind: "deadlock", message: deadlock.status === "fails" ? "a deadlock appears" : "the deadlock disappears" };
+}
+
+/** Returns a verdict that a complete search no longer gives, usually because of a constraint. */
+function weakerVerdictIn(result: CheckResult, baseline: Baseline, { chosen }: Model): Found | undefined {
+  if (result.counts.states === 0 && baseline.states > 0) return { kind: "error", message: "there is no initial state" };
+  for (const [{ kind, name, status, within }, before] of withOriginals(result, baseline)) {
+    if (kind === "deadlock" || status === before.status) continue;
+    if (status === "undecided") return { kind: "claim", name, message: `${name} is undecided` };
+    const isExcluded = chosen?.expectations.some(
+      (each) => each.kind === "holds" && each.claim === name && within.some((one) => !each.within.includes(one)),
+    );
+    if (isExcluded) return { kind: "claim", name, message: `${name} holds only within ${within.join(" and ")}` };
+  }
+  return undefined;
+}
+
+function withOriginals({ claims }: CheckResult, baseline: Baseline) {
+  return baseline.claims.flatMap((before) => {
+    const now = claims.find(({ kind, name }) => kind === before.kind && name === before.name);
+    return now === undefined ? [] : [[now, before] as const];
+  });
+}
+
+function effectOf(now: Size, before: Size): Effect {
+  if (now.states !== before.states) return now.states < before.states ? "fewer states" : "more states";
+  if (now.steps !== before.steps) return now.steps < before.steps ? "fewer steps" : "more steps";
+  return "same counts";
+}

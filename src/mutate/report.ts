@@ -1,0 +1,134 @@
+import { groupDigits, joinBlocks, joinWords, pluralize } from "../report/phrases.js";
+import { formatTable, sanitize } from "../report/printable-text.js";
+import { formatLocatedLines, formatPosition } from "../report/source-excerpt.js";
+import type { Style } from "../report/style.js";
+import type { Source } from "../source.js";
+import type { Baseline } from "./check-mutant.js";
+import type { Effect, Notice, Outcome, Tried, Unnoticed } from "./outcome.js";
+
+export interface MutationReport {
+  readonly source: Source;
+  readonly isLab: boolean;
+  readonly baselines: readonly Baseline[];
+  /** In source order. */
+  readonly tried: readonly Tried[];
+}
+
+const STATUSES: readonly Outcome["status"][] = ["noticed", "unnoticed", "undecided", "skipped", "not checked"];
+
+/** What a reader can conclude from each effect. */
+const ADVICE: Readonly<Record<Effect, string>> = {
+  "more states": "The change allows something new. If that is wrong, add an invariant.",
+  "more steps": "The change allows new steps. If they are wrong, add a `step invariant`.",
+  "fewer states": "The change rules something out. If that must happen, add a `reachable` or a property.",
+  "fewer steps": "The change rules steps out. If they must happen, add a property.",
+  "allows other runs": "If these runs are wrong, add a claim, or mark the model `@exact`.",
+  "forbids runs": "If these runs must happen, add a `reachable` or a property, or mark the model `@exact`.",
+  "other claim": "If this claim is wrong, add a model in which its verdict differs from the solution's.",
+  "other fairness": "No checked claim needs this fairness. Add a property that does, or remove it.",
+  "same counts": "As many states and steps as the original: probably no change in behaviour.",
+  "same runs": "Exactly the runs of the solution in every model: a right answer, as far as the models show.",
+};
+
+const NOTICED_BY: Readonly<Record<Notice["kind"], string>> = {
+  claim: "by a claim",
+  exact: "by an `@exact` model",
+  deadlock: "by a deadlock",
+  assertion: "by an assertion",
+  error: "by an error of the spec, such as a value out of range",
+};
+
+export function totalsOf(tried: readonly Tried[]): Readonly<Record<Outcome["status"], number>> {
+  const totals = { noticed: 0, unnoticed: 0, undecided: 0, skipped: 0, "not checked": 0 };
+  for (const { outcome } of tried) totals[outcome.status]++;
+  return totals;
+}
+
+export function formatMutationReport(report: MutationReport, style: Style): string {
+  const { source, isLab, baselines, tried } = report;
+  const margin = String(source.lineCount).length;
+  const entry = ({ mutant: { focus, description } }: Tried, note: string): readonly string[] => [
+    `${style.place(formatPosition(source, focus.start))}: ${style.strong(sanitize(description))} (${sanitize(note)})`,
+    ...formatLocatedLines(source, focus, { style, margin, mark: "^", paint: style.caution }).slice(2, 4),
+  ];
+  const section = (title: string, noteOf: (outcome: Outcome) => string | false): (readonly string[])[] => {
+    const entries = tried.flatMap((each) => {
+      const note = noteOf(each.outcome);
+      return note === false ? [] : [entry(each, note)];
+    });
+    return entries.length === 0 ? [] : [[style.strong(title)], ...entries];
+  };
+  const effects = Object.entries(ADVICE).flatMap(([effect, advice]) => {
+    const count = tried.filter(({ outcome }) => outcome.status === "unnoticed" && outcome.effect === effect).length;
+    return count === 0 ? [] : [[groupDigits(count), `${effect}:`, advice]];
+  });
+  return joinBlocks([
+    baselines.map((baseline) => sanitize(describeBaseline(baseline, source))),
+    ...section(
+      isLab ? "No model notices these changes of the solution:" : "No claim notices these changes:",
+      (outcome) => outcome.status === "unnoticed" && describeEffect(outcome, report),
+    ),
+    ...section("These changes are undecided:", (outcome) => outcome.status === "undecided" && outcome.reason),
+    titled("Unnoticed:", formatTable(effects, [1, 2])),
+    titled("Noticed:", formatTable(noticeRows(tried), [1])),
+    [style.strong(describeTotals(tried))],
+  ]);
+}
+
+function titled(title: string, lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : [title, ...lines];
+}
+
+function describeBaseline({ model, states, steps, claims }: Baseline, source: Source): string {
+  const named = claims.filter(({ kind, status }) => kind !== "deadlock" || status === "fails");
+  const verdicts = named.map(({ kind, name, status }) => {
+    if (kind === "deadlock") return "a deadlock";
+    return status.startsWith("holds") ? name : `${name} (${status})`;
+  });
+  const where = model === undefined ? source.name : `${source.name}, model ${model}`;
+  const size = `${pluralize(states, "state")}, ${pluralize(steps, "step")}`;
+  return `${where}: ${size}${verdicts.length === 0 ? "" : `, with ${joinWords(verdicts)}`}`;
+}
+
+function describeEffect(outcome: Unnoticed, { baselines, isLab }: MutationReport): string {
+  const { effect, model } = outcome;
+  const isAboutCount = /^(?:more|fewer)/.test(effect);
+  const counted = effect.endsWith("states") ? "states" : "steps";
+  const before = baselines.find((each) => each.model === model)?.[counted] ?? 0;
+  const counts = isAboutCount ? `: ${groupDigits(outcome[counted])}, not ${groupDigits(before)}` : "";
+  const isInModel = isLab && (isAboutCount || effect === "allows other runs" || effect === "forbids runs");
+  const rejected = outcome.isRejectedByCount ? "; only an expected count rejects it" : "";
+  return `${effect}${isInModel ? ` in model ${model}` : ""}${counts}${rejected}`;
+}
+
+function noticeRows(tried: readonly Tried[]): readonly (readonly string[])[] {
+  const notices = tried.flatMap(({ outcome }) => (outcome.status === "noticed" ? [outcome.by] : []));
+  return Object.entries(NOTICED_BY).flatMap(([kind, text]) => {
+    const found = notices.filter((each) => each.kind === kind);
+    const counts = new Map<string, number>();
+    for (const { name } of found) if (name !== undefined) counts.set(name, (counts.get(name) ?? 0) + 1);
+    const names = [...counts].sort((a, b) => b[1] - a[1]).map(([name, count]) => `${sanitize(name)} ${count}`);
+    return found.length === 0 ? [] : [[groupDigits(found.length), counts.size ? `${text}: ${names.join(", ")}` : text]];
+  });
+}
+
+/** `12 changes: 9 noticed, 2 unnoticed, 1 skipped as invalid`. `all`: the number of mutants, if more are to come. */
+export function describeTotals(tried: readonly Tried[], all?: number): string {
+  const totals = totalsOf(tried);
+  const shown = STATUSES.filter((status, at) => at < 2 || totals[status] > 0);
+  const parts = shown.map((each) => `${groupDigits(totals[each])} ${each === "skipped" ? "skipped as invalid" : each}`);
+  const done = all === undefined ? "" : `${groupDigits(tried.length)} of `;
+  return `${done}${pluralize(all ?? tried.length, "change")}: ${parts.join(", ")}`;
+}
+
+export function formatMutationJson({ source, isLab, baselines, tried }: MutationReport): string {
+  const mutants = tried.map(({ mutant: { focus, span, replacement, description }, outcome }) => ({
+    ...source.position(focus.start),
+    description,
+    edit: { ...span, replacement },
+    ...outcome,
+  }));
+  const { "not checked": notChecked, ...others } = totalsOf(tried);
+  const head = { format: "everystep-mutate", version: 1, file: source.name, isLab };
+  return `${JSON.stringify({ ...head, models: baselines, mutants, totals: { ...others, notChecked } }, undefined, 2)}\n`;
+}

@@ -1,0 +1,51 @@
+import { type CheckOptions, check } from "../check/check.js";
+import { type Compilation, type CompileOptions, compile } from "../compile.js";
+import { type Baseline, baselineOf, checkMutant, describeCut } from "./check-mutant.js";
+import { applyMutant, type Mutant } from "./mutant.js";
+import type { Outcome } from "./outcome.js";
+
+export type Limits = Pick<CheckOptions, "maxStates" | "memory" | "signal">;
+
+/** The results of the unchanged text, one for each model, or why mutants cannot be compared with it. */
+export type Original =
+  | { readonly status: "checked"; readonly baselines: readonly Baseline[] }
+  | { readonly status: "wrong" | "limit"; readonly reason: string };
+
+/** A spec or a lab whose mutants are checked. */
+export interface Subject {
+  checkOriginal(limits: Limits): Promise<Original>;
+  checkMutant(mutant: Mutant, baselines: readonly Baseline[], limits: Limits): Promise<Outcome>;
+}
+
+/** Returns the subject for one model of a spec without errors. */
+export function specSubject(text: string, options: CompileOptions & Pick<CheckOptions, "claims">): Subject {
+  const { claims } = options;
+  return {
+    checkOriginal: (limits) => checkOriginals([compile(text, options)], { ...limits, claims }),
+    async checkMutant(mutant, [baseline], limits) {
+      if (baseline === undefined) throw new Error("internal error: the original has no result");
+      const { model, diagnostics } = compile(applyMutant(text, mutant), options);
+      if (model === undefined) return skipped({ diagnostics });
+      const { outcome } = await checkMutant(model, baseline, { ...limits, claims });
+      return outcome.status === "unnoticed" && mutant.isOfFairness ? { ...outcome, effect: "other fairness" } : outcome;
+    },
+  };
+}
+
+export async function checkOriginals(compilations: readonly Compilation[], options: CheckOptions): Promise<Original> {
+  const baselines: Baseline[] = [];
+  for (const { model } of compilations) {
+    if (model === undefined) throw new Error("internal error: the original has errors");
+    const result = await check(model, { ...options, continue: true });
+    const [first] = result.faults;
+    if (first !== undefined) return { status: "wrong", reason: `${first.during}: ${first.fault.message}` };
+    if (result.cut !== undefined) return { status: "limit", reason: describeCut(result.cut) };
+    if (result.counts.states === 0) return { status: "wrong", reason: "there is no initial state" };
+    baselines.push(baselineOf(result));
+  }
+  return { status: "checked", baselines };
+}
+
+export function skipped({ diagnostics }: Pick<Compilation, "diagnostics">): Outcome {
+  return { status: "skipped", reason: diagnostics[0]?.message ?? "it has errors" };
+}
