@@ -28,20 +28,27 @@ export interface MutateJob {
 /** The part of a process's memory that a search may use for its states. */
 const SEARCH_SHARE = 0.6;
 
+/** Milliseconds between two measurements of the processor time. */
+const TICK_MS = 50;
+
 export function prepareMutate(setup: MutateSetup): JobRunner<MutateJob, Original | Outcome> {
   const options = { ...setup, read: readerOf(setup) };
   const lab = setup.isLab ? readLab(setup.text, options).lab : undefined;
   const subject = lab === undefined ? specSubject(setup.text, options) : labSubject(lab);
-  return ({ change, maxStates, seconds }, { memory }) => {
+  return async ({ change, maxStates, seconds }, { memory }) => {
     const start = process.cpuUsage();
-    const signal = {
-      get aborted(): boolean {
-        const { user, system } = process.cpuUsage(start);
-        return (user + system) / 1e6 > seconds;
-      },
-    };
-    const limits = { maxStates, signal, memory: Math.floor(memory * SEARCH_SHARE) };
-    return change ? subject.checkMutant(change.mutant, change.baselines, limits) : subject.checkOriginal(limits);
+    const controller = new AbortController();
+    const timer = setInterval(() => {
+      const { user, system } = process.cpuUsage(start);
+      if ((user + system) / 1e6 > seconds) controller.abort();
+    }, TICK_MS);
+    const limits = { maxStates, signal: controller.signal, memory: Math.floor(memory * SEARCH_SHARE) };
+    try {
+      if (change === undefined) return await subject.checkOriginal(limits);
+      return await subject.checkMutant(change.mutant, change.baselines, limits);
+    } finally {
+      clearInterval(timer);
+    }
   };
 }
 

@@ -1,7 +1,7 @@
 import { selectClaims } from "../check/select-claims.js";
+import type { Model } from "../index.js";
 import { isLab } from "../lab/marks.js";
 import { readLab } from "../lab/read-lab.js";
-import type { Model } from "../model/ir.js";
 import { solutionOf } from "../mutate/lab-subject.js";
 import { type Mutant, mutantsOf } from "../mutate/mutants.js";
 import type { Outcome, Tried } from "../mutate/outcome.js";
@@ -77,7 +77,9 @@ export async function runMutate(path: string, command: MutateCommand): Promise<E
     const ended: Tried[] = [];
     const start = performance.now();
     const tryMutant = async (mutant: Mutant): Promise<Tried> => {
-      const outcome = outcomeOf(await pool.run({ change: { mutant, baselines }, maxStates, seconds }, seconds + OVERTIME));
+      const outcome = outcomeOf(
+        await pool.run({ change: { mutant, baselines }, maxStates, seconds }, seconds + OVERTIME),
+      );
       ended.push({ mutant, outcome });
       const elapsed = (performance.now() - start) / 1000;
       if (line?.isDue(elapsed)) line.write(describeTotals(ended, mutants.length), elapsed, true);

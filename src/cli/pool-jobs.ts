@@ -10,6 +10,7 @@ type Prepare = (setup: never) => JobRunner<never, unknown> | Promise<JobRunner<n
 
 /** The kinds of job that a `ProcessPool` can run. */
 const kinds: Readonly<Record<string, () => Promise<Prepare>>> = {
+  mutate: async () => (await import("./mutate-job.js")).prepareMutate,
   grade: async () => (await import("./grade-job.js")).prepareGrading,
 };
 

@@ -15,6 +15,7 @@ import { addExploreOptions } from "./explore-options.js";
 import { grade } from "./grade-command.js";
 import { formatExamples, formatStatuses } from "./help-text.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
+import { mutate } from "./mutate-command.js";
 import {
   collect,
   collectNames,
@@ -54,6 +55,7 @@ export function createProgram(): Command {
     check,
     test,
     grade,
+    mutate,
     induct,
     simulate,
     explore,

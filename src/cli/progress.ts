@@ -4,7 +4,7 @@ import { groupDigits, pluralize } from "../report/phrases.js";
 import { send } from "./supervisor-messages.js";
 
 /** Decides when the progress line changes. The main thread shows it. */
-class ThrottledLine {
+export class ThrottledLine {
   #shown: number | undefined;
 
   /** True if the next update is due. `seconds`: the time since the start. */

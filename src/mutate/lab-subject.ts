@@ -44,7 +44,12 @@ interface Passed {
   readonly outcome: Unnoticed;
 }
 
-async function checkAnswer(given: Lab, mutant: Mutant, baselines: readonly Baseline[], limits: Limits): Promise<Outcome> {
+async function checkAnswer(
+  given: Lab,
+  mutant: Mutant,
+  baselines: readonly Baseline[],
+  limits: Limits,
+): Promise<Outcome> {
   const taken = takeAnswer(given, new Source(given.source.name, applyMutant(given.source.text, mutant)));
   if ("diagnostics" in taken) return skipped(taken);
   const { lab, compile } = insertAnswer(given, taken);
@@ -62,7 +67,8 @@ async function checkAnswer(given: Lab, mutant: Mutant, baselines: readonly Basel
   const outcome = undecided ?? (await compareWithSolution(lab, passed, limits));
   if (outcome.status !== "unnoticed") return outcome;
   const isRejectedByCount = passed.some(
-    ({ answer: { model }, result }) => model?.chosen && compareExpectations(result, model.chosen).some((e) => !e.passed),
+    ({ answer: { model }, result }) =>
+      model?.chosen && compareExpectations(result, model.chosen).some((e) => !e.passed),
   );
   const isSame = outcome.effect === "same runs" || outcome.effect === "same counts";
   const other = mutant.isOfFairness ? "other fairness" : isOfClaim(given, mutant) ? "other claim" : undefined;

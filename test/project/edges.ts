@@ -165,7 +165,7 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
   },
   /** Small changes of a spec, and whether its claims notice them. */
-  mutate: { folders: ["texts", "syntax", "model", "engine", "check", "check/outcome", "report", "compile"] },
+  mutate: { folders: ["texts", "syntax", "model", "engine", "check", "check/outcome", "report", "compile", "lab"] },
   /** The language service. */
   service: { folders: ["texts", "syntax", "model", "values", "interpreter/semantics", "compile"] },
   /** Labs: their marks, handouts, grades and hints. */
@@ -235,6 +235,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "report",
       "explore",
       "lab",
+      "mutate",
       "service",
       "compile",
       "api",
