@@ -26,7 +26,7 @@ const ADVICE: Readonly<Record<Effect, string>> = {
   "forbids runs": "If these runs must happen, add a `reachable` or a property, or mark the model `@exact`.",
   "other claim": "If this claim is wrong, add a model in which its verdict differs from the solution's.",
   "other fairness": "No checked claim needs this fairness. Add a property that does, or remove it.",
-  "same counts": "As many states and steps as the original: probably no change in behaviour.",
+  "same counts": "As many states and steps as the original: probably no change in behaviour, but read the change.",
   "same runs": "Exactly the runs of the solution in every model: a right answer, as far as the models show.",
 };
 
@@ -130,5 +130,6 @@ export function formatMutationJson({ source, isLab, baselines, tried }: Mutation
   }));
   const { "not checked": notChecked, ...others } = totalsOf(tried);
   const head = { format: "everystep-mutate", version: 1, file: source.name, isLab };
-  return `${JSON.stringify({ ...head, models: baselines, mutants, totals: { ...others, notChecked } }, undefined, 2)}\n`;
+  const whole = { ...head, models: baselines, mutants, totals: { ...others, notChecked } };
+  return `${JSON.stringify(whole, undefined, 2)}\n`;
 }
