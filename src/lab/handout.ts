@@ -1,5 +1,5 @@
 import type { Source, Span } from "../source.js";
-import { findOpenBracket, isFirstOnLine, lineEnd, lineStart, nestingOf, scan } from "../syntax/tokens.js";
+import { findOpenBracket, isFirstOnLine, lineBefore, lineEnd, lineStart, nestingOf, scan } from "../syntax/tokens.js";
 import { type Replacement, replaceSpans } from "./declarations.js";
 import type { Exercise, Lab } from "./lab.js";
 import { marksIn } from "./marks.js";
@@ -10,7 +10,7 @@ export function handoutOf({ source, spec, exercises, hidden, hasSolution }: Lab)
   const { text } = source;
   const removed = hidden.map((d) => {
     const before = spec.declarations[spec.declarations.indexOf(d) - 1] ?? spec.name;
-    return withComments(source, d.span, before.span.end);
+    return withComments(source, d.span, afterComments(text, before.span));
   });
   const marks = marksIn(text)
     .filter(({ word, span }) => word !== "answer" && !removed.some((r) => r.start <= span.start && span.end <= r.end))
@@ -25,15 +25,17 @@ export function handoutOf({ source, spec, exercises, hidden, hasSolution }: Lab)
   return `${lines}\n`.replace(/\r?\n/g, text.includes("\r\n") ? "\r\n" : "\n");
 }
 
-/** Returns the offset after the comment that ends a line at `end`; `end` if there is none. */
-function afterComment(text: string, end: number): number {
-  return end + (/^[ \t]*\/\/[^\r\n]*/.exec(text.slice(end, lineEnd(text, end)))?.[0].length ?? 0);
+/** Returns the end of a declaration with its last comments: on its line, and indented more than it below. */
+function afterComments(text: string, { start, end }: Span): number {
+  const indent = lineBefore(text, start).search(/\S|$/);
+  const below = String.raw`[ \t]*\r?\n[ \t]{${indent + 1},}//(?!/|\s*@)[^\r\n]*`;
+  return end + (new RegExp(String.raw`^([ \t]*//[^\r\n]*)?(${below})*`).exec(text.slice(end))?.[0].length ?? 0);
 }
 
 /** Widens a declaration to its lines and to all comments since the declaration before it, which ends at `after`. */
 function withComments(source: Source, span: Span, after: number): Span {
   const { text } = source;
-  const end = afterComment(text, span.end);
+  const end = afterComments(text, span);
   if (!isFirstOnLine(source, span.start)) return { start: span.start, end };
   const first = lineEnd(text, after) + 1;
   const start = lineStart(text, first + text.slice(first).search(/\S/));
@@ -55,7 +57,7 @@ function startOf({ declaration, start }: Exercise, source: Source): Replacement 
   const isInline = lines.length === 1 && kind !== "process" && !lines[0]?.includes("//");
   const body = isInline ? ` ${lines[0]}` : lines.map((line) => `\n  ${line}`.trimEnd() || "\n").join("");
   return {
-    span: { start: span.start + (opening?.span.end ?? 0), end: afterComment(source.text, span.end) },
+    span: { start: span.start + (opening?.span.end ?? 0), end: afterComments(source.text, span) },
     text: isBlock ? `${body}${isInline ? " " : "\n"}}` : body,
   };
 }

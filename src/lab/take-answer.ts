@@ -51,7 +51,8 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
   );
   const problems = lab.exercises.flatMap(({ declaration }) => {
     const others = [...own].flatMap(namesOf).map(({ text }) => text);
-    return mismatchOf(declaration, named(declaration.name.text), others) ?? [];
+    const found = named(declaration.name.text);
+    return mismatchOf(declaration, found, others) ?? fairnessError(declaration, lab.source, found[0], source) ?? [];
   });
   const written = lab.exercises.flatMap(({ declaration }) => named(declaration.name.text));
   const reached = reachedFrom(written, ({ span }) => {
@@ -69,8 +70,6 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
   return { file, source, offset, written, helpers, added: rest.filter((d) => own.has(d)), ignored };
 }
 
-const STRENGTH = { none: 0, weak: 1, strong: 2 };
-
 function mismatchOf(wanted: Answerable, found: readonly Declaration[], others: readonly string[]) {
   const [d, second] = found;
   const heading = headingOf(wanted);
@@ -82,20 +81,39 @@ function mismatchOf(wanted: Answerable, found: readonly Declaration[], others: r
     const form = wanted.kind === "macro" ? `${heading} { … }` : wanted.kind === "def" ? `${heading} = …` : heading;
     return errors.otherDeclaration(at(d), `the lab asks for \`${form}\``);
   }
-  if ("fairness" in d && "fairness" in wanted && STRENGTH[d.fairness] > STRENGTH[wanted.fairness])
-    return errors.otherDeclaration(at(d), `\`${name}\` may not assume more fairness than it has in the handout`);
   return undefined;
+}
+
+const STRENGTH = { none: 0, weak: 1, strong: 2 };
+
+/** Fairness applies to each value of the parameters, so other parameters can be a stronger assumption too. */
+function fairnessError(wanted: Answerable, lab: Source, d: Declaration | undefined, source: Source) {
+  if (d === undefined || !("fairness" in d) || !("fairness" in wanted) || d.fairness === "none") return undefined;
+  const refuse = (what: string) => errors.otherDeclaration(d.name.span, `\`${d.name.text}\` ${what} in the handout`);
+  if (STRENGTH[d.fairness] > STRENGTH[wanted.fairness]) return refuse("may not assume more fairness than it has");
+  const setsOf = (each: typeof d, from: Source): string =>
+    (each.kind === "action"
+      ? each.parameters.flatMap(({ patterns, set }) => patterns.map(() => set))
+      : [each.parameter?.set]
+    )
+      .map((set) => set && tokensOf(set.span, from))
+      .join();
+  return setsOf(d, source) === setsOf(wanted, lab)
+    ? undefined
+    : refuse("is fair, so it needs the parameters that it has");
+}
+
+function tokensOf(span: Span, source: Source): string {
+  return scan(source.slice(span))
+    .tokens.map(({ text }) => text)
+    .join(" ");
 }
 
 /** Returns the headings of what differs between the lab and the rest of an answer. Layout and comments do not count. */
 function editsOf(lab: Lab, rest: readonly Declaration[], source: Source, isWhole: boolean): readonly string[] {
-  const tokensOf = (d: Declaration, from: Source) =>
-    scan(from.slice(d.span))
-      .tokens.map(({ text }) => text)
-      .join(" ");
   const given = lab.spec.declarations.filter((d) => !lab.exercises.some(({ declaration }) => declaration === d));
-  const [inLab, inAnswer] = [new Set(given.map((d) => tokensOf(d, lab.source))), new Set(rest.map(headingOf))];
-  const changed = rest.filter((d) => !inLab.has(tokensOf(d, source)));
+  const [inLab, inAnswer] = [new Set(given.map((d) => tokensOf(d.span, lab.source))), new Set(rest.map(headingOf))];
+  const changed = rest.filter((d) => !inLab.has(tokensOf(d.span, source)));
   const deleted = isWhole ? given.filter((d) => !lab.hidden.includes(d) && !inAnswer.has(headingOf(d))) : [];
   return [...new Set([...changed, ...deleted].map(headingOf))];
 }

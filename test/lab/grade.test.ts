@@ -20,6 +20,7 @@ def room(taken) = Places - taken // secret
 // @answer uses cars, Places
 // @start cars < 9
 def mayEnter = (room(cars) > 0) // secret
+  // secret too
 
 action Enter(g in Gate) { when mayEnter  cars := cars + 1  entered := true }
 action Leave { when cars > 0  cars := cars - 1 }
@@ -154,6 +155,7 @@ describe("an answer", () => {
   const answer = LOCK.replace(/\/\/ @hidden\n.*\n/g, "");
   test.each([
     ["fair process", "strongly fair process", "E0810"],
+    ["(i in 1..2)", "(i in 1..3)", "E0810"],
     ["inductive invariant", "invariant", "E0810"],
     ["when not taken", "when not (P(3 - i) at cs)", "E0811"],
     [/tries/g, "attempts", "E0812"],
@@ -161,6 +163,21 @@ describe("an answer", () => {
     const { status, diagnostics } = await grade(lock, answer.replace(from, to));
     expect([status, diagnostics[0]?.code]).toEqual(["invalid", code]);
     expect(JSON.stringify(diagnostics)).not.toContain("Tries");
+  });
+
+  test("cannot get fairness for each client from a parameter, and can use the names of a hidden process", async () => {
+    const lab = labOf(`spec Serve
+var waiting: set of 1..2 = {}
+// @answer
+fair action Work { when waiting != {}  waiting := {} }
+action Ask(c in 1..2) { waiting := waiting union {c} }
+property Served: forall c in 1..2: c in waiting ~> c not in waiting
+// @hidden
+process Watch { var seen: int = 0  look: seen := size(waiting)  goto look }
+model lab { holds Served }`);
+    expect((await grade(lab, "fair action Work(c in 1..2) { waiting := waiting \\ {c} }")).status).toBe("invalid");
+    const helpers = "def seen = waiting\ndef look = seen \\ seen\nfair action Work { waiting := look }";
+    expect((await grade(lab, helpers)).status).toBe("right");
   });
 
   test("with endless runs is wrong if a claim fails, and otherwise never right", async () => {

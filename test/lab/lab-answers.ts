@@ -142,7 +142,7 @@ export const answers: Readonly<Record<string, Answers>> = {
       "2 * votes >= Servers": "four: `OneLeader` fails",
       "votes >= (Servers + 1) div 2": "four: `OneLeader` fails",
       "votes >= 3": "one: `Elects` fails",
-      "5 * votes >= 3 * Servers": "thousand: `EverySplit` fails",
+      "5 * votes >= 3 * Servers": "seven: `Elects` fails",
       "100 * votes >= 51 * Servers": "thousand: `EverySplit` fails",
       "2 * votes > Servers - down": "may not use `down`",
       "votes == tally[Anna] and votes > tally[Ben]": "may not use `tally`",
