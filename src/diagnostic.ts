@@ -7,6 +7,8 @@ export type Severity = "error" | "warning";
 export interface Note {
   readonly message: string;
   readonly span?: Span;
+  /** The source that `span` refers to; absent for that of the diagnostic. */
+  readonly source?: Source;
 }
 
 /**

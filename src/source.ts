@@ -1,4 +1,4 @@
-/** A half-open range of offsets (UTF-16 code units) into the text of one source. */
+/** A half-open range of offsets (UTF-16 code units) into the text of one source, or of one of its other files. */
 export interface Span {
   readonly start: number;
   readonly end: number;
@@ -10,17 +10,58 @@ export interface Position {
   readonly column: number;
 }
 
-/** The text of one spec, and its name in messages, usually its path. */
+/** A text in the file table of a source. */
+export interface SourceFile {
+  /** Its name in messages, and its text. Its own offsets begin at 0. */
+  readonly source: Source;
+  /** The first offset of its range in the table. */
+  readonly start: number;
+  /** Its path from the folder of the main file. Absent for the main file, a value of `--const` and a query. */
+  readonly path?: string | undefined;
+}
+
+/**
+ * The text of one spec, and its name in messages, usually its path.
+ *
+ * It is also the file table. The main text has the offsets from 0, and each of `others` has a range after it, so a span
+ * identifies its file. Methods that take offsets accept those of any file. Line numbers refer to the main text.
+ */
 export class Source {
   readonly #lineStarts: readonly number[];
 
   constructor(
     readonly name: string,
     readonly text: string,
+    /** Imported files, values of `--const` and queries, by ascending offsets. */
+    readonly others: readonly SourceFile[] = [],
   ) {
     const starts = [0];
     for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) starts.push(at + 1);
     this.#lineStarts = starts;
+  }
+
+  /** The offset at which the next file of the table starts. One offset between files stands for the end of a file. */
+  get nextStart(): number {
+    const last = this.others.at(-1);
+    return (last === undefined ? this.text.length : last.start + last.source.text.length) + 1;
+  }
+
+  /** Returns the table with one more file, at `nextStart`. */
+  withFile(source: Source, path?: string): Source {
+    return new Source(this.name, this.text, [...this.others, { source, start: this.nextStart, path }]);
+  }
+
+  /** Returns the file of an offset. That of the main text has `start` 0. */
+  fileAt(offset: number): SourceFile {
+    return this.others.findLast(({ start }) => start <= offset) ?? { source: this, start: 0 };
+  }
+
+  /** Returns the file in which a span starts, and the span in the offsets of that file. */
+  locate(span: Span): { readonly source: Source; readonly span: Span } {
+    const { source, start } = this.fileAt(span.start);
+    if (start === 0) return { source, span };
+    const local = (offset: number): number => Math.min(offset - start, source.text.length);
+    return { source, span: { start: local(span.start), end: local(span.end) } };
   }
 
   /** The number of lines. A text that ends in a line break has an empty last line. */
@@ -40,8 +81,10 @@ export class Source {
     return this.#lineStarts[number - 1] ?? this.text.length;
   }
 
-  /** Returns the line of an offset, counted from 1. */
+  /** Returns the line of an offset, counted from 1 in its file. */
   lineOf(offset: number): number {
+    const { source, start } = this.fileAt(offset);
+    if (start > 0) return source.lineOf(offset - start);
     let low = 0;
     let high = this.#lineStarts.length - 1;
     while (low < high) {
@@ -53,12 +96,15 @@ export class Source {
   }
 
   position(offset: number): Position {
+    const { source, start } = this.fileAt(offset);
+    if (start > 0) return source.position(offset - start);
     const line = this.lineOf(offset);
     return { line, column: [...this.text.slice(this.lineStart(line), offset)].length + 1 };
   }
 
   slice(span: Span): string {
-    return this.text.slice(span.start, span.end);
+    const { source, start } = this.fileAt(span.start);
+    return source.text.slice(span.start - start, span.end - start);
   }
 }
 

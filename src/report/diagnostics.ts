@@ -17,7 +17,7 @@ export function formatDiagnostic(diagnostic: Diagnostic, source: Source | undefi
   ];
   lines.push(...formatLocatedLines(own, diagnostic.span, { style, margin, mark: "^", paint }));
   for (const note of diagnostic.notes)
-    lines.push(...formatNoteLines(note, own, { style, margin, mark: "-", paint: style.place }));
+    lines.push(...formatNoteLines(note, note.source ?? own, { style, margin, mark: "-", paint: style.place }));
   if (diagnostic.hint !== undefined) lines.push(`${style.strong("hint:")} ${sanitize(diagnostic.hint)}`);
   return lines.join("\n");
 }
@@ -43,8 +43,8 @@ function formatSummary(diagnostics: readonly Diagnostic[]): string {
 
 function measureMargin(diagnostic: Diagnostic, source: Source | undefined): number {
   if (source === undefined) return 1;
-  const spans = [diagnostic.span, ...diagnostic.notes.map(({ span }) => span)];
-  return Math.max(1, ...spans.map((span) => (span === undefined ? 0 : marginOf(source, span))));
+  const parts = [diagnostic, ...diagnostic.notes];
+  return Math.max(1, ...parts.map((each) => (each.span ? marginOf(each.source ?? source, each.span) : 0)));
 }
 
 function formatNoteLines(note: Note, source: Source | undefined, options: ExcerptOptions): string[] {
@@ -68,7 +68,8 @@ export interface SpanJson {
   readonly end: PositionJson;
 }
 
-export function toSpanJson(span: Span, source: Source): SpanJson {
+export function toSpanJson(inTable: Span, table: Source): SpanJson {
+  const { source, span } = table.locate(inTable);
   const place = (offset: number): PositionJson => ({ offset, ...source.position(offset) });
   return { file: source.name, start: place(span.start), end: place(span.end) };
 }
@@ -84,14 +85,14 @@ export interface DiagnosticJson {
 
 export function toDiagnosticJson(diagnostic: Diagnostic, source: Source | undefined): DiagnosticJson {
   const own = diagnostic.source ?? source;
-  const at = (span: Span | undefined): { at?: SpanJson } =>
-    span === undefined || own === undefined ? {} : { at: toSpanJson(span, own) };
+  const at = (span: Span | undefined, file = own): { at?: SpanJson } =>
+    span === undefined || file === undefined ? {} : { at: toSpanJson(span, file) };
   return {
     code: diagnostic.code,
     severity: diagnostic.severity,
     message: diagnostic.message,
     ...at(diagnostic.span),
-    notes: diagnostic.notes.map(({ message, span }) => ({ message, ...at(span) })),
+    notes: diagnostic.notes.map((note) => ({ message: note.message, ...at(note.span, note.source) })),
     ...(diagnostic.hint === undefined ? {} : { hint: diagnostic.hint }),
   };
 }

@@ -25,7 +25,7 @@ export interface ExcerptOptions {
 /** `specs/bakery.steps:12:7` */
 export function formatPosition(source: Source, offset: number): string {
   const { line, column } = source.position(offset);
-  return `${sanitize(source.name)}:${line}:${column}`;
+  return `${sanitize(source.fileAt(offset).source.name)}:${line}:${column}`;
 }
 
 /** Returns the number of digits of the last line number. */
@@ -33,7 +33,8 @@ export function marginOf(source: Source, span: Span): number {
   return String(source.position(Math.max(span.start, span.end)).line).length;
 }
 
-function formatExcerpt(source: Source, span: Span, options: ExcerptOptions): string[] {
+function formatExcerpt(table: Source, inTable: Span, options: ExcerptOptions): string[] {
+  const { source, span } = table.locate(inTable);
   const first = source.position(span.start).line;
   const last = source.position(findLastOffset(source, span)).line;
   const lines = [formatGutter(options)];

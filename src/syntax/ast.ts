@@ -29,6 +29,7 @@ export interface Spec extends Node {
 }
 
 export type Declaration =
+  | ImportDeclaration
   | ConstDeclaration
   | AssumeDeclaration
   | TypeDeclaration
@@ -50,6 +51,13 @@ export type Declaration =
 interface Declared extends Node {
   /** The text of the `///` lines above, without the slashes and one leading blank, joined by line breaks. */
   readonly doc: string | undefined;
+}
+
+/** `import "quorums.steps" as Q`. A use such as `Q.size` is one name, with the dot in its text. */
+export interface ImportDeclaration extends Declared {
+  readonly kind: "import";
+  readonly file: { readonly text: string; readonly span: Span };
+  readonly alias: Name | undefined;
 }
 
 export interface ConstDeclaration extends Declared {

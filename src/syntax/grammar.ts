@@ -1,8 +1,9 @@
 import { limits } from "../limits.js";
 import grammar from "./generated/everystep.ohm-bundle.js";
+import { referencesAmong } from "./references.js";
 import type { Token } from "./tokens.js";
 
-/* The grammar, with two rules that it cannot express itself: a limit of nesting, and which names are macros. */
+/* The grammar, with rules that it cannot express itself: a limit of nesting, and which names are macros or aliases. */
 
 export default grammar;
 
@@ -70,26 +71,56 @@ let declared: ReadonlySet<string> | undefined;
 
 intercept("macroName", ({ inputStream }, match) => {
   const start = inputStream.pos;
-  return match() && (declared?.has(inputStream.source.slice(start, inputStream.pos).normalize()) ?? true);
+  if (!match()) return false;
+  const name = inputStream.source.slice(start, inputStream.pos).normalize();
+  if (declared === undefined || declared.has(name)) return true;
+  AFTER_MACRO.lastIndex = inputStream.pos;
+  return (name.includes(".") || declared.has(ANY_IMPORTED)) && AFTER_MACRO.test(inputStream.source);
 });
+
+/*
+ * A text is parsed without the files that it imports. So the set of its macros also has `Q.` for `import … as Q`, and
+ * ANY_IMPORTED for an import without an alias. A name that may be imported is a macro if it looks like a statement.
+ */
+
+const ANY_IMPORTED = "*";
+const AFTER_MACRO = /[ \t]*(?:[(;}\r\n]|\/\/|$)/y;
+
+/** Returns what an import adds to the set of macros. */
+export function importedMacros(alias: string | undefined): string {
+  return alias === undefined ? ANY_IMPORTED : `${alias}.`;
+}
+
+intercept("qualifiedName", ({ inputStream }, match) => {
+  if (!hasAliases) return false;
+  const start = inputStream.pos;
+  if (!match()) return false;
+  return (
+    declared?.has(inputStream.source.slice(start, inputStream.source.indexOf(".", start) + 1).normalize()) ?? false
+  );
+});
+
+let hasAliases = false;
 
 /** Runs `parse`, in which these macros are known. */
 export function withMacros<T>(macros: ReadonlySet<string>, parse: () => T): T {
-  const outer = declared;
+  const outer = [declared, hasAliases] as const;
   declared = macros;
+  hasAliases = [...macros].some((name) => name.endsWith("."));
   try {
     return parse();
   } finally {
-    declared = outer;
+    [declared, hasAliases] = outer;
   }
 }
 
 /** Words before a name that may be declared with statements. Recovery replaces those of other languages. */
 const DECLARING: ReadonlySet<string> = new Set(["def", "macro", "procedure", "inline"]);
 
-/** Returns the names that a `{` follows, directly or after their parameters. */
+/** Returns the names that a `{` follows, directly or after their parameters, and those of imports. */
 export function macrosIn(tokens: readonly Token[]): ReadonlySet<string> {
-  const macros = new Set<string>();
+  const imports = referencesAmong(tokens).filter(({ kind }) => kind === "import");
+  const macros = new Set(imports.map(({ alias }) => importedMacros(alias)));
   let name: string | undefined;
   let depth = 0;
   let before = "";

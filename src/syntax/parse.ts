@@ -6,7 +6,7 @@ import type { Comment, Declaration, Expr, Spec } from "./ast.js";
 import { buildExpr, buildSpec } from "./build/tree.js";
 import { structureErrors } from "./check-structure.js";
 import { nestedTooDeeply, stackTooSmall } from "./errors.js";
-import grammar, { macrosIn, TooDeep, withMacros } from "./grammar.js";
+import grammar, { importedMacros, macrosIn, TooDeep, withMacros } from "./grammar.js";
 import { type Recovery, recover } from "./recovery/recover.js";
 import { refusedCharacter } from "./recovery/repair-characters.js";
 import { inOriginal, isInBrokenPiece, type RepairedText, tracedText } from "./recovery/repaired-text.js";
@@ -78,9 +78,10 @@ function repairedSpec(
   return { spec, text: { ...text, broken: [...(text.broken ?? []), ...spans] } };
 }
 
-/** Parses one expression, such as the value of `--const N=4`. Never throws. */
-export function parseExpression(source: Source): ParsedExpression {
-  const { tree, diagnostics } = parseRule(source, "Expr", buildExpr);
+/** Parses one expression, as in `--const N=4`, with the aliases of the imports of `spec`. Never throws. */
+export function parseExpression(source: Source, spec?: Spec): ParsedExpression {
+  const aliases = spec?.declarations.flatMap((d) => (d.kind === "import" ? [importedMacros(d.alias?.text)] : []));
+  const { tree, diagnostics } = parseRule(source, "Expr", buildExpr, undefined, new Set(aliases));
   return { expr: diagnostics.length > 0 ? undefined : tree, diagnostics };
 }
 

@@ -250,6 +250,7 @@ export function declarationExpressions(d: ast.Declaration): readonly ast.Expr[] 
     case "assume":
     case "done":
       return [d.condition];
+    case "import":
     case "type":
       return [];
     case "var":

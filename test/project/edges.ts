@@ -13,7 +13,7 @@ const contract = ["texts", "model", "values", "engine"];
 const compiled = ["compiler/abi", "compiler/wasm"];
 
 export const rows: Readonly<Record<string, Row>> = {
-  /** Files in src/ itself: texts, spans in them, and diagnostics. */
+  /** Files in src/ itself and in sources/: texts, their paths, spans in them, and diagnostics. */
   texts: { folders: [] },
   syntax: { folders: ["texts"], packages: ["ohm-js"] },
   model: { folders: ["texts", "syntax"] },
@@ -303,6 +303,7 @@ function folderOf(path: string): string | undefined {
   const [top, ...parts] = path.replace(/\.(js|ts)$/, "").split("/");
   const file = parts.pop();
   if (top !== "src" || file === undefined) return undefined;
+  if (parts[0] === "sources") return "texts";
   if (parts.length === 0) return TEXTS.includes(file) ? "texts" : file === "compile" ? "compile" : "api";
   for (let length = parts.length; length > 0; length--) {
     const folder = parts.slice(0, length).join("/");

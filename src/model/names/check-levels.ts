@@ -70,6 +70,8 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
         ...check(oneState("a `show`", true), declarationExpressions({ ...d, parameters: [] })),
       ];
     }
+    case "import":
+      return [];
     case "refines":
       return check(oneState("a refinement mapping", false));
   }

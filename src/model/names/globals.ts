@@ -50,6 +50,7 @@ function symbolsOf(r: NameResolver, d: ast.Declaration): readonly (readonly [ast
       return [[d.name, { kind: "claim", name: d.name.text, declaration: d }]];
     case "constraint":
       return [[d.name, { kind: "constraint", name: d.name.text, declaration: d }]];
+    case "import":
     case "assume":
     case "init":
     case "fairness":

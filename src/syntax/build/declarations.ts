@@ -148,6 +148,14 @@ function modelConstantOf(constant: Node): ModelDeclaration["constants"][number] 
 }
 
 export const declarations: EverystepActionDict<Declaration> = {
+  Import(_import, file, alias) {
+    return {
+      kind: "import",
+      file: { text: file.sourceString.slice(1, -1), span: spanOf(file) },
+      alias: optional(alias, (phrase) => nameOf(phrase.child(1))),
+      ...baseOf(this),
+    };
+  },
   Const(_const, name, type, _equals, value) {
     return { kind: "const", name: nameOf(name), type: optional(type, typeOf), value: exprOf(value), ...baseOf(this) };
   },

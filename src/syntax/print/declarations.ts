@@ -29,6 +29,8 @@ export function declarationItem(declaration: Declaration, ctx: PrintContext): Se
 
 function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
   switch (declaration.kind) {
+    case "import":
+      return `import "${declaration.file.text}"${declaration.alias ? ` as ${declaration.alias.text}` : ""}`;
     case "const": {
       const { name, type, value } = declaration;
       const head = [`const ${name.text}`, type === undefined ? "" : [": ", typeDoc(type, ctx)]];

@@ -58,7 +58,7 @@ export const WORDS: readonly string[] = [
   "«print» $e… # skip # print n # " +
     'E0135 # `show name = e` adds a value to each state of a trace; `says "…"` describes a step',
   "^^ «import/include» … #  # import A # E0135 # " +
-    'a spec is a single file; only `refines A from "a.steps"` uses another one',
+    'to use the constants, types and definitions of another file, write `import "a.steps"`',
   "^^ «extends» … #  # EXTENDS Naturals # E0135 # there is nothing to import: leave this line out",
   "«unchanged» $e… # true ‖ skip # UNCHANGED n # E0135 # " +
     "leave it out: a variable keeps its value unless a step assigns it",
