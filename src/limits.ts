@@ -44,6 +44,12 @@ export const limits = {
     unit: "declarations",
     beyond: "The spec is refused with [E0223](errors/E0223.md).",
   },
+  recursion: {
+    name: "Recursive calls in progress at one time",
+    value: 1000,
+    unit: "calls",
+    beyond: "The evaluation is an error in the step or the claim. The report lists the calls.",
+  },
   expansions: {
     name: "Uses of macros, including those inside other macros",
     value: 10_000,

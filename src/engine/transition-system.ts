@@ -32,6 +32,7 @@ export type FaultKind =
   | "match" // a `let` whose pattern does not match
   | "function" // a function that does not cover its keys
   | "assert"
+  | "recursion" // more recursive calls in progress than the limit
   | "limit"; // a set too large to enumerate
 
 /** Thrown and caught inside an engine. */

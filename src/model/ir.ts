@@ -9,8 +9,7 @@ import type { Type } from "./ir/types.js";
  * A state is a vector of values, one for each entry of `Model.variables`: declared variables, then channels, then for
  * each process its label (`pc`) and its locals. A name bound by a binder, a parameter, `let`, a pattern or a
  * definition's parameter has a *binding number*, unique in the whole model. An environment is therefore one array, and
- * no name is ever captured or renamed. Definitions are not recursive, so one evaluation never needs two values for a
- * number.
+ * no name is ever captured or renamed. Only a `recursiveCall` needs a second value for a number.
  *
  * Implicit parts of the language are explicit here: `check` where a value must belong to a declared type, and `require`
  * where a `T?` is used as a T. Indexing a sequence and applying a function are different nodes. A type's name as a set
@@ -77,6 +76,11 @@ export interface Initialisation {
 export interface Definition {
   readonly name: string;
   readonly parameters: readonly Binding[];
+  /**
+   * Present if the definition is recursive. This type and those of the parameters then contain the values of all calls.
+   * Such a definition reads one state: it reaches no prime, no `enabled` and no temporal operator.
+   */
+  readonly result?: Type;
   readonly body: Expr;
   readonly doc: string | undefined;
   readonly span: Span;

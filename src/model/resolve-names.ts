@@ -4,6 +4,7 @@ import { checkLevels } from "./names/check-levels.js";
 import { resolveDeclaration, resolveModel } from "./names/declarations.js";
 import { declareGlobals } from "./names/globals.js";
 import { orderDeclarations } from "./names/order-declarations.js";
+import { findRecursion } from "./names/recursion.js";
 import { type Read, readAbstract, resolveMappings } from "./names/refinement.js";
 import { NameResolver, type Scope } from "./names/scope.js";
 import { StateUses } from "./names/state-uses.js";
@@ -26,10 +27,19 @@ function resolveWith(spec: ast.Spec, refine: (r: NameResolver, globals: Scope) =
   for (const declaration of spec.declarations) resolveDeclaration(r, globals, declaration);
   for (const model of spec.declarations) if (model.kind === "model") resolveModel(r, globals, model);
   const abstracts = refine(r, globals);
-  const order = orderDeclarations(r);
-  const levels = order === undefined ? [] : checkLevels(spec, new StateUses(r.symbolOf));
+  const recursion = findRecursion(r.symbolOf);
+  const order = orderDeclarations(r, recursion);
+  const levels = order === undefined ? [] : checkLevels(spec, new StateUses(r.symbolOf, recursion));
   const { symbolOf, processes } = r;
-  const resolved: ResolvedSpec = { spec, symbolOf, globals: r.globals, processes, order: order ?? [], abstracts };
+  const resolved: ResolvedSpec = {
+    spec,
+    symbolOf,
+    globals: r.globals,
+    processes,
+    order: order ?? [],
+    recursion,
+    abstracts,
+  };
   return { resolved, diagnostics: withoutDoubtfulWarnings([...r.diagnostics, ...levels, ...findUnusedNames(r)]) };
 }
 

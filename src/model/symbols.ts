@@ -68,6 +68,8 @@ export interface BindingSymbol {
  * (`ast.Parameter`, `ast.Name` of a process's parameter or a fold's accumulator).
  */
 export interface ResolvedSpec {
+  /** For each recursive definition, all that it calls and that call it in turn, itself included. */
+  readonly recursion: ReadonlyMap<ast.Declaration, readonly DefinitionSymbol[]>;
   readonly spec: ast.Spec;
   readonly symbolOf: ReadonlyMap<ast.Node, AnySymbol>;
   readonly globals: ReadonlyMap<string, AnySymbol>;

@@ -15,6 +15,7 @@ export function withChildren(expr: Expr, change: Change): Expr {
       return expr;
     case "variant":
     case "call":
+    case "recursiveCall":
     case "builtin":
       return { ...expr, arguments: expr.arguments.map(change) };
     case "record":
@@ -178,7 +179,7 @@ export function hasPart(expr: Expr, definitions: readonly Definition[], isSought
   for (const root of roots) {
     eachExpr(root, (part) => {
       isFound ||= isSought(part);
-      const called = part.kind === "call" ? definitions[part.definition] : undefined;
+      const called = part.kind === "call" || part.kind === "recursiveCall" ? definitions[part.definition] : undefined;
       if (called !== undefined) roots.add(called.body);
     });
   }

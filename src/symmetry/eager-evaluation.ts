@@ -1,3 +1,4 @@
+import { isCall } from "../model/analysis/call-graph.js";
 import type { Program } from "../engine/program.js";
 import type { Binder, Binding, Block, Claim, Definition, Expr, ExprNode, Model, Statement, Type } from "../model/ir.js";
 import { withChildren, withParts } from "../model/visit.js";
@@ -119,7 +120,7 @@ class EagerRewriter {
 
   #rewriteNode(expr: Expr): Expr {
     if (expr.kind === "fold" && !this.#summed.has(expr.binder)) this.#limitTerms(expr);
-    if (expr.kind === "call") this.#rewriteDefinition(expr.definition);
+    if (isCall(expr)) this.#rewriteDefinition(expr.definition);
     const whole = withChildren(expr, (child) => this.#rewrite(child));
     if (whole.kind === "enabled") return { ...whole, strict: true };
     if (expr.kind !== "quantifier" || whole.kind !== "quantifier" || !mayHideError(expr, this.#evaluated)) return whole;

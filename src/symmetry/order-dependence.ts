@@ -169,6 +169,7 @@ class ObstacleFinder {
         );
         return;
       case "call":
+      case "recursiveCall":
         if (this.#definitions.has(expr.definition)) return;
         this.#definitions.add(expr.definition);
         this.#visitExpr(present(this.#program.model.definitions[expr.definition]).body);
@@ -277,6 +278,7 @@ class ObstacleFinder {
  */
 export function orderDependentSites({ claims, definitions }: Model): ReadonlySet<number> {
   const found = new Set<number>();
+  const entered = new Set<number>();
   const visit = (expr: Expr, isTrue: boolean, mayStop: boolean): void => {
     if ("site" in expr && expr.site !== undefined && mayStop) found.add(expr.site);
     switch (expr.kind) {
@@ -302,6 +304,13 @@ export function orderDependentSites({ claims, definitions }: Model): ReadonlySet
       case "call":
         for (const argument of expr.arguments) visit(argument, false, mayStop);
         visit(present(definitions[expr.definition]).body, isTrue, mayStop);
+        return;
+      case "recursiveCall":
+        for (const argument of expr.arguments) visit(argument, false, mayStop);
+        if (entered.has(expr.definition)) return;
+        // One visit with the worst context stands for all calls.
+        entered.add(expr.definition);
+        visit(present(definitions[expr.definition]).body, false, true);
         return;
       default:
         eachChild(expr, (child) => visit(child, false, mayStop));

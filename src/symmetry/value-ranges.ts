@@ -136,7 +136,7 @@ function sourcesIn(model: Model): Sources {
     if (node.kind === "receive") bind(node.pattern, undefined, present(model.channels[node.channel]).message);
     if (node.kind === "let") bind(node.pattern, node.value, node.value.type);
     if (node.kind === "match") for (const { pattern } of node.arms) bind(pattern, node.subject, node.subject.type);
-    if (node.kind !== "call") return;
+    if (node.kind !== "call" && node.kind !== "recursiveCall") return;
     for (const [at, { number }] of present(model.definitions[node.definition]).parameters.entries()) {
       cached(passed, number, (): Expr[] => []).push(present(node.arguments[at]));
     }
@@ -226,7 +226,10 @@ function boundOfType(expr: Expr, program: Program): number | undefined {
 
 function boundOfName(name: number, program: Program): number | undefined {
   const bounds = cached(boundsOfNames, program, () => new Map<number, number | undefined>());
-  if (!bounds.has(name)) bounds.set(name, boundOfSources(name, program));
+  if (bounds.has(name)) return bounds.get(name);
+  // A parameter that a recursive call computes from itself has no bound, and neither has a name that depends on it.
+  bounds.set(name, undefined);
+  bounds.set(name, boundOfSources(name, program));
   return bounds.get(name);
 }
 

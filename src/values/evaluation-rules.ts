@@ -1,6 +1,7 @@
+import { type Component, callGraphOf } from "../model/analysis/call-graph.js";
 import { ownLevelOf } from "../model/analysis/levels.js";
 import type { Binder, Binding, Expr, Model, Pattern } from "../model/ir.js";
-import { eachBinding, eachChild, eachExpr } from "../model/visit.js";
+import { eachBinding, eachChild, eachExpr, hasPart } from "../model/visit.js";
 import { hasCollections } from "./domain.js";
 import { cached, present } from "./value.js";
 
@@ -48,6 +49,8 @@ export interface Summary {
   readonly nodes: number;
   /** True if evaluation counts implications or quantifiers of claims (`Model.sites`). */
   readonly hasSites: boolean;
+  /** True if evaluation may reach a `recursiveCall`. */
+  readonly hasRecursion: boolean;
 }
 
 const LOOPS = new Set<Expr["kind"]>(["quantifier", "the", "filter", "map", "function", "fold"]);
@@ -59,7 +62,9 @@ const summaries = new WeakMap<Expr, Summary>();
 /** True if the value of the expression is cached. An expression that only names another one is never cached itself. */
 export function isEvaluatedOnce(expr: Expr, model: Model): boolean {
   if (!CACHEABLE.has(expr.kind)) return false;
-  const { free, nodes } = summaryOf(expr, model);
+  const { free, nodes, hasRecursion } = summaryOf(expr, model);
+  // Whether a recursive call exceeds the limit depends on the calls that are in progress around it.
+  if (hasRecursion && callGraphOf(model).belowRecursion.has(expr)) return false;
   return free?.size === 0 && nodes >= MIN_CACHED_NODES;
 }
 
@@ -77,6 +82,7 @@ function summarise(expr: Expr, model: Model): Summary {
   const called = expr.kind === "call" ? present(model.definitions[expr.definition]) : undefined;
   const parts = childrenOf(expr).map((child) => summaryOf(child, model));
   if (called !== undefined) parts.push(summaryOf(called.body, model));
+  if (expr.kind === "recursiveCall") parts.push(summaryOfComponent(expr.definition, model));
   const level = ownLevelOf(expr);
   const isFlexible = level === "state" || level === "step" || parts.some((part) => part.isFlexible);
   const isTemporal = level === "temporal" || parts.some((part) => part.isTemporal);
@@ -91,7 +97,22 @@ function summarise(expr: Expr, model: Model): Summary {
     free: isFlexible || isTemporal ? undefined : free.size === 0 ? NONE : free,
     nodes: parts.reduce((sum, part) => sum + part.nodes, isLoop ? 1 + LOOP_NODES : 1),
     hasSites: ("site" in expr && expr.site !== undefined) || parts.some((part) => part.hasSites),
+    hasRecursion: parts.some((part) => part.hasRecursion),
   };
+}
+
+const componentSummaries = new WeakMap<Component, Summary>();
+
+/** Summarises all that a recursive call may evaluate. It counts as a loop. */
+function summaryOfComponent(definition: number, model: Model): Summary {
+  return cached(componentSummaries, present(callGraphOf(model).componentOf.get(definition)), () => {
+    const has = (isSought: (part: Expr) => boolean): boolean =>
+      hasPart(present(model.definitions[definition]).body, model.definitions, isSought);
+    const isFlexible = has((part) => ownLevelOf(part) !== "constant");
+    const hasSites = has((part) => "site" in part && part.site !== undefined);
+    const free = isFlexible ? undefined : NONE;
+    return { isFlexible, isStep: false, isTemporal: false, free, nodes: LOOP_NODES, hasSites, hasRecursion: true };
+  });
 }
 
 /** Returns the names that an expression binds for its parts. No name is bound twice. */

@@ -74,6 +74,7 @@ export class Typing {
         return this.ofBinding(expr.binding);
       case "variant":
       case "check":
+      case "recursiveCall":
         return withBounds(expr.type);
       case "record":
         return mapIndexed(kindOf(expr.type, "record"), (_, at) => this.of(present(expr.fields[at])));

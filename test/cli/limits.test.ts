@@ -40,6 +40,10 @@ const sides: Readonly<Record<OfLanguage, Sides>> = {
       `def d1 = 4\n${repeated(size - 1, (at) => `def d${at + 2} = d${at + 1}\n`)}invariant I: x < d${size}`,
     beyond: "E0223",
   },
+  recursion: {
+    text: (size) => `def down(n) = if n == 0 then x else down(n - 1)\ninvariant I: down(${size}) < 4`,
+    beyond: "more than 1000 calls deep",
+  },
   expansions: {
     text: (size) => `def Skip { skip }\naction A { when x > 3\n${"Skip\n".repeat(size)}}\ninvariant I: x < 4`,
     beyond: "E0225",

@@ -1,10 +1,12 @@
 import { EvaluationFault, type FaultKind } from "../../engine/transition-system.js";
+import { limits } from "../../limits.js";
 import { type Expr, type Type, typeName } from "../../model/ir.js";
 import type { Span } from "../../source.js";
 import { briefText, expressionText, toDatum } from "../../values/datum.js";
 import { findOutsideType, MAX_SET_SIZE, MAX_STORED_INT, MIN_STORED_INT } from "../../values/domain.js";
 import type { Value } from "../../values/value.js";
 import type { Frame } from "./frame.js";
+import type { Activation } from "./recursion.js";
 import { informativePartsOf } from "./subexpression-values.js";
 
 /*
@@ -103,6 +105,25 @@ export function assertionFailed(condition: Expr, span: Span, frame: Frame): Eval
 export function tooLarge(span: Span, frame: Frame): EvaluationFault {
   const message = `\`${frame.text(span)}\` has more than ${MAX_SET_SIZE} values`;
   return fault("limit", message, span, [], frame);
+}
+
+/** Calls that are listed at each end of a chain that is too long. */
+const LISTED_CALLS = 3;
+
+export function tooDeep(last: Activation): EvaluationFault {
+  const chain: Activation[] = [];
+  for (let each: Activation | undefined = last; each !== undefined; each = each.caller) chain.push(each);
+  const list = (calls: readonly Activation[]): string => calls.map(callText).join(" → ");
+  const calls = `${list(chain.reverse().slice(0, LISTED_CALLS))} → … → ${list(chain.slice(-LISTED_CALLS))}`;
+  const message = `the recursion of \`${last.definition.name}\` is more than ${limits.recursion.value} calls deep`;
+  return new EvaluationFault({ kind: "recursion", message: `${message}: ${calls}`, span: last.call.span, parts: [] });
+}
+
+const MAX_ARGUMENT_LENGTH = 40;
+
+function callText({ definition, values }: Activation): string {
+  const texts = values.map((value) => briefText(toDatum(value), MAX_ARGUMENT_LENGTH));
+  return `\`${definition.name}${texts.length === 0 ? "" : `(${texts.join(", ")})`}\``;
 }
 
 /** Maximum length of a value in a message. The parts of the error have the whole value. */

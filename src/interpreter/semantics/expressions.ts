@@ -1,5 +1,6 @@
 import { Set as ImmutableSet, List } from "immutable";
 import { EvaluationFault, type Fault, resultOrFault } from "../../engine/transition-system.js";
+import { isRecursive } from "../../model/analysis/call-graph.js";
 import type { Expr, ExprNode, Pattern } from "../../model/ir.js";
 import { hasType } from "../../values/domain.js";
 import { isEvaluatedOnce, sharedKey } from "../../values/evaluation-rules.js";
@@ -28,6 +29,7 @@ import {
   evaluateSetOperation,
   evaluateSubset,
 } from "./operators.js";
+import { evaluateRecursive } from "./recursion.js";
 import { bindArguments, materializeSet } from "./sets.js";
 import { isEnabled } from "./successors.js";
 
@@ -60,6 +62,8 @@ function evaluateKind(expr: Expr, frame: Frame): Value {
     case "seq":
       return List(evaluateAll(expr.elements, frame));
     case "call":
+    case "recursiveCall":
+      if (isRecursive(expr.definition, frame.program.model)) return evaluateRecursive(expr, frame);
       return evaluate(present(frame.program.model.definitions[expr.definition]).body, bindArguments(expr, frame));
     case "builtin":
       return evaluateBuiltin(expr, frame);

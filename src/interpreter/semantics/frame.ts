@@ -7,6 +7,7 @@ import type { Span } from "../../source.js";
 import { toDatum } from "../../values/datum.js";
 import { summaryOf } from "../../values/evaluation-rules.js";
 import { combineHashes, hashOf, present, same, type Value } from "../../values/value.js";
+import type { Activation } from "./recursion.js";
 
 /** An event on a branch through a step. Events are recorded only if the branch is described. */
 export type StepEvent =
@@ -106,7 +107,15 @@ export class Frame {
     /** Undefined if nothing is recorded, like the accesses. */
     readonly trail: readonly StepEvent[] | undefined = undefined,
     readonly accesses: AccessLog | undefined = undefined,
+    /** The innermost call of a recursive definition that is in progress. */
+    readonly activation: Activation | undefined = undefined,
   ) {}
+
+  /** Returns the frame for the body of a recursive definition. */
+  inCall(activation: Activation): Frame {
+    const { program, values, next, siteCounters, trail, accesses } = this;
+    return new Frame(program, values, newEnvironment(program), next, siteCounters, trail, accesses, activation);
+  }
 
   withValues(values: readonly Value[]): Frame {
     const { program, environment, siteCounters, trail, accesses } = this;
@@ -120,7 +129,7 @@ export class Frame {
   /** Returns a frame with an environment of its own, so that bindings do not change this one. */
   copy(): Frame {
     const { program, values, environment, next, siteCounters, trail, accesses } = this;
-    return new Frame(program, values, environment.slice(), next, siteCounters, trail, accesses);
+    return new Frame(program, values, environment.slice(), next, siteCounters, trail, accesses, this.activation);
   }
 
   /** Returns a frame for the same state, without bindings and without recording. */
@@ -170,7 +179,7 @@ export class Frame {
   }
 
   countSite(site: number | undefined, isWitnessed: boolean): void {
-    if (site === undefined || this.siteCounters === undefined) return;
+    if (site === undefined || this.siteCounters === undefined || this.activation?.isRepeating) return;
     const { evaluated, witnessed } = this.siteCounters;
     evaluated[site] = (evaluated[site] ?? 0) + 1;
     if (isWitnessed) witnessed[site] = (witnessed[site] ?? 0) + 1;

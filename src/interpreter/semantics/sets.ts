@@ -1,3 +1,4 @@
+import type { Call } from "../../model/analysis/call-graph.js";
 import type { Binder, Expr, ExprNode, Type } from "../../model/ir.js";
 import {
   domainOf,
@@ -96,7 +97,7 @@ export function valuesIn(type: Type): Elements | undefined {
   }).elements;
 }
 
-export function bindArguments(call: ExprNode<"call">, frame: Frame): Frame {
+export function bindArguments(call: Call, frame: Frame): Frame {
   const { parameters } = present(frame.program.model.definitions[call.definition]);
   const values = call.arguments.map((argument) => evaluate(argument, frame));
   parameters.forEach((parameter, at) => {

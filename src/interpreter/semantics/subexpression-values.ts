@@ -15,6 +15,8 @@ export class InformativeParts {
   add(expr: Expr, frame: Frame): void {
     const text = frame.text(expr.span);
     if (this.list.length >= MAX_PARTS || this.list.some((part) => part.text === text)) return;
+    // Such a part may fail in the same way, and would then be explained in turn.
+    if (frame.activation !== undefined && frame.summaryOf(expr).hasRecursion) return;
     try {
       const value = toDatum(evaluate(expr, frame));
       if (expressionText(value) !== text) this.list.push({ text, value });
@@ -47,6 +49,7 @@ const REPORTED: ReadonlySet<Expr["kind"]> = new Set<Expr["kind"]>([
   "element",
   "field",
   "call",
+  "recursiveCall",
   "builtin",
   "at",
   "enabled",

@@ -1,6 +1,7 @@
 import type { Span } from "../../source.js";
-import type { Access, Block, Expr, ExprNode, Model, Statement } from "../ir.js";
+import type { Access, Block, Expr, Model, Statement } from "../ir.js";
 import { eachChild, eachStatement, ownExpressions } from "../visit.js";
+import { type Call, isCall } from "./call-graph.js";
 
 /*
  * Lists the parts of the state that expressions and statements may read or change, also through definitions. Sleep
@@ -79,16 +80,17 @@ export class AccessWalk<F = never> {
     if (expr.kind === "enabled") {
       for (const slot of model.variables.keys()) visitor.access({ slot, path: [], mode: "enabled", span }, facts);
     }
-    if (expr.kind === "call") this.#visitCall(expr, facts, span);
+    if (isCall(expr)) this.#visitCall(expr, facts, span);
     eachChild(expr, (child) => this.#visit(child, pathInto(child, expr, path), facts, span));
   }
 
-  #visitCall(call: ExprNode<"call">, facts: Facts<F>, span: Span): void {
+  #visitCall(call: Call, facts: Facts<F>, span: Span): void {
     const { parameters, body } = itemAt(this.#model.definitions, call.definition);
     const passed = new Map<number, F>();
     let key = `${call.definition}`;
     for (const [at, { number }] of parameters.entries()) {
-      const fact = this.#visitor.factOf?.(itemAt(call.arguments, at), facts);
+      // A recursive call passes no facts, because it could make new ones without end.
+      const fact = call.kind === "call" ? this.#visitor.factOf?.(itemAt(call.arguments, at), facts) : undefined;
       if (fact === undefined) continue;
       passed.set(number, fact);
       if (!this.#factNumbers.has(fact)) this.#factNumbers.set(fact, this.#factNumbers.size);

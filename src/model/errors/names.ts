@@ -202,8 +202,9 @@ export function cycle(kind: "type" | "const" | "def" | "macro", names: readonly 
   const hints = {
     type: "types cannot be recursive: keep the nodes in a function, and refer to them by their keys",
     const: "give one of them a value that does not depend on the others",
-    def: "there is no recursion: use `fold`, a quantifier or a set comprehension over a finite set",
-    macro: "there is no recursion: repeat statements with `for x in S { … }`, and steps with a `process`",
+    def: "a recursive `def` needs a parameter that changes from call to call, and no constant or type may lie on the cycle",
+    macro:
+      "a `def` with statements cannot be recursive: repeat statements with `for x in S { … }`, and steps with a `process`",
   };
   return error("E0209", first.span, `\`${first.text}\` uses itself: ${chain}`, { hint: hints[kind] });
 }

@@ -57,6 +57,11 @@ export interface ExprOf {
   seq: { readonly elements: readonly Expr[] };
   /** `Model.definitions[definition]`. Arguments are evaluated first, from left to right. */
   call: { readonly definition: number; readonly arguments: readonly Expr[] };
+  /**
+   * A call from a definition to one that leads back to it. The arguments are evaluated first. Then it is a `recursion`
+   * fault if `limits.recursion` such calls are in progress. The body is evaluated with bindings of its own.
+   */
+  recursiveCall: { readonly definition: number; readonly arguments: readonly Expr[] };
   builtin: { readonly name: Builtin; readonly arguments: readonly Expr[] };
   not: { readonly operand: Expr };
   negate: { readonly operand: Expr };

@@ -59,6 +59,8 @@ export class Context {
   /** The types that they take from it, where their own spec determines none: the elements of `const E = {}`. */
   readonly givenTypes = new Map<TypeVariable, ir.Type>();
   readonly definitionOf = new Map<string, number>();
+  /** The calls within the recursive definitions that are being lowered, with the indices of their targets. */
+  readonly recursiveUses = new Map<ast.Expr, number>();
   /** The claim being lowered. Its implications and quantifiers get sites. */
   claim: number | undefined;
 

@@ -1,5 +1,6 @@
 import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
+import { isRecursive } from "../analysis/call-graph.js";
 import { ownLevelOf } from "../analysis/levels.js";
 import * as ir from "../ir.js";
 import { hasPart } from "../visit.js";
@@ -9,6 +10,7 @@ import { asKind, type Context } from "./context.js";
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
 import { passByName } from "./primed-parameters.js";
 import { isAlwaysInType, mayHoldNone, withAnyBounds, withoutNone } from "./range-checks.js";
+import { lowerCallOfRecursive } from "./recursion.js";
 import { elementTypeOf, lowerAt, lowerDefinition, lowerName, lowerStepReference } from "./references.js";
 
 /** Lowers an expression and makes its implicit parts explicit. */
@@ -163,6 +165,7 @@ function lowerCall(expr: ast.ExprNode<"call">, node: NodeBase, context: Context)
   switch (symbol.kind) {
     case "definition": {
       const definition = lowerDefinition(symbol, expr, context);
+      if (isRecursive(definition, context)) return lowerCallOfRecursive(expr, definition, node, context);
       const parameters = context.definitions[definition]?.parameters ?? [];
       const values = expr.arguments.map((argument, i) =>
         lowerArgument(argument, parameters[i]?.type ?? context.typeOf(argument), context),

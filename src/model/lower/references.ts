@@ -3,6 +3,7 @@ import type * as ir from "../ir.js";
 import { type AnySymbol, type DefinitionSymbol, type ProcessSymbol, processNamedBy } from "../symbols.js";
 import { asKind, type Context, lookUp, readBinding } from "./context.js";
 import { asFormula, lowerArgument, lowerExpr, lowerPart, type NodeBase } from "./expressions.js";
+import { lowerCallOfRecursive, lowerComponent } from "./recursion.js";
 
 export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: Context): ir.Expr {
   const symbol = context.symbol(expr);
@@ -21,6 +22,8 @@ export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: C
     case "binding":
       return { kind: "binding", ...node, binding: context.binding(symbol) };
     case "definition":
+      if (context.typed.resolved.recursion.has(symbol.declaration))
+        return lowerCallOfRecursive(expr, lowerDefinition(symbol, expr, context), node, context);
       return { kind: "call", ...node, definition: lowerDefinition(symbol, expr, context), arguments: [] };
     default:
       throw new Error(`lower: a ${symbol.kind} is no value`);
@@ -102,8 +105,15 @@ export function lowerConstant(declaration: ast.ConstDeclaration, at: ast.Node, c
 export function lowerDefinition(symbol: DefinitionSymbol, use: ast.Expr, context: Context): number {
   const substitution = context.substitution(use);
   const key = context.definitionKey(symbol, substitution);
-  const cached = context.definitionOf.get(key);
+  const cached = context.recursiveUses.get(use) ?? context.definitionOf.get(key);
   if (cached !== undefined) return cached;
+  const members = context.typed.resolved.recursion.get(symbol.declaration);
+  if (members !== undefined) {
+    const first = context.inInstance(substitution, () => lowerComponent(members, context));
+    for (const [at, member] of members.entries())
+      context.definitionOf.set(context.definitionKey(member, substitution), first + at);
+    return lookUp(key, context.definitionOf);
+  }
   const definition = context.inInstance(substitution, (): ir.Definition => {
     const { declaration } = symbol;
     const parameters = declaration.parameters.map((parameter) => context.bindingOf(parameter));

@@ -3,6 +3,7 @@ import type * as ast from "../../syntax/ast.js";
 import { blockExpressions, boundsIn, declarationExpressions, definedOnly } from "../../syntax/visit.js";
 import { enabledOutside, primedTwice, primeOutside, temporalInside, temporalOutside } from "../errors/claims.js";
 import { notConstant, usedTooEarly } from "../errors/names.js";
+import { notInRecursion } from "../errors/recursion.js";
 import { describeKind } from "../symbols.js";
 import type { Rule, StateUses, Subject, Use } from "./state-uses.js";
 
@@ -26,8 +27,9 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
   const check = (rule: Rule, parts = declarationExpressions(d)) => parts.flatMap((e) => uses.check(e, rule));
   switch (d.kind) {
     case "type":
-    case "def":
       return [];
+    case "def":
+      return uses.recursion.has(d) ? check(recursionRule(d, uses), [d.body]) : [];
     case "const":
     case "model":
       return check(constantsOnly("the value of a constant"));
@@ -75,6 +77,16 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
     case "refines":
       return check(oneState("a refinement mapping", false));
   }
+}
+
+/** A recursive definition is a function of its arguments and of one state. */
+function recursionRule(d: ast.DefDeclaration, { recursion }: StateUses): Rule {
+  return ({ subject, span, via }) => {
+    if (via !== undefined && recursion.has(via.declaration)) return undefined;
+    if (subject.kind !== "prime" && subject.kind !== "enabled" && subject.kind !== "temporal") return undefined;
+    const operator = subject.kind === "temporal" ? subject.operator : subject.kind === "prime" ? "'" : "enabled";
+    return notInRecursion(span, subject.kind, operator, d.name.text, via?.name);
+  };
 }
 
 function constantsOnly(where: string, hint?: string): Rule {

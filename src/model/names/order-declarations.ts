@@ -2,7 +2,7 @@ import { limits } from "../../limits.js";
 import type * as ast from "../../syntax/ast.js";
 import { allTypes, expressionsIn, statementsIn, typesIn } from "../../syntax/visit.js";
 import { chainTooLong, cycle } from "../errors/names.js";
-import type { AnySymbol } from "../symbols.js";
+import type { AnySymbol, ResolvedSpec } from "../symbols.js";
 import type { NameResolver } from "./scope.js";
 
 export type Ordered = ast.TypeDeclaration | ast.ConstDeclaration | ast.DefDeclaration | ast.MacroDeclaration;
@@ -17,12 +17,16 @@ interface Visit {
 /**
  * Returns types, constants, definitions and macros, each after those that it uses. Reports cyclic uses, and chains
  * longer than the limit, because later phases follow chains by recursion. In both cases there is no order.
+ * Definitions that call each other come after all that any of them uses.
  */
-export function orderDeclarations(r: NameResolver): readonly Ordered[] | undefined {
+export function orderDeclarations(
+  r: NameResolver,
+  recursion: ResolvedSpec["recursion"],
+): readonly Ordered[] | undefined {
   const chains = new Map<Ordered, number>();
   const path: Visit[] = [];
   const begin = (declaration: Ordered): void => {
-    path.push({ declaration, uses: usedBy(r, declaration).values(), chain: 0 });
+    path.push({ declaration, uses: neededBy(r, declaration, recursion).values(), chain: 0 });
   };
   for (const declaration of r.spec.declarations) {
     if (isOrdered(declaration) && !chains.has(declaration)) begin(declaration);
@@ -56,6 +60,16 @@ export function orderDeclarations(r: NameResolver): readonly Ordered[] | undefin
 
 function isOrdered(d: ast.Declaration): d is Ordered {
   return d.kind === "type" || d.kind === "const" || d.kind === "def" || d.kind === "macro";
+}
+
+/** Leaves out recursive calls with arguments. A cycle without any would repeat the same evaluation, and is reported. */
+function neededBy(r: NameResolver, d: Ordered, recursion: ResolvedSpec["recursion"]): ReadonlySet<Ordered> {
+  const members = recursion.get(d);
+  if (members === undefined) return usedBy(r, d);
+  const outside = members
+    .flatMap(({ declaration }) => [...usedBy(r, declaration)])
+    .filter((used) => recursion.get(used) !== members);
+  return new Set([...outside, ...[...usedBy(r, d)].filter((used) => used.kind === "def" && !used.parameters.length)]);
 }
 
 function usedBy(r: NameResolver, d: Ordered): ReadonlySet<Ordered> {

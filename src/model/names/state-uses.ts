@@ -9,6 +9,7 @@ import {
   type LocalSymbol,
   type ProcessSymbol,
   processNamedBy,
+  type ResolvedSpec,
 } from "../symbols.js";
 
 /** A part of the state, or an operator over several states, that an expression uses. */
@@ -44,7 +45,10 @@ export type Rule = (use: Use) => Diagnostic | undefined;
 export class StateUses {
   readonly #ofDefinition = new Map<DefinitionSymbol, readonly Use[]>();
 
-  constructor(readonly symbolOf: ReadonlyMap<ast.Node, AnySymbol>) {}
+  constructor(
+    readonly symbolOf: ReadonlyMap<ast.Node, AnySymbol>,
+    readonly recursion: ResolvedSpec["recursion"] = new Map(),
+  ) {}
 
   of(e: ast.Expr): readonly Use[] {
     const found: Use[] = [];
@@ -123,10 +127,11 @@ export class StateUses {
   #definition(symbol: DefinitionSymbol): readonly Use[] {
     const cached = this.#ofDefinition.get(symbol);
     if (cached !== undefined) return cached;
-    // A placeholder during the computation. A definition that uses itself is already reported and adds nothing.
-    this.#ofDefinition.set(symbol, []);
-    const found = distinct(this.of(symbol.declaration.body));
-    this.#ofDefinition.set(symbol, found);
+    // Definitions that call each other use the same. Their calls of each other add nothing to it.
+    const members = this.recursion.get(symbol.declaration) ?? [symbol];
+    for (const member of members) this.#ofDefinition.set(member, []);
+    const found = distinct(members.flatMap(({ declaration }) => this.of(declaration.body)));
+    for (const member of members) this.#ofDefinition.set(member, found);
     return found;
   }
 }

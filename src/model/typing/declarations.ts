@@ -8,6 +8,7 @@ import type { Inference } from "./context.js";
 import { check, checkDeclared, infer } from "./expressions.js";
 import { requireFinite } from "./infinite-types.js";
 import { inferElements } from "./operators.js";
+import { inferRecursive } from "./recursion.js";
 import { inferRefines } from "./refinement.js";
 import { inferBlock, inferTemplate } from "./statements.js";
 import { declareType, inferAnnotation, requireFiniteKeys } from "./type-annotations.js";
@@ -138,29 +139,38 @@ export function inferConstant(t: Inference, d: ast.ConstDeclaration): Type {
 }
 
 /**
- * Returns the type of a definition or macro. Undefined while it is being inferred: then it uses itself, which is
+ * Returns the type of a definition or macro. Undefined while it is being inferred: then it lies on a cycle that is
  * already reported.
  */
 export function inferSignature(t: Inference, symbol: DefinitionSymbol | MacroSymbol): Signature | undefined {
   const cached = t.signature.get(symbol);
   if (cached !== undefined || t.inProgress.has(symbol)) return cached;
+  const members = t.resolved.recursion.get(symbol.declaration);
+  if (members !== undefined) {
+    inferRecursive(t, members);
+    return t.signature.get(symbol);
+  }
   t.inProgress.add(symbol);
   const outerDeferred = t.deferred;
   t.deferred = [];
   const firstId = t.types.nextId;
   const { declaration: d } = symbol;
-  const parameters = d.parameters.map((parameter) => {
-    const type = parameter.type === undefined ? t.fresh() : inferAnnotation(t, parameter.type);
-    const binding = t.symbol(parameter);
-    if (binding?.kind === "binding") t.bindingType.set(binding, type);
-    return type;
-  });
+  const parameters = inferParameters(t, d);
   const result = inferBody(t, d);
   t.runDeferred();
   t.deferred = outerDeferred;
   const signature = generalise(t, parameters, result, firstId);
   t.signature.set(symbol, signature);
   return signature;
+}
+
+export function inferParameters(t: Inference, d: ast.DefDeclaration | ast.MacroDeclaration): readonly Type[] {
+  return d.parameters.map((parameter) => {
+    const type = parameter.type === undefined ? t.fresh() : inferAnnotation(t, parameter.type);
+    const binding = t.symbol(parameter);
+    if (binding?.kind === "binding") t.bindingType.set(binding, type);
+    return type;
+  });
 }
 
 function inferBody(t: Inference, d: ast.DefDeclaration | ast.MacroDeclaration): Type {
@@ -175,7 +185,7 @@ function inferBody(t: Inference, d: ast.DefDeclaration | ast.MacroDeclaration): 
  * Makes the remaining type variables of a definition its type parameters. Those that it shares with a constant, an
  * action or a process are left out: `const E = {}` has one type in all uses.
  */
-function generalise(t: Inference, parameters: readonly Type[], result: Type, firstId: number): Signature {
+export function generalise(t: Inference, parameters: readonly Type[], result: Type, firstId: number): Signature {
   const parametric: TypeVariable[] = [];
   let shared: ReadonlySet<TypeVariable> | undefined;
   const add = (unknown: TypeVariable): void => {

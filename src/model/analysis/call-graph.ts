@@ -1,0 +1,85 @@
+import type { Binding, Definition, Expr, ExprNode, Pattern } from "../ir.js";
+import { eachBinding, eachExpr } from "../visit.js";
+import { cyclicComponents } from "./components.js";
+
+/*
+ * The call graph of a model. A call within a strongly connected component is a `recursiveCall`, and any other is a
+ * `call`. An analysis that follows only `call` nodes therefore ends, but has not seen the other definitions of a
+ * component: at a `recursiveCall` it must assume the worst, or read `Component.reached`.
+ */
+
+export type Call = ExprNode<"call" | "recursiveCall">;
+
+export function isCall(expr: Expr): expr is Call {
+  return expr.kind === "call" || expr.kind === "recursiveCall";
+}
+
+/** Definitions that call each other, or one that calls itself. */
+export interface Component {
+  /** Indices into `Model.definitions`. */
+  readonly members: readonly number[];
+  /** The parameters of the members and the names that their bodies bind. A recursive call binds them again. */
+  readonly bindings: readonly Binding[];
+  /** The members, and all definitions that they call directly or indirectly. */
+  readonly reached: readonly number[];
+}
+
+export interface CallGraph {
+  readonly components: readonly Component[];
+  /** By index of the definition. Only recursive definitions have an entry. */
+  readonly componentOf: ReadonlyMap<number, Component>;
+  /** The expressions that may be evaluated while a recursive call is in progress. */
+  readonly belowRecursion: ReadonlySet<Expr>;
+}
+
+interface Definitions {
+  readonly definitions: readonly Definition[];
+}
+
+const graphs = new WeakMap<readonly Definition[], CallGraph>();
+
+export function callGraphOf({ definitions }: Definitions): CallGraph {
+  const graph = graphs.get(definitions) ?? buildCallGraph(definitions);
+  graphs.set(definitions, graph);
+  return graph;
+}
+
+export function isRecursive(definition: number, model: Definitions): boolean {
+  return model.definitions[definition]?.result !== undefined;
+}
+
+function buildCallGraph(definitions: readonly Definition[]): CallGraph {
+  const at = (indices: Iterable<number>) => [...indices].flatMap((index) => definitions[index] ?? []);
+  const callees = definitions.map(({ body }) => {
+    const called = new Set<number>();
+    eachExpr(body, (expr) => isCall(expr) && called.add(expr.definition));
+    return called;
+  });
+  const components = cyclicComponents([...definitions.keys()], (index) => callees[index] ?? []).map((members) => {
+    // Iteration over a set includes the elements added meanwhile.
+    const reached = new Set(members);
+    for (const index of reached) for (const callee of callees[index] ?? []) reached.add(callee);
+    return { members, bindings: at(members).flatMap(bindingsIn), reached: [...reached] };
+  });
+  const belowRecursion = new Set<Expr>();
+  for (const { body } of at(new Set(components.flatMap(({ reached }) => reached))))
+    eachExpr(body, (expr) => belowRecursion.add(expr));
+  const componentOf = new Map(components.flatMap((each) => each.members.map((member) => [member, each] as const)));
+  return { components, componentOf, belowRecursion };
+}
+
+function bindingsIn({ parameters, body }: Definition): readonly Binding[] {
+  const bindings = new Set(parameters);
+  eachExpr(body, (expr) => {
+    if (expr.kind === "fold") bindings.add(expr.accumulator);
+    for (const pattern of patternsOf(expr)) eachBinding(pattern, (binding) => bindings.add(binding));
+  });
+  return [...bindings];
+}
+
+function patternsOf(expr: Expr): readonly Pattern[] {
+  if (expr.kind === "let") return [expr.pattern];
+  if (expr.kind === "match") return expr.arms.map(({ pattern }) => pattern);
+  if ("binder" in expr) return expr.binder.patterns;
+  return "binders" in expr ? expr.binders.flatMap(({ patterns }) => patterns) : [];
+}

@@ -1,0 +1,41 @@
+import { recursiveResult } from "../errors/recursion.js";
+import type { DefinitionSymbol } from "../symbols.js";
+import type { Inference } from "./context.js";
+import { generalise, inferParameters } from "./declarations.js";
+import { checkDeclared } from "./expressions.js";
+import { inferAnnotation } from "./type-annotations.js";
+import { ERROR_TYPE } from "./unify.js";
+
+/**
+ * Infers the signatures of definitions that call each other. Within their bodies each has one type, as in ML. They
+ * share their type parameters, so that one use determines the types of all of them.
+ */
+export function inferRecursive(t: Inference, members: readonly DefinitionSymbol[]): void {
+  const outerDeferred = t.deferred;
+  t.deferred = [];
+  const firstId = t.types.nextId;
+  const assumed = members.map((symbol) => {
+    const { declaration: d } = symbol;
+    const written = d.result && inferAnnotation(t, d.result);
+    const [parameters, result] = [inferParameters(t, d), written ?? t.assumePart(d.body)];
+    t.signature.set(symbol, { parametric: [], parameters, result });
+    return { symbol, written, parameters, result };
+  });
+  const inferred = assumed.map((member) => {
+    const { symbol, written, result } = member;
+    const { body, name } = symbol.declaration;
+    const actual = checkDeclared(t, body, written, (is) => `\`${name.text}\` is ${is}`);
+    if (written !== undefined) return { ...member, actual: written };
+    if (t.types.unify(result, actual)) return { ...member, actual };
+    t.report(recursiveResult(symbol.declaration, t.describe.value(actual), t.describe.value(result)));
+    return { ...member, actual: ERROR_TYPE, result: ERROR_TYPE };
+  });
+  t.runDeferred();
+  t.deferred = outerDeferred;
+  // If a body may be `none` where the recursive calls were taken for a value, inference is repeated.
+  for (const { symbol, result, actual } of inferred) t.settlePart(symbol.declaration.body, result, actual);
+  const types = inferred.flatMap(({ parameters, result }) => [...parameters, result]);
+  const { parametric } = generalise(t, types, ERROR_TYPE, firstId);
+  for (const { symbol, parameters, result, actual } of inferred)
+    t.signature.set(symbol, { parametric, parameters, result: t.types.join(actual, result) ?? actual });
+}
