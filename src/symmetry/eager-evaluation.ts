@@ -1,5 +1,5 @@
-import { isCall } from "../model/analysis/call-graph.js";
 import type { Program } from "../engine/program.js";
+import { isCall } from "../model/analysis/call-graph.js";
 import type { Binder, Binding, Block, Claim, Definition, Expr, ExprNode, Model, Statement, Type } from "../model/ir.js";
 import { withChildren, withParts } from "../model/visit.js";
 import { MAX_SET_SIZE } from "../values/domain.js";

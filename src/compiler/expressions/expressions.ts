@@ -20,6 +20,7 @@ import {
 } from "../values/places.js";
 import { collectSet } from "../values/set-builder.js";
 import type { Label, Local } from "../wasm/function-builder.js";
+import { Unsupported } from "../wasm/unsupported.js";
 import { evaluateAt, locate, popKeyIndex } from "./access.js";
 import { evaluateBuiltin } from "./builtins.js";
 import { evaluateCall, evaluateOnce } from "./calls.js";
@@ -85,6 +86,8 @@ function evaluateKind(expr: Expr, f: FunctionContext): Type {
       return evaluateSequence(expr, f);
     case "call":
       return evaluateCall(expr, f);
+    case "recursiveCall":
+      throw new Unsupported("a recursive definition", expr.span);
     case "builtin":
       return evaluateBuiltin(expr, f);
     case "not":
