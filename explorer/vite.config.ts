@@ -25,7 +25,12 @@ export default defineConfig({
   base: "./",
   plugins: [menuPlugin(), preloadPage, recordModules, addLicences],
   resolve: { alias: { everystep: path("../src/index.ts") } },
-  worker: { format: "es", plugins: () => [recordModules] },
+  worker: {
+    format: "es",
+    plugins: () => [recordModules],
+    // Otherwise the first script has all that the index of the library exports, also for calls that load later.
+    rolldownOptions: { treeshake: { moduleSideEffects: (id) => !id.startsWith(path("../src/")) } },
+  },
   build: {
     outDir: path("../site"),
     emptyOutDir: true,

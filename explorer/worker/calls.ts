@@ -1,16 +1,11 @@
 import type { Progress } from "everystep";
-import type { SpecInput } from "../types.js";
-import { causalOrder, spaceTimeSvg } from "./causal-order.js";
 import { checkSpec } from "./check.js";
 import { readSettings } from "./compile.js";
 import { describeState } from "./describe-state.js";
 import { exampleWalk } from "./example-walk.js";
-import { drawGraph, nodesOf, projections, walkToNode } from "./graph.js";
-import type { GradeRequest } from "./lab.js";
 import { complete, diagnose, format, hover, tokens } from "./language-service.js";
 import { avoidability, evaluate, find, listVariables } from "./queries.js";
 import { sampleStates } from "./sample-states.js";
-import { findRun, replayRun } from "./two-runs.js";
 import { firstState, listInitialStates, replayLink, replayTrace } from "./walks.js";
 
 /** The second argument of every call. */
@@ -19,14 +14,16 @@ export interface Context {
   progress(progress: Progress): void;
 }
 
-/** Only a lab needs this code. */
-const loadLabs = () => import("./lab.js");
+/** Returns a call whose code is loaded when it is first used. The first check does not wait for that code. */
+function lazy<Argument, Result>(load: () => Promise<(argument: Argument, context: Context) => Promise<Result>>) {
+  return async (argument: Argument, context: Context): Promise<Result> => (await load())(argument, context);
+}
 
 /** The functions that the page can call in a worker. Arguments and results are plain data. */
 export const calls = {
   checkSpec,
-  openLab: async (spec: SpecInput) => (await loadLabs()).openLab(spec),
-  gradeLab: async (request: GradeRequest, context: Context) => (await loadLabs()).gradeLab(request, context),
+  openLab: lazy(async () => (await import("./lab.js")).openLab),
+  gradeLab: lazy(async () => (await import("./lab.js")).gradeLab),
   readSettings,
   diagnose,
   complete,
@@ -38,20 +35,20 @@ export const calls = {
   listInitialStates,
   replayTrace,
   replayLink,
-  replayRun,
-  findRun,
+  replayRun: lazy(async () => (await import("./two-runs.js")).replayRun),
+  findRun: lazy(async () => (await import("./two-runs.js")).findRun),
   describeState,
   sampleStates,
   avoidability,
   evaluate,
   listVariables,
   find,
-  causalOrder,
-  spaceTimeSvg,
-  drawGraph,
-  nodesOf,
-  projections,
-  walkToNode,
+  causalOrder: lazy(async () => (await import("./causal-order.js")).causalOrder),
+  spaceTimeSvg: lazy(async () => (await import("./causal-order.js")).spaceTimeSvg),
+  drawGraph: lazy(async () => (await import("./graph.js")).drawGraph),
+  nodesOf: lazy(async () => (await import("./graph.js")).nodesOf),
+  projections: lazy(async () => (await import("./graph.js")).projections),
+  walkToNode: lazy(async () => (await import("./graph.js")).walkToNode),
 };
 
 export type Calls = typeof calls;
