@@ -4,7 +4,7 @@ import type { StepperState, StepperStep } from "everystep";
 
 /** A spec with its settings: everything that a worker needs to compile and check it. */
 export interface SpecInput {
-  /** Name of the file: `bakery.steps`. Files that a `refines` names are found beside it. */
+  /** Name of the file: `bakery.steps`. The paths of `import` and `refines` start from its folder. */
   readonly file: string;
   readonly text: string;
   /** The teacher's file, if the text is an answer to a lab. */
@@ -15,7 +15,7 @@ export interface SpecInput {
   readonly constants: Readonly<Record<string, string>>;
   /** True if a check decides every claim: it includes those that the model omits, and continues after a violation. */
   readonly allClaims?: boolean | undefined;
-  /** Texts of the refined specs, by path. If undefined, `refines` reads the specs that are bundled with the page. */
+  /** Texts of imported and refined files, by path. If undefined, they are the specs that are bundled with the page. */
   readonly files?: Readonly<Record<string, string>> | undefined;
 }
 

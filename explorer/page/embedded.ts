@@ -18,7 +18,7 @@ import type { Session } from "./session.js";
  *
  * The host sends `open` after `ready`, and again when the text has changed. The explorer checks the spec, and shows the
  * trace or, without one, the first failure. `trace` is one that `everystep check --format json` writes, or one of the
- * library. `files` has the texts of refined specs, by path. `positions` has the label of each process in the state that
+ * library. `files` has the texts of other files, by path. `positions` has the label of each process in the state that
  * is shown, and `taken` the statements of the step that led there. `line` asks the host to show an error in the text; 0
  * only moves the focus there. `executed` has the parts of the text that ran in the step.
  * Lines and columns count from 1, as in the JSON output.

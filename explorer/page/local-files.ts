@@ -1,3 +1,5 @@
+import { resolvePath } from "../../src/sources/paths.js";
+import { otherFiles, withShortNames } from "../../src/syntax/spec-graph.js";
 import type { SpecInput } from "../types.js";
 import { readDrafts } from "./drafts.js";
 import { MAX_TEXT } from "./link.js";
@@ -21,14 +23,41 @@ export function newSpec(): SpecInput {
   return { file, text: TEMPLATE, model: undefined, constants: {} };
 }
 
-/** Reads a spec and the specs that it refines. The main file is the one that no other file names. */
+/** Reads a spec and its other files. The main file is the one that leads to the most others. */
 export async function readFiles(chosen: readonly File[]): Promise<SpecInput | undefined> {
+  const texts = await readTexts(chosen);
+  const count = ([file, text]: readonly [string, string]): number => neededFiles(file, text, texts).length;
+  const [main, ...others] = [...texts].sort((one, other) => count(other) - count(one));
+  return main && { file: main[0], text: main[1], model: undefined, constants: {}, files: Object.fromEntries(others) };
+}
+
+/** Reads the specs in and below a folder, by their paths. Each has the files that it needs, and no others. */
+export async function readFolder(chosen: readonly File[]): Promise<ReadonlyMap<string, SpecInput>> {
+  const isSpec = ({ webkitRelativePath: path }: File): boolean =>
+    path.endsWith(".steps") && !/\/(\.|node_modules\/)/.test(path);
+  const texts = await readTexts(chosen.filter(isSpec));
+  if (texts.size === 0) throw new Error("This folder has no file that ends in .steps.");
+  const specs = [...texts].map(([path, text]): [string, SpecInput] => {
+    const others = neededFiles(path, text, texts).map((other) => [other.path, other.text] as const);
+    return [path, { ...withShortNames(path, others), text, model: undefined, constants: {} }];
+  });
+  return new Map(specs.sort(([one], [other]) => one.localeCompare(other)));
+}
+
+async function readTexts(chosen: readonly File[]): Promise<ReadonlyMap<string, string>> {
   const large = chosen.find(({ size }) => size > MAX_TEXT);
   if (large !== undefined) throw new Error(`${large.name} is too large for a spec.`);
-  const all = await Promise.all(chosen.map(async (each) => ({ file: each.name, text: await each.text() })));
-  const main = all.find(({ file }) => !all.some(({ text }) => text.includes(`"${file}"`))) ?? all[0];
-  const files = Object.fromEntries(all.filter((each) => each !== main).map(({ file, text }) => [file, text]));
-  return main && { ...main, model: undefined, constants: {}, files };
+  const read = async (file: File) => [file.webkitRelativePath || file.name, await file.text()] as const;
+  return new Map(await Promise.all(chosen.map(read)));
+}
+
+function neededFiles(name: string, text: string, texts: ReadonlyMap<string, string>) {
+  const read = (path: string): string => {
+    const found = texts.get(resolvePath(name, path));
+    if (found === undefined) throw new Error("there is no such file");
+    return found;
+  };
+  return otherFiles({ name, text }, { read });
 }
 
 export function download({ file, text }: SpecInput): void {

@@ -1,8 +1,8 @@
 import { signal, useSignal } from "@preact/signals";
 import { embedRun, readLinkBase } from "../../src/report/html-page.js";
-import { refinedTexts } from "../worker/spec-files.js";
+import { otherTexts } from "../worker/spec-files.js";
 import { Dialog, openDialog } from "./dialog.jsx";
-import { linkTo, whyLocal } from "./link.js";
+import { linkTo, type Snapshot, whyLocal } from "./link.js";
 import { linkBase, setLinkBase } from "./link-base.js";
 import { download, downloadFile, nameOf, stemOf } from "./local-files.js";
 import { isFileEntry, takeSnapshot } from "./navigation.js";
@@ -33,13 +33,20 @@ export function CopyLink({ session }: { readonly session: Session }) {
 
 /** Opens the dialog if the link cannot be copied, or works for nobody else. */
 async function copyLink(session: Session): Promise<void> {
-  const link = await linkTo(takeSnapshot(session), linkBase.value ?? location.href);
+  const link = await linkTo(await wholeSnapshot(session), linkBase.value ?? location.href);
   // A page that is served over plain HTTP has no clipboard.
   const copying = navigator.clipboard?.writeText(link).then(() => true);
   isCopied.value = (await copying?.catch(() => false)) ?? false;
   setTimeout(() => (isCopied.value = false), CONFIRMATION_MS);
   if (!isFileEntry()) history.replaceState(history.state, "", new URL(link).hash);
   if (!isCopied.value || whyLocal(link) !== undefined) openDialog(SHARE);
+}
+
+/** Adds the files that a bundled spec needs, because another version of the site may not have them. */
+async function wholeSnapshot(session: Session): Promise<Snapshot> {
+  const snapshot = takeSnapshot(session);
+  const files = await otherTexts(snapshot.spec);
+  return Object.keys(files).length === 0 ? snapshot : { ...snapshot, spec: { ...snapshot.spec, files } };
 }
 
 export function ShareDialog({ session }: { readonly session: Session }) {
@@ -49,7 +56,7 @@ export function ShareDialog({ session }: { readonly session: Session }) {
 function Share({ session }: { readonly session: Session }) {
   const error = useSignal("");
   const address = linkBase.value ?? location.href;
-  const link = useReply(() => linkTo(takeSnapshot(session), address), [address])?.value ?? "";
+  const link = useReply(async () => linkTo(await wholeSnapshot(session), address), [address])?.value ?? "";
   const reason = whyLocal(address);
   const save = (): Promise<unknown> => savePage(session).catch((thrown) => (error.value = messageOf(thrown)));
   return (
@@ -118,7 +125,7 @@ function LinkBase() {
 /** @throws Error if the site lacks the explorer in one file */
 async function savePage(session: Session): Promise<void> {
   const snapshot = takeSnapshot(session);
-  const spec = { ...snapshot.spec, files: await refinedTexts(snapshot.spec) };
+  const spec = { ...snapshot.spec, files: await otherTexts(snapshot.spec) };
   const file: GivenFile = { ...snapshot, spec, result: savedResultOf(spec), linkBase: linkBase.value };
   try {
     const page = ownDocument ?? (await (await fetch("one-file.html")).text());

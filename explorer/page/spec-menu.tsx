@@ -4,7 +4,7 @@ import { useRef, useState } from "preact/hooks";
 import type { SpecInput } from "../types.js";
 import { closeDialog, Dialog } from "./dialog.jsx";
 import { type Draft, deleteDraft, formatTime, readDrafts } from "./drafts.js";
-import { newSpec, readFiles, stemOf } from "./local-files.js";
+import { newSpec, readFiles, readFolder, stemOf } from "./local-files.js";
 import type { MenuItem } from "./menu.js";
 import { navigate, openDraft } from "./navigation.js";
 import { Prose } from "./prose.jsx";
@@ -12,12 +12,12 @@ import type { Session } from "./session.js";
 
 interface Group {
   readonly title: string;
-  readonly items: readonly (MenuItem & { readonly draft?: Draft })[];
+  readonly items: readonly (MenuItem & { readonly draft?: Draft; readonly spec?: SpecInput })[];
 }
 
 export const MENU = "Open a spec";
 
-/** The dialog that opens a bundled spec, a draft, a file or a new spec. */
+/** The dialog that opens a bundled spec, a draft, a file, a spec in a folder or a new spec. */
 export function SpecMenu({ session }: { readonly session: Session }) {
   return <Dialog title={MENU} content={() => <Specs session={session} />} />;
 }
@@ -28,6 +28,8 @@ function Specs({ session }: { readonly session: Session }) {
   const isListed = ({ path, line }: MenuItem): boolean =>
     words.every((word) => `${path} ${line}`.toLowerCase().includes(word));
   const picker = useRef<HTMLInputElement>(null);
+  const folderPicker = useRef<HTMLInputElement>(null);
+  const inFolder = useSignal<Group["items"]>([]);
   const [stored, setStored] = useState(readDrafts);
   const drafts = stored.map((draft) => {
     const time = draft.time > 0 ? `, ${formatTime(draft.time)}` : "";
@@ -37,7 +39,11 @@ function Specs({ session }: { readonly session: Session }) {
     deleteDraft(origin.draftId);
     setStored(readDrafts());
   };
-  const all: readonly Group[] = [{ title: "Your drafts", items: drafts }, ...groups];
+  const all: readonly Group[] = [
+    { title: "Your folder", items: inFolder.value },
+    { title: "Your drafts", items: drafts },
+    ...groups,
+  ];
   const found = all
     .map(({ title, items }) => ({ title, items: items.filter(isListed) }))
     .filter(({ items }) => items.length > 0);
@@ -55,10 +61,19 @@ function Specs({ session }: { readonly session: Session }) {
     readFiles([...(picker.current?.files ?? [])]).then(open, session.reportError);
     closeDialog();
   };
+  const listFolder = async (): Promise<void> => {
+    try {
+      const specs = await readFolder([...(folderPicker.current?.files ?? [])]);
+      inFolder.value = [...specs].map(([path, spec]) => ({ path, line: path, spec }));
+    } catch (error) {
+      closeDialog();
+      session.reportError(error);
+    }
+  };
   const openFirst = (event: Event): void => {
     event.preventDefault();
     const first = found[0]?.items[0];
-    open(first?.draft ?? first?.path);
+    open(first?.draft ?? first?.spec ?? first?.path);
   };
   return (
     <div class="specs">
@@ -78,15 +93,19 @@ function Specs({ session }: { readonly session: Session }) {
           Open file …
         </button>
         <input ref={picker} type="file" accept=".steps" multiple hidden onChange={openFiles} />
+        <button type="button" onClick={() => folderPicker.current?.click()}>
+          Open folder …
+        </button>
+        <input ref={folderPicker} type="file" {...{ webkitdirectory: true }} hidden onChange={listFolder} />
       </form>
       {found.length === 0 && <p>No spec has these words.</p>}
       {found.map(({ title, items }) => (
         <section key={title}>
           <h3>{title}</h3>
           <ul>
-            {items.map(({ path, line, draft }) => (
+            {items.map(({ path, line, draft, spec }) => (
               <li key={draft?.origin.draftId ?? path}>
-                <button type="button" onClick={() => open(draft ?? path)}>
+                <button type="button" onClick={() => open(draft ?? spec ?? path)}>
                   <span class="file">{stemOf(path)}</span>
                   <span class="line">
                     <Prose text={line} />

@@ -276,7 +276,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
       };
       await page.getByRole("button", { name: "Open another spec" }).click();
       const list = Object.entries(files).map(([name, text]) => ({ name, mimeType: "", buffer: Buffer.from(text) }));
-      await page.locator("[type=file]").setInputFiles(list);
+      await page.locator("[type=file][multiple]").setInputFiles(list);
     };
     await openFiles(1);
     await expectState(page).toBe("State 3 of 3");

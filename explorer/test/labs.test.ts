@@ -127,7 +127,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_0
     const choose = async (text: string): Promise<void> => {
       writeFileSync(join(folder, "lab.steps"), text);
       await page.locator("header .menu").click();
-      await page.locator("input[type=file]").setInputFiles(join(folder, "lab.steps"));
+      await page.locator("[type=file][multiple]").setInputFiles(join(folder, "lab.steps"));
     };
     await poll(() => editorText(page)).toContain("@handout");
     await choose((await editorText(page)).replace("= true", "= cars < Places and cars < 3"));

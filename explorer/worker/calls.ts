@@ -15,8 +15,9 @@ export interface Context {
 }
 
 /** Returns a call whose code is loaded when it is first used. The first check does not wait for that code. */
-function lazy<Argument, Result>(load: () => Promise<(argument: Argument, context: Context) => Promise<Result>>) {
-  return async (argument: Argument, context: Context): Promise<Result> => (await load())(argument, context);
+function lazy<Argument, Result>(load: () => Promise<(argument: Argument, context: Context) => Result>) {
+  return async (argument: Argument, context: Context): Promise<Awaited<Result>> =>
+    await (await load())(argument, context);
 }
 
 /** The functions that the page can call in a worker. Arguments and results are plain data. */

@@ -11,9 +11,10 @@ import { formatFaultTitle } from "../../src/report/runtime-errors.js";
 import { plain } from "../../src/report/style.js";
 import { formatBindings, formatDatum } from "../../src/report/values.js";
 import { formatBasis, formatHeadline } from "../../src/report/verdict.js";
+import type { Source, Span } from "../../src/source.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
-import { compileSpec, diagnosticText } from "./compile.js";
+import { compileSpec, specError } from "./compile.js";
 
 /* Checks a spec, and describes the result in words. */
 
@@ -45,6 +46,8 @@ export interface SpecError {
   readonly message: string;
   /** Line of the spec, counted from 1; undefined if the error is in a constant that was typed in. */
   readonly line: number | undefined;
+  /** The imported or refined file that has the line; absent for the text of the editor. */
+  readonly file?: string;
 }
 
 /** The result of a claim, or an error in evaluating the spec. */
@@ -77,14 +80,7 @@ export async function checkSpec(
   { signal, progress }: Context,
 ): Promise<CheckReport> {
   const { model, diagnostics, source } = await compileSpec(spec);
-  if (model === undefined) {
-    return {
-      errors: diagnostics.map(({ span, ...diagnostic }) => ({
-        message: diagnosticText(diagnostic),
-        line: span !== undefined && span.start <= spec.text.length ? source.position(span.start).line : undefined,
-      })),
-    };
-  }
+  if (model === undefined) return { errors: diagnostics.map((each) => specError(each, source, spec)) };
   const all = spec.allClaims ? { claims: model.claims.map(({ name }) => name), continue: true } : {};
   const result = saved ?? (await check(model, { ...all, signal, seconds, memory: MEMORY, onProgress: progress }));
   const expected = expectedFailures(model);
@@ -100,7 +96,7 @@ export async function checkSpec(
     ...verdict,
     comment: model.chosen?.doc,
     basis: formatBasis(result),
-    outcomes: [...faults(result), ...claims.map((claim) => outcomeOf(claim, result, named))],
+    outcomes: [...faults(result, source), ...claims.map((claim) => outcomeOf(claim, result, named))],
     findings: result.findings.map(formatFinding),
   };
 }
@@ -128,15 +124,21 @@ export function outcomesOf(result: CheckResult): readonly Outcome[] {
   return [...faults(result), ...result.claims.map((claim) => outcomeOf(claim, result, new Set()))];
 }
 
-function faults({ faults: all }: CheckResult): readonly Outcome[] {
+function faults({ faults: all }: CheckResult, table?: Source): readonly Outcome[] {
   return all.map((each) => ({
     name: formatFaultTitle(each),
     status: "fails",
     text: each.trace.states.length === 0 ? "" : formatAfterSteps(each.trace.states.length),
     trace: each.trace.states.length === 0 ? undefined : each.trace,
     failure: { error: formatFaultTitle(each), errorIn: each.step ? undefined : each.during, failing: each.step },
-    reasons: [each.fault.message, ...formatParts(each.fault)],
+    reasons: [each.fault.message, ...formatParts(each.fault), ...placeInImport(each.fault.span, table)],
   }));
+}
+
+/** Names the file and line of a span that is not in the text of the editor. */
+function placeInImport({ start }: Span, table: Source | undefined): readonly string[] {
+  const file = table?.fileAt(start);
+  return file?.path === undefined ? [] : [`the error is in ${quote(file.source.name)}, line ${table?.lineOf(start)}`];
 }
 
 function expectedFailures({ chosen }: Model): ReadonlySet<string> {

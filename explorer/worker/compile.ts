@@ -1,7 +1,11 @@
 import { type Compilation, compile, createStepper, type Diagnostic, type Model, type Stepper } from "everystep";
 import { formatDatum } from "../../src/report/values.js";
+import type { Source } from "../../src/source.js";
+import { locateDiagnostic } from "../../src/sources/locate.js";
+import { resolvePath } from "../../src/sources/paths.js";
 import type { SpecInput } from "../types.js";
-import { readerFor, resolvePath } from "./spec-files.js";
+import type { SpecError } from "./check.js";
+import { readerFor } from "./spec-files.js";
 
 /** Compilations of the latest specs: most calls are about the same one. */
 const cache = new Map<string, { readonly compilation: Compilation; stepper?: Stepper }>();
@@ -44,6 +48,20 @@ export function diagnosticText({ message, hint }: Pick<Diagnostic, "message" | "
   return hint === undefined ? message : `${message}: ${hint}`;
 }
 
+/** Returns an error with its line, and with its file if that is not the spec's own. */
+export function specError(diagnostic: Diagnostic, table: Source, spec: SpecInput): SpecError {
+  const message = diagnosticText(diagnostic);
+  const { span, source = table } = locateDiagnostic(diagnostic, table);
+  if (span === undefined || isInConstant(diagnostic, table, spec)) return { message, line: undefined };
+  return { message, line: source.lineOf(span.start), ...(source !== table && { file: source.name }) };
+}
+
+/** True if an error is in the value of a constant that was typed in. */
+function isInConstant(diagnostic: Diagnostic, table: Source, spec: SpecInput): boolean {
+  const { span, source } = locateDiagnostic(diagnostic, table);
+  return source === undefined ? span !== undefined && span.start > spec.text.length : source.name === "--const";
+}
+
 /** The models and constants that the user can set. */
 export interface Settings {
   readonly models: readonly string[];
@@ -54,11 +72,11 @@ export interface Settings {
 }
 
 export async function readSettings(spec: SpecInput): Promise<Settings> {
-  const { models, model, diagnostics } = await compileSpec(spec);
+  const { models, model, diagnostics, source } = await compileSpec(spec);
   if (model !== undefined) {
     const { constants } = (await stepperOf(spec)).about;
     return { models, constants: constants.map(({ name, value }) => ({ name, value: formatDatum(value) })), errors: [] };
   }
-  const typed = diagnostics.filter(({ span }) => span !== undefined && span.start > spec.text.length);
+  const typed = diagnostics.filter((each) => isInConstant(each, source, spec));
   return { models, constants: [], errors: typed.map(({ message }) => message) };
 }

@@ -59,6 +59,8 @@ export async function describeState({ spec, state, before, step }: StateRequest)
   const stepper = await stepperOf(spec);
   const processes = processNames(stepper);
   const positions = processPositions(stepper, state);
+  // The statements of an imported macro are in another file.
+  const isInSpec = ({ end }: Range): boolean => end <= spec.text.length;
   return {
     variables: stepper.variables.map(({ name, role, process }) => ({ name, role, process })),
     steps: stepper.steps(state),
@@ -67,7 +69,7 @@ export async function describeState({ spec, state, before, step }: StateRequest)
     claims: stepper.claims(state).map(describeClaim),
     markers: positions.map(({ process, label }) => ({ process, ...label.span })),
     taken: step && statementsOf(stepper, step),
-    executed: step && before ? executedText(stepper.model, before, step) : [],
+    executed: step && before ? executedText(stepper.model, before, step).filter(isInSpec) : [],
     processes,
     actors: [...processes, ...stepper.model.actions.map(({ name }) => name)],
   };

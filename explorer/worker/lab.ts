@@ -5,12 +5,14 @@ import type { Grade, Lab } from "../../src/lab/lab.js";
 import { marksIn } from "../../src/lab/marks.js";
 import { readLab } from "../../src/lab/read-lab.js";
 import { Source } from "../../src/source.js";
+import { locateDiagnostic } from "../../src/sources/locate.js";
+import { resolvePath } from "../../src/sources/paths.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import { MEMORY, type SpecError } from "./check.js";
 import { diagnosticText } from "./compile.js";
 import { type HintRun, runOfHint } from "./hint-run.js";
-import { readerFor, resolvePath } from "./spec-files.js";
+import { readerFor } from "./spec-files.js";
 
 /* Makes the handout of a lab, and grades the text of the editor. */
 
@@ -54,7 +56,7 @@ export async function gradeLab({ spec, lab: text, seconds }: GradeRequest, { sig
   const { lab, diagnostics, source } = await read(spec, text);
   const answer = new Source(spec.file, spec.text);
   if (lab === undefined) {
-    const errors = diagnostics.map((each) => errorOf({ source, ...each }, answer));
+    const errors = diagnostics.map((each) => errorOf({ source, ...locateDiagnostic(each, source) }, answer));
     return { status: "broken", cause: "the lab has errors", errors };
   }
   const grade = await gradeAnswer(lab, answer, { seconds, memory: MEMORY, signal, hint: true });
@@ -84,6 +86,7 @@ function errorOf(diagnostic: Diagnostic, answer: Source): SpecError {
   const message = diagnosticText(diagnostic);
   const line = span && source.position(span.start).line;
   if (line === undefined || source.text === answer.text) return { message, line };
+  if (source.name !== answer.name) return { message, line, file: source.name };
   return { message: `Line ${line} of the lab's file: ${message}`, line: undefined };
 }
 

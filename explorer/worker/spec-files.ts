@@ -1,3 +1,4 @@
+import { fetchTexts, type Texts } from "../../src/syntax/spec-graph.js";
 import type { SpecInput } from "../types.js";
 
 /* The bundled specs are files of the site, under their paths in the repository. */
@@ -20,9 +21,9 @@ async function fetchBundled(path: string): Promise<Response> {
   return fetch(new URL(path, new URL(/* @vite-ignore */ "..", import.meta.url)));
 }
 
-/** Fetches the files that a spec refines. Returns a function that reads them. */
+/** Fetches the files that a spec imports or refines. Returns a function that reads them. */
 export async function readerFor(spec: SpecInput): Promise<(path: string) => string> {
-  const files = await refinedTexts(spec);
+  const files = await otherTexts(spec);
   return (path) => {
     const found = files[path];
     if (typeof found !== "string") throw new Error("there is no such file");
@@ -30,29 +31,7 @@ export async function readerFor(spec: SpecInput): Promise<(path: string) => stri
   };
 }
 
-/** Returns the texts of the files that a spec names, and of those that they name, by path. */
-export async function refinedTexts({ file, text, lab, files }: SpecInput): Promise<Readonly<Record<string, string>>> {
-  if (files !== undefined) return files;
-  const found = new Map([[file, `${text}\n${lab ?? ""}`]]);
-  for (const [path, each] of found) {
-    for (const named of namedIn(path, each)) {
-      const other = found.has(named) ? undefined : await bundledText(named);
-      if (other !== undefined) found.set(named, other);
-    }
-  }
-  return Object.fromEntries([...found].slice(1));
-}
-
-function namedIn(file: string, text: string): readonly string[] {
-  return [...text.matchAll(/"([^"\n]+\.steps)"/g)].map(([, path = ""]) => resolvePath(file, path));
-}
-
-/** Returns the path of a file that another one names. */
-export function resolvePath(file: string, path: string): string {
-  const parts = file.split("/").slice(0, -1);
-  for (const part of path.split("/")) {
-    if (part === "..") parts.pop();
-    else if (part !== ".") parts.push(part);
-  }
-  return parts.join("/");
+/** Returns the texts of the files that a spec or its lab needs, by path. */
+export async function otherTexts({ file, text, lab, files }: SpecInput): Promise<Texts> {
+  return files ?? fetchTexts({ name: file, text: `${text}\n${lab ?? ""}` }, bundledText);
 }

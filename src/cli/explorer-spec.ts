@@ -1,11 +1,12 @@
-import { dirname, posix, relative, sep } from "node:path";
+import { dirname, relative, sep } from "node:path";
 import { attempt } from "../node/attempt.js";
-import { createFileCompiler, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
+import type { FileCompilation, SpecOptions } from "../node/compile-file.js";
 import { createFileReader, readSpec } from "../node/files.js";
+import { otherFiles, withShortNames } from "../syntax/spec-graph.js";
 
-/** A spec with the files that it refines, as the explorer takes it. */
+/** A spec with the files that it imports or refines, as the explorer takes it. */
 export interface ExplorerSpec {
-  /** Its name, after as many folders as its `refines` go up. Links store it, so it has no other folders. */
+  /** Its name, after as many folders as the paths in it go up. Links store it, so it has no other folders. */
   readonly file: string;
   readonly text: string;
   readonly model: string | undefined;
@@ -19,18 +20,8 @@ export function explorerSpec(
   { texts: [text = ""], others }: Pick<FileCompilation, "texts" | "others">,
   { root = dirname(path), model, constants = {} }: SpecOptions,
 ): ExplorerSpec {
-  const levels = Math.max(
-    0,
-    ...[...others.keys()].map((name) => name.split("/").filter((part) => part === "..").length),
-  );
-  const file = relative(root, path)
-    .split(sep)
-    .slice(-1 - levels)
-    .join("/");
-  const files = [...others].flatMap(([name, other]) =>
-    other === undefined ? [] : [[posix.join(posix.dirname(file), name), other]],
-  );
-  return { file, text, model, constants, files: Object.fromEntries(files) };
+  const { file, files } = withShortNames(relative(root, path).replaceAll(sep, "/"), [...others]);
+  return { file, text, model, constants, files };
 }
 
 /** Splits the text of a saved run: after the spec, it has the constants of `--const`, each as `N=3` on its own line. */
@@ -41,13 +32,13 @@ export function splitConstants(source: string): Pick<ExplorerSpec, "text" | "con
   return { text: source.slice(0, source.length - added.length), constants: Object.fromEntries(pairs) };
 }
 
-/** A spec whose file may change. It is compiled only to find the files that it refines. */
+/** A spec whose files may change. */
 export class FollowedSpec {
   readonly #path: string;
   readonly #options: SpecOptions;
   readonly #read: (name: string) => string;
   #text: string | undefined;
-  /** The files that it refines; undefined for one that cannot be read. */
+  /** The texts of its other files; undefined for one that cannot be read. */
   #others: ReadonlyMap<string, string | undefined> = new Map();
 
   constructor(path: string, options: SpecOptions) {
@@ -65,9 +56,9 @@ export class FollowedSpec {
     const text = readSpec(this.#path);
     const isSame = [...this.#others].every(([name, known]) => attempt(() => this.#read(name)) === known);
     if (text === this.#text && isSame) return undefined;
-    const compilation = createFileCompiler(this.#path, text, this.#options.root)(this.#options);
+    const others = otherFiles({ name: this.#path, text }, { read: this.#read });
     this.#text = text;
-    this.#others = compilation.others;
-    return explorerSpec(this.#path, compilation, this.#options);
+    this.#others = new Map(others.map((other) => [other.path, other.text]));
+    return explorerSpec(this.#path, { texts: [text], others: this.#others }, this.#options);
   }
 }

@@ -6,6 +6,8 @@ import { isKeyword } from "./semantic-tokens.js";
 /** Words, and one line of help for them. Two words stand for either of them, if they stand together. */
 const HELP: readonly (readonly [words: string, help: string])[] = [
   ["spec", "`spec Name` begins a spec. One file is one spec."],
+  ["import", '`import "a.steps"` adds the constants, types, definitions and macros of another file.'],
+  ["as", '`import "a.steps" as Q` adds the names of the file as `Q.name`.'],
   ["const", "`const N = 3` declares a constant. A model or `--const` can give it another value."],
   ["assume", "`assume p` is a condition on constants. It is checked before the search."],
   ["type", "`type T = …` names a type. The name of a finite type is also the set of its values."],

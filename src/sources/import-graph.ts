@@ -86,7 +86,7 @@ function readFile(path: string, files: Files | undefined, count: number): Pick<G
 /** `importGraph` for a host that reads asynchronously. `read` returns undefined if there is no such file. */
 export async function fetchImportGraph<R extends Reference>(
   root: Root,
-  referencesIn: (text: string) => readonly R[],
+  referencesIn: (text: string, isRoot: boolean) => readonly R[],
   read: (path: string) => Promise<string | undefined>,
 ): Promise<readonly [GraphFile<R>, ...GraphFile<R>[]]> {
   const texts = new Map<string, string | undefined>();

@@ -53,6 +53,10 @@ const constructs: readonly (readonly [text: string, scopes: Readonly<Record<stri
     { var: "storage.type", x: DECLARED, int: "support.type.primitive", first: "comment.line.double-slash" },
   ],
   ["spec Letters", { spec: "storage.type", Letters: "entity.name.namespace" }],
+  [
+    'import "a.steps" as Q',
+    { import: "storage.type", "a.steps": "string.quoted.double", as: "storage.type", Q: "entity.name.namespace" },
+  ],
   ["const Most = 3", { const: "storage.type", Most: "variable.other.constant", 3: "constant.numeric.integer" }],
   ["assume N >= 2", { assume: "storage.type", ">=": OPERATOR }],
   [

@@ -10,6 +10,8 @@ import {
   workspace,
 } from "vscode";
 import type { CheckState } from "../../../src/cli/lsp/protocol.js";
+import { isAbsolutePath, relativePath, resolvePath } from "../../../src/sources/paths.js";
+import { fetchTexts, type Texts } from "../../../src/syntax/spec-graph.js";
 import { type Marked, Markers, toPosition } from "./markers.js";
 import type { Reports } from "./reports.js";
 
@@ -42,13 +44,16 @@ export class Explorer implements Disposable {
   /** True if the explorer got its text during such a check, and has not checked it. */
   #isWaiting = false;
   #isReady = false;
+  /** The URIs of the other files of the spec that is shown. */
+  #others = new Set<string>();
   #timer: NodeJS.Timeout | undefined;
 
   constructor(extension: Uri, reports: Reports) {
     this.#extension = extension;
     this.#reports = reports;
     this.#changes = workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-      if (document !== this.#shown?.document || contentChanges.length === 0) return;
+      const isNeeded = document === this.#shown?.document || this.#others.has(document.uri.toString());
+      if (!isNeeded || contentChanges.length === 0) return;
       this.#markers.clear();
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => this.#send(), PAUSE);
@@ -132,9 +137,9 @@ export class Explorer implements Disposable {
     const path = workspace.getWorkspaceFolder(document.uri)
       ? workspace.asRelativePath(document.uri, false)
       : posix.basename(document.uri.path);
-    const files = await refinedSpecs(document, path);
+    const files = await this.#readOthers(document, path);
     const report = this.#reports.get(document, model);
-    const isCurrent = Object.entries(report?.spec.files ?? {}).every(([name, text]) => files[name] === text);
+    const isCurrent = report !== undefined && hasTexts({ file: path, files }, report.spec);
     this.#isWaiting = this.#isServerChecking;
     await this.#panel?.webview.postMessage({
       type: "everystep:open",
@@ -143,27 +148,33 @@ export class Explorer implements Disposable {
       model,
       files,
       ...(this.#isWaiting ? { check: false } : {}),
-      trace: isCurrent ? report?.trace : undefined,
+      trace: isCurrent ? report.trace : undefined,
     });
+  }
+
+  /** Returns the other files that are in the workspace, by their paths. The explorer reports the rest as missing. */
+  async #readOthers(document: TextDocument, path: string): Promise<Texts> {
+    const others = new Set<string>();
+    const texts = await fetchTexts({ name: path, text: document.getText() }, async (name) => {
+      if (name.startsWith("../") || name.includes("\\") || isAbsolutePath(name)) return undefined;
+      const uri = Uri.joinPath(document.uri, "..", relativePath(path, name));
+      others.add(uri.toString());
+      try {
+        return (await workspace.openTextDocument(uri)).getText();
+      } catch {
+        return undefined;
+      }
+    });
+    this.#others = others;
+    return texts;
   }
 }
 
-/** Returns the refined specs that are in the workspace, by their paths. The explorer reports the others as missing. */
-async function refinedSpecs(document: TextDocument, path: string): Promise<Record<string, string>> {
-  const names = [...document.getText().matchAll(/\brefines\s+[^\s"]+\s+from\s+"([^"]+)"/g)].map(
-    ([, name = ""]) => name,
+type Named = { readonly file: string; readonly files: Texts };
+
+/** True if the files of a check still have its texts. A report has fewer folders in its paths than the workspace. */
+function hasTexts(now: Named, checked: Named): boolean {
+  return Object.entries(checked.files).every(
+    ([name, text]) => now.files[resolvePath(now.file, relativePath(checked.file, name))] === text,
   );
-  const files = await Promise.all(
-    names.map(async (name) => {
-      const file = posix.join(posix.dirname(path), name);
-      if (file.startsWith("../") || file.includes("\\")) return [];
-      try {
-        const other = await workspace.openTextDocument(Uri.joinPath(document.uri, "..", name));
-        return [[file, other.getText()]];
-      } catch {
-        return [];
-      }
-    }),
-  );
-  return Object.fromEntries(files.flat());
 }

@@ -36,7 +36,7 @@ const report = {
   ],
   document: { seconds: 1 },
   trace: { states: [] },
-  spec: { text, model: "bad", files: { "other.steps": "spec Other" } },
+  spec: { file: "race.steps", text, model: "bad", files: { "other.steps": "spec Other" } },
 } as unknown as CheckedModel;
 
 beforeEach(() => {
@@ -104,6 +104,15 @@ describe("the extension for VS Code", () => {
     await new Explorer(Uri.parse("file:///extension"), reports).open(uri, "bad");
     await fake.panel?.receive({ type: "everystep:ready" });
     expect(fake.panel?.sent).toMatchObject([{ model: "bad", trace: undefined }]);
+  });
+
+  it("gives the explorer the imports of imports, and none from outside of the workspace", async () => {
+    const files = { "lib/a.steps": 'spec A import "../b.steps" import "../../outside.steps"', "b.steps": "spec B" };
+    for (const [name, text] of Object.entries(files)) fake.files.set(`file:///specs/${name}`, text);
+    fake.files.set(uri, 'spec Race import "lib/a.steps" // import "other.steps"');
+    await new Explorer(Uri.parse("file:///extension"), new Reports()).open(uri, undefined);
+    await fake.panel?.receive({ type: "everystep:ready" });
+    expect(fake.panel?.sent).toEqual([expect.objectContaining({ files })]);
   });
 
   it("marks the processes and the latest step in the text", () => {

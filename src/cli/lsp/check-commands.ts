@@ -1,4 +1,4 @@
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import {
   type CancellationToken,
   type CodeAction,
@@ -14,6 +14,8 @@ import {
   type WorkDoneProgressServerReporter,
 } from "vscode-languageserver/node";
 import type { LanguageService, TextRange } from "../../index.js";
+import { relativePath } from "../../sources/paths.js";
+import { referencesIn } from "../../syntax/references.js";
 import { CheckProcess, type CheckRequest } from "./check-process.js";
 import type { Documents } from "./documents.js";
 import { type CheckReport, type CheckState, commands, stateNotification } from "./protocol.js";
@@ -93,8 +95,9 @@ export class CheckCommands {
   async #check(uri: string, model: string | undefined): Promise<CheckReport> {
     this.documents.refreshFiles();
     while (this.documents.isOpen(uri)) {
-      if (this.#refinesWithoutFolder(uri)) {
-        return this.#announce({ kind: "invalid", message: "save this spec as a file to check its `refines`" }, model);
+      const word = this.#referenceWithoutFolder(uri);
+      if (word !== undefined) {
+        return this.#announce({ kind: "invalid", message: `save this spec as a file to check its \`${word}\`` }, model);
       }
       const request = this.documents.checkOf(uri, model);
       const known = this.#running.get(keyOf(uri, model));
@@ -106,14 +109,14 @@ export class CheckCommands {
     return this.#announce({ kind: "invalid", message: "open a spec to check it" }, undefined);
   }
 
-  /** True if `refines` names a neighbour of a document that is no file. A check would read a file in its place. */
-  #refinesWithoutFolder(uri: string): boolean {
-    if (pathOf(uri) !== undefined || uri.startsWith("untitled:")) return false;
-    return this.documents.service.symbols(uri).some(({ detail }) => detail === "refines");
+  /** Returns the keyword that names a neighbour of a document that is no file. A check would read a file instead. */
+  #referenceWithoutFolder(uri: string): string | undefined {
+    if (pathOf(uri) !== undefined || uri.startsWith("untitled:")) return undefined;
+    return referencesIn(this.documents.service.text(uri))[0]?.kind;
   }
 
   async #run(uri: string, request: CheckRequest): Promise<CheckReport> {
-    const { model, root } = request;
+    const { model, path } = request;
     const text = this.documents.service.text(uri);
     const verdict = new TrackedVerdict((spec) => this.documents.text(spec));
     const verdicts = this.#verdicts.get(uri) ?? new Map<string | undefined, TrackedVerdict>();
@@ -128,7 +131,7 @@ export class CheckCommands {
     const report = await check.report;
     this.#running.delete(keyOf(uri, model));
     void progress.then((shown) => shown?.done());
-    verdict.set(verdictOf(report, [uri, text], root));
+    verdict.set(verdictOf(report, [uri, text], dirname(path)));
     this.#notify(uri, model);
     return report;
   }
@@ -169,13 +172,15 @@ export class CheckCommands {
   }
 }
 
-function verdictOf(report: CheckReport, spec: readonly [uri: string, text: string], root: string): Verdict {
+function verdictOf(report: CheckReport, spec: readonly [uri: string, text: string], folder: string): Verdict {
   if (report.kind !== "checked") {
     const text = report.kind === "invalid" ? `✗ Not checked: ${report.message.split("\n")[0]}` : "? Cancelled";
     return { text, diagnostics: [], texts: new Map([spec]) };
   }
-  const refined = Object.entries(report.spec.files).map(([path, text]) => [uriOf(join(root, path)), text] as const);
-  return { text: report.text, diagnostics: report.diagnostics, texts: new Map([spec, ...refined]) };
+  const others = Object.entries(report.spec.files).map(
+    ([path, text]) => [uriOf(join(folder, relativePath(report.spec.file, path))), text] as const,
+  );
+  return { text: report.text, diagnostics: report.diagnostics, texts: new Map([spec, ...others]) };
 }
 
 /** Adds the steps of a counterexample to the message, for a client without linked locations. */

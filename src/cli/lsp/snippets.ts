@@ -20,6 +20,7 @@ const SNIPPETS: readonly (readonly [label: string, description: string, ...lines
     "",
     "model two { holds ‹Bounded› }",
   ],
+  ["import", "The constants, types, definitions and macros of another file", 'import "‹shared›.steps"'],
   ["const", "A value that each model can choose", "const ‹N› = ‹2›"],
   ["type", "A range, variants, a record, a set or a sequence", "type ‹Proc› = ‹1..N›"],
   ["var", "A part of the state, with its initial value", "var ‹count›: ‹0..3› = ‹0›"],
