@@ -95,3 +95,22 @@ export const limits = {
 export function isStackOverflow(error: unknown): boolean {
   return error instanceof RangeError && error.message.includes("call stack");
 }
+
+/** The most stack that `hasStackRoom` grants, in bytes. The threads of a search have more. */
+export const MAX_STACK_ROOM = 2 ** 25;
+let knownStackRoom = 0;
+
+/** True if this thread's stack has room for so many more bytes. It stays true once it was. */
+export function hasStackRoom(bytes: number): boolean {
+  if (bytes <= knownStackRoom) return true;
+  if (bytes > MAX_STACK_ROOM) return false;
+  try {
+    // Each argument of a call takes a word of the stack.
+    Reflect.apply(() => {}, undefined, new Array(Math.ceil(bytes / 8)));
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
+  knownStackRoom = bytes;
+  return true;
+}

@@ -1,6 +1,7 @@
 import { fstatSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import type { Threads } from "../index.js";
+import { MAX_STACK_ROOM } from "../limits.js";
 import type { ThreadSetup } from "../threads.js";
 import { attempt } from "./attempt.js";
 
@@ -36,8 +37,9 @@ export class NodeThreads implements Threads {
   start(setup: ThreadSetup): void {
     const opened = new Int32Array(new SharedArrayBuffer(4));
     const workerData: ThreadData = { setup, opened };
+    const resourceLimits = { stackSizeMb: (2 * MAX_STACK_ROOM) / 2 ** 20 };
     // Some options of the program, such as `--input-type`, are errors in a thread.
-    const worker = new Worker(this.#script, { workerData, env: {}, execArgv: [] });
+    const worker = new Worker(this.#script, { workerData, env: {}, execArgv: [], resourceLimits });
     worker.unref();
     worker.on("error", (error) => {
       if (this.workers.includes(worker)) this.#failure ??= String(error);

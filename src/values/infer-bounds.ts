@@ -18,6 +18,7 @@ import {
   elementsOf,
   isEmptyType,
   isSameType,
+  isSubtype,
   join,
   mapIndexed,
   range,
@@ -27,6 +28,7 @@ import {
   withBounds,
 } from "./bounded-types.js";
 import { hasType, MAX_SET_SIZE, MAX_STORED_INT, sizeOf } from "./domain.js";
+import { type Cycle, resultOf } from "./recursive-bounds.js";
 import { cached, itemTypes, present, type Value } from "./value.js";
 
 /** Maximum number of iterations of a fold whose bounds are inferred one by one. */
@@ -44,12 +46,19 @@ export interface TypingContext {
 export class Typing {
   /** Types of bound names, by binding number. */
   readonly types = new Map<number, Type>();
+  /** The signatures of recursive calls, inside the function of a recursive definition. */
+  cycle: Cycle | undefined;
 
   /** @param onTooManyKeys receives each function with more keys than a set may have elements */
   constructor(
     readonly context: TypingContext,
     readonly onTooManyKeys?: (expr: Expr) => void,
   ) {}
+
+  /** Returns a typing without bound names. */
+  fork(): Typing {
+    return new Typing(this.context, this.onTooManyKeys);
+  }
 
   of(expr: Expr): Type {
     const type = this.#of(expr);
@@ -73,9 +82,13 @@ export class Typing {
       case "binding":
         return this.ofBinding(expr.binding);
       case "variant":
-      case "check":
-      case "recursiveCall":
         return withBounds(expr.type);
+      case "check": {
+        const own = expr.keepsBounds ? this.of(expr.operand) : undefined;
+        return own !== undefined && isSubtype(own, withBounds(expr.type)) ? own : withBounds(expr.type);
+      }
+      case "recursiveCall":
+        return resultOf(expr, this);
       case "record":
         return mapIndexed(kindOf(expr.type, "record"), (_, at) => this.of(present(expr.fields[at])));
       case "tuple":

@@ -54,8 +54,8 @@ export function leaf(g: Gen, sort: Sort, scope: Scope): Piece {
   const name = nameOf(sort);
   const known = scope.names.filter((each) => nameOf(each.sort) === name);
   if (known.length > 0 && g.random(5) > 0) {
-    const { text, row } = oneOf(g.random, known);
-    return g.made(sort, row ?? "name", text);
+    const { text, row, make } = oneOf(g.random, known);
+    return make?.(scope) ?? g.made(sort, row ?? "name", text);
   }
   return literal(g, sort, scope, false);
 }

@@ -23,6 +23,8 @@ export interface Name {
   readonly text: string;
   readonly sort: Sort;
   readonly row: string;
+  /** Returns an expression to use in place of the text. */
+  readonly make?: (scope: Scope) => Piece;
 }
 export interface Scope {
   readonly names: readonly Name[];
@@ -335,7 +337,7 @@ function namedLiteral(g: Gen, sort: Sort & { readonly kind: "named" }, scope: Sc
       return g.made(sort, "V(a, b)", "Note($0)", { 0: literal(g, g.mail.sort, scope, true) });
     }
     case "Node": {
-      const known = scope.names.filter((each) => each.sort.kind === "named" && each.sort.name === "Node");
+      const known = scope.names.filter((each) => each.sort.kind === "named" && each.sort.name === "Node" && !each.make);
       return g.made(sort, "name", "$a", { a: known.length === 0 ? "someone" : oneOf(g.random, known).text });
     }
   }

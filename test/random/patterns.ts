@@ -150,7 +150,7 @@ export function subject(g: Gen, depth: number, scope: Scope): { readonly sort: S
   const drawn = g.anySort();
   const sort = g.random(3) > 0 ? optional(drawn) : drawn;
   if (sort.kind !== "option") return { sort, value: expression(g, sort, depth, scope) };
-  const known = scope.names.filter((each) => nameOf(each.sort) === nameOf(sort));
+  const known = scope.names.filter((each) => nameOf(each.sort) === nameOf(sort) && !each.make);
   if (known.length === 0 || g.random(3) === 0) return { sort, value: g.pinned(sort, depth, scope) };
   const { text, row } = oneOf(g.random, known);
   return { sort, value: g.made(sort, row, text) };

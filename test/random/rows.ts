@@ -19,6 +19,8 @@ export const ROWS: Readonly<Record<string, readonly string[]>> = {
     ...["reachable", "always possible", "done when", "constraint", "show", "show says", "model", "fairness for each"],
     "fairness when",
     "def with statements",
+    "recursive def",
+    "mutually recursive def",
   ],
   expressions: [
     ...["~>", "until", "always", "eventually", "e'", "<=>", "=>", "or", "and", "not", "==", "!=", "T == T?", "== none"],
@@ -129,6 +131,7 @@ export const FAULTS: readonly FaultKind[] = [
     "function",
     "assert",
     "limit",
+    "recursion",
   ] as const),
 ];
 

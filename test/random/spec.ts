@@ -3,6 +3,7 @@ import { claims } from "./claims.js";
 import { expression, keyOf, mailbox } from "./expressions.js";
 import { type ActionShape, type ChannelShape, firstValue, Gen, type Name, type Scope } from "./gen.js";
 import { plannedProcess, process } from "./processes.js";
+import { recursion } from "./recursion.js";
 import {
   BOOL,
   COLOR,
@@ -55,6 +56,7 @@ export function randomPiece(random: Random): Piece {
   g.isInClaim = true;
   const traffic = channels.length > 0 && random(3) > 0 ? trafficOf(g, oneOf(random, channels), scope) : [];
   const rest = claims(g, variables, channels, scope);
+  const recursive = random(5) === 0 ? recursion(g, shape, scope) : [];
   const body = [
     ...head(g),
     ...first,
@@ -64,6 +66,7 @@ export function randomPiece(random: Random): Piece {
     ...processes,
     ...traffic,
     ...rest,
+    ...recursive,
   ];
   return piece("spec", "spec", undefined, "spec Random\n$d0", { d0: [...body, ...g.definitions] });
 }

@@ -6,6 +6,7 @@ import { Unsupported } from "../abi/unsupported.js";
 import { isWide } from "../layout/value-encoding.js";
 import type { Code, Label, Local, Locals } from "../wasm/function-builder.js";
 import type { ValueType } from "../wasm/opcodes.js";
+import type { StackFrame } from "./call-stack.js";
 import type { Frames, ModuleContext } from "./module-context.js";
 
 /** Returns the type on the stack: i32 for a bool and the address of a wide value, else i64 for an int or an image. */
@@ -47,6 +48,8 @@ export class FunctionContext {
    * choices and names come later. Undefined if it is never called recursively.
    */
   live: Region[] | undefined;
+  /** Holds the wide values in the function of a recursive definition. Undefined elsewhere. */
+  stackFrame: StackFrame | undefined;
   /** The functions that hold the code of one step. */
   functions: Code[];
   /** The target of errors. Their location is in `faultLocation`. */

@@ -3,6 +3,7 @@ import type { Expr, ExprNode, Model, Type } from "../../model/ir.js";
 import type { Span } from "../../source.js";
 import type { StateSymmetry } from "../../symmetry/orbits.js";
 import { withBounds } from "../../values/bounded-types.js";
+import type { Cycle } from "../../values/recursive-bounds.js";
 import { cached, present, type Value } from "../../values/value.js";
 import type { EmitTarget, HostFunctions } from "../abi/abi.js";
 import type { Layout, Slot } from "../layout/state-layout.js";
@@ -10,6 +11,7 @@ import { imageOf, wordsOf, wordsOfImage } from "../layout/value-encoding.js";
 import type { Global, Locals } from "../wasm/function-builder.js";
 import type { DefinedFunction, Module } from "../wasm/module-builder.js";
 import type { ValueType } from "../wasm/opcodes.js";
+import { CallStack } from "./call-stack.js";
 import { FunctionContext } from "./function-context.js";
 import { Profiling, profilingBytes } from "./profiling.js";
 
@@ -67,6 +69,9 @@ export class ModuleContext {
   readonly #errorLocations = new Map<string, number>();
   readonly #functions = new Map<string, DefinedFunction>();
   readonly definitionFunctions = new Map<string, DefinitionFunction>();
+  /** The functions of recursive definitions: see compiler/expressions/recursive-calls.ts. */
+  readonly recursiveFunctions = new Map<Cycle, Map<string, DefinedFunction>>();
+  #callStack: CallStack | undefined;
   /** Result types of calls, by definition and argument types. */
   readonly callTypes = new Map<string, Type>();
   readonly #onceFunctions = new Map<FunctionContext["counters"], Map<Expr, OnceFunction>>();
@@ -148,6 +153,11 @@ export class ModuleContext {
       this.module.data(top, new Uint8Array(Uint32Array.of(bottom).buffer));
     }
     return this.#savedFrames;
+  }
+
+  get callStack(): CallStack {
+    this.#callStack ??= new CallStack(this);
+    return this.#callStack;
   }
 
   /** Address of a cell: 0, or one plus the location of an error in a called definition. */

@@ -20,7 +20,6 @@ import {
 } from "../values/places.js";
 import { collectSet } from "../values/set-builder.js";
 import type { Label, Local } from "../wasm/function-builder.js";
-import { Unsupported } from "../wasm/unsupported.js";
 import { evaluateAt, locate, popKeyIndex } from "./access.js";
 import { evaluateBuiltin } from "./builtins.js";
 import { evaluateCall, evaluateOnce } from "./calls.js";
@@ -28,6 +27,7 @@ import { evaluateFold, evaluateFunction, evaluateMap, evaluateQuantifier, evalua
 import { elementsOfFilter } from "./iterate-sets.js";
 import { evaluateArithmetic, evaluateComparison, evaluateEquality, evaluateNegation } from "./operators.js";
 import { matchArms, matchPattern } from "./patterns.js";
+import { evaluateRecursiveCall } from "./recursive-calls.js";
 import { evaluateConcat, evaluateSequence, evaluateWithElement } from "./sequences.js";
 import {
   evaluateInterval,
@@ -45,7 +45,9 @@ export function evaluate(expr: Expr, f: FunctionContext): Type {
 
 /** Writes the code of an expression here, even if its value is cached elsewhere. */
 export function evaluateInline(expr: Expr, f: FunctionContext): Type {
-  const type = evaluateKind(expr, f);
+  const { stackFrame } = f;
+  // Each local of a recursive function takes stack at every depth, so its subexpressions share their locals.
+  const type = stackFrame ? stackFrame.nested(() => f.scoped(() => evaluateKind(expr, f))) : evaluateKind(expr, f);
   if (!isEmptyType(type)) return type;
   // The type has no values, so this code is unreachable.
   f.code.op("unreachable");
@@ -87,7 +89,7 @@ function evaluateKind(expr: Expr, f: FunctionContext): Type {
     case "call":
       return evaluateCall(expr, f);
     case "recursiveCall":
-      throw new Unsupported("a recursive definition", expr.span);
+      return evaluateRecursiveCall(expr, f);
     case "builtin":
       return evaluateBuiltin(expr, f);
     case "not":

@@ -305,17 +305,19 @@ export function newPlace(type: Type, f: FunctionContext): Place {
     return inLocal(type, image);
   }
   const bytes = wordsOf(type) * 4;
-  const at = f.context.allocate(bytes);
+  const at = (f.stackFrame ?? f.context).allocate(bytes);
+  const place = inMemory(type, f.stackFrame?.base, at);
   f.live?.push({ address: at, bytes });
-  if (bytes > MAX_COPIED_WORDS * 4) code.i32(at).i32(0).i32(bytes).memoryFill();
-  else
-    forEachPair(bytes / 4, (_, store, offset) =>
-      code
-        .i32(0)
-        .i64(0)
-        .memory(store, at + offset),
-    );
-  return inMemory(type, undefined, at);
+  if (bytes > MAX_COPIED_WORDS * 4) {
+    pushAddress(place, f);
+    code.i32(0).i32(bytes).memoryFill();
+    return place;
+  }
+  forEachPair(bytes / 4, (_, store, offset) => {
+    pushBase(place, f);
+    code.i64(0).memory(store, at + offset);
+  });
+  return place;
 }
 
 /** Pushes the value of a place from `newPlace`. */

@@ -61,6 +61,11 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     return this.#bytes.length;
   }
 
+  /** The number of parameters and locals. */
+  get localCount(): number {
+    return this.parameters.length + this.#locals.length;
+  }
+
   /** Returns a local. If it was released before, it still holds its old value. */
   local(type: ValueType): Local {
     const known = this.#free.get(type)?.pop();
@@ -280,7 +285,7 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     }
     body.all(this.#bytes.view());
     body.byte(END);
-    requireSizes({ functionBytes: body.length, locals: this.parameters.length + this.#locals.length });
+    requireSizes({ functionBytes: body.length, locals: this.localCount });
     return body;
   }
 

@@ -125,9 +125,9 @@ export interface ExprOf {
   enabled: { readonly step: StepReference; readonly strict?: boolean | undefined };
   /**
    * The operand's value if it belongs to the node's type, otherwise a `range` fault. Occurs at assignments, sends,
-   * fields, keys.
+   * fields, keys. If `keepsBounds`, the inferred bounds are those of the operand, provided that they fit.
    */
-  check: { readonly operand: Expr };
+  check: { readonly operand: Expr; readonly keepsBounds?: true };
   /** The operand's value. `none` is a fault. The node's type is the T of the operand's `T?`. */
   require: { readonly operand: Expr };
   /** The operand in the state after the step. Occurs only in step invariants and temporal properties. */

@@ -53,5 +53,6 @@ export function lowerCallOfRecursive(use: ast.Expr, definition: number, node: No
 
 function lowerAs(expr: ast.Expr, type: ir.Type, context: Context): ir.Expr {
   const value = asArgument(lowerExpr(expr, context), type);
-  return isAlwaysInType(value, type) ? value : { kind: "check", type, span: value.span, operand: value };
+  if (isAlwaysInType(value, type)) return value;
+  return { kind: "check", type, span: value.span, operand: value, keepsBounds: true };
 }
