@@ -3,7 +3,7 @@ import { isOverlapping, type Source, type Span } from "../source.js";
 import type { Declaration, Name } from "../syntax/ast.js";
 import { scan } from "../syntax/tokens.js";
 import { variantsIn } from "../syntax/visit.js";
-import type { Answerable } from "./lab.js";
+import type { Answerable, Lab } from "./lab.js";
 
 /** Returns the global names that a declaration introduces. */
 export function namesOf(d: Declaration): readonly Name[] {
@@ -56,6 +56,14 @@ export function reachedFrom(roots: Iterable<Declaration>, next: (d: Declaration)
   const reached = new Set(roots);
   for (const d of reached) for (const each of next(d)) reached.add(each);
   return reached;
+}
+
+/** Returns the declarations of a lab, without the hidden helpers that only its solution uses. */
+export function keptDeclarations({ spec, hidden, exercises, resolved }: Lab): ReadonlySet<Declaration> {
+  return reachedFrom(
+    spec.declarations.filter((d) => !(hidden.includes(d) && isHelper(d))),
+    (d) => (exercises.some(({ declaration }) => declaration === d) ? [] : usesIn(d, resolved).map(declarationOf)),
+  );
 }
 
 export interface Replacement {

@@ -11,6 +11,7 @@ import {
   declarationOf,
   headingOf,
   isHelper,
+  keptDeclarations,
   namesOf,
   reachedFrom,
   replaceSpans,
@@ -93,10 +94,7 @@ function combine(lab: Lab, answer: TakenAnswer): { readonly source: Source; read
   const replaced = new Map(
     lab.exercises.map(({ declaration }, at) => [declaration as Declaration, answer.written[at]]),
   );
-  const needed = reachedFrom(
-    lab.spec.declarations.filter((d) => !(lab.hidden.includes(d) && isHelper(d))),
-    (d) => (replaced.has(d) ? [] : usesIn(d, lab.resolved).map(declarationOf)),
-  );
+  const needed = keptDeclarations(lab);
   const pieces: Piece[] = [];
   let text = "";
   const add = (d: Declaration, from: Source): void => {

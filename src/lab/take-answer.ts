@@ -1,10 +1,10 @@
 import { type Diagnostic, inExcerpt } from "../diagnostic.js";
-import { builtins } from "../model/symbols.js";
 import { Source, type Span } from "../source.js";
 import type { Declaration } from "../syntax/ast.js";
 import { macrosIn } from "../syntax/grammar.js";
 import { parse } from "../syntax/parse.js";
 import { scan } from "../syntax/tokens.js";
+import { changedCalls } from "./builtin-calls.js";
 import { headingOf, isHelper, namesOf, reachedFrom, wordsIn } from "./declarations.js";
 import * as errors from "./errors.js";
 import type { Answerable, Lab } from "./lab.js";
@@ -60,9 +60,7 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
     return [...own].filter((d) => isHelper(d) && namesOf(d).some(({ text }) => words.has(text)));
   });
   const helpers = [...own].filter((d) => reached.has(d));
-  const labWords = new Set(wordsIn(lab.source, { start: 0, end: lab.source.text.length }));
-  for (const { text, span } of helpers.flatMap(namesOf))
-    if (builtins.has(text) && labWords.has(text)) problems.push(errors.builtinReplaced(span, text));
+  problems.push(...changedCalls(lab, [...written, ...helpers]));
 
   const rest = spec.declarations.filter((d) => !reached.has(d) && !(own.has(d) && isHelper(d)));
   const ignored = editsOf(lab, rest, source, header === "");

@@ -1,3 +1,4 @@
+import { hidesBuiltin } from "../model/names/builtin-names.js";
 import { processNamedBy } from "../model/symbols.js";
 import type { Span } from "../source.js";
 import type { BinaryOperator, Expr, ExprNode, Node } from "../syntax/ast.js";
@@ -137,7 +138,7 @@ function builtinMutants(e: ExprNode<"call">, { source, typed }: Context, parent:
     ...rewritten(e, source.slice(argument.span), isSimple(argument) ? OPERAND : 0, parent),
     description: `${quoted(source, e.span)} to ${quoted(source, argument.span)}`,
   }));
-  return [replaced(source, e.callee.span, other), ...kept];
+  return hidesBuiltin(typed.resolved.globals.get(other)) ? kept : [replaced(source, e.callee.span, other), ...kept];
 }
 
 /** Negates a condition, unless another mutant has that effect or negates its parts. */

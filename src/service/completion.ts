@@ -1,3 +1,4 @@
+import { hidesBuiltin } from "../model/names/builtin-names.js";
 import { type AnySymbol, builtins, type ProcessSymbol, processNamedBy, type ResolvedSpec } from "../model/symbols.js";
 import type { Type } from "../model/typed-spec.js";
 import type * as ast from "../syntax/ast.js";
@@ -198,7 +199,9 @@ class Completion {
           ...this.#bound(boundAt),
           ...(expected === "sentence" ? this.#bound(boundIn) : []),
           ...this.#symbols("variable", "const", "variant", "definition", "type", "channel", "process"),
-          ...[...builtins.keys()].map((name) => itemOf({ kind: "builtin", name })),
+          ...[...builtins.keys()]
+            .filter((name) => !hidesBuiltin(this.analysis.resolved.globals.get(name)))
+            .map((name) => itemOf({ kind: "builtin", name })),
           ...keywords(EXPRESSIONS),
         ];
         return fittingFirst(all, this.analysis, this.start);

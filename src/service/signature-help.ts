@@ -1,3 +1,4 @@
+import { hidesBuiltin } from "../model/names/builtin-names.js";
 import { type AnySymbol, builtins } from "../model/symbols.js";
 import { findOpenBracket, nestingOf, type Token } from "../syntax/tokens.js";
 import type { Analysis } from "./document.js";
@@ -13,7 +14,7 @@ export function signatureHelpAt(analysis: Analysis, offset: number): SignatureHe
   const signatures = signaturesOf(analysis, name);
   if (signatures.length === 0) return undefined;
   const symbol = analysis.resolved.globals.get(name);
-  const doc = symbol === undefined ? undefined : docOf(symbol);
+  const doc = symbol === undefined || (builtins.has(name) && !isOwnCall(symbol)) ? undefined : docOf(symbol);
   const fitting = signatures.findIndex(({ parameters }) => parameters.length > argument);
   return {
     signatures: signatures.map(({ label, parameters }) => ({
@@ -50,11 +51,16 @@ function signaturesOf(analysis: Analysis, name: string): readonly Signature[] {
     .get(name)
     ?.usage.split("` or `")
     .filter((use) => use.startsWith(`${name}(`));
-  if (uses !== undefined)
-    return uses.map((label) => ({ label, parameters: label.slice(name.length + 1, -1).split(", ") }));
   const symbol = analysis.resolved.globals.get(name);
+  if (uses !== undefined && !isOwnCall(symbol))
+    return uses.map((label) => ({ label, parameters: label.slice(name.length + 1, -1).split(", ") }));
   const parameters = symbol === undefined ? [] : parametersOf(analysis, symbol);
   return parameters.length === 0 ? [] : [{ label: `${name}(${parameters.join(", ")})`, parameters }];
+}
+
+/** True if help for a name that is also built in shows the spec's own. Tokens do not separate a macro from a call. */
+function isOwnCall(symbol: AnySymbol | undefined): boolean {
+  return hidesBuiltin(symbol) || (symbol?.kind === "macro" && symbol.declaration.parameters.length > 0);
 }
 
 /** Returns the parameters as they are written, those of a definition with their inferred types. */

@@ -43,7 +43,7 @@ const cases: readonly (readonly [string, readonly string[]])[] = [
   ["var v: L = 1", ["E0204 L"]],
   ["var v: int = w  var w: int = 1", ["E0211 w"]],
   ["var x: int = 0", ["E0201 x"]],
-  ["var size: int = 0", ["E0201 size"]],
+  ["var size: int = 0", ["W0101 size"]],
   ["const idle = 1", ["E0201 idle"]],
   ["def f(x) = 1", ["E0202 x"]],
   ["def f(a, a) = 1", ["E0202 a"]],

@@ -4,6 +4,7 @@ import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import {
   type AnySymbol,
+  builtins,
   declarationNote,
   describeKind,
   firstNote,
@@ -17,9 +18,8 @@ import {
 
 /** `second`: what the name declares here. */
 export function declaredTwice(name: ast.Name, first: AnySymbol, second: AnySymbol["kind"]): Diagnostic {
-  const what = first.kind === "builtin" ? "is a built-in function" : "is declared twice";
   const kinds = [first.kind, second];
-  return error("E0201", name.span, `\`${name.text}\` ${what}`, {
+  return error("E0201", name.span, `\`${name.text}\` is declared twice`, {
     notes: declarationNote(first),
     hint: kinds.every((kind) => kind === "variant")
       ? "a variant belongs to one type: choose another name, or use one type for both"
@@ -351,13 +351,14 @@ export function stepArguments(span: Span, symbol: AnySymbol, parameters: readonl
 }
 
 export function argumentCount(span: Span, symbol: AnySymbol, use: string, expected: string, given: number): Diagnostic {
+  const hides = symbol.kind !== "builtin" && symbol.kind !== "macro" && builtins.has(symbol.name);
   return error(
     "E0221",
     span,
     `\`${symbol.name}\` takes ${expected}, and ${given === 0 ? "none" : given} ${given === 1 ? "is" : "are"} given`,
     {
       notes: declarationNote(symbol),
-      hint: `write \`${use}\``,
+      hint: `write \`${use}\`${hides ? "; to call the built-in function, give yours another name" : ""}`,
     },
   );
 }

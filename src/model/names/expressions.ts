@@ -15,6 +15,7 @@ import {
 import { quote, shortText } from "../errors/quote-expression.js";
 import { nameAcrossLabel } from "../errors/steps.js";
 import { type AnySymbol, builtins, isValue, type ProcessSymbol } from "../symbols.js";
+import { calleeOf } from "./builtin-names.js";
 import { reportRepeatedFields, resolveSelectingPattern, withPattern } from "./patterns.js";
 import { checkLabel, labelIn, processIn, resolveLocal, resolveProcess, resolveStep } from "./processes.js";
 import { bind, labelSinceBinding, type NameContext, type NameResolver, nestedContext } from "./scope.js";
@@ -133,7 +134,7 @@ function countText(count: number): string {
 
 function resolveCall(r: NameResolver, context: NameContext, e: ast.ExprNode<"call">): void {
   for (const argument of e.arguments) resolveExpression(r, context, argument);
-  const symbol = context.scope.find(e.callee.text);
+  const symbol = calleeOf(e, context.scope.find(e.callee.text));
   if (symbol === undefined) {
     reportUnknownFunction(r, context, e);
     return;

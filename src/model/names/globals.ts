@@ -1,13 +1,12 @@
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf, labelsIn, repeatedNames, variantsIn } from "../../syntax/visit.js";
 import { declaredTwice, repeatedName, secondDeclaration } from "../errors/names.js";
-import { type AnySymbol, type BindingSymbol, builtins, type LocalSymbol, type ProcessSymbol } from "../symbols.js";
+import type { AnySymbol, BindingSymbol, LocalSymbol, ProcessSymbol } from "../symbols.js";
 import { type NameResolver, Scope } from "./scope.js";
 
-/** Enters every declaration, variant and built-in into `r.globals`, and returns the outermost scope. */
+/** Enters every declaration and variant into `r.globals`, and returns the outermost scope. */
 export function declareGlobals(r: NameResolver): Scope {
   const scope = new Scope(undefined);
-  for (const name of builtins.keys()) scope.add({ kind: "builtin", name });
   const declare = (name: ast.Name, symbol: AnySymbol) => {
     const other = scope.find(name.text);
     if (other !== undefined) {

@@ -2,12 +2,13 @@ import { suggest } from "../../suggest.js";
 import type * as ast from "../../syntax/ast.js";
 import { stepArguments, unknownLabel, unknownLocal, unknownStep } from "../errors/names.js";
 import type { ActionSymbol, LocalSymbol, ProcessSymbol } from "../symbols.js";
+import { calleeOf } from "./builtin-names.js";
 import { resolveExpression } from "./expressions.js";
 import type { NameContext, NameResolver } from "./scope.js";
 
 export function processIn(context: NameContext, e: ast.Expr): ProcessSymbol | undefined {
-  const name = e.kind === "name" ? e.text : e.kind === "call" ? e.callee.text : undefined;
-  const symbol = name === undefined ? undefined : context.scope.find(name);
+  if (e.kind !== "name" && e.kind !== "call") return undefined;
+  const symbol = e.kind === "name" ? context.scope.find(e.text) : calleeOf(e, context.scope.find(e.callee.text));
   return symbol?.kind === "process" ? symbol : undefined;
 }
 

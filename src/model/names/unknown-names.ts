@@ -1,7 +1,8 @@
 import { suggest } from "../../suggest.js";
 import type * as ast from "../../syntax/ast.js";
-import { bareLocal, unknownName } from "../errors/names.js";
-import { type AnySymbol, isValue } from "../symbols.js";
+import { bareLocal, notAValue, unknownName } from "../errors/names.js";
+import { type AnySymbol, builtins, isValue } from "../symbols.js";
+import { builtinNamed } from "./builtin-names.js";
 import type { NameContext, NameResolver } from "./scope.js";
 
 export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast.ExprNode<"name">): void {
@@ -12,14 +13,20 @@ export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast
       return;
     }
   }
+  const builtin = builtinNamed(e.text);
+  if (builtin !== undefined && outOfScopeHint(r, context, e.text) === undefined) {
+    r.report(notAValue(e.span, builtin));
+    return;
+  }
   const candidates = [...context.scope.visible()].filter(isValue).map((symbol) => symbol.name);
   const suggestion = foreignValue(e.text) ?? suggest(e.text, [...candidates, "true", "false", "none"]);
   r.report(unknownName(e.span, e.text, suggestion, outOfScopeHint(r, context, e.text) ?? valueHint(e.text)));
 }
 
 export function reportUnknownFunction(r: NameResolver, context: NameContext, e: ast.ExprNode<"call">): void {
-  const isFunction = ({ kind }: AnySymbol) => kind === "definition" || kind === "builtin" || kind === "variant";
-  const candidates = [...context.scope.visible()].filter(isFunction).map((symbol) => symbol.name);
+  const isFunction = ({ kind }: AnySymbol) => kind === "definition" || kind === "variant";
+  const own = [...context.scope.visible()].filter(isFunction).map((symbol) => symbol.name);
+  const candidates = [...builtins.keys(), ...own];
   const { span, text } = e.callee;
   r.report(unknownName(span, text, foreignFunction(text) ?? suggest(text, candidates), functionHint(text)));
 }

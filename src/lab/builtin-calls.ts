@@ -1,0 +1,39 @@
+import type { Diagnostic } from "../diagnostic.js";
+import { hidesBuiltin, takesArguments } from "../model/names/builtin-names.js";
+import type { Declaration, VariantDeclaration } from "../syntax/ast.js";
+import { expressionsIn, variantsIn } from "../syntax/visit.js";
+import { keptDeclarations } from "./declarations.js";
+import * as errors from "./errors.js";
+import type { Lab } from "./lab.js";
+
+/**
+ * Reports declarations of an answer that would change what a call in the lab means: from a built-in function to the
+ * answer's name, or from an exercise to the built-in function of its name.
+ */
+export function changedCalls(lab: Lab, declarations: readonly Declaration[]): readonly Diagnostic[] {
+  const called = new Set(
+    [...keptDeclarations(lab)]
+      .filter((d) => !lab.exercises.some(({ declaration }) => declaration === d))
+      .flatMap(expressionsIn)
+      .map((e) => (e.kind === "call" ? lab.resolved.symbolOf.get(e.callee) : undefined))
+      .flatMap((symbol) => (symbol?.kind === "builtin" ? [symbol.name] : [])),
+  );
+  return declarations
+    .flatMap((d): readonly (Declaration | VariantDeclaration)[] => (d.kind === "type" ? variantsIn(d) : [d]))
+    .flatMap((d) => {
+      if (!("name" in d)) return [];
+      const { text, span } = d.name;
+      if (takesArguments(d)) {
+        const isNew = called.has(text) && !isHidingExercise(lab, text);
+        return isNew ? [errors.builtinReplaced(span, text)] : [];
+      }
+      const message = `the lab asks for \`${text}\` with parameters`;
+      return isHidingExercise(lab, text) ? [errors.otherDeclaration(span, message)] : [];
+    });
+}
+
+function isHidingExercise({ exercises, resolved }: Lab, name: string): boolean {
+  return (
+    exercises.some(({ declaration }) => declaration.name.text === name) && hidesBuiltin(resolved.globals.get(name))
+  );
+}
