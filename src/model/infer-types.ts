@@ -3,6 +3,7 @@ import type { ResolvedSpec } from "./symbols.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
 import { type GivenNumbers, Inference, type LatePart } from "./typing/context.js";
 import { declareState, inferDeclaration } from "./typing/declarations.js";
+import { settleOrdered } from "./typing/order.js";
 import { orderFields } from "./typing/records.js";
 import { inferTemplate } from "./typing/statements.js";
 import { BOOL } from "./typing/unify.js";
@@ -35,6 +36,7 @@ function inferPass(resolved: ResolvedSpec, knownOptionals: readonly LatePart[], 
   for (const declaration of resolved.spec.declarations) inferDeclaration(t, declaration);
   for (const sentence of t.labelTemplates) inferTemplate(t, sentence);
   t.runDeferred();
+  settleOrdered(t, t.ordered);
   for (const check of t.finalChecks) check();
   return t;
 }

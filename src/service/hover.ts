@@ -6,7 +6,7 @@ import { partsOf, Unifier } from "../model/typing/unify.js";
 import type { Source, Span } from "../source.js";
 import { briefText, toDatum } from "../values/datum.js";
 import type { Analysis } from "./document.js";
-import { keywordHelpAt } from "./keyword-help.js";
+import { keywordHelpAt, orderHelpAt } from "./keyword-help.js";
 import type { Named } from "./occurrences.js";
 import { rangeOf } from "./positions.js";
 import type { Hover } from "./protocol.js";
@@ -17,7 +17,7 @@ const MAX_VALUE_LENGTH = 200;
 /** Returns the declaration of a name with its type, what it is, and its documentation; or help for a keyword. */
 export function hoverAt(analysis: Analysis, offset: number): Hover | undefined {
   const found = analysis.nameAt(offset);
-  if (found === undefined) return keywordHelpAt(analysis, offset);
+  if (found === undefined) return orderHelpAt(analysis, offset) ?? keywordHelpAt(analysis, offset);
   const { named, span } = found;
   const parts = [
     `\`\`\`everystep\n${headOf(analysis, named)}\n\`\`\``,
@@ -35,6 +35,8 @@ export function kindText(named: Named): string {
 }
 
 export function docOf(named: Named): string | undefined {
+  if (named.kind === "builtin" && (named.name === "min" || named.name === "max"))
+    return "Uses the order of `<`: sets and sequences compare by size, then by their elements.";
   if (!("declaration" in named)) return undefined;
   return "doc" in named.declaration ? named.declaration.doc : undefined;
 }

@@ -99,6 +99,16 @@ const HELP_BY_WORDS: ReadonlyMap<string, string> = new Map(
   HELP.flatMap(([words, help]) => words.split(", ").map((each) => [each, help] as const)),
 );
 
+const ORDER_HELP =
+  "`<`, `<=`, `>` and `>=` order all values but symmetric ones. Sets and sequences compare by size, then by their " +
+  "elements. For inclusion, write `a subset of b`.";
+
+/** Returns help for a sign of order at an offset. */
+export function orderHelpAt({ parsed: { tokens }, source }: Analysis, offset: number): Hover | undefined {
+  const token = tokens.find(({ text, span }) => /^[<>]=?$/.test(text) && span.start <= offset && offset < span.end);
+  return token && { contents: { kind: "markdown", value: ORDER_HELP }, range: rangeOf(source, token.span) };
+}
+
 /** Returns one line of help for the keyword at an offset. */
 export function keywordHelpAt({ parsed: { tokens }, source }: Analysis, offset: number): Hover | undefined {
   const at = tokens.findIndex(({ kind, span }) => kind === "word" && span.start <= offset && offset <= span.end);

@@ -184,8 +184,13 @@ function partialForms(g: Gen, sort: Sort, depth: number, scope: Scope): readonly
     const [x, deeper] = g.taken(scope, value);
     return () => one(row, text, { x, 0: of(set), 1: expression(g, body, depth, deeper) });
   };
+  const extreme = (): Piece => {
+    const text = oneOf(g.random, ["min($0, $1)", "max($0, $1)", "min({$0, $1})", "max({$0, $1})"]);
+    return one("min and max of any values", text, { 0: of(sort), 1: of(sort) });
+  };
   return [
     ...forms,
+    ...(sort.kind === "option" ? [] : [extreme]),
     bound({ kind: "set", of: sort }, "the x in S: p", "(the $x in $0: $1)", sort, BOOL),
     bound(MSG, "let x = e;pattern V(p)", "(let Num($x) = $0: $1)", INT, sort),
   ];

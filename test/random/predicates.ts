@@ -1,7 +1,7 @@
 import { oneOf } from "../support/mutations.js";
 import { expression, type Form } from "./expressions.js";
 import type { Gen, Scope } from "./gen.js";
-import { BOOL, COLOR, INT, type Sort } from "./sorts.js";
+import { BOOL, COLOR, INT, isSymmetric, type Sort } from "./sorts.js";
 import type { Filling, Piece } from "./template.js";
 
 /** Boolean expressions, by the rows of the language's tables. */
@@ -46,6 +46,8 @@ function comparisons(g: Gen, depth: number, scope: Scope): readonly Form[] {
   const set: Sort = { kind: "set", of: drawn };
   const pair: Sort = { kind: "tuple", items: [INT, INT] };
   const maybe: Sort = drawn.kind === "option" ? drawn : { kind: "option", of: drawn };
+  const ordered: Form = () =>
+    one("< of any values", `($0 ${oneOf(g.random, ["<", "<=", ">", ">="])} $1)`, { 0: of(drawn), 1: of(drawn) });
   return [
     two("==", drawn),
     two("==", drawn),
@@ -55,6 +57,7 @@ function comparisons(g: Gen, depth: number, scope: Scope): readonly Form[] {
     two(">", INT),
     two(">=", INT),
     () => one("< of tuples", `($0 ${oneOf(g.random, ["<", "<=", ">", ">="])} $1)`, { 0: of(pair), 1: of(pair) }),
+    ...(isSymmetric(drawn) ? [] : [ordered]),
     () => one("in", "($0 in $1)", { 0: of(drawn), 1: g.walked(drawn, depth, scope) }),
     () => one("not in", "($0 not in $1)", { 0: of(drawn), 1: g.walked(drawn, depth, scope) }),
     two("subset of", set),

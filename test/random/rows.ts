@@ -24,6 +24,7 @@ export const ROWS: Readonly<Record<string, readonly string[]>> = {
   ],
   expressions: [
     ...["~>", "until", "always", "eventually", "e'", "<=>", "=>", "or", "and", "not", "==", "!=", "T == T?", "== none"],
+    ...["< of any values", "min and max of any values"],
     ...["S == {}", "s == []", "<", "<=", ">", ">=", "< of tuples", "in", "not in", "subset of", "P(i) at L"],
     ...[
       "P(i) at {L, M}",

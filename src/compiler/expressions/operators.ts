@@ -3,7 +3,7 @@ import type { ExprNode, Type } from "../../model/ir.js";
 import { BOOL, boundsOf, isSubtype, join, range } from "../../values/bounded-types.js";
 import { arithmeticBounds } from "../../values/infer-bounds.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
-import { isWide, wordsOf } from "../layout/value-encoding.js";
+import { isOrdered, isWide, wordsOf } from "../layout/value-encoding.js";
 import { comparePlaces, pushOperand } from "../values/compare.js";
 import { checkRange, convert } from "../values/convert.js";
 import { popToPlace } from "../values/places.js";
@@ -71,7 +71,7 @@ function divide(left: Local, right: Local, mayBeNegative: boolean, operator: "di
 
 const COMPARISONS = { "<": "lt", "<=": "le", ">": "gt", ">=": "ge" } as const;
 
-/** Compares ints or tuples. The images of small tuples are in the order of the values. Fails if a value is `none`. */
+/** Compares in the canonical order, by images if they are in that order. Fails if an item of a tuple is `none`. */
 export function evaluateComparison(expr: ExprNode<"compare">, f: FunctionContext): Type {
   const { code, typing } = f;
   const type = join(typing.of(expr.left), typing.of(expr.right));
@@ -94,7 +94,7 @@ export function evaluateComparison(expr: ExprNode<"compare">, f: FunctionContext
     return popToPlace(type, f);
   });
   if (left === undefined || right === undefined) throw new Error("internal error: a comparison of one value");
-  if (!isWide(type)) {
+  if (isOrdered(type)) {
     for (const place of [left, right]) pushOperand(place, f);
     code.op(`i64.${comparison}_u`);
     return BOOL;

@@ -160,7 +160,7 @@ export function evaluateComparison(expr: ExprNode<"compare">, frame: Frame): boo
   return isOrdered(expr.operator, compare(left, evaluateOrdered(expr.right, frame)));
 }
 
-/** Evaluates an int or a tuple of ints. A part that is `none` cannot be ordered. */
+/** Evaluates an operand of `<`. It must not be `none`, or a tuple with that item. Deeper down, `none` comes first. */
 function evaluateOrdered(side: Expr, frame: Frame): Value {
   const value = evaluate(side, frame);
   if (hasNone(value)) throw noneWithin(side, frame);
@@ -168,7 +168,7 @@ function evaluateOrdered(side: Expr, frame: Frame): Value {
 }
 
 function hasNone(value: Value): boolean {
-  return value === null || (value instanceof Product && value.items.includes(null));
+  return value === null || (value instanceof Product && value.shape.kind === "tuple" && value.items.includes(null));
 }
 
 function isOrdered(operator: Comparison, order: number): boolean {

@@ -66,7 +66,7 @@ export interface ExprOf {
   not: { readonly operand: Expr };
   negate: { readonly operand: Expr };
   arithmetic: { readonly operator: Arithmetic; readonly left: Expr; readonly right: Expr };
-  /** Compares ints, or tuples of ints lexicographically. */
+  /** Compares in the canonical order. An operand that is a tuple with the item `none` is a fault. */
   compare: { readonly operator: Comparison; readonly left: Expr; readonly right: Expr };
   equal: { readonly negated: boolean; readonly left: Expr; readonly right: Expr };
   and: { readonly left: Expr; readonly right: Expr };

@@ -1,6 +1,6 @@
 import type * as ast from "../../syntax/ast.js";
 import type * as ir from "../ir.js";
-import { type Context, INT, readBinding } from "./context.js";
+import { BOOL, type Context, INT, readBinding } from "./context.js";
 import { lowerExpr, lowerValue, type NodeBase, requireValue } from "./expressions.js";
 import { lowerBinders } from "./patterns.js";
 import { elementTypeOf } from "./references.js";
@@ -14,7 +14,24 @@ export function lowerBuiltin(name: string, expr: ast.ExprNode<"call">, node: Nod
     // An appended element may be `none`. Every other argument is a value.
     name === "append" && i === 1 ? lowerExpr(argument, context) : lowerValue(argument, context),
   );
-  return { kind: "builtin", ...node, name: builtinName(name, expr), arguments: values };
+  const builtin = builtinName(name, expr);
+  if (builtin !== "least" && builtin !== "greatest")
+    return { kind: "builtin", ...node, name: builtin, arguments: values };
+  if (values.every(({ type }) => type.kind === "int" || type.kind === "range"))
+    return { kind: "builtin", ...node, type: INT, name: builtin, arguments: values };
+  return lowerChoice(builtin === "least" ? "<=" : ">=", values, node, context);
+}
+
+/** Lowers `min(a, b)` and `max(a, b)` of values other than ints to a comparison and an `if`. */
+function lowerChoice(operator: ir.Comparison, values: readonly ir.Expr[], node: NodeBase, context: Context): ir.Expr {
+  const named = values.map((value) => ({ value, binding: context.newBinding("", value.type) }));
+  const [left, right] = named.map(({ value, binding }) => readBinding(binding, value.span));
+  if (left === undefined || right === undefined) throw new Error("lower: a choice without two values");
+  const condition: ir.Expr = { kind: "compare", type: BOOL, span: node.span, operator, left, right };
+  return named.reduceRight<ir.Expr>(
+    (body, { value, binding }) => ({ kind: "let", ...node, pattern: { kind: "binding", binding }, value, body }),
+    { kind: "if", ...node, condition, then: left, else: right },
+  );
 }
 
 function builtinName(name: string, expr: ast.ExprNode<"call">): ir.Builtin {

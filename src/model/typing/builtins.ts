@@ -5,9 +5,10 @@ import type { Type } from "../typed-spec.js";
 import { elementHint } from "./collections.js";
 import type { Inference } from "./context.js";
 import { addEachHint, indexHint } from "./error-hints.js";
-import { check, infer } from "./expressions.js";
+import { infer } from "./expressions.js";
 import { symmetricTypeIn } from "./infinite-types.js";
-import { inferElements, type MismatchHint, requireOrdered } from "./operators.js";
+import { inferElements, type MismatchHint, reportUnlike } from "./operators.js";
+import { operandType, requireOrdered } from "./order.js";
 import { ERROR_TYPE, INT, seqOf, setOf } from "./unify.js";
 
 export function inferBuiltin(t: Inference, e: ast.ExprNode<"call">, name: string, hint: Type | undefined): Type {
@@ -103,16 +104,22 @@ function requireNoSymmetric(t: Inference, e: ast.Expr, of: Type, what: string): 
 
 /** `min(S)`, `min(a, b)` */
 function inferExtreme(t: Inference, name: "min" | "max", first: ast.Expr, second: ast.Expr | undefined): Type {
-  if (second !== undefined) {
-    check(t, first, INT, `\`${name}(a, b)\` compares ints`);
-    check(t, second, INT, `\`${name}(a, b)\` compares ints`);
-    return INT;
+  if (second === undefined) {
+    const of = inferElements(t, first, `\`${name}\` needs a set`);
+    requireOrdered(t, first, of, `\`${name}\``);
+    return of;
   }
-  const of = inferElements(t, first, `\`${name}\` needs a set`);
-  if (requireNoSymmetric(t, first, of, `\`${name}\``)) {
-    requireOrdered(t, first, of, `\`${name}\` compares ints or tuples of ints`);
-  }
-  return of;
+  const before = t.diagnostics.length;
+  const sides = [first, second].map((side) => {
+    const type = infer(t, side);
+    if (side.kind === "none") t.reportMismatch(side, type, INT, `\`${name}\` compares two values`);
+    return type;
+  });
+  const [left = INT, right = INT] = sides.map((type) => operandType(t, type));
+  const joined = t.types.join(left, right);
+  if (joined === undefined && t.diagnostics.length === before) reportUnlike(t, name, [first, second]);
+  if (joined !== undefined) requireOrdered(t, first, joined, `\`${name}\``);
+  return joined ?? ERROR_TYPE;
 }
 
 function inferAppend(t: Inference, first: ast.Expr, second: ast.Expr | undefined, hint: Type | undefined): Type {

@@ -10,6 +10,7 @@ import type { Signature, Type, TypeVariable } from "../typed-spec.js";
 import type { Inference } from "./context.js";
 import { inferActionParameters, inferProcessParameter, inferSignature } from "./declarations.js";
 import { checkDeclared, infer } from "./expressions.js";
+import { orderArguments } from "./order.js";
 import { BOOL, ERROR_TYPE, stateTypeOf } from "./unify.js";
 
 /** `f(a, b)`, or `f` alone. A generic definition or macro gets new types at each use. */
@@ -29,7 +30,7 @@ export function inferUse(
     const name = symbol.declaration.parameters[i]?.name.text;
     checkDeclared(t, argument, parameters[i], (is) => `\`${symbol.name}\` takes ${is} as \`${name}\``);
   });
-  return result;
+  return orderArguments(t, use, symbol.name, signature, result);
 }
 
 function instantiate(t: Inference, use: ast.Node, signature: Signature): Omit<Signature, "parametric"> {

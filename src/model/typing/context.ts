@@ -12,6 +12,7 @@ import type {
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
 import { TypeDescriber } from "./describe-types.js";
 import { conversionHint } from "./error-hints.js";
+import type { OrderedType } from "./order.js";
 import { ERROR_TYPE, isLiteralType, mapParts, seqOf, Unifier } from "./unify.js";
 
 /** The type of an element or a field of the value of `whole`. */
@@ -44,6 +45,10 @@ export class Inference {
   readonly inProgress = new Set<DefinitionSymbol | MacroSymbol>();
   /** Type parameters of definitions, which are never bound. */
   readonly generic = new Set<number>();
+  /** The types that `<`, `min` and `max` have met, outside the definitions that are already generalised. */
+  readonly ordered: OrderedType[] = [];
+  /** Type parameters whose values a definition orders. True for those of operands. */
+  readonly orderedParameters = new Map<TypeVariable, boolean>();
   /** The order of fields of records, by their sorted names. */
   readonly fieldOrder = new Map<string, readonly string[]>();
   /** Sentences of labels, inferred after the body that contains them. */

@@ -8,6 +8,7 @@ import type { Inference } from "./context.js";
 import { check, checkDeclared, infer } from "./expressions.js";
 import { requireFinite } from "./infinite-types.js";
 import { inferElements } from "./operators.js";
+import { settleOrdered } from "./order.js";
 import { inferRecursive } from "./recursion.js";
 import { inferRefines } from "./refinement.js";
 import { inferBlock, inferTemplate } from "./statements.js";
@@ -154,12 +155,14 @@ export function inferSignature(t: Inference, symbol: DefinitionSymbol | MacroSym
   const outerDeferred = t.deferred;
   t.deferred = [];
   const firstId = t.types.nextId;
+  const firstOrdered = t.ordered.length;
   const { declaration: d } = symbol;
   const parameters = inferParameters(t, d);
   const result = inferBody(t, d);
   t.runDeferred();
   t.deferred = outerDeferred;
   const signature = generalise(t, parameters, result, firstId);
+  settleOrdered(t, t.ordered.splice(firstOrdered));
   t.signature.set(symbol, signature);
   return signature;
 }

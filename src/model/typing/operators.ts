@@ -1,10 +1,11 @@
 import type * as ast from "../../syntax/ast.js";
 import { shortText } from "../errors/quote-expression.js";
-import { differentElements, incomparable, mismatch, orderOfSymmetric, typeAsValue } from "../errors/types.js";
+import { differentElements, incomparable, mismatch, typeAsValue } from "../errors/types.js";
 import type { Type } from "../typed-spec.js";
 import type { Inference } from "./context.js";
 import { indexHint } from "./error-hints.js";
 import { check, checkComparedToNone, infer } from "./expressions.js";
+import { requireOrdered } from "./order.js";
 import { BOOL, ERROR_TYPE, INT, isNumeric, seqOf, setOf } from "./unify.js";
 
 export function inferUnary(t: Inference, e: ast.ExprNode<"unary">): Type {
@@ -159,45 +160,17 @@ function inferOrder(t: Inference, e: ast.ExprNode<"binary">): Type {
   const left = infer(t, e.left);
   const right = infer(t, e.right, left);
   if (t.diagnostics.length > before) return BOOL;
-  const but = `\`${e.operator}\` compares ints or tuples of ints`;
-  if (!t.types.unify(left, right)) {
-    const wrong = isOrdered(t, left) ? e.right : e.left;
-    t.reportMismatch(
-      wrong,
-      t.typeOf.get(wrong) ?? BOOL,
-      INT,
-      isOrdered(t, left) && isOrdered(t, right) ? `${but} of the same length` : but,
-    );
-    return BOOL;
-  }
-  requireOrdered(t, e.left, left, but);
+  if (t.types.unify(left, right)) requireOrdered(t, e.left, left, `\`${e.operator}\``);
+  else reportUnlike(t, e.operator, [e.left, e.right]);
   return BOOL;
 }
 
-/** Requires an int or a tuple of ints. `but` names the operation that needs an order. */
-export function requireOrdered(t: Inference, e: ast.Expr, type: Type, but: string): void {
-  t.whenKnown(
-    type,
-    (resolved) => {
-      if (resolved.kind === "symmetric") t.report(orderOfSymmetric(e.span, "an order", resolved.declaration.name.text));
-      else if (!isOrdered(t, resolved)) t.report(mismatch(e, t.describe.value(type), but, orderHint(resolved)));
-    },
-    () => t.types.unify(type, INT),
-  );
-}
-
-function orderHint(type: Type): string | undefined {
-  if (type.kind === "set") return "to compare sets, write `a subset of b`";
-  if (type.kind !== "variants") return undefined;
-  const name = type.declaration.name.text;
-  return `give each variant a number: \`def rank(v: ${name}) = match v { … }\``;
-}
-
-/** Binds type variables to int. */
-function isOrdered(t: Inference, type: Type): boolean {
-  const pruned = t.types.nonOptional(type);
-  if (pruned.kind === "tuple") return pruned.items.every((item) => t.types.unify(item, INT));
-  return isNumeric(pruned);
+/** Reports two operands of an order that have different types. Beside an int, the other one is taken as wrong. */
+export function reportUnlike(t: Inference, operator: string, [left, right]: readonly [ast.Expr, ast.Expr]): void {
+  const typeOf = (e: ast.Expr): Type => t.typeOf.get(e) ?? ERROR_TYPE;
+  const [wrong, other] = isNumeric(t.types.nonOptional(typeOf(right))) ? [left, right] : [right, left];
+  const but = `\`${operator}\` compares it with ${t.describe.value(typeOf(other))}`;
+  t.reportMismatch(wrong, typeOf(wrong), typeOf(other), but);
 }
 
 function inferMembership(t: Inference, e: ast.ExprNode<"binary">): Type {

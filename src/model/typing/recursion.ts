@@ -3,6 +3,7 @@ import type { DefinitionSymbol } from "../symbols.js";
 import type { Inference } from "./context.js";
 import { generalise, inferParameters } from "./declarations.js";
 import { checkDeclared } from "./expressions.js";
+import { settleOrdered } from "./order.js";
 import { inferAnnotation } from "./type-annotations.js";
 import { ERROR_TYPE } from "./unify.js";
 
@@ -14,6 +15,7 @@ export function inferRecursive(t: Inference, members: readonly DefinitionSymbol[
   const outerDeferred = t.deferred;
   t.deferred = [];
   const firstId = t.types.nextId;
+  const firstOrdered = t.ordered.length;
   const assumed = members.map((symbol) => {
     const { declaration: d } = symbol;
     const written = d.result && inferAnnotation(t, d.result);
@@ -36,6 +38,7 @@ export function inferRecursive(t: Inference, members: readonly DefinitionSymbol[
   for (const { symbol, result, actual } of inferred) t.settlePart(symbol.declaration.body, result, actual);
   const types = inferred.flatMap(({ parameters, result }) => [...parameters, result]);
   const { parametric } = generalise(t, types, ERROR_TYPE, firstId);
+  settleOrdered(t, t.ordered.splice(firstOrdered));
   for (const { symbol, parameters, result, actual } of inferred)
     t.signature.set(symbol, { parametric, parameters, result: t.types.join(actual, result) ?? actual });
 }
