@@ -12,6 +12,8 @@ import { resolveNames } from "./model/resolve-names.js";
 import { findNonAtomicSteps } from "./model/steps/atomicity.js";
 import type { TypedSpec } from "./model/typed-spec.js";
 import { isOverlapping, Source } from "./source.js";
+import { locateDiagnostic } from "./sources/locate.js";
+import type { Read } from "./sources/read-log.js";
 import type { Spec } from "./syntax/ast.js";
 import { stackTooSmall } from "./syntax/errors.js";
 import { parse } from "./syntax/parse.js";
@@ -20,10 +22,11 @@ import { scan } from "./syntax/tokens.js";
 export interface CompileOptions extends ModelChoice {
   readonly name?: string;
   /**
-   * Returns the text of the file that a `refines` names, relative to this spec. Throws an `Error` with the reason if
-   * there is none.
+   * Returns the text of a file that an `import` or a `refines` names. The path is relative to this spec, whichever file
+   * names it. Throws an `Error` with the reason if there is none. If one file can have several paths, as with links,
+   * give the function a member `identify` that returns one key for all of them.
    */
-  readonly read?: (path: string) => string;
+  readonly read?: Read;
   /** Also warns about steps that touch several shared variables at once. */
   readonly atomicity?: boolean;
 }
@@ -35,7 +38,7 @@ export interface Compilation {
   readonly models: readonly string[];
   /** Errors in the order of the text. If there are none, warnings: an error might have caused them. */
   readonly diagnostics: readonly Diagnostic[];
-  /** The text that the spans refer to: the spec, followed by the constants that were passed in. */
+  /** The file table that the spans refer to: the spec, the constants that were passed in, and imported files. */
   readonly source: Source;
 }
 
@@ -95,7 +98,7 @@ export function createTreeCompiler(
   let latest = examined;
   return (options) => {
     const chosen = chooseModel(spec, file, options);
-    if (latest?.spec !== chosen.spec) latest = examine(chosen.spec, read);
+    if (latest?.spec !== chosen.spec) latest = examine(chosen, read);
     return compileChosen(chosen, latest, models, options);
   };
 }
@@ -107,8 +110,8 @@ export interface Examined {
   readonly typed: ReturnType<typeof inferTypes>;
 }
 
-function examine(spec: Spec, read: CompileOptions["read"]): Examined {
-  const resolved = resolveNames(spec, read);
+function examine({ spec, source }: Chosen, read: CompileOptions["read"]): Examined {
+  const resolved = resolveNames(spec, read, source);
   return { spec, resolved, typed: inferTypes(resolved.resolved) };
 }
 
@@ -118,19 +121,22 @@ function compileChosen(
   models: readonly string[],
   options: Pick<CompileOptions, "atomicity">,
 ): Compilation {
+  // Without imports, names may have been resolved without the text.
+  const source = resolved.resolved.source.others.length > 0 ? resolved.resolved.source : chosen.source;
+  if (resolved.isIncomplete) return toCompilation(undefined, models, source, resolved.diagnostics);
   const found = [...chosen.diagnostics, ...resolved.diagnostics, ...typed.diagnostics];
   const errors = found.filter(isError);
   if (errors.length > 0) {
     const isNew = ({ span }: Diagnostic) => !errors.some((each) => span && each.span && isOverlapping(span, each.span));
     const bounds = boundErrors(typed.typed, chosen.model).filter(isNew);
-    return toCompilation(undefined, models, chosen.source, [...errors, ...bounds]);
+    return toCompilation(undefined, models, source, [...errors, ...bounds]);
   }
-  const lowered = lowerToIr(typed.typed, chosen.model, chosen.source, evaluateConstants);
+  const lowered = lowerToIr(typed.typed, chosen.model, source, evaluateConstants);
   const constants = lowered.model === undefined ? [] : examineConstants(lowered.model);
   const refinements = lowered.model === undefined || constants.length > 0 ? [] : examineRefinements(lowered.model);
   // Too many uses of macros are refused above, and would take too long here.
   const steps = options.atomicity && lowered.model !== undefined ? findNonAtomicSteps(resolved.resolved) : [];
-  return toCompilation(lowered.model, models, chosen.source, [
+  return toCompilation(lowered.model, models, source, [
     ...found,
     ...steps,
     ...missingClaims(typed.typed),
@@ -141,11 +147,14 @@ function compileChosen(
 }
 
 /** Warns about a spec without claims that has definitions that look like claims. */
-function missingClaims({ resolved: { spec }, signature }: TypedSpec): readonly Diagnostic[] {
+function missingClaims({ resolved: { spec, imported }, signature }: TypedSpec): readonly Diagnostic[] {
   if (spec.declarations.some(({ kind }) => kind === "claim" || kind === "refines")) return [];
   const candidates = [...signature].filter(
     ([symbol, { parameters, result }]) =>
-      symbol.kind === "definition" && parameters.length === 0 && result.kind === "bool",
+      symbol.kind === "definition" &&
+      !imported.has(symbol.declaration) &&
+      parameters.length === 0 &&
+      result.kind === "bool",
   );
   const names = candidates.map(([{ name }]) => name);
   return names.length === 0 ? [] : [noClaims(spec.name.span, spec.name.text, names)];
@@ -159,6 +168,6 @@ function toCompilation(
 ): Compilation {
   const errors = diagnostics.filter(isError);
   const reported = errors.length > 0 ? errors : diagnostics;
-  const ordered = inTextOrder(reported);
+  const ordered = inTextOrder(reported).map((each) => locateDiagnostic(each, source));
   return { model: errors.length > 0 ? undefined : model, models, diagnostics: ordered, source };
 }

@@ -81,7 +81,7 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   // The report is already printed, so a run that cannot be saved still has its verdict.
   if (command.out !== undefined) {
     const { saveRun } = await import("../node/saved-run.js");
-    saveRun(command.out, { result, source });
+    saveRun(command.out, { result, source, files: model.tree.files });
   }
   check.saved?.finish(result);
   return hasRightColumns ? statusOf(result, command.strict) : status.wrong;

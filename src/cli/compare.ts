@@ -10,9 +10,8 @@ import { loadRun } from "../node/saved-run.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { loadModel, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { splitConstants } from "./explorer-spec.js";
 import { Interrupt } from "./interrupt.js";
-import { compileSaved } from "./saved-model.js";
+import { compileSaved, savedSpec } from "./saved-model.js";
 import { termination } from "./supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
@@ -73,7 +72,7 @@ export async function runCompare(path: string, command: CompareCommand): Promise
 function secondOptions(command: CompareCommand, saved: Saved | undefined): SpecOptions {
   const model = command.with ?? command.model;
   if (model !== undefined || saved === undefined || command.view === undefined) return { ...command, model };
-  const constants = { ...splitConstants(saved.source.text).constants, ...command.constants };
+  const constants = { ...savedSpec(saved.source).constants, ...command.constants };
   return { ...command, model: saved.result.model, constants };
 }
 

@@ -107,7 +107,7 @@ export function collectNames(text: string, before: readonly string[] = []): read
 export function parseConstants(texts: readonly string[]): Record<string, string> {
   const values = new Map<string, string>();
   for (const text of texts) {
-    const [, name, value] = /^\s*(\p{L}[\p{L}\d_]*)\s*=(.*)$/su.exec(normalizeName(text)) ?? [];
+    const [, name, value] = /^\s*((?:\p{L}[\p{L}\d_]*\.)?\p{L}[\p{L}\d_]*)\s*=(.*)$/su.exec(normalizeName(text)) ?? [];
     if (name === undefined || value === undefined || value.trim() === "") throw malformedConstant(text);
     if (values.has(name)) throw constantTwice(name);
     values.set(name, value.trim());

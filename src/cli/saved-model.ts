@@ -1,10 +1,26 @@
 import { createFileCompiler } from "../node/compile-file.js";
 import type { Run } from "../node/saved-run.js";
+import type { Source } from "../source.js";
 import { splitConstants } from "./explorer-spec.js";
 
-/** Compiles the text in a saved run, with its model and its constants, as if it stood in the file at `path`. */
-export function compileSaved(path: string, { result, source }: Run, root?: string) {
-  const { text, constants } = splitConstants(source.text);
+/** Compiles the texts in a saved run, with its model and its constants, as if the spec stood in the file at `path`. */
+export function compileSaved(path: string, { result, source, files }: Run, root?: string) {
+  const { text, constants } = savedSpec(source);
   const options = { model: result.model, constants };
-  return { compilation: createFileCompiler(path, text, root)(options), options };
+  const stored =
+    files ?? source.others.flatMap((each) => (each.path ? [{ path: each.path, text: each.source.text }] : []));
+  return { compilation: createFileCompiler(path, text, root, undefined, stored)(options), options };
+}
+
+/** Returns the text of the spec in a saved run, and the values of `--const`. */
+export function savedSpec(source: Source): ReturnType<typeof splitConstants> {
+  if (source.others.length === 0) return splitConstants(source.text);
+  const given = source.others.filter(({ path }) => path === undefined).map((each) => each.source.text);
+  const pairs = given.map((text) => [text.slice(0, text.indexOf("=")), text.slice(text.indexOf("=") + 1)]);
+  return { text: source.text, constants: Object.fromEntries(pairs) };
+}
+
+/** Joins the texts of a file table. A run of 0.2.0 has the values of `--const` in this form. */
+export function wholeText({ text, others }: Source): string {
+  return [text, ...others.map(({ source }) => source.text)].join("\n");
 }

@@ -14,7 +14,7 @@ import type { Style } from "../report/style.js";
 import { formatHeadingLines } from "../report/text.js";
 import { loadModel } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { compileSaved } from "./saved-model.js";
+import { compileSaved, wholeText } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export interface StepCommand extends SpecOptions {
@@ -38,7 +38,7 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
       ? undefined
       : loadWalk(command.from, stepper, style, (saved) => compileSaved(path, saved, command.root).compilation.model);
   const save = (file: string, visits: readonly Visit[]) =>
-    saveRun(file, { result: walkResult(visits, stepper), source: model.source });
+    saveRun(file, { result: walkResult(visits, stepper), source: model.source, files: model.tree.files });
   const walk = new Walk(stepper, { style, start: loaded?.visits, save });
   writeOut(`${formatHeadingLines(stepper.about, style).join("\n")}\n${loaded?.report ?? ""}${walk.show()}`);
   if (process.stdin.isTTY) writeOut(style.faint("\nType the number of a step. `help` lists the other commands.\n"));
@@ -97,7 +97,7 @@ function loadWalk(
   if (replayed === undefined) throw runOfOtherSpec(path, stepper.about.file);
   const after = replayed.steps.flatMap((step) => (step.state === undefined ? [] : [{ state: step.state, step }]));
   const visits = [{ state: replayed.start, step: undefined }, ...after];
-  const isSameModel = source.text === stepper.model.source.text && result.model === stepper.about.model;
+  const isSameModel = wholeText(source) === wholeText(stepper.model.source) && result.model === stepper.about.model;
   if (isSameModel && replayed.isIdentical) return { visits, report: "" };
   const runs = describeReplay(run, stepper, replayed);
   const report = replayed.isIdentical ? `${formatResultLines(runs, style).join("\n")}\n` : formatTwoRuns(runs, style);

@@ -4,6 +4,7 @@ import { createFileCompiler, type FileCompilation } from "../node/compile-file.j
 import { CallError, noModels, orCallError } from "../node/errors.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { plain } from "../report/style.js";
+import { withoutLibraries } from "./libraries.js";
 import type { Shard } from "./options.js";
 import { readSpec } from "./read-spec.js";
 
@@ -27,12 +28,14 @@ export class TestFile {
     private readonly isInShard: (at: number) => boolean,
   ) {}
 
-  /** Reads the files. Their models, in order, are distributed among the shards in turn. */
+  /** Reads the files, and leaves out libraries. Their models, in order, are distributed among the shards in turn. */
   static all(paths: readonly string[], { part, parts }: Shard = { part: 1, parts: 1 }): readonly TestFile[] {
     let before = 0;
-    return paths.map((path) => {
+    const found = paths.map((path) => {
       const text = orCallError(() => readSpec(path));
-      const declared = typeof text === "string" ? declaredModels(text) : [];
+      return { path, text, declared: typeof text === "string" ? declaredModels(text) : [] };
+    });
+    return withoutLibraries(found).map(({ path, text, declared }) => {
       const models = declared.length === 0 ? [undefined] : declared;
       const first = before;
       before += models.length;

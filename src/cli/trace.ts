@@ -42,7 +42,7 @@ export function runTrace(path: string, { format, ...display }: TraceCommand): Ex
   return status.holds;
 }
 
-/** A run has no other files. Those that the spec refines are read where it was. */
+/** A run of 0.2.0 has no other files. Those that its spec refines are read where it was. */
 function compileRun(run: Run) {
   const { compilation, options } = compileSaved(run.source.name, run);
   if (compilation.model === undefined) printDiagnostics(compilation, "text");

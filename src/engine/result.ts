@@ -129,6 +129,8 @@ export interface Wait {
   /** Line of the condition, counted from 1, and its text as written: `when not chosen[2]`. */
   readonly line: Count;
   readonly text: string;
+  /** The name of the file that has the line, if it is an imported one. */
+  readonly file?: string | undefined;
   /** The first branches that are blocked there. `untold` counts the others. */
   readonly ways: readonly WaitingWay[];
   readonly untold: Count;

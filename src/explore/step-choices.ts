@@ -5,8 +5,10 @@ import { formatOneLine } from "../report/explain-violation.js";
 import { joinWords } from "../report/phrases.js";
 import { groupBy, hasForm } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
+import { formatLine } from "../report/source-excerpt.js";
 import { formatMailbox } from "../report/step.js";
 import { formatDatum } from "../report/values.js";
+import { lineAt } from "../sources/locate.js";
 import type { Datum } from "../values/datum.js";
 import { bindingsOf } from "../values/evaluation-rules.js";
 import { isSameValue, type ValueDifference, valueKey } from "./state-differences.js";
@@ -82,7 +84,7 @@ export class ChoiceComparison {
     const { source } = this.#model;
     const { span } = binder.set;
     const set = `${name} in ${formatOneLine(source.slice(span))}`;
-    return `line ${source.lineOf(span.start)}: ${set} — ${name} can be ${offered}, but not ${wanted}`;
+    return `${formatLine(lineAt(source, span.start))}: ${set} — ${name} can be ${offered}, but not ${wanted}`;
   }
 
   /** Records that a step took the place of a recorded one. The changes are those of the two steps. */

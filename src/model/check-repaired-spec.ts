@@ -19,6 +19,8 @@ const UNREADABLE_SPEC = "E0610";
  * original text.
  */
 export function errorsInRepairedSpec({ spec, text }: RepairedSpec, source: Source): readonly Diagnostic[] {
+  // Imported files are not read here, and any name may come from them.
+  if (spec.declarations.some(({ kind }) => kind === "import")) return [];
   const { resolved, diagnostics } = resolveNames(spec);
   const declaring = text.broken.map((piece) => source.slice(originalSpan(text, piece))).filter(mayDeclareNames);
   const claims = text.broken.filter((piece) =>

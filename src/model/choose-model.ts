@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../diagnostic.js";
 import { Source, type Span } from "../source.js";
+import { locateDiagnostic } from "../sources/locate.js";
 import type * as ast from "../syntax/ast.js";
 import { parseExpression } from "../syntax/parse.js";
 import { unknownModel } from "./errors/claims.js";
@@ -15,7 +16,7 @@ export interface Chosen {
   /** The spec with the additional constants added to the chosen model. */
   readonly spec: ast.Spec;
   readonly model: ast.ModelDeclaration | undefined;
-  /** The text of the file, followed by that of the additional constants, so that messages can show both. */
+  /** The file table, with a text `N=3` for each additional constant, so that messages can show it. */
   readonly source: Source;
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -33,7 +34,7 @@ export function chooseModel(spec: ast.Spec, file: Source, choice: ModelChoice): 
     return { spec, model: undefined, source: file, diagnostics: [unknown] };
   }
   const model = named ?? models[0];
-  const values = readValues(file, choice.constants ?? {});
+  const values = readValues(spec, file, choice.constants ?? {});
   if (values.constants.length === 0) return { spec, model, source: values.source, diagnostics: values.diagnostics };
   const completed = withConstants(model, values.constants, spec);
   const others = spec.declarations.filter((declaration) => declaration !== model);
@@ -43,24 +44,25 @@ export function chooseModel(spec: ast.Spec, file: Source, choice: ModelChoice): 
 
 type ConstantValue = ast.ModelDeclaration["constants"][number];
 
-/** Parses the values with offsets after the end of the file, so that each span identifies its text. */
+/** Parses the values, each at its offsets in the file table. */
 function readValues(
+  spec: ast.Spec,
   file: Source,
   constants: Readonly<Record<string, string>>,
 ): Pick<Chosen, "source" | "diagnostics"> & { readonly constants: readonly ConstantValue[] } {
   const read: ConstantValue[] = [];
   const diagnostics: Diagnostic[] = [];
-  let { text } = file;
+  let source = file;
   for (const [name, value] of Object.entries(constants)) {
-    const start = text.length + 1;
+    const start = source.nextStart;
     const from = start + name.length + 1;
-    text = `${text}\n${name}=${value}`;
-    const parsed = parseExpression(new Source(file.name, " ".repeat(from) + value));
-    diagnostics.push(...parsed.diagnostics);
+    source = source.withFile(new Source("--const", `${name}=${value}`));
+    const parsed = parseExpression(new Source(file.name, " ".repeat(from) + value), spec);
+    diagnostics.push(...parsed.diagnostics.map((each) => locateDiagnostic(each, source)));
     if (parsed.expr !== undefined)
       read.push({ name: { text: name, span: { start, end: start + name.length } }, value: parsed.expr });
   }
-  return { constants: read, source: new Source(file.name, text), diagnostics };
+  return { constants: read, source, diagnostics };
 }
 
 function withConstants(

@@ -1,5 +1,7 @@
-import { type Diagnostic, inExcerpt, isError } from "../diagnostic.js";
+import { type Diagnostic, isError } from "../diagnostic.js";
 import { Source } from "../source.js";
+import { locateDiagnostic } from "../sources/locate.js";
+import { storedReader } from "../sources/read-log.js";
 import type * as ast from "../syntax/ast.js";
 import { parseExpression } from "../syntax/parse.js";
 import { allExpressions, declarationsOf, definedOnly } from "../syntax/visit.js";
@@ -8,6 +10,7 @@ import { inferTypes } from "./infer-types.js";
 import { type Expr, type Model, typeName } from "./ir.js";
 import { lowerToIr } from "./lower-to-ir.js";
 import { resolveNames } from "./resolve-names.js";
+import type { Resolution } from "./symbols.js";
 
 /*
  * Compiles expressions about the states of a model that its spec does not contain. They become `show` declarations of a
@@ -28,8 +31,6 @@ export interface Queries {
 }
 
 interface Query {
-  readonly text: string;
-  readonly start: number;
   readonly declaration: ast.ShowDeclaration | undefined;
 }
 
@@ -46,23 +47,24 @@ export function compileConditions(model: Model, texts: readonly string[]): Queri
 }
 
 export function compileQueries(model: Model, texts: readonly string[]): Queries {
-  const { spec, chosen } = model.tree;
+  const { spec, chosen, imported, files } = model.tree;
   const { queries, source, errors } = parseQueries(model, texts);
   if (errors.length > 0) return { model: undefined, expressions: [], diagnostics: errors };
   const bare = chosen && { ...chosen, expectations: [] };
   const declarations = [
-    ...spec.declarations.flatMap((declaration) =>
-      declaration === chosen ? [bare ?? chosen] : declarationsInCopy(declaration),
-    ),
+    ...spec.declarations
+      .filter((each) => !imported.has(each))
+      .flatMap((declaration) => (declaration === chosen ? [bare ?? chosen] : declarationsInCopy(declaration))),
     ...queries.flatMap(({ declaration }) => (declaration === undefined ? [] : [declaration])),
   ];
-  const resolved = resolveWithShows({ ...spec, declarations }, queries);
+  const resolve = (copy: ast.Spec): Resolution => resolveNames(copy, storedReader(files), source);
+  const resolved = resolveWithShows({ ...spec, declarations }, queries, resolve);
   const typed = inferTypes(resolved.resolved);
   const found = [...resolved.diagnostics, ...typed.diagnostics].filter(isError);
   const lowered = found.length > 0 ? undefined : lowerToIr(typed.typed, bare, source);
   if (lowered?.model === undefined) {
     const all = [...found, ...(lowered?.diagnostics ?? [])];
-    return { model: undefined, expressions: [], diagnostics: all.map((each) => relocate(each, queries)) };
+    return { model: undefined, expressions: [], diagnostics: all.map((each) => inQuery(each, source)) };
   }
   const { shows } = lowered.model;
   const expressions = shows.slice(shows.length - texts.length).flatMap(({ value }) => (value ? [value] : []));
@@ -76,9 +78,15 @@ export function compileQueries(model: Model, texts: readonly string[]): Queries 
  * Resolves the copy. An undeclared name in an expression means the `show` of that name. Its value becomes a definition
  * whose name ends in a blank, because the spec may bind the name of a `show` for something else.
  */
-function resolveWithShows(copy: ast.Spec, queries: readonly Query[]): ReturnType<typeof resolveNames> {
-  const plain = resolveNames(copy);
-  const undeclared = new Set(plain.diagnostics.filter(({ code }) => code === "E0203").map(({ span }) => span?.start));
+function resolveWithShows(
+  copy: ast.Spec,
+  queries: readonly Query[],
+  resolve: (copy: ast.Spec) => Resolution,
+): Resolution {
+  const plain = resolve(copy);
+  const undeclared = new Set(
+    plain.diagnostics.filter(({ code }) => code === "E0203" || code === "E0244").map(({ span }) => span?.start),
+  );
   const shows = new Set(
     declarationsOf(copy.declarations, "show").flatMap((show) => (shownValue(show) ? [show.name.text] : [])),
   );
@@ -94,30 +102,30 @@ function resolveWithShows(copy: ast.Spec, queries: readonly Query[]): ReturnType
     const name = { ...each.name, text: `${each.name.text} ` };
     return [define({ ...each, name }, each.value), { ...each, value: nameAt(name, each.value) }];
   });
-  return resolveNames({ ...copy, declarations });
+  return resolve({ ...copy, declarations });
 }
 
-/** Parses the expressions with offsets after the end of the spec, so that each span identifies its text. */
+/** Parses the expressions, each at its offsets in the file table. */
 function parseQueries(model: Model, texts: readonly string[]) {
   const queries: Query[] = [];
   const errors: Diagnostic[] = [];
-  let { text } = model.source;
+  let { source } = model;
   for (const [at, query] of texts.entries()) {
-    const start = text.length + 1;
-    text = `${text}\n${query}`;
+    const start = source.nextStart;
+    source = source.withFile(new Source("expression", query));
     const show = model.tree.spec.declarations.find((each) => each.kind === "show" && each.name.text === query.trim());
     const shown = show?.kind === "show" && !isDeclared(query.trim(), model.tree.spec) ? shownValue(show) : undefined;
-    const parsed = shown === undefined ? parseExpression(new Source("", " ".repeat(start) + query)) : undefined;
+    const parsed =
+      shown === undefined ? parseExpression(new Source("", " ".repeat(start) + query), model.tree.spec) : undefined;
     const value = shown ?? parsed?.expr;
-    const span = { start, end: text.length };
+    const span = { start, end: start + query.length };
     // No name of a spec has a blank.
     const name = { text: `query ${at}`, span };
     const base = { kind: "show", parameters: [], doc: undefined, says: undefined } as const;
-    const found: Query = { text: query, start, declaration: value && { ...base, name, value, span } };
-    queries.push(found);
-    errors.push(...(parsed?.diagnostics ?? []).map((each) => relocate(each, [found])));
+    queries.push({ declaration: value && { ...base, name, value, span } });
+    errors.push(...(parsed?.diagnostics ?? []).map((each) => inQuery(each, source)));
   }
-  return { queries, errors, source: new Source(model.source.name, text) };
+  return { queries, errors, source };
 }
 
 /** Returns the expression that the name of a `show` stands for. One with parameters has no single value. */
@@ -165,11 +173,8 @@ function nameAt({ text }: ast.Name, { span }: ast.Expr): ast.Expr {
   return { kind: "name", text, span };
 }
 
-/** Moves a diagnostic from the text of all expressions to that of its own. */
-function relocate(diagnostic: Diagnostic, queries: readonly Query[]): Diagnostic {
-  const { span } = diagnostic;
-  const query = queries.findLast(({ start }) => span !== undefined && start <= span.start) ?? queries.at(-1);
-  if (query === undefined) return diagnostic;
+/** Words a diagnostic for an expression, and gives it the text of its span as its source. */
+function inQuery(diagnostic: Diagnostic, table: Source): Diagnostic {
   const message = diagnostic.message.replace(/^a `show`/, "an expression about a state");
-  return inExcerpt({ ...diagnostic, message }, new Source("expression", query.text), query.start);
+  return { source: table, ...locateDiagnostic(diagnostic, table), message };
 }

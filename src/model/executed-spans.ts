@@ -28,7 +28,7 @@ export function executedSpans(
   const reached = [...entered].filter((each): each is Statement => "kind" in each);
   const label = labelsIn(declaration.body).find((each) => each.name.text === from);
   const { start } = declaration.span;
-  const head = source.text.slice(start, declaration.body.span.start).replace(/\s*\{?\s*$/, "");
+  const head = source.slice({ start, end: declaration.body.span.start }).replace(/\s*\{?\s*$/, "");
   const spans = new Map<number, Span>();
   const mark = (span: Span): unknown => spans.set(span.start, span);
   mark(label?.span ?? { start, end: start + head.length });

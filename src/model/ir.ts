@@ -2,6 +2,7 @@ import type { Source, Span } from "../source.js";
 import type * as ast from "../syntax/ast.js";
 import type { Binder, Binding, Expr, Pattern, StepReference, Template } from "./ir/expressions.js";
 import type { Type } from "./ir/types.js";
+import type { ResolvedSpec } from "./symbols.js";
 
 /*
  * The model: a spec with resolved names, inferred types and the values of its constants. Both engines read it.
@@ -285,7 +286,9 @@ export interface Model {
   /** The greatest binding number plus one. */
   readonly bindings: number;
   /** The syntax tree, so that further expressions can be compiled in its terms (compile-queries.ts). */
-  readonly tree: { readonly spec: ast.Spec; readonly chosen: ast.ModelDeclaration | undefined };
+  readonly tree: Pick<ResolvedSpec, "spec" | "imported" | "files"> & {
+    readonly chosen: ast.ModelDeclaration | undefined;
+  };
 }
 
 export type Block = readonly Statement[];

@@ -72,7 +72,7 @@ function lowerSpec(
   context: Context,
   declared = context.typed.resolved.spec.declarations,
 ): ir.Model {
-  const { spec } = context.typed.resolved;
+  const { spec, imported, files } = context.typed.resolved;
   const processes = declarationsOf(declared, "process").map((declaration) => context.process(declaration));
   for (const [i, action] of declarationsOf(declared, "action").entries()) context.actionOf.set(action, i);
   for (const [i, process] of processes.entries()) context.processOf.set(process.declaration, i);
@@ -125,7 +125,7 @@ function lowerSpec(
     definitions: context.definitions,
     sites: context.sites,
     bindings: context.bindingCount,
-    tree: { spec, chosen },
+    tree: { spec, chosen, imported, files },
   };
 }
 

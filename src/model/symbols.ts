@@ -1,6 +1,8 @@
 import type { Diagnostic, Note } from "../diagnostic.js";
 import type { Source, Span } from "../source.js";
+import type { StoredFile } from "../sources/read-log.js";
 import type * as ast from "../syntax/ast.js";
+import type { Part } from "./modules/flatten.js";
 
 /* Symbols: the meaning of names. Each thing that the spec declares or binds is one object, compared by identity. */
 
@@ -78,8 +80,14 @@ export interface ResolvedSpec {
   readonly order: readonly (ast.TypeDeclaration | ast.ConstDeclaration | ast.DefDeclaration | ast.MacroDeclaration)[];
   /** The specs that `refines` declarations name. Absent if reading or compiling one failed, which is reported. */
   readonly abstracts: ReadonlyMap<ast.RefinesDeclaration, ResolvedSpec>;
-  /** The text of the spec, if another spec names it. */
-  readonly source?: Source | undefined;
+  /** The file table: the text of the spec, and those of the files that it imports. */
+  readonly source: Source;
+  /** The declarations in `spec` that come from other files. Their names are those of modules/flatten.ts. */
+  readonly imported: ReadonlySet<ast.Declaration>;
+  /** The imported files, and last the spec itself. */
+  readonly parts: readonly Part[];
+  /** All files that were read for it and for its abstract specs. */
+  readonly files: readonly StoredFile[];
 }
 
 /** The name of a label. Labels are no symbols, because only `at` and `goto` can refer to them. */
@@ -163,5 +171,7 @@ export const builtins: ReadonlyMap<string, { readonly min: number; readonly max:
 
 export interface Resolution {
   readonly resolved: ResolvedSpec;
+  /** True if an import has failed. Then `diagnostics` say only why, and other errors mean nothing. */
+  readonly isIncomplete: boolean;
   readonly diagnostics: readonly Diagnostic[];
 }

@@ -5,6 +5,7 @@ import { formatDiagnostics } from "../report/diagnostics.js";
 import { selectionOf } from "../report/format-result.js";
 import { plain } from "../report/style.js";
 import { formatCheck } from "../report/text.js";
+import type { StoredFile } from "../sources/read-log.js";
 import { suggest } from "../suggest.js";
 import { compileFile as compileSpec } from "./compile-file.js";
 import { differentOptions } from "./errors.js";
@@ -39,6 +40,8 @@ export interface CheckedFile {
   readonly report: string;
   readonly model: Model;
   readonly source: Source;
+  /** The files that the spec imports or refines, for `saveRun`. */
+  readonly files: readonly StoredFile[];
   readonly warnings: readonly Diagnostic[];
 }
 
@@ -170,7 +173,7 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
     const writer = check.saved?.writer;
     if (result.cut !== undefined && writer && !writer.hasSaved && !writer.hasFailed) onNotice(writer.describeUnsaved());
     check.saved?.finish(result);
-    return { result, report, model, source, warnings: diagnostics };
+    return { result, report, model, source, files: model.tree.files, warnings: diagnostics };
   } finally {
     heap.release();
     check.close();

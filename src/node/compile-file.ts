@@ -1,8 +1,8 @@
 import { type Compilation, createCompiler } from "../compile.js";
 import { Unsupported } from "../compiler/abi/unsupported.js";
-import { type Diagnostic, inExcerpt } from "../diagnostic.js";
 import type { Model } from "../index.js";
-import { Source } from "../source.js";
+import type { Source } from "../source.js";
+import { type StoredFile, storedReader } from "../sources/read-log.js";
 import { CallError, callError, unknownClaim } from "./errors.js";
 import { createFileReader, readSpec, refuseMissingFolder } from "./files.js";
 
@@ -18,7 +18,7 @@ export interface SpecOptions {
 export interface FileCompilation extends Compilation {
   /** The text of the spec, then those of the files it refers to. */
   readonly texts: readonly string[];
-  /** The texts of the files it refers to, by the paths in the spec; undefined for one that cannot be read. */
+  /** The texts of the files it refers to, by their paths from the spec; undefined for one that cannot be read. */
   readonly others: ReadonlyMap<string, string | undefined>;
 }
 
@@ -32,16 +32,18 @@ export function compileFile(path: string, options: SpecOptions, readText = readS
   return createFileCompiler(path, readText(path), options.root, readText)(options);
 }
 
-/** Returns a function that compiles the text of a file with different options. */
+/** Returns a function that compiles the text of a file with different options. `stored` precede the disk. */
 export function createFileCompiler(
   path: string,
   text: string,
   root: string | undefined,
   readText = readSpec,
+  stored?: readonly StoredFile[],
 ): (options: Omit<SpecOptions, "root">) => FileCompilation {
   const texts = [text];
   const others = new Map<string, string | undefined>();
-  const reader = createFileReader(path, root, readText);
+  const disk = createFileReader(path, root, readText);
+  const reader = stored === undefined ? disk : storedReader(stored, disk);
   const read = (name: string): string => {
     others.set(name, undefined);
     const found = reader(name);
@@ -49,24 +51,11 @@ export function createFileCompiler(
     others.set(name, found);
     return found;
   };
-  const compile = createCompiler(text, { name: path, read });
+  const compile = createCompiler(text, { name: path, read: Object.assign(read, { identify: reader.identify }) });
   return ({ model, constants, warn }) => {
     const compilation = compile({ model, constants, atomicity: warn?.includes("atomicity") ?? false });
-    const diagnostics = compilation.diagnostics.map((diagnostic) =>
-      relocateToConst(diagnostic, text, compilation.source),
-    );
-    return { ...compilation, diagnostics, texts, others };
+    return { ...compilation, texts, others };
   };
-}
-
-/** A position after the end of the file belongs to a value from `--const`, and is shown as such. */
-function relocateToConst(diagnostic: Diagnostic, text: string, source: Source): Diagnostic {
-  const { span } = diagnostic;
-  if (diagnostic.source !== undefined || span === undefined || span.start <= text.length) return diagnostic;
-  const start = source.text.lastIndexOf("\n", span.start - 1) + 1;
-  const next = source.text.indexOf("\n", span.start);
-  const end = next < 0 ? source.text.length : next;
-  return inExcerpt(diagnostic, new Source("--const", source.text.slice(start, end)), start);
 }
 
 /** Converts the compiler's refusal of a spec to an error for the user. Other errors stay. */

@@ -13,6 +13,7 @@ import {
 } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { limits } from "../limits.js";
+import type { Read } from "../sources/read-log.js";
 import { suggest } from "../suggest.js";
 import { isOpenAs, replaceFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
@@ -136,15 +137,17 @@ function firstInvalidByte(bytes: Buffer): number {
  *
  * @throws CallError E0708 and those of `readSpec`
  */
-export function createFileReader(spec: string, root: string | undefined, read = readSpec): (path: string) => string {
+export function createFileReader(spec: string, root: string | undefined, read = readSpec): Read {
   const named = root ?? dirname(spec);
-  return (path) => {
+  const confine = (path: string): string => {
     const limit = realpathSync(named);
     const wanted = resolve(realpathSync(dirname(spec)), path);
     if (isAbsolute(path) || !isInside(wanted, limit)) throw outsideRoot(path, named);
     if (existsSync(wanted) && !isInside(realpathSync(wanted), limit)) throw outsideRoot(path, named);
-    return read(wanted);
+    return wanted;
   };
+  const identify = (path: string): string => attempt(() => realpathSync.native(confine(path))) ?? `unreadable ${path}`;
+  return Object.assign((path: string) => read(confine(path)), { identify });
 }
 
 /**

@@ -1,6 +1,7 @@
 import { createRequire } from "node:module";
 import type { CheckResult } from "../engine/result.js";
 import type { SearchHead } from "../search/packed/checkpoint.js";
+import type { StoredFile } from "../sources/read-log.js";
 import type { Count } from "../values/datum.js";
 
 /*
@@ -12,6 +13,10 @@ import type { Count } from "../values/datum.js";
 export interface SavedRun {
   readonly result: CheckResult;
   readonly source: { readonly name: string; readonly text: string };
+  /** The other texts of the file table, in order. Before format 3, values of `--const` are at the end of `source`. */
+  readonly others?: readonly { readonly name: string; readonly text: string; readonly path?: string | undefined }[];
+  /** The files that the spec imports or refines. Runs of 0.2.0 have none. */
+  readonly files?: readonly StoredFile[] | undefined;
 }
 
 /** The head of a checkpoint file. */

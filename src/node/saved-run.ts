@@ -2,33 +2,40 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import { Packr } from "msgpackr";
 import type { CheckResult, Trace } from "../engine/result.js";
 import { limits } from "../limits.js";
-import { Source } from "../source.js";
+import { Source, type SourceFile } from "../source.js";
+import type { StoredFile } from "../sources/read-log.js";
 import { damagedRun, newerRun, notARun } from "./errors.js";
 import { readBytes, writeOutput } from "./files.js";
 import { describeError, loadValidators, type SavedRun } from "./saved-file-types.js";
 
 /*
  * A saved run: the text `everystep run` and a line break, one byte with the version of the format, then msgpack,
- * compressed by gzip, whose checksum detects damage. It contains the result and the text of the spec, so that it can be
- * shown without the spec. Its content is validated before use.
+ * compressed by gzip, whose checksum detects damage. It contains the result and the texts of all files, so that it can
+ * be shown without them. Its content is validated before use.
  */
 
 const MAGIC = Buffer.from("everystep run\n", "latin1");
+/** In version 3, spans may refer to other texts than that of the spec. */
+const FORMAT = 3;
 /** In version 2, variants have the names of their fields, and the variables of a trace their types. */
-const FORMAT = 2;
+const FORMAT_OF_ONE_TEXT = 2;
 const MAX_BYTES = limits.runSize.value;
 
 export interface Run {
   readonly result: CheckResult;
   readonly source: Source;
+  /** The files that the spec imports or refines. Without them, a run has only the imported files of `source`. */
+  readonly files?: readonly StoredFile[] | undefined;
 }
 
 const packr = new Packr({ useRecords: false });
 
 /** @throws CallError if the file cannot be written */
-export function saveRun(path: string, { result, source }: Run): void {
-  const content: SavedRun = { result, source: { name: source.name, text: source.text } };
-  writeOutput(path, Buffer.concat([MAGIC, Buffer.of(FORMAT), gzipSync(packr.pack(content))]));
+export function saveRun(path: string, { result, source, files }: Run): void {
+  const others = source.others.map(({ source: { name, text }, path: own }) => ({ name, text, path: own }));
+  const content: SavedRun = { result, source: { name: source.name, text: source.text }, others, files };
+  const format = others.length === 0 ? FORMAT_OF_ONE_TEXT : FORMAT;
+  writeOutput(path, Buffer.concat([MAGIC, Buffer.of(format), gzipSync(packr.pack(content))]));
 }
 
 /** @throws CallError if the file does not exist, is no saved run, is too new or damaged */
@@ -43,7 +50,14 @@ export function loadRun(path: string): Run {
   if (!isRun(content)) throw damagedRun(path, describeError(isRun));
   const wrong = findInconsistentTrace(content.result);
   if (wrong !== undefined) throw damagedRun(path, `\`result.${wrong}\` is invalid`);
-  return { result: content.result, source: new Source(content.source.name, content.source.text) };
+  const { result, source, others = [], files } = content;
+  let start = source.text.length + 1;
+  const table = others.map(({ name, text, path: own }): SourceFile => {
+    const file = { source: new Source(name, text), start, path: own };
+    start += text.length + 1;
+    return file;
+  });
+  return { result, source: new Source(source.name, source.text, table), ...(files && { files }) };
 }
 
 function unpack(path: string, bytes: Uint8Array): unknown {

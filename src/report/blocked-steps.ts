@@ -2,6 +2,7 @@ import type { Wait, WaitingWay } from "../engine/result.js";
 import { formatOneLine } from "./explain-violation.js";
 import { groupDigits, joinWords } from "./phrases.js";
 import { sanitize, widthOf } from "./printable-text.js";
+import { formatLine } from "./source-excerpt.js";
 import type { Style } from "./style.js";
 import { formatArguments, formatDatum } from "./values.js";
 
@@ -56,13 +57,13 @@ export function groupBlocked(waits: readonly Wait[]): readonly BlockedGroup[] {
 
 /** `P(1) and P(2) at wait, line 23: when not chosen[3]` */
 function formatGroup(wait: Wait, processes: readonly string[]): string {
-  const { kind, name, from, line, text, untold } = wait;
+  const { kind, name, from, text, untold } = wait;
   if (processes.length === 0) {
     const branches = `${groupDigits(untold)} more ${untold === 1 ? "branch" : "branches"}`;
-    return `${kind === "start" ? "other initial values" : `${branches} of ${sanitize(name)}`}, line ${line}`;
+    return `${kind === "start" ? "other initial values" : `${branches} of ${sanitize(name)}`}, ${formatLine(wait)}`;
   }
   const at = kind === "label" ? ` at ${sanitize(from ?? "")}` : "";
-  return `${joinWords(processes)}${at}, line ${line}: ${formatOneLine(text)}`;
+  return `${joinWords(processes)}${at}, ${formatLine(wait)}: ${formatOneLine(text)}`;
 }
 
 /**

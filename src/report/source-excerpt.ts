@@ -1,4 +1,5 @@
 import type { Source, Span } from "../source.js";
+import type { Line } from "../sources/locate.js";
 import { sanitize, widthOf, widthOfCharacter } from "./printable-text.js";
 import type { Style } from "./style.js";
 
@@ -122,4 +123,9 @@ export function formatLocatedLines(
   const arrow = `${" ".repeat(options.margin)}${options.style.place("-->")} `;
   if (span === undefined) return [`${arrow}${sanitize(source.name)}`];
   return [`${arrow}${formatPosition(source, span.start)}`, ...formatExcerpt(source, span, options)];
+}
+
+/** `line 12`, or `line 12 of quorums.steps` */
+export function formatLine({ line, file }: Line): string {
+  return file === undefined ? `line ${line}` : `line ${line} of ${sanitize(file)}`;
 }

@@ -17,3 +17,14 @@ export function locateDiagnostic(diagnostic: Diagnostic, table: Source): Diagnos
   });
   return { ...diagnostic, notes, ...(place && { span: place.span }), ...(source !== table && { source }) };
 }
+
+/** A line, counted from 1. `file` is absent in the main text. */
+export interface Line {
+  readonly line: number;
+  readonly file?: string | undefined;
+}
+
+export function lineAt(table: Source, offset: number): Line {
+  const { source, start } = table.fileAt(offset);
+  return { line: table.lineOf(offset), ...(start > 0 && { file: source.name }) };
+}

@@ -100,6 +100,8 @@ intercept("qualifiedName", ({ inputStream }, match) => {
   );
 });
 
+intercept("qualifiedType", (_, match) => (hasAliases || declared?.has(ANY_IMPORTED) === true) && match());
+
 let hasAliases = false;
 
 /** Runs `parse`, in which these macros are known. */

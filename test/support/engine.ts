@@ -60,6 +60,8 @@ export function modelOf(drawn: DrawnModel): Model {
     tree: {
       spec: { name: { text: "Drawn", span }, doc: undefined, declarations: [], comments: [], span },
       chosen: undefined,
+      imported: new Set(),
+      files: [],
     },
   };
 }

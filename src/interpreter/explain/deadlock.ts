@@ -3,6 +3,7 @@ import type { TraceStep, Wait } from "../../engine/result.js";
 import type { Part } from "../../engine/transition-system.js";
 import type { Binder, Expr } from "../../model/ir.js";
 import { cover, type Span } from "../../source.js";
+import { lineAt } from "../../sources/locate.js";
 import { datumText, keyText, toDatum } from "../../values/datum.js";
 import { bindingsOf } from "../../values/evaluation-rules.js";
 import { present } from "../../values/value.js";
@@ -93,8 +94,8 @@ class BlockedSteps {
     }
     const { kind, name, from, arguments: values, bindings } = describe();
     const { reason, span, text, parts } = describePoint(point, frame);
-    const { line } = frame.program.model.source.position(span.start);
-    const wait = found ?? { kind, name, from, reason, line, text, ways: [], untold: 0 };
+    const place = lineAt(frame.program.model.source, span.start);
+    const wait = found ?? { kind, name, from, reason, ...place, text, ways: [], untold: 0 };
     this.#byPoint.set(key, { ...wait, ways: [...wait.ways, { arguments: values, bindings, parts }] });
   }
 }

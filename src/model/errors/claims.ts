@@ -94,9 +94,17 @@ export function invalidAbstractSpec(span: Span, file: string, count: number): Di
   });
 }
 
-export function noCounterpart(span: Span, what: "type" | "constant", name: string, abstract: string): Diagnostic {
+/** `file` declares the name. */
+export function noCounterpart(
+  span: Span,
+  what: "type" | "constant",
+  name: string,
+  abstract: string,
+  file: string,
+): Diagnostic {
+  const declare = name.includes(".") ? "" : "declare it here too, or ";
   return error("E0612", span, `\`${abstract}\` has the ${what} \`${name}\`, but this spec does not`, {
-    hint: `a refinement needs the same ${what} in both specs: declare it here too`,
+    hint: `a refinement needs the same ${what} in both specs: ${declare}add \`import "${file}"\``,
   });
 }
 

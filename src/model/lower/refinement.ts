@@ -1,5 +1,5 @@
 import { type Diagnostic, isError } from "../../diagnostic.js";
-import { Source } from "../../source.js";
+import type { Source } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf } from "../../syntax/visit.js";
 import { differentConstant, differentType } from "../errors/claims.js";
@@ -65,7 +65,7 @@ function lowerAbstract(
   context: Context,
   lowerSpec: LowerSpec,
 ): ir.Model {
-  const source = resolved.source ?? new Source(d.file.text, "");
+  const { source } = resolved;
   const { typed, diagnostics } = inferTypes(resolved, context.givenNumbers);
   // With errors, a type needs a constant that is no number. The types for the defaults show which one.
   const abstractSpec = new Context(diagnostics.some(isError) ? inferTypes(resolved).typed : typed, new Map());

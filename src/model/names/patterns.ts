@@ -1,6 +1,7 @@
 import { suggest } from "../../suggest.js";
 import type * as ast from "../../syntax/ast.js";
 import { repeatedNames, subpatterns } from "../../syntax/visit.js";
+import { notAVariant } from "../errors/imports.js";
 import { repeatedField, unknownName } from "../errors/names.js";
 import { resolveExpression } from "./expressions.js";
 import { bind, type NameContext, type NameResolver, nestedContext } from "./scope.js";
@@ -13,6 +14,7 @@ export function resolvePattern(r: NameResolver, context: NameContext, pattern: a
   if (pattern.kind === "name") {
     const symbol = context.scope.find(pattern.text);
     if (symbol?.kind === "variant") r.symbolOf.set(pattern, symbol);
+    else if (pattern.text.includes(".")) r.report(notAVariant(pattern, symbol, r.namesOf("variant")));
     else bind(r, context, pattern, pattern.text, mayCompare);
   }
   if (pattern.kind === "equal") resolveExpression(r, context, pattern.value);

@@ -1,7 +1,7 @@
 import { isError } from "../../diagnostic.js";
 import { Source } from "../../source.js";
+import type { Files } from "../../sources/import-graph.js";
 import type * as ast from "../../syntax/ast.js";
-import { type Parsed, parse } from "../../syntax/parse.js";
 import {
   invalidAbstractSpec,
   mappedTwice,
@@ -11,55 +11,42 @@ import {
   unreadableAbstract,
 } from "../errors/claims.js";
 import { processUse, stepArguments } from "../errors/names.js";
+import { parseOnce } from "../modules/load.js";
 import type { ProcessSymbol, Resolution, ResolvedSpec } from "../symbols.js";
 import { resolveExpression } from "./expressions.js";
 import { withPattern } from "./patterns.js";
 import { checkLabel } from "./processes.js";
 import { bind, globalContext, type NameContext, type NameResolver, nestedContext, type Scope } from "./scope.js";
 
-/** Returns the text of a file that a spec names. Throws an `Error` with the reason if there is none. */
-export type Read = (path: string) => string;
+export type { Read } from "../../sources/read-log.js";
 
 /** Resolves the names of an abstract spec, except in its own `refines`. */
-type ResolveAbstract = (spec: ast.Spec) => Resolution;
+type ResolveAbstract = (spec: ast.Spec, source: Source) => Resolution;
 
 /** Reads the abstract spec of a `refines`. Reports a failure and returns undefined. */
 export function readAbstract(
   r: NameResolver,
   d: ast.RefinesDeclaration,
-  read: Read | undefined,
+  files: Files,
   resolveAbstract: ResolveAbstract,
 ): ResolvedSpec | undefined {
   const { text: file, span } = d.file;
-  const text = readText(r, d, read);
+  const text = readText(r, d, files);
   if (text === undefined) return undefined;
   const source = new Source(file, text);
-  const parsed = parseOnce(source);
-  const resolved = parsed.spec === undefined ? undefined : resolveAbstract(parsed.spec);
+  const parsed = parseOnce(text);
+  const resolved = parsed.spec === undefined ? undefined : resolveAbstract(parsed.spec, source);
   const errors = [...parsed.diagnostics, ...(resolved?.diagnostics ?? [])].filter(isError);
-  if (errors.length === 0) return resolved && { ...resolved.resolved, source };
+  if (errors.length === 0) return resolved?.resolved;
   r.report(invalidAbstractSpec(span, file, errors.length));
-  for (const each of errors) r.report({ ...each, source });
+  for (const each of errors) r.report({ source: resolved?.resolved.source ?? source, ...each });
   return undefined;
 }
 
-const recentTrees = new Map<string, Parsed>();
-
-/** Keeps the last few trees: an editor compiles a spec after every keystroke, and what it refines stays the same. */
-function parseOnce(source: Source): Parsed {
-  const known = recentTrees.get(source.text);
-  if (known !== undefined) return known;
-  const parsed = parse(source);
-  if (recentTrees.size >= 4) recentTrees.clear();
-  recentTrees.set(source.text, parsed);
-  return parsed;
-}
-
-function readText(r: NameResolver, d: ast.RefinesDeclaration, read: Read | undefined): string | undefined {
+function readText(r: NameResolver, d: ast.RefinesDeclaration, files: Files): string | undefined {
   const { text: file, span } = d.file;
   try {
-    if (read === undefined) throw new Error("no other files are available");
-    return read(file);
+    return files.read(file);
   } catch (problem) {
     r.report(unreadableAbstract(span, file, problem instanceof Error ? problem.message : String(problem)));
     return undefined;

@@ -13,8 +13,14 @@ export class Scope {
     return this.#symbols.get(name) ?? this.outer?.find(name);
   }
 
-  add(symbol: AnySymbol): void {
-    this.#symbols.set(symbol.name, symbol);
+  /** `name` differs from that of the symbol if a file writes an imported name in another way than the main file. */
+  add(symbol: AnySymbol, name = symbol.name): void {
+    this.#symbols.set(name, symbol);
+  }
+
+  /** Returns its own names of a kind, as they are written. */
+  namesOf(kind: AnySymbol["kind"]): readonly string[] {
+    return [...this.#symbols].flatMap(([name, symbol]) => (symbol.kind === kind ? [name] : []));
   }
 
   /** All visible names, inner ones first. */

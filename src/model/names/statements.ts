@@ -1,5 +1,6 @@
 import { suggest } from "../../suggest.js";
 import type * as ast from "../../syntax/ast.js";
+import { unknownMacro } from "../errors/imports.js";
 import { assignedFromOutside, notAChannel, notAssignable, targetNotAssignable, unknownName } from "../errors/names.js";
 import { quote } from "../errors/quote-expression.js";
 import { gotoUnknown } from "../errors/steps.js";
@@ -161,12 +162,17 @@ function resolveChannel(r: NameResolver, context: NameContext, channel: ast.Expr
   r.report(notAChannel(root.span, quote(root), symbol, similar));
 }
 
-/** Resolves `Crash(s)` as a statement. The parser takes only names that are declared with statements. */
+/** Resolves `Crash(s)` as a statement. Without imports, the parser takes only names that are declared as macros. */
 function resolveMacro(r: NameResolver, context: NameContext, use: ast.StatementNode<"macro">): void {
   for (const argument of use.arguments) resolveExpression(r, context, argument);
   const symbol = context.scope.find(use.name.text);
   // A name that is declared twice is already reported.
-  if (symbol?.kind !== "macro" || r.isAmbiguous(symbol)) return;
+  if (r.isAmbiguous(symbol)) return;
+  if (symbol?.kind !== "macro") {
+    const similar = symbol === undefined ? suggest(use.name.text, [...r.namesOf("macro"), "skip"]) : undefined;
+    if (r.spec.declarations.some(({ kind }) => kind === "import")) r.report(unknownMacro(use.name, symbol, similar));
+    return;
+  }
   r.symbolOf.set(use.name, symbol);
   checkArgumentCount(r, use, symbol);
 }

@@ -4,17 +4,21 @@ import type * as ast from "../../syntax/ast.js";
 import { expressionsIn, namesIn, patternsOf, statementsIn } from "../../syntax/visit.js";
 import { almostVariant } from "../errors/names.js";
 import { nameNeverUsed, neverRead, neverReceived } from "../errors/warnings.js";
-import type { NameResolver } from "./scope.js";
+import type { NameResolver, Scope } from "./scope.js";
 
 /**
  * Reports variables that are never read and pattern names that are never used. The latter are usually misspelt
- * variants.
+ * variants. `scope` is the outermost one of the file that has the declarations.
  */
-export function findUnusedNames(r: NameResolver): readonly Diagnostic[] {
-  const variants = r.namesOf("variant");
+export function findUnusedNames(
+  r: NameResolver,
+  declarations: readonly ast.Declaration[],
+  scope: Scope,
+): readonly Diagnostic[] {
+  const variants = scope.namesOf("variant");
   return [
-    ...r.spec.declarations.flatMap((d) => unreadState(r, d)),
-    ...r.spec.declarations.flatMap((d) => unusedNames(r, d, variants)),
+    ...declarations.flatMap((d) => unreadState(r, d)),
+    ...declarations.flatMap((d) => unusedNames(r, d, variants)),
   ];
 }
 

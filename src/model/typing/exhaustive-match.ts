@@ -116,7 +116,8 @@ function specialise(t: Inference, rows: readonly Row[], shape: Constructor): rea
 
 function isWildcard(t: Inference, pattern: ast.Pattern | undefined): boolean {
   if (pattern === undefined || pattern.kind === "wildcard") return true;
-  return pattern.kind === "name" && t.symbol(pattern)?.kind !== "variant";
+  // `Q.x` binds no name, even if it is unknown.
+  return pattern.kind === "name" && t.symbol(pattern)?.kind !== "variant" && !pattern.text.includes(".");
 }
 
 function isOfConstructor(pattern: ast.Pattern | undefined, shape: Constructor): boolean {

@@ -67,7 +67,10 @@ export function orderFields(t: Inference): void {
   const sets = expressions.flatMap((e) => (e.kind === "typeSet" ? [e.type] : []));
   const nodes = [...allTypes([...declarations.flatMap(typesIn), ...sets]), ...expressions];
   const records = nodes.filter((node) => node.kind === "record" || node.kind === "recordType");
-  for (const { fields } of records.toSorted((a, b) => a.span.start - b.span.start)) {
+  // Imported files come first, so that the order in a library is the same in every spec.
+  const { source } = t.resolved;
+  const rank = ({ span }: ast.Node): number => (source.fileAt(span.start).path === undefined ? 1 : 0);
+  for (const { fields } of records.toSorted((a, b) => rank(a) - rank(b) || a.span.start - b.span.start)) {
     const names = fields.map(({ name }) => name.text);
     const key = keyOf(names);
     if (!t.fieldOrder.has(key)) t.fieldOrder.set(key, names);

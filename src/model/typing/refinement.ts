@@ -120,7 +120,9 @@ class AbstractSpec {
   #reportMissing(what: "type" | "constant", name: string): void {
     if (this.#missing.has(name)) return;
     this.#missing.add(name);
-    this.t.report(noCounterpart(this.d.file.span, what, name, this.resolved.spec.name.text));
+    const { spec, parts } = this.resolved;
+    const file = parts.find(({ names }) => [...names.values()].includes(name))?.module.path ?? this.d.file.text;
+    this.t.report(noCounterpart(this.d.file.span, what, name, spec.name.text, file));
   }
 
   checkConstants(): void {

@@ -110,7 +110,9 @@ export class VerifiedCheckpoint implements SavedBytes {
 export function specChecksum<S>({ model, constants }: Engine<S>): string {
   const text = model.source.text.slice(0, model.tree.spec.span.end);
   const refined = model.claims.map(({ refinement }) => refinement?.abstract.source.text);
-  return checksumOf(bytesOf(JSON.stringify([text, constants, refined])));
+  const sources = [model.source, ...model.claims.map(({ refinement }) => refinement?.abstract.source)];
+  const imported = sources.flatMap((each) => each?.others ?? []).filter(({ path }) => path !== undefined);
+  return checksumOf(bytesOf(JSON.stringify([text, constants, refined, ...imported.map(({ source }) => source.text)])));
 }
 
 /** True if the saved search is known to be of another spec. A change that leaves the code the same does not count. */

@@ -57,9 +57,10 @@ export const WORDS: readonly string[] = [
     "E0135 # a block ends with `}`",
   "«print» $e… # skip # print n # " +
     'E0135 # `show name = e` adds a value to each state of a trace; `says "…"` describes a step',
-  "^^ «import/include» … #  # import A # E0135 # " +
+  '^^ «import/include» … #  # import A # E0135 an import has the form `import "a.steps"` or `import "a.steps" as A` # ' +
     'to use the constants, types and definitions of another file, write `import "a.steps"`',
-  "^^ «extends» … #  # EXTENDS Naturals # E0135 # there is nothing to import: leave this line out",
+  "^^ «extends» … #  # EXTENDS Naturals # E0135 # " +
+    'numbers, sets and sequences are built in: leave this line out. For a file of your own, write `import "a.steps"`',
   "«unchanged» $e… # true ‖ skip # UNCHANGED n # E0135 # " +
     "leave it out: a variable keeps its value unless a step assigns it",
   "«call» $e… # skip # call f(1) # " + "E0135 # to use a macro, write its name alone: `Crash(s)`",

@@ -1,0 +1,33 @@
+import { realpathSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { attempt } from "../node/attempt.js";
+import { importGraph } from "../sources/import-graph.js";
+import { referencesIn } from "../syntax/references.js";
+
+interface FoundSpec {
+  readonly path: string;
+  /** An error if the file cannot be read. */
+  readonly text: string | Error;
+  /** The names of its models. */
+  readonly declared: readonly string[];
+}
+
+/** Leaves out the files without models that a spec with models imports, directly or not. That spec tests them. */
+export function withoutLibraries<T extends FoundSpec>(specs: readonly T[]): readonly T[] {
+  if (specs.every(({ declared }) => declared.length > 0)) return specs;
+  const keyOf = (path: string): string => attempt(() => realpathSync.native(path)) ?? path;
+  const texts = new Map(specs.map(({ path, text }) => [keyOf(path), text]));
+  const imported = new Set<string>();
+  for (const { path: name, text, declared } of specs) {
+    if (typeof text !== "string" || declared.length === 0) continue;
+    const identify = (path: string): string => keyOf(resolve(keyOf(dirname(name)), path));
+    const read = (path: string): string => {
+      const found = texts.get(identify(path));
+      if (typeof found !== "string") throw new Error("it is not among the tested files");
+      return found;
+    };
+    const edges = importGraph({ name, text }, referencesIn, { read, identify }).flatMap((file) => file.edges);
+    for (const { reference, target } of edges) if (reference.kind === "import") imported.add(target.key);
+  }
+  return specs.filter(({ path, declared }) => declared.length > 0 || !imported.has(keyOf(path)));
+}
