@@ -11,6 +11,7 @@ import type { Analysis, SpecDocument } from "./document.js";
 import { type Expected, expectedAt, expectedInSentence } from "./expected.js";
 import { fittingFirst } from "./expected-values.js";
 import { docOf, kindText } from "./hover.js";
+import { aliasBefore, visibleNames } from "./imports.js";
 import { NAME_KINDS } from "./occurrences.js";
 import type { CompletionItem } from "./protocol.js";
 import { withoutConditions } from "./sentences.js";
@@ -20,7 +21,7 @@ const KIND = { function: 3, field: 5, variable: 6, class: 7, keyword: 14, enumMe
 
 const DECLARATIONS =
   "const assume type var init def action fair process channel fairness invariant inductive step property reachable " +
-  "always done constraint show refines model";
+  "always done constraint show refines model import";
 const STATEMENTS = "when if either pick for while match let goto skip assert send receive";
 const EXPRESSIONS =
   "not forall exists if let match fold the enabled true false none always eventually and or in union intersect " +
@@ -42,6 +43,17 @@ export function completionAt(document: SpecDocument, offset: number): readonly C
   const { text } = document.source;
   const start = offset - (/[\p{L}\d_\p{M}]*$/u.exec(text.slice(0, offset))?.[0].length ?? 0);
   const end = offset + (/^[\p{L}\d_\p{M}]*/u.exec(text.slice(offset))?.[0].length ?? 0);
+  const alias = text[start - 1] === "." ? aliasBefore(text, start, document.analysis.parsed.spec) : "";
+  // `Q.x` is one name, so it can stand wherever a name can.
+  const prefix = alias.normalize();
+  return itemsFor(document, start - alias.length, end)
+    .filter(({ label }) => label.startsWith(prefix))
+    .map((item) => ({ ...item, label: item.label.slice(prefix.length) }));
+}
+
+/** Returns what can replace a word, which may be empty. */
+function itemsFor(document: SpecDocument, start: number, end: number): readonly CompletionItem[] {
+  const { text } = document.source;
   const analysis = document.probe(text.slice(0, start) + PLACEHOLDER + text.slice(end));
   const { tokens, pieces, spec } = analysis.parsed;
   if (spec.comments.some(({ span }) => span.start < start && start <= span.end)) return [];
@@ -216,7 +228,7 @@ class Completion {
   }
 
   #symbols(...kinds: readonly AnySymbol["kind"][]): readonly CompletionItem[] {
-    const globals = [...this.analysis.resolved.globals.values()].filter(({ name }) => name !== PLACEHOLDER);
+    const globals = visibleNames(this.analysis.resolved).filter(({ name }) => name !== PLACEHOLDER);
     return kinds.flatMap((kind) => globals.filter((symbol) => symbol.kind === kind).map(itemOf));
   }
 

@@ -7,7 +7,9 @@ import { resolveNames } from "../model/resolve-names.js";
 import type { ResolvedSpec } from "../model/symbols.js";
 import type { TypedSpec } from "../model/typed-spec.js";
 import { Source } from "../source.js";
+import { isAbsolutePath } from "../sources/paths.js";
 import { tracedText } from "../syntax/recovery/repaired-text.js";
+import { isOwn } from "./imports.js";
 import { IncrementalParser, type ParsedText } from "./incremental-parser.js";
 import { fieldsIn, type Named, type Occurrence, occurrencesIn } from "./occurrences.js";
 
@@ -17,6 +19,7 @@ export class Analysis {
   #resolving: ReturnType<typeof resolveNames> | undefined;
   #typing: ReturnType<typeof inferTypes> | undefined;
   #occurrences: readonly Occurrence[] | undefined;
+  #allFields: readonly Occurrence[] | undefined;
   #fields: readonly Occurrence[] | undefined;
   #compilation: Pick<Compilation, "model" | "diagnostics"> | undefined;
 
@@ -31,7 +34,7 @@ export class Analysis {
   }
 
   get resolving(): ReturnType<typeof resolveNames> {
-    this.#resolving ??= resolveNames(this.parsed.spec, this.read);
+    this.#resolving ??= resolveNames(this.parsed.spec, this.read, this.source);
     return this.#resolving;
   }
 
@@ -60,8 +63,14 @@ export class Analysis {
 
   /** Every field whose record or variants are known, in the order of the text. */
   get fields(): readonly Occurrence[] {
-    this.#fields ??= fieldsIn(this.typed);
+    this.#fields ??= this.allFields.filter(({ span }) => isOwn(span, this.source));
     return this.#fields;
+  }
+
+  /** The fields of the text and of the files that it imports. */
+  get allFields(): readonly Occurrence[] {
+    this.#allFields ??= fieldsIn(this.typed);
+    return this.#allFields;
   }
 
   /** Returns the name at an offset, or directly in front of it. */
@@ -122,11 +131,18 @@ export class SpecDocument {
   /** The specs that this one has read, by their URIs. */
   readonly others = new Set<string>();
 
-  readonly read: Read = (path) => {
-    const uri = this.uriOf(path);
-    this.others.add(uri);
-    return this.readUri(uri);
-  };
+  readonly read: Read = this.#readerWith(new Map());
+
+  /** `texts` count instead of the documents with their URIs. */
+  #readerWith(texts: ReadonlyMap<string, string>): Read {
+    const read = (path: string): string => {
+      if (isAbsolutePath(path)) throw new Error("the path must be relative to this file");
+      const uri = this.uriOf(path);
+      this.others.add(uri);
+      return texts.get(uri) ?? this.readUri(uri);
+    };
+    return Object.assign(read, { identify: (path: string) => this.uriOf(path) });
+  }
 
   uriOf(path: string): string {
     return resolveUri(this.uri, path);
@@ -163,10 +179,9 @@ export class SpecDocument {
     return new Analysis(new Source(this.uri, text), this.#parser, this.read, this.#model);
   }
 
-  /** Analyses another text as if it were this document's, and `others` as those of the specs that it refines. */
+  /** Analyses another text as if it were this document's, and `others` as those of the files that it names. */
   analyse(text: string, others: ReadonlyMap<string, string> = new Map()): Analysis {
-    const read: Read = (path) => others.get(this.uriOf(path)) ?? this.read(path);
-    return new Analysis(new Source(this.uri, text), new IncrementalParser(), read, this.#model);
+    return new Analysis(new Source(this.uri, text), new IncrementalParser(), this.#readerWith(others), this.#model);
   }
 }
 

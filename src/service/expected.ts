@@ -63,6 +63,7 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (before.length === 0) return "declaration";
   if (open < 0 && isFirst && !OPEN.has(last))
     return source.text[start - 1] === "\n" ? "declaration" : "operator or declaration";
+  if (kind === "import") return before.length === 2 ? { words: "as" } : "new name";
   const bracket = open < 0 ? "other" : bracketAt(before, open, kind);
   if (kind === "refines" && bracket === "mappings") return expectedInMapping(before.slice(open + 1));
   if (last === "." && before.at(-1)?.span.end === start) return "field";

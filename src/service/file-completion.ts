@@ -7,7 +7,7 @@ import type { CompletionItem } from "./protocol.js";
 const FILE = 17;
 
 /**
- * Returns the specs that the `refines … from "` around an offset can name, the nearest first. Undefined if the offset
+ * Returns the specs that the `import "` or `refines … from "` around an offset can name, the nearest first. Undefined if the offset
  * is not in such a path.
  */
 export function fileCompletionAt(
@@ -20,7 +20,8 @@ export function fileCompletionAt(
   const { tokens } = document.analysis.parsed;
   const at = tokens.findLastIndex(({ span }) => span.start < offset);
   const token = tokens[at];
-  if (token === undefined || tokens[at - 1]?.text !== "from" || tokens[at - 3]?.text !== "refines") return undefined;
+  const isRefined = tokens[at - 1]?.text === "from" && tokens[at - 3]?.text === "refines";
+  if (token === undefined || !(isRefined || tokens[at - 1]?.text === "import")) return undefined;
   if (token.kind !== "string" && token.kind !== "open string") return undefined;
   const isClosed = token.kind === "string";
   if (offset > token.span.end - (isClosed ? 1 : 0)) return undefined;

@@ -7,7 +7,7 @@ import type { Source, Span } from "../source.js";
 import { briefText, toDatum } from "../values/datum.js";
 import type { Analysis } from "./document.js";
 import { keywordHelpAt, orderHelpAt } from "./keyword-help.js";
-import type { Named } from "./occurrences.js";
+import { type Named, spanOfDeclaration } from "./occurrences.js";
 import { rangeOf } from "./positions.js";
 import type { Hover } from "./protocol.js";
 
@@ -21,7 +21,9 @@ export function hoverAt(analysis: Analysis, offset: number): Hover | undefined {
   const { named, span } = found;
   const parts = [
     `\`\`\`everystep\n${headOf(analysis, named)}\n\`\`\``,
-    [kindText(named), constantValue(analysis, named)].filter((part) => part !== undefined).join(", "),
+    [kindText(named) + originOf(analysis, named), constantValue(analysis, named)]
+      .filter((part) => part !== undefined)
+      .join(", "),
     docOf(named),
   ];
   const value = parts.filter((part) => part !== undefined && part !== "").join("\n\n");
@@ -31,6 +33,7 @@ export function hoverAt(analysis: Analysis, offset: number): Hover | undefined {
 export function kindText(named: Named): string {
   if (named.kind === "label") return `a label of \`${named.process.name}\``;
   if (named.kind === "field") return "a field";
+  if (named.kind === "alias") return "the alias of an import";
   return named.kind === "binding" ? "a bound name" : describeKind(named);
 }
 
@@ -43,7 +46,7 @@ export function docOf(named: Named): string | undefined {
 
 /** Returns the declaration without its body: `var number: Proc -> Ticket`, `process P(i in Proc)`, `i: Proc`. */
 export function headOf(analysis: Analysis, named: Named): string {
-  const text = (span: Span): string => shorten(sourceOf(analysis, named).slice(span));
+  const text = (span: Span): string => shorten(declaringFile(analysis.resolved, named).table.slice(span));
   switch (named.kind) {
     case "builtin":
       return (builtins.get(named.name)?.usage ?? named.name).replace("` or `", "\n");
@@ -95,13 +98,21 @@ function constantValue({ compilation }: Analysis, named: Named): string | undefi
   return `\`${briefText(toDatum(value), MAX_VALUE_LENGTH)}\`${where}`;
 }
 
-/** Returns the text that declares a name: that of the document, or of a spec that it refines. */
-function sourceOf({ resolved, source }: Analysis, named: Named): Source {
-  return abstractOf(resolved, named)?.source ?? source;
+function originOf({ resolved }: Analysis, named: Named): string {
+  const { table, path } = declaringFile(resolved, named);
+  return path === undefined || table !== resolved.source ? "" : ` from \`${path}\``;
+}
+
+/** Returns the file table for the spans of a name's declaration, and the path of its file unless that is the spec's. */
+export function declaringFile(resolved: ResolvedSpec, named: Named): { table: Source; path: string | undefined } {
+  const abstract = abstractOf(resolved, named);
+  const table = (abstract ?? resolved).source;
+  const { path } = table.fileAt(spanOfDeclaration(named)?.start ?? 0);
+  return { table, path: path ?? abstract?.parts.at(-1)?.module.path };
 }
 
 /** Returns the spec that declares a name, if a `refines` reads it from another file. */
-export function abstractOf({ abstracts }: ResolvedSpec, named: Named): ResolvedSpec | undefined {
+function abstractOf({ abstracts }: ResolvedSpec, named: Named): ResolvedSpec | undefined {
   if (named.kind === "local") return [...abstracts.values()].find(({ processes }) => processes.has(named.process));
   const global = named.kind === "label" ? named.process : named;
   return [...abstracts.values()].find(({ globals }) => globals.get(global.name) === global);

@@ -1,8 +1,15 @@
-import { type AnySymbol, type ProcessSymbol, processNamedBy, type ResolvedSpec } from "../model/symbols.js";
+import {
+  type AnySymbol,
+  declarationSpan,
+  type ProcessSymbol,
+  processNamedBy,
+  type ResolvedSpec,
+} from "../model/symbols.js";
 import type { Type, TypedSpec } from "../model/typed-spec.js";
-import type { Span } from "../source.js";
+import type { Source, Span } from "../source.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf, expressionsIn, mappedLabels, statementsIn, variantsIn } from "../syntax/visit.js";
+import { isOwn } from "./imports.js";
 
 /** A label of a process. There is one object for each. */
 export interface LabelSymbol {
@@ -12,7 +19,14 @@ export interface LabelSymbol {
   readonly declaration: { readonly name: ast.Name };
 }
 
-export type Named = AnySymbol | LabelSymbol | FieldSymbol;
+/** The `Q` of `import "a.steps" as Q`. */
+export interface AliasSymbol {
+  readonly kind: "alias";
+  readonly name: string;
+  readonly declaration: ast.ImportDeclaration & { readonly name: ast.Name };
+}
+
+export type Named = AnySymbol | LabelSymbol | FieldSymbol | AliasSymbol;
 
 /** How an editor shows each kind of name: as a semantic token, and as an item of a completion. */
 export const NAME_KINDS = {
@@ -32,6 +46,7 @@ export const NAME_KINDS = {
   process: { token: "class", item: "class" },
   label: { token: "label" },
   field: { token: "property" },
+  alias: { token: "namespace" },
 } as const;
 
 export interface Occurrence {
@@ -41,10 +56,33 @@ export interface Occurrence {
   readonly isDeclaration: boolean;
 }
 
-/** Returns the occurrences of all names of a spec in the order of the text. */
+/** Returns the occurrences of all names in a spec's own text, in its order. `Q.x` is two: the alias and the name. */
 export function occurrencesIn(resolved: ResolvedSpec): readonly Occurrence[] {
-  const found = [...usesIn(resolved), ...declarationsIn(resolved), ...new LabelOccurrences(resolved).occurrences];
+  const { source } = resolved;
+  const all = [...usesIn(resolved), ...declarationsIn(resolved), ...new LabelOccurrences(resolved).occurrences];
+  const aliases = aliasesIn(resolved);
+  const own = all.filter(({ span }) => isOwn(span, source));
+  const found = aliases.length === 0 ? own : [...aliases, ...own.flatMap((each) => splitAtDot(each, aliases, source))];
   return found.toSorted((left, right) => left.span.start - right.span.start);
+}
+
+function aliasesIn({ spec }: ResolvedSpec): readonly Occurrence[] {
+  return declarationsOf(spec.declarations, "import").flatMap((d): readonly Occurrence[] => {
+    if (d.alias === undefined) return [];
+    const named: AliasSymbol = { kind: "alias", name: d.alias.text, declaration: { ...d, name: d.alias } };
+    return [{ span: d.alias.span, named, isDeclaration: true }];
+  });
+}
+
+function splitAtDot(use: Occurrence, aliases: readonly Occurrence[], source: Source): readonly Occurrence[] {
+  const [prefix = "", name] = source.slice(use.span).split(".");
+  const alias = name === undefined ? undefined : aliases.find(({ named }) => named.name === prefix.normalize());
+  if (alias === undefined) return [use];
+  const { start, end } = use.span;
+  return [
+    { span: { start, end: start + prefix.length }, named: alias.named, isDeclaration: false },
+    { ...use, span: { start: start + prefix.length + 1, end } },
+  ];
 }
 
 function usesIn({ symbolOf }: ResolvedSpec): readonly Occurrence[] {
@@ -55,8 +93,14 @@ function usesIn({ symbolOf }: ResolvedSpec): readonly Occurrence[] {
   }));
 }
 
+/** Returns the span of a name where it is declared; undefined for a built-in function. */
+export function spanOfDeclaration(named: Named): Span | undefined {
+  if (named.kind === "label" || named.kind === "field" || named.kind === "alias") return named.declaration.name.span;
+  return named.kind === "binding" ? nameSpan(named.node) : declarationSpan(named);
+}
+
 /** Returns the span of the name. A parameter also has a type. */
-export function nameSpan(node: ast.Node): Span {
+function nameSpan(node: ast.Node): Span {
   return isParameter(node) ? node.name.span : node.span;
 }
 
@@ -128,7 +172,7 @@ class LabelOccurrences {
 export interface FieldSymbol {
   readonly kind: "field";
   readonly name: string;
-  /** The first place in a type, or in a record if no type is written. */
+  /** The first place in a type, or in a record if no type is written. Imported files come first. */
   readonly declaration: { readonly name: ast.Name; readonly span: Span };
 }
 
@@ -147,7 +191,8 @@ export function fieldsIn(typed: TypedSpec): readonly Occurrence[] {
   );
   const symbols = new Map<string, FieldSymbol>();
   const declared = uses.filter(({ declaration }) => declaration !== undefined);
-  for (const { name, key, declaration } of [...declared, ...uses]) {
+  const imported = declared.filter(({ name }) => !isOwn(name.span, typed.resolved.source));
+  for (const { name, key, declaration } of [...imported, ...declared, ...uses]) {
     if (symbols.has(key)) continue;
     symbols.set(key, { kind: "field", name: name.text, declaration: declaration ?? { name, span: name.span } });
   }

@@ -19,6 +19,12 @@ export interface Location {
   readonly range: TextRange;
 }
 
+/** A range that leads to another document. */
+export interface DocumentLink {
+  readonly range: TextRange;
+  readonly target: string;
+}
+
 export interface TextEdit {
   readonly range: TextRange;
   readonly newText: string;

@@ -1,8 +1,8 @@
 import type { ResolvedSpec } from "../model/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { spanOfDeclaration } from "./definition.js";
+import { referencesIn } from "../syntax/references.js";
+import { placeOfDeclaration } from "./definition.js";
 import type { SpecDocument } from "./document.js";
-import { abstractOf } from "./hover.js";
 import type { Named, Occurrence } from "./occurrences.js";
 
 /** A name in the spec that declares it. */
@@ -11,7 +11,7 @@ export interface DeclaredName {
   readonly named: Named;
 }
 
-/** Finds names across the specs that refine each other. It is valid for one request. */
+/** Finds names across the specs that import or refine each other. It is valid for one request. */
 export class RelatedSpecs {
   readonly #documents = new Map<string, SpecDocument | undefined>();
   #all: readonly string[] | undefined;
@@ -28,40 +28,43 @@ export class RelatedSpecs {
     return this.#documents.get(uri);
   }
 
-  /** Returns the specs that refine one. */
-  findRefining(uri: string): readonly SpecDocument[] {
+  /** Returns the specs that name one in an `import` or a `refines`. */
+  #findNaming(uri: string): readonly SpecDocument[] {
     this.#all ??= this.list();
     const file = decodeURIComponent(uri.slice(uri.lastIndexOf("/") + 1));
     return this.#all.flatMap((each) => {
       const document = each === uri ? undefined : this.document(each);
-      // Resolving the names of every spec would take seconds.
       if (document === undefined || !document.source.text.includes(file)) return [];
-      return abstractsIn(document).some((abstract) => abstract.uri === uri) ? [document] : [];
+      return referencesIn(document.source.text).some(({ path }) => document.uriOf(path) === uri) ? [document] : [];
     });
+  }
+
+  /** Returns the specs that import or refine one, directly or not. */
+  findDependent(document: SpecDocument): readonly SpecDocument[] {
+    const found = new Map([[document.uri, document]]);
+    for (const uri of found.keys()) for (const other of this.#findNaming(uri)) found.set(other.uri, other);
+    return [...found.values()].slice(1);
   }
 
   /** Returns a name as the spec has it that declares it. */
   findDeclaration(document: SpecDocument, named: Named): DeclaredName | undefined {
-    const path = abstractOf(document.analysis.resolved, named)?.source?.name;
-    if (path === undefined) return { document, named };
-    const other = this.document(document.uriOf(path));
-    const start = spanOfDeclaration(named)?.start;
-    const found = other?.analysis.occurrences.find(({ span, isDeclaration }) => isDeclaration && span.start === start);
+    const place = placeOfDeclaration(document, named);
+    if (place === undefined || place.uri === document.uri) return { document, named };
+    const other = this.document(place.uri);
+    const found = other?.analysis.nameAt(place.span.start);
     return other && found && { document: other, named: found.named };
   }
 
-  /** Returns the occurrences of a name in its own spec, and in the mappings of those that refine it. */
+  /** Returns the occurrences of a name in its own spec, and in those that import or refine it. */
   occurrences({ document, named }: DeclaredName): ReadonlyMap<SpecDocument, readonly Occurrence[]> {
-    const start = spanOfDeclaration(named)?.start;
-    const found = new Map([[document, document.analysis.occurrencesOf(named)]]);
-    for (const other of this.findRefining(document.uri)) {
-      const { occurrences, resolved } = other.analysis;
-      const mapped = occurrences.filter((each) => {
-        const path = abstractOf(resolved, each.named)?.source?.name;
-        if (path === undefined || other.uriOf(path) !== document.uri) return false;
-        return each.named.name === named.name && spanOfDeclaration(each.named)?.start === start;
-      });
-      if (mapped.length > 0) found.set(other, mapped);
+    const own = document.analysis.occurrencesOf(named);
+    const starts = new Set(own.map(({ span }) => span.start));
+    const found = new Map([[document, own]]);
+    for (const other of named.kind === "binding" || named.kind === "alias" ? [] : this.findDependent(document)) {
+      const same =
+        named.kind === "field" ? fieldsAt(other, document.uri, starts) : namesAt(other, document.uri, starts);
+      const used = [...same].flatMap((each) => other.analysis.occurrencesOf(each));
+      if (used.length > 0) found.set(other, used);
     }
     return found;
   }
@@ -77,7 +80,7 @@ export class RelatedSpecs {
         const other = isMapped(named, declaration, resolved) ? undefined : this.document(uri);
         return other === undefined ? [] : [other];
       });
-      const below = this.findRefining(document.uri).filter((other) =>
+      const below = this.#findNaming(document.uri).filter((other) =>
         abstractsIn(other).some(
           ({ uri, declaration, resolved }) => uri === document.uri && !isMapped(named, declaration, resolved),
         ),
@@ -90,6 +93,21 @@ export class RelatedSpecs {
     }
     return found;
   }
+}
+
+/** Returns the names of a document that another file declares at some offsets. */
+function namesAt(document: SpecDocument, uri: string, starts: ReadonlySet<number>): readonly Named[] {
+  return [...new Set(document.analysis.occurrences.map(({ named }) => named))].filter((named) => {
+    const place = placeOfDeclaration(document, named);
+    return place?.uri === uri && starts.has(place.span.start);
+  });
+}
+
+/** Returns the fields of a document that occur in an imported file at some offsets. Several files can declare one. */
+function fieldsAt(document: SpecDocument, uri: string, starts: ReadonlySet<number>): ReadonlySet<Named> {
+  const { allFields, resolved } = document.analysis;
+  const file = resolved.source.others.find(({ path }) => path !== undefined && document.uriOf(path) === uri);
+  return new Set(allFields.flatMap(({ span, named }) => (file && starts.has(span.start - file.start) ? [named] : [])));
 }
 
 interface Abstract {

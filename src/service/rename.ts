@@ -16,8 +16,8 @@ interface Renamed {
 }
 
 /**
- * Renames everything that means the same as the name at an offset, also in specs that refine this one or that it
- * refines. The result is refused if another name would then mean something else, or if it would be an error.
+ * Renames everything that means the same as the name at an offset, also in the specs that `import` and `refines`
+ * relate to this one. The result is refused if another name would then mean something else, or if it would be an error.
  */
 export function renameAt(document: SpecDocument, offset: number, newName: string, specs: RelatedSpecs): Renaming {
   const problem = syntaxError(document);
@@ -68,7 +68,7 @@ function syntaxError({ analysis }: SpecDocument): string | undefined {
 /** Compares all specs that the new texts affect. */
 function newErrorIn(renamed: ReadonlyMap<SpecDocument, Renamed>, specs: RelatedSpecs): string | undefined {
   const texts = new Map([...renamed].map(([{ uri }, { text }]) => [uri, text]));
-  const affected = new Set([...renamed.keys()].flatMap((spec) => [spec, ...specs.findRefining(spec.uri)]));
+  const affected = new Set([...renamed.keys()].flatMap((spec) => [spec, ...specs.findDependent(spec)]));
   for (const spec of affected) {
     const text = texts.get(spec.uri) ?? spec.source.text;
     const error = syntaxError(spec) ?? newError(spec.analysis, spec.analyse(text, texts));

@@ -24,6 +24,7 @@ export const semanticTokensLegend = {
     "class",
     "macro",
     "label",
+    "namespace",
   ],
   tokenModifiers: ["declaration", "readonly", "defaultLibrary"],
 } as const;
@@ -72,6 +73,7 @@ function typeOf({ kind, text }: Token, before: string | undefined, after: string
     case "word":
       if (before === ".") return "property";
       if (isReserved(text)) return "keyword";
+      if ((text === "import" && after?.startsWith('"')) || (text === "as" && before?.startsWith('"'))) return "keyword";
       if (after === ":" && before !== "done" && before !== "fairness") return "property";
       return WORDS.has(text) ? "keyword" : undefined;
     case "int":

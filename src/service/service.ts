@@ -2,8 +2,8 @@ import { isStackOverflow } from "../limits.js";
 import { stackTooSmall } from "../syntax/errors.js";
 import { format } from "../syntax/print.js";
 import { completionAt } from "./completion.js";
-import { definitionAt, referencesAt } from "./definition.js";
-import { editorDiagnostics, fixesIn } from "./diagnostics.js";
+import { definitionAt, linksIn, referencesAt } from "./definition.js";
+import { editorDiagnostics, fixesIn, importedDiagnostics } from "./diagnostics.js";
 import { SpecDocument } from "./document.js";
 import { fileCompletionAt } from "./file-completion.js";
 import { foldingRanges } from "./folding.js";
@@ -13,6 +13,7 @@ import type {
   CodeAction,
   CompletionItem,
   ContentChange,
+  DocumentLink,
   DocumentSymbol,
   EditorDiagnostic,
   FoldingRange,
@@ -34,16 +35,16 @@ import { SymbolIndex } from "./workspace-symbols.js";
 
 export interface LanguageServiceOptions {
   /**
-   * Returns the text of a file that a `refines` names and that is not open. Throws an `Error` with the reason if there
-   * is none.
+   * Returns the text of a file that an `import` or a `refines` names and that is not open. Throws an `Error` with the
+   * reason if there is none.
    */
   readonly read?: (uri: string) => string;
   /**
-   * Returns the URIs of all specs that `read` can return. Those that refine an open spec take part in its references
-   * and renames. Without it, only open documents do.
+   * Returns the URIs of all specs that `read` can return. Those that import or refine an open spec take part in its
+   * references and renames. Without it, only open documents do.
    */
   readonly specs?: () => readonly string[];
-  /** Returns the URIs of the specs that a document can refine. Default: `specs` and the open documents. */
+  /** Returns the URIs of the specs that a document can import or refine. Default: `specs` and the open documents. */
   readonly refinable?: (uri: string) => readonly string[];
 }
 
@@ -63,12 +64,17 @@ export interface LanguageService {
   text(uri: string): string;
   /** Chooses the model whose constants count. Undefined means the first of the spec. */
   chooseModel(uri: string, name: string | undefined): void;
+  /** The errors and warnings of a document. Those of an imported file stand at the `import` that leads to it. */
   diagnostics(uri: string): readonly EditorDiagnostic[];
+  /** The diagnostics of a document that are in the files that it imports, at their own places, by URI. */
+  importedDiagnostics(uri: string): Readonly<Record<string, readonly EditorDiagnostic[]>>;
+  /** The paths after `import` and `refines`. */
+  links(uri: string): readonly DocumentLink[];
   hover(uri: string, position: TextPosition): Hover | undefined;
   definition(uri: string, position: TextPosition): Location | undefined;
   /**
-   * The uses of a name, with its declaration unless that is excluded. They are in its own spec, and in the mappings of
-   * specs that refine it.
+   * The uses of a name, with its declaration unless that is excluded. They are in its own spec, in those that import
+   * it, and in the mappings of those that refine it.
    */
   references(
     uri: string,
@@ -78,8 +84,8 @@ export interface LanguageService {
   /** The uses of a name in this document. */
   highlights(uri: string, position: TextPosition): readonly TextRange[];
   /**
-   * Renames a name, also in the specs that refine its own, or says why that is not possible. If a refinement relates
-   * names only because they are equal, all of them change.
+   * Renames a name, also in the specs that import or refine its own, or says why that is not possible. If a refinement
+   * relates names only because they are equal, all of them change.
    */
   rename(uri: string, position: TextPosition, newName: string): Renaming;
   symbols(uri: string): readonly DocumentSymbol[];
@@ -149,7 +155,21 @@ class Service implements LanguageService {
 
   diagnostics(uri: string): readonly EditorDiagnostic[] {
     const { analysis, source } = this.#document(uri);
-    return editorDiagnostics(withinStack(() => analysis.compilation.diagnostics) ?? [stackTooSmall()], source, uri);
+    return (
+      withinStack(() => editorDiagnostics(analysis.compilation.diagnostics, analysis.resolved.source, uri)) ??
+      editorDiagnostics([stackTooSmall()], source, uri)
+    );
+  }
+
+  importedDiagnostics(uri: string): Readonly<Record<string, readonly EditorDiagnostic[]>> {
+    const { analysis } = this.#document(uri);
+    return (
+      withinStack(() => importedDiagnostics(analysis.compilation.diagnostics, analysis.resolved.source, uri)) ?? {}
+    );
+  }
+
+  links(uri: string): readonly DocumentLink[] {
+    return linksIn(this.#document(uri));
   }
 
   hover(uri: string, position: TextPosition): Hover | undefined {
@@ -235,7 +255,7 @@ class Service implements LanguageService {
     return document;
   }
 
-  /** Other documents may refine the one that changed. */
+  /** Other documents may import or refine the one that changed. */
   refresh(uri: string): void {
     for (const document of this.#documents.values()) if (document.others.has(uri)) document.refresh();
   }

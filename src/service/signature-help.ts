@@ -3,6 +3,7 @@ import { type AnySymbol, builtins } from "../model/symbols.js";
 import { findOpenBracket, nestingOf, type Token } from "../syntax/tokens.js";
 import type { Analysis } from "./document.js";
 import { docOf, signatureOf } from "./hover.js";
+import { aliasBefore } from "./imports.js";
 import type { SignatureHelp } from "./protocol.js";
 
 /** Returns the parameters of the call around an offset, and which of them stands there. */
@@ -10,7 +11,8 @@ export function signatureHelpAt(analysis: Analysis, offset: number): SignatureHe
   const before = analysis.parsed.tokens.filter(({ span, kind }) => span.end <= offset && kind !== "end");
   const call = callAround(before);
   if (call === undefined) return undefined;
-  const { name, argument } = call;
+  const { callee, argument } = call;
+  const name = aliasBefore(analysis.source.text, callee.span.start, analysis.parsed.spec) + callee.text;
   const signatures = signaturesOf(analysis, name);
   if (signatures.length === 0) return undefined;
   const symbol = analysis.resolved.globals.get(name);
@@ -28,7 +30,7 @@ export function signatureHelpAt(analysis: Analysis, offset: number): SignatureHe
 }
 
 /** Finds the last `(` after a name that is still open, and counts the commas after it. */
-function callAround(tokens: readonly Token[]): { readonly name: string; readonly argument: number } | undefined {
+function callAround(tokens: readonly Token[]): { readonly callee: Token; readonly argument: number } | undefined {
   const open = findOpenBracket(tokens);
   if (open < 0 || tokens[open]?.text === "{") return undefined;
   const name = tokens[open - 1];
@@ -38,7 +40,7 @@ function callAround(tokens: readonly Token[]): { readonly name: string; readonly
     depth += nestingOf(token);
     return token.text === "," && depth === 0;
   });
-  return { name: name.text, argument: commas.length };
+  return { callee: name, argument: commas.length };
 }
 
 interface Signature {
@@ -65,7 +67,7 @@ function isOwnCall(symbol: AnySymbol | undefined): boolean {
 
 /** Returns the parameters as they are written, those of a definition with their inferred types. */
 function parametersOf(analysis: Analysis, symbol: AnySymbol): readonly string[] {
-  const { source } = analysis;
+  const { source } = analysis.resolved;
   switch (symbol.kind) {
     case "definition":
       return signatureOf(analysis, symbol).parameters;

@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import {
   CompletionRequest,
+  DocumentLinkRequest,
   ExecuteCommandRequest,
   HoverRequest,
   PrepareRenameRequest,
@@ -12,6 +13,7 @@ import {
 } from "vscode-languageserver-protocol/node";
 import { Editor, positionOf } from "../support/editor.js";
 import { temporaryFolder } from "../support/files.js";
+import { VOTING, writeFiles } from "../support/imports.js";
 
 const folder = temporaryFolder(afterAll);
 const uriOf = (name: string) => pathToFileURL(join(folder, name)).href;
@@ -71,4 +73,28 @@ it("marks a failure as out of date while the text differs from the checked one",
   expect(outdated).toMatchObject({ severity: 3, message: `Out of date: ${failure?.message}` });
   await editor.change(uri, { range, text: "1" });
   expect(await editor.diagnostics(uri, ({ version }) => version === 3)).toContainEqual(failure);
+});
+
+it("shows the errors of an imported file in both files, and checks its unsaved text", async () => {
+  const [vote, counting] = [uriOf("work/specs/vote.steps"), uriOf("work/lib/base/counting.steps")];
+  const countingWith = (body: string) => `spec Counting\ndef twice(n) = ${body}\n`;
+  writeFiles(join(folder, "work"), { ...VOTING, "lib/base/counting.steps": countingWith("2 * m") });
+  const has = (count: number) => (params: { diagnostics: unknown[] }) => params.diagnostics.length === count;
+  expect(await editor.open(vote, VOTING["specs/vote.steps"])).toMatchObject([{ range: { start: { line: 1 } } }]);
+  expect(await editor.diagnostics(counting, has(1))).toMatchObject([{ range: { start: { line: 1, character: 19 } } }]);
+  expect(await editor.open(counting, countingWith("2 * m"))).toHaveLength(1);
+  await editor.change(counting, { text: countingWith("2 div (1 - n)") });
+  await editor.diagnostics(counting, has(0));
+  await editor.diagnostics(vote, has(0));
+  const { connection } = editor;
+  expect(await connection.sendRequest(DocumentLinkRequest.type, { textDocument: { uri: vote } })).toMatchObject([
+    { target: uriOf("work/lib/quorums.steps") },
+  ]);
+  await connection.sendRequest(ExecuteCommandRequest.type, { command: "everystep.check", arguments: [vote] });
+  const [fault] = await editor.diagnostics(vote, ({ diagnostics }) => diagnostics.length > 0);
+  expect(fault).toMatchObject({ severity: 1, range: { start: { line: 1, character: 7 } } });
+  expect(fault?.message).toMatch(/^\.\.\/lib\/base\/counting\.steps:2: /);
+  expect(fault?.relatedInformation?.[0]?.location).toMatchObject({ uri: counting, range: { start: { line: 1 } } });
+  await editor.change(counting, { text: countingWith("2 * n") });
+  await editor.diagnostics(vote, ({ diagnostics }) => String(diagnostics[0]?.message).startsWith("Out of date"));
 });

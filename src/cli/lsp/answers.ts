@@ -58,6 +58,9 @@ export function serveAnswers(connection: Connection, documents: Documents, clien
     }),
   );
   connection.onReferences(about((uri, { position, context }) => service.references(uri, position, context).map(shown)));
+  connection.onDocumentLinks(
+    about((uri) => service.links(uri).map(({ range, target }) => ({ range, target: documents.toClientUri(target) }))),
+  );
   connection.onDocumentHighlight(
     about((uri, { position }) => service.highlights(uri, position).map((range) => ({ range }))),
   );

@@ -118,7 +118,7 @@ export class CheckCommands {
   async #run(uri: string, request: CheckRequest): Promise<CheckReport> {
     const { model, path } = request;
     const text = this.documents.service.text(uri);
-    const verdict = new TrackedVerdict((spec) => this.documents.text(spec));
+    const verdict = new TrackedVerdict(uri, (spec) => this.documents.text(spec));
     const verdicts = this.#verdicts.get(uri) ?? new Map<string | undefined, TrackedVerdict>();
     this.#verdicts.set(uri, verdicts.set(model, verdict));
     const check = new CheckProcess(request, (line) => {

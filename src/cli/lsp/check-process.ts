@@ -16,7 +16,7 @@ export interface CheckRequest {
   readonly uri: string;
   readonly path: string;
   readonly model: string | undefined;
-  /** The folder that `refines` can read from. */
+  /** The folder that `import` and `refines` can read from. */
   readonly root: string;
   /** The texts of the open documents, by path. */
   readonly texts: Readonly<Record<string, string>>;

@@ -14,6 +14,8 @@ import { formatSentence, formatStep } from "../../report/step.js";
 import { plain } from "../../report/style.js";
 import { formatBindings } from "../../report/values.js";
 import { formatHeadline } from "../../report/verdict.js";
+import { resolveUri } from "../../service/document.js";
+import { importOf } from "../../service/imports.js";
 import { rangeOf } from "../../service/positions.js";
 import type { Span } from "../../source.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
@@ -69,6 +71,7 @@ class Report {
     readonly uri: string,
   ) {}
 
+  /** A diagnostic in an imported file stands at the `import`, and links to its place. */
   diagnostic(
     span: Span | undefined,
     severity: keyof typeof SEVERITY,
@@ -76,6 +79,13 @@ class Report {
     relatedInformation: DiagnosticRelatedInformation[] = [],
   ): Diagnostic {
     const { name } = this.model.chosen ?? {};
+    const { source } = this.model;
+    const { path } = source.fileAt(span?.start ?? 0);
+    if (span !== undefined && path !== undefined) {
+      const related = [this.#related(span, message.split("\n")[0] ?? ""), ...relatedInformation];
+      const located = `${path}:${source.lineOf(span.start)}: ${message}`;
+      return this.diagnostic(importOf(path, source), severity, located, related);
+    }
     return {
       range: this.#range(span ?? this.#start),
       severity: SEVERITY[severity],
@@ -128,14 +138,19 @@ class Report {
   }
 
   /** A range ends on its first line: an editor would underline a whole process otherwise. */
-  #range({ start, end }: Span): Range {
-    const { source } = this.model;
+  #range(inTable: Span): Range {
+    const { source, span } = this.model.source.locate(inTable);
+    const { start, end } = span;
     const line = source.lineOf(start);
     return rangeOf(source, { start, end: Math.min(end, source.lineStart(line) + source.line(line).length) });
   }
 
   #related(span: Span, message: string): DiagnosticRelatedInformation {
-    return { location: { uri: this.uri, range: this.#range(span) }, message };
+    const { path } = this.model.source.fileAt(span.start);
+    return {
+      location: { uri: path === undefined ? this.uri : resolveUri(this.uri, path), range: this.#range(span) },
+      message,
+    };
   }
 
   #steps(trace: Trace): DiagnosticRelatedInformation[] {

@@ -8,6 +8,7 @@ import {
   TextDocumentSyncKind,
 } from "vscode-languageserver/node";
 import { readVersion } from "../../node/version.js";
+import type { EditorDiagnostic } from "../../service/protocol.js";
 import { semanticTokensLegend } from "../../service/semantic-tokens.js";
 import { serveAnswers, toClientEdit, toMutable } from "./answers.js";
 import { actionsFor, FIX, needsFix } from "./basic-forms.js";
@@ -23,6 +24,8 @@ export function serve(connection: Connection): void {
   const documents = new Documents();
   /** The latest diagnostics of each document as JSON, by the URI that the client uses. */
   const published = new Map<string, string>();
+  /** The files in which the documents that import them have found diagnostics. */
+  const faulty = new Set<string>();
   let client: Client = { capabilities: {} };
   let publishing = 0;
 
@@ -89,22 +92,43 @@ export function serve(connection: Connection): void {
     void publish(++publishing);
   }
 
-  /** Publishes what has changed, the latest document first. A change can cause errors in a spec that refines it. */
+  /**
+   * Publishes what has changed, the latest document first. A change can cause errors in a spec that imports or refines
+   * it. Imported files come last, with what all open documents have found in them.
+   */
   async function publish(turn: number): Promise<void> {
+    const imported = new Map<string, readonly EditorDiagnostic[]>();
     for (const uri of new Set([documents.current ?? "", ...documents.uris])) {
       await delay(PAUSE);
       // The library writes an answer in the turn after it was computed. It must not wait for the diagnostics.
       await nextTurn();
       if (publishing !== turn) return;
-      const version = documents.version(uri);
-      if (version === undefined) continue;
-      const diagnostics = [...documents.service.diagnostics(uri).map(toMutable), ...checks.diagnostics(uri)];
-      const params = { uri: documents.toClientUri(uri), version, diagnostics };
-      const text = JSON.stringify(params);
-      if (published.get(params.uri) === text) continue;
-      published.set(params.uri, text);
-      await connection.sendDiagnostics(params);
+      if (!documents.isOpen(uri)) continue;
+      for (const [file, found] of Object.entries(documents.service.importedDiagnostics(uri)))
+        imported.set(file, [...(imported.get(file) ?? []), ...found]);
+      await send(uri, imported.get(uri) ?? []);
     }
+    for (const uri of imported.keys()) faulty.add(uri);
+    for (const uri of [...faulty]) {
+      if (publishing !== turn) return;
+      if (!imported.has(uri)) faulty.delete(uri);
+      await send(uri, imported.get(uri) ?? []);
+    }
+  }
+
+  /** Sends the diagnostics of a file if they have changed. `imported`: those that its importers have found. */
+  async function send(uri: string, imported: readonly EditorDiagnostic[]): Promise<void> {
+    const version = documents.version(uri);
+    const own = version === undefined ? [] : documents.service.diagnostics(uri);
+    const keyOf = ({ code, range }: EditorDiagnostic): string => JSON.stringify([code, range]);
+    const others = new Map(imported.map((each) => [keyOf(each), each]));
+    for (const each of own) others.delete(keyOf(each));
+    const diagnostics = [...[...own, ...others.values()].map(toMutable), ...checks.diagnostics(uri)];
+    const params = { uri: documents.toClientUri(uri), ...(version !== undefined && { version }), diagnostics };
+    const text = JSON.stringify(params);
+    if (published.get(params.uri) === text) return;
+    published.set(params.uri, text);
+    await connection.sendDiagnostics(params);
   }
 }
 
@@ -127,6 +151,7 @@ const capabilities: ServerCapabilities = {
   definitionProvider: true,
   referencesProvider: true,
   documentHighlightProvider: true,
+  documentLinkProvider: { resolveProvider: false },
   documentSymbolProvider: true,
   workspaceSymbolProvider: true,
   semanticTokensProvider: {

@@ -1,9 +1,10 @@
 import type { Diagnostic, Position, Range, TextDocumentContentChangeEvent } from "vscode-languageserver/node";
+import { normalizeUri } from "./uris.js";
 
 export interface Verdict {
   readonly text: string;
   readonly diagnostics: readonly Diagnostic[];
-  /** The texts that were checked, by URI: the spec, and those that it refines. */
+  /** The texts that were checked, by URI: the spec, and those that it imports or refines. */
   readonly texts: ReadonlyMap<string, string>;
 }
 
@@ -17,8 +18,12 @@ export class TrackedVerdict {
   /** Changes that arrived before the verdict. */
   readonly #pending: TextDocumentContentChangeEvent[] = [];
 
-  /** @param textOf returns the present text of a spec */
-  constructor(readonly textOf: (uri: string) => string | undefined) {}
+  constructor(
+    /** The document that was checked. */
+    readonly uri: string,
+    /** Returns the present text of a spec. */
+    readonly textOf: (uri: string) => string | undefined,
+  ) {}
 
   set(verdict: Verdict): void {
     this.#verdict = verdict;
@@ -29,7 +34,7 @@ export class TrackedVerdict {
   change(changes: readonly TextDocumentContentChangeEvent[]): void {
     for (const change of changes) {
       if (this.#verdict === undefined) this.#pending.push(change);
-      else this.#moved = "range" in change ? moveDiagnostics(this.#moved, change.range, change.text) : [];
+      else this.#moved = "range" in change ? moveDiagnostics(this.#moved, this.uri, change.range, change.text) : [];
     }
   }
 
@@ -55,6 +60,7 @@ function asOutdated(diagnostic: Diagnostic): Diagnostic {
 /** Moves diagnostics behind a change, and removes those whose text was replaced. */
 function moveDiagnostics(
   diagnostics: readonly Diagnostic[],
+  uri: string,
   { start, end }: Range,
   text: string,
 ): readonly Diagnostic[] {
@@ -75,7 +81,7 @@ function moveDiagnostics(
       ...rest,
       range: moveRange(range),
       relatedInformation: relatedInformation.map(({ location, message }) => ({
-        location: { uri: location.uri, range: moveRange(location.range) },
+        location: normalizeUri(location.uri) === uri ? { ...location, range: moveRange(location.range) } : location,
         message,
       })),
     }));
