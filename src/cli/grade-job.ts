@@ -6,14 +6,15 @@ import { formatDiagnostic, toDiagnosticJson } from "../report/diagnostics.js";
 import { formatJson } from "../report/json.js";
 import { coloured, plain } from "../report/style.js";
 import { Source } from "../source.js";
+import { type StoredFile, storedReader } from "../sources/read-log.js";
 import type { Verdict } from "./grade-report.js";
 import type { JobRunner } from "./pool-jobs.js";
 
 export interface GradeSetup {
   readonly path: string;
   readonly text: string;
-  /** The texts of the files that the lab refines, by the paths in it. A process that grades opens no file. */
-  readonly others: ReadonlyMap<string, string>;
+  /** The files that the lab imports or refines. A process that grades opens no file. */
+  readonly files: readonly StoredFile[];
   readonly isColoured: boolean;
 }
 
@@ -27,13 +28,8 @@ export interface GradeJob {
 const MAX_DIAGNOSTICS = 20;
 
 /** Reads the lab in a process of the pool, and returns the function that grades an answer there. */
-export function prepareGrading({ path, text, others, isColoured }: GradeSetup): JobRunner<GradeJob, Verdict> {
-  const read = (name: string): string => {
-    const found = others.get(name);
-    if (found === undefined) throw new Error("an answer reads no other file");
-    return found;
-  };
-  const { lab } = readLab(text, { name: path, read });
+export function prepareGrading({ path, text, files, isColoured }: GradeSetup): JobRunner<GradeJob, Verdict> {
+  const { lab } = readLab(text, { name: path, read: storedReader(files) });
   if (lab === undefined) throw new Error("the lab has errors");
   const style = isColoured ? coloured : plain;
   return async ({ answer, hasDetails }, { memory }) => {

@@ -17,6 +17,8 @@ import { formatDiagnostics, formatDiagnosticsJson } from "../report/diagnostics.
 import { formatDuration, formatSize, formatTimeLimit } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { plain } from "../report/style.js";
+import { storedReader } from "../sources/read-log.js";
+import { otherFiles } from "../syntax/spec-graph.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { findSubmissions, isSameInode, type Submission } from "./grade-answers.js";
 import type { GradeFormat } from "./grade-command.js";
@@ -44,8 +46,7 @@ type Grader = (job: GradeJob) => Promise<Graded>;
 export async function runGrade(path: string, paths: readonly string[], flags: GradeCommand): Promise<ExitStatus> {
   const output = attempt(() => isStandardOutput(flags.output ?? "")) ? undefined : flags.output;
   const command = { ...flags, output };
-  const others = new Map<string, string>();
-  const lab = loadLab(path, others, command);
+  const lab = loadLab(path, command);
   if (lab === undefined) return status.wrong;
   if (command.handout) return writeHandout(lab, output);
   // A handout has no solution to check. A student who names only that file has written the answer into it.
@@ -54,7 +55,7 @@ export async function runGrade(path: string, paths: readonly string[], flags: Gr
   if (answers.length > 0 && submissions.length === 0) throw noAnswers(answers);
   if (output !== undefined) refuseAsReport(output, [path, ...submissions.map(({ file }) => file)]);
   const isColoured = command.format === "table" && output === undefined && styleFor(process.stdout) !== plain;
-  const setup: GradeSetup = { path, text: lab.source.text, others, isColoured };
+  const setup: GradeSetup = { path, text: lab.source.text, files: lab.resolved.files, isColoured };
   const pool = new ProcessPool<GradeJob, Verdict>("grade", setup, { ...command, seconds: command.time });
   const interrupt = (): void => {
     pool.close();
@@ -77,15 +78,17 @@ export async function runGrade(path: string, paths: readonly string[], flags: Gr
   }
 }
 
-/** Reads a lab, and prints its errors. Puts the texts of the files that it refines into `others`. */
-function loadLab(path: string, others: Map<string, string>, { root, format }: GradeCommand): Lab | undefined {
+/** Reads a lab, and prints its errors. */
+function loadLab(path: string, { root, format }: GradeCommand): Lab | undefined {
   if (root !== undefined) refuseMissingFolder(root);
-  const reader = createFileReader(path, root);
-  const read = (name: string): string => {
-    const text = others.get(name) ?? reader(name);
-    others.set(name, text);
+  // The lab is compiled several times, and must have the same files each time.
+  const texts = new Map<string, string>();
+  const readOnce = (file: string): string => {
+    const text = texts.get(file) ?? readSpec(file);
+    texts.set(file, text);
     return text;
   };
+  const read = createFileReader(path, root, readOnce);
   const { lab, diagnostics, source } = readLab(readSpec(path), { name: path, read });
   if (lab !== undefined) return lab;
   if (format === "json") writeOut(formatDiagnosticsJson(diagnostics, source));
@@ -95,6 +98,11 @@ function loadLab(path: string, others: Map<string, string>, { root, format }: Gr
 
 function writeHandout(lab: Lab, output: string | undefined): ExitStatus {
   const text = handoutOf(lab);
+  const needed = otherFiles({ name: lab.source.name, text }, { read: storedReader(lab.resolved.files) });
+  if (needed.length > 0) {
+    const paths = needed.map(({ path }) => `  ${sanitize(path)}\n`).join("");
+    writeError(`The handout needs other files. Hand them out at these paths from its folder:\n${paths}`);
+  }
   if (output === undefined) {
     writeOut(text);
     return status.holds;

@@ -4,13 +4,14 @@ import { labSubject } from "../mutate/lab-subject.js";
 import type { Mutant } from "../mutate/mutant.js";
 import type { Outcome } from "../mutate/outcome.js";
 import { type Original, specSubject } from "../mutate/subject.js";
+import { type StoredFile, storedReader } from "../sources/read-log.js";
 import type { JobRunner } from "./pool-jobs.js";
 
 export interface MutateSetup {
   readonly name: string;
   readonly text: string;
-  /** The texts of the files that `refines` names. */
-  readonly others: ReadonlyMap<string, string | undefined>;
+  /** The files that it imports or refines. */
+  readonly files: readonly StoredFile[];
   readonly isLab: boolean;
   readonly model: string | undefined;
   readonly constants: Readonly<Record<string, string>> | undefined;
@@ -32,7 +33,7 @@ const SEARCH_SHARE = 0.6;
 const TICK_MS = 50;
 
 export function prepareMutate(setup: MutateSetup): JobRunner<MutateJob, Original | Outcome> {
-  const options = { ...setup, read: readerOf(setup) };
+  const options = { ...setup, read: storedReader(setup.files) };
   const lab = setup.isLab ? readLab(setup.text, options).lab : undefined;
   const subject = lab === undefined ? specSubject(setup.text, options) : labSubject(lab);
   return async ({ change, maxStates, seconds }, { memory }) => {
@@ -49,13 +50,5 @@ export function prepareMutate(setup: MutateSetup): JobRunner<MutateJob, Original
     } finally {
       clearInterval(timer);
     }
-  };
-}
-
-export function readerOf({ others }: Pick<MutateSetup, "others">): (path: string) => string {
-  return (path) => {
-    const text = others.get(path);
-    if (text === undefined) throw new Error("the file was not read");
-    return text;
   };
 }

@@ -12,11 +12,12 @@ import { type CallError, callError } from "../node/errors.js";
 import { countCores, measureFreeMemory } from "../node/free-memory.js";
 import { sanitize } from "../report/printable-text.js";
 import { Source } from "../source.js";
+import { storedReader } from "../sources/read-log.js";
 import { parse } from "../syntax/parse.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { Interrupt } from "./interrupt.js";
-import { type MutateJob, type MutateSetup, readerOf } from "./mutate-job.js";
+import type { MutateJob, MutateSetup } from "./mutate-job.js";
 import type { JobOutcome } from "./pool-protocol.js";
 import { ProcessPool } from "./process-pool.js";
 import { showPhase, ThrottledLine } from "./progress.js";
@@ -51,7 +52,7 @@ export async function runMutate(path: string, command: MutateCommand): Promise<E
   if (compilation.model === undefined) return status.wrong;
   const { model, constants, claim: claims } = command;
   const [text = ""] = compilation.texts;
-  const setup = { name: path, text, others: compilation.others, isLab: isLab(text), model, constants, claims };
+  const setup = { name: path, text, files: compilation.model.tree.files, isLab: isLab(text), model, constants, claims };
   const source = new Source(path, text);
   const mutants = setup.isLab ? mutantsOfLab(setup, command) : mutantsOfSpec(source, compilation.model, claims);
   if (mutants === undefined) return status.wrong;
@@ -107,7 +108,7 @@ function mutantsOfSpec(source: Source, model: Model, claims: readonly string[] |
     throw nothingToMutate(`${subject} no claim that could notice a change`, hint);
   }
   const { spec } = parse(source);
-  return spec === undefined ? [] : mutantsOf(spec, source);
+  return spec === undefined ? [] : mutantsOf(spec, source, undefined, storedReader(model.tree.files));
 }
 
 /** Returns undefined after printing the errors of a lab. */
@@ -115,11 +116,11 @@ function mutantsOfLab(setup: MutateSetup, { format }: MutateCommand): readonly M
   const { name, text, model, claims, constants = {} } = setup;
   if (model !== undefined || claims !== undefined || Object.keys(constants).length > 0)
     throw callError("E0832", "a lab is checked with all its models", "leave out `--model`, `--const` and `--claim`");
-  const { lab, diagnostics, source } = readLab(text, { name, read: readerOf(setup) });
+  const { lab, diagnostics, source } = readLab(text, { name, read: storedReader(setup.files) });
   printDiagnostics({ model: undefined, models: [], diagnostics, source }, format);
   if (lab?.hasSolution === false)
     throw nothingToMutate(`\`${name}\` is a handout, and has no solution to change`, "name the teacher's file");
-  return lab && mutantsOf(lab.spec, lab.source, solutionOf(lab));
+  return lab && mutantsOf(lab.spec, lab.source, solutionOf(lab), lab.read);
 }
 
 function startPool(setup: MutateSetup, command: MutateCommand): Pool {

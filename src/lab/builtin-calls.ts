@@ -14,6 +14,8 @@ export function changedCalls(lab: Lab, declarations: readonly Declaration[]): re
   const called = new Set(
     [...keptDeclarations(lab)]
       .filter((d) => !lab.exercises.some(({ declaration }) => declaration === d))
+      // An imported file does not see the names of the answer.
+      .filter((d) => !lab.resolved.imported.has(d))
       .flatMap(expressionsIn)
       .map((e) => (e.kind === "call" ? lab.resolved.symbolOf.get(e.callee) : undefined))
       .flatMap((symbol) => (symbol?.kind === "builtin" ? [symbol.name] : [])),

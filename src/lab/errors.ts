@@ -67,6 +67,11 @@ export function builtinReplaced(span: Span, name: string): Diagnostic {
   return error("E0811", span, `the lab uses the built-in \`${name}\``, { hint: "give yours another name" });
 }
 
+/** The hint for an unknown name in an answer with an `import` of its own. */
+export function unreadImport(heading: string): string {
+  return `an answer reads no file of its own, so \`${heading}\` has no effect: copy the declarations that you need`;
+}
+
 /** Replaces an error whose message or excerpt would show a hidden declaration. */
 export function errorInHidden(code: string): Diagnostic {
   const message = `the answer does not fit a hidden part of the lab (${code})`;

@@ -13,12 +13,14 @@ import {
   isHelper,
   keptDeclarations,
   namesOf,
+  type Replacement,
   reachedFrom,
   replaceSpans,
   usesIn,
   wordsIn,
 } from "./declarations.js";
 import * as errors from "./errors.js";
+import { hiddenFiles, withSecretAliases } from "./hidden-imports.js";
 import type { Lab } from "./lab.js";
 import { markedLab } from "./read-lab.js";
 import type { TakenAnswer } from "./take-answer.js";
@@ -39,15 +41,16 @@ interface Piece {
 }
 
 export function insertAnswer(original: Lab, answer: TakenAnswer): AnsweredLab {
-  const lab = withoutClashes(original, answer);
+  const lab = withoutClashes(edited(original, withSecretAliases(original, answer.source)), answer);
   const { source, pieces } = combine(lab, answer);
-  const locate = (found: readonly Diagnostic[]) => locateErrors(found, source, pieces, answer);
+  const locate = (found: readonly Diagnostic[]) =>
+    locateErrors(withoutHiddenImports(found, lab, answer), source, pieces, answer);
   const refuse = (found: readonly Diagnostic[]): AnsweredLab => {
     return { lab, compile: () => ({ model: undefined, models: [], source, diagnostics: locate(found) }) };
   };
   const { spec, diagnostics } = parse(source);
   if (spec === undefined) return refuse(diagnostics);
-  const resolved = resolveNames(spec, lab.read);
+  const resolved = resolveNames(spec, lab.read, source);
   const isWritten = (d: Declaration) => pieces.some((p) => p.from !== undefined && isOverlapping(p.span, d.span));
   const forbidden = forbiddenUses(lab, resolved.resolved, isWritten);
   if (forbidden.length > 0) return refuse(forbidden);
@@ -84,7 +87,12 @@ function withoutClashes(lab: Lab, { source, written, helpers }: TakenAnswer): La
   let suffix = "_";
   while (spans.some((span) => texts.includes(lab.source.slice(span) + suffix))) suffix += "_";
   const ends = [...new Set(spans.map(({ end }) => end))].map((end) => ({ span: { start: end, end }, text: suffix }));
-  const renamed = new Source(lab.source.name, replaceSpans(lab.source.text, ends));
+  return edited(lab, ends);
+}
+
+function edited(lab: Lab, replacements: readonly Replacement[]): Lab {
+  if (replacements.length === 0) return lab;
+  const renamed = new Source(lab.source.name, replaceSpans(lab.source.text, replacements));
   const { spec } = parse(renamed);
   return spec === undefined ? lab : markedLab(spec, renamed, lab.read);
 }
@@ -138,6 +146,25 @@ function forbiddenUses(lab: Lab, resolved: ResolvedSpec, isWritten: (d: Declarat
       .map(({ span, symbol }) => errors.forbiddenName(span, symbol.name, name.text, uses));
   });
 }
+
+/** Removes the text of hidden files from errors, their notes in other files, and hints that an answer cannot follow. */
+function withoutHiddenImports(found: readonly Diagnostic[], lab: Lab, answer: TakenAnswer): readonly Diagnostic[] {
+  const paths = hiddenFiles(lab);
+  const files = lab.resolved.source.others.filter(({ path = "" }) => paths.has(path)).map(({ source }) => source.name);
+  const aliases = lab.hidden.flatMap((d) => (d.kind === "import" && d.alias ? [d.alias.text] : []));
+  const own = answer.added.find(({ kind }) => kind === "import");
+  return found.map(({ hint, ...each }): Diagnostic => {
+    if (each.source !== undefined && files.includes(each.source.name))
+      return { ...errors.errorInHidden(each.code), source: answer.file };
+    const notes = each.notes.filter(({ source }) => source === undefined);
+    if (own !== undefined && each.code === UNKNOWN_NAME)
+      return { ...each, notes, hint: errors.unreadImport(headingOf(own)) };
+    const isUseful = hint !== undefined && !['import "', ...aliases].some((part) => hint.includes(part));
+    return { ...each, notes, ...(isUseful && { hint }) };
+  });
+}
+
+const UNKNOWN_NAME = "E0203";
 
 /** Moves errors in the student's declarations into the answer's file, and leaves out those that would show a secret. */
 function locateErrors(found: readonly Diagnostic[], source: Source, pieces: readonly Piece[], answer: TakenAnswer) {

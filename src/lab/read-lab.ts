@@ -9,6 +9,7 @@ import { declarationsOf } from "../syntax/visit.js";
 import { declarationOf, isAnswerable, namesOf, usesIn } from "./declarations.js";
 import * as errors from "./errors.js";
 import { handoutOf } from "./handout.js";
+import { importedNames } from "./hidden-imports.js";
 import type { Exercise, Lab } from "./lab.js";
 import { type Mark, marksIn } from "./marks.js";
 
@@ -58,7 +59,11 @@ export function markedLab(spec: Spec, source: Source, read: Lab["read"], report:
   const marksOf = (d: Declaration, word: string) => marks.filter((mark) => mark.below === d && mark.word === word);
   const marked = (word: string) => spec.declarations.filter((d) => marksOf(d, word).length > 0);
   const hidden = marked("hidden");
-  const visible = spec.declarations.flatMap((d) => (hidden.includes(d) ? [] : namesOf(d).map(({ text }) => text)));
+  const { resolved } = resolveNames(spec, read, source);
+  const visible = [
+    ...spec.declarations.flatMap((d) => (hidden.includes(d) ? [] : namesOf(d).map(({ text }) => text))),
+    ...importedNames({ spec, resolved, hidden }, false).map(({ name }) => name),
+  ];
   const exercises = spec.declarations.filter(isAnswerable).flatMap((declaration): Exercise[] => {
     const [mark, second] = marksOf(declaration, "answer");
     if (mark === undefined) return [];
@@ -76,7 +81,7 @@ export function markedLab(spec: Spec, source: Source, read: Lab["read"], report:
     if (word === "exact" && !hasSolution) report(errors.misplacedMark(span, "a handout has no solution to compare"));
   }
   const exact = new Set(declarationsOf(marked("exact"), "model").map(({ name }) => name.text));
-  return { source, spec, resolved: resolveNames(spec, read).resolved, read, exercises, hidden, exact, hasSolution };
+  return { source, spec, resolved, read, exercises, hidden, exact, hasSolution };
 }
 
 const ANSWERABLE = { above: "a definition, macro, action, process, claim or constant", fits: isAnswerable };
@@ -118,10 +123,11 @@ function usesOf({ rest }: Mark): readonly string[] | undefined {
 function handoutErrors(lab: Lab): readonly Diagnostic[] {
   const { spec, hidden, exercises, resolved, read } = lab;
   const answers = exercises.map(({ declaration }): Declaration => declaration);
+  const imported = importedNames(lab, true);
   const named = spec.declarations
     .filter((d) => !hidden.includes(d) && !answers.includes(d))
     .flatMap((d) => usesIn(d, resolved))
-    .filter((use) => hidden.includes(declarationOf(use)));
+    .filter((use) => hidden.includes(declarationOf(use)) || imported.includes(use.symbol));
   if (named.length > 0) return named.map(({ span, symbol }) => errors.hiddenIsUsed(span, symbol.name));
   const problem = compile(handoutOf(lab), read && { read }).diagnostics.find(isError);
   const suspect = exercises.find(({ start }) => start === undefined) ?? exercises[0];

@@ -1,6 +1,8 @@
 import type { ClaimResult, FaultResult, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
 import type { Model } from "../model/ir.js";
+import { lineAt } from "../sources/locate.js";
 import type { Declaration } from "../syntax/ast.js";
+import { hiddenFiles } from "./hidden-imports.js";
 import type { Lab } from "./lab.js";
 
 /**
@@ -14,9 +16,12 @@ export class Secrets {
   constructor(lab: Lab, model: Model) {
     const keys = new Set(lab.hidden.map((each) => `${each.kind} ${nameOf(each) ?? lab.source.slice(each.span)}`));
     this.#model = model;
-    this.#hidden = model.tree.spec.declarations.filter((each) =>
-      keys.has(`${each.kind} ${nameOf(each) ?? model.source.slice(each.span)}`),
-    );
+    const files = hiddenFiles(lab);
+    this.#hidden = model.tree.spec.declarations.filter((each) => {
+      const { path } = model.source.fileAt(each.span.start);
+      if (path !== undefined) return files.has(path);
+      return keys.has(`${each.kind} ${nameOf(each) ?? model.source.slice(each.span)}`);
+    });
   }
 
   constants(constants: readonly NamedValue[]): readonly NamedValue[] {
@@ -54,8 +59,10 @@ export class Secrets {
 
   waits(waits: readonly Wait[]): readonly Wait[] {
     const { source } = this.#model;
-    const lines = this.#hidden.map(({ span }) => ({ first: source.lineOf(span.start), last: source.lineOf(span.end) }));
-    return waits.filter(({ line }) => !lines.some(({ first, last }) => first <= line && line <= last));
+    const lines = this.#hidden.map(({ span }) => ({ ...lineAt(source, span.start), last: source.lineOf(span.end) }));
+    return waits.filter(
+      (wait) => !lines.some(({ file, line, last }) => file === wait.file && line <= wait.line && wait.line <= last),
+    );
   }
 
   trace(trace: Trace): Trace {

@@ -1,12 +1,13 @@
 import { type Diagnostic, inExcerpt } from "../diagnostic.js";
 import { Source, type Span } from "../source.js";
 import type { Declaration } from "../syntax/ast.js";
-import { macrosIn } from "../syntax/grammar.js";
+import { importedMacros, macrosIn } from "../syntax/grammar.js";
 import { parse } from "../syntax/parse.js";
 import { scan } from "../syntax/tokens.js";
 import { changedCalls } from "./builtin-calls.js";
 import { headingOf, isHelper, namesOf, reachedFrom, wordsIn } from "./declarations.js";
 import * as errors from "./errors.js";
+import { importedNames } from "./hidden-imports.js";
 import type { Answerable, Lab } from "./lab.js";
 
 /** The parts of an answer's file that count. Spans refer to `source`, which has `offset` characters before the file. */
@@ -36,7 +37,9 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
   const offset = header.length;
   const visible = lab.spec.declarations.filter((d) => !lab.hidden.includes(d));
   const given = new Set(visible.flatMap(namesOf).map(({ text }) => text));
+  for (const { name } of importedNames(lab, false)) given.add(name);
   const macros = new Set([...macrosIn(tokens), ...visible.flatMap((d) => (d.kind === "macro" ? [d.name.text] : []))]);
+  for (const d of visible) if (d.kind === "import") macros.add(importedMacros(d.alias?.text));
   const declared = new Set([...given, ...tokens.map(({ text }) => text)]);
   const { spec, diagnostics } = parse(source, header === "" ? undefined : { macros, declared });
   const refuse = (found: readonly Diagnostic[], ignored: readonly string[]): Refusal => ({
@@ -65,7 +68,8 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
   const rest = spec.declarations.filter((d) => !reached.has(d) && !(own.has(d) && isHelper(d)));
   const ignored = editsOf(lab, rest, source, header === "");
   if (problems.length > 0) return refuse(problems, ignored);
-  return { file, source, offset, written, helpers, added: rest.filter((d) => own.has(d)), ignored };
+  const added = rest.filter((d) => own.has(d) || (d.kind === "import" && ignored.includes(headingOf(d))));
+  return { file, source, offset, written, helpers, added, ignored };
 }
 
 function mismatchOf(wanted: Answerable, found: readonly Declaration[], others: readonly string[]) {

@@ -1,3 +1,4 @@
+import type { CompileOptions } from "../compile.js";
 import { inferTypes } from "../model/infer-types.js";
 import { resolveNames } from "../model/resolve-names.js";
 import { characterAt, type Source, type Span } from "../source.js";
@@ -26,7 +27,8 @@ export { applyMutant, type Mutant };
  */
 
 /**
- * Returns the mutants of a spec without errors, in source order. No two give the same text.
+ * Returns the mutants of a spec without errors, in source order. No two give the same text, and none changes an
+ * imported file.
  *
  * @param declarations those to change, whatever their kind. Default: the system, without claims and what only they use
  */
@@ -34,10 +36,12 @@ export function mutantsOf(
   spec: ast.Spec,
   source: Source,
   declarations?: readonly ast.Declaration[],
+  read?: CompileOptions["read"],
 ): readonly Mutant[] {
-  const { resolved } = resolveNames(spec);
-  const context: Context = { source, typed: inferTypes(resolved).typed, scope: [] };
+  const { resolved } = resolveNames(spec, read, source);
+  const context: Context = { source: resolved.source, typed: inferTypes(resolved).typed, scope: [] };
   return (declarations ?? systemOf(resolved))
+    .filter((declaration) => !resolved.imported.has(declaration))
     .flatMap((declaration) => distinct(declarationMutants(declaration, context), declaration.span, source))
     .sort((a, b) => a.focus.start - b.focus.start);
 }

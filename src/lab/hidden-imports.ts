@@ -1,0 +1,44 @@
+import type { AnySymbol } from "../model/symbols.js";
+import { filesBehind, isOwn, namesFrom } from "../service/imports.js";
+import type { Source } from "../source.js";
+import { declarationsOf } from "../syntax/visit.js";
+import { type Replacement, wordsIn } from "./declarations.js";
+import type { Lab } from "./lab.js";
+
+/* `// @hidden` above an `import` hides the names of its file, and the files that only hidden imports lead to. */
+
+type Marked = Pick<Lab, "spec" | "resolved" | "hidden">;
+
+/** Returns the names that the hidden imports of a lab add, or those that the others add. */
+export function importedNames({ spec, resolved, hidden }: Marked, isHidden: boolean): readonly AnySymbol[] {
+  const imports = declarationsOf(spec.declarations, "import").filter((d) => hidden.includes(d) === isHidden);
+  return imports.flatMap((d) => namesFrom(resolved, d));
+}
+
+/** Returns the paths of the imported files that the handout does not need. */
+export function hiddenFiles({ spec, resolved: { source }, hidden }: Marked): ReadonlySet<string> {
+  const imports = declarationsOf(spec.declarations, "import");
+  const behind = (isHidden: boolean): readonly string[] =>
+    imports.flatMap((d) => (hidden.includes(d) === isHidden ? filesBehind(d.file.text, source) : []));
+  const visible = behind(false);
+  return new Set(behind(true).filter((path) => !visible.includes(path)));
+}
+
+/** Gives a fresh alias to each hidden import whose names occur in an answer, so that they mean nothing there. */
+export function withSecretAliases({ resolved, hidden }: Marked, answer: Source): readonly Replacement[] {
+  const { source, symbolOf } = resolved;
+  return declarationsOf(hidden, "import").flatMap((d, index) => {
+    const names = new Set(namesFrom(resolved, d));
+    const words = new Set(wordsIn(answer, { start: 0, end: answer.text.length }));
+    if (!(d.alias ? words.has(d.alias.text) : [...names].some(({ name }) => words.has(name)))) return [];
+    let alias = `${d.alias?.text ?? `Hidden${index + 1}`}_`;
+    while ((source.text + answer.text).normalize().includes(alias)) alias += "_";
+    const uses = [...symbolOf].filter(([{ span }, symbol]) => names.has(symbol) && isOwn(span, source));
+    // A use without an alias has no dot.
+    const prefixes = new Map(uses.map(([{ span }]) => [span.start, source.slice(span).indexOf(".") + 1]));
+    return [
+      { span: { start: d.file.span.end, end: d.span.end }, text: ` as ${alias}` },
+      ...[...prefixes].map(([start, length]) => ({ span: { start, end: start + length }, text: `${alias}.` })),
+    ];
+  });
+}
