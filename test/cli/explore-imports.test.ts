@@ -1,0 +1,87 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { findChromium, launch } from "../../explorer/test/browser.js";
+import { expectState, expectText, expectVerdict } from "../../explorer/test/open-browser.js";
+import { builtCommand, everystep } from "../support/command.js";
+import { temporaryFolder } from "../support/files.js";
+import { VOTING, writeFiles } from "../support/imports.js";
+
+const chromium = findChromium();
+
+describe.skipIf(chromium === undefined)("the explorer with imported files", { timeout: 120_000 }, () => {
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await launch(chromium ?? "");
+  });
+  afterAll(() => browser?.close());
+
+  async function open(address: string): Promise<Page> {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    page.on("pageerror", (error) => expect.soft(error.stack).toBeUndefined());
+    onTestFinished(() => page.close());
+    await page.goto(address);
+    return page;
+  }
+
+  async function explore(folder: string): Promise<string> {
+    const args = ["explore", "--no-open", join(folder, "specs/vote.steps"), "--root", folder];
+    const command = spawn(process.execPath, [builtCommand(), ...args]);
+    onTestFinished(() => void command.kill("SIGINT"));
+    return String((await once(command.stdout, "data"))[0]).trim();
+  }
+
+  function votingFolder(): string {
+    const folder = temporaryFolder();
+    writeFiles(folder, VOTING);
+    return folder;
+  }
+
+  const click = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
+
+  it("follows an import of an import, and names the file of an error", async () => {
+    const folder = votingFolder();
+    const page = await open(await explore(folder));
+    await expectState(page).toBe("State 4 of 4");
+    await expectText(page, ".cm-line.taken >> nth=-1").toContain("voted := voted union {n}");
+    expect(await page.locator(".executed").allTextContents()).not.toContain("when condition");
+    expect(await page.locator(".cm-line.taken").count()).toBe(3);
+    const save = (body: string) => writeFiles(folder, { "lib/base/counting.steps": `spec Counting\n\n${body}\n` });
+    save("def twice(n) = 3 * n");
+    await expectState(page).toBe("State 3 of 3");
+    save("def twice(n) = 2 * m");
+    await expectText(page, ".errors").toContain("lib/base/counting.steps, line 3: ");
+    expect(await page.getByRole("button", { name: "Line 3" }).count()).toBe(0);
+    save("def twice(n) = 2 div (1 - n)");
+    await page.getByText("lib/base/counting.steps, line 3").waitFor();
+  });
+
+  it("opens a folder, and passes on a link and a page that outlive its files", async () => {
+    const [folder, other] = [votingFolder(), votingFolder()];
+    writeFiles(folder, { "private.steps": "spec Private" });
+    const site = (await explore(other)).replace("?live", "");
+    const page = await open(site);
+    await page.getByRole("button", { name: "Open another spec" }).click();
+    await page.locator("[webkitdirectory]").setInputFiles(folder);
+    await page.getByRole("button", { name: "specs/vote.steps" }).click();
+    await expectVerdict(page).toBe("Fails: Open.");
+    await click(page, "Save …");
+    await expect.poll(() => page.getByLabel("Link", { exact: true }).inputValue()).toContain("#1.");
+    const link = await page.getByLabel("Link", { exact: true }).inputValue();
+    const [download] = await Promise.all([page.waitForEvent("download"), click(page, "Save as page")]);
+    const [saved, report] = [join(other, "saved.html"), join(other, "report.html")];
+    await download.saveAs(saved);
+    const checked = everystep(["check", join(folder, "specs/vote.steps"), "--root", folder, "--format", "html"]);
+    writeFileSync(report, checked.stdout);
+    rmSync(folder, { recursive: true });
+    for (const address of [link, pathToFileURL(saved).href, pathToFileURL(report).href]) {
+      const opened = await open(address);
+      await expectState(opened).toBe("State 4 of 4");
+      expect(await opened.content()).not.toContain("spec Private");
+    }
+  });
+});
