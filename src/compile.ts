@@ -74,8 +74,9 @@ export function createCompiler(text: string, { name, read }: Pick<CompileOptions
 function createSourceCompiler(file: Source, read: CompileOptions["read"]): Compiler {
   const parsed = parse(file);
   if (parsed.spec === undefined) {
-    const others = parsed.repaired === undefined ? [] : errorsInRepairedSpec(parsed.repaired, file);
-    const wrong = toCompilation(undefined, [], file, [...parsed.diagnostics, ...others]);
+    const { repaired, diagnostics } = parsed;
+    const errors = repaired === undefined ? diagnostics : errorsInRepairedSpec(repaired, file, diagnostics);
+    const wrong = toCompilation(undefined, [], file, errors);
     return () => wrong;
   }
   return createTreeCompiler(parsed.spec, file, read);

@@ -2,6 +2,7 @@ import type { Diagnostic } from "../diagnostic.js";
 import type { Source, Span } from "../source.js";
 import type { RepairedSpec } from "../syntax/parse.js";
 import { inOriginal, isInBrokenPiece, originalSpan } from "../syntax/recovery/repaired-text.js";
+import { withBitOperators } from "./errors/bit-operators.js";
 import { inferTypes } from "./infer-types.js";
 import { resolveNames } from "./resolve-names.js";
 
@@ -15,28 +16,35 @@ import { resolveNames } from "./resolve-names.js";
 const UNREADABLE_SPEC = "E0610";
 
 /**
- * Returns the errors of names and types in the parts of a spec without syntax errors, at their positions in the
- * original text.
+ * Returns the syntax errors `found`, and the errors of names and types in the parts of a spec without such errors, at
+ * their positions in the original text.
  */
-export function errorsInRepairedSpec({ spec, text }: RepairedSpec, source: Source): readonly Diagnostic[] {
-  // Imported files are not read here, and any name may come from them.
-  if (spec.declarations.some(({ kind }) => kind === "import")) return [];
+export function errorsInRepairedSpec(
+  { spec, text }: RepairedSpec,
+  source: Source,
+  found: readonly Diagnostic[],
+): readonly Diagnostic[] {
   const { resolved, diagnostics } = resolveNames(spec);
   const declaring = text.broken.map((piece) => source.slice(originalSpan(text, piece))).filter(mayDeclareNames);
   const claims = text.broken.filter((piece) =>
     /^\s*(\w+ )?(invariant|property|reachable|possible)\b/m.test(source.slice(originalSpan(text, piece))),
   );
-  const types = declaring.some(mayDeclareTypes) ? [] : inferTypes(resolved).diagnostics;
+  const inferred = inferTypes(resolved);
+  const syntax = withBitOperators(found, inferred.typed, text, source);
+  // Imported files are not read here, and any name may come from them.
+  if (spec.declarations.some(({ kind }) => kind === "import")) return syntax;
+  const types = declaring.some(mayDeclareTypes) ? [] : inferred.diagnostics;
   const guessedNames = new Set(declaring.flatMap((piece) => piece.match(/[\p{L}\p{M}\d_]+/gu) ?? []));
   const isReliable = (span: Span): boolean => {
     const [name = ""] = /^[\p{L}\p{M}\d_]*/u.exec(text.text.slice(span.start, span.end)) ?? [];
     return !isInBrokenPiece(text, span) && !guessedNames.has(name);
   };
-  return [...diagnostics, ...types]
+  const others = [...diagnostics, ...types]
     .filter(({ severity, span }) => severity === "error" && span !== undefined && isReliable(span))
     .filter((diagnostic) => (declaring.length === 0 && claims.length === 0) || !isUnknownName(diagnostic))
     .filter(({ code }) => code !== UNREADABLE_SPEC)
     .map((diagnostic) => inOriginal(text, diagnostic));
+  return [...syntax, ...others];
 }
 
 /** True if other declarations may take the type of a name from this one. */

@@ -1,7 +1,8 @@
 import { type Diagnostic, isError } from "../diagnostic.js";
+import type { Declaration } from "../syntax/ast.js";
 import type { ResolvedSpec } from "./symbols.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
-import { type GivenNumbers, Inference, type LatePart } from "./typing/context.js";
+import { type GivenNumbers, Inference } from "./typing/context.js";
 import { declareState, inferDeclaration } from "./typing/declarations.js";
 import { settleOrdered } from "./typing/order.js";
 import { orderFields } from "./typing/records.js";
@@ -21,20 +22,25 @@ export function inferTypes(
   readonly typed: TypedSpec;
   readonly diagnostics: readonly Diagnostic[];
 } {
-  let t = inferPass(resolved, [], numbers);
+  let t = inferPass(new Inference(resolved, [], numbers));
+  while ([...t.foundOpen].some((symbol) => !t.open.has(symbol)))
+    t = inferPass(new Inference(resolved, [], numbers, new Set([...t.open, ...t.foundOpen])));
   // Each pass makes a further part of some type optional, so there are finitely many.
   while (t.lateOptionals.length > 0 && !t.diagnostics.some(isError))
-    t = inferPass(resolved, [...t.knownOptionals, ...t.lateOptionals], numbers);
+    t = inferPass(new Inference(resolved, [...t.knownOptionals, ...t.lateOptionals], numbers, t.open));
   return { typed: toTypedSpec(t), diagnostics: t.diagnostics };
 }
 
-function inferPass(resolved: ResolvedSpec, knownOptionals: readonly LatePart[], numbers?: GivenNumbers): Inference {
-  const t = new Inference(resolved, knownOptionals, numbers);
+function inferPass(t: Inference): Inference {
+  const { order, spec } = t.resolved;
+  const open = new Set<Declaration>([...t.open].map(({ declaration }) => declaration));
   orderFields(t);
   declareState(t);
-  for (const declaration of resolved.order) inferDeclaration(t, declaration);
-  for (const declaration of resolved.spec.declarations) inferDeclaration(t, declaration);
+  for (const declaration of [...order, ...spec.declarations])
+    if (!open.has(declaration)) inferDeclaration(t, declaration);
   for (const sentence of t.labelTemplates) inferTemplate(t, sentence);
+  // Open definitions that nothing has used so far. A caller comes before those that it uses.
+  for (const declaration of [...order.toReversed(), ...open]) inferDeclaration(t, declaration);
   t.runDeferred();
   settleOrdered(t, t.ordered);
   for (const check of t.finalChecks) check();

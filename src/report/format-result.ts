@@ -1,5 +1,6 @@
 import type { CheckResult } from "../engine/result.js";
 import type { Model } from "../model/ir.js";
+import { hasPart } from "../model/visit.js";
 import type { Source } from "../source.js";
 import { magnitudeOf } from "../values/domain.js";
 import { formatItf } from "./itf.js";
@@ -62,10 +63,16 @@ export function expectedToFail({ chosen }: Model): ReadonlySet<string> {
   return new Set(names);
 }
 
-/** Names the variables and channels that may grow for ever, if the search ended at a limit. */
-export function describeGrowth({ cut }: CheckResult, { variables }: Model): string | undefined {
+/** Names the variables and channels that may grow for ever and that no constraint reads, if the search hit a limit. */
+export function describeGrowth({ cut }: CheckResult, model: Model): string | undefined {
   if (cut === undefined || cut.kind === "max-depth") return undefined;
-  const names = variables.filter(({ type }) => magnitudeOf(type) === undefined).map(({ name }) => sanitize(name));
+  const isConstrained = (slot: number): boolean =>
+    model.constraints.some(({ predicate }) =>
+      hasPart(predicate, model.definitions, (part) => part.kind === "variable" && part.slot === slot),
+    );
+  const names = model.variables
+    .filter(({ type }, slot) => magnitudeOf(type) === undefined && !isConstrained(slot))
+    .map(({ name }) => sanitize(name));
   if (names.length === 0) return undefined;
   const verb = names.length === 1 ? "has" : "have";
   return (

@@ -101,7 +101,7 @@ export class Analysis {
       return createTreeCompiler(spec, source, undefined, examined)({ model: this.chosenModel });
     }
     const text = repaired && { ...tracedText(source.text), broken: repaired };
-    const all = [...diagnostics, ...(text === undefined ? [] : errorsInRepairedSpec({ spec, text }, source))];
+    const all = text === undefined ? diagnostics : errorsInRepairedSpec({ spec, text }, source, diagnostics);
     return { model: undefined, diagnostics: inTextOrder(all) };
   }
 

@@ -1,5 +1,5 @@
 import type { Binder, Binding, Builtin, Expr, ExprNode, Type } from "../model/ir.js";
-import { childrenOf, namesIn } from "../values/evaluation-rules.js";
+import { childrenOf, namesIn, namesOfBinders } from "../values/evaluation-rules.js";
 
 /*
  * Decides which expressions can show the canonical order of values. The rule reads the types of the instantiated model,
@@ -14,7 +14,7 @@ export function isEquivariant(expr: Expr, hasSymmetricValues: (type: Type) => bo
   const hasPlainOperands = (): boolean => !childrenOf(expr).some(({ type }) => hasSymmetricValues(type));
   switch (expr.kind) {
     case "fold":
-      return !hasSymmetricValues(expr.binder.set.type) || aggregateOf(expr) !== undefined;
+      return !hasSymmetricValues(expr.binder.set.type) || ignoresElements(expr) || aggregateOf(expr) !== undefined;
     case "builtin":
       return UNORDERED_BUILTINS.has(expr.name) || (NUMERIC_BUILTINS.has(expr.name) && hasPlainOperands());
     case "negate":
@@ -25,6 +25,12 @@ export function isEquivariant(expr: Expr, hasSymmetricValues: (type: Type) => bo
     default:
       return UNORDERED_KINDS.has(expr.kind);
   }
+}
+
+/** True if the body is the same for each element, so that only their number matters. */
+function ignoresElements({ binder, body }: ExprNode<"fold">): boolean {
+  const used = new Set(namesIn(body).map(({ number }) => number));
+  return !namesOfBinders([binder]).some(({ number }) => used.has(number));
 }
 
 const NUMERIC_BUILTINS = new Set<Builtin>(["min", "max", "least", "greatest", "sum"]);

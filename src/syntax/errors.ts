@@ -265,8 +265,13 @@ export function foreignSend(span: Span): Diagnostic {
 
 /** `n ** 2`, `n ^ 2`. */
 export function foreignPower(span: Span): Diagnostic {
-  return error("E0124", span, "there is no operator for powers", { hint: "write out the product: `n * n`" });
+  return error("E0124", span, "there is no operator for powers", {
+    hint: "write out the product: `n * n`. For an exclusive or, compare two bools with `!=`",
+  });
 }
+
+export const INSTEAD_OF_STRINGS =
+  "for names, declare `type Colour = red | green`. For a path or a text, use a `seq of` such values";
 
 export function unknownDeclaration(span: Span, word: string, suggestion: string | undefined): Diagnostic {
   return error("E0134", span, `no declaration begins with ${quote(word)}`, { hint: didYouMean(suggestion, word) });

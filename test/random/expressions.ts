@@ -353,6 +353,13 @@ function intForms(g: Gen, depth: number, scope: Scope): readonly Form[] {
     () => one("size(S)", "size($0)", { 0: of({ kind: "set", of: g.anySort() }) }),
     () => one("len(s)", "len($0)", { 0: of({ kind: "seq", of: g.anySort() }) }),
     () => one("sum(S)", "sum($0)", { 0: of(ints) }),
+    () => one("sum(s)", "sum($0)", { 0: of({ kind: "seq", of: INT }) }),
+    () => {
+      const inner = g.anySort();
+      const [x, deeper] = g.selected(scope, inner);
+      const parts = { x, 0: of({ kind: "seq", of: inner }), 1: expression(g, INT, depth, deeper) };
+      return one("sum(e for x in s)", "sum($1 for $x in $0)", parts);
+    },
     () => {
       const inner = g.anySort();
       const [x, deeper] = g.selected(scope, inner);

@@ -79,6 +79,15 @@ function quantifiers(g: Gen, depth: number, scope: Scope): readonly Form[] {
       return one(word, `(${word} $x in $0: $1)`, { x, 0: walked(any), 1: expression(g, BOOL, depth, deeper) });
     },
     () => {
+      const [x, deeper] = g.selected(scope, any);
+      const parts = {
+        x,
+        0: expression(g, { kind: "seq", of: any }, depth, scope),
+        1: expression(g, BOOL, depth, deeper),
+      };
+      return one("forall x in s", `(${word} $x in $0: $1)`, parts);
+    },
+    () => {
       const [x, first] = g.selected(scope, any);
       const [y, deeper] = g.selected(first, any);
       const body = expression(g, BOOL, depth, deeper);

@@ -97,6 +97,7 @@ export const ROWS: Readonly<Record<string, readonly string[]>> = {
     ...["size(S)", "len(s)", "min(S)", "max(S)", "min(S) of tuples", "min(a, b)", "max(a, b)", "sum(S)", "head(s)"],
     ...["tail(s)", "last(s)", "append(s, x)", "range(s)", "range(m)", "domain(m)", "powerset(S)"],
     "powerset(S) as a value",
+    ...["forall x in s", "sum(s)", "sum(e for x in s)"],
     ...["sum(e for x in S)", "union(e for x in S)", "union(S)"],
   ],
   statements: [

@@ -2,6 +2,7 @@ import { type Diagnostic, didYouMean, error, joinCode, suggestionHint } from "..
 import { limits } from "../../limits.js";
 import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
+import { INSTEAD_OF_STRINGS } from "../../syntax/errors.js";
 import {
   type AnySymbol,
   builtins,
@@ -17,14 +18,15 @@ import {
 /* E02xx: names. */
 
 /** `second`: what the name declares here. */
-export function declaredTwice(name: ast.Name, first: AnySymbol, second: AnySymbol["kind"]): Diagnostic {
-  const kinds = [first.kind, second];
+export function declaredTwice(name: ast.Name, first: AnySymbol, second: AnySymbol): Diagnostic {
+  const variant = [first, second].find((each) => each.kind === "variant");
+  const kinds = [first.kind, second.kind];
   return error("E0201", name.span, `\`${name.text}\` is declared twice`, {
     notes: declarationNote(first),
     hint: kinds.every((kind) => kind === "variant")
       ? "a variant belongs to one type: choose another name, or use one type for both"
-      : kinds.includes("variant") && kinds.includes("type")
-        ? "types cannot be united: list all values in one type, and name a part of them: `def some = {a, b}`"
+      : variant?.declaration.fields.length === 0 && kinds.includes("type")
+        ? `types cannot be united: wrap each one in a variant, as in \`As${name.text}(value: ${name.text})\``
         : "choose another name: all declarations and variants of a spec need different names",
   });
 }
@@ -64,6 +66,8 @@ export function unknownName(span: Span, name: string, suggestion: string | undef
 
 /** `isAlone`: the declaration of a type consists of this name only, so it may be meant as an enumeration. */
 export function unknownType(name: ast.Name, suggestion: string | undefined, isAlone: boolean): Diagnostic {
+  if (/^(string|str|text|char)$/i.test(name.text) && suggestion === undefined)
+    return error("E0204", name.span, `there is no type \`${name.text}\``, { hint: INSTEAD_OF_STRINGS });
   const variants = `${name.text} | other`;
   const enumeration = `an enumeration needs two variants or more: \`${variants}\`; for one value, write \`1..1\``;
   return error("E0204", name.span, `there is no type \`${name.text}\``, {

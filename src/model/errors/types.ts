@@ -153,6 +153,10 @@ export function sharedInSymmetricFor(
   );
 }
 
+export function isUndetermined({ code }: Diagnostic): boolean {
+  return code === "E0315";
+}
+
 export function undeterminedType(e: ast.Node, what: string, hint: string): Diagnostic {
   return error("E0315", e.span, `the type of ${what} cannot be inferred here`, { hint });
 }

@@ -2,18 +2,25 @@ import type * as ast from "../../syntax/ast.js";
 import type * as ir from "../ir.js";
 import { BOOL, type Context, INT, readBinding } from "./context.js";
 import { lowerExpr, lowerValue, type NodeBase, requireValue } from "./expressions.js";
-import { lowerBinders } from "./patterns.js";
+import { lowerBinders, lowerCountingBinders } from "./patterns.js";
 import { elementTypeOf } from "./references.js";
+import { byPosition } from "./sequence-binders.js";
 
 /** Lowers a call of a built-in function. `sum(e for …)` and `union(…)` become other forms of the model. */
 export function lowerBuiltin(name: string, expr: ast.ExprNode<"call">, node: NodeBase, context: Context): ir.Expr {
   const [first] = expr.arguments;
   if (name === "union" && first !== undefined) return lowerUnion(first, node, context);
-  if (name === "sum" && first?.kind === "map" && !first.hasBraces) return lowerSum(first, node, context);
+  if (name === "sum" && first?.kind === "map" && !first.hasBraces)
+    return lowerSum(lowerCountingBinders(first.binders, context), lowerValue(first.element, context), node, context);
   const values = expr.arguments.map((argument, i) =>
     // An appended element may be `none`. Every other argument is a value.
     name === "append" && i === 1 ? lowerExpr(argument, context) : lowerValue(argument, context),
   );
+  const [added] = values;
+  if (name === "sum" && added?.type.kind === "seq") {
+    const { binder, element } = byPosition(added, added.type.of, context);
+    return lowerSum([binder], requireValue(element), node, context);
+  }
   const builtin = builtinName(name, expr);
   if (builtin !== "least" && builtin !== "greatest")
     return { kind: "builtin", ...node, name: builtin, arguments: values };
@@ -42,11 +49,10 @@ function builtinName(name: string, expr: ast.ExprNode<"call">): ir.Builtin {
 }
 
 /** Lowers `sum(e for x in S, y in T)` to a `fold` for each name. Equal values count each time, so there is no set. */
-function lowerSum(each: ast.ExprNode<"map">, { span }: NodeBase, context: Context): ir.Expr {
-  const binders = lowerBinders(each.binders, context).flatMap(({ patterns, set }) =>
+function lowerSum(all: readonly ir.Binder[], value: ir.Expr, { span }: NodeBase, context: Context): ir.Expr {
+  const binders = all.flatMap(({ patterns, set }) =>
     patterns.map((pattern): ir.Binder => ({ patterns: [pattern], set })),
   );
-  const value = lowerValue(each.element, context);
   const addAll = (index: number, total: ir.Expr): ir.Expr => {
     const binder = binders[index];
     if (binder === undefined) return { kind: "arithmetic", type: INT, span, operator: "+", left: value, right: total };

@@ -6,6 +6,7 @@ import { componentsOf } from "../ir.js";
 import { subpatternsOf } from "../visit.js";
 import { asKind, BOOL, type Context } from "./context.js";
 import { lowerExpr, lowerValue } from "./expressions.js";
+import { asSet, byPosition } from "./sequence-binders.js";
 
 /** A part of a value that has to equal an expression. */
 export interface ComparedPart {
@@ -61,7 +62,22 @@ export function lowerPattern(pattern: ast.Pattern, context: Context, compared?: 
  */
 
 export function lowerBinders(binders: readonly ast.Binder[], context: Context): readonly ir.Binder[] {
-  return binders.flatMap((binder) => lowerBinderOver(lowerValue(binder.set, context), binder, context));
+  return binders.flatMap((binder) => lowerBinderOver(asSet(lowerValue(binder.set, context), context), binder, context));
+}
+
+/** Like `lowerBinders`, but a name that ranges over a sequence has a value for each position. */
+export function lowerCountingBinders(binders: readonly ast.Binder[], context: Context): readonly ir.Binder[] {
+  return binders.flatMap((binder) => {
+    const values = lowerValue(binder.set, context);
+    const { type, span } = values;
+    if (type.kind !== "seq") return lowerBinderOver(values, binder, context);
+    return binder.patterns.flatMap((pattern, index) => {
+      const { binder: positions, element } = byPosition(values, type.of, context);
+      const set: ir.Expr = { kind: "set", type: { kind: "set", of: type.of }, span, elements: [element] };
+      const condition = index === binder.patterns.length - 1 ? binder.condition : undefined;
+      return [positions, lowerSelectingBinder({ pattern, set, condition }, context)];
+    });
+  });
 }
 
 /** Returns one binder for each pattern if any of them selects, and otherwise one for all. */

@@ -10,7 +10,7 @@ export function declareGlobals(r: NameResolver): Scope {
   const declare = (name: ast.Name, symbol: AnySymbol) => {
     const other = scope.find(name.text);
     if (other !== undefined) {
-      r.reportClash(other, declaredTwice(name, other, symbol.kind));
+      r.reportClash(other, declaredTwice(name, other, symbol));
       return;
     }
     scope.add(symbol);

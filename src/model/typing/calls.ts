@@ -7,6 +7,7 @@ import {
   type VariantSymbol,
 } from "../symbols.js";
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
+import { markIfSequence, recordArguments } from "./argument-types.js";
 import type { Inference } from "./context.js";
 import { inferActionParameters, inferProcessParameter, inferSignature } from "./declarations.js";
 import { checkDeclared, infer } from "./expressions.js";
@@ -20,6 +21,7 @@ export function inferUse(
   symbol: DefinitionSymbol | MacroSymbol,
   given: readonly ast.Expr[],
 ): Type {
+  recordArguments(t, symbol, given);
   const signature = inferSignature(t, symbol);
   if (signature === undefined) {
     for (const argument of given) infer(t, argument);
@@ -29,6 +31,7 @@ export function inferUse(
   given.forEach((argument, i) => {
     const name = symbol.declaration.parameters[i]?.name.text;
     checkDeclared(t, argument, parameters[i], (is) => `\`${symbol.name}\` takes ${is} as \`${name}\``);
+    markIfSequence(t, symbol, i, parameters[i] ?? ERROR_TYPE, argument);
   });
   return orderArguments(t, use, symbol.name, signature, result);
 }

@@ -15,10 +15,16 @@ import { inferPattern } from "./patterns.js";
 import { BOOL, ERROR_TYPE, optional, seqOf, setOf, unbounded } from "./unify.js";
 
 /** Infers the types over which the patterns of binders range, in order. `where`: "a quantifier". */
-export function inferBinders(t: Inference, binders: readonly ast.Binder[], where: string): readonly Type[] {
+export function inferBinders(
+  t: Inference,
+  binders: readonly ast.Binder[],
+  where: string,
+  mayBeSequence = false,
+): readonly Type[] {
   return binders.flatMap((binder) => {
-    const but = `${where} ${where.startsWith("the ") ? "range" : "ranges"} over a set`;
-    const of = inferElements(t, binder.set, but, undefined, where === "`for`" ? iterateKeysHint : sequenceAsSetHint);
+    const but = `${where} ${where.startsWith("the ") ? "range" : "ranges"} over a set${mayBeSequence ? " or a sequence" : ""}`;
+    const advice = where === "`for`" ? iterateKeysHint : sequenceAsSetHint;
+    const of = inferElements(t, binder.set, but, undefined, advice, mayBeSequence);
     for (const pattern of binder.patterns) inferPattern(t, pattern, of);
     inferCondition(t, binder.condition);
     return binder.patterns.map(() => of);
@@ -35,7 +41,7 @@ function inferComprehension(t: Inference, e: ast.ExprNode<"the" | "filter">, whe
 }
 
 export function inferQuantifier(t: Inference, e: ast.ExprNode<"quantifier">): Type {
-  inferBinders(t, e.binders, `\`${e.quantifier}\``);
+  inferBinders(t, e.binders, `\`${e.quantifier}\``, true);
   check(t, e.body, BOOL, `the condition of a \`${e.quantifier}\` must be a bool`);
   return BOOL;
 }
@@ -57,7 +63,7 @@ export function inferFilter(t: Inference, e: ast.ExprNode<"filter">): Type {
 }
 
 export function inferMap(t: Inference, e: ast.ExprNode<"map">, hint: Type | undefined): Type {
-  inferBinders(t, e.binders, "a set comprehension");
+  inferBinders(t, e.binders, "a set comprehension", true);
   return setOf(infer(t, e.element, elementHint(t, hint, "set")));
 }
 
@@ -161,6 +167,12 @@ function intendedBody(t: Inference, e: ast.ExprNode<"fold">, type: Type): ast.Ex
   return undefined;
 }
 
+/** False if the body is the same for each element, so that only their number matters. */
+function usesElement(t: Inference, { pattern, body }: ast.ExprNode<"fold">): boolean {
+  const own = new Set(namesIn(pattern).map((node) => t.symbol(node)));
+  return allExpressions([body]).some((e) => t.symbol(e)?.kind === "binding" && own.has(t.symbol(e)));
+}
+
 /** `fold acc = e0 for x in S: e`: the accumulator has the join of the types of e0 and e. */
 export function inferFold(t: Inference, e: ast.ExprNode<"fold">, hint: Type | undefined): Type {
   const of = inferElements(t, e.set, "`fold` ranges over a set", undefined, iterateKeysHint);
@@ -168,7 +180,8 @@ export function inferFold(t: Inference, e: ast.ExprNode<"fold">, hint: Type | un
   inferCondition(t, e.condition);
   t.finalChecks.push(() => {
     const symmetric = symmetricTypeIn(t, of);
-    if (symmetric !== undefined) t.report(orderOfSymmetric(e.set.span, "`fold`", symmetric, sumInsteadHint(e)));
+    if (symmetric !== undefined && usesElement(t, e))
+      t.report(orderOfSymmetric(e.set.span, "`fold`", symmetric, sumInsteadHint(e)));
   });
   const accumulator = t.symbol(e.accumulator);
   let type = infer(t, e.initial, hint);

@@ -61,12 +61,18 @@ export class Inference {
   /** Parts that their uses took for a T before they turned out to be a `T?`. Inference is repeated with them. */
   readonly lateOptionals: LatePart[] = [];
 
+  /** Definitions whose parameters need the types of their arguments (argument-types.ts), and these types. */
+  readonly foundOpen = new Set<DefinitionSymbol | MacroSymbol>();
+  readonly argumentType = new Map<ast.Parameter, Type>();
+
   /** @param knownOptionals the `lateOptionals` of earlier passes */
   constructor(
     readonly resolved: ResolvedSpec,
     readonly knownOptionals: readonly LatePart[] = [],
     /** See `inferTypes`. */
     readonly numbers: GivenNumbers | undefined = undefined,
+    /** The `foundOpen` of earlier passes. */
+    readonly open: ReadonlySet<DefinitionSymbol | MacroSymbol> = new Set(),
   ) {}
 
   report(diagnostic: Diagnostic): void {

@@ -2,6 +2,7 @@ import type * as ast from "../../syntax/ast.js";
 import { boundsIn } from "../../syntax/visit.js";
 import type { DefinitionSymbol, MacroSymbol, ProcessSymbol } from "../symbols.js";
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
+import { markIfOpen, startingType } from "./argument-types.js";
 import { checkStep } from "./calls.js";
 import { inferBinders } from "./collections.js";
 import type { Inference } from "./context.js";
@@ -158,8 +159,10 @@ export function inferSignature(t: Inference, symbol: DefinitionSymbol | MacroSym
   const firstOrdered = t.ordered.length;
   const { declaration: d } = symbol;
   const parameters = inferParameters(t, d);
+  const reported = t.diagnostics.length;
   const result = inferBody(t, d);
   t.runDeferred();
+  markIfOpen(t, [symbol], reported);
   t.deferred = outerDeferred;
   const signature = generalise(t, parameters, result, firstId);
   settleOrdered(t, t.ordered.splice(firstOrdered));
@@ -169,7 +172,7 @@ export function inferSignature(t: Inference, symbol: DefinitionSymbol | MacroSym
 
 export function inferParameters(t: Inference, d: ast.DefDeclaration | ast.MacroDeclaration): readonly Type[] {
   return d.parameters.map((parameter) => {
-    const type = parameter.type === undefined ? t.fresh() : inferAnnotation(t, parameter.type);
+    const type = parameter.type === undefined ? startingType(t, parameter) : inferAnnotation(t, parameter.type);
     const binding = t.symbol(parameter);
     if (binding?.kind === "binding") t.bindingType.set(binding, type);
     return type;

@@ -13,10 +13,7 @@ import { isNumeric } from "./unify.js";
 
 /** For `sum(f)`: returns the expression that adds all values. */
 export function addEachHint(t: Inference, e: ast.Expr, type: Type): string | undefined {
-  if (e.kind === "seq")
-    return `to add numbers, write \`${e.elements.map((each) => shortText(each) ?? "…").join(" + ")}\``;
-  const values = type.kind === "seq" ? type.of : type.kind === "function" ? type.value : undefined;
-  if (values === undefined || !isNumeric(t.types.nonOptional(values))) return undefined;
+  if (type.kind !== "function" || !isNumeric(t.types.nonOptional(type.value))) return undefined;
   return `to add all its values, write \`${sumOfValuesText(shortText(e) ?? "f", isTaken(t))}\``;
 }
 

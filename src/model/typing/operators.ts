@@ -199,10 +199,17 @@ function subsetHint(t: Inference, left: Type, of: Type): string | undefined {
 /** Returns a replacement for a value of this type, which is no set. Undefined if the general hint is best. */
 export type MismatchHint = (t: Inference, e: ast.Expr, type: Type) => string | undefined;
 
-export function inferElements(t: Inference, e: ast.Expr, but: string, hint?: Type, advice?: MismatchHint): Type {
+export function inferElements(
+  t: Inference,
+  e: ast.Expr,
+  but: string,
+  hint?: Type,
+  advice?: MismatchHint,
+  mayBeSequence = false,
+): Type {
   const before = t.diagnostics.length;
   const type = t.types.nonOptional(infer(t, e, hint));
-  if (type.kind === "set") return type.of;
+  if (type.kind === "set" || (type.kind === "seq" && mayBeSequence)) return type.of;
   if (type === ERROR_TYPE) return ERROR_TYPE;
   if (type.kind === "unknown") {
     const of = t.fresh();

@@ -1,5 +1,6 @@
 import { recursiveResult } from "../errors/recursion.js";
 import type { DefinitionSymbol } from "../symbols.js";
+import { markIfOpen } from "./argument-types.js";
 import type { Inference } from "./context.js";
 import { generalise, inferParameters } from "./declarations.js";
 import { checkDeclared } from "./expressions.js";
@@ -14,7 +15,7 @@ import { ERROR_TYPE } from "./unify.js";
 export function inferRecursive(t: Inference, members: readonly DefinitionSymbol[]): void {
   const outerDeferred = t.deferred;
   t.deferred = [];
-  const firstId = t.types.nextId;
+  const [firstId, reported] = [t.types.nextId, t.diagnostics.length];
   const firstOrdered = t.ordered.length;
   const assumed = members.map((symbol) => {
     const { declaration: d } = symbol;
@@ -33,6 +34,7 @@ export function inferRecursive(t: Inference, members: readonly DefinitionSymbol[
     return { ...member, actual: ERROR_TYPE, result: ERROR_TYPE };
   });
   t.runDeferred();
+  markIfOpen(t, members, reported);
   t.deferred = outerDeferred;
   // If a body may be `none` where the recursive calls were taken for a value, inference is repeated.
   for (const { symbol, result, actual } of inferred) t.settlePart(symbol.declaration.body, result, actual);

@@ -1,5 +1,7 @@
 /* Signs of TLA+, of logic and of programming languages, and signs of this language that are confused. */
 
+import { INSTEAD_OF_STRINGS } from "../../errors.js";
+
 export const SIGNS: readonly string[] = [
   "\\in # in # s := {x \\in S: x < 2}",
   "«\\notin» $e… # «not in» $e # when n \\notin S",
@@ -41,6 +43,8 @@ export const SIGNS: readonly string[] = [
   "! | $a… | # size($a) # n := |s|",
   "! | # : # s := {x in S | x < 2} # E0122",
   "! | # or # when n == 1 | n == 2",
+  "«< ! ~<» # * # n := n << 1 # E0124 Everystep has no bit operators # to shift left by one place, write `n * 2`",
+  "«> ! ~>» # div # n := n >> 1 # E0124 Everystep has no bit operators # to shift right by one place, write `n div 2`",
 
   // Names, numbers and strings
   "1.1 # 0 # n := 1.5 # E0120 numbers are integers; there are no decimals",
@@ -51,9 +55,7 @@ export const SIGNS: readonly string[] = [
   "«$a ~- ~x» := # x := # n-m := 1 # E0118",
   '^^ spec «""» # spec x # spec "S" # E0140 write the name of a spec without quotes',
   'at «$l=""» # at $l # invariant I: P(1) at "a" # E0140 write a label without quotes # write `at $l`',
-  '"" # x # n := "a" # ' +
-    "E0140 strings are not values: they are allowed only after `says` and `from` # " +
-    "declare the values as variants of a type: `type Colour = red | green`",
+  `"" # x # n := "a" # E0140 Everystep has no strings as values # ${INSTEAD_OF_STRINGS}`,
   "says «' ⋮ '» # says \"\" # action A says 'up' { n := 1 } # " +
     'E0108 a string needs straight quotes `"` # ' +
     "`everystep fmt FILE` replaces other quotes",

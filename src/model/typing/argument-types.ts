@@ -1,0 +1,56 @@
+import type * as ast from "../../syntax/ast.js";
+import { isUndetermined } from "../errors/types.js";
+import type { DefinitionSymbol, MacroSymbol } from "../symbols.js";
+import type { Type } from "../typed-spec.js";
+import type { Inference } from "./context.js";
+import { infer } from "./expressions.js";
+import { ERROR_TYPE, mapParts, unbounded } from "./unify.js";
+
+/*
+ * A body such as `a[1] + a[2]` or `m.from` does not decide the type of its parameter. The definition is then *open*:
+ * inference is repeated, and its parameters start with the types of the arguments of its first use. A spec
+ * without errors in its first pass has no open definition.
+ */
+
+type Callable = DefinitionSymbol | MacroSymbol;
+
+/** Marks definitions as open if the diagnostics from index `reported` on are about a type that nothing decides. */
+export function markIfOpen(t: Inference, symbols: readonly Callable[], reported: number): void {
+  if (!t.diagnostics.slice(reported).some(isUndetermined)) return;
+  for (const symbol of symbols)
+    if (symbol.declaration.parameters.some(({ type }) => type === undefined)) t.foundOpen.add(symbol);
+}
+
+/** Marks a definition as open if its body took a parameter for a set, and the argument is a sequence. */
+export function markIfSequence(t: Inference, symbol: Callable, at: number, parameter: Type, argument: ast.Expr): void {
+  const kindOf = (type: Type | undefined) => type && t.types.nonOptional(type).kind;
+  const isInferred = symbol.declaration.parameters[at]?.type === undefined;
+  if (isInferred && kindOf(parameter) === "set" && kindOf(t.typeOf.get(argument)) === "seq") t.foundOpen.add(symbol);
+}
+
+/** Records the types of the arguments at the first use of an open definition. The caller checks them afterwards. */
+export function recordArguments(t: Inference, symbol: Callable, given: readonly ast.Expr[]): void {
+  if (!t.open.has(symbol) || t.signature.has(symbol) || t.inProgress.has(symbol)) return;
+  const [reported, deferred, final] = [t.diagnostics.length, t.deferred.length, t.finalChecks.length];
+  for (const [at, parameter] of symbol.declaration.parameters.entries()) {
+    const argument = given[at];
+    if (argument !== undefined && parameter.type === undefined) t.argumentType.set(parameter, infer(t, argument));
+  }
+  t.diagnostics.length = reported;
+  t.deferred.length = Math.min(t.deferred.length, deferred);
+  t.finalChecks.length = final;
+}
+
+/** Returns the first type of a parameter without a declared one. Only keys keep their bounds. */
+export function startingType(t: Inference, parameter: ast.Parameter): Type {
+  const copy = (type: Type, isKey: boolean): Type => {
+    const pruned = t.types.prune(type);
+    if (pruned.kind === "unknown") return pruned === ERROR_TYPE ? pruned : t.fresh();
+    const parts = mapParts(pruned, (part, at) => copy(part, isKey || (pruned.kind === "function" && at === 0)));
+    if (isKey) return parts;
+    if (parts.kind === "seq") return { ...parts, max: undefined, isLiteral: true };
+    return parts.kind === "function" || parts.kind === "record" ? { ...parts, isLiteral: true } : unbounded(parts);
+  };
+  const given = t.argumentType.get(parameter);
+  return given === undefined ? t.fresh() : copy(given, false);
+}
