@@ -1,3 +1,4 @@
+import { evaluateConstants } from "../interpreter/semantics/abstract-program.js";
 import { compileQueries, type Queries } from "../model/compile-queries.js";
 import type { Model } from "../model/ir.js";
 import { formatOneLine } from "../report/explain-violation.js";
@@ -15,7 +16,11 @@ type Process = Model["processes"][number];
 
 /** Compiles the texts of `by`, and after them `others`, which are expressions. */
 export function compileGrouping(model: Model, by: readonly string[], others: readonly string[] = []): Queries {
-  const queries = compileQueries(model, [...by.map((text) => expressionFor(text, model)), ...others]);
+  const queries = compileQueries(
+    model,
+    [...by.map((text) => expressionFor(text, model)), ...others],
+    evaluateConstants,
+  );
   if (queries.model !== undefined) return queries;
   // The tuple repeats an error in the argument of a process once for each label.
   const brief = by.map((text) => {
@@ -23,7 +28,7 @@ export function compileGrouping(model: Model, by: readonly string[], others: rea
     if (process === undefined) return text;
     return isFamily(text, process) ? "true" : `${text} at done`;
   });
-  const again = compileQueries(model, brief);
+  const again = compileQueries(model, brief, evaluateConstants);
   return again.model === undefined ? again : queries;
 }
 

@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../diagnostic.js";
 import type { Program } from "../engine/program.js";
 import { EvaluationFault, type Fault } from "../engine/transition-system.js";
+import { evaluateConstants } from "../interpreter/semantics/abstract-program.js";
 import { evaluate } from "../interpreter/semantics/expressions.js";
 import type { State } from "../interpreter/semantics/frame.js";
 import { Frame, newEnvironment } from "../interpreter/semantics/frame.js";
@@ -37,7 +38,7 @@ export class QueryCompiler {
 
   #compile(text: string, compile: typeof compileQueries): CompiledQuery {
     const { model, constants } = this.#program;
-    const { model: copy, expressions, diagnostics } = compile(model, [text]);
+    const { model: copy, expressions, diagnostics } = compile(model, [text], evaluateConstants);
     if (copy === undefined) return { diagnostics };
     const known = new Map(model.constants.map(({ name }, at) => [name, present(constants[at])]));
     return queryOf(present(expressions[0]), programOf(copy, known));

@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../diagnostic.js";
 import type { Shown, Trace } from "../engine/result.js";
+import { evaluateConstants } from "../interpreter/semantics/abstract-program.js";
 import { decodeState } from "../interpreter/semantics/decode-state.js";
 import { programOf } from "../interpreter/semantics/program.js";
 import { compileQueries } from "../model/compile-queries.js";
@@ -54,7 +55,7 @@ export function refuseWrongColumns(model: Model, chosen: readonly string[]): voi
   for (const text of chosen) {
     const [, head = ""] = /^(?:show )?([\p{L}\p{N}_]+)(?:\(.*\)|\[.*\]|\.[\p{L}\p{N}_]+)*$/u.exec(text.trim()) ?? [];
     if ([...owners, ...model.variables.map(({ name }) => name)].includes(head)) continue;
-    const { model: copy, diagnostics } = compileQueries(model, [text]);
+    const { model: copy, diagnostics } = compileQueries(model, [text], evaluateConstants);
     if (copy === undefined) throw new ColumnError(text, diagnostics);
   }
 }

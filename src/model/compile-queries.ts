@@ -8,6 +8,7 @@ import { allExpressions, declarationsOf, definedOnly } from "../syntax/visit.js"
 import { notACondition } from "./errors/types.js";
 import { inferTypes } from "./infer-types.js";
 import { type Expr, type Model, typeName } from "./ir.js";
+import type { EvaluateConstants } from "./lower/interpreted-bounds.js";
 import { lowerToIr } from "./lower-to-ir.js";
 import { resolveNames } from "./resolve-names.js";
 import type { Resolution } from "./symbols.js";
@@ -35,8 +36,8 @@ interface Query {
 }
 
 /** Compiles expressions whose values are true or false. */
-export function compileConditions(model: Model, texts: readonly string[]): Queries {
-  const queries = compileQueries(model, texts);
+export function compileConditions(model: Model, texts: readonly string[], evaluate: EvaluateConstants): Queries {
+  const queries = compileQueries(model, texts, evaluate);
   const errors = queries.expressions.flatMap(({ type }, at): readonly Diagnostic[] => {
     const text = texts[at] ?? "";
     if (type.kind === "bool") return [];
@@ -46,7 +47,7 @@ export function compileConditions(model: Model, texts: readonly string[]): Queri
   return errors.length === 0 ? queries : { model: undefined, expressions: [], diagnostics: errors };
 }
 
-export function compileQueries(model: Model, texts: readonly string[]): Queries {
+export function compileQueries(model: Model, texts: readonly string[], evaluate: EvaluateConstants): Queries {
   const { spec, chosen, imported, files } = model.tree;
   const { queries, source, errors } = parseQueries(model, texts);
   if (errors.length > 0) return { model: undefined, expressions: [], diagnostics: errors };
@@ -61,7 +62,7 @@ export function compileQueries(model: Model, texts: readonly string[]): Queries 
   const resolved = resolveWithShows({ ...spec, declarations }, queries, resolve);
   const typed = inferTypes(resolved.resolved);
   const found = [...resolved.diagnostics, ...typed.diagnostics].filter(isError);
-  const lowered = found.length > 0 ? undefined : lowerToIr(typed.typed, bare, source);
+  const lowered = found.length > 0 ? undefined : lowerToIr(typed.typed, bare, source, evaluate);
   if (lowered?.model === undefined) {
     const all = [...found, ...(lowered?.diagnostics ?? [])];
     return { model: undefined, expressions: [], diagnostics: all.map((each) => inQuery(each, source)) };

@@ -2,15 +2,15 @@ import type { Diagnostic } from "../diagnostic.js";
 import type { Source } from "../source.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
-import { isNonArithmeticBound } from "./errors/constants.js";
 import type * as ir from "./ir.js";
 import { checkBounds, reportConstantErrors } from "./lower/bounds.js";
 import { Context, lookUp } from "./lower/context.js";
 import { lowerExpr, lowerTemplate, lowerValue } from "./lower/expressions.js";
+import type { EvaluateConstants } from "./lower/interpreted-bounds.js";
 import { lowerBinders } from "./lower/patterns.js";
 import { lowerProcess } from "./lower/processes.js";
 import { lowerConstant, lowerStepReference } from "./lower/references.js";
-import { type EvaluateConstants, giveNumbers, lowerRefinement } from "./lower/refinement.js";
+import { giveNumbers, lowerRefinement } from "./lower/refinement.js";
 import { lowerBlock } from "./lower/statements.js";
 import { assignSlots, lowerChannel, lowerInitialisations, programCounterOf } from "./lower/variables.js";
 import type { TypedSpec } from "./typed-spec.js";
@@ -23,15 +23,16 @@ export interface Lowered {
 
 /**
  * Lowers a spec with the constants of one of its models. `chosen` is a model declaration of the spec, or undefined for
- * the defaults of the constants. A spec with a `refines` needs `evaluate`.
+ * the defaults of the constants.
  */
 export function lowerToIr(
   typed: TypedSpec,
   chosen: ast.ModelDeclaration | undefined,
   source: Source,
-  evaluate?: EvaluateConstants,
+  evaluate: EvaluateConstants,
 ): Lowered {
-  const context = new Context(typed, valuesOf(typed, chosen));
+  const modelOf = (part: Context, text: Source): ir.Model => lowerSpec(undefined, text, part, []);
+  const context = new Context(typed, valuesOf(typed, chosen), { source, evaluate, modelOf });
   checkBounds(context);
   const declared = typed.resolved.spec.declarations;
   for (const declaration of declarationsOf(declared, "const"))
@@ -39,21 +40,17 @@ export function lowerToIr(
   if (context.diagnostics.length > 0) return { model: undefined, diagnostics: context.diagnostics };
   // The type of `1..N` in an expression also has bounds.
   const model = reportConstantErrors(context, () => {
-    if (typed.resolved.abstracts.size > 0 && evaluate !== undefined)
-      giveNumbers(evaluate(lowerSpec(chosen, source, context, [])), context);
+    if (typed.resolved.abstracts.size > 0) giveNumbers(evaluate(lowerSpec(chosen, source, context, [])), context);
     return lowerSpec(chosen, source, context);
   });
   return { model, diagnostics: [...context.diagnostics, ...context.warnings.values()] };
 }
 
-/**
- * Returns the errors in the values of bounds, for a spec with other errors. A bound that is not arithmetic is not
- * reported: it may be a consequence of those.
- */
+/** Returns the errors in the values of arithmetic bounds, for a spec with other errors. */
 export function boundErrors(typed: TypedSpec, chosen: ast.ModelDeclaration | undefined): readonly Diagnostic[] {
   const context = new Context(typed, valuesOf(typed, chosen));
   checkBounds(context);
-  return context.diagnostics.filter((diagnostic) => !isNonArithmeticBound(diagnostic));
+  return context.diagnostics;
 }
 
 function valuesOf(typed: TypedSpec, chosen: ast.ModelDeclaration | undefined): Map<ast.ConstDeclaration, ast.Expr> {

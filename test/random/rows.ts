@@ -9,6 +9,7 @@ export const ROWS: Readonly<Record<string, readonly string[]>> = {
     ...["(A, B)", "T?", "set of T", "set of set of T", "set of a large T", "seq of T", "seq of T max n"],
     ...["K -> V", "K -> V?", "symmetric n", "lo..hi of arithmetic", "Req(t: T)"],
     "lo..hi beyond 32 bits",
+    "lo..hi of any constants",
   ],
   declarations: [
     ...["const", "assume", "type T = …", "var x: T = e", "= any", "in S", "init"],

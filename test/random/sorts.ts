@@ -133,6 +133,10 @@ export const PLAIN: readonly Declared[] = [
   declared(INT, type("lo..hi", "-1..N"), 4, { low: -1, size: 4 }),
   declared(INT, type("int", "int"), Number.POSITIVE_INFINITY),
   declared(INT, type("lo..hi of arithmetic", "0..N * 2 - 1"), 4, { low: 0, size: 4 }),
+  declared(INT, type("lo..hi of any constants", "0..if N > 9 then ([1, 2])[1] else size(0..N)"), 4, {
+    low: 0,
+    size: 4,
+  }),
   declared(INT, type("lo..hi beyond 32 bits", "-1..Far"), FAR + 2, { low: -1, size: FAR + 2 }),
 ];
 const WIDE: Declared = declared(INT, type("lo..hi", "-40..60"), 101, { low: -40, size: 101 });

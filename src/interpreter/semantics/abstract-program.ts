@@ -3,6 +3,7 @@ import { membersOf, type Program } from "../../engine/program.js";
 import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
 import { constantFaults, differentConstant, missingMember } from "../../model/errors/claims.js";
 import { type Conversion, type MappedPart, type Model, type Refinement, typeName } from "../../model/ir.js";
+import type { GivenConstants } from "../../model/lower/interpreted-bounds.js";
 import { briefText, toDatum } from "../../values/datum.js";
 import { present, same, type Value } from "../../values/value.js";
 import { evaluate, holds } from "./expressions.js";
@@ -42,19 +43,27 @@ function counterpartOf(value: Value, conversion: Conversion | undefined, frame: 
   );
 }
 
-/** Returns the values of the constants of a model, or the error in one of them. */
-export function evaluateConstants(model: Model): readonly Value[] | Diagnostic {
+/** Returns the values of the constants of a model, or the error in one of them. `given` replaces the first ones. */
+export function evaluateConstants(model: Model, given?: GivenConstants): readonly Value[] | Diagnostic {
+  if (given !== undefined) {
+    const own = evaluateConstants(given.model);
+    const [wrong] = "code" in own ? [own] : wrongConstants({ ...given, abstract: model }, programOf(given.model));
+    if (wrong !== undefined) return { ...wrong, source: given.model.source };
+  }
   return catchFault(
-    () => programOf(model).constants,
+    () =>
+      (given ? abstractProgramOf({ ...given, abstract: model }, programOf(given.model)) : programOf(model)).constants,
     ({ span, message }) => constantFaults(span, message),
   );
 }
 
+type MappedConstants = Pick<Refinement, "abstract" | "constants">;
+
 /** Requires that `examineRefinements` reports nothing. */
-export function abstractProgramOf({ abstract, constants }: Refinement, program: Program): Program {
+export function abstractProgramOf({ abstract, constants }: MappedConstants, program: Program): Program {
   const frame = new Frame(program);
   const values = constants.map(({ value, conversion }) => convert(evaluate(value, frame), conversion, frame));
-  return programOf(abstract, new Map(abstract.constants.map(({ name }, at) => [name, present(values[at])])));
+  return programOf(abstract, new Map(values.map((value, at) => [present(abstract.constants[at]).name, value])));
 }
 
 /** Returns the members of the abstract process of a part, each with the value of the part's parameter for it. */
@@ -90,7 +99,7 @@ export function examineRefinements(model: Model): readonly Diagnostic[] {
   });
 }
 
-function wrongConstants({ abstract, constants }: Refinement, program: Program): readonly Diagnostic[] {
+function wrongConstants({ abstract, constants }: MappedConstants, program: Program): readonly Diagnostic[] {
   const frame = new Frame(program);
   return constants.flatMap(({ value, conversion }, at) => {
     const own = evaluate(value, frame);

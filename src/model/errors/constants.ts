@@ -14,13 +14,17 @@ export function emptyRange(span: Span, low: number, high: number, written: strin
   });
 }
 
-export function boundNotConstant(span: Span): Diagnostic {
-  const allowed = "numbers, constants, `+ - * div mod`, `min(a, b)`, `max(a, b)`";
-  return error("E0402", span, `a bound can only use ${allowed}`);
+/** `part`: the quoted name or expression. */
+export function boundNotConstant(span: Span, part: string): Diagnostic {
+  return error("E0402", span, `a bound can only use constants, and ${part} is not constant`, {
+    hint: "write the widest bound that can occur, and narrow the values with a `when` or an invariant",
+  });
 }
 
-export function isNonArithmeticBound({ code }: Diagnostic): boolean {
-  return code === "E0402";
+export function boundCycle(span: Span, bound: string): Diagnostic {
+  return error("E0406", span, `with these values, a bound depends on itself: ${bound} needs its own type`, {
+    hint: "give the constants in it values and declared types that do not use this type",
+  });
 }
 
 export function boundTooLarge(span: Span): Diagnostic {

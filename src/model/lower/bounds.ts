@@ -1,16 +1,17 @@
 import type { Diagnostic } from "../../diagnostic.js";
-import type { Span } from "../../source.js";
+import { isOverlapping, type Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf } from "../../syntax/visit.js";
-import { boundDivision, boundNotConstant, boundTooLarge, countTooSmall, emptyRange } from "../errors/constants.js";
+import { boundDivision, boundTooLarge, countTooSmall, emptyRange } from "../errors/constants.js";
 import { boundText } from "../errors/quote-expression.js";
 import { compute } from "../ir/arithmetic.js";
-import type { AnySymbol } from "../symbols.js";
+import type { AnySymbol, DefinitionSymbol } from "../symbols.js";
 import type { Context } from "./context.js";
+import { interpretBound } from "./interpreted-bounds.js";
 
 /*
- * Evaluates bounds (`lo..hi`, `max n`, `symmetric n`), which are arithmetic over constants. Types need them before
- * there is an engine.
+ * Evaluates bounds (`lo..hi`, `max n`, `symmetric n`). Types need them before there is a model. Arithmetic is computed
+ * here, also in a spec with other errors. The interpreter evaluates the rest.
  */
 
 /**
@@ -47,23 +48,23 @@ function evaluate(expr: ast.Expr, context: Context): number {
       return evaluateCall(expr, context);
     default:
   }
-  throw new ConstantError(boundNotConstant(expr.span));
+  return interpretBound(expr, context);
 }
 
 function evaluateBinary(expr: ast.ExprNode<"binary">, context: Context): number {
-  const left = evaluateBound(expr.left, context);
-  const right = evaluateBound(expr.right, context);
   switch (expr.operator) {
     case "+":
     case "-":
     case "*":
-      return compute(expr.operator, left, right);
+      return compute(expr.operator, evaluateBound(expr.left, context), evaluateBound(expr.right, context));
     case "div":
-    case "mod":
+    case "mod": {
+      const [left, right] = [evaluateBound(expr.left, context), evaluateBound(expr.right, context)];
       if (right <= 0) throw new ConstantError(boundDivision(expr.right.span, expr.operator, right));
       return compute(expr.operator, left, right);
+    }
     default:
-      throw new ConstantError(boundNotConstant(expr.span));
+      return interpretBound(expr, context);
   }
 }
 
@@ -76,9 +77,13 @@ function evaluateName(expr: ast.ExprNode<"name">, context: Context): number {
     context.inTypes.add(declaration);
     return context.whileEvaluating(declaration, expr.span, () => evaluateBound(context.value(declaration), context));
   }
-  if (symbol.kind === "definition" && symbol.declaration.parameters.length === 0)
+  if (symbol.kind === "definition" && symbol.declaration.parameters.length === 0 && !isRecursive(symbol, context))
     return evaluateBound(symbol.declaration.body, context);
-  throw new ConstantError(boundNotConstant(expr.span));
+  return interpretBound(expr, context);
+}
+
+function isRecursive({ declaration }: DefinitionSymbol, { typed: { resolved } }: Context): boolean {
+  return [resolved, ...resolved.abstracts.values()].some(({ recursion }) => recursion.has(declaration));
 }
 
 /** Resolves a name. In the bounds of an abstract spec, a constant means the one of the same name in this spec. */
@@ -98,12 +103,9 @@ function symbolOfName(name: ast.Node, context: Context): AnySymbol {
 function evaluateCall(expr: ast.ExprNode<"call">, context: Context): number {
   const [left, right] = expr.arguments;
   const symbol = symbolOfName(expr.callee, context);
-  if (symbol.kind !== "builtin" || left === undefined || right === undefined || expr.arguments.length !== 2)
-    throw new ConstantError(boundNotConstant(expr.span));
-  const [a, b] = [evaluateBound(left, context), evaluateBound(right, context)];
-  if (symbol.name === "min") return Math.min(a, b);
-  if (symbol.name === "max") return Math.max(a, b);
-  throw new ConstantError(boundNotConstant(expr.span));
+  const isExtreme = symbol.kind === "builtin" && (symbol.name === "min" || symbol.name === "max");
+  if (!isExtreme || left === undefined || right === undefined) return interpretBound(expr, context);
+  return (symbol.name === "min" ? Math.min : Math.max)(evaluateBound(left, context), evaluateBound(right, context));
 }
 
 /** Runs `work`, and reports a `ConstantError` in it, at most once at each position. */
@@ -125,9 +127,19 @@ export function reportConstantErrors<T>(context: Context, work: () => T): T | un
  */
 export function checkBounds(context: Context): void {
   for (const written of context.typed.writtenType.keys())
-    reportConstantErrors(context, () => checkType(written, context));
+    reportErrorsOfBounds(written, context, () => checkType(written, context));
   for (const { max } of declarationsOf(context.typed.resolved.spec.declarations, "channel"))
-    if (max !== undefined) reportConstantErrors(context, () => requirePositive(max, "the `max` of a channel", context));
+    if (max !== undefined)
+      reportErrorsOfBounds(max, context, () => requirePositive(max, "the `max` of a channel", context));
+}
+
+/** An error in a constant or a definition gets a note at the bounds that need it. */
+function reportErrorsOfBounds({ span }: ast.Node, context: Context, check: () => void): void {
+  const before = context.diagnostics.length;
+  reportConstantErrors(context, check);
+  const found = context.diagnostics[before];
+  if (found?.span === undefined || found.source !== undefined || isOverlapping(found.span, span)) return;
+  context.diagnostics[before] = { ...found, notes: [...found.notes, { message: "this bound needs the value", span }] };
 }
 
 /** Returns the text of the range; undefined if both bounds are numbers. */

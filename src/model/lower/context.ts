@@ -9,6 +9,7 @@ import type * as ir from "../ir.js";
 import type { AnySymbol, BindingSymbol, DefinitionSymbol, ProcessSymbol } from "../symbols.js";
 import type { Type, TypedSpec, TypeVariable } from "../typed-spec.js";
 import { ConstantError, evaluateBound } from "./bounds.js";
+import type { Evaluator } from "./interpreted-bounds.js";
 
 export const BOOL: ir.Type = { kind: "bool" };
 export const INT: ir.Type = { kind: "int" };
@@ -54,6 +55,8 @@ export class Context {
   readonly processOf = new Map<ast.ProcessDeclaration, number>();
   readonly constantOf = new Map<ast.ConstDeclaration, number>();
   readonly inTypes = new Set<ast.ConstDeclaration>();
+  /** The parts of bounds that the interpreter has evaluated. */
+  readonly boundValues = new Map<ast.Expr, number | "pending">();
   /** The numbers that constants of abstract specs take from the spec that refines them. */
   readonly givenNumbers = new Map<ast.ConstDeclaration, number>();
   /** The types that they take from it, where their own spec determines none: the elements of `const E = {}`. */
@@ -80,6 +83,9 @@ export class Context {
     readonly typed: TypedSpec,
     /** The values that the model sets. Other constants have their defaults. */
     readonly values: ReadonlyMap<ast.ConstDeclaration, ast.Expr>,
+    readonly evaluator?: Evaluator,
+    /** The context that evaluates bounds, if this one lowers only a part of a bound. */
+    readonly whole?: Context,
   ) {}
 
   value(constant: ast.ConstDeclaration): ast.Expr {
@@ -205,7 +211,7 @@ export class Context {
   }
 
   evaluateBound(expr: ast.Expr): number {
-    return evaluateBound(expr, this);
+    return evaluateBound(expr, this.whole ?? this);
   }
 
   /** Returns the type with its bounds evaluated and its type parameters replaced. Equal types are one object. */

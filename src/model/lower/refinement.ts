@@ -1,5 +1,5 @@
-import { type Diagnostic, isError } from "../../diagnostic.js";
-import type { Source } from "../../source.js";
+import { isError } from "../../diagnostic.js";
+import type { Source, Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf } from "../../syntax/visit.js";
 import { differentConstant, differentType } from "../errors/claims.js";
@@ -13,6 +13,7 @@ import { conversionOf, isSameType, withSortedFields } from "./abstract-values.js
 import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
 import { asKind, Context, lookUp, readBinding } from "./context.js";
 import { lowerExpr, lowerValue } from "./expressions.js";
+import type { EvaluateConstants } from "./interpreted-bounds.js";
 import { lowerPattern } from "./patterns.js";
 import { withAnyBounds } from "./range-checks.js";
 import { lowerConstant } from "./references.js";
@@ -23,9 +24,6 @@ import { lowerConstant } from "./references.js";
  */
 
 type LowerSpec = (chosen: undefined, source: Source, context: Context) => ir.Model;
-
-/** Returns the values of `Model.constants`, or the error in one of them. */
-export type EvaluateConstants = (model: ir.Model) => readonly unknown[] | Diagnostic;
 
 /** Gives each constant of an abstract spec the value of its namesake, if that is a number. Types need these. */
 export function giveNumbers(values: ReturnType<EvaluateConstants>, context: Context): void {
@@ -55,7 +53,7 @@ export function lowerRefinement(
   return {
     abstract,
     parts: abstract.variables.map((variable) => lowerMappedPart(d, variable, abstract, variables, context)),
-    constants: abstract.constants.map((constant) => mapConstant(d, constant, context)),
+    constants: abstract.constants.map((constant) => mapConstant(d.name.span, constant, context)),
   };
 }
 
@@ -66,14 +64,7 @@ function lowerAbstract(
   lowerSpec: LowerSpec,
 ): ir.Model {
   const { source } = resolved;
-  const { typed, diagnostics } = inferTypes(resolved, context.givenNumbers);
-  // With errors, a type needs a constant that is no number. The types for the defaults show which one.
-  const abstractSpec = new Context(diagnostics.some(isError) ? inferTypes(resolved).typed : typed, new Map());
-  for (const [constant, value] of context.givenNumbers) abstractSpec.givenNumbers.set(constant, value);
-  for (const constant of declarationsOf(resolved.spec.declarations, "const")) {
-    const { declaration } = asKind(context.typed.resolved.globals.get(constant.name.text), "const");
-    giveTypes(lookUp(constant, abstractSpec.typed.declaredType), context.declaredType(declaration), abstractSpec);
-  }
+  const abstractSpec = abstractContextOf(resolved, context);
   checkBounds(abstractSpec);
   const abstract = reportConstantErrors(abstractSpec, () => {
     for (const each of declarationsOf(resolved.spec.declarations, "const"))
@@ -85,9 +76,25 @@ function lowerAbstract(
   if (defaulted !== undefined)
     throw new ConstantError(differentConstant(d.name.span, defaulted.name.text, "a bound of a type", "no number"));
   const [error] = abstractSpec.diagnostics;
-  if (error !== undefined || abstract === undefined) throw new ConstantError(error && { ...error, source });
+  if (error !== undefined || abstract === undefined) throw new ConstantError(error && { source, ...error });
   checkTypes(d, abstractSpec, context);
   return abstract;
+}
+
+/** Returns an empty context for an abstract spec, with the numbers and types of the constants of this one. */
+export function abstractContextOf(resolved: ResolvedSpec, context: Context): Context {
+  const { typed, diagnostics } = inferTypes(resolved, context.givenNumbers);
+  // With errors, a type needs a constant that is no number. The types for the defaults show which one.
+  const usable = diagnostics.some(isError) ? inferTypes(resolved).typed : typed;
+  const { evaluator } = context;
+  const own = evaluator && { ...evaluator, source: resolved.source, refining: context };
+  const abstractSpec = new Context(usable, new Map(), own);
+  for (const [constant, value] of context.givenNumbers) abstractSpec.givenNumbers.set(constant, value);
+  for (const constant of declarationsOf(resolved.spec.declarations, "const")) {
+    const { declaration } = asKind(context.typed.resolved.globals.get(constant.name.text), "const");
+    giveTypes(lookUp(constant, abstractSpec.typed.declaredType), context.declaredType(declaration), abstractSpec);
+  }
+  return abstractSpec;
 }
 
 /** Gives each type variable in the type of an abstract constant the type at its position in the namesake's. */
@@ -145,11 +152,7 @@ function declarationText(type: ir.Type): string {
   return type.variants.map((variant) => variant.name + fields(variant.fields)).join(" | ");
 }
 
-function mapConstant(
-  { name: { span } }: ast.RefinesDeclaration,
-  theirs: ir.Constant,
-  context: Context,
-): ir.MappedValue {
+export function mapConstant(span: Span, theirs: ir.Constant, context: Context): ir.MappedValue {
   const { declaration } = asKind(context.typed.resolved.globals.get(theirs.name), "const");
   const type = context.declaredType(declaration);
   return {

@@ -1,4 +1,5 @@
 import type * as ast from "../../syntax/ast.js";
+import { typeExpressions } from "../../syntax/visit.js";
 import { differentParts, neverNone } from "../errors/types.js";
 import type { Type } from "../typed-spec.js";
 import { inferField, inferIndex, inferWith } from "./access.js";
@@ -121,6 +122,7 @@ function inferKind(t: Inference, e: ast.Expr, hint: Type | undefined): Type {
     case "match":
       return inferMatch(t, e, hint);
     case "typeSet":
+      for (const bound of typeExpressions(e.type)) check(t, bound, INT, "a bound must be an int");
       return inferTypeSet(t, e, inferAnnotation(t, e.type));
     case "paren":
       return infer(t, e.inner, hint);

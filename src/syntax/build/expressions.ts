@@ -36,6 +36,12 @@ function chainOf(whole: Node, heads: Node, last: Node, link: (head: Node, rest: 
   );
 }
 
+function ifOf(this: Node, heads: Node, last: Node): Expr {
+  return chainOf(this, heads, last, (head, rest) =>
+    exprNode(head, "if", { condition: exprOf(head.child(1)), then: exprOf(head.child(3)), else: rest }),
+  );
+}
+
 function exprNode<K extends keyof ExprOf>(source: Node, kind: K, parts: ExprOf[K]) {
   return { kind, span: spanOf(source), ...parts };
 }
@@ -122,6 +128,8 @@ export function armsOf<Body>(arms: Node, bodyOf: (node: Node) => Body): Arm<Body
 export const expressions: EverystepActionDict<Expr> = {
   Expr: expressionOf,
   Bound: expressionOf,
+  BoundPath: (root, steps) => steps.children.reduce(applyPostfix, exprOf(root)),
+  BoundIf: ifOf,
   Operand(primary, postfixes, withs) {
     const target = postfixes.children.reduce(applyPostfix, exprOf(primary));
     return withs.children.reduce(withUpdates, target);
@@ -188,11 +196,7 @@ export const expressions: EverystepActionDict<Expr> = {
   Brace_set(_open, elements, _close) {
     return exprNode(this, "set", { elements: listOf(elements).map(exprOf) });
   },
-  If(heads, last) {
-    return chainOf(this, heads, last, (head, rest) =>
-      exprNode(head, "if", { condition: exprOf(head.child(1)), then: exprOf(head.child(3)), else: rest }),
-    );
-  },
+  If: ifOf,
   Quantifier(word, binders, _colon, body) {
     const quantifier = word.sourceString === "forall" ? "forall" : "exists";
     return exprNode(this, "quantifier", { quantifier, binders: bindersOf(binders), body: exprOf(body) });
