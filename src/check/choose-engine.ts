@@ -91,9 +91,12 @@ const HIGH_BASE = 2 ** 28;
 /** Compiles the code that claims need on the state graph. Throws if it is unsupported. */
 function requireGraphCode<S>(engine: Engine<S>, compiled: CompiledModel, claims: readonly number[]): void {
   const semantics = engine.temporal();
-  const requested = claims.flatMap((claim) => requestedPredicates(claim, engine, semantics));
+  const requested = [
+    ...claims.flatMap((claim) => requestedPredicates(claim, engine, semantics)),
+    ...semantics.fairness.conditions.map((atom) => ({ atom, about: atom.about })),
+  ];
   const atomsOf = (kind: string) => requested.flatMap(({ atom, about }) => (about === kind ? [atom] : []));
-  const [ofStates, ofSteps] = [[...atomsOf("state"), ...semantics.fairness.conditions], atomsOf("step")];
+  const [ofStates, ofSteps] = [atomsOf("state"), atomsOf("step")];
   const size = { words: compiled.words, branches: 1, steps: 1, predicates: ofSteps.length };
   const steps = engine.reducedBy ? compiled.labelledSteps?.(ofStates, ofSteps) : compiled.statePredicates?.(ofStates);
   const modules = [graphCode(present(steps), size, HIGH_BASE, undefined).code];

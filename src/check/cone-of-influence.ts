@@ -119,7 +119,9 @@ class Cone {
       this.#addExpr(constants[expr.index]?.value);
     }
     if (expr.kind === "at") this.#addExpr(present(processes[expr.process]).set);
-    if (expr.kind !== "enabled") return;
+    // A change of any variable can decide whether a step is taken.
+    if (expr.kind === "taken") for (const slot of this.#model.variables.keys()) this.slots.add(slot);
+    if (expr.kind !== "enabled" && expr.kind !== "taken") return;
     if (expr.step.kind === "action") this.#addAction(present(actions[expr.step.index]));
     else this.#addProcess(present(processes[expr.step.index]));
   }

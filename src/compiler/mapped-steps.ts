@@ -8,7 +8,7 @@ import { writeAbstractSpec } from "./abstract-spec.js";
 import { FunctionContext } from "./context/function-context.js";
 import { ModuleContext } from "./context/module-context.js";
 import { layoutOf } from "./layout/state-layout.js";
-import { writeStateTruth } from "./predicates.js";
+import { writeStateTruth, writeStepTruth } from "./predicates.js";
 import { evaluateEnabled } from "./steps/enabled.js";
 import { unpackState } from "./steps/pack-states.js";
 import { permuteVariables } from "./symmetry/canonicalize.js";
@@ -44,7 +44,7 @@ function emitMappedSteps(
     emit,
     (abstract) => {
       const evaluation = { context: abstract, frame: abstract.allocate(abstract.frames.bytes), counting: undefined };
-      return refined.conditions().map((atom) => writeStateTruth(atom, evaluation));
+      return refined.conditions().map((each) => (each.about === "step" ? writeStepTruth : writeStateTruth)(each, evaluation));
     },
   );
   const pushNumber = (code: Code, state: Local): Code => code.get(state).i32(words).call(defineIntern(context));

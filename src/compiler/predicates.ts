@@ -74,6 +74,20 @@ export function writeStateTruth(atom: Atom, evaluation: PredicateContext): Defin
   return defined;
 }
 
+/** `truth(state, successor)`: the same for a predicate of steps. */
+export function writeStepTruth(atom: Atom, evaluation: PredicateContext): DefinedFunction {
+  const { context, frame } = evaluation;
+  const next = context.allocate(context.frames.bytes);
+  const predicate = writeAtom(atom, { ...evaluation, next });
+  const defined = context.function(["i32", "i32"], ["i32"]);
+  const { code } = defined;
+  const f = new FunctionContext(context, code, undefined);
+  unpackState(code.parameters[0], frame, f);
+  unpackState(code.parameters[1], next, f);
+  code.call(predicate);
+  return defined;
+}
+
 export function writeAtom(atom: Atom, evaluation: PredicateContext): DefinedFunction {
   const names: ConstantName[] = atom.names.map(({ binding, value }) => ({
     binding,

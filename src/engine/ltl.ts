@@ -6,7 +6,8 @@ import { cached, present } from "../values/value.js";
  * Behaviours have no stuttering steps, but a behaviour that stops repeats its last state forever. There no step is
  * taken, and a literal about a step has the value `isTrueOnStutter`. As in TLA+, where `[]` applies to `[A]_v` and `<>`
  * to `<A>_v`, this value depends on the operator directly above: `always` and the left side of `until` allow that no
- * step is taken; `eventually` and the right side of `until` require a step.
+ * step is taken; `eventually` and the right side of `until` require a step. A literal with `taken` can have its own
+ * value, which no operator changes.
  */
 
 /** The number of a formula in its `Formulas`. */

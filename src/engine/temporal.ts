@@ -19,8 +19,8 @@ export interface TemporalSemantics<S> {
    * sets or arguments of a declaration has no state.
    */
   readonly fairnessFault: { readonly fault: Fault; readonly state: S | undefined } | undefined;
-  /** Evaluates one of `Fairness.conditions`. */
-  conditionIn(state: S, condition: number): Truth;
+  /** Evaluates one of `Fairness.conditions` for the step to `next`. One about steps is false if nothing changes. */
+  conditionIn(state: S, condition: number, next: S): Truth;
   stepInvariant(claim: number, before: S, after: S): Truth;
   /** Evaluates an invariant or the predicate of an `always possible` in a state. */
   holdsIn(claim: number, state: S): Truth;
@@ -47,15 +47,19 @@ export interface TemporalSemantics<S> {
 export interface Fairness {
   readonly groups: readonly FairGroup[];
   groupsOf(actor: number): readonly number[];
-  /** What must be true in a state for its steps to belong to some groups. */
-  readonly conditions: readonly Atom[];
+  /** What must be true of a step, or of the state before it, for the step to belong to some groups. */
+  readonly conditions: readonly Condition[];
   /**
-   * Returns the actor of a step from a state in which exactly these conditions are true. `actor` is that of the same
-   * step from any state.
+   * Returns the actor of a step of which exactly these conditions are true. `actor` is that of any step of the same
+   * action instance or process.
    */
   actorWhere(actor: number, isTrue: (condition: number) => boolean): number;
   /** Returns the group with permuted arguments. It is added if it is new. */
   permuteGroup(group: number, by: Permutation): number;
+}
+
+export interface Condition extends Atom {
+  readonly about: "state" | "step";
 }
 
 export interface FairGroup {
@@ -130,7 +134,7 @@ export interface RefinedSpec extends Refinement {
   /** For each part: the members of its abstract process, each with the value of the part's parameter for it. */
   readonly members: readonly (readonly (readonly [member: Value, argument: Value])[])[];
   /** Returns `Fairness.conditions` of the abstract spec. */
-  conditions(): readonly Atom[];
+  conditions(): readonly Condition[];
 }
 
 /** Maps the states of a spec to those of the abstract spec that it refines. */

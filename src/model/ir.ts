@@ -229,7 +229,7 @@ export interface FairnessGroup {
   readonly strength: "weak" | "strong";
   readonly binders: readonly Binder[];
   readonly group: readonly StepReference[];
-  /** Steps count from states in which it is true. */
+  /** Steps count from states in which it is true. With a prime or `taken`, the steps of which it is true count. */
   readonly condition: Expr | undefined;
   readonly span: Span;
 }

@@ -91,6 +91,7 @@ export function withChildren(expr: Expr, change: Change): Expr {
     case "at":
       return { ...expr, instance: changeOptional(expr.instance) };
     case "enabled":
+    case "taken":
       return { ...expr, step: { ...expr.step, arguments: expr.step.arguments.map(changeOptional) } };
   }
 }

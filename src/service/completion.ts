@@ -24,7 +24,7 @@ const DECLARATIONS =
   "always done constraint show refines model import";
 const STATEMENTS = "when if either pick for while match let goto skip assert send receive";
 const EXPRESSIONS =
-  "not forall exists if let match fold the enabled true false none always eventually and or in union intersect " +
+  "not forall exists if let match fold the enabled taken true false none always eventually and or in union intersect " +
   "subset div mod with until at";
 const TYPES = "bool int set seq symmetric";
 const EXPECTATIONS = "holds fails deadlock states steps depth within in and";

@@ -71,6 +71,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["the", "`the x in S: p` is the only element that satisfies p. It is an error if there is none, or more than one."],
   ["fold", "`fold t = 0 for x in S: t + x` computes a new t for each element, in order."],
   ["enabled", "`enabled A(p, _)` is true if a step of A with this p is enabled."],
+  ["taken", "`taken A(p, _)` is true of a step that changes the state as a step of A with this p does."],
   ["at", "`P(i) at L` is true if the next step of the process begins at the label L."],
   ["always", "`always f`: f is true now and in every later state."],
   ["eventually", "`eventually f`: f is true now or in some later state."],

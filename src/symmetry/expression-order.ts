@@ -42,7 +42,8 @@ const UNORDERED_BUILTINS = new Set<Builtin>([
 
 /** `the` has a value only if one element qualifies. order-dependence.ts examines constants, mailboxes and calls. */
 const UNORDERED_KINDS = new Set<Expr["kind"]>([
-  ...(["literal", "constant", "variable", "binding", "call", "recursiveCall", "domain", "at", "enabled"] as const),
+  ...(["literal", "constant", "variable", "binding", "call", "recursiveCall", "domain"] as const),
+  ...(["at", "enabled", "taken"] as const),
   ...(["variant", "record", "tuple", "set", "seq", "concat", "check", "require"] as const),
   ...(["not", "and", "or", "implies", "iff", "equal", "if", "let", "match"] as const),
   ...(["member", "subset", "union", "difference", "intersect"] as const),

@@ -154,7 +154,7 @@ function structureOf(expr: Expr): string {
 
 /** These nodes fail only if an operand does. */
 const TOTAL_KINDS = new Set<Expr["kind"]>([
-  ...(["literal", "constant", "variable", "binding", "enabled"] as const),
+  ...(["literal", "constant", "variable", "binding", "enabled", "taken"] as const),
   ...(["variant", "record", "tuple", "set", "seq", "concat", "field", "withField"] as const),
   ...(["not", "and", "or", "implies", "iff", "equal", "if", "match"] as const),
   ...(["member", "subset", "union", "difference", "intersect"] as const),

@@ -61,6 +61,23 @@ for (const name of NESTING_RULES) {
   });
 }
 
+/* Among statements, `taken L:` is the name `taken` before a label. In `let b = taken A: b`, it is not. */
+
+let openBlocks = 0;
+
+for (const name of ["Block", "Process"]) {
+  intercept(name, (_, match) => {
+    openBlocks += 1;
+    try {
+      return match();
+    } finally {
+      openBlocks -= 1;
+    }
+  });
+}
+
+intercept("StatementStart", (_, match) => openBlocks > 0 && match());
+
 /*
  * A name by itself is a statement only if the text declares it with statements: `def Crash(s) { … }`. Any other name
  * there is a mistake that recovery explains, such as a misspelt `when` or the `await` of PlusCal.

@@ -10,6 +10,7 @@ export function subexpressions(e: ast.Expr): readonly ast.Expr[] {
     case "call":
       return e.arguments;
     case "enabled":
+    case "taken":
       return definedOnly(e.step.arguments);
     case "index":
       return [e.target, ...e.keys];

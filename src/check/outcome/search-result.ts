@@ -43,8 +43,8 @@ export interface AbstractSteps {
   numberOf(state: number): number;
   /** The same for a permutation of the state. Only for a search of orbits. */
   numberOfPermuted(state: number, by: Permutation): number;
-  /** Evaluates a condition of fairness in a mapped state; undefined for an error. */
-  conditionIn(number: number, condition: number): boolean | undefined;
+  /** Evaluates a condition of fairness for a step between mapped states; undefined for an error. */
+  conditionIn(number: number, condition: number, successor: number): boolean | undefined;
   /** Returns the steps of a mapped state: two words each, the successor's number and the actor. */
   stepsOf(number: number): readonly number[];
 }

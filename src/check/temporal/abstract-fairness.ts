@@ -76,8 +76,8 @@ export function interpretedSteps<S>(
   const add = (mapped: S | Fault): number => (isFault(mapped) ? 0 : store.add(mapped, 0, 0) + 1);
   const numbers = new Uint32Array(graph.states);
   return {
-    conditionIn(number, condition) {
-      const truth = semantics.conditionIn(store.state(number - 1), condition);
+    conditionIn(number, condition, successor) {
+      const truth = semantics.conditionIn(store.state(number - 1), condition, store.state(successor - 1));
       return typeof truth === "boolean" ? truth : undefined;
     },
     numberOf(state) {

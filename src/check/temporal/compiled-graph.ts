@@ -98,8 +98,8 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   /** For each claim the indices of its predicates among all predicates of states or of steps. */
   readonly #numbers = new Map<number, readonly number[]>();
   readonly #ofStates: readonly Atom[];
-  /** Indices of the conditions of fairness among the predicates of states. */
-  readonly #conditions: readonly number[];
+  /** Indices of the conditions of fairness among the predicates of states or of steps. */
+  readonly #conditions: readonly { readonly about: RequestedPredicate["about"]; readonly index: number }[];
   readonly #ofSteps: readonly Atom[];
   readonly #builder: GraphBuilder | undefined;
   /** Also undefined if there are no predicates of steps. */
@@ -137,7 +137,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
       );
     }
     const conditions = source.labels ? [] : semantics.fairness.conditions;
-    this.#conditions = conditions.map((condition) => atoms.state.push(condition) - 1);
+    this.#conditions = conditions.map((each) => ({ about: each.about, index: atoms[each.about].push(each) - 1 }));
     this.#ofStates = atoms.state;
     this.#ofSteps = source.labels ? [] : atoms.step;
     this.#builder = previous ? previous.#builder : this.#withMemory(() => this.#beginGraph());
@@ -207,21 +207,27 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     return hasMore && this.cut === undefined;
   }
 
-  /** Gives each step the actor for the conditions of fairness that are true where it begins. */
+  /** Gives each step the actor for the conditions of fairness that are true of it. */
   #applyConditions(): void {
     const { fairness } = this.#semantics;
-    const truths = this.#conditions.map((predicate) => this.#built.truths(predicate));
+    const truths = this.#conditions.map(({ about, index }) => ({
+      isOfStep: about === "step",
+      table: about === "step" ? present(this.#stepTable?.stepTruths[index]) : this.#built.truths(index),
+    }));
     const actors = new Numbers(this.arena, this.actors.length);
     for (let state = 0; state < this.states; state++) {
-      const isFaulty = !this.isOpen(state) && truths.some((table) => table.at(state) >= FAULT);
-      if (isFaulty && this.#semantics.fairnessFault === undefined) this.#semantics.steps(this.state(state), () => true);
+      let isFaulty = !this.isOpen(state) && truths.some(({ isOfStep, table }) => !isOfStep && table.at(state) >= FAULT);
       const end = this.offsets.at(state + 1);
       for (let step = this.offsets.at(state); step < end; step++) {
-        actors.set(
-          step,
-          fairness.actorWhere(this.actors.at(step), (condition) => truths[condition]?.at(state) === TRUE),
-        );
+        const actor = fairness.actorWhere(this.actors.at(step), (condition) => {
+          const { isOfStep, table } = present(truths[condition]);
+          const truth = table.at(isOfStep ? step : state);
+          isFaulty ||= truth >= FAULT;
+          return truth === TRUE;
+        });
+        actors.set(step, actor);
       }
+      if (isFaulty && this.#semantics.fairnessFault === undefined) this.#semantics.steps(this.state(state), () => true);
     }
     this.actors = actors;
   }

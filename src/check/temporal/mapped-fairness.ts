@@ -120,7 +120,8 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
       const successor = (steps[step] ?? 0) >>> 0;
       const known = cached(this.#knownActors, steps[step + 1] ?? 0, () => this.#findActor(state, step / 2));
       const actor = this.fairness.actorWhere(known, (condition) => {
-        const isTrue = this.#mapped.conditionIn(number, condition);
+        if (successor === number && this.fairness.conditions[condition]?.about === "step") return false;
+        const isTrue = this.#mapped.conditionIn(number, condition, successor);
         // The interpreter finds the same error, and describes it.
         if (isTrue === undefined && this.fault === undefined) this.#findActor(state, step / 2);
         return isTrue === true;

@@ -64,7 +64,7 @@ export class ModuleContext {
   readonly host: HostFunctions;
   /** The frames of `expand` and `initial`. */
   readonly frames = new Frames(this);
-  /** The frames of `enabled`, which may be evaluated during an expansion. */
+  /** The frames of `enabled` and `taken`, which may be evaluated during an expansion. */
   readonly enabledFrames = new Frames(this);
   readonly #errorLocations = new Map<string, number>();
   readonly #functions = new Map<string, DefinedFunction>();
@@ -93,8 +93,8 @@ export class ModuleContext {
     readonly program: Program,
     readonly layout: Layout,
     { module, host, base }: EmitTarget,
-    /** Writes the code of `enabled`. It is a parameter because steps import expressions, and `enabled` needs steps. */
-    readonly enabled: (expr: ExprNode<"enabled">, f: FunctionContext) => Type,
+    /** Writes `enabled` and `taken`. It is a parameter because steps import expressions, and these need steps. */
+    readonly enabled: (expr: ExprNode<"enabled" | "taken">, f: FunctionContext) => Type,
     /** The symmetric parts of a state under symmetry reduction, else undefined. */
     readonly symmetry: StateSymmetry | undefined = undefined,
   ) {

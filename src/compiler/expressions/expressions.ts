@@ -172,6 +172,7 @@ function evaluateKind(expr: Expr, f: FunctionContext): Type {
     case "at":
       return evaluateAt(expr, f);
     case "enabled":
+    case "taken":
       return f.context.enabled(expr, f);
     case "prime":
       return f.primed(() => evaluate(expr.operand, f));

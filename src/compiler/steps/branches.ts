@@ -16,6 +16,8 @@ export interface Branch {
   readonly transition: number | undefined;
   /** True if an error stops the function, which returns it to the caller. */
   readonly isStrict?: boolean | undefined;
+  /** Address of a state. If nothing is emitted, only a branch that ends in it stops the function. */
+  readonly target?: number | undefined;
   /** The target at the end of a branch, or if it is blocked. */
   readonly next: Label;
   /** Checks the step to the successor in a frame: see compiler/invariants.ts. */
@@ -68,7 +70,8 @@ export function onCopy(f: FunctionContext, body: () => void): void {
 }
 
 /** Emits the successor in the frame. */
-export function endBranch(f: FunctionContext, { transition, next, checkStep }: Branch): void {
+export function endBranch(f: FunctionContext, { transition, next, checkStep, target }: Branch): void {
+  if (target !== undefined) f.code.i32(f.frame).call(defineDiffers(f.context, target)).brIf(next);
   if (transition === undefined) {
     f.code.i32(1).op("return");
     return;
@@ -90,10 +93,9 @@ function noteOrbitChange({ code, context, frame }: FunctionContext, transition: 
   code.if("none", () => code.i32(0).i32(frame).call(defineDiffers(context)).memory("i32.store8", flag));
 }
 
-/** `differs(state)` returns whether a state differs from the expanded one. */
-export function defineDiffers(context: ModuleContext): DefinedFunction {
-  return context.define("differs", ["i32"], ["i32"], ({ code }, state) => {
-    const from = context.frames.at(0);
+/** `differs(state)` returns whether a state differs from the one at an address, by default the expanded one. */
+export function defineDiffers(context: ModuleContext, from = context.frames.at(0)): DefinedFunction {
+  return context.define(`differs ${from}`, ["i32"], ["i32"], ({ code }, state) => {
     for (let word = 0; word < context.layout.words; word++) {
       code.get(state).memory("i32.load", 4 * word);
       code.i32(0).memory("i32.load", from + 4 * word);

@@ -1,4 +1,4 @@
-import type { ExprNode, Type } from "../../model/ir.js";
+import type { ExprNode, StepReference, Type } from "../../model/ir.js";
 import { BOOL } from "../../values/bounded-types.js";
 import { present } from "../../values/value.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
@@ -6,20 +6,36 @@ import { evaluateToLocal } from "../expressions/expressions.js";
 import { ifWanted } from "../expressions/iterate-sets.js";
 import { pushConstant } from "../values/constants.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
+import { defineDiffers } from "./branches.js";
 import { callCurrentLabel, type StepContext, writeAction, writeLabels } from "./successors.js";
 
 /*
  * Evaluates `enabled A(e, _)` with functions that execute the branches of the step and return 1 at the end of the first
  * one. An error blocks a branch, unless the expression is `strict`. Only predicates use `enabled`, one at a time, so
- * all uses share one set of frames.
+ * all uses share one set of frames. For `taken A(e, _)`, only a branch that ends in the state after the step counts.
  */
 
-export function evaluateEnabled(expr: ExprNode<"enabled">, f: FunctionContext): Type {
+export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, f: FunctionContext): Type {
+  if (expr.kind === "enabled") {
+    testBranch(expr.step, { isStrict: expr.strict }, f);
+    return BOOL;
+  }
   const { code, context } = f;
-  const { step } = expr;
+  const target = present(f.next);
+  code.i32(f.frame).call(defineDiffers(context, target));
+  code.if(
+    "i32",
+    () => testBranch(expr.step, { target }, f),
+    () => code.i32(0),
+  );
+  return BOOL;
+}
+
+function testBranch(step: StepReference, search: Pick<StepContext, "isStrict" | "target">, f: FunctionContext): void {
+  const { code, context } = f;
   const wanted = step.arguments.map((argument) => argument && evaluateToLocal(argument, f));
   const types = wanted.map((each) => each?.type);
-  const probing: StepContext = { context, frames: context.enabledFrames, tried: undefined, isStrict: expr.strict };
+  const probing: StepContext = { context, frames: context.enabledFrames, tried: undefined, ...search };
   const probe =
     step.kind === "action" ? writeAction(step.index, 0, probing, types) : probeProcess(step.index, probing, types[0]);
   f.copyState(f.frame, context.enabledFrames.at(0));
@@ -28,9 +44,8 @@ export function evaluateEnabled(expr: ExprNode<"enabled">, f: FunctionContext): 
   if (top) code.i32(context.heap.top).memory("i32.load").set(top);
   for (const each of wanted) if (each !== undefined) code.get(each.local);
   code.call(probe);
-  if (expr.strict) f.failIfCalleeFailed();
+  if (search.isStrict) f.failIfCalleeFailed();
   if (top) code.i32(context.heap.top).get(top).memory("i32.store");
-  return BOOL;
 }
 
 /** Returns a function that tries the process's members, or only the wanted one. */

@@ -30,6 +30,8 @@ export interface StepContext {
   readonly checkStep?: Callee | undefined;
   /** True if an error ends `enabled`, which then fails with it. */
   readonly isStrict?: boolean | undefined;
+  /** See `Branch.target`. */
+  readonly target?: number | undefined;
   /** Defined if the actor of each branch is needed. */
   readonly actors?: Actors | undefined;
   /** Defined if sleep sets are possible. The search decides whether to use them. */
@@ -147,10 +149,10 @@ function countTried(transition: number, { tried }: StepContext, f: FunctionConte
 
 function branchOf(
   transition: number,
-  { tried, isStrict, checkStep }: StepContext,
+  { tried, isStrict, checkStep, target }: StepContext,
   running: Process | undefined,
 ): Omit<Branch, "next"> {
-  return { transition: tried === undefined ? undefined : transition, running, isStrict, checkStep };
+  return { transition: tried === undefined ? undefined : transition, running, isStrict, checkStep, target };
 }
 
 /** Returns a function that executes the branches of an action. Its parameters are the wanted arguments, if any. */

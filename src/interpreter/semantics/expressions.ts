@@ -31,7 +31,7 @@ import {
 } from "./operators.js";
 import { evaluateRecursive } from "./recursion.js";
 import { bindArguments, materializeSet } from "./sets.js";
-import { isEnabled } from "./successors.js";
+import { isEnabled, isTaken } from "./successors.js";
 
 /** Throws an `EvaluationFault` if evaluation fails. */
 export function evaluate(expr: Expr, frame: Frame): Value {
@@ -130,6 +130,8 @@ function evaluateKind(expr: Expr, frame: Frame): Value {
       return isAt(expr, frame);
     case "enabled":
       return isEnabled(expr, frame);
+    case "taken":
+      return isTaken(expr, frame);
     case "check":
       return evaluateCheck(expr, frame);
     case "require":

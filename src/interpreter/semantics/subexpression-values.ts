@@ -53,6 +53,7 @@ const REPORTED: ReadonlySet<Expr["kind"]> = new Set<Expr["kind"]>([
   "builtin",
   "at",
   "enabled",
+  "taken",
   "quantifier",
   "filter",
   "map",

@@ -1,5 +1,5 @@
 import { EvaluationFault, type Fault, type Transition } from "../../engine/transition-system.js";
-import type { ExprNode, Model, Stepper } from "../../model/ir.js";
+import type { ExprNode, Model, Stepper, StepReference } from "../../model/ir.js";
 import { asFunction, asProduct, present, same, type Value } from "../../values/value.js";
 import { choicePointsOf, choicesAt } from "./binders.js";
 import {
@@ -67,16 +67,27 @@ export function currentLabel(frame: Frame, pc: number, instance: Value | undefin
 }
 
 export function isEnabled({ step, strict }: Pick<ExprNode<"enabled">, "step" | "strict">, frame: Frame): boolean {
+  return hasBranchTo(() => true, step, frame, strict);
+}
+
+export function isTaken({ step }: ExprNode<"taken">, frame: Frame): boolean {
+  const next = present(frame.next);
+  const isNext = ({ values }: Frame): boolean => values.every((value, slot) => same(value, present(next[slot])));
+  return !isNext(frame) && hasBranchTo(isNext, step, frame);
+}
+
+/** True if a branch of the step ends in a wanted state. If `isStrict`, an error in a branch is thrown. */
+function hasBranchTo(isWanted: (after: Frame) => boolean, step: StepReference, frame: Frame, isStrict = false): boolean {
   const required = step.arguments.map((argument) => (argument === undefined ? undefined : evaluate(argument, frame)));
   for (const slot of frame.values.keys()) frame.accesses?.add("read", slot, undefined);
   let hasBranch = false;
   const visitor: BranchVisitor = {
-    end: () => {
-      hasBranch = true;
-      return false;
+    end: (after) => {
+      hasBranch = isWanted(after);
+      return !hasBranch;
     },
     fault: (fault) => {
-      if (strict) throw new EvaluationFault(fault);
+      if (isStrict) throw new EvaluationFault(fault);
       return true;
     },
   };

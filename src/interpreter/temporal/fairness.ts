@@ -1,10 +1,10 @@
 import { Map as ImmutableMap, List } from "immutable";
 import type { Program } from "../../engine/program.js";
-import { type Atom, type FairGroup, type Fairness, trueAtom } from "../../engine/temporal.js";
+import { type Condition, type FairGroup, type Fairness, trueAtom } from "../../engine/temporal.js";
 import { type Fault, resultOrFault } from "../../engine/transition-system.js";
-import type { FairnessGroup, Stepper, StepReference } from "../../model/ir.js";
+import type { Expr, FairnessGroup, Stepper, StepReference } from "../../model/ir.js";
 import { datumText, toDatum } from "../../values/datum.js";
-import { namesOfBinders } from "../../values/evaluation-rules.js";
+import { freeNamesIn, namesOfBinders } from "../../values/evaluation-rules.js";
 import { type Permutation, permuteUntyped } from "../../values/permute.js";
 import { cached, present, same, type Value } from "../../values/value.js";
 import { forEachChoice } from "../semantics/binders.js";
@@ -53,7 +53,7 @@ export class Actors implements Fairness {
   readonly #declared: readonly DeclaredGroup[];
   readonly #actors = ImmutableMap<List<string | Value>, number>().asMutable();
   readonly #groupsOf: (readonly number[])[] = [[]];
-  readonly conditions: Atom[] = [];
+  readonly conditions: Condition[] = [];
   readonly #variants = new Map<number, ActorVariants>();
   readonly #instances: GroupInstance[] = [];
 
@@ -137,12 +137,14 @@ export class Actors implements Fairness {
       const instance: GroupInstance = { values: [...values], groupFor: (others) => groups.get(List(others)) };
       const members = group.map((step) => memberOf(step, frame));
       const steps = members.map((member) => groupName(this.#nameOf(member), member.wanted)).join(" or ");
-      const name = condition === undefined ? steps : `${steps} when ${frame.text(condition.span)}`;
+      const about = condition && frame.summaryOf(condition).isStep ? "step" : "state";
+      const outcome = condition && about === "step" ? valuesText(condition, group, frame) : "";
+      const name = condition === undefined ? steps : `${steps} when ${frame.text(condition.span)}${outcome}`;
       const names = frame.boundOf(namesOfBinders(binders));
       declared.push({
         group: this.#addGroup({ strength, name, declared: span }, instance),
         members,
-        condition: condition && this.conditions.push({ ...trueAtom(condition), names }) - 1,
+        condition: condition && this.conditions.push({ ...trueAtom(condition), names, about }) - 1,
       });
       return true;
     });
@@ -157,6 +159,13 @@ export class Actors implements Fairness {
 
 function memberOf({ kind, index, arguments: values }: StepReference, frame: Frame): Member {
   return { kind, index, wanted: values.map((value) => (value === undefined ? undefined : evaluate(value, frame))) };
+}
+
+/** Returns ` (t = 1)` for the names in a condition that the arguments of the steps do not show. */
+function valuesText(condition: Expr, group: readonly StepReference[], frame: Frame): string {
+  const shown = group.flatMap((step) => step.arguments.flatMap((each) => (each ? freeNamesIn(each) : [])));
+  const names = frame.describeNames(freeNamesIn(condition).filter((name) => !shown.includes(name)));
+  return names.length === 0 ? "" : ` (${names.map(({ name, value }) => `${name} = ${datumText(value)}`).join(", ")})`;
 }
 
 function hasArguments(values: readonly Value[], wanted: RequiredArguments): boolean {

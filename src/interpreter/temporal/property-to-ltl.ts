@@ -18,8 +18,9 @@ import { evaluate } from "../semantics/expressions.js";
 import type { State } from "../semantics/frame.js";
 import { Frame } from "../semantics/frame.js";
 import { bindArguments, elementsIn } from "../semantics/sets.js";
+import { afterStop } from "./after-stop.js";
 import { Atoms, type Meaning, meaningOf } from "./property-atoms.js";
-import { atMostMaxCases, casesOf, isDefined, isMatched, MAX_CASES } from "./property-cases.js";
+import { atMostMaxCases, casesOf, isDefined, isMatched, MAX_CASES, trueOfEveryStep } from "./property-cases.js";
 import { type BoundCall, type ClauseSource, clauseOf } from "./property-clauses.js";
 
 /*
@@ -138,7 +139,7 @@ class PropertyTranslator {
     if (expr.kind === "not") return formulas.not(this.#translateNegated(expr.operand));
     this.#count(expr);
     if (!this.#frame.summaryOf(expr).isTemporal && !(this.#isFinest && this.#isComposed(expr)))
-      return this.#isFinest ? this.#smallestPredicate(expr) : this.#atom({ expr });
+      return this.#withTaken(expr) ?? (this.#isFinest ? this.#smallestPredicate(expr) : this.#atom({ expr }));
     switch (expr.kind) {
       case "and":
         return formulas.and(this.#translate(expr.left), this.#translate(expr.right));
@@ -178,6 +179,17 @@ class PropertyTranslator {
       default:
         throw new Error(`internal error: a temporal operator inside a ${expr.kind}`);
     }
+  }
+
+  /** Translates a predicate whose value after a stop follows from `taken` being false. Undefined for any other. */
+  #withTaken(expr: Expr): Formula | undefined {
+    const formulas = this.#formulas;
+    const last = afterStop(expr, this.#program.model);
+    if (last === undefined) return undefined;
+    const onStep = (part: Expr, isTrue = false) => formulas.withStutterValue(this.#atom({ expr: part }), isTrue);
+    if (last.kind === "literal") return onStep(expr, last.value === true);
+    const hasStopped = formulas.not(onStep(trueOfEveryStep(expr)));
+    return formulas.or(onStep(expr), formulas.and(hasStopped, this.#atom({ expr: last })));
   }
 
   /** Translates an operand that is negated, or may be. */

@@ -41,23 +41,24 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     this.#isRecorded = this.#origins.some(({ stepper }, at) => stepper.kind === "action" && this.#mayBeFair[at]);
   }
 
-  /** A condition is evaluated once for each state, when a step needs it. */
-  #actorsIn(state: State): (actor: number) => number {
+  /** A condition is evaluated when a step needs it. One about a state is evaluated once. */
+  #actorsIn(state: State): (actor: number, next: State) => number {
     const { conditions } = this.fairness;
     if (conditions.length === 0) return (actor) => actor;
     const truths: (Truth | undefined)[] = [];
-    const isTrue = (condition: number): boolean => {
-      truths[condition] ??= this.conditionIn(state, condition);
-      const truth = truths[condition];
+    const isTrue = (condition: number, next: State): boolean => {
+      const truth = truths[condition] ?? this.conditionIn(state, condition, next);
+      if (conditions[condition]?.about === "state") truths[condition] = truth;
       if (typeof truth !== "boolean") this.fairnessFault ??= { fault: truth, state };
       return truth === true;
     };
-    return (actor) => this.fairness.actorWhere(actor, isTrue);
+    return (actor, next) => this.fairness.actorWhere(actor, (condition) => isTrue(condition, next));
   }
 
-  conditionIn(state: State, condition: number): Truth {
-    const { expr, names } = present(this.fairness.conditions[condition]);
-    return resultOrFault(() => holds(expr, this.#frame(names, state)));
+  conditionIn(state: State, condition: number, next: State): Truth {
+    const { expr, names, about } = present(this.fairness.conditions[condition]);
+    if (about === "step" && state.equals(next)) return false;
+    return resultOrFault(() => holds(expr, this.#frame(names, state, next)));
   }
 
   steps(state: State, visit: (next: State, branch: number, actor: number) => boolean): void {
@@ -65,8 +66,10 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     const frame = this.#system.frame(state);
     let branch = 0;
     eachBranch(this.#system.program.model, this.#isRecorded ? frame.startTrail() : frame, {
-      end: (after, transition, running) =>
-        visit(new State(after.values, state), branch++, actorIn(this.#actor(after, transition, running))),
+      end: (after, transition, running) => {
+        const next = new State(after.values, state);
+        return visit(next, branch++, actorIn(this.#actor(after, transition, running), next));
+      },
       fault: () => {
         branch += 1;
         return true;

@@ -13,7 +13,7 @@ export interface StateAccess {
   readonly slot: number;
   /** Leads from the variable to the part. Empty for the whole variable. */
   readonly path: readonly Access[];
-  /** `enabled` stands for the reads of a step whose enabledness is tested, and is listed for every variable. */
+  /** `enabled` stands for the reads of a step after `enabled` or `taken`, and is listed for every variable. */
   readonly mode: "read" | "enabled" | "assign" | "send" | "receive";
   /** The statement that changes the part, or the outermost expression that reads it. */
   readonly span: Span;
@@ -77,7 +77,7 @@ export class AccessWalk<F = never> {
       const slot = itemAt(model.processes, expr.process).pc;
       visitor.access({ slot, path: pathTo(expr.instance), mode: "read", span }, facts);
     }
-    if (expr.kind === "enabled") {
+    if (expr.kind === "enabled" || expr.kind === "taken") {
       for (const slot of model.variables.keys()) visitor.access({ slot, path: [], mode: "enabled", span }, facts);
     }
     if (isCall(expr)) this.#visitCall(expr, facts, span);

@@ -17,5 +17,5 @@ const TEMPORAL = new Set<Expr["kind"]>(["always", "eventually", "until", "leadsT
 export function ownLevelOf({ kind }: Expr): Level {
   if (CONSTANT.has(kind)) return "constant";
   if (TEMPORAL.has(kind)) return "temporal";
-  return kind === "prime" ? "step" : "state";
+  return kind === "prime" || kind === "taken" ? "step" : "state";
 }

@@ -45,7 +45,8 @@ export function primeOutside(span: Span, where: string, via: AnySymbol | undefin
   return error(
     "E0606",
     span,
-    `${where} is about one state: \`x'\`, a value after a step, is only allowed in \`step invariant\` and \`property\``,
+    `${where} is about one state: \`x'\`, a value after a step, is only allowed in ` +
+      "`step invariant`, `property` and `fairness … when`",
     {
       notes: declarationNote(via),
       hint: where.includes("step of") ? "inside a step, read an assigned variable by its name: `x`" : undefined,

@@ -14,6 +14,7 @@ import {
   type MacroSymbol,
   type ProcessSymbol,
 } from "../symbols.js";
+import { actionHint } from "./taken.js";
 
 /* E02xx: names. */
 
@@ -133,7 +134,7 @@ function valueHint(symbol: AnySymbol): string | undefined {
       return `write \`${use} at …\` for where it is, or \`${use}.…\` for a local variable`;
     }
     case "action":
-      return `to test whether it is enabled, write \`enabled ${symbol.name}\`; actions cannot be called`;
+      return actionHint(symbol);
     case "claim":
     case "constraint":
       return "move its expression into a `def`, and use that in both places";

@@ -124,13 +124,18 @@ export interface ExprOf {
    */
   enabled: { readonly step: StepReference; readonly strict?: boolean | undefined };
   /**
+   * True if the state after the step differs from the one before, and a branch of `step` leads to it: `<<A>>_vars` in
+   * TLA+. The arguments are those of `enabled`, evaluated before the step.
+   */
+  taken: { readonly step: StepReference };
+  /**
    * The operand's value if it belongs to the node's type, otherwise a `range` fault. Occurs at assignments, sends,
    * fields, keys. If `keepsBounds`, the inferred bounds are those of the operand, provided that they fit.
    */
   check: { readonly operand: Expr; readonly keepsBounds?: true };
   /** The operand's value. `none` is a fault. The node's type is the T of the operand's `T?`. */
   require: { readonly operand: Expr };
-  /** The operand in the state after the step. Occurs only in step invariants and temporal properties. */
+  /** The operand in the state after the step. Occurs only in claims about steps and in conditions of fairness. */
   prime: { readonly operand: Expr };
   always: { readonly operand: Expr };
   eventually: { readonly operand: Expr };

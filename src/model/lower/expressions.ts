@@ -32,7 +32,8 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
     case "call":
       return lowerCall(expr, node, context);
     case "enabled":
-      return { kind: "enabled", ...node, step: lowerStepReference(expr.step, context) };
+    case "taken":
+      return { kind: expr.kind, ...node, step: lowerStepReference(expr.step, context) };
     case "index":
       return lowerIndex(expr, node, context);
     case "field":

@@ -30,12 +30,12 @@ export function passByName(call: ir.ExprNode<"call">, context: Context): ir.Expr
   const passed = call.arguments.flatMap((value, at) => {
     const parameter = definition.parameters[at];
     if (parameter === undefined) return [];
-    const isPrimedTwice = uses.primed.has(parameter.number) && hasPart(value, definitions, isPrime);
+    const isPrimedTwice = uses.primed.has(parameter.number) && hasPart(value, definitions, isOfStep);
     return [{ parameter, value, isByName: uses.byName.has(parameter.number) && !isPrimedTwice }];
   });
   for (const { parameter, value, isByName } of passed) {
     if (isByName || !uses.later.has(parameter.number) || value.type.kind !== "bool") continue;
-    if (hasPart(value, definitions, (part) => ownLevelOf(part) === "state") && !hasPart(value, definitions, isPrime))
+    if (hasPart(value, definitions, readsState) && !hasPart(value, definitions, isPrime))
       context.warnings.set(value.span.start, evaluatedOnce(value.span, parameter.name, definition.name));
   }
   if (!passed.some(({ isByName }) => isByName)) return call;
@@ -62,12 +62,20 @@ function isPrime({ kind }: ir.Expr): boolean {
   return kind === "prime";
 }
 
+function isOfStep(expr: ir.Expr): boolean {
+  return ownLevelOf(expr) === "step";
+}
+
+function readsState(expr: ir.Expr): boolean {
+  return ownLevelOf(expr) === "state" || expr.kind === "taken";
+}
+
 function usesIn(body: ir.Expr, definitions: readonly ir.Definition[]): Uses {
   const uses: Uses = { byName: new Set(), primed: new Set(), later: new Set() };
   eachExpr(body, (operator) => {
     if (!isPrime(operator) && ownLevelOf(operator) !== "temporal") return;
     eachChild(operator, (operand) => {
-      const hasState = hasPart(operand, definitions, (part) => ownLevelOf(part) === "state");
+      const hasState = hasPart(operand, definitions, readsState);
       eachExpr(operand, (part) => {
         if (part.kind !== "binding") return;
         uses.later.add(part.binding.number);

@@ -4,6 +4,7 @@ import { blockExpressions, boundsIn, declarationExpressions, definedOnly } from 
 import { enabledOutside, primedTwice, primeOutside, temporalInside, temporalOutside } from "../errors/claims.js";
 import { notConstant, usedTooEarly } from "../errors/names.js";
 import { notInRecursion } from "../errors/recursion.js";
+import { takenOutside, takenPrimed } from "../errors/taken.js";
 import { describeKind } from "../symbols.js";
 import type { Rule, StateUses, Subject, Use } from "./state-uses.js";
 
@@ -54,7 +55,7 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
     case "fairness":
       return [
         ...check(fairnessRule, declarationExpressions({ ...d, condition: undefined })),
-        ...check(oneState("the `when` of a fairness group", false), definedOnly([d.condition])),
+        ...check(oneStep(oneState("the `when` of a fairness group", false)), definedOnly([d.condition])),
       ];
     case "channel":
       return check(constantsOnly("a bound"));
@@ -83,6 +84,7 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
 function recursionRule(d: ast.DefDeclaration, { recursion }: StateUses): Rule {
   return ({ subject, span, via }) => {
     if (via !== undefined && recursion.has(via.declaration)) return undefined;
+    if (subject.kind === "taken") return notInRecursion(span, "prime", "taken", d.name.text, via?.name);
     if (subject.kind !== "prime" && subject.kind !== "enabled" && subject.kind !== "temporal") return undefined;
     const operator = subject.kind === "temporal" ? subject.operator : subject.kind === "prime" ? "'" : "enabled";
     return notInRecursion(span, subject.kind, operator, d.name.text, via?.name);
@@ -116,6 +118,8 @@ function describeSubject(subject: Subject): string {
       return "`enabled` depends on the state";
     case "prime":
       return "`'` refers to the state after a step";
+    case "taken":
+      return "`taken` depends on a step";
     case "temporal":
       return `\`${subject.operator}\` is about whole behaviours`;
   }
@@ -154,6 +158,8 @@ function oneState(where: string, mayUseEnabled: boolean): Rule {
     switch (use.subject.kind) {
       case "prime":
         return primeOutside(use.span, where, use.via);
+      case "taken":
+        return takenOutside(use.span, where, use.via);
       case "temporal":
         return temporalOutside(use.span, use.subject.operator, where, use.via);
       case "enabled":
@@ -164,20 +170,27 @@ function oneState(where: string, mayUseEnabled: boolean): Rule {
   };
 }
 
-function claimRule(claim: ast.ClaimKind): Rule {
-  const where = `${/^[aeiou]/.test(claim) ? "an" : "a"} \`${claim}\``;
+/** The expression may use a step, and whatever else `others` allows. */
+function oneStep(others: Rule): Rule {
   return (use) => {
     const { subject } = use;
-    if (claim === "step invariant" || claim === "property") {
-      if (subject.kind === "prime" && subject.isPrimed) return primedTwice(use.span, "a second `'`", use.via);
-      if (subject.kind === "temporal" && subject.isPrimed) {
-        return primedTwice(use.span, `\`${subject.operator}\``, use.via);
-      }
-      if (claim === "property" && subject.kind === "temporal" && subject.isInValue) {
-        return temporalInside(use.span, subject.operator, use.via);
-      }
-      if (subject.kind === "prime" || claim === "property") return undefined;
-    }
-    return oneState(where, true)(use);
+    if (subject.kind === "prime") return subject.isPrimed ? primedTwice(use.span, "a second `'`", use.via) : undefined;
+    if (subject.kind === "taken") return subject.isPrimed ? takenPrimed(use.span, use.via) : undefined;
+    return others(use);
   };
+}
+
+function claimRule(claim: ast.ClaimKind): Rule {
+  const where = `${/^[aeiou]/.test(claim) ? "an" : "a"} \`${claim}\``;
+  if (claim !== "step invariant" && claim !== "property") return oneState(where, true);
+  return oneStep((use) => {
+    const { subject } = use;
+    if (subject.kind === "temporal" && subject.isPrimed) {
+      return primedTwice(use.span, `\`${subject.operator}\``, use.via);
+    }
+    if (claim === "property" && subject.kind === "temporal" && subject.isInValue) {
+      return temporalInside(use.span, subject.operator, use.via);
+    }
+    return claim === "property" ? undefined : oneState(where, true)(use);
+  });
 }

@@ -31,6 +31,7 @@ export function resolveExpression(r: NameResolver, context: NameContext, e: ast.
       resolveCall(r, context, e);
       return;
     case "enabled":
+    case "taken":
       resolveStep(r, context, e.step);
       return;
     case "field":

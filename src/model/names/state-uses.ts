@@ -20,7 +20,7 @@ export type Subject =
   | { readonly kind: "local"; readonly symbol: LocalSymbol; readonly isOwn: boolean }
   | { readonly kind: "label"; readonly process: ProcessSymbol }
   | { readonly kind: "enabled" }
-  | { readonly kind: "prime"; readonly isPrimed: boolean }
+  | { readonly kind: "prime" | "taken"; readonly isPrimed: boolean }
   | ({ readonly kind: "temporal"; readonly operator: string } & UseContext);
 
 /** The context of a subexpression: a `'`, or an expression that makes a value, not a formula, of it. */
@@ -96,7 +96,8 @@ export class StateUses {
       case "enabled":
         return useOf({ kind: "enabled" });
       case "prime":
-        return useOf({ kind: "prime", isPrimed });
+      case "taken":
+        return useOf({ kind: e.kind, isPrimed });
       case "unary":
       case "binary":
         return isTemporal(e.operator) ? useOf({ kind: "temporal", operator: e.operator, ...context }) : [];
@@ -155,7 +156,8 @@ function isTemporal(operator: ast.UnaryOperator | ast.BinaryOperator): boolean {
 }
 
 function inUseContext(subject: Subject, { isPrimed, isInValue }: UseContext): Subject {
-  if (subject.kind === "prime") return { ...subject, isPrimed: subject.isPrimed || isPrimed };
+  if (subject.kind === "prime" || subject.kind === "taken")
+    return { ...subject, isPrimed: subject.isPrimed || isPrimed };
   if (subject.kind !== "temporal") return subject;
   return { ...subject, isPrimed: subject.isPrimed || isPrimed, isInValue: subject.isInValue || isInValue };
 }

@@ -75,6 +75,7 @@ function inferKind(t: Inference, e: ast.Expr, hint: Type | undefined): Type {
     case "call":
       return inferCall(t, e, hint);
     case "enabled":
+    case "taken":
       checkStep(t, e.step);
       return BOOL;
     case "index":

@@ -14,7 +14,7 @@ import { BLOCK, blockModule, eachState, type PlannedCode, planOf } from "./batch
  *
  *   map(count)              writes the numbers of the mapped states of the first `count` states of the block
  *   mapOne(state, isPermuted) → number
- *   conditionN(state) → truth
+ *   conditionN(state, successor) → truth
  *   expand(number, skipped) → steps
  *                           writes the steps of a mapped state after the first `skipped` ones: two words each, the
  *                           number of the successor and the actor. Returns how many it has written, `STEPS` at most
@@ -145,8 +145,8 @@ export class MappedSteps {
     return number;
   }
 
-  conditionIn(number: number, condition: number): boolean | undefined {
-    const truth = this.#block.call(`condition${condition}`, 4 * number + NODE_HEADER);
+  conditionIn(number: number, condition: number, successor: number): boolean | undefined {
+    const truth = this.#block.call(`condition${condition}`, 4 * number + NODE_HEADER, 4 * successor + NODE_HEADER);
     return truth < FAULT ? truth === TRUE : undefined;
   }
 

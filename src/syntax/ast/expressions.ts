@@ -57,6 +57,7 @@ export interface ExprOf {
   /** A definition, a built-in, a variant, or a process if it is left of `.` or `at`. */
   call: { readonly callee: Name; readonly arguments: readonly Expr[] };
   enabled: { readonly step: StepReference };
+  taken: { readonly step: StepReference };
   /** `m[k]`; several keys are one tuple key. */
   index: { readonly target: Expr; readonly keys: readonly Expr[] };
   /** A field of a record, or a local of a process: `P(i).x`. */

@@ -222,6 +222,9 @@ export const expressions: EverystepActionDict<Expr> = {
   Match(_match, subject, _open, arms, _close) {
     return exprNode(this, "match", { subject: exprOf(subject), arms: armsOf(arms, exprOf) });
   },
+  Taken(_taken, step) {
+    return exprNode(this, "taken", { step: stepReferenceOf(step) });
+  },
   Enabled(_enabled, step) {
     return exprNode(this, "enabled", { step: stepReferenceOf(step) });
   },

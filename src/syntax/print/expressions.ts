@@ -27,7 +27,8 @@ function uncommentedDoc(expr: Expr, ctx: PrintContext): Doc {
         bracketed("(", expr.arguments, ")", { start: expr.callee.span.end, end: expr.span.end }, ctx, exprDoc),
       ];
     case "enabled":
-      return ["enabled ", stepReferenceDoc(expr.step, ctx)];
+    case "taken":
+      return [`${expr.kind} `, stepReferenceDoc(expr.step, ctx)];
     case "index":
       return [exprDoc(expr.target, ctx), keysDoc(expr.keys, { start: expr.target.span.end, end: expr.span.end }, ctx)];
     case "field":
