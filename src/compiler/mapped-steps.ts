@@ -44,7 +44,9 @@ function emitMappedSteps(
     emit,
     (abstract) => {
       const evaluation = { context: abstract, frame: abstract.allocate(abstract.frames.bytes), counting: undefined };
-      return refined.conditions().map((each) => (each.about === "step" ? writeStepTruth : writeStateTruth)(each, evaluation));
+      return refined
+        .conditions()
+        .map((each) => (each.about === "step" ? writeStepTruth : writeStateTruth)(each, evaluation));
     },
   );
   const pushNumber = (code: Code, state: Local): Code => code.get(state).i32(words).call(defineIntern(context));

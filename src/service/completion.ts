@@ -182,6 +182,8 @@ class Completion {
         return this.#symbols("const");
       case "step":
         return this.#symbols("action", "process");
+      case "step or operator":
+        return [...this.items("step"), ...(this.analysis.resolved.globals.has("taken") ? this.items("operator") : [])];
       case "label of this process": {
         const around = this.#declaration();
         return this.#labels(around?.kind === "process" ? this.analysis.resolved.processes.get(around) : undefined);

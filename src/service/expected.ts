@@ -33,6 +33,8 @@ export type Expected =
   | "constant"
   | "expectation"
   | "step"
+  /** After `taken`, which may also be a name. */
+  | "step or operator"
   | "channel"
   | "new name"
   /** The left side of a mapping in a `refines`. */
@@ -46,6 +48,7 @@ export type Expected =
 
 const MODIFIERS = ["fair", "strongly", "inductive", "step"];
 const NAMING: ReadonlySet<string> = new Set([...DECLARING, "spec", "refines"]);
+const MAY_USE_TAKEN = ["property", "invariant", "def", "fairness"];
 const LITERALS = ["true", "false", "none", "bool", "int"];
 
 /**
@@ -76,6 +79,8 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   const process = processBeforeAt(before);
   if (process !== undefined) return { labelOf: process };
   if (last === "enabled" || (kind === "fairness" && open < 0 && [":", "or"].includes(last))) return "step";
+  if (last === "taken" && !isFirst && MAY_USE_TAKEN.includes(kind) && !NAMING.has(before.at(-2)?.text ?? ""))
+    return "step or operator";
   if (isMailbox(before)) return "channel";
   if (isType(before, kind)) return "type";
   const item = before.length - 1 === open || last === "," ? expectedItem(bracket, before.slice(open + 1)) : undefined;

@@ -49,7 +49,7 @@ describe.each(["reference", "generated"] as const)("with the engine %s", (engine
 
 it.each([
   ["when up + 1", "E0301"],
-  ["when up'", "E0606"],
+  ["when (up' == up)'", "E0609"],
   ["when eventually up", "E0607"],
   ["when enabled Flip", "E0608"],
 ])("%s is refused", (condition, code) => {

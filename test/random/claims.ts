@@ -100,8 +100,10 @@ function groups(g: Gen, scope: Scope): readonly Piece[] {
     const parts = { x, a: one.name };
     if (g.random(2) === 0) return [claim(`fairness ${strength};fairness for each`, text, parts)];
     g.isInClaim = false;
+    g.isInStepClaim = g.random(2) === 0;
     const condition = { 0: expression(g, BOOL, 1, { names: [...scope.names, { text: x, sort: COLOR, row: "name" }] }) };
     g.isInClaim = true;
+    g.isInStepClaim = false;
     return [claim(`fairness ${strength};fairness when`, `${text} when $0`, { ...parts, ...condition })];
   }
   const actions = g.actions.map(({ name, parameters }) => name + written(parameters.length));

@@ -14,7 +14,7 @@ export function boolForms(g: Gen, depth: number, scope: Scope): readonly Form[] 
     case 2:
       return quantifiers(g, depth, scope);
     default:
-      return [...places(g, depth, scope), ...(g.isInClaim ? enabled(g, depth, scope) : [])];
+      return [...places(g, depth, scope), ...(g.isInClaim ? steps(g, depth, scope) : [])];
   }
 }
 
@@ -124,19 +124,23 @@ function places(g: Gen, depth: number, scope: Scope): readonly Form[] {
   });
 }
 
-function enabled(g: Gen, depth: number, scope: Scope): readonly Form[] {
+function steps(g: Gen, depth: number, scope: Scope): readonly Form[] {
+  return [...stepsAfter("enabled", g, depth, scope), ...(g.isInStepClaim ? stepsAfter("taken", g, depth, scope) : [])];
+}
+
+function stepsAfter(word: "enabled" | "taken", g: Gen, depth: number, scope: Scope): readonly Form[] {
   const { of, one } = maker(g, depth, scope);
   const actions = g.actions.map(({ name: a, parameters: [first, second] }): Form => {
-    if (first === undefined) return () => one("enabled A", "(enabled $a)", { a });
-    if (second === undefined) return () => one("enabled A(p)", "(enabled $a($0))", { a, 0: of(first) });
+    if (first === undefined) return () => one(`${word} A`, `(${word} $a)`, { a });
+    if (second === undefined) return () => one(`${word} A(p)`, `(${word} $a($0))`, { a, 0: of(first) });
     return g.random(2) === 0
-      ? () => one("enabled A(p, _)", "(enabled $a($0, _))", { a, 0: of(first) })
-      : () => one("enabled A(p)", "(enabled $a($0, $1))", { a, 0: of(first), 1: of(second) });
+      ? () => one(`${word} A(p, _)`, `(${word} $a($0, _))`, { a, 0: of(first) })
+      : () => one(`${word} A(p)`, `(${word} $a($0, $1))`, { a, 0: of(first), 1: of(second) });
   });
   const processes = g.processes.map(({ name: p, hasParameter }): Form => {
-    if (!hasParameter) return () => one("enabled P", "(enabled $p)", { p });
+    if (!hasParameter) return () => one(`${word} P`, `(${word} $p)`, { p });
     return () =>
-      one("enabled P", g.random(2) === 0 ? "(enabled $p($0))" : "(enabled $p(_))", { p, 0: g.keyValue(INT, of) });
+      one(`${word} P`, g.random(2) === 0 ? `(${word} $p($0))` : `(${word} $p(_))`, { p, 0: g.keyValue(INT, of) });
   });
   return [...actions, ...processes];
 }

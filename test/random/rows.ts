@@ -50,6 +50,10 @@ export const ROWS: Readonly<Record<string, readonly string[]>> = {
       "enabled A(p)",
       "enabled A(p, _)",
       "enabled P",
+      "taken A",
+      "taken A(p)",
+      "taken A(p, _)",
+      "taken P",
     ],
     ...[
       "f(x)",

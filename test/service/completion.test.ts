@@ -167,6 +167,7 @@ const cases: readonly (readonly [text: string, offered: string, not: string])[] 
   ["invariant I: true\nmodel two with N = 3 {\n  fails I in ‸", "", "N r I"],
   ["property L: P(1) at A ~> ‸", "P", ""],
   ["property L: enabled ‸", "Go P", "r"],
+  ["property L: always eventually taken ‸", "Go P", "r and"],
   ["property L: enabled Go(‸", "N", ""],
   ["fairness weak: ‸", "Go P", "r"],
   ["fairness weak(p in Proc): Go(‸", "p", ""],

@@ -148,6 +148,7 @@ const constructs: readonly (readonly [text: string, scopes: Readonly<Record<stri
     "  x := if p then {from: 1} else r with {[k]: v}",
     { if: KEYWORD, then: KEYWORD, from: "variable.other.property", else: KEYWORD, with: KEYWORD },
   ],
+  ["property L: always eventually taken A(p, _)", { taken: KEYWORD }],
   [
     "  when enabled A(p, _) and m.at not in S",
     { enabled: KEYWORD, and: WORD, at: "variable.other.property", not: WORD },

@@ -102,6 +102,7 @@ export class ValueGrower extends Chance {
     return this.one<ast.Expr>(
       ...leaves,
       () => ({ kind: "call", callee: this.name(), arguments: several(), span }),
+      () => ({ kind: "taken", step: this.step(depth - 1), span }),
       () => ({ kind: "enabled", step: this.step(depth - 1), span }),
       () => ({ kind: "index", target: tight(), keys: several(), span }),
       () => ({ kind: "field", target: tight(), name: this.word(), span }),

@@ -77,7 +77,12 @@ export function isTaken({ step }: ExprNode<"taken">, frame: Frame): boolean {
 }
 
 /** True if a branch of the step ends in a wanted state. If `isStrict`, an error in a branch is thrown. */
-function hasBranchTo(isWanted: (after: Frame) => boolean, step: StepReference, frame: Frame, isStrict = false): boolean {
+function hasBranchTo(
+  isWanted: (after: Frame) => boolean,
+  step: StepReference,
+  frame: Frame,
+  isStrict = false,
+): boolean {
   const required = step.arguments.map((argument) => (argument === undefined ? undefined : evaluate(argument, frame)));
   for (const slot of frame.values.keys()) frame.accesses?.add("read", slot, undefined);
   let hasBranch = false;

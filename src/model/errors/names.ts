@@ -193,10 +193,7 @@ export function stepCalled(name: ast.Name, symbol: AnySymbol): Diagnostic {
   const message = `\`${name.text}\` is ${describeKind(symbol)}: it takes steps by itself and cannot be called`;
   return error("E0208", name.span, message, {
     notes: declarationNote(symbol),
-    hint:
-      symbol.kind === "action"
-        ? `to test whether it is enabled, write \`enabled ${name.text}(…)\`; two actions can share a \`def\``
-        : valueHint(symbol),
+    hint: symbol.kind === "action" ? `${actionHint(symbol)}; two actions can share a \`def\`` : valueHint(symbol),
   });
 }
 

@@ -35,6 +35,7 @@ export function reportUnknownFunction(r: NameResolver, context: NameContext, e: 
 function functionHint(name: string): string | undefined {
   if (/^(subseq|slice|take|drop)$/i.test(name))
     return "for the elements at positions a to b, write `s[a..b]`; positions start at 1";
+  if (name === "taken") return "write `taken A` without parentheses, and `taken A or taken B` for several actions";
   return /^abs$/i.test(name) ? "for the distance of two numbers, write `max(a - b, b - a)`" : undefined;
 }
 
@@ -53,6 +54,7 @@ function outOfScopeHint(r: NameResolver, context: NameContext, name: string): st
 /** Returns what to write for a name of other languages. */
 function valueHint(name: string): string | undefined {
   if (/^(null|nil|undefined)$/i.test(name)) return "for a missing value, write `none`, and declare the type as `T?`";
+  if (name === "taken") return "`taken` needs an action or a process after it: `taken A(p, _)`";
   if (["Nat", "Int"].includes(name)) return "a set of numbers must be finite: write a range, such as `0..9`";
   return ["self", "pid", "_pid", "this"].includes(name)
     ? "a process refers to itself by its parameter: `i` in `process P(i in S)`"
