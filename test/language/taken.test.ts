@@ -157,6 +157,7 @@ describe("a wrong use of taken", () => {
     ["constraint C: not taken Fill", "E0606", "set a variable"],
     ["step invariant S: (taken Fill)'", "E0609", "taken A and x' > 0"],
     ["step invariant S: By(1)'", "E0609", "taken A and x' > 0"],
+    ["def R(n: int): bool = n > 0 and (By(n) or R(n - 1))", "E0230", "as an argument"],
     ["step invariant S: taken Fil", "E0218", "`Fill`"],
     ["step invariant S: taken Up", "E0220", "`Up(n)`"],
     ["step invariant S: taken(Fill)", "E0203", "without parentheses"],
@@ -168,6 +169,9 @@ describe("a wrong use of taken", () => {
 
   it("is repaired by its hint", async () => {
     expect(await graph(`${clock}step invariant Never: not taken Tick`)).toBe("2 2 2 Never");
+    const sum = "def Sum(s: set of int): int = if s == {} then 0 else min(s) + Sum(s \\ {min(s)})";
+    const claim = "property F: always (x' > x => x' == x + Sum({n in 1..2: taken Up(n)}))";
+    expect(await graph(`${counter}\n${sum}\n${claim}`)).toBe("3 9 2");
     expect(await graph(`${clock}step invariant S: taken Tick and on' != on`)).toBe("2 2 2");
   });
 });

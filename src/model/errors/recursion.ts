@@ -12,6 +12,7 @@ export function recursiveResult({ name, parameters }: ast.DefDeclaration, actual
 
 const OUTSIDE_HINTS = {
   prime: (name: string) => `prime the call, as in \`${name}(…)'\`, or pass the primed value as an argument`,
+  taken: (name: string) => `pass the result to \`${name}\` as an argument, such as \`{p in S: taken A(p)}\``,
   enabled: () =>
     "test it outside, and pass the result as an argument: a bool, or a set such as `{p in P: enabled A(p)}`",
   temporal: (name: string) =>

@@ -84,7 +84,7 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
 function recursionRule(d: ast.DefDeclaration, { recursion }: StateUses): Rule {
   return ({ subject, span, via }) => {
     if (via !== undefined && recursion.has(via.declaration)) return undefined;
-    if (subject.kind === "taken") return notInRecursion(span, "prime", "taken", d.name.text, via?.name);
+    if (subject.kind === "taken") return notInRecursion(span, "taken", "taken", d.name.text, via?.name);
     if (subject.kind !== "prime" && subject.kind !== "enabled" && subject.kind !== "temporal") return undefined;
     const operator = subject.kind === "temporal" ? subject.operator : subject.kind === "prime" ? "'" : "enabled";
     return notInRecursion(span, subject.kind, operator, d.name.text, via?.name);
