@@ -4,6 +4,7 @@ import { resultOrFault } from "../engine/transition-system.js";
 import { evaluate } from "../interpreter/semantics/expressions.js";
 import { Frame } from "../interpreter/semantics/frame.js";
 import { programOf } from "../interpreter/semantics/program.js";
+import type { Call } from "../model/analysis/call-graph.js";
 import type { Binding, Expr, ExprNode, Model, Pattern, Statement, Type } from "../model/ir.js";
 import { type IsTaken, type SumParts, sumOfValuesText, sumText } from "../model/typing/error-hints.js";
 import { eachExpr, eachTemplateExpr } from "../model/visit.js";
@@ -65,7 +66,7 @@ class Sums {
   }
 
   #visit(node: Expr | Statement): void {
-    if (node.kind === "call") {
+    if (node.kind === "call" || node.kind === "recursiveCall") {
       for (const [number, value] of this.#argumentsOf(node)) cached(this.#passed, number, (): Expr[] => []).push(value);
     }
     if (node.kind === "let" && node.pattern.kind === "binding") {
@@ -80,7 +81,7 @@ class Sums {
     if (hasAdditionTo(node.body, isTotal)) this.#added.push(node.binder.set);
   }
 
-  #argumentsOf(call: ExprNode<"call">): readonly (readonly [parameter: number, value: Expr])[] {
+  #argumentsOf(call: Call): readonly (readonly [parameter: number, value: Expr])[] {
     const { parameters } = present(this.#model.definitions[call.definition]);
     return parameters.map(({ number }, at) => [number, present(call.arguments[at])]);
   }
@@ -120,7 +121,8 @@ class Sums {
       case "require":
       case "prime":
         return among(set.operand);
-      case "call": {
+      case "call":
+      case "recursiveCall": {
         const bindings = new Map(this.#argumentsOf(set).map(([number, value]) => [number, { value, inside }]));
         return this.#fixFor(present(this.#model.definitions[set.definition]).body, bindings, visited);
       }

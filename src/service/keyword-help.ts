@@ -14,7 +14,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["var", "`var x: T = e` declares a part of the state, with its initial value."],
   ["any", "`var x: T = any` gives one initial state for each value of T."],
   ["init", "`init { … }` runs on the initial values. Each branch gives one initial state."],
-  ["def", "`def f(x) = e` names an expression. `def M(x) { … }` names statements."],
+  ["def", "`def f(x) = e` names an expression, which may call `f` again. `def M(x) { … }` names statements."],
   ["action", "`action A(p in S) { … }` is one atomic step for each p. It is enabled if it can run to its end."],
   ["process", "`process P(p in S) { … }` is one process for each p. A step runs from one label to the next."],
   ["fair, weak", "Weak fairness: a step that stays enabled is eventually taken."],

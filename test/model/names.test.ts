@@ -49,7 +49,7 @@ const cases: readonly (readonly [string, readonly string[]])[] = [
   ["def f(a, a) = 1", ["E0202 a"]],
   ["def f = forall x in s: true", ["E0202 x"]],
   ["def f = exists p in s: exists p in s: true", ["E0202 p"]],
-  ["def f(n) = f(n - 1)", ["E0209 f"]],
+  ["def f(n: 0..f(1)) = f(n - 1)", ["E0209 f"]],
   ["def f = g  def g = f", ["E0209 f"]],
   ["init { x := 1 } init { x := 2 }", ["E0210 init { x := 2 }"]],
   ["done when true done when false", ["E0210 done when false"]],

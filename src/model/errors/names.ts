@@ -204,9 +204,8 @@ export function cycle(kind: "type" | "const" | "def" | "macro", names: readonly 
   const hints = {
     type: "types cannot be recursive: keep the nodes in a function, and refer to them by their keys",
     const: "give one of them a value that does not depend on the others",
-    def: "a recursive `def` needs a parameter that changes from call to call, and no constant or type may lie on the cycle",
-    macro:
-      "a `def` with statements cannot be recursive: repeat statements with `for x in S { … }`, and steps with a `process`",
+    def: "a recursive `def` needs a parameter that changes, and no constant or type may lie on its cycle",
+    macro: "a `def` with statements cannot be recursive: repeat them with `for x in S { … }`, or use a `process`",
   };
   return error("E0209", first.span, `\`${first.text}\` uses itself: ${chain}`, { hint: hints[kind] });
 }

@@ -3,11 +3,15 @@ import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 
 /** `actual`, `assumed`: "an int". */
-export function recursiveResult({ name, parameters }: ast.DefDeclaration, actual: string, assumed: string): Diagnostic {
-  const head = parameters.length === 0 ? name.text : `${name.text}(…)`;
+export function recursiveResult(d: ast.DefDeclaration, actual: string, assumed: string): Diagnostic {
+  const { name } = d;
   return error("E0301", name.span, `\`${name.text}\` is ${actual}, but a recursive call of it is used as ${assumed}`, {
-    hint: `declare the type of the result, as in \`def ${head}: int = …\`, to see which part does not fit`,
+    hint: `${resultHint(d)}, to see which part does not fit`,
   });
+}
+
+export function resultHint({ name, parameters }: ast.DefDeclaration): string {
+  return `declare the type of the result, as in \`def ${name.text}${parameters.length === 0 ? "" : "(…)"}: T = …\``;
 }
 
 const OUTSIDE_HINTS = {
@@ -28,7 +32,7 @@ export function notInRecursion(
   via: string | undefined,
 ): Diagnostic {
   const through = via === undefined ? "" : `, which \`${via}\` uses`;
-  return error("E0230", span, `the recursive definition \`${name}\` cannot use \`${operator}\`${through}`, {
+  return error("E0226", span, `the recursive definition \`${name}\` cannot use \`${operator}\`${through}`, {
     hint: OUTSIDE_HINTS[kind](name),
   });
 }

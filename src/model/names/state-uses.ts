@@ -47,7 +47,7 @@ export class StateUses {
 
   constructor(
     readonly symbolOf: ReadonlyMap<ast.Node, AnySymbol>,
-    readonly recursion: ResolvedSpec["recursion"] = new Map(),
+    readonly recursion: ResolvedSpec["recursion"],
   ) {}
 
   of(e: ast.Expr): readonly Use[] {

@@ -26,7 +26,7 @@ export function findNonAtomicSteps(resolved: ResolvedSpec): readonly Diagnostic[
 }
 
 function checkProcess(resolved: ResolvedSpec, process: ProcessSymbol): readonly Diagnostic[] {
-  const reader = new SharedAccessReader(resolved.symbolOf, process);
+  const reader = new SharedAccessReader(resolved.symbolOf, process, resolved.recursion);
   const worst = new Map<string, SharedVariables>();
   followSteps<AtomicityAnalysis>(process.declaration, {
     start: (label) => ({ label, variables: new Map() }),
@@ -52,8 +52,9 @@ class SharedAccessReader {
   constructor(
     readonly symbolOf: ReadonlyMap<ast.Node, AnySymbol>,
     readonly process: ProcessSymbol,
+    recursion: ResolvedSpec["recursion"],
   ) {
-    this.#uses = new StateUses(symbolOf);
+    this.#uses = new StateUses(symbolOf, recursion);
   }
 
   enter(use: ast.StatementNode<"macro">): ast.Block | undefined {

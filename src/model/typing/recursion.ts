@@ -1,5 +1,7 @@
-import { recursiveResult } from "../errors/recursion.js";
+import type * as ast from "../../syntax/ast.js";
+import { recursiveResult, resultHint } from "../errors/recursion.js";
 import type { DefinitionSymbol } from "../symbols.js";
+import type { Type } from "../typed-spec.js";
 import { markIfOpen } from "./argument-types.js";
 import type { Inference } from "./context.js";
 import { generalise, inferParameters } from "./declarations.js";
@@ -15,8 +17,8 @@ import { ERROR_TYPE } from "./unify.js";
 export function inferRecursive(t: Inference, members: readonly DefinitionSymbol[]): void {
   const outerDeferred = t.deferred;
   t.deferred = [];
-  const [firstId, reported] = [t.types.nextId, t.diagnostics.length];
   const firstOrdered = t.ordered.length;
+  const [firstId, reported] = [t.types.nextId, t.diagnostics.length];
   const assumed = members.map((symbol) => {
     const { declaration: d } = symbol;
     const written = d.result && inferAnnotation(t, d.result);
@@ -36,6 +38,7 @@ export function inferRecursive(t: Inference, members: readonly DefinitionSymbol[
   t.runDeferred();
   markIfOpen(t, members, reported);
   t.deferred = outerDeferred;
+  for (const { symbol, result } of assumed) suggestResultType(t, symbol.declaration, result, reported);
   // If a body may be `none` where the recursive calls were taken for a value, inference is repeated.
   for (const { symbol, result, actual } of inferred) t.settlePart(symbol.declaration.body, result, actual);
   const types = inferred.flatMap(({ parameters, result }) => [...parameters, result]);
@@ -43,4 +46,13 @@ export function inferRecursive(t: Inference, members: readonly DefinitionSymbol[
   settleOrdered(t, t.ordered.splice(firstOrdered));
   for (const { symbol, parameters, result, actual } of inferred)
     t.signature.set(symbol, { parametric, parameters, result: t.types.join(actual, result) ?? actual });
+}
+
+/** If the type of a recursive call was needed before it was known, the hint names the annotation that gives it. */
+function suggestResultType(t: Inference, d: ast.DefDeclaration, result: Type, from: number): void {
+  for (const [at, diagnostic] of t.diagnostics.entries()) {
+    if (at < from || diagnostic.code !== "E0315") continue;
+    const isResult = [...t.typeOf].some(([{ span }, type]) => span === diagnostic.span && type === result);
+    if (isResult) t.diagnostics[at] = { ...diagnostic, hint: resultHint(d) };
+  }
 }
