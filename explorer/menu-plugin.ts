@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
+import { resolvePath } from "../src/sources/paths.js";
+import { otherFiles } from "../src/syntax/spec-graph.js";
 import type { MenuGroup, MenuItem } from "./page/menu.js";
 
 /*
@@ -31,7 +33,8 @@ export function menuPlugin(): Plugin {
       return `export default ${JSON.stringify(menu)}`;
     },
     generateBundle() {
-      for (const path of groups.flatMap(({ folder }) => pathsIn(folder)))
+      const listed = groups.flatMap(({ folder }) => pathsIn(folder));
+      for (const path of new Set([...listed, ...listed.flatMap(neededBy)]))
         this.emitFile({ type: "asset", fileName: path, source: textOf(path) });
     },
   };
@@ -40,6 +43,12 @@ export function menuPlugin(): Plugin {
 function pathsIn(folder: string): string[] {
   const names = readdirSync(fileURLToPath(new URL(folder, root))).filter((name) => name.endsWith(".steps"));
   return names.sort(new Intl.Collator("en", { numeric: true }).compare).map((name) => `${folder}/${name}`);
+}
+
+/** Returns the files that a spec imports or refines. They can be in a folder that the menu does not list. */
+function neededBy(name: string): string[] {
+  const files = otherFiles({ name, text: textOf(name) }, { read: (path) => textOf(resolvePath(name, path)) });
+  return files.map((file) => file.name);
 }
 
 function itemsIn(folder: string): MenuItem[] {

@@ -17,6 +17,8 @@ export interface SpecInput {
   readonly allClaims?: boolean | undefined;
   /** Texts of imported and refined files, by path. If undefined, they are the specs that are bundled with the page. */
   readonly files?: Readonly<Record<string, string>> | undefined;
+  /** Maps each further path of a file, as a symbolic link gives it, to its path in `files`. */
+  readonly sameFiles?: Readonly<Record<string, string>> | undefined;
 }
 
 /** An initial state and the steps that were taken from it. */

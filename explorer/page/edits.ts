@@ -75,8 +75,9 @@ export function mergeFile(
   const isEdited = !isSameText(page, original) && !isSameText(page, file);
   const text = isEdited ? page.text : file.text;
   const lab = page.lab === file.lab ? {} : { lab: file.lab };
+  const same = page.sameFiles === file.sameFiles ? {} : { sameFiles: file.sameFiles };
   return {
-    spec: { ...page, ...lab, file: file.file, text, model, constants, files: file.files },
+    spec: { ...page, ...lab, ...same, file: file.file, text, model, constants, files: file.files },
     hasConflict: isEdited && (hasConflict || !isSameText(original, file)),
   };
 }

@@ -90,7 +90,7 @@ export function parseSnapshot(data: unknown): Snapshot {
 
 /** @throws TypeError if the data is not a spec */
 export function parseSpec(data: unknown): SpecInput {
-  const { file, text, lab, model, constants = {}, allClaims, files } = record(data);
+  const { file, text, lab, model, constants = {}, allClaims, files, sameFiles } = record(data);
   return {
     file: string(file),
     text: string(text),
@@ -99,6 +99,7 @@ export function parseSpec(data: unknown): SpecInput {
     constants: stringsByName(constants),
     allClaims: allClaims === true,
     files: optional(files, stringsByName),
+    ...(sameFiles === undefined ? {} : { sameFiles: stringsByName(sameFiles) }),
   };
 }
 

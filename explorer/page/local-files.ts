@@ -38,7 +38,7 @@ export async function readFolder(chosen: readonly File[]): Promise<ReadonlyMap<s
   const texts = await readTexts(chosen.filter(isSpec));
   if (texts.size === 0) throw new Error("This folder has no file that ends in .steps.");
   const specs = [...texts].map(([path, text]): [string, SpecInput] => {
-    const others = neededFiles(path, text, texts).map((other) => [other.path, other.text] as const);
+    const others = neededFiles(path, text, texts);
     return [path, { ...withShortNames(path, others), text, model: undefined, constants: {} }];
   });
   return new Map(specs.sort(([one], [other]) => one.localeCompare(other)));

@@ -2,7 +2,6 @@ import { type Compilation, compile, createStepper, type Diagnostic, type Model, 
 import { formatDatum } from "../../src/report/values.js";
 import type { Source } from "../../src/source.js";
 import { locateDiagnostic } from "../../src/sources/locate.js";
-import { resolvePath } from "../../src/sources/paths.js";
 import type { SpecInput } from "../types.js";
 import type { SpecError } from "./check.js";
 import { readerFor } from "./spec-files.js";
@@ -12,12 +11,12 @@ const cache = new Map<string, { readonly compilation: Compilation; stepper?: Ste
 const CACHE_SIZE = 4;
 
 async function entryOf(spec: SpecInput): Promise<{ readonly compilation: Compilation; stepper?: Stepper }> {
-  const key = JSON.stringify([spec.file, spec.text, spec.model, spec.constants, spec.files]);
+  const key = JSON.stringify([spec.file, spec.text, spec.model, spec.constants, spec.files, spec.sameFiles]);
   const found = cache.get(key);
   if (found !== undefined) return found;
   const { file: name, model, constants } = spec;
   const read = await readerFor(spec);
-  const compilation = compile(spec.text, { name, model, constants, read: (path) => read(resolvePath(name, path)) });
+  const compilation = compile(spec.text, { name, model, constants, read });
   const entry = { compilation };
   cache.set(key, entry);
   if (cache.size > CACHE_SIZE) for (const oldest of [...cache.keys()].slice(0, 1)) cache.delete(oldest);

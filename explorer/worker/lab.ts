@@ -6,7 +6,6 @@ import { marksIn } from "../../src/lab/marks.js";
 import { readLab } from "../../src/lab/read-lab.js";
 import { Source } from "../../src/source.js";
 import { locateDiagnostic } from "../../src/sources/locate.js";
-import { resolvePath } from "../../src/sources/paths.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import { MEMORY, type SpecError } from "./check.js";
@@ -51,7 +50,7 @@ export async function openLab(spec: SpecInput): Promise<SpecInput> {
 }
 
 export async function gradeLab({ spec, lab: text, seconds }: GradeRequest, { signal }: Context): Promise<LabReport> {
-  const key = JSON.stringify([spec.file, spec.text, text, spec.files]);
+  const key = JSON.stringify([spec.file, spec.text, text, spec.files, spec.sameFiles]);
   if (latest?.key === key) return latest.report;
   const { lab, diagnostics, source } = await read(spec, text);
   const answer = new Source(spec.file, spec.text);
@@ -76,8 +75,7 @@ export async function gradeLab({ spec, lab: text, seconds }: GradeRequest, { sig
 }
 
 async function read(spec: SpecInput, text: string): Promise<ReturnType<typeof readLab>> {
-  const readFile = await readerFor(spec);
-  return readLab(text, { name: spec.file, read: (path) => readFile(resolvePath(spec.file, path)) });
+  return readLab(text, { name: spec.file, read: await readerFor(spec) });
 }
 
 /** Only an error in the text of the editor has a line to go to. */

@@ -10,13 +10,13 @@ import {
   type TextPosition,
 } from "everystep";
 import type { SpecInput } from "../types.js";
-import { readerFor } from "./spec-files.js";
+import { filesOf } from "./spec-files.js";
 
 /* The language service for the editor. Each call has the whole text. */
 
-let read: (path: string) => string = () => "";
+let files: Awaited<ReturnType<typeof filesOf>>;
 let service: LanguageService;
-/** The file name and the refined files that `service` was created for. It caches the files that it reads. */
+/** The file name and the other files that `service` was created for. It caches the files that it reads. */
 let workspace: string | undefined;
 
 interface PositionRequest {
@@ -25,9 +25,9 @@ interface PositionRequest {
 }
 
 async function open(spec: SpecInput): Promise<string> {
-  read = await readerFor(spec);
-  const key = JSON.stringify([spec.file, spec.files]);
-  if (key !== workspace) service = createLanguageService({ read: (path) => read(path) });
+  files = await filesOf(spec);
+  const key = JSON.stringify([spec.file, spec.files, spec.sameFiles]);
+  if (key !== workspace) service = createLanguageService({ read: (uri) => files.read(uri), identify: files.identify });
   workspace = key;
   service.open(spec.file, spec.text);
   service.chooseModel(spec.file, spec.model);

@@ -1,3 +1,5 @@
+import { resolvePath } from "../../src/sources/paths.js";
+import type { Read } from "../../src/sources/read-log.js";
 import { fetchTexts, type Texts } from "../../src/syntax/spec-graph.js";
 import type { SpecInput } from "../types.js";
 
@@ -21,14 +23,23 @@ async function fetchBundled(path: string): Promise<Response> {
   return fetch(new URL(path, new URL(/* @vite-ignore */ "..", import.meta.url)));
 }
 
-/** Fetches the files that a spec imports or refines. Returns a function that reads them. */
-export async function readerFor(spec: SpecInput): Promise<(path: string) => string> {
-  const files = await otherTexts(spec);
-  return (path) => {
-    const found = files[path];
+/** Fetches the files that a spec imports or refines. The result takes their names. */
+export async function filesOf(spec: SpecInput) {
+  const [files, same] = [await otherTexts(spec), new Map(Object.entries(spec.sameFiles ?? {}))];
+  const identify = (name: string): string => same.get(name) ?? name;
+  const read = (name: string): string => {
+    const found = files[name] ?? files[identify(name)];
     if (typeof found !== "string") throw new Error("there is no such file");
     return found;
   };
+  return { read, identify };
+}
+
+/** `filesOf` for the compiler, which has paths from the folder of the spec. */
+export async function readerFor(spec: SpecInput): Promise<Read> {
+  const { read, identify } = await filesOf(spec);
+  const nameOf = (path: string): string => resolvePath(spec.file, path);
+  return Object.assign((path: string) => read(nameOf(path)), { identify: (path: string) => identify(nameOf(path)) });
 }
 
 /** Returns the texts of the files that a spec or its lab needs, by path. */

@@ -1,27 +1,30 @@
 import { dirname, relative, sep } from "node:path";
+import type { Compilation } from "../compile.js";
 import { attempt } from "../node/attempt.js";
-import type { FileCompilation, SpecOptions } from "../node/compile-file.js";
+import type { SpecOptions } from "../node/compile-file.js";
 import { createFileReader, readSpec } from "../node/files.js";
-import { otherFiles, withShortNames } from "../syntax/spec-graph.js";
+import { type Read, ReadLog, type StoredFile } from "../sources/read-log.js";
+import { type NamedFiles, otherFiles, withShortNames } from "../syntax/spec-graph.js";
 
 /** A spec with the files that it imports or refines, as the explorer takes it. */
-export interface ExplorerSpec {
-  /** Its name, after as many folders as the paths in it go up. Links store it, so it has no other folders. */
-  readonly file: string;
+export interface ExplorerSpec extends NamedFiles {
   readonly text: string;
   readonly model: string | undefined;
   readonly constants: Readonly<Record<string, string>>;
-  /** The texts of the other files, by their paths from the same folder. */
-  readonly files: Readonly<Record<string, string>>;
 }
 
-export function explorerSpec(
+/** `compilation` has no errors. */
+export function explorerSpec(path: string, { source, model }: Compilation, options: SpecOptions): ExplorerSpec {
+  return withFiles(path, source.text, model?.tree.files ?? [], options);
+}
+
+function withFiles(
   path: string,
-  { texts: [text = ""], others }: Pick<FileCompilation, "texts" | "others">,
+  text: string,
+  others: readonly StoredFile[],
   { root = dirname(path), model, constants = {} }: SpecOptions,
 ): ExplorerSpec {
-  const { file, files } = withShortNames(relative(root, path).replaceAll(sep, "/"), [...others]);
-  return { file, text, model, constants, files };
+  return { ...withShortNames(relative(root, path).replaceAll(sep, "/"), others), text, model, constants };
 }
 
 /** Splits the text of a saved run: after the spec, it has the constants of `--const`, each as `N=3` on its own line. */
@@ -36,7 +39,7 @@ export function splitConstants(source: string): Pick<ExplorerSpec, "text" | "con
 export class FollowedSpec {
   readonly #path: string;
   readonly #options: SpecOptions;
-  readonly #read: (name: string) => string;
+  readonly #read: Read;
   #text: string | undefined;
   /** The texts of its other files; undefined for one that cannot be read. */
   #others: ReadonlyMap<string, string | undefined> = new Map();
@@ -56,9 +59,10 @@ export class FollowedSpec {
     const text = readSpec(this.#path);
     const isSame = [...this.#others].every(([name, known]) => attempt(() => this.#read(name)) === known);
     if (text === this.#text && isSame) return undefined;
-    const others = otherFiles({ name: this.#path, text }, { read: this.#read });
+    const log = new ReadLog(this.#path, this.#read);
+    const others = otherFiles({ name: this.#path, text }, log);
     this.#text = text;
     this.#others = new Map(others.map((other) => [other.path, other.text]));
-    return explorerSpec(this.#path, { texts: [text], others: this.#others }, this.#options);
+    return withFiles(this.#path, text, log.stored, this.#options);
   }
 }

@@ -124,6 +124,8 @@ export class SpecDocument {
     text: string,
     /** Returns the text of another document. Throws an `Error` with the reason if there is none. */
     readonly readUri: (uri: string) => string,
+    /** Returns a key that is the same for all URIs of one file. */
+    readonly identifyUri: (uri: string) => string = (other) => other,
   ) {
     this.#source = new Source(uri, text);
   }
@@ -141,7 +143,7 @@ export class SpecDocument {
       this.others.add(uri);
       return texts.get(uri) ?? this.readUri(uri);
     };
-    return Object.assign(read, { identify: (path: string) => this.uriOf(path) });
+    return Object.assign(read, { identify: (path: string) => this.identifyUri(this.uriOf(path)) });
   }
 
   uriOf(path: string): string {

@@ -7,8 +7,8 @@ import type { CompletionItem } from "./protocol.js";
 const FILE = 17;
 
 /**
- * Returns the specs that the `import "` or `refines … from "` around an offset can name, the nearest first. Undefined if the offset
- * is not in such a path.
+ * Returns the specs that the `import "` or `refines … from "` around an offset can name, the nearest first.
+ * Undefined if the offset is not in such a path.
  */
 export function fileCompletionAt(
   document: SpecDocument,

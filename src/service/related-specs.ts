@@ -76,6 +76,11 @@ export class RelatedSpecs {
   findNamesakes(first: DeclaredName): readonly DeclaredName[] {
     const found = [first];
     for (const { document, named } of found) {
+      if (named.kind === "field") {
+        const isKnown = (name: DeclaredName): boolean => found.some((each) => each.named === name.named);
+        for (const name of this.#joinedFields({ document, named })) if (!isKnown(name)) found.push(name);
+        continue;
+      }
       const above = abstractsIn(document).flatMap(({ uri, declaration, resolved }) => {
         const other = isMapped(named, declaration, resolved) ? undefined : this.document(uri);
         return other === undefined ? [] : [other];
@@ -92,6 +97,21 @@ export class RelatedSpecs {
       }
     }
     return found;
+  }
+
+  /** Returns the fields that some spec takes for one: `m.from` joins `from` of all variants of an imported type. */
+  #joinedFields({ document, named }: DeclaredName): readonly DeclaredName[] {
+    const starts = new Set(document.analysis.occurrencesOf(named).map(({ span }) => span.start));
+    return [document, ...this.findDependent(document)].flatMap((user) => {
+      const { allFields, resolved } = user.analysis;
+      const same = user === document ? new Set([named]) : fieldsAt(user, document.uri, starts);
+      return allFields.flatMap(({ span, named: field }) => {
+        const { path, start } = resolved.source.fileAt(span.start);
+        const other = same.has(field) && path !== undefined ? this.document(user.uriOf(path)) : undefined;
+        const found = other?.analysis.nameAt(span.start - start);
+        return other && found ? [{ document: other, named: found.named }] : [];
+      });
+    });
   }
 }
 

@@ -39,6 +39,8 @@ export interface LanguageServiceOptions {
    * reason if there is none.
    */
   readonly read?: (uri: string) => string;
+  /** Returns a key that is the same for all URIs of one file, such as its real path. Default: the URI. */
+  readonly identify?: (uri: string) => string;
   /**
    * Returns the URIs of all specs that `read` can return. Those that import or refine an open spec take part in its
    * references and renames. Without it, only open documents do.
@@ -261,7 +263,7 @@ class Service implements LanguageService {
   }
 
   #newDocument(uri: string, text: string): SpecDocument {
-    return new SpecDocument(uri, text, (other) => this.#read(other));
+    return new SpecDocument(uri, text, (other) => this.#read(other), this.options.identify);
   }
 
   #read(uri: string): string {

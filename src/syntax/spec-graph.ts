@@ -1,5 +1,6 @@
 import { type Files, fetchImportGraph, type GraphFile, importGraph, type Root } from "../sources/import-graph.js";
 import { resolvePath } from "../sources/paths.js";
+import type { StoredFile } from "../sources/read-log.js";
 import { referencesIn, type SpecReference } from "./references.js";
 
 /* The files that a check of a spec reads, for hosts that pass them on. A text with errors has them too. */
@@ -23,20 +24,25 @@ export async function fetchTexts(root: Root, read: (name: string) => Promise<str
   return Object.fromEntries(others.flatMap(({ name, text }) => (text === undefined ? [] : [[name, text]])));
 }
 
-/**
- * Names a spec and its other files for a link or a page. The spec keeps only the folders that their paths go up through.
- *
- * @param others the texts by their paths from the folder of the spec
- */
-export function withShortNames(
-  path: string,
-  others: readonly (readonly [path: string, text: string | undefined])[],
-): { readonly file: string; readonly files: Texts } {
-  const levels = Math.max(0, ...others.map(([other]) => other.split("/").filter((part) => part === "..").length));
+/** The names of a spec and its other files in a link or a page. */
+export interface NamedFiles {
+  readonly file: string;
+  readonly files: Texts;
+  /** Maps each further name of a file, as a symbolic link gives it, to the first. Absent if there is none. */
+  readonly sameFiles?: Texts | undefined;
+}
+
+/** Names a spec and its other files. The spec keeps only the folders that their paths go up through. */
+export function withShortNames(path: string, others: readonly StoredFile[]): NamedFiles {
+  const levels = Math.max(0, ...others.map((other) => other.path.split("/").filter((part) => part === "..").length));
   const file = path
     .split("/")
     .slice(-1 - levels)
     .join("/");
-  const files = others.flatMap(([other, text]) => (text === undefined ? [] : [[resolvePath(file, other), text]]));
-  return { file, files: Object.fromEntries(files) };
+  const nameOf = (other: string): string => resolvePath(file, other);
+  const files = others.flatMap((other) => (other.text === undefined ? [] : [[nameOf(other.path), other.text]]));
+  const same = others
+    .flatMap((other) => (other.sameAs === undefined ? [] : [[nameOf(other.path), nameOf(other.sameAs)]]))
+    .filter(([name, first]) => name !== first);
+  return { file, files: Object.fromEntries(files), ...(same.length > 0 && { sameFiles: Object.fromEntries(same) }) };
 }

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { rmSync, writeFileSync } from "node:fs";
+import { rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
@@ -58,6 +58,39 @@ describe.skipIf(chromium === undefined)("the explorer with imported files", { ti
     expect(await page.getByRole("button", { name: "Line 3" }).count()).toBe(0);
     save("def twice(n) = 2 div (1 - n)");
     await page.getByText("lib/base/counting.steps, line 3").waitFor();
+  });
+
+  it("takes a file and a symbolic link to it for one file, as the command does", async () => {
+    const folder = votingFolder();
+    symlinkSync("lib", join(folder, "linked"));
+    writeFiles(folder, {
+      "specs/size.steps": 'spec Size\nimport "../linked/quorums.steps"\ndef count = N\n',
+      "specs/vote.steps": `spec Vote
+import "../lib/quorums.steps"
+import "size.steps"
+var x: bool = false
+action Flip { x := not x }
+invariant Same: count == N
+model five with N = 5 { holds Same }
+`,
+    });
+    const report = join(folder, "report.html");
+    const { stdout } = everystep(["check", join(folder, "specs/vote.steps"), "--root", folder, "--format", "html"]);
+    writeFileSync(report, stdout);
+    for (const address of [await explore(folder), pathToFileURL(report).href])
+      await expectVerdict(await open(address)).toMatch(/^Holds/);
+  });
+
+  it("grades a lab with its imports", async () => {
+    const folder = votingFolder();
+    const lab = VOTING["specs/vote.steps"].replace("invariant", "// @answer uses Q.isQuorum, voted\ninvariant");
+    writeFiles(folder, { "specs/vote.steps": lab });
+    const page = await open(await explore(folder));
+    await page.locator(".cm-line", { hasText: "invariant Open: true" }).click();
+    await page.keyboard.press("End");
+    await page.keyboard.insertText(" and not Q.isQuorum(voted)");
+    await page.keyboard.press("Control+Enter");
+    await page.getByText("your answer passes every model").waitFor();
   });
 
   it("opens a folder, and passes on a link and a page that outlive its files", async () => {

@@ -10,7 +10,9 @@ const PLAIN = "lib/plain%20one.steps";
 
 const files: Readonly<Record<string, string>> = {
   ...VOTING,
-  "lib/cars.steps": "spec Cars\ntype Car = {seats: 1..2}\ntype Light = red | green(seconds: 1..2)\n",
+  "lib/cars.steps":
+    "spec Cars\ntype Car = {seats: 1..2}\ntype Light = red | green(seconds: 1..2)\n" +
+    "type Msg = ping(by: 1..2) | pong(by: 1..2)\n",
   [PLAIN]: `spec Plain
 import "quorums.steps"
 import "cars.steps"
@@ -18,6 +20,7 @@ var car: Car = {seats: 1}
 var light: Light = red
 action Go { Require(isQuorum(Node))  light := green(car.seats) }
 invariant Small: car.seats <= N and light != green(2)
+def sender(m: Msg) = m.by
 `,
 };
 
@@ -185,6 +188,7 @@ describe("rename", () => {
     [QUORUMS, "Require", { [VOTE]: 1, [QUORUMS]: 1, [PLAIN]: 1 }],
     [COUNTING, "twice", { [COUNTING]: 1, [QUORUMS]: 1 }],
     [VOTE, "Q.Node", { [VOTE]: 6 }],
+    [PLAIN, "by", { [PLAIN]: 1, "lib/cars.steps": 2 }],
     [PLAIN, "red", { [PLAIN]: 1, "lib/cars.steps": 1 }],
     [PLAIN, "seats", { [PLAIN]: 3, "lib/cars.steps": 1 }],
     ["lib/cars.steps", "seats", { [PLAIN]: 3, "lib/cars.steps": 1 }],

@@ -20,6 +20,7 @@ interface Open {
 export class Documents {
   readonly service: LanguageService = createLanguageService({
     read: (uri) => this.#read(uri),
+    identify: realPathOf,
     specs: () => this.#listSpecs(),
     refinable: (uri) => this.#listRefinable(uri),
   });
@@ -140,6 +141,12 @@ export class Documents {
   #listSpecs(): readonly string[] {
     return this.#folders.flatMap((folder) => listSpecs(folder)).map((path) => uriOf(path));
   }
+}
+
+/** Returns the URI itself if it has no file. */
+function realPathOf(uri: string): string {
+  const path = pathOf(uri);
+  return path === undefined ? uri : (attempt(() => realpathSync.native(path)) ?? uri);
 }
 
 /** Returns the specs below a folder. Skips hidden folders and those of packages. */
