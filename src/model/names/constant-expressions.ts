@@ -4,8 +4,8 @@ import type { ResolvedSpec } from "../symbols.js";
 import { StateUses } from "./state-uses.js";
 
 /** Finds a part that keeps an expression from being constant: it reads the state, or a name that is bound outside. */
-export function findVariablePart(e: ast.Expr, { symbolOf }: ResolvedSpec): ast.Expr | undefined {
-  const uses = new StateUses(symbolOf);
+export function findVariablePart(e: ast.Expr, { symbolOf, recursion }: ResolvedSpec): ast.Expr | undefined {
+  const uses = new StateUses(symbolOf, recursion);
   return allExpressions([e]).find((part) => {
     const symbol = symbolOf.get(part);
     if (symbol?.kind !== "binding") return uses.directUses(part).length > 0;
