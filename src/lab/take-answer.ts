@@ -1,6 +1,6 @@
 import { type Diagnostic, inExcerpt } from "../diagnostic.js";
 import { Source, type Span } from "../source.js";
-import type { Declaration } from "../syntax/ast.js";
+import type { Declaration, Parameter } from "../syntax/ast.js";
 import { importedMacros, macrosIn } from "../syntax/grammar.js";
 import { parse } from "../syntax/parse.js";
 import { scan } from "../syntax/tokens.js";
@@ -83,7 +83,13 @@ function mismatchOf(wanted: Answerable, found: readonly Declaration[], others: r
     const form = wanted.kind === "macro" ? `${heading} { … }` : wanted.kind === "def" ? `${heading} = …` : heading;
     return errors.otherDeclaration(at(d), `the lab asks for \`${form}\``);
   }
-  return undefined;
+  // With a further `var`, an answer could assign a variable that the lab passes as a value.
+  const isAdded = (each: Parameter, i: number) =>
+    each.isVariable && wanted.kind === "macro" && !wanted.parameters[i]?.isVariable;
+  const added = d.kind === "macro" ? d.parameters.find(isAdded) : undefined;
+  return (
+    added && errors.otherDeclaration(added.span, `\`${added.name.text}\` is not a \`var\` parameter in the handout`)
+  );
 }
 
 const STRENGTH = { none: 0, weak: 1, strong: 2 };

@@ -147,6 +147,16 @@ export function processNamedBy(e: ast.Expr, { symbolOf }: Pick<ResolvedSpec, "sy
   return symbol?.kind === "process" ? symbol : undefined;
 }
 
+/** True for a `var` parameter of a macro. */
+export function isVarParameter(symbol: AnySymbol | undefined): boolean {
+  return symbol?.kind === "binding" && "isVariable" in symbol.node;
+}
+
+/** Returns the arguments of the use of a macro that are given for `var` parameters. */
+export function varArgumentsOf(use: ast.StatementNode<"macro">, macro: AnySymbol | undefined): readonly ast.Expr[] {
+  return macro?.kind === "macro" ? use.arguments.filter((_, i) => macro.declaration.parameters[i]?.isVariable) : [];
+}
+
 export function isValue({ kind }: AnySymbol): boolean {
   return !["macro", "action", "process", "claim", "constraint", "builtin"].includes(kind);
 }

@@ -1,6 +1,7 @@
 import type { CompileOptions } from "../compile.js";
 import { inferTypes } from "../model/infer-types.js";
 import { resolveNames } from "../model/resolve-names.js";
+import { isVarParameter, varArgumentsOf } from "../model/symbols.js";
 import { characterAt, type Source, type Span } from "../source.js";
 import type * as ast from "../syntax/ast.js";
 import {
@@ -151,8 +152,13 @@ function statementMutants(s: ast.Statement, context: Context): readonly Mutant[]
       return [dropped, ...targetMutants(s.target, context), ...within([...keysOf(s.target), s.value])];
     case "when":
     case "send":
-    case "macro":
       return [dropped, ...within(statementExpressions(s))];
+    case "macro": {
+      const passed = varArgumentsOf(s, context.typed.resolved.symbolOf.get(s.name));
+      const ofArgument = (e: ast.Expr): readonly Mutant[] =>
+        passed.includes(e) ? [...targetMutants(e, context), ...within(keysOf(e))] : within([e]);
+      return [dropped, ...s.arguments.flatMap(ofArgument)];
+    }
     case "receive": {
       const variants = s.pattern.kind === "variant" ? nameMutants(s.pattern.name, context) : [];
       return [...variants, ...within([s.channel, ...comparedIn(s.pattern)])];
@@ -189,6 +195,9 @@ function targetMutants(target: ast.Expr, context: Context): readonly Mutant[] {
   const root = rootOf(target);
   const symbol = root && context.typed.resolved.symbolOf.get(root);
   if (root === undefined || symbol === undefined) return [];
-  const others = otherNames(symbol, { ...context, scope: context.process?.locals ?? [] });
+  const others = otherNames(symbol, {
+    ...context,
+    scope: [...context.scope.filter(isVarParameter), ...(context.process?.locals ?? [])],
+  });
   return others.map((other) => replaced(context.source, root.span, other));
 }

@@ -1,5 +1,5 @@
 import { programOf } from "../interpreter/semantics/program.js";
-import { builtins, type DefinitionSymbol, describeKind, type ResolvedSpec } from "../model/symbols.js";
+import { builtins, type DefinitionSymbol, describeKind, isVarParameter, type ResolvedSpec } from "../model/symbols.js";
 import type { Type, TypedSpec } from "../model/typed-spec.js";
 import { TypeDescriber } from "../model/typing/describe-types.js";
 import { partsOf, Unifier } from "../model/typing/unify.js";
@@ -34,6 +34,8 @@ export function kindText(named: Named): string {
   if (named.kind === "label") return `a label of \`${named.process.name}\``;
   if (named.kind === "field") return "a field";
   if (named.kind === "alias") return "the alias of an import";
+  if (named.kind === "binding" && isVarParameter(named))
+    return "a `var` parameter: it stands for the variable that is passed";
   return named.kind === "binding" ? "a bound name" : describeKind(named);
 }
 

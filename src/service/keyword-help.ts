@@ -11,7 +11,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["const", "`const N = 3` declares a constant. A model or `--const` can give it another value."],
   ["assume", "`assume p` is a condition on constants. It is checked before the search."],
   ["type", "`type T = …` names a type. The name of a finite type is also the set of its values."],
-  ["var", "`var x: T = e` declares a part of the state, with its initial value."],
+  ["var", "`var x: T = e` declares a part of the state. `def M(var a) { … }` can assign its argument."],
   ["any", "`var x: T = any` gives one initial state for each value of T."],
   ["init", "`init { … }` runs on the initial values. Each branch gives one initial state."],
   ["def", "`def f(x) = e` names an expression, which may call `f` again. `def M(x) { … }` names statements."],

@@ -1,3 +1,4 @@
+import { isVarParameter } from "../model/symbols.js";
 import type { Source, Span } from "../source.js";
 import { isReserved } from "../syntax/errors.js";
 import type { Token } from "../syntax/tokens.js";
@@ -101,7 +102,7 @@ function stringPieces({ text, span: { start, end } }: Token, occurrences: readon
 }
 
 function pieceOf({ span, named, isDeclaration }: Occurrence): Piece {
-  const readonly = named.kind === "const" || named.kind === "binding" ? READONLY : 0;
+  const readonly = named.kind === "const" || (named.kind === "binding" && !isVarParameter(named)) ? READONLY : 0;
   const builtIn = named.kind === "builtin" ? BUILT_IN : 0;
   return {
     span,

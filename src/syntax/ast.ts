@@ -113,6 +113,8 @@ export interface MacroDeclaration extends Declared {
 }
 
 export interface Parameter extends Node {
+  /** Present for `var a`: the parameter stands for a variable, or a part of one. */
+  readonly isVariable?: true;
   readonly name: Name;
   readonly type: TypeExpr | undefined;
 }

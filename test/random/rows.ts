@@ -20,6 +20,7 @@ export const ROWS: Readonly<Record<string, readonly string[]>> = {
     ...["reachable", "always possible", "done when", "constraint", "show", "show says", "model", "fairness for each"],
     "fairness when",
     "def with statements",
+    "def with a var parameter",
     "recursive def",
     "mutually recursive def",
   ],

@@ -161,7 +161,7 @@ function nested(g: Gen, shape: Shape, depth: number, scope: Scope): readonly Mad
       return statement("pick x, y in S", "pick $x, $y in $0 { $s0 }", { x, y, 0: walked(few), s0: body(inner) });
     },
     ...loops(g, shape, scope),
-    () => group(g, depth, scope),
+    () => group(g, shape, depth, scope),
     ...(g.hasNodes ? [() => overNodes(g, shape, scope), () => overNodes(g, shape, scope)] : []),
     () => {
       const [x, inner] = g.taken(scope, any);
@@ -190,7 +190,7 @@ function nested(g: Gen, shape: Shape, depth: number, scope: Scope): readonly Mad
 }
 
 /** The use of a new `def` with statements, which knows only the variables of the spec and its parameter. */
-function group(g: Gen, depth: number, scope: Scope): Piece {
+function group(g: Gen, { targets }: Shape, depth: number, scope: Scope): Piece {
   const m = g.fresh();
   const globals = { targets: g.variables, channels: g.channels };
   const define = (text: string, inner: Scope, x = ""): void => {
@@ -200,6 +200,22 @@ function group(g: Gen, depth: number, scope: Scope): Piece {
   if (g.random(3) === 0) {
     define("def $m { $s0 }", g.globals);
     return statement("a group of statements", "$m", { m });
+  }
+  if (g.random(2) === 0) {
+    const { name: v, declared } = oneOf(g.random, targets);
+    const path = pathOf(g, declared.sort, scope);
+    const sort = path?.sort ?? declared.sort;
+    const [x, inner] = g.bound(g.globals, sort);
+    const value = expression(g, sort, 2, inner);
+    const parts = {
+      m,
+      x,
+      s0: block(g, globals, 0, inner),
+      0: sort.kind === "int" ? g.fitted(value, { low: 0, size: 3 }) : value,
+    };
+    const text = "def $m(var $x) { $s0 $x := $0 }";
+    g.definitions.push(piece("declaration", "declaration", "def with a var parameter", text, parts));
+    return statement("a group of statements with a parameter", `$m($v${path?.text ?? ""})`, { m, v, ...path?.parts });
   }
   const sort = g.anySort();
   const [x, inner] = g.bound(g.globals, sort);

@@ -40,7 +40,12 @@ export class Grower extends ValueGrower {
     const expr = (): ast.Expr => this.expr(4);
     const block = (): ast.Block => this.block(3);
     const parameters = (): ast.Parameter[] =>
-      this.list(() => ({ name: this.name(), type: this.perhaps(() => this.type(2)), span }));
+      this.list(() => ({
+        ...this.perhaps(() => ({ isVariable: true as const })),
+        name: this.name(),
+        type: this.perhaps(() => this.type(2)),
+        span,
+      }));
     return this.one<ast.Declaration>(
       () => ({ kind: "const", name, type: this.perhaps(() => this.type(3)), value: expr(), ...declared }),
       () => ({ kind: "assume", condition: expr(), ...declared }),

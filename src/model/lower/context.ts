@@ -10,6 +10,7 @@ import type { AnySymbol, BindingSymbol, DefinitionSymbol, ProcessSymbol } from "
 import type { Type, TypedSpec, TypeVariable } from "../typed-spec.js";
 import { ConstantError, evaluateBound } from "./bounds.js";
 import type { Evaluator } from "./interpreted-bounds.js";
+import type { Target } from "./var-parameters.js";
 
 export const BOOL: ir.Type = { kind: "bool" };
 export const INT: ir.Type = { kind: "int" };
@@ -64,6 +65,8 @@ export class Context {
   readonly definitionOf = new Map<string, number>();
   /** The calls within the recursive definitions that are being lowered, with the indices of their targets. */
   readonly recursiveUses = new Map<ast.Expr, number>();
+  /** What each `var` parameter means in the latest use of its macro. A macro cannot use itself. */
+  readonly targets = new Map<BindingSymbol, Target>();
   /** The claim being lowered. Its implications and quantifiers get sites. */
   claim: number | undefined;
 

@@ -4,6 +4,7 @@ import { type AnySymbol, type DefinitionSymbol, type ProcessSymbol, processNamed
 import { asKind, type Context, lookUp, readBinding } from "./context.js";
 import { asFormula, lowerArgument, lowerExpr, lowerPart, type NodeBase } from "./expressions.js";
 import { lowerCallOfRecursive, lowerComponent } from "./recursion.js";
+import { readTarget } from "./var-parameters.js";
 
 export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: Context): ir.Expr {
   const symbol = context.symbol(expr);
@@ -20,6 +21,7 @@ export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: C
     case "local":
       return lowerLocal(symbol, currentInstance(context.process(symbol.process), expr, context), node, context);
     case "binding":
+      if (context.targets.has(symbol)) return readTarget(lookUp(symbol, context.targets), node);
       return { kind: "binding", ...node, binding: context.binding(symbol) };
     case "definition":
       if (context.typed.resolved.recursion.has(symbol.declaration))

@@ -8,6 +8,7 @@ import { asArgument, lowerChecked, lowerExpr, lowerLet, lowerValue } from "./exp
 import { lowerMailbox, lowerReceive } from "./messages.js";
 import { lowerBinderOver, lowerBinders, lowerPattern } from "./patterns.js";
 import { currentInstance, labelIndex } from "./references.js";
+import { bindVarParameter, type Target } from "./var-parameters.js";
 
 /**
  * Lowers the statements of a block from `index` on, up to the first label: reaching a label is a `goto` that ends the
@@ -108,12 +109,6 @@ function lowerAssignment(statement: ast.StatementNode<"assign">, context: Contex
   return { kind: "assign", span: statement.span, slot, path, value: lowerChecked(statement.value, type, context) };
 }
 
-interface Target {
-  readonly slot: number;
-  readonly path: readonly ir.Access[];
-  readonly type: ir.Type;
-}
-
 function lowerTarget(target: ast.Expr, context: Context): Target {
   switch (target.kind) {
     case "paren":
@@ -145,15 +140,22 @@ function nonOptional(type: ir.Type): ir.Type {
 }
 
 function extend(outer: Target, access: ir.Access, type: ir.Type): Target {
-  return { slot: outer.slot, path: [...outer.path, access], type };
+  return { ...outer, path: [...outer.path, access], type };
 }
 
 function lowerRoot(target: ast.ExprNode<"name">, context: Context): Target {
-  const symbol = asKind(context.symbol(target), "variable", "local");
-  const root = { slot: lookUp(symbol.declaration, context.slotOf), type: context.declaredType(symbol.declaration) };
-  if (symbol.kind === "variable") return { ...root, path: [] };
+  const symbol = asKind(context.symbol(target), "variable", "local", "binding");
+  if (symbol.kind === "binding") return lookUp(symbol, context.targets);
+  const root = {
+    slot: lookUp(symbol.declaration, context.slotOf),
+    name: target.span,
+    type: context.declaredType(symbol.declaration),
+  };
+  if (symbol.kind === "variable") return { ...root, whole: root.type, path: [] };
   const key = currentInstance(context.process(symbol.process), target, context);
-  return { ...root, path: key === undefined ? [] : [{ kind: "key", key, span: target.span }] };
+  if (key === undefined) return { ...root, whole: root.type, path: [] };
+  const whole: ir.Type = { kind: "function", key: key.type, value: root.type };
+  return { ...root, whole, path: [{ kind: "key", key, span: target.span }] };
 }
 
 /** A binder that selects evaluates its set for each pattern. So a set that the body can change gets a `let`. */
@@ -193,16 +195,20 @@ function isChangedBy(block: ir.Block, expr: ir.Expr, { channelOf, slotOf }: Cont
 
 /**
  * Lowers the use of a macro to its statements. A parameter is the value that its argument has before the first of them.
+ * A `var` parameter is the part of a variable that its argument names then.
  *
  * @throws ConstantError if there are too many uses
  */
 function expandMacro(use: ast.StatementNode<"macro">, context: Context): ir.Block {
   const { parameters, body } = asKind(context.symbol(use.name), "macro").declaration;
-  const given = use.arguments.map((argument) => lowerExpr(argument, context));
+  const given = use.arguments.map((argument, i) =>
+    parameters[i]?.isVariable ? lowerTarget(argument, context) : lowerExpr(argument, context),
+  );
   return context.inMacro(use, () => {
     const bound = given.flatMap((value, i) => {
       const parameter = parameters[i] && context.symbol(parameters[i]);
-      return bindParameter(asKind(parameter, "binding"), value, context);
+      const symbol = asKind(parameter, "binding");
+      return "kind" in value ? bindParameter(symbol, value, context) : bindVarParameter(symbol, value, context);
     });
     return [...bound, ...lowerBlock(body, 0, undefined, context)];
   });

@@ -13,6 +13,7 @@ import {
 import { listedTwice, unknownConstant, unknownInModel } from "../errors/claims.js";
 import { nameShadows, repeatedName } from "../errors/names.js";
 import { labelTaken } from "../errors/steps.js";
+import { varParameterOfDefinition } from "../errors/var-parameters.js";
 import { controlFlowOf, findUnreachable } from "../steps/control-flow.js";
 import { checkProcess, checkSingleStep } from "../steps/labels.js";
 import type { ProcessSymbol } from "../symbols.js";
@@ -71,6 +72,7 @@ function resolveParts(r: NameResolver, context: NameContext, d: ast.Declaration)
 
 function resolveDefinition(r: NameResolver, context: NameContext, d: ast.DefDeclaration): void {
   const within = resolveParameters(r, context, d.parameters);
+  for (const parameter of d.parameters) if (parameter.isVariable) r.report(varParameterOfDefinition(parameter));
   if (d.result !== undefined) resolveType(r, context, d.result);
   resolveExpression(r, within, d.body);
 }

@@ -37,6 +37,8 @@ export class NameResolver {
   readonly diagnostics: Diagnostic[] = [];
   /** Symbols whose value is used. Assigning to a variable or sending to a channel does not count. */
   readonly read = new Set<AnySymbol>();
+  /** The variables that are passed for each `var` parameter. They are read if the parameter is. */
+  readonly passed = new Map<ast.Node, AnySymbol[]>();
   /** How many names were bound before each one. */
   readonly boundBefore = new Map<AnySymbol, number>();
   /** Patterns that a `forall` or an `exists` binds. */

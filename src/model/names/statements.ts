@@ -1,10 +1,13 @@
 import { suggest } from "../../suggest.js";
 import type * as ast from "../../syntax/ast.js";
+import { declarationsOf } from "../../syntax/visit.js";
 import { unknownMacro } from "../errors/imports.js";
 import { assignedFromOutside, notAChannel, notAssignable, targetNotAssignable, unknownName } from "../errors/names.js";
 import { quote } from "../errors/quote-expression.js";
 import { gotoUnknown } from "../errors/steps.js";
+import { argumentNotAssignable, valueParameterAssigned } from "../errors/var-parameters.js";
 import { pathsOf, pathsThrough } from "../steps/labels.js";
+import { type AnySymbol, isVarParameter, type MacroSymbol } from "../symbols.js";
 import { checkArgumentCount, resolveBinders, resolveExpression } from "./expressions.js";
 import { resolvePattern, resolveSelectingPattern, withPattern } from "./patterns.js";
 import { checkLabel, processIn, resolveProcess } from "./processes.js";
@@ -132,20 +135,31 @@ function resolveTarget(r: NameResolver, context: NameContext, target: ast.Expr):
 function resolveAssigned(r: NameResolver, context: NameContext, target: ast.ExprNode<"name">): void {
   const symbol = context.scope.find(target.text);
   if (r.isAmbiguous(symbol)) return;
-  if (symbol?.kind === "variable" || symbol?.kind === "local") {
+  if (symbol !== undefined && isAssignable(symbol)) {
     r.symbolOf.set(target, symbol);
   } else if (symbol !== undefined) {
-    r.report(notAssignable(target.span, symbol));
+    const declared = macroParameterOf(r, symbol);
+    r.report(declared ? valueParameterAssigned(target.span, ...declared) : notAssignable(target.span, symbol));
   } else {
     const owner = [...r.processes.values()].find((p) => p.locals.some((l) => l.name === target.text));
     if (owner === undefined) {
-      const assignable = [...context.scope.visible()].filter((s) => s.kind === "variable" || s.kind === "local");
+      const assignable = [...context.scope.visible()].filter(isAssignable);
       const candidates = assignable.map(({ name }) => name);
       r.report(unknownName(target.span, target.text, suggest(target.text, candidates)));
     } else {
       r.report(assignedFromOutside(target.span, owner, target.text, false));
     }
   }
+}
+
+function isAssignable(symbol: AnySymbol): boolean {
+  return symbol.kind === "variable" || symbol.kind === "local" || isVarParameter(symbol);
+}
+
+function macroParameterOf(r: NameResolver, symbol: AnySymbol): [ast.Parameter, ast.MacroDeclaration] | undefined {
+  for (const macro of declarationsOf(r.spec.declarations, "macro"))
+    for (const parameter of macro.parameters) if (r.symbolOf.get(parameter) === symbol) return [parameter, macro];
+  return undefined;
 }
 
 function resolveChannel(r: NameResolver, context: NameContext, channel: ast.Expr, use: "send" | "receive"): void {
@@ -164,8 +178,12 @@ function resolveChannel(r: NameResolver, context: NameContext, channel: ast.Expr
 
 /** Resolves `Crash(s)` as a statement. Without imports, the parser takes only names that are declared as macros. */
 function resolveMacro(r: NameResolver, context: NameContext, use: ast.StatementNode<"macro">): void {
-  for (const argument of use.arguments) resolveExpression(r, context, argument);
   const symbol = context.scope.find(use.name.text);
+  for (const [i, argument] of use.arguments.entries()) {
+    const parameter = symbol?.kind === "macro" ? symbol.declaration.parameters[i] : undefined;
+    if (symbol?.kind === "macro" && parameter?.isVariable) resolveVarArgument(r, context, argument, symbol, parameter);
+    else resolveExpression(r, context, argument);
+  }
   // A name that is declared twice is already reported.
   if (r.isAmbiguous(symbol)) return;
   if (symbol?.kind !== "macro") {
@@ -175,4 +193,30 @@ function resolveMacro(r: NameResolver, context: NameContext, use: ast.StatementN
   }
   r.symbolOf.set(use.name, symbol);
   checkArgumentCount(r, use, symbol);
+}
+
+/** Resolves the argument of a `var` parameter like the left side of `:=`. */
+function resolveVarArgument(
+  r: NameResolver,
+  context: NameContext,
+  argument: ast.Expr,
+  macro: MacroSymbol,
+  parameter: ast.Parameter,
+): void {
+  let root = argument;
+  while (root.kind === "index" || root.kind === "field") root = root.target;
+  const symbol = root.kind === "name" ? context.scope.find(root.text) : undefined;
+  if (symbol !== undefined && isAssignable(symbol)) {
+    r.passed.set(parameter, [...(r.passed.get(parameter) ?? []), symbol]);
+    resolveTarget(r, context, argument);
+  } else if ((root.kind === "name" && symbol === undefined) || (root !== argument && processIn(context, root))) {
+    resolveTarget(r, context, argument);
+  } else if (!r.isAmbiguous(symbol)) {
+    const declared = symbol && macroParameterOf(r, symbol);
+    r.report(
+      declared
+        ? valueParameterAssigned(root.span, ...declared)
+        : argumentNotAssignable(argument, symbol, macro, parameter),
+    );
+  }
 }

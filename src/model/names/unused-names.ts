@@ -15,6 +15,9 @@ export function findUnusedNames(
   declarations: readonly ast.Declaration[],
   scope: Scope,
 ): readonly Diagnostic[] {
+  // Iteration over a set includes the elements added meanwhile.
+  for (const symbol of r.read)
+    if (symbol.kind === "binding") for (const variable of r.passed.get(symbol.node) ?? []) r.read.add(variable);
   const variants = scope.namesOf("variant");
   return [
     ...declarations.flatMap((d) => unreadState(r, d)),

@@ -5,7 +5,7 @@ import { keysOf, namesIn, patternsOf, rootOf, subexpressions } from "../../synta
 import { boundText } from "../errors/quote-expression.js";
 import { stepNotAtomic } from "../errors/warnings.js";
 import { StateUses } from "../names/state-uses.js";
-import type { AnySymbol, ProcessSymbol, ResolvedSpec } from "../symbols.js";
+import { type AnySymbol, isVarParameter, type ProcessSymbol, type ResolvedSpec, varArgumentsOf } from "../symbols.js";
 import { followSteps } from "./control-flow.js";
 
 /** Maps the text of each shared variable to its first use. */
@@ -30,7 +30,12 @@ function checkProcess(resolved: ResolvedSpec, process: ProcessSymbol): readonly 
   const worst = new Map<string, SharedVariables>();
   followSteps<AtomicityAnalysis>(process.declaration, {
     start: (label) => ({ label, variables: new Map() }),
-    transfer: ({ label, variables }, _, parts) => ({ label, variables: reader.withAccessesOf(parts, variables) }),
+    transfer: ({ label, variables }, statement, parts) => {
+      // Passing a variable evaluates only its keys.
+      const passed = statement.kind === "macro" ? varArgumentsOf(statement, resolved.symbolOf.get(statement.name)) : [];
+      const evaluated = parts.flatMap((part) => (passed.includes(part) ? keysOf(part) : [part]));
+      return { label, variables: reader.withAccessesOf(evaluated, variables) };
+    },
     enter: (use) => reader.enter(use),
     arrive: ({ label, variables }) => {
       if (variables.size > (worst.get(label)?.size ?? 1)) worst.set(label, variables);
@@ -120,7 +125,8 @@ class SharedAccessReader {
   }
 
   #isShared(root: ast.ExprNode<"name">): boolean {
-    const symbol = this.symbolOf.get(root);
+    const own = this.symbolOf.get(root);
+    const symbol = isVarParameter(own) ? this.symbolOf.get(rootOf(this.#inCaller(root)) ?? root) : own;
     return symbol?.kind === "variable" || symbol?.kind === "channel";
   }
 

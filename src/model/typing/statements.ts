@@ -1,6 +1,7 @@
 import type * as ast from "../../syntax/ast.js";
 import { quote } from "../errors/quote-expression.js";
 import { channelKey } from "../errors/types.js";
+import { varArgumentsOf } from "../symbols.js";
 import type { Type } from "../typed-spec.js";
 import { requireAssignable } from "./access.js";
 import { inferUse } from "./calls.js";
@@ -75,6 +76,7 @@ function inferStatement(t: Inference, s: ast.Statement): void {
     case "macro": {
       const symbol = t.symbol(s.name);
       if (symbol?.kind === "macro") inferUse(t, s, symbol, s.arguments);
+      for (const argument of varArgumentsOf(s, symbol)) requireAssignable(t, argument);
       return;
     }
   }

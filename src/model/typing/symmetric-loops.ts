@@ -1,7 +1,7 @@
 import type * as ast from "../../syntax/ast.js";
 import { allExpressions, keysOf, rootOf, statementExpressions, statementsIn } from "../../syntax/visit.js";
 import { sharedInSymmetricFor } from "../errors/types.js";
-import type { AnySymbol } from "../symbols.js";
+import { type AnySymbol, varArgumentsOf } from "../symbols.js";
 import type { Inference } from "./context.js";
 import { symmetricTypeIn } from "./infinite-types.js";
 
@@ -21,59 +21,80 @@ export function checkSymmetricFor(t: Inference, loop: For): void {
   }
 }
 
+/** The variable of a path `x[k].f`, and whether the loop variable is among its keys. */
+interface Place {
+  readonly root: AnySymbol | undefined;
+  readonly isKeyed: boolean;
+}
+
+/** What names mean in the loop, or in one use of a macro in it. */
+interface Names {
+  /** The names that have the value of the loop variable: itself, and the parameters that it is passed for. */
+  readonly keys: ReadonlySet<AnySymbol>;
+  /** The arguments of the `var` parameters. */
+  readonly places: ReadonlyMap<AnySymbol | undefined, Place>;
+}
+
+function placeOf(t: Inference, e: ast.Expr, { keys, places }: Names): Place {
+  const root = t.symbol(rootOf(e) ?? e);
+  const place = places.get(root) ?? { root, isKeyed: false };
+  return keysOf(e).some((key) => isKey(t, key, keys)) ? { ...place, isKeyed: true } : place;
+}
+
 function checkPaths(t: Inference, loop: For, pattern: ast.Pattern, type: string): void {
   const name = pattern.kind === "name" ? pattern.text : undefined;
   const own = t.symbol(pattern);
-  const keys = new Set(name === undefined || own === undefined ? [] : [own]);
+  const outer: Names = { keys: new Set(name === undefined || own === undefined ? [] : [own]), places: new Map() };
   const reported = new Set<AnySymbol | undefined>();
-  const report = (e: ast.Expr, access: "written" | "read") => {
-    const root = t.symbol(rootOf(e) ?? e);
+  const report = (e: ast.Expr, { root }: Place, access: "written" | "read") => {
     if (!reported.has(root)) t.report(sharedInSymmetricFor(e, access, name, type));
     reported.add(root);
   };
   const written = new Set<AnySymbol>();
-  eachExpanded(t, loop.body, keys, (statement, own) => {
+  eachExpanded(t, loop.body, outer, (statement, names) => {
     const target = targetOf(statement);
     if (target === undefined) return;
-    const root = t.symbol(rootOf(target) ?? target);
-    if (root !== undefined) written.add(root);
-    if (!keysOf(target).some((key) => isKey(t, key, own))) report(target, "written");
+    const place = placeOf(t, target, names);
+    if (place.root !== undefined) written.add(place.root);
+    if (!place.isKeyed) report(target, place, "written");
   });
   if (name === undefined) return;
-  eachExpanded(t, loop.body, keys, (statement, own) => {
+  eachExpanded(t, loop.body, outer, (statement, names) => {
     const target = targetOf(statement);
+    const passed = statement.kind === "macro" ? varArgumentsOf(statement, t.symbol(statement.name)) : [];
     const parts = allExpressions(statementExpressions(statement).filter((whole) => whole !== target));
     // Only the longest paths `x[k].f` count.
     const prefixes = new Set(parts.flatMap((e) => (e.kind === "index" || e.kind === "field" ? [e.target] : [])));
-    for (const e of parts) {
-      const root = prefixes.has(e) ? undefined : t.symbol(rootOf(e) ?? e);
-      if (root !== undefined && written.has(root) && !keysOf(e).some((key) => isKey(t, key, own))) report(e, "read");
+    for (const e of parts.filter((part) => !prefixes.has(part) && !passed.includes(part))) {
+      const place = placeOf(t, e, names);
+      if (place.root !== undefined && written.has(place.root) && !place.isKeyed) report(e, place, "read");
     }
   });
 }
 
-/**
- * Calls `visit` for every statement, including those of macros. `keys` are the names that have the value of the loop
- * variable: itself, and the parameters that it is passed for. Uses of a macro with the same `keys` are visited once.
- */
+/** Calls `visit` for every statement, including those of macros. Uses of a macro with equal names are visited once. */
 function eachExpanded(
   t: Inference,
   block: ast.Block,
-  keys: ReadonlySet<AnySymbol>,
-  visit: (statement: ast.Statement, keys: ReadonlySet<AnySymbol>) => void,
+  names: Names,
+  visit: (statement: ast.Statement, names: Names) => void,
   visited = new Set<string>(),
 ): void {
   for (const statement of statementsIn(block)) {
-    visit(statement, keys);
+    visit(statement, names);
     const macro = statement.kind === "macro" ? t.symbol(statement.name) : undefined;
     if (statement.kind !== "macro" || macro?.kind !== "macro") continue;
     const { parameters, body } = macro.declaration;
-    const passed = parameters.flatMap((parameter, i) => {
+    const [keys, places] = [new Set<AnySymbol>(), new Map<AnySymbol, Place>()];
+    for (const [i, parameter] of parameters.entries()) {
       const [argument, symbol] = [statement.arguments[i], t.symbol(parameter)];
-      return argument !== undefined && symbol !== undefined && isKey(t, argument, keys) ? [symbol] : [];
-    });
-    const use = [macro, ...passed].map(({ name }) => name).join();
-    if (!visited.has(use)) eachExpanded(t, body, new Set(passed), visit, visited.add(use));
+      if (argument === undefined || symbol === undefined) continue;
+      if (parameter.isVariable) places.set(symbol, placeOf(t, argument, names));
+      else if (isKey(t, argument, names.keys)) keys.add(symbol);
+    }
+    const roots = [...places.values()].map(({ root, isKeyed }) => `${root?.name} ${isKeyed}`);
+    const use = [...[macro, ...keys].map(({ name }) => name), ...roots].join();
+    if (!visited.has(use)) eachExpanded(t, body, { keys, places }, visit, visited.add(use));
   }
 }
 

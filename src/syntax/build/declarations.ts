@@ -57,8 +57,9 @@ function varOf(phrase: Node): VarDeclaration {
 
 function parametersOf(phrase: Node): readonly Parameter[] {
   const parameterOf = (parameter: Node): Parameter => ({
-    name: nameOf(parameter.child(0)),
-    type: optional(parameter.child(1), typeOf),
+    ...(parameter.child(0).numChildren > 0 && { isVariable: true }),
+    name: nameOf(parameter.child(1)),
+    type: optional(parameter.child(2), typeOf),
     span: spanOf(parameter),
   });
   return optional(phrase, (list) => listOf(list.child(1)).map(parameterOf)) ?? [];

@@ -113,8 +113,10 @@ function defDoc({ name, parameters, result, body }: DefDeclaration, ctx: PrintCo
 
 function parametersDoc(parameters: readonly Parameter[], ctx: PrintContext): Doc {
   if (parameters.length === 0) return "";
-  const parameterDoc = ({ name, type }: Parameter): Doc =>
-    type === undefined ? name.text : [name.text, ": ", typeDoc(type, ctx)];
+  const parameterDoc = ({ isVariable, name, type }: Parameter): Doc => {
+    const head = isVariable ? `var ${name.text}` : name.text;
+    return type === undefined ? head : [head, ": ", typeDoc(type, ctx)];
+  };
   return ["(", commaSeparated(parameters, ctx, parameterDoc), ")"];
 }
 
