@@ -10,7 +10,6 @@ import { type Part, rename } from "./flatten.js";
 /** Returns the outermost scope of a file, and reports clashes in it. `all` has the names of the flattened spec. */
 export function scopeOf(r: NameResolver, part: Part, parts: readonly Part[], all: Scope): Scope {
   const scope = new Scope(undefined);
-  for (const symbol of all.visible()) if (symbol.kind === "builtin") scope.add(symbol);
   const origins = new Map<string, ast.ImportDeclaration>();
   const add = ({ names, exports }: Part, via: ast.ImportDeclaration | undefined): void => {
     for (const [written, unique] of names) {

@@ -28,5 +28,7 @@ export function hidesBuiltin(own: AnySymbol | undefined): boolean {
 /** Returns what a call means. `own`: the symbol of its name in the scope. Only built-in functions take `e for …`. */
 export function calleeOf(e: ast.ExprNode<"call">, own: AnySymbol | undefined): AnySymbol | undefined {
   const isForEach = e.arguments.some((argument) => argument.kind === "map" && !argument.hasBraces);
-  return hidesBuiltin(own) && !isForEach ? own : (builtinNamed(e.callee.text) ?? own);
+  // The symbol of an imported name can have another name than the call.
+  const isCallable = own !== undefined && "declaration" in own && takesArguments(own.declaration);
+  return isCallable && !isForEach ? own : (builtinNamed(e.callee.text) ?? own);
 }

@@ -152,8 +152,7 @@ function resolveSays(r: NameResolver, context: NameContext, says: ast.Template, 
 export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDeclaration): void {
   for (const { name, value } of model.constants) {
     // `--const` can also name a constant of an indirect import, as reports print it.
-    const found = globals.find(name.text) ?? r.globals.get(name.text);
-    const symbol = found?.kind === "builtin" ? undefined : found;
+    const symbol = globals.find(name.text) ?? r.globals.get(name.text);
     if (symbol?.kind === "const") {
       r.symbolOf.set(name, symbol);
       r.read.add(symbol);

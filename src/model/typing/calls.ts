@@ -28,11 +28,14 @@ export function inferUse(
     return ERROR_TYPE;
   }
   const { parameters, result } = instantiate(t, use, signature);
-  given.forEach((argument, i) => {
-    const name = symbol.declaration.parameters[i]?.name.text;
+  const declared = symbol.declaration.parameters;
+  // Variables come first, so that their declared types decide those of a generic macro.
+  const rank = (i: number): number => (declared[i]?.isVariable ? 0 : 1);
+  for (const [i, argument] of [...given.entries()].toSorted(([one], [other]) => rank(one) - rank(other))) {
+    const name = declared[i]?.name.text;
     checkDeclared(t, argument, parameters[i], (is) => `\`${symbol.name}\` takes ${is} as \`${name}\``);
     markIfSequence(t, symbol, i, parameters[i] ?? ERROR_TYPE, argument);
-  });
+  }
   return orderArguments(t, use, symbol.name, signature, result);
 }
 
