@@ -1,4 +1,6 @@
 import { hasStackRoom, limits } from "../../limits.js";
+import { isCall } from "../../model/analysis/call-graph.js";
+import type { Expr } from "../../model/ir.js";
 import type { Span } from "../../source.js";
 import { cached } from "../../values/value.js";
 import { Unsupported } from "../abi/unsupported.js";
@@ -14,25 +16,32 @@ import type { ModuleContext } from "./module-context.js";
 const MAX_STACK_BYTES = 1 << 26;
 
 /**
- * Upper bounds for a function's frame on the thread's stack, in bytes. V8's baseline compiler has a slot of up to 8
- * bytes for each local and operand.
+ * Estimates for a function's frame on the thread's stack, in bytes. V8's baseline compiler has a slot of up to 8 bytes
+ * for each local and operand, and copies the arguments of a call. Its optimising compiler needs less.
  */
-const BYTES_PER_LOCAL = 8;
-const BYTES_PER_NESTING = 16;
-const BYTES_PER_CALL = 96;
+const SLOT_BYTES = 8;
+const FIXED_BYTES = 128;
 /** The part of the thread's stack that is kept for the callers and callees of recursive functions, in bytes. */
 const RESERVED_BYTES = 1 << 16;
+
+/** These leave no operand on the stack while one of their parts is evaluated. Any other leaves at most two. */
+const WITHOUT_OPERANDS = new Set<Expr["kind"]>(["let", "if", "match", "and", "or", "arithmetic", "quantifier"]);
+
+function slotsOf(expr: Expr): number {
+  if (isCall(expr)) return 2 * expr.arguments.length;
+  return WITHOUT_OPERANDS.has(expr.kind) ? 0 : 2;
+}
 
 /** The frame of the recursive function that is being written. */
 export class StackFrame {
   /** Holds the address of the frame. */
   readonly base: Local;
   bytes = 0;
-  /** The deepest nesting of expressions, which bounds the operands that wait for a call. */
-  maxNesting = 0;
-  #nesting = 0;
+  /** The most slots that operands and arguments take at one time. */
+  maxSlots = 0;
+  #slots = 0;
 
-  constructor(readonly code: Code) {
+  constructor(code: Code) {
     this.base = code.local("i32");
   }
 
@@ -43,11 +52,12 @@ export class StackFrame {
     return offset;
   }
 
-  /** Runs the body, which writes a subexpression. */
-  nested<T>(body: () => T): T {
-    this.maxNesting = Math.max(this.maxNesting, ++this.#nesting);
+  /** Runs the body, which writes the code of the expression. */
+  within<T>(expr: Expr, body: () => T): T {
+    this.#slots += slotsOf(expr);
+    this.maxSlots = Math.max(this.maxSlots, this.#slots);
     const result = body();
-    this.#nesting--;
+    this.#slots -= slotsOf(expr);
     return result;
   }
 }
@@ -83,7 +93,7 @@ export class CallStack {
     code.i32(cells).memory("i32.load").op("i32.add").set(frame.base);
     write(frame);
     const frames = limits.recursion.value + 1;
-    const native = BYTES_PER_CALL + BYTES_PER_LOCAL * code.localCount + BYTES_PER_NESTING * frame.maxNesting;
+    const native = FIXED_BYTES + SLOT_BYTES * (code.localCount + frame.maxSlots);
     if (frames * frame.bytes > MAX_STACK_BYTES)
       throw new Unsupported("a recursive definition with values of this size", span);
     if (!hasStackRoom(frames * native + RESERVED_BYTES))

@@ -45,9 +45,9 @@ export function evaluate(expr: Expr, f: FunctionContext): Type {
 
 /** Writes the code of an expression here, even if its value is cached elsewhere. */
 export function evaluateInline(expr: Expr, f: FunctionContext): Type {
-  const { stackFrame } = f;
+  const writeCode = (): Type => evaluateKind(expr, f);
   // Each local of a recursive function takes stack at every depth, so its subexpressions share their locals.
-  const type = stackFrame ? stackFrame.nested(() => f.scoped(() => evaluateKind(expr, f))) : evaluateKind(expr, f);
+  const type = f.stackFrame ? f.stackFrame.within(expr, () => f.scoped(writeCode)) : evaluateKind(expr, f);
   if (!isEmptyType(type)) return type;
   // The type has no values, so this code is unreachable.
   f.code.op("unreachable");
