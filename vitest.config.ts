@@ -80,7 +80,8 @@ export default defineConfig({
           name: "random",
           include: random,
           // On many small specs, V8 spends as long optimising as running. This saves a quarter of the processor time.
-          execArgv: ["--no-turbo-inlining"],
+          // The stack, in KiB, has room for the largest recursive definitions of random specs.
+          execArgv: ["--no-turbo-inlining", "--stack-size=3000"],
         },
       },
       { test: { ...shared, ...ofSource, ...needsBuild, name: "texts", include: texts } },

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { check } from "../../src/check/check.js";
 import { simulate } from "../../src/check/simulate.js";
 import { limits } from "../../src/limits.js";
-import { byCompiled, byReference, difference } from "../random/compare.js";
+import { byCompiled, byReference, difference, outcomeOf } from "../random/compare.js";
 import { agree, compiled } from "../support/compiled.js";
 import { modelOf } from "../support/spec.js";
 
@@ -213,6 +213,19 @@ describe("the limit on the depth", () => {
   it("is reached with large frames", async () => {
     const { claims } = await check(modelOf(wide(2000)), { engine: "generated" });
     expect(claims).toContainEqual(claim("I", "holds"));
+  });
+
+  it("is reached before the thread's stack ends, or the compiler refuses", async () => {
+    const outcomes = new Set<string>();
+    for (const count of [10, 20, 30, 40, 200]) {
+      const names = Array.from({ length: count }, (_, at) => `a${at}`);
+      const again = `turn(n - 1, ${[...names.slice(1), "a0"]})`;
+      const turn = `def turn(n, ${names.map((name) => `${name}: int`)}) = if n == 0 then a0 else ${again} + 1`;
+      const model = modelOf(claiming(turn, `x > 0 or turn(${LIMIT}, ${names.map(() => "x")}) == ${LIMIT}`));
+      const outcome = await outcomeOf(() => check(model, { engine: "generated", workers: 1 }));
+      outcomes.add("result" in outcome ? outcome.result.status : JSON.stringify(outcome));
+    }
+    expect([...outcomes]).toEqual(["holds", expect.stringContaining("on this thread's stack")]);
   });
 
   it("leaves frames that are too large to the interpreter", () => {
