@@ -11,6 +11,7 @@ import { present } from "../values/value.js";
  * step which writes the variable reads: in guards and values alike, the label of the process, and the source of the
  * initial value. `done when`, constraints, fairness and `assert` count as claims, because they affect the result.
  * `says` and `show` do not. A constant that a type uses determines the possible values, and is never reported.
+ * Nor is an imported constant: a spec may use only a part of a library.
  */
 
 /** Returns the variables and constants that no claim depends on; none if this is unknown or there are no claims. */
@@ -22,7 +23,8 @@ export function findUnrelated(model: Model): Finding[] {
     return [{ kind: "no claim depends on", what: role.kind === "channel" ? "channel" : "variable", name, span }];
   });
   const constants = model.constants.flatMap(({ name, inTypes, span }, index): Finding[] => {
-    if (inTypes || needed.constants.has(index)) return [];
+    const isImported = model.source.fileAt(span.start).path !== undefined;
+    if (inTypes || isImported || needed.constants.has(index)) return [];
     return [{ kind: "no claim depends on", what: "constant", name, span }];
   });
   return [...constants, ...variables].sort((left, right) => left.span.start - right.span.start);

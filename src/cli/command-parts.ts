@@ -64,5 +64,5 @@ export function addSpecOptions(command: Command): Command {
   return command
     .option("-m, --model <name>", "use this model (default: the first)", normalizeName)
     .option("-c, --const <name=value>", "give a constant another value; can be repeated", collect)
-    .option("--root <folder>", "let `refines` read from this folder (default: the spec's)");
+    .option("--root <folder>", "read other specs from this folder (default: the spec's)");
 }

@@ -25,7 +25,7 @@ export function grade(): Command {
       new Option("--memory <size>", "limit the memory of each answer").argParser(parseMemory).default(2 ** 30, "1g"),
     )
     .option("--workers <n>", "grade n answers at once (default: one for each core)", parseWorkers)
-    .option("--root <folder>", "let `refines` read from this folder (default: the lab's)")
+    .option("--root <folder>", "read other specs from this folder (default: the lab's)")
     .addOption(new Option("--handout", "write the lab without its solution and hidden parts").conflicts(ofGrading))
     .addHelpText(
       "after",

@@ -138,7 +138,7 @@ function test(): Command {
     .option("--time <duration>", "limit the check of each model: 30s, 5m", parseDuration)
     .option("--shard <part/parts>", "check one part of the models: 2/4 is the second of four", parseShard)
     .option("--junit <file>", "write a JUnit report to this file")
-    .option("--root <folder>", "let `refines` read from this folder (default: each spec's)")
+    .option("--root <folder>", "read other specs from this folder (default: each spec's)")
     .option("--no-symmetry", "visit every state; skip expected counts that assume symmetry")
     .addOption(engineOption())
     .addHelpText(

@@ -86,7 +86,7 @@ function resolveWithShows(
 ): Resolution {
   const plain = resolve(copy);
   const undeclared = new Set(
-    plain.diagnostics.filter(({ code }) => code === "E0203" || code === "E0244").map(({ span }) => span?.start),
+    plain.diagnostics.filter(({ code }) => code === "E0203" || code === "E0231").map(({ span }) => span?.start),
   );
   const shows = new Set(
     declarationsOf(copy.declarations, "show").flatMap((show) => (shownValue(show) ? [show.name.text] : [])),

@@ -42,7 +42,9 @@ test(`${title} (seed ${SEED}) come out the same from both engines`, {
 });
 
 /** Rules without a meaning of their own, and refinement, which test/check/temporal/refinement.test.ts covers. */
-const NOT_DRAWN = /^(Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
+// imports.test.ts splits random specs into two files.
+const NOT_DRAWN =
+  /^(Import|qualified|Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
 
 test("random specs use every rule of the grammar", () => {
   const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));

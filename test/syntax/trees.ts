@@ -113,6 +113,7 @@ export class Grower extends ValueGrower {
         ...declared,
       }),
       () => ({ kind: "claim", claim: this.of(CLAIMS), name, predicate: expr(), ...declared }),
+      () => ({ kind: "import", file: { text: "lib/a.steps", span: name.span }, alias: undefined, ...declared }),
       () => ({ kind: "done", condition: expr(), ...declared }),
       () => ({ kind: "constraint", name, predicate: expr(), ...declared }),
       () => ({ kind: "show", parameters: [], name, value: expr(), says: undefined, ...declared }),

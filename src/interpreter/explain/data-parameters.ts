@@ -13,7 +13,7 @@ const found = new WeakMap<Action, readonly number[]>();
 export function findDataParameters(action: Action, model: Model): readonly number[] {
   return cached(found, action, () => {
     const isData = action.parameters.flatMap(({ patterns, set }) => {
-      const setName = /^\w*/.exec(model.source.slice(set.span))?.[0] ?? "";
+      const setName = firstName(model.source.slice(set.span), model);
       const names = patterns.map((pattern) => (pattern.kind === "binding" ? pattern.binding.name : ""));
       return names.map((name) => isDataType(set.type, setName) || holdsData(name, setName, model));
     });
@@ -21,12 +21,19 @@ export function findDataParameters(action: Action, model: Model): readonly numbe
   });
 }
 
+/** Returns the name with which a text begins, without the alias of an import. */
+function firstName(text: string, { tree }: Model): string {
+  const [, first = "", second] = /^(\w*)(?:\.(\w+))?/.exec(text) ?? [];
+  const isAlias = tree.spec.declarations.some((d) => d.kind === "import" && d.alias?.text === first);
+  return isAlias ? (second ?? first) : first;
+}
+
 /** Variants with fields that come from a variable or a definition are messages or the like, also those without any. */
 function isDataType(set: Type, setName: string): boolean {
   const type = set.kind === "set" ? set.of : undefined;
   if (type?.kind !== "variants" && type?.kind !== "symmetric") return false;
   const hasFields = type.kind === "variants" && type.variants.some(({ fields }) => fields.length > 0);
-  return isNameOfData(type.name) || (hasFields && /^[a-z]/.test(setName));
+  return isNameOfData(type.name.replace(/^.*\./, "")) || (hasFields && /^[a-z]/.test(setName));
 }
 
 const PARTICIPANT = /^(proc|process(es)?|server|thread|client|replica|site|worker|peer|acceptor|reader|writer|user)s?$/;

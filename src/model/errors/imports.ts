@@ -6,7 +6,7 @@ import { type AnySymbol, declarationNote, declarationSpan, describeKind, firstNo
 
 export function unreadableImport(span: Span, file: string, reason: string): Diagnostic {
   const hint = /^[^.]+$/.test(file) ? `write the whole name of the file: \`"${file}.steps"\`` : undefined;
-  return error("E0240", span, `\`${file}\` cannot be imported: ${reason}`, { hint });
+  return error("E0227", span, `\`${file}\` cannot be imported: ${reason}`, { hint });
 }
 
 /** `cycle`: the files, each with the span of its import of the next one. The last one imports the first. */
@@ -14,7 +14,7 @@ export function importCycle(cycle: readonly { readonly path: string; readonly sp
   const names = [...cycle, ...cycle.slice(0, 1)].map(({ path }) => `\`${path}\``);
   const message = cycle.length === 1 ? `${names[0]} imports itself` : `imports form a cycle: ${names.join(" → ")}`;
   const notes = cycle.slice(0, -1).map(({ span }, at) => ({ message: `${names[at]} imports ${names[at + 1]}`, span }));
-  return error("E0241", cycle.at(-1)?.span ?? { start: 0, end: 0 }, message, {
+  return error("E0228", cycle.at(-1)?.span ?? { start: 0, end: 0 }, message, {
     notes,
     hint:
       cycle.length === 1 ? "remove this import" : "move the shared declarations to a file that imports none of these",
@@ -22,7 +22,7 @@ export function importCycle(cycle: readonly { readonly path: string; readonly sp
 }
 
 export function importedTwice({ file }: ast.ImportDeclaration, first: ast.ImportDeclaration): Diagnostic {
-  return error("E0242", file.span, `\`${file.text}\` is imported twice`, {
+  return error("E0229", file.span, `\`${file.text}\` is imported twice`, {
     notes: firstNote(first.file.span),
     hint: "remove one import: a file has one set of constants and types. For two sizes, give a definition a parameter",
   });
@@ -45,7 +45,7 @@ export function importClash(
   const places = second.via === undefined ? [first.symbol] : [first.symbol, second.symbol];
   const alias = `write \`import "${file.text}" as Lib\`, and \`Lib.${name}\` for its \`${name}\``;
   const isConstant = second.via === undefined && first.symbol.kind === "const" && second.symbol.kind === "const";
-  return error("E0243", span, `\`${name}\` is declared both in \`${first.via.file.text}\` and in ${where}`, {
+  return error("E0230", span, `\`${name}\` is declared both in \`${first.via.file.text}\` and in ${where}`, {
     notes: places.flatMap((symbol) => declarationNote({ ...symbol, name })),
     hint: isConstant
       ? `to set the imported constant, write \`model M with ${name} = …\`; to keep both, ${alias}`
@@ -55,7 +55,7 @@ export function importClash(
 
 export function aliasClash(span: Span, alias: ast.Name, other: AnySymbol | "another alias"): Diagnostic {
   const what = typeof other === "string" ? other : describeKind(other);
-  return error("E0243", span, `\`${alias.text}\` is both the alias of an import and ${what}`, {
+  return error("E0230", span, `\`${alias.text}\` is both the alias of an import and ${what}`, {
     notes: [{ message: "the alias is here", span: alias.span }],
     hint: `choose another name: \`${alias.text}.x\` would have two meanings`,
   });
@@ -72,7 +72,7 @@ export function notImported(span: Span, written: string, file: string, { name, k
       : `it needs the ${noun} \`${needs.name.text}\` of \`${file}\``;
   const declared = needs === undefined ? [name] : [name, needs.name];
   const hasValue = needs?.kind === "var" || needs?.kind === "channel";
-  return error("E0244", span, `\`${written}\` is not imported: ${reason}`, {
+  return error("E0231", span, `\`${written}\` is not imported: ${reason}`, {
     notes: declared.map((each) => ({ message: `\`${each.text}\` is declared here`, span: each.span })),
     hint: hasValue
       ? `an import brings no state: give \`${name.text}\` a parameter instead of \`${state.name.text}\``
