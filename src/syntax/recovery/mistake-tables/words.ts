@@ -57,7 +57,8 @@ export const WORDS: readonly string[] = [
     "E0135 # a block ends with `}`",
   "«print» $e… # skip # print n # " +
     'E0135 # `show name = e` adds a value to each state of a trace; `says "…"` describes a step',
-  '^^ «import/include» … #  # import A # E0135 an import has the form `import "a.steps"` or `import "a.steps" as A` # ' +
+  "^^ «import/include» … #  # import A # " +
+    'E0135 an import has the form `import "a.steps"` or `import "a.steps" as A` # ' +
     'to use the constants, types and definitions of another file, write `import "a.steps"`',
   "^^ «extends» … #  # EXTENDS Naturals # E0135 # " +
     'numbers, sets and sequences are built in: leave this line out. For a file of your own, write `import "a.steps"`',
