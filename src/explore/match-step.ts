@@ -258,5 +258,7 @@ function distinct(steps: readonly StepperStep[]): readonly StepperStep[] {
 
 function entryOf(value: Datum | undefined, key: Datum): Datum | undefined {
   const wanted = valueKey(key);
-  return hasForm(value, "function") ? value.function.find(([each]) => valueKey(each) === wanted)?.[1] : undefined;
+  if (!hasForm(value, "function")) return undefined;
+  const entry = value.function.find(([each]) => valueKey(each) === wanted);
+  return entry === undefined && value.sparse ? null : entry?.[1];
 }

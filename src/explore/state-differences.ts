@@ -1,6 +1,8 @@
 import type { Trace, TraceState, TraceVariable } from "../engine/result.js";
+import { MAX_DENSE_KEYS } from "../model/ir/sizes.js";
 import { hasForm } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
+import { withSameKeys } from "../report/sparse-maps.js";
 import { partsOf } from "../report/state.js";
 import { formatKey } from "../report/values.js";
 import type { Datum } from "../values/datum.js";
@@ -15,7 +17,9 @@ export function valueKey(value: Datum): string {
   if ("seq" in value) return `[${value.seq.map(valueKey)}]`;
   if ("set" in value) return `{${value.set.map(valueKey).sort()}}`;
   if ("record" in value) return `<${value.record.map(([name, part]) => `${name}:${valueKey(part)}`).sort()}>`;
-  return `|${value.function.map(([key, part]) => `${valueKey(key)}:${valueKey(part)}`).sort()}|`;
+  // Runs of releases without sparse maps list every key.
+  const entries = value.function.filter(([, part]) => part !== null || value.function.length <= MAX_DENSE_KEYS);
+  return `|${entries.map(([key, part]) => `${valueKey(key)}:${valueKey(part)}`).sort()}|`;
 }
 
 export function isSameValue(one: Datum, other: Datum): boolean {
@@ -47,7 +51,7 @@ export function differencesOf(first: Parts, second: Parts): ValueDifference[] {
 
 function differencesAt(path: string, first: Datum, second: Datum | undefined): ValueDifference[] {
   if (second === undefined || isSameValue(first, second)) return [];
-  const [one, other] = [childrenOf(first), childrenOf(second)];
+  const [one, other] = withSameKeys(first, second).map(childrenOf);
   if (one === undefined || other === undefined) return [{ path, first, second }];
   return [...one].flatMap(([suffix, value]) => differencesAt(path + suffix, value, other.get(suffix)));
 }

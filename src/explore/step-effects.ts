@@ -2,6 +2,7 @@ import { statementsIn } from "../engine/program.js";
 import type { Trace, TraceStep } from "../engine/result.js";
 import type { Model } from "../model/ir.js";
 import { hasForm, isSameDatum } from "../report/plain-data.js";
+import { withSameKeys } from "../report/sparse-maps.js";
 import { partsOf } from "../report/state.js";
 import { findChanges, formatChange } from "../report/state-changes.js";
 import { formatDatum } from "../report/values.js";
@@ -47,7 +48,8 @@ export function listEffects(trace: Trace, state: number, { step, owner }: Mover,
 }
 
 /** Formatting a path for each entry of each function would take longer than the rest of a diagram. */
-function withoutEqualEntries(old: Datum, now: Datum): readonly [Datum, Datum] {
+function withoutEqualEntries(before: Datum, after: Datum): readonly [Datum, Datum] {
+  const [old, now] = withSameKeys(before, after);
   if (!hasForm(old, "function") || !hasForm(now, "function")) return [old, now];
   const isChanged = old.function.map(([, value], at) => {
     const other = now.function[at]?.[1];

@@ -3,6 +3,7 @@ import { formatOneLine } from "../report/explain-violation.js";
 import { groupDigits, joinWords, pluralize } from "../report/phrases.js";
 import { hasForm, isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
+import { isSparseMap } from "../report/sparse-maps.js";
 import { describeChanges } from "../report/state-changes.js";
 import { formatChoices, formatMessageLines, formatStep } from "../report/step.js";
 import { formatBrief, formatDatum } from "../report/values.js";
@@ -277,10 +278,11 @@ function formatView(view: string, { value }: ViewChange, before: ViewChange | un
   const parts = (of: ViewChange["value"]) => new Map([[view, { value: of, isMailbox: false }]]);
   const changed = before === undefined ? [] : differencesOf(parts(before.value), parts(value));
   const isPath = /^[\p{L}_][\p{L}\p{N}_.[\]()]*$/u.test(view);
-  const [only, ...others] = hasForm(value, "function")
-    ? new Set(value.function.map(([, each]) => formatDatum(each)))
-    : [];
-  if (isPath && changed.length === 0 && only !== undefined && others.length === 0) return `${view}[_] = ${only}`;
+  const [only, ...others] =
+    hasForm(value, "function") && !isSparseMap(value)
+      ? new Set(value.function.map(([, each]) => formatDatum(each)))
+      : [];
+  if (isPath && changed.length === 0 && only !== undefined && others.length === 0) return `${view} = [_: ${only}]`;
   if (!isPath || changed.length === 0) return `${view} = ${formatDatum(value)}`;
   return changed.map(({ path, second }) => `${path} = ${formatDatum(second)}`).join(", ");
 }

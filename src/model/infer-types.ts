@@ -4,6 +4,7 @@ import type { ResolvedSpec } from "./symbols.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
 import { type GivenNumbers, Inference } from "./typing/context.js";
 import { declareState, inferDeclaration } from "./typing/declarations.js";
+import { nextLateMaps } from "./typing/maps.js";
 import { settleOrdered } from "./typing/order.js";
 import { orderFields } from "./typing/records.js";
 import { inferTemplate } from "./typing/statements.js";
@@ -23,11 +24,16 @@ export function inferTypes(
   readonly diagnostics: readonly Diagnostic[];
 } {
   let t = inferPass(new Inference(resolved, [], numbers));
-  while ([...t.foundOpen].some((symbol) => !t.open.has(symbol)))
-    t = inferPass(new Inference(resolved, [], numbers, new Set([...t.open, ...t.foundOpen])));
-  // Each pass makes a further part of some type optional, so there are finitely many.
-  while (t.lateOptionals.length > 0 && !t.diagnostics.some(isError))
-    t = inferPass(new Inference(resolved, [...t.knownOptionals, ...t.lateOptionals], numbers, t.open));
+  // Each pass opens a further definition, gives a literal its keys, or makes a part optional. There are finitely many.
+  for (;;) {
+    const { knownOptionals, lateOptionals, open, lateMaps } = t;
+    const maps = nextLateMaps(t);
+    if ([...t.foundOpen].some((symbol) => !open.has(symbol)))
+      t = inferPass(new Inference(resolved, [], numbers, new Set([...open, ...t.foundOpen]), lateMaps));
+    else if (maps !== undefined) t = inferPass(new Inference(resolved, knownOptionals, numbers, open, maps));
+    else if (lateOptionals.length === 0 || t.diagnostics.some(isError)) break;
+    else t = inferPass(new Inference(resolved, [...knownOptionals, ...lateOptionals], numbers, open, lateMaps));
+  }
   return { typed: toTypedSpec(t), diagnostics: t.diagnostics };
 }
 

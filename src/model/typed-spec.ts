@@ -70,6 +70,8 @@ export type Type =
 interface Updatable {
   /** True for the type of a literal. The ranges of its parts are only inferred, so `with` does not check them. */
   readonly isLiteral?: boolean;
+  /** The `[…]` that has this type, if its context did not say which keys it has. See typing/maps.ts. */
+  readonly origin?: ast.Expr | undefined;
 }
 
 /** A type variable of inference, or a type parameter of a definition, which is never bound. */

@@ -75,6 +75,11 @@ export function withChildren(expr: Expr, change: Change): Expr {
     case "quantifier":
     case "function":
       return { ...expr, binders: withSets(expr.binders, change), body: change(expr.body) };
+    case "entries": {
+      const base = changeOptional(expr.base);
+      const entries = expr.entries.map(({ key, value }) => ({ key: change(key), value: change(value) }));
+      return { ...expr, base, entries };
+    }
     case "the":
       return { ...expr, binder: withSet(expr.binder, change), body: change(expr.body) };
     case "filter":

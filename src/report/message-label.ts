@@ -70,7 +70,7 @@ function formatField([name, value]: Field, isOnlyArgument: boolean, isAtEnd: IsA
 
 /** A function of 1 to n, such as a vector clock, is written like a sequence. */
 function formatValue(value: Datum): string {
-  const isVector = hasForm(value, "function") && value.function.every(([key], at) => key === at + 1);
+  const isVector = hasForm(value, "function") && !value.sparse && value.function.every(([key], at) => key === at + 1);
   return formatDatum(isVector ? { seq: value.function.map(([, each]) => each) } : value);
 }
 

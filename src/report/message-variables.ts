@@ -4,6 +4,7 @@ import type { Datum } from "../values/datum.js";
 import { wordsOf } from "../values/words.js";
 import { addressOf, fieldsOf, kindOf } from "./message-fields.js";
 import { hasForm, isEqual, isSameDatum } from "./plain-data.js";
+import { withSameKeys } from "./sparse-maps.js";
 import { elementsOf } from "./state-tables/shape.js";
 import { formatDatum } from "./values.js";
 
@@ -149,7 +150,8 @@ function isRecordOfOthers(variable: MessageVariable, others: readonly MessageVar
 }
 
 /** Compares two values of a variable. `before` is null for a variable without messages. */
-function findChanges(before: Datum, after: Datum, keys: readonly Datum[]): Change[] {
+function findChanges(earlier: Datum, later: Datum, keys: readonly Datum[]): Change[] {
+  const [before, after] = withSameKeys(earlier, later);
   if (!hasForm(after, "function")) return findElementChanges(elementsOf(before), elementsOf(after), keys);
   const old = hasForm(before, "function") ? before.function : [];
   const changes: Change[] = [];

@@ -4,6 +4,7 @@ import { isNameOfData, wordsOf } from "../values/words.js";
 import { addressOf, type End, fieldsOf, mayBeParticipant } from "./message-fields.js";
 import { type Change, findMessageVariables, hasFields, type MessageVariable, type Move } from "./message-variables.js";
 import { hasForm, isEqual } from "./plain-data.js";
+import { withSameKeys } from "./sparse-maps.js";
 import { formatActor, formatMailbox } from "./step.js";
 import { formatDatum } from "./values.js";
 
@@ -207,8 +208,8 @@ class StepReader {
 
   /** Returns the keys at which the step changes functions that hold no messages. */
   #findWrittenKeys({ before, after }: Move): readonly Datum[] {
-    return after.flatMap((value, slot) => {
-      const old = before[slot] ?? null;
+    return after.flatMap((now, slot) => {
+      const [old, value] = withSameKeys(before[slot] ?? null, now);
       if (this.#slots.has(slot) || !hasForm(value, "function") || !hasForm(old, "function")) return [];
       const changed = value.function.filter(([, each], at) => !isEqual(each, old.function[at]?.[1]));
       return changed.map(([key]) => (hasForm(key, "tuple") ? (key.tuple[0] ?? key) : key));

@@ -2,6 +2,7 @@ import type { Trace, TraceState, TraceStep } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize, widthOf } from "./printable-text.js";
+import { withSameKeys } from "./sparse-maps.js";
 import { partsOf, type StatePart } from "./state.js";
 import { formatStep, isShownByMessages } from "./step.js";
 import { plain } from "./style.js";
@@ -41,7 +42,7 @@ interface Change {
 /** Returns the changes at the smallest paths that an assignment could have: `number[2]`, `c[1].log`. */
 export function findChanges(path: string, before: Datum, after: Datum): Change[] {
   if (isSameDatum(before, after)) return [];
-  const pairs = findInnerChanges(path, before, after);
+  const pairs = findInnerChanges(path, ...withSameKeys(before, after));
   if (pairs === undefined) return [{ path, before, after }];
   return pairs.flatMap((pair) => findChanges(pair.path, pair.before, pair.after));
 }

@@ -2,6 +2,7 @@ import type { Trace, TraceVariable } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize, widthOf } from "./printable-text.js";
+import { isSparseMap, withSameKeys } from "./sparse-maps.js";
 import { formatDatum, formatKey } from "./values.js";
 
 /*
@@ -81,6 +82,7 @@ export function formatFixedLines(trace: Trace, values: readonly Datum[], before 
     const name = sanitize(variable.name);
     const whole = lineOf(`${name} = ${formatDatum(value)}`, value, old);
     const isNested = value.function.some(([, each]) => hasForm(each, "record") || hasForm(each, "function"));
+    if (isSparseMap(value) || isSparseMap(old)) return [whole];
     if (!isNested && widthOf(whole.text) <= MAX_FUNCTION_WIDTH) return [whole];
     const olds = hasForm(old, "function") ? old.function : [];
     return value.function.map(([key, each], at) =>
@@ -107,29 +109,43 @@ function formatSharedLines(parts: readonly { path: string; value: Datum; old: Da
   }));
 }
 
-/** Longer functions are printed key by key. */
+/** Longer functions are printed in another form. */
 const MAX_FUNCTION_WIDTH = 90;
 
 /**
- * Formats a value: `k = [1: true, 2: false]`. For a long function, the most frequent value as `k[_] = none`, and the
- * keys that differ.
+ * Formats a value as an expression: `k = [1: true, 2: false]`. A long function has its most frequent value last, as in
+ * `k = [3: true, _: false]`, and lists only the keys that have another value or have changed.
  */
 export function formatValueLines(name: string, value: Datum, old = value): StateLine[] {
   const whole = { text: `${name} = ${formatDatum(value)}`, changed: !isSameDatum(value, old) };
-  if (!hasForm(value, "function") || widthOf(whole.text) <= MAX_FUNCTION_WIDTH) return [whole];
+  if (!hasForm(value, "function") || isSparseMap(value) || widthOf(whole.text) <= MAX_FUNCTION_WIDTH) return [whole];
   const equal = [...groupBy(value.function, ([, each]) => formatDatum(each))];
-  const [usual, entries] = equal.reduce((best, each) => (each[1].length > best[1].length ? each : best));
-  if (entries.length === 1) return [whole];
-  const before = hasForm(old, "function") ? old.function : [];
-  const parts = value.function.map(([key, each], at) => ({
-    path: `${name}[${formatKey(key)}]`,
-    value: each,
-    old: before[at]?.[1] ?? null,
-  }));
-  const shown = parts.filter((part) => formatDatum(part.value) !== usual || !isSameDatum(part.value, part.old));
+  const [usual] = equal.reduce((best, each) => (each[1].length > best[1].length ? each : best));
+  const earlier = withSameKeys(value, old)[1];
+  const before = hasForm(earlier, "function") ? earlier.function : [];
+  const shown = value.function.flatMap(([key, each], at) => {
+    const changed = !isSameDatum(each, before[at]?.[1]);
+    return changed || formatDatum(each) !== usual
+      ? [{ text: `${formatDatum(key)}: ${formatDatum(each)}`, changed }]
+      : [];
+  });
   // `_` stands for at least two keys.
-  if (parts.length - shown.length < 2) return formatSharedLines(parts, " = ");
-  return [...formatSharedLines(shown, " = "), { text: `${name}[_] = ${usual}`, changed: false }];
+  if (value.function.length - shown.length < 2) return [whole];
+  return formatEntryLines(name, [...shown, { text: `_: ${usual}`, changed: false }]);
+}
+
+/** Lays out `name = [a: 1, b: 2]`. Entries share a line if they fit, and all or none of them changed. */
+function formatEntryLines(name: string, entries: readonly StateLine[]): StateLine[] {
+  const head = `${name} = [`;
+  const lines: StateLine[] = [];
+  for (const [at, { text, changed }] of entries.entries()) {
+    const entry = text + (at === entries.length - 1 ? "]" : ",");
+    const last = lines.at(-1);
+    if (last?.changed === changed && widthOf(last.text + entry) < MAX_FUNCTION_WIDTH)
+      lines[lines.length - 1] = { text: `${last.text} ${entry}`, changed };
+    else lines.push({ text: (at === 0 ? head : " ".repeat(widthOf(head))) + entry, changed });
+  }
+  return lines;
 }
 
 /** Tests whether the label is a function. A local proves nothing, because it may be a function in any process. */

@@ -48,7 +48,7 @@ const UNORDERED_KINDS = new Set<Expr["kind"]>([
   ...(["not", "and", "or", "implies", "iff", "equal", "if", "let", "match"] as const),
   ...(["member", "subset", "union", "difference", "intersect"] as const),
   ...(["apply", "element", "field", "withField", "withKey", "withElement"] as const),
-  ...(["quantifier", "the", "filter", "map", "function"] as const),
+  ...(["quantifier", "the", "filter", "map", "function", "entries"] as const),
   ...(["prime", "always", "eventually", "until", "leadsTo"] as const),
 ]);
 

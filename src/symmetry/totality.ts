@@ -141,6 +141,8 @@ class TotalityCheck {
         return isSupertype(expr.type, expr.operand.type) && isWithinType(expr.operand, program);
       case "let":
         return isIrrefutable(expr.pattern, expr.value.type);
+      case "entries":
+        return expr.entries.length === 0;
       default:
         return TOTAL_KINDS.has(expr.kind);
     }

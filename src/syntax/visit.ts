@@ -43,6 +43,8 @@ export function subexpressions(e: ast.Expr): readonly ast.Expr[] {
     case "set":
     case "seq":
       return e.elements;
+    case "entries":
+      return [...e.entries.flatMap(({ key, value }) => [key, value]), ...definedOnly([e.rest?.value])];
     case "record":
       return e.fields.map((f) => f.value);
     case "tuple":

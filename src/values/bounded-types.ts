@@ -1,7 +1,7 @@
 import { componentsOf } from "../model/ir/types.js";
 import { ALL_INTS, mapComponents, type Type } from "../model/ir.js";
-import { hasType, MAX_STORED_INT, MIN_STORED_INT } from "./domain.js";
-import { asFunction, asProduct, asSequence, asSet, cached, present, type Value } from "./value.js";
+import { hasType, isSparse, MAX_STORED_INT, MIN_STORED_INT } from "./domain.js";
+import { asFunction, asProduct, asSequence, asSet, cached, present, SparseMap, type Value } from "./value.js";
 
 /*
  * Types in which every int has bounds. A variable has the bounds of what can be stored. The bounds of an
@@ -59,8 +59,12 @@ function including(type: Type, value: Value): Type {
       return { kind: "seq", of: items.reduce(including, type.of), max };
     }
     case "function": {
+      if (value instanceof SparseMap) {
+        const values = [null, ...value.entries.values()];
+        return { kind: "function", key: withBounds(value.keys.type), value: values.reduce(including, type.value) };
+      }
       const key = [...asFunction(value).keys()].reduce(including, withEmptyRanges(type.key));
-      return { kind: "function", key, value: [...asFunction(value).values()].reduce(including, type.value) };
+      return { ...type, key, value: [...asFunction(value).values()].reduce(including, type.value) };
     }
     default:
       return mapIndexed(type, (part, at) => including(part, present(asProduct(value).items[at])));
@@ -157,6 +161,7 @@ function isPartSubtype(from: Type, to: Type | undefined): boolean {
 
 /** True if both types have the same values, and so the same encoding. */
 export function isSameType(left: Type, right: Type): boolean {
+  if (isSparse(left) !== isSparse(right)) return false;
   return isSubtype(left, right) && isSubtype(right, left) && left.kind === right.kind && hasSameRange(left, right);
 }
 

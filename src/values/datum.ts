@@ -1,6 +1,7 @@
-import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
+import { Set as ImmutableSet, List } from "immutable";
 import type { Type } from "../model/ir.js";
-import { elementsOf, itemTypes, keysOf, Product, present, product, type Value } from "./value.js";
+import { functionFrom } from "./domain.js";
+import { elementsOf, entriesOf, itemTypes, keysOf, Product, present, product, SparseMap, type Value } from "./value.js";
 
 export { briefText, datumText, expressionText, keyText } from "./datum-text.js";
 
@@ -21,7 +22,8 @@ export type Datum =
   | { readonly tuple: readonly Datum[] }
   | { readonly set: readonly Datum[] }
   | { readonly seq: readonly Datum[] }
-  | { readonly function: readonly (readonly [key: Datum, value: Datum])[] };
+  /** If `sparse`, the keys whose value is `none` are left out. */
+  | { readonly function: readonly (readonly [key: Datum, value: Datum])[]; readonly sparse?: true };
 
 /** @asType integer */
 export type Integer = number;
@@ -40,7 +42,9 @@ export function toDatum(value: Value): Datum {
   if (value instanceof Product) return productDatum(value);
   if (List.isList(value)) return { seq: value.toArray().map(toDatum) };
   if (ImmutableSet.isSet(value)) return { set: elementsOf(value).map(toDatum) };
-  return { function: keysOf(value).map((key) => [toDatum(key), toDatum(present(value.get(key)))]) };
+  const table = entriesOf(value);
+  const entries = keysOf(table).map((key) => [toDatum(key), toDatum(present(table.get(key)))] as const);
+  return value instanceof SparseMap ? { function: entries, sparse: true } : { function: entries };
 }
 
 function productDatum({ shape, items }: Product): Datum {
@@ -71,7 +75,10 @@ export function fromDatum(datum: Datum, type: Type): Value {
   if ("set" in datum && type.kind === "set") return ImmutableSet(datum.set.map((item) => fromDatum(item, type.of)));
   if ("seq" in datum && type.kind === "seq") return List(datum.seq.map((item) => fromDatum(item, type.of)));
   if ("function" in datum && type.kind === "function") {
-    return ImmutableMap(datum.function.map(([key, value]) => [fromDatum(key, type.key), fromDatum(value, type.value)]));
+    return functionFrom(
+      type,
+      datum.function.map(([key, value]) => [fromDatum(key, type.key), fromDatum(value, type.value)]),
+    );
   }
   throw new Error(`internal error: a datum that is no ${type.kind}`);
 }

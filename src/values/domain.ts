@@ -1,21 +1,27 @@
 import { Map as ImmutableMap, List } from "immutable";
 import { limits } from "../limits.js";
+import { isSparse, MAX_DENSE_KEYS, sizeOf } from "../model/ir/sizes.js";
 import { componentsOf, type FieldType, type Type } from "../model/ir.js";
 import {
-  asFunction,
   asProduct,
   asSequence,
   asSet,
   cached,
+  entriesOf,
+  type FunctionValue,
   itemTypes,
+  type KeySpace,
   type Product,
   present,
   product,
   type SetValue,
+  SparseMap,
   setOfSorted,
   typedPartsOf,
   type Value,
 } from "./value.js";
+
+export { isSparse, MAX_DENSE_KEYS, sizeOf };
 
 /*
  * Enumerates the values of a finite type in canonical order without holding all of them. A quantifier over a type of
@@ -24,6 +30,35 @@ import {
 
 /** Maximum number of elements in a set. */
 export const MAX_SET_SIZE = limits.setSize.value;
+
+const keySpaces = new WeakMap<Type, KeySpace>();
+
+function keySpaceOf(keys: Type): KeySpace {
+  return cached(keySpaces, keys, (type) => {
+    const stored: Type = type.kind === "int" ? { kind: "range", low: MIN_STORED_INT, high: MAX_STORED_INT } : type;
+    const bounds = stored.kind === "range" ? [stored.low, stored.high] : stored.kind === "seq" ? [stored.max] : [];
+    const parts = componentsOf(type).map((part) => keySpaceOf(part).id);
+    return { type, size: sizeOf(type), id: `${stored.kind}(${[...bounds, ...parts]})` };
+  });
+}
+
+/**
+ * Returns the function on a type that has these entries, and `none` for its other keys.
+ *
+ * @param entries if the type has more than `MAX_DENSE_KEYS` values, they contain no `none`
+ */
+export function functionOf(keys: Type, entries: FunctionValue): FunctionValue | SparseMap {
+  const size = sizeOf(keys);
+  if (entries.size === size) return entries;
+  if (size > MAX_DENSE_KEYS) return new SparseMap(keySpaceOf(keys), entries);
+  return ImmutableMap(valuesOf(keys).map((key) => [key, entries.get(key) ?? null]));
+}
+
+/** Like `functionOf`, for any distinct entries. It keeps them as they are unless the type is sparse. */
+export function functionFrom(type: Type, entries: Iterable<[Value, Value]>): FunctionValue | SparseMap {
+  if (type.kind !== "function" || !isSparse(type)) return ImmutableMap(entries);
+  return functionOf(type.key, ImmutableMap([...entries].filter(([, value]) => value !== null)));
+}
 
 /** Makes every value of the type in canonical order. */
 export function* eachValue(type: Type): Generator<Value> {
@@ -57,7 +92,10 @@ export function* eachValue(type: Type): Generator<Value> {
     case "function": {
       const keys = valuesOf(type.key);
       for (const values of eachTuple(new Array<Type>(keys.length).fill(type.value))) {
-        yield ImmutableMap(keys.map((key, at) => [key, present(values[at])]));
+        yield functionFrom(
+          type,
+          keys.map((key, at) => [key, present(values[at])]),
+        );
       }
       return;
     }
@@ -118,51 +156,6 @@ const domains = new WeakMap<Type, SetValue>();
 
 export function domainOf(type: Type): SetValue {
   return cached(domains, type, () => setOfSorted(valuesOf(type)));
-}
-
-const sizes = new WeakMap<Type, number>();
-
-/** Infinite for `int`, for sequences without a bound, and beyond the range of a double. */
-export function sizeOf(type: Type): number {
-  return cached(sizes, type, computeSize);
-}
-
-function computeSize(type: Type): number {
-  switch (type.kind) {
-    case "bool":
-      return 2;
-    case "int":
-      return Number.POSITIVE_INFINITY;
-    case "range":
-      return Math.max(0, type.high - type.low + 1);
-    case "variants":
-      return type.variants.reduce((sum, _, variant) => sum + sizeOfAll(itemTypes(type, variant)), 0);
-    case "record":
-    case "tuple":
-      return sizeOfAll(itemTypes(type));
-    case "option":
-      return 1 + sizeOf(type.of);
-    case "set":
-      return 2 ** sizeOf(type.of);
-    case "seq": {
-      const each = sizeOf(type.of);
-      if (each === 0) return 1;
-      if (type.max === undefined) return Number.POSITIVE_INFINITY;
-      let sum = 1;
-      for (let length = 1; length <= type.max && Number.isFinite(sum); length++) {
-        sum += each ** length;
-      }
-      return sum;
-    }
-    case "function":
-      return sizeOf(type.value) ** sizeOf(type.key);
-    case "symmetric":
-      return type.size;
-  }
-}
-
-function sizeOfAll(types: readonly Type[]): number {
-  return types.reduce((size, type) => (size === 0 ? 0 : size * sizeOf(type)), 1);
 }
 
 /** True if the keys of functions and the elements of sets are few enough to be held. */
@@ -258,7 +251,11 @@ export function hasType(value: Value, type: Type): boolean {
       return sequence.every((element) => hasType(element, type.of));
     }
     case "function": {
-      const table = asFunction(value);
+      const table = entriesOf(value);
+      if (value instanceof SparseMap) {
+        if (type.value.kind !== "option" || value.keys.id !== keySpaceOf(type.key).id) return false;
+        return table.every((item) => hasType(item, type.value));
+      }
       if (table.size !== sizeOf(type.key)) return false;
       return table.every((item, key) => hasType(key, type.key) && hasType(item, type.value));
     }

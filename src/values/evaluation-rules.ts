@@ -54,7 +54,7 @@ export interface Summary {
 }
 
 const LOOPS = new Set<Expr["kind"]>(["quantifier", "the", "filter", "map", "function", "fold"]);
-const CACHEABLE = new Set<Expr["kind"]>(["call", "builtin", "set", "seq", ...LOOPS]);
+const CACHEABLE = new Set<Expr["kind"]>(["call", "builtin", "set", "seq", "entries", ...LOOPS]);
 
 const NONE: ReadonlySet<number> = new Set();
 const summaries = new WeakMap<Expr, Summary>();

@@ -27,7 +27,7 @@ import {
   widen,
   withBounds,
 } from "./bounded-types.js";
-import { hasType, MAX_SET_SIZE, MAX_STORED_INT, sizeOf } from "./domain.js";
+import { hasType, isSparse, MAX_SET_SIZE, MAX_STORED_INT, sizeOf } from "./domain.js";
 import { type Cycle, resultOf } from "./recursive-bounds.js";
 import { cached, itemTypes, present, type Value } from "./value.js";
 
@@ -159,6 +159,8 @@ export class Typing {
         return { kind: "set", of: this.of(expr.element) };
       case "function":
         return this.#ofFunction(expr);
+      case "entries":
+        return this.#ofEntries(expr);
       case "fold":
         return this.#ofFold(expr);
       case "require":
@@ -273,10 +275,27 @@ export class Typing {
   }
 
   #ofFunction(expr: ExprNode<"function">): Type {
-    const { key, value } = kindOf(withBounds(expr.type), "function");
-    if (sizeOf(key) > MAX_SET_SIZE) this.onTooManyKeys?.(expr);
     this.bindAll(expr.binders);
-    const of = this.of(expr.body);
+    return this.#ofFunctionTo(this.of(expr.body), expr);
+  }
+
+  #ofEntries(expr: ExprNode<"entries">): Type {
+    const listed = this.#ofElements(expr.entries.map(({ value }) => value));
+    return this.#ofFunctionTo(expr.base ? join(listed, kindOf(this.of(expr.base), "function").value) : listed, expr);
+  }
+
+  /** Returns the type of a function that has the keys of the node's type, and values of type `of`. */
+  #ofFunctionTo(of: Type, expr: Expr): Type {
+    const { key, value } = kindOf(withBounds(expr.type), "function");
+    if (isSparse(expr.type)) {
+      // A type with one value would be taken for a small one, and its keys enumerated.
+      return {
+        kind: "function",
+        key,
+        value: sizeOf(unwrapped(of)) === 0 ? value : { kind: "option", of: unwrapped(of) },
+      };
+    }
+    if (sizeOf(key) > MAX_SET_SIZE) this.onTooManyKeys?.(expr);
     return { kind: "function", key, value: value.kind === "option" ? { kind: "option", of: unwrapped(of) } : of };
   }
 }

@@ -4,10 +4,10 @@ import type { Type } from "../model/ir.js";
 
 /*
  * Values are compared by content, never by identity. `null` is `none`. Sequences and mailboxes are lists. A function is
- * a map that has every key of its type. Variants, records, tuples and symmetric values are products. Nothing depends on
- * the iteration order of a Set or Map: see `compare`.
+ * a map that has every key of its type, or a `SparseMap`. Variants, records, tuples and symmetric values are products.
+ * Nothing depends on the iteration order of a Set or Map: see `compare`.
  */
-export type Value = boolean | number | null | Product | SequenceValue | SetValue | FunctionValue;
+export type Value = boolean | number | null | Product | SequenceValue | SetValue | FunctionValue | SparseMap;
 export type SequenceValue = List<Value>;
 export type SetValue = ImmutableSet<Value>;
 export type FunctionValue = ImmutableMap<Value, Value>;
@@ -46,6 +46,40 @@ export class Product implements ValueObject {
   with(position: number, value: Value): Product {
     return new Product(this.shape, this.items.with(position, value));
   }
+}
+
+/** The keys of a sparse map. Types with the same values have the same `id`. */
+export interface KeySpace {
+  readonly type: Type;
+  readonly size: number;
+  readonly id: string;
+}
+
+/**
+ * A function with more than `MAX_DENSE_KEYS` keys, of which at least one has `none`. It holds the other entries. Each
+ * function has one representation, which `functionOf` in domain.ts chooses.
+ */
+export class SparseMap implements ValueObject {
+  #hash: number | undefined;
+
+  constructor(
+    readonly keys: KeySpace,
+    readonly entries: FunctionValue,
+  ) {}
+
+  equals(other: unknown): boolean {
+    return other instanceof SparseMap && this.keys.id === other.keys.id && is(this.entries, other.entries);
+  }
+
+  hashCode(): number {
+    this.#hash ??= hashCollection(this.entries);
+    return this.#hash;
+  }
+}
+
+/** Returns the entries that a function holds. Those of a sparse map have no `none`. */
+export function entriesOf(value: Value): FunctionValue {
+  return value instanceof SparseMap ? value.entries : asFunction(value);
 }
 
 export function same(left: Value, right: Value): boolean {
@@ -107,7 +141,7 @@ export function typedPartsOf(value: Value, type: Type): readonly TypedPart[] {
     case "seq":
       return [...asSequence(value)].map((element, at) => [element, type.of, `${at}`]);
     case "function":
-      return [...asFunction(value)].flatMap(([key, item]) => [
+      return [...entriesOf(value)].flatMap(([key, item]) => [
         [key, type.key, "key"],
         [item, type.value, "value"],
       ]);
@@ -184,7 +218,7 @@ export function hashOf(value: Value): number {
     case "number":
       return mixHash(Math.imul(value / 2 ** 32, 0x27d4eb2f), value);
     default:
-      return value instanceof Product ? value.hashCode() : hashCollection(value);
+      return value instanceof Product || value instanceof SparseMap ? value.hashCode() : hashCollection(value);
   }
 }
 
@@ -249,6 +283,7 @@ export function compare(left: Value, right: Value): number {
     return left.size - right.size || compareAll(elementsOf(left), elementsOf(right));
   }
   if (ImmutableMap.isMap(left) && ImmutableMap.isMap(right)) return compareFunctions(left, right);
+  if (left instanceof SparseMap || right instanceof SparseMap) return compareSparse(left, right);
   throw new Error("internal error: values of different kinds compared");
 }
 
@@ -271,6 +306,22 @@ function compareFunctions(left: FunctionValue, right: FunctionValue): number {
     if (order !== 0) return order;
   }
   return 0;
+}
+
+/** Compares key by key, like `compareFunctions`. At the first key that only one side holds, the other has `none`. */
+function compareSparse(left: Value, right: Value): number {
+  const countKeys = (map: Value): number => (map instanceof SparseMap ? map.keys.size : asFunction(map).size);
+  if (countKeys(left) !== countKeys(right)) return countKeys(left) < countKeys(right) ? -1 : 1;
+  if (left instanceof SparseMap && right instanceof SparseMap && left.keys.id !== right.keys.id)
+    return left.keys.id < right.keys.id ? -1 : 1;
+  const [one, other] = [entriesOf(left), entriesOf(right)];
+  const [these, those] = [keysOf(one), keysOf(other)];
+  for (let at = 0; at < Math.min(these.length, those.length); at++) {
+    const key = present(these[at]);
+    const order = compare(present(those[at]), key) || compare(present(one.get(key)), present(other.get(key)));
+    if (order !== 0) return order;
+  }
+  return these.length - those.length;
 }
 
 /** Sets with at least this many elements have their order cached. Sorting smaller ones is cheaper. */

@@ -89,8 +89,8 @@ describe("a behaviour", () => {
     };
     expect(lines(trace)).toEqual([
       "  1  initial state",
-      "       show rows[3] = retreat and retreat, retreat, retreat",
-      "       show rows[_] = attack and retreat, retreat, retreat",
+      "       show rows = [3: retreat and retreat, retreat, retreat,",
+      "                    _: attack and retreat, retreat, retreat]",
       "  2  A",
       "       nothing changes",
       "       show rows[3]: retreat and retreat, retreat, retreat → attack and retreat, retreat, retreat",
@@ -161,8 +161,7 @@ describe("a behaviour", () => {
     const value = functionOf(...keys.map((key) => [key, key === 7 || key === 9 ? variant("Yes") : null] as const));
     expect(lines({ variables, states: [state(undefined, [value])] })).toEqual([
       "  1  initial state",
-      "       m[7], m[9] = Yes",
-      "       m[_] = none",
+      "       m = [7: Yes, 9: Yes, _: none]",
     ]);
     const distinct = functionOf(...keys.map((key) => [key, key] as const));
     expect(lines({ variables, states: [state(undefined, [distinct])] })).toHaveLength(2);
@@ -184,9 +183,9 @@ describe("a behaviour", () => {
     ];
     expect(formatTraceLines({ variables, states }, { style: plain, full: true }).slice(8)).toEqual([
       "  2  P(1): a → b",
-      "         m[0] = Yes",
-      "       * m[1] = Yes",
-      "         m[_] = none",
+      "         m = [0: Yes,",
+      "       *      1: Yes,",
+      "              _: none]",
       "       * c[1] = [2]",
       "         c[2] = [5]",
       "       * P(1) at b",

@@ -131,6 +131,8 @@ export const labelWords = { actor: 0, isChanging: 1, truths: 2 } as const;
 /** Converts packed states to values and to other layouts. */
 export interface StateStorage {
   readonly layout: StoredLayout;
+  /** Returns the layout of release 0.1.0, whose checkpoints describe none. It has no sparse maps. */
+  firstLayout(): StoredLayout;
   /**
    * Returns a function that packs states stored in another layout.
    *

@@ -1,7 +1,7 @@
 import type { Expr, ExprNode, Type } from "../../model/ir.js";
 import type { Span } from "../../source.js";
 import { BOOL, isEmptyType, withBounds } from "../../values/bounded-types.js";
-import { hasType, sizeOf, valuesOf } from "../../values/domain.js";
+import { hasType, isSparse, sizeOf, valuesOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { present, same, type Value } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
@@ -10,8 +10,10 @@ import { convert } from "../values/convert.js";
 import { element, inMemory, itemIn, type Place, placeOf, popToPlace, read } from "../values/places.js";
 import { toRank } from "../values/rank.js";
 import { type SequenceView, viewOf } from "../values/sequences.js";
+import { copyValue } from "../values/sparse-maps.js";
 import type { Local } from "../wasm/function-builder.js";
 import { evaluate } from "./expressions.js";
+import { locateEntry } from "./maps.js";
 
 /* Access to parts of values by key, position and field. A key or position that does not exist is an error. */
 
@@ -52,6 +54,7 @@ function locateKind(expr: Expr, f: FunctionContext): Place {
 
 /** Returns the place of a function's value. `slot`: the variable that is the function. Fails at a missing key. */
 export function valueAtKey(table: Place, key: Expr, slot: number | undefined, span: Span, f: FunctionContext): Place {
+  if (isSparse(table.type)) return copyValue(locateEntry(table, key, span, f), f);
   const at = findKey(key, kindOf(table.type, "function").key, span, f);
   if (slot !== undefined) requireMember(slot, at, span, f);
   return element(table, at, f);

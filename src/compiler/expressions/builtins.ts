@@ -1,6 +1,6 @@
 import { ALL_INTS, type Expr, type ExprNode, type Type } from "../../model/ir.js";
 import { range, type TypeOf } from "../../values/bounded-types.js";
-import { MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
+import { isSparse, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { kindOf, maxLength } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
@@ -29,6 +29,7 @@ import {
   forEachElementOf,
   pushSetSize,
 } from "../values/set-builder.js";
+import { forEachEntry } from "../values/sparse-maps.js";
 import type { Local } from "../wasm/function-builder.js";
 import { evaluate, evaluateToLocal } from "./expressions.js";
 import { allValues, subsetsOf } from "./iterate-sets.js";
@@ -193,7 +194,8 @@ function evaluateRange(argument: Expr, expr: ExprNode<"builtin">, f: FunctionCon
     read(value, f);
     add(builder, value.type, f);
   };
-  if (place.type.kind === "function") {
+  if (isSparse(place.type)) forEachEntry(place, f, (_, value) => addValue(value));
+  else if (place.type.kind === "function") {
     f.forEachIndex(sizeOf(place.type.key), (at) => ifPresent(element(place, at, f), "none", f, addValue));
   } else {
     const sequence = viewOf(place, f);
@@ -214,6 +216,14 @@ function evaluateDomain(argument: Expr, expr: ExprNode<"builtin">, f: FunctionCo
     f.forEachIndex(viewOf(place, f).length, (at) => {
       code.get(at).op("i64.extend_i32_u").i64(1).op("i64.add");
       add(builder, type.of, f);
+    });
+    finishSortedSet(builder, f);
+    return type;
+  }
+  if (isSparse(source)) {
+    forEachEntry(place, f, (key) => {
+      read(key, f);
+      add(builder, source.key, f);
     });
     finishSortedSet(builder, f);
     return type;

@@ -1,7 +1,7 @@
 import type { Binder, Expr, ExprNode, Type } from "../../model/ir.js";
 import { eachChild } from "../../model/visit.js";
 import { BOOL, boundsOf, elementsOf, range, withBounds } from "../../values/bounded-types.js";
-import { isEnumerable, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
+import { isEnumerable, isSparse, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
@@ -10,10 +10,10 @@ import { convert } from "../values/convert.js";
 import { element, fill, itemIn, newPlace, pushBuilt, write } from "../values/places.js";
 import { fromRank, isDense } from "../values/rank.js";
 import { add, emptySet, finishSet, limitSize, requireSizeLimit, type SetIteration } from "../values/set-builder.js";
-import type { Local } from "../wasm/function-builder.js";
 import { popKeyIndex } from "./access.js";
 import { branchIf, evaluate, evaluateAs } from "./expressions.js";
 import { type Choice, elementsIn, forEachChoice } from "./iterate-sets.js";
+import { evaluateSparseFunction } from "./maps.js";
 import { bindPattern } from "./patterns.js";
 
 /** `forall` and `exists`: evaluates the body in canonical order until the result is decided. */
@@ -109,13 +109,14 @@ export function evaluateFold(expr: ExprNode<"fold">, f: FunctionContext): Type {
 export function evaluateFunction(expr: ExprNode<"function">, f: FunctionContext): Type {
   const { code } = f;
   const type = kindOf(f.typing.of(expr), "function");
+  if (isSparse(type)) return evaluateSparseFunction(expr, type, f, (chosen) => pushChosenKey(chosen, f));
   const isPartial = kindOf(expr.type, "function").value.kind === "option";
   const target = newPlace(type, f);
   const isCovering = isPartial || hasAllKeys(expr, type.key);
   const covered = isCovering ? undefined : f.local("i32");
   if (covered) code.i32(0).set(covered);
   forEachChoice(expr.binders, f, (chosen) => {
-    const at = findChosenKey(chosen, type.key, expr, f);
+    const at = popKeyIndex(pushChosenKey(chosen, f), type.key, expr.span, f);
     evaluateAs(expr.body, type.value, f);
     fill(element(target, at, f), f);
     if (covered) code.add(covered, 1);
@@ -135,12 +136,12 @@ function hasAllKeys(expr: ExprNode<"function">, keys: Type): boolean {
   return sizes.reduce((product, size) => product * size, 1) === sizeOf(keys);
 }
 
-function findChosenKey(chosen: readonly Choice[], keys: Type, expr: ExprNode<"function">, f: FunctionContext): Local {
+function pushChosenKey(chosen: readonly Choice[], f: FunctionContext): Type {
   const { code } = f;
   const [only] = chosen;
   if (chosen.length === 1 && only !== undefined) {
     code.get(only.local);
-    return popKeyIndex(only.type, keys, expr.span, f);
+    return only.type;
   }
   const type: Type = { kind: "tuple", items: chosen.map((each) => each.type) };
   const key = newPlace(type, f);
@@ -149,7 +150,7 @@ function findChosenKey(chosen: readonly Choice[], keys: Type, expr: ExprNode<"fu
     fill(itemIn(key, at), f);
   });
   pushBuilt(key, f);
-  return popKeyIndex(type, keys, expr.span, f);
+  return type;
 }
 
 /*

@@ -1,11 +1,12 @@
 import type { Type } from "../../model/ir.js";
 import type { TypeOf } from "../../values/bounded-types.js";
-import { sizeOf } from "../../values/domain.js";
+import { isSparse, sizeOf } from "../../values/domain.js";
 import { NODE_HEADER } from "../abi/heap-layout.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { elementWords, isInterned, isWide, widthOf, wordsOf } from "../layout/value-encoding.js";
 import { pushOperand } from "../values/compare.js";
+import { convert } from "../values/convert.js";
 import {
   appendElement,
   beginNode,
@@ -26,6 +27,7 @@ import {
   newPlace,
   type Place,
   payloadIn,
+  popToCopy,
   pushAddress,
   pushBuilt,
   read,
@@ -89,6 +91,10 @@ export function advance(place: Place, f: FunctionContext): void {
       );
       return;
     case "function":
+      if (isSparse(type)) {
+        advanceSparse(place, { ...type, isDense: true }, f);
+        return;
+      }
       code.block("i32", (out) => {
         const at = f.local("i32");
         code.i32(sizeOf(type.key)).set(at);
@@ -106,6 +112,19 @@ export function advance(place: Place, f: FunctionContext): void {
     case "int":
       throw new Error("internal error: the values of int");
   }
+}
+
+/** Advances a dense copy of a sparse map. */
+function advanceSparse(place: Place, dense: Type, f: FunctionContext): void {
+  read(place, f);
+  convert(place.type, dense, f);
+  const copy = popToCopy(dense, f);
+  advance(copy, f);
+  const hasWrapped = f.pop("i32");
+  read(copy, f);
+  convert(dense, place.type, f);
+  write(place, f);
+  f.code.get(hasWrapped);
 }
 
 /** Advances a value whose image is its rank. */

@@ -1,5 +1,6 @@
 import type { Expr, ExprNode, Type } from "../../model/ir.js";
 import { BOOL, isEmptyType, unwrapped, withBounds } from "../../values/bounded-types.js";
+import { isSparse } from "../../values/domain.js";
 import { childrenOf, isEvaluatedOnce } from "../../values/evaluation-rules.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
@@ -13,6 +14,7 @@ import {
   itemIn,
   itemsIn,
   newPlace,
+  placeOf,
   popToCopy,
   pushBuilt,
   read,
@@ -25,6 +27,7 @@ import { evaluateBuiltin } from "./builtins.js";
 import { evaluateCall, evaluateOnce } from "./calls.js";
 import { evaluateFold, evaluateFunction, evaluateMap, evaluateQuantifier, evaluateThe } from "./comprehensions.js";
 import { elementsOfFilter } from "./iterate-sets.js";
+import { evaluateEntries, popKey, writeAtKey } from "./maps.js";
 import { evaluateArithmetic, evaluateComparison, evaluateEquality, evaluateNegation } from "./operators.js";
 import { matchArms, matchPattern } from "./patterns.js";
 import { evaluateRecursiveCall } from "./recursive-calls.js";
@@ -167,6 +170,8 @@ function evaluateKind(expr: Expr, f: FunctionContext): Type {
       return evaluateMap(expr, f);
     case "function":
       return evaluateFunction(expr, f);
+    case "entries":
+      return evaluateEntries(expr, f);
     case "fold":
       return evaluateFold(expr, f);
     case "at":
@@ -303,9 +308,13 @@ function evaluateUpdate(expr: ExprNode<"withField" | "withKey">, f: FunctionCont
     const wanted = f.popToLocal(key);
     const value = evaluateToLocalAs(expr.value, functionType.value, f);
     code.get(wanted);
-    const at = popKeyIndex(key, functionType.key, expr.key.span, f);
-    code.get(value);
-    write(element(target, at, f), f);
+    if (isSparse(type)) {
+      writeAtKey(target, popKey(key, functionType.key, expr.key.span, f), placeOf(functionType.value, value, f), f);
+    } else {
+      const at = popKeyIndex(key, functionType.key, expr.key.span, f);
+      code.get(value);
+      write(element(target, at, f), f);
+    }
   }
   pushBuilt(target, f);
   return type;

@@ -1,9 +1,9 @@
-import { Map as ImmutableMap, List } from "immutable";
+import { List } from "immutable";
 import type { Program } from "../../engine/program.js";
-import type { Type } from "../../model/ir.js";
+import { mapComponents, type Type } from "../../model/ir.js";
 import { toDatum } from "../../values/datum.js";
-import { MIN_STORED_INT, valuesOf } from "../../values/domain.js";
-import { itemTypes, present, product, same, setOfSorted, type Value } from "../../values/value.js";
+import { functionFrom, isSparse, MIN_STORED_INT, valuesOf } from "../../values/domain.js";
+import { asProduct, itemTypes, present, product, same, setOfSorted, type Value } from "../../values/value.js";
 import type { StateStorage } from "../abi/abi.js";
 import { NODE_HEADER, WORD_COUNT } from "../abi/heap-layout.js";
 import {
@@ -15,13 +15,14 @@ import {
   type StoredLayout,
   Unreadable,
 } from "../abi/stored-layout.js";
-import { keysOf, type Layout, packChunks } from "./state-layout.js";
+import { keysOf, type Layout, layoutOf, packChunks } from "./state-layout.js";
 import {
   elementWords,
   headOf,
   imageOf,
   isInterned,
   isWide,
+  nodeElementOf,
   type Part,
   partsOf,
   payloadOf,
@@ -39,9 +40,14 @@ export function storageOf(program: Program, layout: Layout): StateStorage {
   const stored = describeLayout(layout, program);
   return {
     layout: stored,
+    firstLayout: () => describeLayout(layoutOf(program, withDenseMaps), program),
     recoder: (before, oldNodes, newNodes) => createRecoder({ program, layout }, before, oldNodes, newNodes),
     values: (state, nodes) => unpackValues(state, layout, stored, program, nodes).map(toDatum),
   };
+}
+
+function withDenseMaps(type: Type): Type {
+  return mapComponents(type.kind === "function" ? { ...type, isDense: true } : type, withDenseMaps);
 }
 
 const CACHE_SIZE = 1 << 18;
@@ -142,8 +148,9 @@ export function describeLayout({ words, packed, chunks, slots }: Layout, { model
 
 function formOf(type: Type): Form {
   const width = widthOf(type);
-  if (isInterned(type) && (type.kind === "set" || type.kind === "seq")) {
-    return { width, node: { words: elementWords(type.of), boxed: isWide(type.of), of: formOf(type.of) } };
+  if (isInterned(type)) {
+    const of = nodeElementOf(type);
+    return { width, node: { words: elementWords(of), boxed: isWide(of), of: formOf(of) } };
   }
   const field = ({ bit, type: of }: Part): Field => ({ bit, form: formOf(of) });
   switch (type.kind) {
@@ -230,7 +237,7 @@ export function decode(image: bigint, form: Form, type: Type, nodes: Nodes, keys
       const entries = all.flatMap((key, at): [Value, Value][] =>
         isKey(key) ? [[key, decodePart({ bit: bit + at * stride, form: of }, type.value)]] : [],
       );
-      return ImmutableMap(entries);
+      return functionFrom(type, entries);
     }
   }
 }
@@ -241,11 +248,18 @@ function decodeNode(
   type: Type,
   nodes: Nodes,
 ): Value {
-  if (type.kind !== "set" && type.kind !== "seq") throw new Unreadable(`a ${type.kind} is a node`);
+  if (type.kind !== "set" && type.kind !== "seq" && !isSparse(type)) throw new Unreadable(`a ${type.kind} is a node`);
   const elements = Array.from({ length: words.length / wordsPerElement }, (_, at) => {
     const slot = words.subarray(at * wordsPerElement, (at + 1) * wordsPerElement);
-    return decode(imageOfWords(boxed ? nodes.words(slot[0] ?? 0) : slot), of, type.of, nodes);
+    return decode(imageOfWords(boxed ? nodes.words(slot[0] ?? 0) : slot), of, nodeElementOf(type), nodes);
   });
+  if (type.kind === "function") {
+    const pairs = elements.map((each) => asProduct(each).items);
+    return functionFrom(
+      type,
+      pairs.map(([key, value]) => [present(key), present(value)]),
+    );
+  }
   return type.kind === "set" ? setOfSorted(elements) : List(elements);
 }
 

@@ -49,9 +49,9 @@ export interface Layout {
 }
 
 /** @throws Unsupported if a variable has no fixed number of bits */
-export function layoutOf(program: Program): Layout {
+export function layoutOf(program: Program, storedAs = (type: Type): Type => type): Layout {
   const { model } = program;
-  const types = model.variables.map((variable) => slotType(variable, program));
+  const types = model.variables.map((variable) => storedAs(slotType(variable, program)));
   // The width is NaN for infinitely many keys whose values have no bits.
   const tooWide = model.variables.find((_, slot) => !(widthOf(present(types[slot])) <= MAX_WIDTH));
   if (tooWide !== undefined) throw new Unsupported("a variable of more than 128 MiB", tooWide.span);

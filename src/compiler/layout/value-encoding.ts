@@ -1,5 +1,5 @@
 import { componentsOf, type Type } from "../../model/ir.js";
-import { MIN_STORED_INT, sizeOf, valuesOf } from "../../values/domain.js";
+import { isSparse, MIN_STORED_INT, sizeOf, valuesOf } from "../../values/domain.js";
 import {
   asBoolean,
   asFunction,
@@ -9,8 +9,11 @@ import {
   asSet,
   cached,
   elementsOf,
+  entriesOf,
   itemTypes,
+  keysOf,
   present,
+  product,
   type Value,
 } from "../../values/value.js";
 import { type Nodes, noNodes } from "../abi/stored-layout.js";
@@ -41,6 +44,8 @@ import { type Nodes, noNodes } from "../abi/stored-layout.js";
  * stores and compares the number as a small value. The number says nothing about the canonical order. A node holds the
  * elements one after another, each in `elementWords` words: those of a sequence in order, those of a set in canonical
  * order. A wide element is the number of a node with its words. The empty set or sequence is 0.
+ *
+ * A function `K -> V?` with many keys (`isSparse`) is interned too, as the set of the pairs (K, V) of its entries.
  */
 
 const MAX_SMALL = 64;
@@ -80,9 +85,27 @@ export function isWide(type: Type): boolean {
 /** True if the type's values are node numbers. */
 export function isInterned(type: Type): boolean {
   if (type.kind === "set") return sizeOf(type.of) > MAX_SMALL;
-  if (type.kind !== "seq") return false;
+  if (type.kind !== "seq") return isSparse(type);
   if (type.max === undefined) return true;
   return flatWidth(type.of, type.max) > MAX_SMALL && wideSequenceWidth(type.of, type.max) > MAX_FLAT;
+}
+
+const entryTypes = new WeakMap<Type, Type>();
+
+/** Returns the type of the elements in the node of an interned value. */
+export function nodeElementOf(type: Type): Type {
+  if (type.kind === "set" || type.kind === "seq") return type.of;
+  if (type.kind !== "function" || type.value.kind !== "option") throw new Error(`internal error: a ${type.kind} node`);
+  const items = [type.key, type.value.of];
+  return cached(entryTypes, type, (): Type => ({ kind: "tuple", items }));
+}
+
+/** Returns the elements in the node of an interned value. */
+export function nodeElements(value: Value, type: Type): readonly Value[] {
+  if (type.kind === "set") return elementsOf(asSet(value));
+  if (type.kind === "seq") return asSequence(value).toArray();
+  const table = entriesOf(value);
+  return keysOf(table).map((key) => product(nodeElementOf(type), 0, [key, present(table.get(key))]));
 }
 
 export function elementWords(of: Type): 1 | 2 {
@@ -145,7 +168,7 @@ function smallWidth(type: Type): number {
     case "seq":
       return isInterned(type) ? NODE_NUMBER_BITS : flatWidth(type.of, type.max ?? 0);
     case "function":
-      return sizeOf(type.key) * widthOf(type.value);
+      return isInterned(type) ? NODE_NUMBER_BITS : sizeOf(type.key) * widthOf(type.value);
   }
 }
 
@@ -244,6 +267,7 @@ export function payloadOf(type: Type & { readonly kind: "option" }): Part {
 
 /** Returns the elements of a sequence, including unused ones, or the values of a function in key order. */
 export function rowOf(type: Type & { readonly kind: "seq" | "function" }): Row {
+  if (isSparse(type)) throw new Error("internal error: the row of a sparse map");
   const of = type.kind === "seq" ? type.of : type.value;
   const count = type.kind === "seq" ? (type.max ?? 0) : sizeOf(type.key);
   if (!isWide(type)) return { type: of, bit: (count - 1) * widthOf(of), stride: -widthOf(of), count };
@@ -297,8 +321,8 @@ export function contentsOf(value: Value, type: Type): readonly Content[] {
 }
 
 export function nodeWords(value: Value, type: Type, nodes: Nodes = noNodes): Uint32Array {
-  const elements = type.kind === "set" ? elementsOf(asSet(value)) : asSequence(value).toArray();
-  const of = type.kind === "set" || type.kind === "seq" ? type.of : type;
+  const elements = nodeElements(value, type);
+  const of = nodeElementOf(type);
   const wordsPerElement = elementWords(of);
   const words = new Uint32Array(elements.length * wordsPerElement);
   elements.forEach((element, at) => {

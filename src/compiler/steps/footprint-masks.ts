@@ -3,7 +3,7 @@ import { present, type Value } from "../../values/value.js";
 import { type CacheableMember, MAX_CACHED_MEMBERS, MAX_CACHED_WORDS } from "../abi/abi.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { rankOfKey } from "../expressions/access.js";
-import { rowOf, widthOf } from "../layout/value-encoding.js";
+import { isInterned, rowOf, widthOf } from "../layout/value-encoding.js";
 import { OWN, stepsOf, variablesReadBy } from "./independence.js";
 import { type SleepSetPlan, sleepSetEffect } from "./sleep-sets.js";
 
@@ -63,7 +63,7 @@ function wholeState(context: ModuleContext): bigint {
 function fieldOf(slot: number, key: Value | undefined, context: ModuleContext): Field {
   const { type, bit } = context.slot(slot);
   const whole = { bit, width: widthOf(type) };
-  if (key === undefined || type.kind !== "function") return whole;
+  if (key === undefined || type.kind !== "function" || isInterned(type)) return whole;
   const [row, rank] = [rowOf(type), rankOfKey(key, type.key)];
   return rank < 0 ? whole : { bit: bit + row.bit + rank * row.stride, width: widthOf(row.type) };
 }

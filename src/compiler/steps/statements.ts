@@ -1,5 +1,6 @@
 import type { Block, Expr, Statement, StatementNode } from "../../model/ir.js";
 import { blocksOf } from "../../model/visit.js";
+import { isSparse } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { cached, present } from "../../values/value.js";
 import { withSpan } from "../abi/unsupported.js";
@@ -7,9 +8,11 @@ import type { FunctionContext } from "../context/function-context.js";
 import { findKey, popPositionIndex, valueAtKey, variablePlace } from "../expressions/access.js";
 import { bindLet, branchIf, evaluate, evaluateAs } from "../expressions/expressions.js";
 import { type Choice, eagerElementsIn, forEachChoice } from "../expressions/iterate-sets.js";
+import { locateEntry } from "../expressions/maps.js";
 import { matchArms } from "../expressions/patterns.js";
 import { element, fill, itemIn, newPlace, type Place, pushBuilt, read, unwrap, write } from "../values/places.js";
 import { replaceInNode, type SequenceView, viewOf } from "../values/sequences.js";
+import { copyValue, writeValue } from "../values/sparse-maps.js";
 import type { Local } from "../wasm/function-builder.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
 import { receive, send } from "./channels.js";
@@ -198,6 +201,13 @@ function assignAt(whole: Place, statement: StatementNode<"assign">, depth: numbe
   const place = unwrap(whole, f, () => f.failIf(access.span));
   switch (access.kind) {
     case "key":
+      if (isSparse(place.type)) {
+        const entry = locateEntry(place, access.key, access.span, f);
+        const copy = copyValue(entry, f);
+        assignRest(copy);
+        writeValue(entry, copy, f);
+        return;
+      }
       assignRest(valueAtKey(place, access.key, depth === 0 ? slot : undefined, access.span, f));
       return;
     case "element": {

@@ -237,7 +237,7 @@ function pushSketch(place: Place, declared: Type, f: FunctionContext): void {
     toRank(type, f);
     return;
   }
-  if (isInterned(type)) {
+  if (isInterned(type) && type.kind !== "function") {
     read(place, f);
     pushLength(popNode(f), elementsOf(type), f);
     limitTo(MAX_SKETCHED_LENGTH, f);

@@ -8,7 +8,15 @@ import { cached, present, setOfSorted, type Value } from "../../values/value.js"
 import { Unsupported } from "../abi/unsupported.js";
 import { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
-import { elementWords, isInterned, isWide, type Part, partsOf, widthOf } from "../layout/value-encoding.js";
+import {
+  elementWords,
+  isInterned,
+  isWide,
+  nodeElementOf,
+  type Part,
+  partsOf,
+  widthOf,
+} from "../layout/value-encoding.js";
 import {
   appendElement,
   beginNode,
@@ -139,6 +147,10 @@ export class ValuePermuter {
       case "set":
         this.#permuteSet(place, type, f);
         return;
+      case "function":
+        if (!isInterned(type)) break;
+        finishSorted(this.#permuteElements(place, nodeElementOf(type), f), "set", f);
+        return;
       case "seq":
         if (!isInterned(type)) break;
         finishNode(this.#permuteElements(place, type.of, f), f);
@@ -180,6 +192,7 @@ export class ValuePermuter {
         return;
       }
       case "function":
+        if (isInterned(type)) break;
         this.#permuteFunction(source, target, f, (from, to) => this.#fill(from, to, f));
         return;
       case "seq": {

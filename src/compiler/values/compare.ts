@@ -2,7 +2,16 @@ import type { Type } from "../../model/ir.js";
 import type { TypeOf } from "../../values/bounded-types.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
-import { isInterned, isOrdered, isWide, type Part, partsOf, rowOf, widthOf } from "../layout/value-encoding.js";
+import {
+  isInterned,
+  isOrdered,
+  isWide,
+  nodeElementOf,
+  type Part,
+  partsOf,
+  rowOf,
+  widthOf,
+} from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
 import type { DefinedFunction } from "../wasm/module-builder.js";
 import type { ValueType } from "../wasm/opcodes.js";
@@ -14,6 +23,7 @@ import {
   ifPresent,
   inLocal,
   inMemory,
+  itemIn,
   type Place,
   part,
   payloadIn,
@@ -87,7 +97,7 @@ function returnUnlessEqual(left: Place, right: Place, f: FunctionContext): void 
     return;
   }
   if (isInterned(type)) {
-    compareInterned(left, right, type.kind === "set" || type.kind === "seq" ? type.of : type, f);
+    compareInterned(left, right, f);
     return;
   }
   switch (type.kind) {
@@ -155,9 +165,9 @@ function compareRows(left: Place, right: Place, type: TypeOf<"seq" | "function">
   f.forEachIndex(count, (at) => returnUnlessEqual(element(left, at, f), element(right, at, f), f));
 }
 
-/** Compares interned sets or sequences by length, then element by element. */
-function compareInterned(left: Place, right: Place, of: Type, f: FunctionContext): void {
+function compareInterned(left: Place, right: Place, f: FunctionContext): void {
   const { code } = f;
+  const define = left.type.kind === "function" ? defineCompareEntries : defineCompareNodes;
   const order = f.local("i32");
   const [one, other] = [left, right].map((place) => {
     read(place, f);
@@ -166,11 +176,33 @@ function compareInterned(left: Place, right: Place, of: Type, f: FunctionContext
   if (one === undefined || other === undefined) return;
   code.get(one).get(other).op("i32.ne");
   code.if("none", () => {
-    code.get(one).get(other).call(defineCompareNodes(of, f.context)).tee(order);
+    code
+      .get(one)
+      .get(other)
+      .call(define(nodeElementOf(left.type), f.context))
+      .tee(order);
     code.if("none", () => code.get(order).op("return"));
   });
 }
 
+/** Compares sparse maps key by key. At the first key that only one of them holds, the other has `none`. */
+function defineCompareEntries(of: Type, context: ModuleContext): DefinedFunction {
+  return context.define(`entries ${JSON.stringify(of)}`, ["i32", "i32"], ["i32"], (f, left, right) => {
+    const { code } = f;
+    pushLength(left, of, f);
+    pushLength(right, of, f);
+    const [other, one] = [f.pop("i32"), f.pop("i32")];
+    code.get(one).get(other).get(one).get(other).op("i32.lt_u", "select");
+    f.forEachIndex(f.pop("i32"), (at) => {
+      const [first, second] = [elementIn(left, of, at, f), elementIn(right, of, at, f)];
+      returnUnlessEqual(itemIn(second, 0), itemIn(first, 0), f);
+      returnUnlessEqual(itemIn(first, 1), itemIn(second, 1), f);
+    });
+    code.get(one).get(other).op("i32.sub");
+  });
+}
+
+/** Compares interned sets or sequences by length, then element by element. */
 function defineCompareNodes(of: Type, context: ModuleContext): DefinedFunction {
   return context.define(`nodes ${JSON.stringify(of)}`, ["i32", "i32"], ["i32"], (f, left, right) => {
     const { code } = f;

@@ -1,8 +1,16 @@
 import type { Type } from "../../model/ir.js";
-import { elementsOf as elementType } from "../../values/bounded-types.js";
-import { asSequence, asSet, elementsOf, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { contentsOf, hasInterned, imageOf, isInterned, isWide, nodeWords } from "../layout/value-encoding.js";
+import {
+  contentsOf,
+  hasInterned,
+  imageOf,
+  isInterned,
+  isWide,
+  nodeElementOf,
+  nodeElements,
+  nodeWords,
+} from "../layout/value-encoding.js";
 import { appendElement, beginNode, finishNode } from "./heap-nodes.js";
 import { defineIntern } from "./intern.js";
 import { fill, fromImage, newPlace, type Place, part, pushBuilt } from "./places.js";
@@ -38,14 +46,14 @@ export function pushInterned(pushNumber: () => void, f: FunctionContext): void {
 
 function pushNode(value: Value, type: Type, f: FunctionContext): void {
   const { code } = f;
-  const of = elementType(type);
+  const of = nodeElementOf(type);
   if (!hasInterned(of) && !isWide(of)) {
     const words = nodeWords(value, type);
     code.i32(f.context.storeWords(words)).i32(words.length).call(defineIntern(f.context)).op("i64.extend_i32_u");
     return;
   }
   const builder = beginNode(of, f);
-  for (const each of type.kind === "set" ? elementsOf(asSet(value)) : asSequence(value)) {
+  for (const each of nodeElements(value, type)) {
     pushConstant(each, of, f);
     appendElement(builder, f);
   }

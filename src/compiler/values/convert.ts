@@ -1,13 +1,14 @@
 import type { Type } from "../../model/ir.js";
-import { isEmptyType, isSameType, isSubtype, type TypeOf } from "../../values/bounded-types.js";
-import { sizeOf } from "../../values/domain.js";
+import { isEmptyType, isSameType, isSubtype, type TypeOf, unwrapped } from "../../values/bounded-types.js";
+import { domainOf, isSparse, sizeOf } from "../../values/domain.js";
 import { maxLength } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { Unsupported } from "../abi/unsupported.js";
 import type { FunctionContext } from "../context/function-context.js";
-import { isInterned } from "../layout/value-encoding.js";
+import { isInterned, nodeElementOf } from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
-import { appendElement, beginNode, discard, finishNode, type NodeBuilder } from "./heap-nodes.js";
+import { pushConstant } from "./constants.js";
+import { appendElement, beginNode, discard, finishNode, type NodeBuilder, popNode, pushLength } from "./heap-nodes.js";
 import {
   element,
   fill,
@@ -17,13 +18,16 @@ import {
   newPlace,
   type Place,
   payloadIn,
+  placeOf,
   popToPlace,
   pushBuilt,
   read,
   unwrap,
 } from "./places.js";
+import { fromRank, isDense, toRank } from "./rank.js";
 import { lengthBound, type SequenceView, viewOf } from "./sequences.js";
 import { add, emptySet, finishSortedSet, forEachElementOf } from "./set-builder.js";
+import { appendEntry, forEachEntry } from "./sparse-maps.js";
 
 /** Writes code for a value that is not in the target type. The code must not continue with what follows. */
 export type OnMismatch = () => void;
@@ -50,6 +54,10 @@ export function convert(from: Type, to: Type, f: FunctionContext, onMismatch: On
   }
   if (from.kind === "seq" && to.kind === "seq" && (isInterned(from) || isInterned(to))) {
     convertSequence(from, to, f, onMismatch);
+    return;
+  }
+  if (from.kind === "function" && to.kind === "function" && (isSparse(from) || isSparse(to))) {
+    convertSparse(from, to, f, onMismatch);
     return;
   }
   const source = popToPlace(from, f);
@@ -132,9 +140,76 @@ function moveFunction(
     f.forEachIndex(sizeOf(from), (at) => move(element(source, at, f), element(target, at, f), f, onMismatch));
     return;
   }
+  refuseOtherKeys(onMismatch);
+}
+
+function refuseOtherKeys(onMismatch: OnMismatch): void {
   if (onMismatch === cannotMismatch)
     throw new Unsupported("functions with different keys in one expression", undefined);
   onMismatch();
+}
+
+/** Converts a function if one or both types are sparse. */
+function convertSparse(
+  from: TypeOf<"function">,
+  to: TypeOf<"function">,
+  f: FunctionContext,
+  onMismatch: OnMismatch,
+): void {
+  const { code } = f;
+  const source = popToPlace(from, f);
+  if (!isSameType(from.key, to.key)) {
+    refuseOtherKeys(onMismatch);
+    code.op("unreachable");
+    return;
+  }
+  if (!isSparse(to)) {
+    if (to.value.kind !== "option") {
+      read(source, f);
+      pushLength(popNode(f), nodeElementOf(from), f);
+      code.i32(sizeOf(to.key)).op("i32.ne").if("none", onMismatch);
+    }
+    const target = newPlace(to, f);
+    forEachEntry(source, f, (key, value) => {
+      read(key, f);
+      toRank(key.type, f);
+      move(value, element(target, f.pop("i32"), f), f, onMismatch);
+    });
+    pushBuilt(target, f);
+    return;
+  }
+  const builder = beginNode(nodeElementOf(to), f);
+  const append = (key: Place, value: Place): void => {
+    read(value, f);
+    convert(value.type, unwrapped(to.value), f, withDiscard(builder, f, onMismatch));
+    appendEntry(builder, key, popToPlace(unwrapped(to.value), f), f);
+  };
+  if (isSparse(from)) forEachEntry(source, f, append);
+  else {
+    forEachKey(from.key, f, (key, at) =>
+      ifPresent(element(source, at, f), "none", f, (value) => append(placeOf(from.key, key, f), value)),
+    );
+  }
+  finishNode(builder, f);
+}
+
+/** Writes a loop over the keys of a dense function and their ranks. */
+function forEachKey(keys: Type, f: FunctionContext, body: (key: Local, at: Local) => void): void {
+  if (isDense(keys)) {
+    f.forEachIndex(sizeOf(keys), (at) => {
+      fromRank(keys, at, f);
+      body(f.popToLocal(keys), at);
+    });
+    return;
+  }
+  const all: TypeOf<"set"> = { kind: "set", of: keys };
+  const at = f.local("i32");
+  f.code.i32(0).set(at);
+  pushConstant(domainOf(keys), all, f);
+  forEachElementOf(all, f.popToLocal(all), f, (key) => {
+    body(key, at);
+    f.code.add(at, 1);
+  });
 }
 
 /** Converts a sequence if one or both types are interned. */

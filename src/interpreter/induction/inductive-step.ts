@@ -1,4 +1,3 @@
-import { Map as ImmutableMap } from "immutable";
 import type { Program } from "../../engine/program.js";
 import type {
   Induction,
@@ -10,9 +9,10 @@ import type {
 } from "../../engine/temporal.js";
 import { type Fault, resultOrFault, type Truth } from "../../engine/transition-system.js";
 import type { Binding, Expr, Model } from "../../model/ir.js";
-import { MAX_SET_SIZE } from "../../values/domain.js";
+import { functionFrom, MAX_SET_SIZE } from "../../values/domain.js";
 import { namesOfBinders } from "../../values/evaluation-rules.js";
-import { asFunction, present, type Value } from "../../values/value.js";
+import { withValueAt } from "../../values/maps.js";
+import { present, type Value } from "../../values/value.js";
 import { forEachChoice } from "../semantics/binders.js";
 import { holds } from "../semantics/expressions.js";
 import { Frame, State } from "../semantics/frame.js";
@@ -75,7 +75,9 @@ export class InterpretedInduction implements Induction<State> {
     this.#parts = this.#cells.map((_, cell) => all.filter(({ lastCell }) => Math.max(0, lastCell) === cell));
     this.#chosen = this.#cells.map(() => -1);
     this.#hasFailed = this.#cells.map(() => false);
-    this.#values = program.model.variables.map(({ type }) => (type.kind === "function" ? ImmutableMap() : null));
+    this.#values = program.model.variables.map(({ type }) =>
+      type.kind === "function" ? functionFrom(type, []) : null,
+    );
     this.choices = samples === undefined && this.isEnumerable && this.#cells.length > 0 ? this.#describe() : undefined;
   }
 
@@ -147,7 +149,8 @@ export class InterpretedInduction implements Induction<State> {
   }
 
   #assign({ slot, key }: InductionCell, value: Value): void {
-    this.#values[slot] = key === undefined ? value : asFunction(present(this.#values[slot])).set(key, value);
+    const { type } = present(this.#program.model.variables[slot]);
+    this.#values[slot] = key === undefined ? value : withValueAt(present(this.#values[slot]), type, key, value);
   }
 
   /** A part that fails is not false: it is left to the evaluation of the whole predicate. */

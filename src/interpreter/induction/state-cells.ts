@@ -4,7 +4,7 @@ import type { InductionCell } from "../../engine/temporal.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../model/analysis/accesses.js";
 import { componentsOf, type Expr, type Model, type Type } from "../../model/ir.js";
-import { MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
+import { functionFrom, isSparse, MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
 import { namesIn } from "../../values/evaluation-rules.js";
 import {
   asSequence,
@@ -131,7 +131,8 @@ export type Below = (bound: number) => number;
 /** True if the cell's type contains no function with more keys than the language allows. */
 export function isDrawable(cell: InductionCell, model: Model): boolean {
   const hasTooManyKeys = (type: Type): boolean =>
-    (type.kind === "function" && sizeOf(type.key) > MAX_SET_SIZE) || componentsOf(type).some(hasTooManyKeys);
+    (type.kind === "function" && !isSparse(type) && sizeOf(type.key) > MAX_SET_SIZE) ||
+    componentsOf(type).some(hasTooManyKeys);
   return !hasTooManyKeys(typeOfCell(cell, model));
 }
 
@@ -175,6 +176,11 @@ function drawValue(type: Type, below: Below, rejected: number): Value {
     case "seq":
       return List(drawSeveral(type.of, Math.min(type.max ?? MAX_ELEMENTS, MAX_ELEMENTS)));
     case "function":
+      if (isSparse(type))
+        return functionFrom(
+          type,
+          drawSeveral(type.key, MAX_ELEMENTS).map((key) => [key, draw(type.value)]),
+        );
       return ImmutableMap(valuesOf(type.key).map((key) => [key, draw(type.value)]));
     case "symmetric":
       return product(type, below(type.size), []);

@@ -1,14 +1,7 @@
 import { List } from "immutable";
-import type { Expr, ExprNode } from "../../model/ir.js";
-import {
-  asFunction,
-  asInteger,
-  asProduct,
-  asSequence,
-  present,
-  type SequenceValue,
-  type Value,
-} from "../../values/value.js";
+import type { Expr, ExprNode, Type } from "../../model/ir.js";
+import { valueAt, withValueAt } from "../../values/maps.js";
+import { asInteger, asProduct, asSequence, present, type SequenceValue, type Value } from "../../values/value.js";
 import { type AccessTarget, noSuchKey, noSuchPosition, noSuchProcess } from "./errors.js";
 import { evaluate } from "./expressions.js";
 import type { Frame } from "./frame.js";
@@ -20,10 +13,10 @@ import type { Frame } from "./frame.js";
 
 export function evaluateApply(expr: ExprNode<"apply">, frame: Frame): Value {
   const { target } = expr;
-  const table = asFunction(target.kind === "variable" ? frame.value(target.slot) : evaluate(target, frame));
+  const table = target.kind === "variable" ? frame.value(target.slot) : evaluate(target, frame);
   const key = evaluate(expr.key, frame);
   if (target.kind === "variable") frame.accesses?.add("read", target.slot, key);
-  const value = table.get(key);
+  const value = valueAt(table, key);
   if (value !== undefined) return value;
   const process = processOf(expr.target, frame);
   if (process !== undefined) throw noSuchProcess(process, key, expr, [expr.key], frame);
@@ -59,19 +52,25 @@ export function withEntry(expr: ExprNode<"withKey" | "withElement">, frame: Fram
   const key = evaluate(at, frame);
   const value = evaluate(expr.value, frame);
   const operands = expr.kind === "withKey" ? [at] : [expr.target, at];
-  return update(whole, key, () => value, { text: frame.text(expr.target.span), span: at.span, operands }, frame);
+  const target = { text: frame.text(expr.target.span), span: at.span, operands, type: expr.type };
+  return update(whole, key, () => value, target, frame);
 }
 
 /** Changes a function at a key, or a sequence at a position. Positions count from 1. */
-export function update(whole: Value, key: Value, change: (old: Value) => Value, target: AccessTarget, frame: Frame) {
+export function update(
+  whole: Value,
+  key: Value,
+  change: (old: Value) => Value,
+  target: AccessTarget & { readonly type: Type },
+  frame: Frame,
+) {
   if (List.isList(whole)) {
     const at = indexOfPosition(whole, key, target, frame);
     return whole.set(at, change(present(whole.get(at))));
   }
-  const table = asFunction(whole);
-  const old = table.get(key);
+  const old = valueAt(whole, key);
   if (old === undefined) throw noSuchKey(key, target, frame);
-  return table.set(key, change(old));
+  return withValueAt(whole, target.type, key, change(old));
 }
 
 function indexOfPosition(sequence: SequenceValue, index: Value, target: AccessTarget, frame: Frame): number {

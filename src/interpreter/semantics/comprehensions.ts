@@ -1,9 +1,18 @@
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 import type { ExprNode, Type } from "../../model/ir.js";
-import { hasType, MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
-import { cached, type FunctionValue, present, product, type SetValue, type Value } from "../../values/value.js";
+import { functionOf, hasType, isSparse, MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
+import { kindOf } from "../../values/infer-bounds.js";
+import {
+  cached,
+  entriesOf,
+  type FunctionValue,
+  present,
+  product,
+  type SetValue,
+  type Value,
+} from "../../values/value.js";
 import { forEachChoice, matches } from "./binders.js";
-import { missingKey, noSuchKey, notExactlyOne, tooLarge } from "./errors.js";
+import { keyOutsideType, missingKey, noSuchKey, notExactlyOne, repeatedKey, tooLarge } from "./errors.js";
 import { evaluate, holds } from "./expressions.js";
 import type { Frame } from "./frame.js";
 import { elementsIn, iterate } from "./sets.js";
@@ -60,24 +69,50 @@ export function evaluateFold(expr: ExprNode<"fold">, frame: Frame): Value {
 }
 
 /** `[p in S, q in T: e]`; with two names, the keys are pairs. */
-export function evaluateFunction(expr: ExprNode<"function">, frame: Frame): FunctionValue {
+export function evaluateFunction(expr: ExprNode<"function">, frame: Frame): Value {
   if (expr.type.kind !== "function") throw new Error("internal error: a function that has no function type");
   const { key: keys, value: values } = expr.type;
-  if (sizeOf(keys) > MAX_SET_SIZE) throw tooLarge(expr.span, frame);
+  const isByEntries = isSparse(expr.type);
+  if (!isByEntries && sizeOf(keys) > MAX_SET_SIZE) throw tooLarge(expr.span, frame);
   const operands = expr.binders.map((binder) => binder.set);
   const pairs = keys.kind === "option" ? keys.of : keys;
-  const table = (values.kind === "option" ? emptyFunctionOn(keys) : ImmutableMap<Value, Value>()).asMutable();
+  const table = (
+    values.kind === "option" && !isByEntries ? emptyFunctionOn(keys) : ImmutableMap<Value, Value>()
+  ).asMutable();
   forEachChoice(expr.binders, frame, (chosen) => {
     const key = chosen.length === 1 ? present(chosen[0]) : product(pairs, 0, [...chosen]);
     if (!hasType(key, keys)) throw noSuchKey(key, { text: frame.text(expr.span), span: expr.span, operands }, frame);
-    table.set(key, evaluate(expr.body, frame));
+    const value = evaluate(expr.body, frame);
+    if (value !== null || !isByEntries) table.set(key, value);
+    if (table.size > MAX_SET_SIZE) throw tooLarge(expr.span, frame);
     return true;
   });
+  if (isByEntries) return functionOf(keys, table.asImmutable());
   if (table.size < sizeOf(keys)) {
     const missing = present(valuesOf(keys).find((key) => !table.has(key)));
     throw missingKey(missing, expr, operands, frame);
   }
   return table.asImmutable();
+}
+
+/** `[a: 1, b: 2]` */
+export function evaluateEntries(expr: ExprNode<"entries">, frame: Frame): Value {
+  const { key: keys, value: values } = kindOf(expr.type, "function");
+  if (values.kind !== "option" && sizeOf(keys) > MAX_SET_SIZE) throw tooLarge(expr.span, frame);
+  const base = expr.base === undefined ? ImmutableMap<Value, Value>() : entriesOf(evaluate(expr.base, frame));
+  const listed = ImmutableMap<Value, Value>().asMutable();
+  let repeated: Value | undefined;
+  for (const entry of expr.entries) {
+    const key = evaluate(entry.key, frame);
+    if (!hasType(key, keys)) throw keyOutsideType(key, entry.key, keys, frame);
+    if (repeated === undefined && listed.has(key)) repeated = key;
+    listed.set(key, evaluate(entry.value, frame));
+  }
+  if (repeated !== undefined) throw repeatedKey(repeated, expr, frame);
+  const table = base.merge(listed.asImmutable());
+  if (values.kind !== "option" && table.size < sizeOf(keys))
+    throw missingKey(present(valuesOf(keys).find((key) => !table.has(key))), expr, [], frame);
+  return functionOf(keys, isSparse(expr.type) ? table.filter((value) => value !== null) : table);
 }
 
 const emptyFunctions = new WeakMap<Type, FunctionValue>();

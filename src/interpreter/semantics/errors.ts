@@ -98,6 +98,15 @@ export function missingKey(key: Value, expr: Expr, operands: readonly Expr[], fr
   return fault("function", message, expr.span, operands, frame);
 }
 
+export function repeatedKey(key: Value, expr: Expr, frame: Frame): EvaluationFault {
+  return fault("function", `\`${frame.text(expr.span)}\` has the key ${valueText(key)} twice`, expr.span, [], frame);
+}
+
+/** The key of an entry of `[a: 1, b: 2]`. */
+export function keyOutsideType(key: Value, expr: Expr, keys: Type, frame: Frame): EvaluationFault {
+  return fault("key", `the key ${valueText(key)} is not ${typeText(keys)}`, expr.span, [expr], frame);
+}
+
 export function assertionFailed(condition: Expr, span: Span, frame: Frame): EvaluationFault {
   return fault("assert", `the assertion \`${frame.text(condition.span)}\` is false`, span, [condition], frame);
 }

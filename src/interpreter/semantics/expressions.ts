@@ -17,7 +17,14 @@ import {
 } from "../../values/value.js";
 import { evaluateApply, evaluateElement, evaluateField, withEntry, withField } from "./access.js";
 import { matches } from "./binders.js";
-import { evaluateFold, evaluateFunction, evaluateMap, evaluateQuantifier, evaluateThe } from "./comprehensions.js";
+import {
+  evaluateEntries,
+  evaluateFold,
+  evaluateFunction,
+  evaluateMap,
+  evaluateQuantifier,
+  evaluateThe,
+} from "./comprehensions.js";
 import { noMatch, noneUsed, noSuchProcess, outsideType } from "./errors.js";
 import type { Frame } from "./frame.js";
 import {
@@ -124,6 +131,8 @@ function evaluateKind(expr: Expr, frame: Frame): Value {
       return evaluateMap(expr, frame);
     case "function":
       return evaluateFunction(expr, frame);
+    case "entries":
+      return evaluateEntries(expr, frame);
     case "fold":
       return evaluateFold(expr, frame);
     case "at":

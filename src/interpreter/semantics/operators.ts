@@ -2,11 +2,11 @@ import { Set as ImmutableSet, List } from "immutable";
 import { compute } from "../../model/ir/arithmetic.js";
 import type { Comparison, Expr, ExprNode } from "../../model/ir.js";
 import {
-  asFunction,
   asInteger,
   asSequence,
   asSet,
   compare,
+  entriesOf,
   keysOf,
   Product,
   present,
@@ -99,12 +99,12 @@ function evaluateSlice(
 
 function rangeOf(value: Value): Value {
   if (List.isList(value)) return ImmutableSet(value);
-  return ImmutableSet(asFunction(value).values()).delete(null);
+  return ImmutableSet(entriesOf(value).values()).delete(null);
 }
 
 function domainOfValue(value: Value): Value {
   if (List.isList(value)) return setOfSorted(Array.from({ length: value.size }, (_, at) => at + 1));
-  const table = asFunction(value);
+  const table = entriesOf(value);
   return setOfSorted(keysOf(table).filter((key) => table.get(key) !== null));
 }
 

@@ -1,5 +1,7 @@
 import { statementsIn } from "../../engine/program.js";
+import { componentsOf, type Type } from "../../model/ir/types.js";
 import type { Access, Block, Statement, StatementNode } from "../../model/ir.js";
+import { unwrapped } from "../../values/bounded-types.js";
 import { asFunction, asProduct, cached, present, type Value } from "../../values/value.js";
 import { update } from "./access.js";
 import { choicePointsOf, choicesAt, matches, recordNames } from "./binders.js";
@@ -72,14 +74,18 @@ export function runBlock(
 
 function assign({ slot, path, value }: StatementNode<"assign">, frame: Frame): Frame {
   const [first] = path;
-  const change = (old: Value, depth: number): Value => {
+  const variable = present(frame.program.model.variables[slot]);
+  const change = (old: Value, type: Type, depth: number): Value => {
     const access = path[depth];
     if (access === undefined) return evaluate(value, frame);
     const outer = path[depth - 1];
-    const text = outer ? frame.text(outer.span) : present(frame.program.model.variables[slot]).name;
-    return updatePart(old, access, (inner) => change(inner, depth + 1), text, frame);
+    const text = outer ? frame.text(outer.span) : variable.name;
+    const whole = unwrapped(type);
+    const part = present(componentsOf(whole).at(access.kind === "field" ? access.field : -1));
+    return updatePart(old, access, (inner) => change(inner, part, depth + 1), { text, type: whole }, frame);
   };
-  const compute = (): Value => (path.length === 0 ? evaluate(value, frame) : change(frame.value(slot), 0));
+  const compute = (): Value =>
+    path.length === 0 ? evaluate(value, frame) : change(frame.value(slot), variable.type, 0);
   // The elements that `msgs := {m in msgs: …}` keeps are no witnesses.
   const assigned = frame.accesses === undefined ? compute() : frame.accesses.withoutWitnesses(slot, compute);
   frame.accesses?.add("write", slot, first?.kind === "key" ? evaluate(first.key, frame) : undefined);
@@ -87,14 +93,20 @@ function assign({ slot, path, value }: StatementNode<"assign">, frame: Frame): F
 }
 
 /** Changes the part of a value that an access leads to. `text` is the source text of the value. */
-function updatePart(old: Value, access: Access, change: (inner: Value) => Value, text: string, frame: Frame): Value {
+function updatePart(
+  old: Value,
+  access: Access,
+  change: (inner: Value) => Value,
+  { text, type }: { readonly text: string; readonly type: Type },
+  frame: Frame,
+): Value {
   if (old === null) throw noneInPath(text, access.span, frame);
   if (access.kind === "field") {
     const record = asProduct(old);
     return record.with(access.field, change(present(record.items[access.field])));
   }
   const key = access.kind === "key" ? access.key : access.index;
-  return update(old, evaluate(key, frame), change, { text, span: access.span, operands: [key] }, frame);
+  return update(old, evaluate(key, frame), change, { text, type, span: access.span, operands: [key] }, frame);
 }
 
 function* branchesOf(

@@ -8,7 +8,19 @@ const CONSTANT = new Set<Expr["kind"]>([
   ...(["not", "negate", "arithmetic", "compare", "equal", "and", "or", "implies", "iff", "check", "require"] as const),
   ...(["member", "subset", "union", "difference", "intersect", "concat", "interval", "domain"] as const),
   ...(["apply", "element", "field", "withField", "withKey", "withElement"] as const),
-  ...(["if", "let", "match", "quantifier", "the", "filter", "map", "function", "fold", "recursiveCall"] as const),
+  ...([
+    "if",
+    "let",
+    "match",
+    "quantifier",
+    "the",
+    "filter",
+    "map",
+    "function",
+    "entries",
+    "fold",
+    "recursiveCall",
+  ] as const),
 ]);
 
 const TEMPORAL = new Set<Expr["kind"]>(["always", "eventually", "until", "leadsTo"]);

@@ -112,6 +112,15 @@ export interface ExprOf {
    * have `none`; otherwise a missing key is a fault. A key outside the type is a fault.
    */
   function: { readonly binders: readonly Binder[]; readonly body: Expr };
+  /**
+   * `[a: 1, b: 2]`. The node's type determines the keys. `base` has the values of all other keys, and is evaluated
+   * first. Without it, they have `none`, or are a fault if the value type is not `T?`. A key outside the type is a
+   * fault. So is a repeated one, after all entries are evaluated.
+   */
+  entries: {
+    readonly base: Expr | undefined;
+    readonly entries: readonly { readonly key: Expr; readonly value: Expr }[];
+  };
   fold: { readonly accumulator: Binding; readonly initial: Expr; readonly binder: Binder; readonly body: Expr };
   /**
    * True if the process is at one of these labels, which are indices into `Process.labels`. A key that is no process is

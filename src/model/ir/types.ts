@@ -15,7 +15,8 @@ export type Type =
   | { readonly kind: "set"; readonly of: Type }
   /** `max`: the maximum length, if bounded. */
   | { readonly kind: "seq"; readonly of: Type; readonly max: number | undefined }
-  | { readonly kind: "function"; readonly key: Type; readonly value: Type }
+  /** `isDense`: there is a place for every key, however many there are. See `isSparse` in sizes.ts. */
+  | { readonly kind: "function"; readonly key: Type; readonly value: Type; readonly isDense?: true | undefined }
   | { readonly kind: "symmetric"; readonly name: string; readonly size: number };
 
 export interface VariantType {
@@ -74,7 +75,7 @@ export function mapComponents(type: Type, replace: (part: Type) => Type): Type {
     case "seq":
       return { kind: "seq", of: replace(type.of), max: type.max };
     case "function":
-      return { kind: "function", key: replace(type.key), value: replace(type.value) };
+      return { ...type, key: replace(type.key), value: replace(type.value) };
   }
 }
 
@@ -87,6 +88,8 @@ export const ALL_INTS = { kind: "range", low: -Number.MAX_SAFE_INTEGER, high: Nu
  */
 export function withAllInts(type: Type): Type {
   if (type.kind === "int") return ALL_INTS;
+  // Other keys would make it another function.
+  if (type.kind === "function") return hasInt(type.value) ? { ...type, value: withAllInts(type.value) } : type;
   return type.kind !== "variants" && componentsOf(type).some(hasInt) ? mapComponents(type, withAllInts) : type;
 }
 

@@ -1,4 +1,5 @@
 import type { Span } from "../../source.js";
+import { isSparse } from "../ir/sizes.js";
 import * as ir from "../ir.js";
 import { BOOL, type Context, INT, readBinding } from "./context.js";
 import { withAnyBounds } from "./range-checks.js";
@@ -139,9 +140,18 @@ class Converter {
     const checked = this.check(value, withAnyBounds(from));
     const binding = this.context.newBinding("table", checked.type);
     const table = readBinding(binding, span);
-    const body = this.#tabulate(to, (key) =>
-      this.convert(this.#apply(table, from, this.convert(key, from.key)), to.value),
-    );
+    const held: ir.Expr = {
+      kind: "builtin",
+      type: { kind: "set", of: from.key },
+      span,
+      name: "domain",
+      arguments: [table],
+    };
+    const keys = isSparse(to)
+      ? this.#map(held, { kind: "set", of: to.key }, (key) => this.check(this.convert(key, to.key), to.key))
+      : undefined;
+    const valueAt = (key: ir.Expr) => this.convert(this.#apply(table, from, this.convert(key, from.key)), to.value);
+    const body = this.#tabulate(to, valueAt, keys);
     return { kind: "let", type: to, span, pattern: patternOf(binding), value: checked, body };
   }
 
@@ -219,9 +229,11 @@ class Converter {
     return { kind: "fold", type, span, accumulator, initial, binder, body };
   }
 
-  #tabulate(type: TypeOf<"function">, valueAt: (key: ir.Expr) => ir.Expr): ir.Expr {
+  #tabulate(type: TypeOf<"function">, valueAt: (key: ir.Expr) => ir.Expr, keys?: ir.Expr): ir.Expr {
     const { span } = this;
-    const [binder, key] = this.#binderOver({ kind: "domain", type: { kind: "set", of: type.key }, span, of: type.key });
+    const [binder, key] = this.#binderOver(
+      keys ?? { kind: "domain", type: { kind: "set", of: type.key }, span, of: type.key },
+    );
     return { kind: "function", type, span, binders: [binder], body: valueAt(key) };
   }
 

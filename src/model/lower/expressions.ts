@@ -7,6 +7,7 @@ import { hasPart } from "../visit.js";
 import { lowerField, lowerIndex, lowerWith } from "./access.js";
 import { lowerBuiltin } from "./builtins.js";
 import { asKind, type Context } from "./context.js";
+import { emptyMap, functionNode, lowerEntries } from "./maps.js";
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
 import { passByName } from "./primed-parameters.js";
 import { isAlwaysInType, mayHoldNone, withAnyBounds, withoutNone } from "./range-checks.js";
@@ -69,11 +70,12 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
     }
     case "set":
     case "seq":
+      if (type.kind === "function") return emptyMap(node);
       return { kind: expr.kind, ...node, elements: expr.elements.map(lower) };
-    case "function": {
-      const binders = lowerBinders(expr.binders, context);
-      return { kind: "function", ...node, binders, body: lower(expr.body) };
-    }
+    case "function":
+      return functionNode(lowerBinders(expr.binders, context), lower(expr.body), node);
+    case "entries":
+      return lowerEntries(expr, node, context);
     case "record":
       return lowerRecord(expr, node, context);
     case "tuple":

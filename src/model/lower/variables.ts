@@ -1,5 +1,6 @@
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf } from "../../syntax/visit.js";
+import { isSparse } from "../ir/sizes.js";
 import type * as ir from "../ir.js";
 import type { ProcessSymbol } from "../symbols.js";
 import { asKind, type Context, lookUp } from "./context.js";
@@ -52,7 +53,9 @@ function variableOf(declaration: ast.VarDeclaration, role: ir.VariableRole, type
 
 function perMember(process: ProcessSymbol, value: ir.Type, context: Context): ir.Type {
   if (process.parameter === undefined) return value;
-  return { kind: "function", key: context.binding(process.parameter).type, value };
+  const type = { kind: "function", key: context.binding(process.parameter).type, value } as const;
+  // Only the members are keys, whatever their type is.
+  return isSparse(type) ? { ...type, isDense: true } : type;
 }
 
 function labelsType(process: ProcessSymbol): ir.Type {

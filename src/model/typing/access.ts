@@ -17,6 +17,7 @@ import type { Type } from "../typed-spec.js";
 import { inferLocal } from "./calls.js";
 import type { Inference } from "./context.js";
 import { check, checkDeclared, infer } from "./expressions.js";
+import { takeAsMap } from "./maps.js";
 import { requireField } from "./records.js";
 import { ERROR_TYPE, INT, seqOf } from "./unify.js";
 
@@ -52,9 +53,12 @@ function inferElementAt(t: Inference, target: ast.Expr, type: Type, keys: readon
   }
   const [first, second] = keys;
   if (unwrapped.kind === "seq" && first !== undefined && second === undefined) {
+    const before = t.diagnostics.length;
     check(t, first, INT, `a position in ${quote(target)} is an int`);
+    if (t.diagnostics.length > before) takeAsMap(t, unwrapped);
     return unwrapped.of;
   }
+  if (unwrapped.kind === "seq") takeAsMap(t, unwrapped);
   return inferIndexLater(t, target, unwrapped, keys, span, (of) => of);
 }
 

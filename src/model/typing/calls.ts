@@ -1,4 +1,5 @@
 import type * as ast from "../../syntax/ast.js";
+import { wrongFieldName } from "../errors/maps.js";
 import {
   type DefinitionSymbol,
   type MacroSymbol,
@@ -57,6 +58,15 @@ export function inferVariant(t: Inference, symbol: VariantSymbol, given: readonl
   return t.namedType.get(symbol.type) ?? ERROR_TYPE;
 }
 
+/** Checks the names in `Append(term: 1, leader: 2)`. */
+export function checkFieldNames(t: Inference, { callee, fields }: ast.ExprNode<"call">): void {
+  const symbol = t.symbol(callee);
+  if (fields === undefined || symbol === undefined) return;
+  const declared = symbol.kind === "variant" ? symbol.declaration.fields.map(({ name }) => name.text) : undefined;
+  const wrong = fields.find(({ text }, at) => text !== declared?.[at]);
+  if (wrong !== undefined) t.report(wrongFieldName(wrong, callee.text, declared));
+}
+
 /** Returns the type of `P(i).x`; undefined if the left side is no process. */
 export function inferLocal(t: Inference, e: ast.ExprNode<"field">): Type | undefined {
   const process = processNamedBy(e.target, t.resolved);
@@ -75,6 +85,7 @@ export function inferAt(t: Inference, e: ast.ExprNode<"at">): Type {
 /** Without a process, the expression is already reported. Its arguments may have errors of their own. */
 function checkInstance(t: Inference, e: ast.Expr, process: ProcessSymbol | undefined): void {
   if (e.kind !== "call") return;
+  checkFieldNames(t, e);
   const type = process && inferProcessParameter(t, process);
   for (const [i, argument] of e.arguments.entries())
     checkDeclared(t, argument, i > 0 ? undefined : type, (is) => `\`${process?.name}\` has one process for ${is}`);

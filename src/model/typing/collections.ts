@@ -9,10 +9,11 @@ import type { Inference } from "./context.js";
 import { iterateKeysHint, sequenceAsSetHint, sumInsteadHint } from "./error-hints.js";
 import { missingCases } from "./exhaustive-match.js";
 import { check, infer, inferAlternatives } from "./expressions.js";
-import { requireFinite, symmetricTypeIn } from "./infinite-types.js";
+import { symmetricTypeIn } from "./infinite-types.js";
+import { expectedFunction, inferEmptyMap } from "./maps.js";
 import { inferElements, isConstantBound } from "./operators.js";
 import { inferPattern } from "./patterns.js";
-import { BOOL, ERROR_TYPE, optional, seqOf, setOf, unbounded } from "./unify.js";
+import { BOOL, ERROR_TYPE, optional, setOf, unbounded } from "./unify.js";
 
 /** Infers the types over which the patterns of binders range, in order. `where`: "a quantifier". */
 export function inferBinders(
@@ -72,8 +73,11 @@ export function inferSet(t: Inference, e: ast.ExprNode<"set">, hint: Type | unde
 }
 
 export function inferSeq(t: Inference, e: ast.ExprNode<"seq">, hint: Type | undefined): Type {
-  const of = elementHint(t, hint, "seq");
-  return seqOf(unbounded(t.types.prune(inferAll(t, e.elements, "the elements of a sequence", of))), true);
+  const map = e.elements.length === 0 ? expectedFunction(t, e, hint) : undefined;
+  if (map !== undefined) return inferEmptyMap(t, e, map);
+  const expected = elementHint(t, hint, "seq");
+  const of = unbounded(t.types.prune(inferAll(t, e.elements, "the elements of a sequence", expected)));
+  return { kind: "seq", of, max: undefined, isLiteral: true, origin: e.elements.length === 0 ? e : undefined };
 }
 
 function inferAll(t: Inference, elements: readonly ast.Expr[], what: string, expected: Type | undefined): Type {
@@ -90,9 +94,9 @@ function inferAll(t: Inference, elements: readonly ast.Expr[], what: string, exp
 
 /** `[p in S, q in T: e]`: the key type is the expected one, or else that of the sets. */
 export function inferFunction(t: Inference, e: ast.ExprNode<"function">, hint: Type | undefined): Type {
-  const expected = hint === undefined ? undefined : t.types.nonOptional(hint);
+  const expected = expectedFunction(t, e, hint);
   const key = keyOf(inferBinders(t, e.binders, "a function"), t);
-  return expected?.kind === "function" ? checkFunction(t, e, key, expected) : inferFunctionOfKeys(t, e, key);
+  return expected !== undefined ? checkFunction(t, e, key, expected) : inferFunctionOfKeys(t, e, key);
 }
 
 function checkFunction(
@@ -110,13 +114,12 @@ function checkFunction(
 
 function inferFunctionOfKeys(t: Inference, e: ast.ExprNode<"function">, key: Type): Type {
   const value = unbounded(t.types.prune(infer(t, e.body)));
-  const hint = "use a named type or `1..N` for the keys, or declare the function's type";
-  requireFinite(t, e, key, "the key of a function", hint);
   return {
     kind: "function",
     key,
     value: e.binders.every((binder) => isExhaustiveBinder(t, binder)) ? value : optional(value),
     isLiteral: true,
+    origin: e,
   };
 }
 

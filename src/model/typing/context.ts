@@ -12,6 +12,7 @@ import type {
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
 import { TypeDescriber } from "./describe-types.js";
 import { conversionHint } from "./error-hints.js";
+import type { LateMaps } from "./maps.js";
 import type { OrderedType } from "./order.js";
 import { ERROR_TYPE, isLiteralType, mapParts, seqOf, Unifier } from "./unify.js";
 
@@ -73,6 +74,7 @@ export class Inference {
     readonly numbers: GivenNumbers | undefined = undefined,
     /** The `foundOpen` of earlier passes. */
     readonly open: ReadonlySet<DefinitionSymbol | MacroSymbol> = new Set(),
+    readonly lateMaps: LateMaps = new Map(),
   ) {}
 
   report(diagnostic: Diagnostic): void {

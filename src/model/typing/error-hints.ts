@@ -3,7 +3,7 @@ import { patternText } from "../../syntax/print/expressions.js";
 import { shortText } from "../errors/quote-expression.js";
 import type { Type } from "../typed-spec.js";
 import type { Inference } from "./context.js";
-import { symmetricTypeIn } from "./infinite-types.js";
+import { symmetricTypeIn, whyInfinite } from "./infinite-types.js";
 import { isNumeric } from "./unify.js";
 
 /*
@@ -63,10 +63,22 @@ export function conversionHint(t: Inference, e: ast.Expr, actual: Type, expected
       if (given.kind === "set" || !t.types.unify(given, needed.of)) return indexHint(t, e, given, needed);
       return `for a sequence with one element, write \`[${text}]\``;
     case "function": {
-      const keys = t.describe.text(needed.key);
-      if (given.kind === "seq" || given.kind === "record") return `for a function, write \`[k in ${keys}: …]\``;
-      if (!t.types.unify(given, needed.value)) return undefined;
-      return `for a function with this value for each key, write \`[k in ${keys}: ${text}]\``;
+      const [keys, key] = [t.describe.text(needed.key), t.types.prune(needed.key)];
+      const hasFiniteKeys = whyInfinite(t, key) === undefined;
+      const isSet =
+        hasFiniteKeys && (t.describe.aliases.has(key) || ["bool", "range", "variants", "symmetric"].includes(key.kind));
+      if (e.kind === "set" && e.elements.length === 0)
+        return t.types.prune(needed.value).kind === "option" ? "for the empty map, write `[]`" : undefined;
+      if (given.kind === "seq" || given.kind === "record")
+        return `for a function, write \`[key: value, …]\`${isSet ? ` or \`[k in ${keys}: …]\`` : ""}`;
+      if (
+        given.kind === "function" &&
+        hasFiniteKeys !== (whyInfinite(t, given.key) === undefined) &&
+        t.types.unify(given.key, key)
+      )
+        return `the keys differ; to copy the entries, write \`[k in domain(${text}): ${text}[k]]\``;
+      if (!hasFiniteKeys || !t.types.unify(given, needed.value)) return undefined;
+      return `for a function with this value for each key, write \`[${isSet ? `k in ${keys}` : "_"}: ${text}]\``;
     }
     default:
       if (isNumeric(needed) && given.kind === "set") return `for its number of elements, write \`size(${text})\``;

@@ -4,7 +4,7 @@ import { differentParts, neverNone } from "../errors/types.js";
 import type { Type } from "../typed-spec.js";
 import { inferField, inferIndex, inferWith } from "./access.js";
 import { inferBuiltin } from "./builtins.js";
-import { checkStep, inferAt, inferUse, inferVariant } from "./calls.js";
+import { checkFieldNames, checkStep, inferAt, inferUse, inferVariant } from "./calls.js";
 import {
   inferFilter,
   inferFold,
@@ -18,6 +18,7 @@ import {
 import type { Inference } from "./context.js";
 import { inferConstant } from "./declarations.js";
 import { requireFinite } from "./infinite-types.js";
+import { inferEntries } from "./maps.js";
 import { inferBinary, inferUnary } from "./operators.js";
 import { inferArms, inferPattern, refuseComparison } from "./patterns.js";
 import { inferRecord } from "./records.js";
@@ -73,6 +74,7 @@ function inferKind(t: Inference, e: ast.Expr, hint: Type | undefined): Type {
       if (hint !== undefined && t.symbol(e) === undefined) t.expectedType.set(e, hint);
       return inferName(t, e);
     case "call":
+      checkFieldNames(t, e);
       return inferCall(t, e, hint);
     case "enabled":
     case "taken":
@@ -114,6 +116,8 @@ function inferKind(t: Inference, e: ast.Expr, hint: Type | undefined): Type {
       return inferSet(t, e, hint);
     case "function":
       return inferFunction(t, e, hint);
+    case "entries":
+      return inferEntries(t, e, hint);
     case "seq":
       return inferSeq(t, e, hint);
     case "record":

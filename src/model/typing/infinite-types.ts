@@ -14,7 +14,7 @@ export function requireFinite(t: Inference, at: ast.Node, type: Type, what: stri
 }
 
 /** Explains why a type has infinitely many values, as a clause after "is not finite". Undefined for a finite type. */
-function whyInfinite(t: Inference, type: Type): string | undefined {
+export function whyInfinite(t: Inference, type: Type): string | undefined {
   const pruned = t.types.prune(type);
   switch (pruned.kind) {
     case "int":

@@ -112,7 +112,7 @@ function inferSides(t: Inference, left: ast.Expr, right: ast.Expr): readonly [Ty
 
 function isLiteral(e: ast.Expr): boolean {
   if (e.kind === "paren") return isLiteral(e.inner);
-  return ["none", "set", "seq", "function", "record", "tuple"].includes(e.kind);
+  return ["none", "set", "seq", "function", "entries", "record", "tuple"].includes(e.kind);
 }
 
 function inferEquality(t: Inference, e: ast.ExprNode<"binary">): Type {

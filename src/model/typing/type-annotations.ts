@@ -53,15 +53,19 @@ function typeOfAnnotation(t: Inference, type: ast.TypeExpr): Type {
       return { kind: "seq", of: inferAnnotation(t, type.of), max: type.max };
     case "functionType": {
       const key = inferAnnotation(t, type.key);
-      requireFiniteKeys(t, type.key, key, "the key of a function");
-      return { kind: "function", key, value: inferAnnotation(t, type.value) };
+      const value = inferAnnotation(t, type.value);
+      const hint = `for a map whose keys can be missing, declare \`K -> V?\` and start with \`[]\`; or ${BOUND_HINT}`;
+      if (value.kind !== "option") requireFinite(t, type.key, key, "the key of a total function", hint);
+      return { kind: "function", key, value };
     }
   }
 }
 
-/** The key type must be finite: a function has a value for each key, and a channel a mailbox. */
+const BOUND_HINT = "use a range, such as `0..9`, for `int`, and give a sequence a `max`";
+
+/** The key type must be finite: a channel has a mailbox for each key. */
 export function requireFiniteKeys(t: Inference, at: ast.Node, key: Type, what: string): void {
-  requireFinite(t, at, key, what, "use a range, such as `0..9`");
+  requireFinite(t, at, key, what, BOUND_HINT);
 }
 
 export function declareType(t: Inference, d: ast.TypeDeclaration): void {

@@ -47,10 +47,17 @@ export function unbounded(type: Type): Type {
   return type.kind === "range" ? INT : type;
 }
 
+export interface Meeting {
+  readonly literal: ast.Expr;
+  readonly type: Extract<Type, { kind: "function" }>;
+}
+
 /** Unifies types by binding their type variables. Ranges count as `int`, and `T?` as T. */
 export class Unifier {
   readonly #bindings = new Map<number, Type>();
   #next = 0;
+  /** The function types that literals have met, and that have other keys than the literal. See maps.ts. */
+  readonly meetings: Meeting[] = [];
 
   fresh(): TypeVariable {
     return { kind: "unknown", id: this.#next++ };
@@ -91,10 +98,39 @@ export class Unifier {
     if (a.kind === "option") return this.unify(a.of, b.kind === "option" ? b.of : b);
     if (b.kind === "option") return this.unify(a, b.of);
     if (isNumeric(a)) return isNumeric(b);
-    if (!hasSameConstructor(a, b)) return false;
+    if (!hasSameConstructor(a, b)) return this.#meet(a, b);
     const others = partsOf(b);
     const equal = partsOf(a).map((part, i) => this.unify(part, others[i] ?? part));
-    return !equal.includes(false);
+    return !equal.includes(false) && (a.kind !== "function" || this.#meet(a, b));
+  }
+
+  /**
+   * True for two functions, whose keys are unified, unless only one has open keys: such functions are never equal.
+   * Notes the literals that would fit with the keys of the other side.
+   */
+  #meet(a: Type, b: Type): boolean {
+    const areFunctions = a.kind === "function" && b.kind === "function";
+    if (areFunctions && this.isSame(a.key, b.key)) return true;
+    const isFitting = areFunctions && this.#hasSameOpenParts(a.key, b.key);
+    for (const [own, type] of [
+      [a, b],
+      [b, a],
+    ] as const) {
+      const literal = "origin" in own ? own.origin : undefined;
+      // The keys of `[k in S: e]` are those of S, if that is no error.
+      if (literal !== undefined && type.kind === "function" && (literal.kind !== "function" || !isFitting))
+        this.meetings.push({ literal, type });
+    }
+    return isFitting;
+  }
+
+  /** True if two unified types have `int` and sequences without `max` at the same places. */
+  #hasSameOpenParts(left: Type, right: Type): boolean {
+    const [a, b] = [this.nonOptional(left), this.nonOptional(right)];
+    if (a.kind === "unknown" || b.kind === "unknown") return true;
+    const isOpen = (type: Type): boolean => type.kind === "int" || (type.kind === "seq" && type.max === undefined);
+    const others = partsOf(b);
+    return isOpen(a) === isOpen(b) && partsOf(a).every((part, i) => this.#hasSameOpenParts(part, others[i] ?? part));
   }
 
   #bind(unknown: TypeVariable, type: Type): boolean {
@@ -129,9 +165,12 @@ export class Unifier {
   }
 
   #joinParts(a: Type, b: Type): Type | undefined {
-    if (!hasSameConstructor(a, b)) return undefined;
+    if (!hasSameConstructor(a, b)) {
+      this.#meet(a, b);
+      return undefined;
+    }
     if (a.kind === "function" && b.kind === "function") {
-      const value = this.unify(a.key, b.key) ? this.join(a.value, b.value) : undefined;
+      const value = this.unify(a.key, b.key) && this.#meet(a, b) ? this.join(a.value, b.value) : undefined;
       return value && this.#preferOriginal({ ...a, key: this.#joinKeys(a.key, b.key), value }, a, b);
     }
     const others = partsOf(b);

@@ -1,6 +1,7 @@
 import type { Datum } from "../../values/datum.js";
 import { hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
+import { withSameKeys } from "../sparse-maps.js";
 import { type Context, fitWidths, PADDING, type Row, sum, type Table, widest } from "./blocks.js";
 import { type Cell, cellOf, limit, MAX_ROWS, type Mark, markElements, widthOfCell } from "./cell.js";
 import { entriesOf, fieldOf, fieldsOf, isBlank, KIND, Shape } from "./shape.js";
@@ -39,8 +40,9 @@ export function elementList(part: Part, context: Context): Table {
   const hasIndex = keys === undefined && role !== "channel" && shape.is("seq");
   const collect = (heading: string, value: Datum | undefined, before: Datum | undefined): readonly Entry[] => {
     if (!hasForm(value, "function")) return collectionEntries(value, before, hasIndex ? undefined : heading);
-    const old = entriesOf(before);
-    return [...entriesOf(value)].flatMap(([key, each]) => collect(`${heading}[${key}]`, each, old.get(key)));
+    const [now, earlier] = withSameKeys(value, before ?? null);
+    const old = entriesOf(earlier);
+    return [...entriesOf(now)].flatMap(([key, each]) => collect(`${heading}[${key}]`, each, old.get(key)));
   };
   const all = collect("", part.read(context.state), part.read(context.before));
   const entries = role === "channel" ? countEqual(all) : all;

@@ -25,7 +25,7 @@ import type { Workers } from "./workers.js";
 
 /** The search in the head of a checkpoint. */
 export interface SavedSearch {
-  /** The code's fingerprint and its layout of states. Undefined if saved by c39dd7a, which has the current layout. */
+  /** The code's fingerprint and its layout of states. Undefined if saved by c39dd7a: see `firstLayout`. */
   readonly code?: string | undefined;
   readonly layout?: StoredLayout | undefined;
   /** Bytes of a state. */

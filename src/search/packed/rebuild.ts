@@ -43,7 +43,7 @@ function rebuildFrom(parts: SearchParts, saved: SavedSearch, from: SavedBytes, r
   const storage = model.storage?.();
   if (storage === undefined) throw from.damaged("its search is stored in another form");
   const take: Take = (into) => from.take(into);
-  const { layout = storage.layout, heap } = saved;
+  const { layout = storage.firstLayout(), heap } = saved;
   const { state: width, batch } = workers.plan;
   if (saved.state !== 8 * Math.ceil(layout.packed / 2)) throw new Unreadable("its states have another length");
   const now = workers.heapStart === undefined ? noNodes : new HeapNodes(workers);

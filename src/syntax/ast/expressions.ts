@@ -55,7 +55,12 @@ export interface ExprOf {
   none: object;
   name: { readonly text: string };
   /** A definition, a built-in, a variant, or a process if it is left of `.` or `at`. */
-  call: { readonly callee: Name; readonly arguments: readonly Expr[] };
+  call: {
+    readonly callee: Name;
+    readonly arguments: readonly Expr[];
+    /** The names before the arguments of `Append(term: 1, leader: 2)`. */
+    readonly fields?: readonly Name[];
+  };
   enabled: { readonly step: StepReference };
   taken: { readonly step: StepReference };
   /** `m[k]`; several keys are one tuple key. */
@@ -87,6 +92,12 @@ export interface ExprOf {
   set: { readonly elements: readonly Expr[] };
   /** `[p in S, q in T: e]` */
   function: { readonly binders: readonly Binder[]; readonly body: Expr };
+  /** `[a: 1, b: 2]`. `rest` is a last entry `_: e`, the value of all other keys. */
+  entries: {
+    readonly entries: readonly (Node & { readonly key: Expr; readonly value: Expr })[];
+    readonly rest: (Node & { readonly value: Expr }) | undefined;
+  };
+  /** `[]` is also the empty map. */
   seq: { readonly elements: readonly Expr[] };
   record: { readonly fields: readonly { readonly name: Name; readonly value: Expr }[] };
   tuple: { readonly items: readonly Expr[] };

@@ -160,6 +160,11 @@ export const expressions: EverystepActionDict<Expr> = {
   Call_values(callee, _open, list, _close) {
     return exprNode(this, "call", { callee: nameOf(callee), arguments: listOf(list).map(exprOf) });
   },
+  Call_fields(callee, _open, list, _close) {
+    const fields = listOf(list).map((field) => nameOf(field.child(0)));
+    const values = listOf(list).map((field) => exprOf(field.child(2)));
+    return exprNode(this, "call", { callee: nameOf(callee), arguments: values, fields });
+  },
   Name(name) {
     return exprNode(this, "name", { text: nameText(name) });
   },
@@ -179,6 +184,18 @@ export const expressions: EverystepActionDict<Expr> = {
   },
   Bracket_seq(_open, elements, _close) {
     return exprNode(this, "seq", { elements: listOf(elements).map(exprOf) });
+  },
+  Bracket_entries(_open, list, others, _close) {
+    const entries = listOf(list).map((entry) => ({
+      key: exprOf(entry.child(0)),
+      value: exprOf(entry.child(2)),
+      span: spanOf(entry),
+    }));
+    const [rest] = others.children.map((each) => each.child(1));
+    return exprNode(this, "entries", { entries, rest: rest && { value: exprOf(rest.child(2)), span: spanOf(rest) } });
+  },
+  Bracket_others(_open, rest, _close) {
+    return exprNode(this, "entries", { entries: [], rest: { value: exprOf(rest.child(2)), span: spanOf(rest) } });
   },
   Brace_empty(_open, _close) {
     return exprNode(this, "set", { elements: [] });

@@ -3,6 +3,7 @@ import type { Binder, Expr, ExprNode, Pattern, StepReference, Template, Update }
 import { levelOf } from "../operator-precedence.js";
 import { PrintContext } from "./context.js";
 import { bracketed, commaSeparated, isOpened } from "./lists.js";
+import { allEntries, entriesDoc, namedFieldsDoc } from "./maps.js";
 import { align, type Doc, group, isBroken, join, line, nest, render } from "./pretty-printer.js";
 import { typeDoc } from "./types.js";
 
@@ -22,6 +23,7 @@ function uncommentedDoc(expr: Expr, ctx: PrintContext): Doc {
     case "name":
       return expr.text;
     case "call":
+      if (expr.fields !== undefined) return namedFieldsDoc(expr, expr.fields, ctx);
       return [
         expr.callee.text,
         bracketed("(", expr.arguments, ")", { start: expr.callee.span.end, end: expr.span.end }, ctx, exprDoc),
@@ -81,6 +83,8 @@ function uncommentedDoc(expr: Expr, ctx: PrintContext): Doc {
       return bracketed("{", expr.elements, "}", expr.span, ctx, exprDoc);
     case "seq":
       return bracketed("[", expr.elements, "]", expr.span, ctx, exprDoc);
+    case "entries":
+      return entriesDoc(expr, ctx);
     case "tuple":
       return bracketed("(", expr.items, ")", expr.span, ctx, exprDoc);
     case "record":
@@ -119,10 +123,12 @@ function isOpenedOnSameLine(expr: Expr, ctx: PrintContext): boolean {
     case "set":
     case "seq":
       return isOpened(expr.elements, expr.span, ctx);
+    case "entries":
+      return isOpened(allEntries(expr), expr.span, ctx);
     case "tuple":
       return isOpened(expr.items, expr.span, ctx);
     case "call":
-      return isOpened(expr.arguments, { start: expr.callee.span.end, end: expr.span.end }, ctx);
+      return isOpened(expr.fields ?? expr.arguments, { start: expr.callee.span.end, end: expr.span.end }, ctx);
     case "record":
       return isOpened(
         expr.fields.map(({ name }) => name),

@@ -174,7 +174,7 @@ export function malformedSentences(failure: ParseFailure): readonly Repair[] {
   return [{ diagnostic, edits: [replace(token.span, '""')] }];
 }
 
-/** `Req(n: 1, m: 2)` as a value or a pattern. Reports print values with these names, and people copy whole values. */
+/** `Req(n: 1, m: 2)` as a pattern, or with only some names. Reports print values with these names, and people copy whole values. */
 export function namedFields(failure: ParseFailure): readonly Repair[] {
   const variant = failure.at(-2).text === "(" ? failure.at(-3) : undefined;
   if (

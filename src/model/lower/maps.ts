@@ -1,0 +1,49 @@
+import type * as ast from "../../syntax/ast.js";
+import { isSparse } from "../ir/sizes.js";
+import type * as ir from "../ir.js";
+import { asKind, type Context } from "./context.js";
+import { lowerExpr, type NodeBase } from "./expressions.js";
+
+/** `[]` */
+export function emptyMap(node: NodeBase): ir.Expr {
+  return { kind: "entries", ...node, base: undefined, entries: [] };
+}
+
+/** Returns `[p in S: e]`. A sparse map that is `none` on a whole type is `[]`, which enumerates nothing. */
+export function functionNode(binders: readonly ir.Binder[], body: ir.Expr, node: NodeBase): ir.Expr {
+  const isEmpty = isSparse(node.type) && isNone(body) && isOverKeys(binders, asKind(node.type, "function").key);
+  return isEmpty ? emptyMap(node) : { kind: "function", ...node, binders, body };
+}
+
+function isNone(expr: ir.Expr): boolean {
+  return expr.kind === "literal" && expr.value === null;
+}
+
+/** True if the sets of the binders are types, and each choice from them is a key. */
+function isOverKeys(binders: readonly ir.Binder[], keys: ir.Type): boolean {
+  const sets = binders.flatMap(({ patterns, set }) => patterns.map(() => set));
+  const parts = sets.length > 1 && keys.kind === "tuple" ? keys.items : [keys];
+  return parts.length === sets.length && parts.every((part, at) => isTypeWithin(sets[at], part));
+}
+
+function isTypeWithin(set: ir.Expr | undefined, keys: ir.Type): boolean {
+  if (set?.kind !== "domain" && set?.kind !== "interval") return false;
+  // Only an interval with constant bounds has a range as the type of its elements.
+  const { of } = asKind(set.type, "set");
+  if (of.kind === "range") return keys.kind === "range" && keys.low <= of.low && of.high <= keys.high;
+  return set.kind === "domain" && JSON.stringify(of) === JSON.stringify(keys);
+}
+
+/** Lowers `[a: 1, b: 2, _: 0]`. The value after `_` makes a function on all keys, which the entries change. */
+export function lowerEntries(expr: ast.ExprNode<"entries">, node: NodeBase, context: Context): ir.Expr {
+  const entries = expr.entries.map(({ key, value }) => ({
+    key: lowerExpr(key, context),
+    value: lowerExpr(value, context),
+  }));
+  const rest = expr.rest && lowerExpr(expr.rest.value, context);
+  if (rest === undefined || isNone(rest)) return { kind: "entries", ...node, base: undefined, entries };
+  const { key } = asKind(node.type, "function");
+  const set: ir.Expr = { kind: "domain", type: { kind: "set", of: key }, span: node.span, of: key };
+  const base = functionNode([{ patterns: [{ kind: "wildcard" }], set }], rest, node);
+  return { kind: "entries", ...node, base, entries };
+}
