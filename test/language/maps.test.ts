@@ -267,11 +267,11 @@ describe("shortcuts", () => {
   });
 
   it.each([
-    ["m[B(k)] := 1", "holds"],
-    ["m[B(k)] := 2", "fails after 1"],
+    ["m[{n: k, on: true}] := 1", "holds"],
+    ["m[{n: k, on: true}] := 2", "fails after 1"],
   ])("refinement converts the keys: %s", async (body, verdict) => {
-    const ours = `type Own = B(n: int) | Z\nvar m: Own -> int? = []\naction Put(k in 1..2) { ${body} }`;
-    const theirs = "type Key = Z | B(n: int)\nvar m: Key -> 0..2? = []\naction Put(k in 1..2) { m[B(k)] := 1 }";
+    const ours = `var m: {n: int, on: bool} -> int? = []\naction Put(k in 1..2) { ${body} }`;
+    const theirs = "var m: {on: bool, n: int} -> 0..2? = []\naction Put(k in 1..2) { m[{n: k, on: true}] := 1 }";
     expect(await refinementVerdict(ours, theirs)).toBe(verdict);
   });
 

@@ -84,8 +84,19 @@ export function functionForms(
   const keyed = { 1: g.keyValue(key.sorts[0], of), 2: g.keyValue(key.sorts[1], of) };
   const isPair = key.sorts.length === 2;
   const updated = value.kind === "option" && g.random(3) === 0 ? g.made(value, "none", "none") : of(value);
+  const anyKey = (): Piece => {
+    const [first, second] = [g.keyValue(key.sorts[0], of), g.keyValue(key.sorts[1], of)];
+    return isPair ? g.made(sortOfKey(key), "(a, b)", "($0, $1)", { 0: first, 1: second }) : first;
+  };
+  const listed = (): Piece => {
+    const entry = { 0: anyKey(), 1: of(value) };
+    if (g.random(3) === 0) return one("[a: 1, b: 2]", "[($0): $1, ($2): $3]", { ...entry, 2: anyKey(), 3: updated });
+    if (value.kind !== "option") return one("[a: 1, _: 2]", "[($0): $1, _: $2]", { ...entry, 2: updated });
+    return g.random(3) === 0 ? one("[] as a map", "[]") : one("[a: 1, b: 2]", "[($0): $1]", entry);
+  };
   return [
     () => g.through(sort, depth, scope),
+    () => g.pinnedAs(sort, listed()),
     () =>
       one("m with {[k]: v}", isPair ? "($0 with {[$1, $2]: $3})" : "($0 with {[$1]: $3})", {
         ...{ 0: of(sort), ...keyed, 3: updated },

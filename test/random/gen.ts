@@ -261,7 +261,7 @@ export class Gen implements Types {
       const set = expression(this, { kind: "set", of: sortOfKey(key) }, depth - 1, scope);
       const body = expression(this, value.kind === "option" ? value.of : value, depth, deeper);
       const made = this.made(sort, "[x in S: e] of some keys", "[$x in $0: $1]", { x, 0: set, 1: body });
-      return this.#pinnedAs(sort, made);
+      return this.pinnedAs(sort, made);
     }
     return this.made(sort, "[x in S: e]", `[$x in ${key.sets[0]}: $0]`, {
       x,
@@ -277,7 +277,7 @@ export class Gen implements Types {
     return this.made(sort, "[p in S, q in T: e]", `[$x in ${one}, $y in ${two}: $0]`, { ...names, 0: value });
   }
 
-  #pinnedAs(sort: Sort, value: Piece): Piece {
+  pinnedAs(sort: Sort, value: Piece): Piece {
     const call = this.pinned(sort, 0, { names: [] });
     return this.made(sort, "f(x)", "$f($0)", { f: stringIn(call), 0: value });
   }

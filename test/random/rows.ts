@@ -8,8 +8,8 @@ export const ROWS: Readonly<Record<string, readonly string[]>> = {
     ...["bool", "int", "lo..hi", "a | b | c", "Req(t: T) | Ack", "type Alias = T", "{a: T, b: U}", "{a: {b: T}}"],
     ...["(A, B)", "T?", "set of T", "set of set of T", "set of a large T", "seq of T", "seq of T max n"],
     ...["K -> V", "K -> V?", "symmetric n", "lo..hi of arithmetic", "Req(t: T)"],
-    "lo..hi beyond 32 bits",
     "lo..hi of any constants",
+    ...["lo..hi beyond 32 bits", "K -> V? with open keys"],
   ],
   declarations: [
     ...["const", "assume", "type T = …", "var x: T = e", "= any", "in S", "init"],
@@ -79,6 +79,7 @@ export const ROWS: Readonly<Record<string, readonly string[]>> = {
       "fold",
       "{x in S: p}",
     ],
+    ...["[] as a map", "[a: 1, b: 2]", "[a: 1, _: 2]"],
     ...["{e for x in S}", "{e for x in S, y in T}", "{a, b}", "[x in S: e]", "[x in S: e] of some keys"],
     ...["[p in S, q in T: e]", "[a, b, c]", "{f: e}", "(a, b)", "V", "V(a, b)", "none", "true, false", "integer"],
     ...[

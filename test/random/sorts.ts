@@ -39,6 +39,12 @@ export const BOOL_KEY = key("bool", ["bool", BOOL]);
 export const NODE_KEY = key("Node", ["Node", NODE]);
 const PAIR_KEY = key("(bool, Proc)", ["bool", BOOL], ["Proc", INT]);
 const KEYS: readonly Key[] = [COLOR_KEY, PROC_KEY, BOOL_KEY, NODE_KEY, PAIR_KEY];
+/** Only declared maps have these keys. Their literals range over a few of them. */
+const OPEN_KEYS: ReadonlyMap<Key, Key> = new Map([
+  [PROC_KEY, { ...PROC_KEY, name: "int" }],
+  [PAIR_KEY, { ...PAIR_KEY, name: "(bool, int)" }],
+  [NODE_KEY, key("(Node, int)", ["Node", NODE], ["Proc", INT])],
+]);
 
 export function sortOfKey({ sorts: [first = INT, second] }: Key): Sort {
   return second === undefined ? first : { kind: "tuple", items: [first, second] };
@@ -217,9 +223,16 @@ export function keys({ hasNodes }: Pick<Types, "hasNodes">): readonly Key[] {
   return KEYS.filter((each) => hasNodes || each !== NODE_KEY);
 }
 
-export function functionType(types: Types, value: Declared, of = oneOf(types.random, keys(types))): Declared {
+export function functionType(types: Types, value: Declared, chosen?: Key): Declared {
+  const of = chosen ?? oneOf(types.random, keys(types));
+  const mayBeOpen = chosen === undefined && types.random(3) > 0;
   const count = of.sorts.length === 2 ? 4 : of === COLOR_KEY ? 3 : 2;
   const isPartial = value.sort.kind !== "option" && types.random(3) === 0;
+  const open = isPartial && mayBeOpen ? OPEN_KEYS.get(of) : undefined;
+  if (open !== undefined) {
+    const map = type("K -> V? with open keys", `${open.name} -> ($t0)?`, { t0: value.type });
+    return declared({ kind: "function", key: open, value: optional(value.sort) }, map, Infinity, undefined, [value]);
+  }
   const text = `${of.name} -> ${isPartial ? "($t0)?" : "($t0)"}`;
   const sort: Sort = { kind: "function", key: of, value: isPartial ? { kind: "option", of: value.sort } : value.sort };
   const size = (value.size + (isPartial ? 1 : 0)) ** count;
