@@ -102,7 +102,8 @@ export class ValueGrower extends Chance {
     return this.one<ast.Expr>(
       ...leaves,
       () => ({ kind: "call", callee: this.name(), arguments: several(), span }),
-      () => ({ kind: "taken", step: this.step(depth - 1), span }),
+      // `taken step` before a name would be the name `taken` and the start of a declaration.
+      () => ({ kind: "paren", inner: { kind: "taken", step: this.step(depth - 1), span }, span }),
       () => ({ kind: "enabled", step: this.step(depth - 1), span }),
       () => ({ kind: "index", target: tight(), keys: several(), span }),
       () => ({ kind: "field", target: tight(), name: this.word(), span }),
