@@ -39,7 +39,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
   const r = new NameResolver(spec);
   const all = declareGlobals(r);
   const isPlain = parts.every(({ names }) => [...names].every(([written, unique]) => written === unique));
-  const scopes = parts.map((part) => (parts.length === 1 && isPlain ? all : scopeOf(r, part, parts, all)));
+  const scopes = parts.map((part) => (parts.length === 1 && isPlain ? all : scopeOf(r, part, parts)));
   const globals = scopes.at(-1) ?? all;
   const eachPart = parts.map((part, at) => ({ ...part, scope: scopes[at] ?? all }));
   for (const { declarations, scope } of eachPart) for (const d of declarations) resolveDeclaration(r, scope, d);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { check, compile } from "../../src/index.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
 import { readLab } from "../../src/lab/read-lab.js";
 import { builtins } from "../../src/model/symbols.js";
@@ -45,9 +46,20 @@ describe("the name of a built-in function", () => {
     await expectOutcome(text("total"), "holds");
   });
 
+  it("is hidden only in the files that see the definition under that name", async () => {
+    const read = () => "spec L\ndef head(s) = last(s)\ndef second(s) = head(s)\ndef count(s) = len(s)";
+    const text = `import "l.steps" as L\ndef len(s) = 7
+invariant I: L.second([1, 2]) == 2 and head([1, 2]) == 1 and L.count([1]) == 1 and len([1]) == 7`;
+    const { claims } = await check(present(compile(specOf(text), { read }).model));
+    expect(claims.find(({ name }) => name === "I")?.status).toBe("holds");
+  });
+
   it("is renamed apart from the calls, and never so that it takes them over", () => {
     const service = createLanguageService();
-    service.open("file:///a.steps", "spec T\nvar head: 0..1 = head([0])\ndef f(s) = last(s)\ninvariant I: head == f([0])");
+    service.open(
+      "file:///a.steps",
+      "spec T\nvar head: 0..1 = head([0])\ndef f(s) = last(s)\ninvariant I: head == f([0])",
+    );
     const renamed = service.rename("file:///a.steps", { line: 1, character: 5 }, "front");
     expect("changes" in renamed && renamed.changes["file:///a.steps"]).toHaveLength(2);
     service.open("file:///b.steps", "spec T\ndef f(s) = last(s)\ninvariant I: head([0, 0]) == f([0, 0])");

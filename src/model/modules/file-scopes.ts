@@ -7,8 +7,8 @@ import { type Part, rename } from "./flatten.js";
 
 /* Each file sees its own names and those of the files that it imports directly, as it writes them. */
 
-/** Returns the outermost scope of a file, and reports clashes in it. `all` has the names of the flattened spec. */
-export function scopeOf(r: NameResolver, part: Part, parts: readonly Part[], all: Scope): Scope {
+/** Returns the outermost scope of a file, and reports clashes in it. */
+export function scopeOf(r: NameResolver, part: Part, parts: readonly Part[]): Scope {
   const scope = new Scope(undefined);
   const origins = new Map<string, ast.ImportDeclaration>();
   const add = ({ names, exports }: Part, via: ast.ImportDeclaration | undefined): void => {
