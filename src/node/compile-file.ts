@@ -18,8 +18,6 @@ export interface SpecOptions {
 export interface FileCompilation extends Compilation {
   /** The text of the spec, then those of the files it refers to. */
   readonly texts: readonly string[];
-  /** The texts of the files it refers to, by their paths from the spec; undefined for one that cannot be read. */
-  readonly others: ReadonlyMap<string, string | undefined>;
 }
 
 /**
@@ -41,20 +39,17 @@ export function createFileCompiler(
   stored?: readonly StoredFile[],
 ): (options: Omit<SpecOptions, "root">) => FileCompilation {
   const texts = [text];
-  const others = new Map<string, string | undefined>();
   const disk = createFileReader(path, root, readText);
   const reader = stored === undefined ? disk : storedReader(stored, disk);
   const read = (name: string): string => {
-    others.set(name, undefined);
     const found = reader(name);
     texts.push(found);
-    others.set(name, found);
     return found;
   };
   const compile = createCompiler(text, { name: path, read: Object.assign(read, { identify: reader.identify }) });
   return ({ model, constants, warn }) => {
     const compilation = compile({ model, constants, atomicity: warn?.includes("atomicity") ?? false });
-    return { ...compilation, texts, others };
+    return { ...compilation, texts };
   };
 }
 

@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { findChromium, launch } from "../../explorer/test/browser.js";
-import { expectState, expectText, expectVerdict } from "../../explorer/test/open-browser.js";
+import { expectState, expectText, expectVerdict, poll } from "../../explorer/test/open-browser.js";
 import { builtCommand, everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { VOTING, writeFiles } from "../support/imports.js";
@@ -84,13 +84,14 @@ model five with N = 5 { holds Same }
   it("grades a lab with its imports", async () => {
     const folder = votingFolder();
     const lab = VOTING["specs/vote.steps"].replace("invariant", "// @answer uses Q.isQuorum, voted\ninvariant");
-    writeFiles(folder, { "specs/vote.steps": lab });
+    writeFiles(folder, { "specs/vote.steps": `${lab}done when true\n` });
     const page = await open(await explore(folder));
+    await expectText(page, ".lab .verdict strong").toBe("Not solved");
     await page.locator(".cm-line", { hasText: "invariant Open: true" }).click();
     await page.keyboard.press("End");
     await page.keyboard.insertText(" and not Q.isQuorum(voted)");
     await page.keyboard.press("Control+Enter");
-    await page.getByText("your answer passes every model").waitFor();
+    await poll(() => page.locator(".lab .verdict").allTextContents()).toEqual([expect.stringMatching(/^Solved/)]);
   });
 
   it("opens a folder, and passes on a link and a page that outlive its files", async () => {
