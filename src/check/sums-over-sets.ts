@@ -148,16 +148,26 @@ class Sums {
     const text = ({ span }: Expr): string => this.#model.source.slice(span);
     const [target] = set.kind === "builtin" ? set.arguments : [];
     if (inside.size > 0) return sumText(ANY);
-    if (target !== undefined) return sumOfValuesText(text(target), this.#isTaken);
-    if (set.kind === "set") return `(${set.elements.map(text).join(" + ")})`;
+    const operand = (part: Expr): string => (isPath(text(part)) ? text(part) : `(${text(part)})`);
+    if (target !== undefined) return sumOfValuesText(text(target), operand(target), this.#isTaken);
+    if (set.kind === "set") return `(${set.elements.map(operand).join(" + ")})`;
     if (set.kind !== "map" || !isNumber(set.element.type)) return sumText(ANY);
     const [pattern, ...others] = set.binders.flatMap(({ patterns }) => patterns);
     if (pattern?.kind !== "binding" || others.length > 0) return sumText(ANY);
-    return sumText({ element: pattern.binding.name, set: text(present(set.binders[0]).set), value: text(set.element) });
+    // The text of a set that a `when` selects from begins with the name.
+    const element = pattern.binding.name;
+    const elements = text(present(set.binders[0]).set).replace(new RegExp(`^${element}\\s+in\\b\\s*`), "");
+    return sumText({ element, set: elements, value: text(set.element) });
   }
 }
 
 const ANY: SumParts = { element: "x", set: "S", value: "…" };
+
+/** True for a text that has no operator outside of brackets, such as `f[x + 1].at`. */
+function isPath(text: string): boolean {
+  const shorter = text.replace(/[([{][^()[\]{}]*[)\]}]/g, "");
+  return shorter === text ? /^[\w.']*$/.test(text) : isPath(shorter);
+}
 
 function hasDistinctLiterals(elements: readonly Expr[]): boolean {
   if (elements.length < 2) return true;

@@ -2,6 +2,7 @@ import { type Diagnostic, error, joinCode, joinList, suggestionHint, warning } f
 import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { type AnySymbol, declarationNote, describeKind, firstNote } from "../symbols.js";
+import { claimUse } from "./suggested-uses.js";
 
 /* E06xx: claims, models, refinement. */
 
@@ -18,7 +19,7 @@ export function unknownInModel(
   if (kind === "constraint") return error("E0602", span, message, { hint });
   return error("E0601", span, message, {
     notes: declarationNote(symbol),
-    hint: symbol?.kind === "definition" ? `to claim it, write \`invariant Name: ${text}\`` : hint,
+    hint: symbol?.kind === "definition" ? `declare \`${claimUse(symbol)}\`, and write \`Name\` here` : hint,
   });
 }
 
@@ -58,7 +59,10 @@ export function temporalOutside(span: Span, operator: string, where: string, via
   const message = `${where} cannot use temporal operators: \`${operator}\` is only allowed in \`property\``;
   return error("E0607", span, message, {
     notes: declarationNote(via),
-    hint: operator === "always" ? "an `invariant` is checked in every state, so leave `always` out" : undefined,
+    hint:
+      operator === "always" && where === "an `invariant`"
+        ? "if it applies to the whole condition, leave `always` out; otherwise declare a `property`"
+        : undefined,
   });
 }
 

@@ -14,6 +14,7 @@ import {
   type MacroSymbol,
   type ProcessSymbol,
 } from "../symbols.js";
+import { callText, mailboxUse, processUse } from "./suggested-uses.js";
 import { actionHint } from "./taken.js";
 
 /* E02xx: names. */
@@ -106,13 +107,19 @@ function labelsHint(label: ast.Name, process: ProcessSymbol): string | undefined
   return suggestionHint(label.text, labels) ?? (labels.length > 9 ? undefined : `its labels are ${joinCode(labels)}`);
 }
 
-export function unknownLocal(name: ast.Name, process: ProcessSymbol, suggestion: string | undefined): Diagnostic {
+/** `instance`: the process as the spec writes it. */
+export function unknownLocal(
+  name: ast.Name,
+  process: ProcessSymbol,
+  suggestion: string | undefined,
+  instance = processUse(process),
+): Diagnostic {
   const isLabel = process.labelIndices.has(name.text);
   return error("E0206", name.span, `\`${process.name}\` has no local variable \`${name.text}\``, {
     hint: isLabel
-      ? `\`${name.text}\` is a label: write \`${processUse(process)} at ${name.text}\``
+      ? `\`${name.text}\` is a label: write \`${instance} at ${name.text}\``
       : PROGRAM_COUNTER_NAMES.includes(name.text)
-        ? `to test where it is, use \`at\`: \`${processUse(process)} at label\``
+        ? `to test where it is, use \`at\`: \`${instance} at label\``
         : didYouMean(suggestion, name.text),
   });
 }
@@ -145,19 +152,16 @@ function valueHint(symbol: AnySymbol): string | undefined {
   }
 }
 
-export function processUse(process: ProcessSymbol): string {
-  return process.parameter === undefined ? process.name : `${process.name}(${process.parameter.name})`;
-}
-
 /** `P(i) == cs` for `P(i) at cs`. */
 export function comparedProcess(
   span: Span,
   process: ProcessSymbol,
   instance: string,
   label: string | undefined,
+  isNegated: boolean,
 ): Diagnostic {
   return error("E0207", span, `\`${process.name}\` is a process: to test where it is, use \`at\``, {
-    hint: `write \`${instance} at ${label ?? "label"}\``,
+    hint: `write \`${isNegated ? "not " : ""}${instance} at ${label ?? "label"}\``,
   });
 }
 
@@ -256,9 +260,9 @@ export function notAssignable(span: Span, symbol: AnySymbol): Diagnostic {
 function assignHint(symbol: AnySymbol): string | undefined {
   switch (symbol.kind) {
     case "const":
-      return "to change it, declare it with `var`";
+      return `to change it, declare it as a variable: \`var ${symbol.name}: T = …\``;
     case "channel":
-      return `\`send … to ${symbol.name}\` and \`receive … from ${symbol.name}\` change a channel`;
+      return `\`send … to ${mailboxUse(symbol)}\` and \`receive … from ${mailboxUse(symbol)}\` change a channel`;
     case "definition":
       return "a definition is computed from variables: assign those";
     case "binding":
@@ -312,7 +316,7 @@ export function notAChannel(
     hint:
       didYouMean(suggestion, text.replaceAll("`", "")) ??
       (symbol?.kind === "variable"
-        ? `to send messages, declare a channel: \`channel ${symbol.name} of T\``
+        ? `declare it as a channel: \`channel ${symbol.name} of T\`, or with keys \`channel ${symbol.name}: K of T\``
         : undefined),
   });
 }
@@ -340,7 +344,7 @@ export function repeatedField(name: ast.Name, first: Span): Diagnostic {
  * arguments.
  */
 export function stepArguments(span: Span, symbol: AnySymbol, parameters: readonly string[], given: number): Diagnostic {
-  const use = parameters.length === 0 ? symbol.name : `${symbol.name}(${parameters.join(", ")})`;
+  const use = callText(symbol.name, parameters);
   const names = joinCode(parameters);
   const has =
     parameters.length === 0 ? "has no parameter" : `has the parameter${parameters.length === 1 ? "" : "s"} ${names}`;
@@ -368,9 +372,10 @@ export function argumentCount(span: Span, symbol: AnySymbol, use: string, expect
 
 /** The use of a macro as an expression. */
 export function macroAsValue(span: Span, symbol: MacroSymbol): Diagnostic {
+  const parameters = symbol.declaration.parameters.map(({ name }) => name.text);
   return error("E0224", span, `\`${symbol.name}\` is a macro: it stands for statements and has no value`, {
     notes: declarationNote(symbol),
-    hint: `use it as a statement; a definition with a value is \`def ${symbol.name} = e\``,
+    hint: `use it as a statement; a definition with a value is \`def ${callText(symbol.name, parameters)} = e\``,
   });
 }
 

@@ -8,6 +8,12 @@ export function shortText(e: ast.Expr): string | undefined {
   return text === undefined || text.length > 30 ? undefined : text;
 }
 
+/** Returns the text of an expression that `[…]` or `.f` follows. */
+export function targetText(e: ast.Expr): string {
+  const text = shortText(e) ?? "…";
+  return e.kind === "binary" || e.kind === "with" ? `(${text})` : text;
+}
+
 /** Returns "`x`", or "this" for an expression too long to quote. */
 export function quote(e: ast.Expr): string {
   const text = shortText(e);

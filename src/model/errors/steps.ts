@@ -15,7 +15,7 @@ import { unknownLabel } from "./names.js";
 
 export function noFirstLabel(span: Span, process: ast.Name): Diagnostic {
   return error("E0501", span, `the first statement of \`${process.text}\` needs a label: a process starts at a label`, {
-    hint: "write `start:` before it",
+    hint: "write a label before it, such as `start:`",
   });
 }
 

@@ -94,9 +94,9 @@ export function notFinite(span: Span, what: string, type: string, reason: string
   return error("E0308", span, `${what} needs a finite type, and ${type} is not finite${reason}`, { hint });
 }
 
-export function noneNotPossible(span: Span, but: string): Diagnostic {
+export function noneNotPossible(span: Span, but: string, hint?: string): Diagnostic {
   return error("E0309", span, `\`none\` is not possible here: ${but}`, {
-    hint: "for a value that can be missing, declare the type `T?`",
+    hint: hint ?? "for a value that can be missing, declare the type `T?`",
   });
 }
 
@@ -129,20 +129,22 @@ export function orderOfSymmetric(span: Span, what: string, type: string, instead
 
 /**
  * `target`: the variable, or part of one, that several iterations write, or that one reads and others write. `name`:
- * the loop variable of the `for`; undefined if it is a pattern.
+ * the loop variable of the `for`; undefined if it is a pattern. `outer`: the part of `target` that has a meaning before
+ * the loop.
  */
 export function sharedInSymmetricFor(
   target: ast.Expr,
   access: "written" | "read",
   name: string | undefined,
   type: string,
+  outer: ast.Expr,
 ): Diagnostic {
   const key = name === undefined ? "a name for the whole value" : `\`${name}\``;
   const why = "otherwise the result could depend on their order";
-  const was = shortText(target) === undefined ? "" : `, as in \`let was = ${shortText(target)}\``;
+  const was = shortText(outer) === undefined ? "" : `, as in \`let was = ${shortText(outer)}\``;
   const hint =
     access === "written"
-      ? `${why}: assign ${quote(target)} once, outside the \`for\``
+      ? `${why}: assign ${quote(outer)} once, outside the \`for\``
       : `${why}: read it before the \`for\`${was}`;
   return error(
     "E0314",

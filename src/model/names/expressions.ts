@@ -9,11 +9,11 @@ import {
   notAProcess,
   notAValue,
   notCallable,
-  processUse,
   stepCalled,
 } from "../errors/names.js";
 import { quote, shortText } from "../errors/quote-expression.js";
 import { nameAcrossLabel } from "../errors/steps.js";
+import { processUse } from "../errors/suggested-uses.js";
 import { type AnySymbol, builtins, isValue, type ProcessSymbol } from "../symbols.js";
 import { calleeOf } from "./builtin-names.js";
 import { reportRepeatedFields, resolveSelectingPattern, withPattern } from "./patterns.js";
@@ -191,7 +191,7 @@ function resolveField(r: NameResolver, context: NameContext, e: ast.ExprNode<"fi
     return;
   }
   resolveProcess(r, context, e.target, process);
-  const local = resolveLocal(r, e.name, process);
+  const local = resolveLocal(r, e.name, process, shortText(e.target));
   if (local !== undefined) r.read.add(local);
 }
 
@@ -244,6 +244,7 @@ function resolveBinary(r: NameResolver, context: NameContext, e: ast.ExprNode<"b
   }
   const names = e.right.kind === "set" ? e.right.elements : [e.right];
   const isEachLabel = names.every((name) => process.labelIndices.has(shortText(name) ?? ""));
+  const isNegated = e.operator === "!=" || e.operator === "not in";
   const label = isEachLabel ? shortText(e.right) : undefined;
-  r.report(comparedProcess(e.span, process, shortText(e.left) ?? processUse(process), label));
+  r.report(comparedProcess(e.span, process, shortText(e.left) ?? processUse(process), label, isNegated));
 }

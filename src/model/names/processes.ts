@@ -59,11 +59,16 @@ export function labelIn(r: NameResolver, context: NameContext, name: string): Pr
   return candidates.find((process) => process.labelIndices.has(name));
 }
 
-export function resolveLocal(r: NameResolver, name: ast.Name, process: ProcessSymbol): LocalSymbol | undefined {
+export function resolveLocal(
+  r: NameResolver,
+  name: ast.Name,
+  process: ProcessSymbol,
+  instance?: string,
+): LocalSymbol | undefined {
   const local = process.locals.find((l) => l.name === name.text);
   if (local === undefined) {
     const candidates = process.locals.map((each) => each.name);
-    r.report(unknownLocal(name, process, suggest(name.text, candidates)));
+    r.report(unknownLocal(name, process, suggest(name.text, candidates), instance));
   }
   return local;
 }

@@ -10,7 +10,8 @@ import {
   unmapped,
   unreadableAbstract,
 } from "../errors/claims.js";
-import { processUse, stepArguments } from "../errors/names.js";
+import { stepArguments } from "../errors/names.js";
+import { processUse } from "../errors/suggested-uses.js";
 import { parseOnce } from "../modules/load.js";
 import type { ProcessSymbol, Resolution, ResolvedSpec } from "../symbols.js";
 import { resolveExpression } from "./expressions.js";

@@ -3,8 +3,9 @@ import type * as ast from "../../syntax/ast.js";
 import { declarationsOf } from "../../syntax/visit.js";
 import { unknownMacro } from "../errors/imports.js";
 import { assignedFromOutside, notAChannel, notAssignable, targetNotAssignable, unknownName } from "../errors/names.js";
-import { quote } from "../errors/quote-expression.js";
+import { quote, shortText } from "../errors/quote-expression.js";
 import { gotoUnknown } from "../errors/steps.js";
+import { processUse } from "../errors/suggested-uses.js";
 import { argumentNotAssignable, valueParameterAssigned } from "../errors/var-parameters.js";
 import { pathsOf, pathsThrough } from "../steps/labels.js";
 import { type AnySymbol, isVarParameter, type MacroSymbol } from "../symbols.js";
@@ -117,7 +118,8 @@ function resolveTarget(r: NameResolver, context: NameContext, target: ast.Expr):
         resolveTarget(r, context, target.target);
       } else {
         resolveProcess(r, context, target.target, process);
-        r.report(assignedFromOutside(target.span, process, target.name.text, process === context.process));
+        const isOwn = process === context.process && shortText(target.target) === processUse(process);
+        r.report(assignedFromOutside(target.span, process, target.name.text, isOwn));
       }
       return;
     }

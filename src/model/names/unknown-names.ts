@@ -1,6 +1,7 @@
 import { suggest } from "../../suggest.js";
 import type * as ast from "../../syntax/ast.js";
 import { bareLocal, notAValue, unknownName } from "../errors/names.js";
+import { shortText } from "../errors/quote-expression.js";
 import { type AnySymbol, builtins, isValue } from "../symbols.js";
 import { builtinNamed } from "./builtin-names.js";
 import type { NameContext, NameResolver } from "./scope.js";
@@ -20,7 +21,8 @@ export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast
   }
   const candidates = [...context.scope.visible()].filter(isValue).map((symbol) => symbol.name);
   const suggestion = foreignValue(e.text) ?? suggest(e.text, [...candidates, "true", "false", "none"]);
-  r.report(unknownName(e.span, e.text, suggestion, outOfScopeHint(r, context, e.text) ?? valueHint(e.text)));
+  const advice = outOfScopeHint(r, context, e.text) ?? parameterHint(r, context, e.text) ?? valueHint(e.text);
+  r.report(unknownName(e.span, e.text, suggestion, advice));
 }
 
 export function reportUnknownFunction(r: NameResolver, context: NameContext, e: ast.ExprNode<"call">): void {
@@ -49,6 +51,14 @@ function outOfScopeHint(r: NameResolver, context: NameContext, name: string): st
       return `\`${name}\` ends with the block that binds it: to keep its value, use a local \`var\` of the process`;
   }
   return undefined;
+}
+
+/** Returns how to bind the parameter of a process outside all processes. Other hints write it, as in `P(i) at cs`. */
+function parameterHint(r: NameResolver, context: NameContext, name: string): string | undefined {
+  const owner = [...r.processes.values()].find(({ parameter }) => parameter?.name === name);
+  if (owner?.declaration.parameter === undefined || context.process !== undefined) return undefined;
+  const set = shortText(owner.declaration.parameter.set) ?? "S";
+  return `it is the parameter of \`${owner.name}\`: bind it here, as in \`forall ${name} in ${set}: …\``;
 }
 
 /** Returns what to write for a name of other languages. */

@@ -1,7 +1,7 @@
 import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { rangeIn, variantsIn } from "../../syntax/visit.js";
-import { quote, shortText } from "../errors/quote-expression.js";
+import { quote, shortText, targetText } from "../errors/quote-expression.js";
 import {
   fieldNotShared,
   fieldOfSeveralTypes,
@@ -16,6 +16,7 @@ import {
 import type { Type } from "../typed-spec.js";
 import { inferLocal } from "./calls.js";
 import type { Inference } from "./context.js";
+import { freeName, isTaken } from "./error-hints.js";
 import { check, checkDeclared, infer } from "./expressions.js";
 import { takeAsMap } from "./maps.js";
 import { requireField } from "./records.js";
@@ -84,7 +85,7 @@ function inferIndexLater(
         t.settlePart(target, result, read(resolved.of));
       } else {
         t.types.unify(result, ERROR_TYPE);
-        t.report(notIndexable(target, t.describe.value(resolved), indexHint(resolved, target)));
+        t.report(notIndexable(target, t.describe.value(resolved), indexHint(t, resolved, target)));
       }
     },
     () => t.report(undeterminedType(target, quote(target), "declare its type: a function `K -> V` or a `seq of T`")),
@@ -103,13 +104,20 @@ export function unifyKeys(t: Inference, given: Type, expected: Type, span: Span)
     t.report(wrongKeys(span, `\`${t.describe.text(given)}\``, `\`${t.describe.text(expected)}\``));
 }
 
-function indexHint(type: Type, target: ast.Expr): string | undefined {
+function indexHint(t: Inference, type: Type, target: ast.Expr): string | undefined {
   const text = shortText(target) ?? "…";
   if (type.kind === "set")
     return `to test membership, write \`x in ${text}\`; for the number of elements, \`size(${text})\``;
-  if (type.kind === "tuple") return "to read the parts of a tuple, write `let (a, b) = …`";
+  if (type.kind === "tuple") return tupleHint(t, type.items);
   if (type.kind === "record") return "to read a field of a record, write `r.f`";
   return undefined;
+}
+
+function tupleHint(t: Inference, items: readonly Type[]): string {
+  const taken = isTaken(t);
+  const names: string[] = [];
+  for (const _ of items) names.push(freeName(["a", "b", "c", "d", "e"], (word) => taken(word) || names.includes(word)));
+  return `to read the parts of a tuple, write \`let (${names.join(", ")}) = …\``;
 }
 
 /** Checks the keys between `[` and `]` against the key type of the function `target`. */
@@ -165,14 +173,27 @@ function inferFieldOf(t: Inference, name: ast.Name, target: ast.Expr, type: Type
   return undefined;
 }
 
+const SIZE_NAMES = /^(len|length|size|count|card|cardinality)$/i;
+
 function fieldHint(t: Inference, name: ast.Name, target: ast.Expr, type: Type): string | undefined {
+  const [field, text] = [name.text, shortText(target) ?? "…"];
   const isType = target.kind === "name" && t.symbol(target)?.kind === "type";
-  if (isType) return `write a variant without its type: \`${name.text}\``;
-  if (type.kind === "seq") return `for the length of a sequence, write \`len(${shortText(target) ?? "…"})\``;
-  if (type.kind === "set") return `for the number of elements, write \`size(${shortText(target) ?? "…"})\``;
+  if (isType && t.resolved.globals.get(field)?.kind === "variant")
+    return `write a variant without its type: \`${field}\``;
+  if (type.kind === "seq" || type.kind === "set") {
+    const { kind } = t.types.nonOptional(type.of);
+    if (type.kind === "seq" && kind === "record" && !SIZE_NAMES.test(field))
+      return `for a field of an element, write \`${targetText(target)}[…].${field}\``;
+    if ((type.kind === "seq" ? /^(head|tail|last)$/ : /^(min|max|sum)$/).test(field))
+      return `write \`${field}(${text})\``;
+    if (!SIZE_NAMES.test(field)) return undefined;
+    return type.kind === "seq"
+      ? `for the length of a sequence, write \`len(${text})\``
+      : `for the number of elements, write \`size(${text})\``;
+  }
   if (type.kind === "variants") return "to read the fields of a variant, use `match` or `let V(x) = …`";
   if (type.kind === "function") return "to read a value of a function, write `f[k]`";
-  if (type.kind === "tuple") return "to read the parts of a tuple, write `let (a, b) = …`";
+  if (type.kind === "tuple") return tupleHint(t, type.items);
   return undefined;
 }
 

@@ -70,6 +70,7 @@ function checkSequence(t: Inference, e: ast.Expr, but: string, element: Type | u
 }
 
 function sizeHint(but: string): string {
+  if (but.startsWith("`append`")) return "to add an element to a set, write `S union {x}`";
   return but.startsWith("`len`")
     ? "for the number of elements of a set, write `size(…)`"
     : "a set has no order: choose an element with `pick x in S { … }` or `the x in S: …`";

@@ -11,7 +11,7 @@ import type {
 } from "../symbols.js";
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
 import { TypeDescriber } from "./describe-types.js";
-import { conversionHint } from "./error-hints.js";
+import { conversionHint, sameValueHint } from "./error-hints.js";
 import type { LateMaps } from "./maps.js";
 import type { OrderedType } from "./order.js";
 import { ERROR_TYPE, isLiteralType, mapParts, seqOf, Unifier } from "./unify.js";
@@ -142,13 +142,18 @@ export class Inference {
     if (e.kind === "paren") {
       this.reportMismatch(e.inner, actual, expected, but);
     } else if (e.kind === "none") {
-      this.report(noneNotPossible(e.span, but));
+      const needed = this.types.prune(expected);
+      const hint = needed.kind === "function" ? sameValueHint(this, e, actual, needed) : undefined;
+      this.report(noneNotPossible(e.span, but, hint));
     } else if (
       e.kind === "name" &&
       this.symbol(e)?.kind === "type" &&
       this.types.nonOptional(expected).kind !== "set"
     ) {
-      this.report(typeAsValue(e, but, `to choose one of its values, write \`pick x in ${e.text} { … }\``));
+      const hint =
+        `write \`pick x in ${e.text} { … }\` in a step, \`forall x in ${e.text}: …\` in a condition, ` +
+        `or \`var x: T in ${e.text}\` for initial values`;
+      this.report(typeAsValue(e, but, hint));
     } else {
       this.report(mismatch(e, this.describe.value(actual), but, conversionHint(this, e, actual, expected)));
     }

@@ -1,6 +1,6 @@
 import type * as ast from "../../syntax/ast.js";
 import { patternText } from "../../syntax/print/expressions.js";
-import { shortText } from "../errors/quote-expression.js";
+import { shortText, targetText } from "../errors/quote-expression.js";
 import type { Type } from "../typed-spec.js";
 import type { Inference } from "./context.js";
 import { symmetricTypeIn, whyInfinite } from "./infinite-types.js";
@@ -14,12 +14,14 @@ import { isNumeric } from "./unify.js";
 /** For `sum(f)`: returns the expression that adds all values. */
 export function addEachHint(t: Inference, e: ast.Expr, type: Type): string | undefined {
   if (type.kind !== "function" || !isNumeric(t.types.nonOptional(type.value))) return undefined;
-  return `to add all its values, write \`${sumOfValuesText(shortText(e) ?? "f", isTaken(t))}\``;
+  return `to add all its values, write \`${sumOfValuesText(shortText(e) ?? "…", targetText(e), isTaken(t))}\``;
 }
 
-/** Declared names are taken everywhere. */
-function isTaken({ resolved }: Inference): (word: string) => boolean {
-  return (word) => resolved.globals.has(word);
+/** Declared names and labels are taken everywhere. Bound names count as taken everywhere, too. */
+export function isTaken({ resolved: { globals, symbolOf, processes } }: Inference): IsTaken {
+  const others = [...processes.values()].flatMap((p) => [...p.labelIndices.keys(), ...p.locals.map((l) => l.name)]);
+  const names = new Set([...globals.keys(), ...[...symbolOf.values()].map(({ name }) => name), ...others]);
+  return (word) => names.has(word);
 }
 
 /** For a `fold` that adds numbers over a `symmetric` type: returns the `sum` of them. */
@@ -39,8 +41,9 @@ export function sumInsteadHint(fold: ast.ExprNode<"fold">): string | undefined {
 /** For `fold` and `for`: returns an iteration over the keys. */
 export function iterateKeysHint(t: Inference, e: ast.Expr, type: Type): string | undefined {
   if (type.kind !== "seq" && (type.kind !== "function" || symmetricTypeIn(t, type.key) !== undefined)) return undefined;
-  const text = shortText(e) ?? "f";
-  return `iterate over its keys with \`for k in domain(${text})\`, and read each value with \`${text}[k]\``;
+  const key = freeName(KEY_NAMES, isTaken(t));
+  const loop = `for ${key} in domain(${shortText(e) ?? "…"})`;
+  return `iterate over its keys with \`${loop}\`, and read each value with \`${targetText(e)}[${key}]\``;
 }
 
 /** Returns a hint for a sequence where a set is needed. `range` has equal elements once, so it does not count them. */
@@ -59,26 +62,25 @@ export function conversionHint(t: Inference, e: ast.Expr, actual: Type, expected
     case "set":
       return toSetHint(t, e, given, needed.of, text);
     case "seq":
-      if (e.kind === "set") return `for a sequence, write \`[${text.slice(1, -1)}]\``;
+      if (e.kind === "set") return `for a sequence, write \`[${withoutBrackets(text)}]\``;
       if (given.kind === "set" || !t.types.unify(given, needed.of)) return indexHint(t, e, given, needed);
       return `for a sequence with one element, write \`[${text}]\``;
     case "function": {
       const [keys, key] = [t.describe.text(needed.key), t.types.prune(needed.key)];
       const hasFiniteKeys = whyInfinite(t, key) === undefined;
-      const isSet =
-        hasFiniteKeys && (t.describe.aliases.has(key) || ["bool", "range", "variants", "symmetric"].includes(key.kind));
+      const isSet = hasFiniteKeys && isSetByName(t, key);
+      const k = freeName(KEY_NAMES, isTaken(t));
       if (e.kind === "set" && e.elements.length === 0)
         return t.types.prune(needed.value).kind === "option" ? "for the empty map, write `[]`" : undefined;
       if (given.kind === "seq" || given.kind === "record")
-        return `for a function, write \`[key: value, …]\`${isSet ? ` or \`[k in ${keys}: …]\`` : ""}`;
+        return `for a function, write \`[key: value, …]\`${isSet ? ` or \`[${k} in ${keys}: …]\`` : ""}`;
       if (
         given.kind === "function" &&
         hasFiniteKeys !== (whyInfinite(t, given.key) === undefined) &&
         t.types.unify(given.key, key)
       )
-        return `the keys differ; to copy the entries, write \`[k in domain(${text}): ${text}[k]]\``;
-      if (!hasFiniteKeys || !t.types.unify(given, needed.value)) return undefined;
-      return `for a function with this value for each key, write \`[${isSet ? `k in ${keys}` : "_"}: ${text}]\``;
+        return `the keys differ; to copy the entries, write \`[${k} in domain(${text}): ${targetText(e)}[${k}]]\``;
+      return sameValueHint(t, e, given, needed);
     }
     default:
       if (isNumeric(needed) && given.kind === "set") return `for its number of elements, write \`size(${text})\``;
@@ -87,9 +89,31 @@ export function conversionHint(t: Inference, e: ast.Expr, actual: Type, expected
   }
 }
 
+function withoutBrackets(text: string): string {
+  return text.replace(/^[[{]|[\]}]$/g, "");
+}
+
+/** Returns a hint for a single value where a function is needed, or a function of functions. */
+export function sameValueHint(t: Inference, e: ast.Expr, given: Type, needed: Type): string | undefined {
+  const literal = (type: Type, taken: IsTaken): string | undefined => {
+    if (type.kind !== "function" || whyInfinite(t, type.key) !== undefined) return undefined;
+    const [key, value, name] = [t.types.prune(type.key), t.types.prune(type.value), freeName(KEY_NAMES, taken)];
+    const fits = e.kind === "none" ? value.kind === "option" : t.types.unify(given, value);
+    const inner = fits ? (shortText(e) ?? "…") : literal(value, (word) => word === name || taken(word));
+    return inner && `[${isSetByName(t, key) ? `${name} in ${t.describe.text(key)}` : "_"}: ${inner}]`;
+  };
+  const text = literal(needed, isTaken(t));
+  return text && `for a function with this value for each key, write \`${text}\``;
+}
+
+/** True if the text of a finite type is also the set of its values. */
+function isSetByName(t: Inference, type: Type): boolean {
+  return t.describe.aliases.has(type) || ["bool", "range", "variants", "symmetric"].includes(type.kind);
+}
+
 function toSetHint(t: Inference, e: ast.Expr, given: Type, of: Type, text: string): string | undefined {
   if (isMadeOfTypes(t, e)) return `to use a type as the set of its values, give it a name: \`type T = ${text}\``;
-  if (e.kind === "seq") return `for a set, write \`{${text.slice(1, -1)}}\``;
+  if (e.kind === "seq") return `for a set, write \`{${withoutBrackets(text)}}\``;
   if (given.kind === "seq") return `for the set of its elements, write \`range(${text})\``;
   if (given.kind === "function")
     return `for the set of its keys, write \`domain(${text})\`; for the set of its values, \`range(${text})\``;
@@ -107,7 +131,7 @@ function isMadeOfTypes(t: Inference, e: ast.Expr): boolean {
 export function indexHint(t: Inference, e: ast.Expr, actual: Type, needed: Type): string | undefined {
   const given = t.types.nonOptional(actual);
   if (given.kind !== "function" || !t.types.unify(given.value, needed)) return undefined;
-  return `for its value at a key, write \`${shortText(e) ?? "…"}[…]\``;
+  return `for its value at a key, write \`${targetText(e)}[…]\``;
 }
 
 /* Expressions that add each of several numbers. `sum(S)` takes a set, where equal numbers are one element. */
@@ -122,8 +146,10 @@ export interface SumParts {
 /** True if a proposed expression must not bind the word, because no name may hide another. */
 export type IsTaken = (word: string) => boolean;
 
+const KEY_NAMES = ["k", "i", "j"] as const;
+
 /** Returns the first free word, or the first word with a number appended. */
-function freeName(words: readonly [string, ...string[]], isTaken: IsTaken): string {
+export function freeName(words: readonly [string, ...string[]], isTaken: IsTaken): string {
   const found = words.find((word) => !isTaken(word));
   for (let number = 2; ; number++) {
     const name = found ?? `${words[0]}${number}`;
@@ -135,7 +161,8 @@ export function sumText({ element, set, value }: SumParts): string {
   return `sum(${value} for ${element} in ${set})`;
 }
 
-export function sumOfValuesText(target: string, isTaken: IsTaken): string {
-  const key = freeName(["k", "i"], isTaken);
-  return sumText({ element: key, set: `domain(${target})`, value: `${target}[${key}]` });
+/** `target`: the text of `whole`, in parentheses if `[…]` needs them. */
+export function sumOfValuesText(whole: string, target: string, isTaken: IsTaken): string {
+  const key = freeName(KEY_NAMES, isTaken);
+  return sumText({ element: key, set: `domain(${whole})`, value: `${target}[${key}]` });
 }

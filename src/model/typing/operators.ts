@@ -95,9 +95,12 @@ function inferAddition(t: Inference, e: ast.ExprNode<"binary">, but: string): Ty
 
 function collectionHint(t: Inference, operator: ast.BinaryOperator, type: Type): string | undefined {
   const { kind } = t.types.nonOptional(type);
-  if (kind === "seq") return "to join sequences, write `s ++ t`";
+  if (kind === "seq" && operator === "+") return "to join sequences, write `s ++ t`; for one element, `append(s, x)`";
+  if (kind === "seq") return "to remove the element at position i, write `s[1..i - 1] ++ s[i + 1..len(s)]`";
   if (kind !== "set") return undefined;
-  return operator === "+" ? "to join sets, write `a union b`" : "for the difference of two sets, write `a \\ b`";
+  return operator === "+"
+    ? "to join sets, write `a union b`; for one element, `a union {x}`"
+    : "for the difference of two sets, write `a \\ b`; for one element, `a \\ {x}`";
 }
 
 /** Infers the types of both sides. A side that needs a hint, such as a literal, is inferred second. */
@@ -124,11 +127,12 @@ function inferEquality(t: Inference, e: ast.ExprNode<"binary">): Type {
   const type = comparedType(t, e.left, right) ?? comparedType(t, e.right, left);
   if (type === undefined)
     t.report(incomparable(e.span, e.operator, t.describe.value(left), t.describe.value(right), comparisonHint(t, e)));
-  else
-    t.report(
-      typeAsValue(type, `\`${e.operator}\` compares it with a single value`, "to test membership, write `x in S`"),
-    );
+  else t.report(typeAsValue(type, `\`${e.operator}\` compares it with a single value`, membershipHint(e)));
   return BOOL;
+}
+
+function membershipHint({ operator }: ast.ExprNode<"binary">): string {
+  return `to test membership, write \`x ${operator === "!=" ? "not in" : "in"} S\``;
 }
 
 function isTypeName(t: Inference, e: ast.Expr): boolean {
@@ -146,7 +150,7 @@ function comparisonHint(t: Inference, e: ast.ExprNode<"binary">): string | undef
   if (left.kind === "seq" && right.kind === "set") return sequenceHint(e.left, e.right);
   if (left.kind === "set" && right.kind === "seq") return sequenceHint(e.right, e.left);
   const isSetOf = (set: Type, element: Type) => set.kind === "set" && t.types.unify(set.of, element);
-  if (isSetOf(right, left) || isSetOf(left, right)) return "to test membership, write `x in S`";
+  if (isSetOf(right, left) || isSetOf(left, right)) return membershipHint(e);
   return indexHint(t, e.left, left, right) ?? indexHint(t, e.right, right, left);
 }
 
@@ -184,16 +188,17 @@ function inferMembership(t: Inference, e: ast.ExprNode<"binary">): Type {
         e.left,
         t.describe.value(left),
         `the elements of the set are ${t.describe.text(of)}`,
-        subsetHint(t, left, of),
+        subsetHint(t, left, of, e.operator === "not in"),
       ),
     );
   }
   return BOOL;
 }
 
-function subsetHint(t: Inference, left: Type, of: Type): string | undefined {
+function subsetHint(t: Inference, left: Type, of: Type, isNegated: boolean): string | undefined {
   const set = t.types.nonOptional(left);
-  return set.kind === "set" && t.types.unify(set.of, of) ? "to test for a subset, write `a subset of b`" : undefined;
+  if (set.kind !== "set" || !t.types.unify(set.of, of)) return undefined;
+  return `to test for a subset, write \`${isNegated ? "not " : ""}a subset of b\``;
 }
 
 /** Returns a replacement for a value of this type, which is no set. Undefined if the general hint is best. */

@@ -47,7 +47,7 @@ function checkPaths(t: Inference, loop: For, pattern: ast.Pattern, type: string)
   const outer: Names = { keys: new Set(name === undefined || own === undefined ? [] : [own]), places: new Map() };
   const reported = new Set<AnySymbol | undefined>();
   const report = (e: ast.Expr, { root }: Place, access: "written" | "read") => {
-    if (!reported.has(root)) t.report(sharedInSymmetricFor(e, access, name, type));
+    if (!reported.has(root)) t.report(sharedInSymmetricFor(e, access, name, type, outerPart(t, loop, e)));
     reported.add(root);
   };
   const written = new Set<AnySymbol>();
@@ -96,6 +96,18 @@ function eachExpanded(
     const use = [...[macro, ...keys].map(({ name }) => name), ...roots].join();
     if (!visited.has(use)) eachExpanded(t, body, { keys, places }, visit, visited.add(use));
   }
+}
+
+/** Returns the longest start of a path `x[k].f` whose names are all bound before the loop. */
+function outerPart(t: Inference, loop: For, e: ast.Expr): ast.Expr {
+  const isInner = (part: ast.Expr): boolean => {
+    const symbol = t.symbol(part);
+    if (symbol?.kind !== "binding") return false;
+    return symbol.node.span.start >= loop.span.start || e.span.start < loop.span.start;
+  };
+  return (e.kind === "index" || e.kind === "field") && allExpressions([e]).some(isInner)
+    ? outerPart(t, loop, e.target)
+    : e;
 }
 
 function targetOf(s: ast.Statement): ast.Expr | undefined {

@@ -17,6 +17,7 @@ import type { Edit } from "./repaired-text.js";
  *     …  ⋮              any tokens with balanced brackets: on one line, on several
  *     $x  $w=pick/for  $p…   a name, a token, tokens that the other fields may repeat; `$p|`: with bars for commas
  *     ^  ^^             zero tokens, at the start of a statement, of a declaration
+ *     &                 zero tokens, not at the start of a line
  *     !                 zero tokens, where parsing fails; otherwise it fails in the phrase or directly after it
  *     «…»               the message is about this part of the phrase
  *
@@ -52,7 +53,7 @@ export function parseMistake(row: string): CommonMistake {
 }
 
 interface PatternPart {
-  readonly kind: "token" | "line" | "lines" | "statement" | "declaration" | "failure";
+  readonly kind: "token" | "line" | "lines" | "statement" | "declaration" | "inline" | "failure";
   readonly texts: readonly string[];
   readonly name: string | undefined;
   /** True if no blank may separate it from the part before. */
@@ -68,6 +69,7 @@ interface TokenPattern {
 const ANCHORS: Readonly<Record<string, PatternPart["kind"]>> = {
   "^": "statement",
   "^^": "declaration",
+  "&": "inline",
   "!": "failure",
 };
 
@@ -144,6 +146,8 @@ function endsOf(failure: ParseFailure, part: PatternPart, index: number, isLast:
         : [];
     case "declaration":
       return failure.isFirstOnLine(distance) && failure.depthAt(distance) === 0 ? [index] : [];
+    case "inline":
+      return failure.isFirstOnLine(distance) ? [] : [index];
     case "failure":
       return distance === 0 ? [index] : [];
     case "token":

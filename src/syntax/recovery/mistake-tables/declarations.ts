@@ -12,7 +12,7 @@ export const DECLARATIONS: readonly string[] = [
   "var «$x» : seq of $t… ! # var $x: seq of $t = []  # var x: seq of T # " +
     "E0128 the variable `$x` needs an initial value # for the empty sequence, write `= []`",
   "var «$x» : $k… -> $t… ! # var $x: $k -> $t = 0  # var x: S -> T # " +
-    "E0128 the variable `$x` needs an initial value # write a value for each key, such as `= [k in $k: 0]`",
+    "E0128 the variable `$x` needs an initial value # write a value for each key: `= [k in $k: …]`",
   "var «$x» : $t… ! # var $x: $t = 0  # var x: T # " +
     "E0128 the variable `$x` needs an initial value # " +
     "write `= e` for one value, `= any` for any value of its type, or `in S`",
@@ -31,7 +31,7 @@ export const DECLARATIONS: readonly string[] = [
     "E0133 the parameter `$i` needs a set to range over # for a single process, write `process $p { … }`",
   "process $p ( $a… «, $b…» ) # process $p($a) # process P(i in S, j in S) { skip } # " +
     "E0129 a process has one parameter # " +
-    "for two parameters, name a type of pairs: `type Pair = (A, B)`",
+    "declare `type Pair = (A, B)`, write `process $p(pair in Pair)`, and in a step `let (a, b) = pair`",
   "def $f $p… «{» $b⋮ } # def $f = 0 # def f(x) { x } # " +
     "E0132 the value of a definition is one expression after `=` # " +
     "write `def $f(…) = e`; braces are for statements: `def $f(…) { x := e }`",
@@ -47,7 +47,7 @@ export const DECLARATIONS: readonly string[] = [
   "$f «( $i… )» := # $f[$i] := # f(1) := 2 # E0141 for an element of `$f`, write square brackets: `$f[…]`",
   "$p ( $i… ) . $x # x # P(1).x := 2 # " +
     "E0142 a process can assign only its own local variables, by their plain names # " +
-    "`P(i).x` can be read everywhere, but not assigned",
+    "inside the process, write `$x := …`; if other processes write it too, declare it as a `var` of the spec",
   "$f=append ( $q… , $e… ) # skip # append(q, 1) # " +
     "E0143 an expression is not a statement # to change `$q`, write `$q := append($q, $e)`",
   "$f ( $a… ) # skip # f(1) # " +

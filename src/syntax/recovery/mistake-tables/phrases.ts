@@ -100,7 +100,7 @@ export const PHRASES: readonly string[] = [
     "E0124 write the value before the set # write `$ours`",
   "$f ( $e… «for» $b… ) # $f($e) # n := size(x for x in S) # " +
     "E0124 only `sum`, `union`, `min` and `max` take a value for each element # write `$f({$e for $b})`",
-  "$s=:=/= $a… «if» $p… else $b… # $s if $p then $a else $b # n := 1 if n == 2 else 3 # " +
+  "$s=:=/= $a… & «if» $p… else $b… # $s if $p then $a else $b # n := 1 if n == 2 else 3 # " +
     "E0124 for a choice between two values, write `if p then a else b`",
   "$f=max/min/size/sum/powerset { $a… } # $f({$a}) # n := max{1, 2}",
 
@@ -134,11 +134,11 @@ export const PHRASES: readonly string[] = [
 
   // Assignments
   "«$x '» =/:=/== # $x := # n' = n + 1 # " + "E0124 in a step, write an assignment instead of `'` # write `$x := …`",
-  "$x «$o=+/-/* ~=» # $x := $x $o # n += 1 # E0124 there is no `$0` # write `$ours …`",
-  "^ $x [ $k… ] «$o=+/-/* ~=» # $x[$k] := $x[$k] $o # g[1] += 1 # E0124 there is no `$0` # write `$ours …`",
-  "] «$o=+/-/* ~=» # ] :=  # f[1] += 1 # E0124 there is no `$0` # write `x := x $o …`",
-  "^ $x [ $k… ] «++» # $x[$k] := $x[$k] + 1 # f[1]++ # E0124 there is no `$0` # write `$ours`",
-  "^ $x [ $k… ] «--» # $x[$k] := $x[$k] - 1 # f[1]-- # E0124 there is no `$0` # write `$ours`",
+  "^ $x… «$o=+/-/* ~=» # $x := $x $o # g[1] += 1 # E0124 there is no `$0` # write `$ours (…)`",
+  "$x «$o=+/-/* ~=» # $x := $x $o # when n < 3  n += 1 # E0124 there is no `$0` # write `$ours (…)`",
+  "] «$o=+/-/* ~=» # ] :=  # when n < 3  f[1] += 1 # E0124 there is no `$0` # write `x := x $o (…)`",
+  "^ $x… «++» # $x := $x + 1 # f[1]++ # E0124 there is no `$0` # write `$ours`",
+  "^ $x… «--» # $x := $x - 1 # f[1]-- # E0124 there is no `$0` # write `$ours`",
   "$x «++» # $x := $x + 1 # n++ # E0124 there is no `$0` # write `$ours`",
   "$x «--» # $x := $x - 1 # n-- # E0124 there is no `$0` # write `$ours`",
   "^ «$x , … := …» # skip # n, m := m, n # " +
@@ -148,7 +148,8 @@ export const PHRASES: readonly string[] = [
   "^ «( $x… , $y… ) := …» # skip # (n, m) := (m, n) # " +
     "E0129 an assignment can have only one variable on its left # " +
     "to swap two values, write `let old = x  x := y  y := old`",
-  "x := $a… «if» $p… # x := $a # n := 1 if n == 2 # E0124 there is no `if` after a statement # write `if p { x := e }`",
+  "x := $a… & «if» $p… # x := $a # n := 1 if n == 2 # " +
+    "E0124 there is no `if` after a statement # write `if p { x := e }`",
 
   // Values
   "$o=:=/= «if $p… { $a… } else { $b… }» # := if $p then $a else $b # n := if n == 1 { 2 } else { 3 } # " +

@@ -33,6 +33,8 @@ export const SIGNS: readonly string[] = [
   "! =/:= # == # when n = 1 # E0122 compare values with `==`, not with `$0`",
   "! =/==/: # := # n = 1 # E0122 assign a variable with `:=`, not with `$0`",
   "! :=/==/: # = # def f == 1 # E0122 declare with `=`, not with `$0`",
+  "$w=invariant/property/reachable/possible/constraint $x «==» # $w $x: # invariant I == n < 4 # " +
+    "E0122 # if `$x` begins the condition, put a name before it: `$w Name: $x == …`",
   "! =/:=/== # : # invariant I = n < 4 # E0122",
   "! -> # => # invariant I: n == 1 -> n < 2 # E0123 for implication, write `=>`; `->` is for types of functions",
   "! => # -> # var f: S => T = [x in S: 1] # E0123 for the type of a function, write `->`; `=>` is implication",

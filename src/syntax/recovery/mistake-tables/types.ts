@@ -2,11 +2,11 @@
 
 export const VARIANTS: readonly string[] = [
   "^^ type $t = «enum { $v=x , $w… }» # type $t = «$v | $w|» # type C = enum { red, green } # " +
-    "E0147 variants are separated by `|` # write `type T = $v | $w|`",
+    "E0147 variants are separated by `|` # write `type $t = $v | $w|`",
   "^^ type $t = «{ $v=x , $w… }» # type $t = «$v | $w|» # type C = {red, green} # " +
-    "E0147 variants are separated by `|` # write `type T = $v | $w|`",
+    "E0147 variants are separated by `|` # write `type $t = $v | $w|`",
   "^^ type $t = «$v , $w…» # type $t = «$v | $w|» # type C = red, green # " +
-    "E0147 variants are separated by `|` # write `type T = $v | $w|`",
+    "E0147 variants are separated by `|` # write `type $t = $v | $w|`",
   "= «|» # = # type C = | red | green # E0116 there is no `|` before the first variant",
   "$t :: $v # $v # c := C::red # E0149 write a variant without its type: `$v`",
   "$v «{ $f : $a… }» # $v($f: $a) ‖ $v($a) # type M = Req {n: int} # E0149 write the fields of `$v` in parentheses",
