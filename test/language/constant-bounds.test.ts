@@ -58,6 +58,12 @@ invariant I: size(Node) == 3 and len(c) <= 2 and Squares[3] == 9`,
       "holds",
     ));
 
+  it("is the key of a function whose literal has no declared type", () =>
+    expectOutcome(
+      `${CONSTANTS}const N = len(P)\ndef zero = [i in 1..N: 0]\nvar f: 1..N -> 0..1 = zero\ninvariant I: f == zero`,
+      "holds",
+    ));
+
   it("follows models and constants that are passed in, also for queries", async () => {
     const text = `${PERIODS}model two with Period = [1, 2] { holds I }`;
     const statesOf = async (constants = {}) => {

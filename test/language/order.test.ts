@@ -28,6 +28,7 @@ invariant I: quorum in {{}, {1, 2}}`;
     ["seq of 0..1 max 2", "seq of -5..5 max 40", "[], [1], [0, 1], [1, 0]"],
     ["{b: 0..1?, a: 0..1}", "{a: int, b: int?}", "{a: 1, b: none}, {a: 1, b: 0}, {a: 0, b: 1}"],
     ["(set of 1..2, bool)", "(set of 0..70, bool)", "({2}, false), ({2}, true), ({1, 2}, false)"],
+    ["int -> bool?", "int -> bool?", "[], [1: false], [1: true], [1: true, 2: false]"],
     ["bool -> 0..2", "bool -> int", "[k in bool: 0], [k in bool: if k then 2 else 0], [k in bool: 1]"],
   ])("of `%s` and `%s` is the same in both engines", async (one, other, values) => {
     const text = `${TYPES}const V: seq of (${one}) = [${values}]
