@@ -105,6 +105,13 @@ const CASES: readonly (readonly [title: string, definitions: string, invariant: 
     "pick2(min(x, 3))",
   ],
   [
+    "maps with open keys",
+    `def counts(s: seq of int): int -> int? =
+      if s == [] then [] else let m = counts(tail(s)): m with {[head(s)]: match m[head(s)] { none: 1, k: k + 1 }}
+    def fill(n: int, m: int -> int?): int -> int? = if n == 0 then m else fill(n - 1, m with {[1000 * n]: n})`,
+    "counts([7, x, 7, 7]) == [7: 3, x: 1] and domain(fill(x, [])) == {1000 * k for k in 1..x}",
+  ],
+  [
     "lazy sets",
     `def thin(n: int, all) = {s in powerset(0..2): s in all and (n == 0 or s \\ {n} in thin(n - 1, all) and n not in s)}`,
     "forall s in thin(min(x, 2), powerset(0..2)): s intersect 1..x == {}",
