@@ -139,7 +139,9 @@ const WITHOUT_ROW: readonly string[] = [
   // The tests of these forms follow them.
   "types cannot be united",
   "a recursive `def`",
-  "if they differ",
+  "for the empty map",
+  "to copy the entries",
+  "whose keys can be missing",
   "`import ",
   "`taken ",
   "`taken` needs",

@@ -70,8 +70,8 @@ export function conversionHint(t: Inference, e: ast.Expr, actual: Type, expected
       const hasFiniteKeys = whyInfinite(t, key) === undefined;
       const isSet = hasFiniteKeys && isSetByName(t, key);
       const k = freeName(KEY_NAMES, isTaken(t));
-      if (e.kind === "set" && e.elements.length === 0)
-        return t.types.prune(needed.value).kind === "option" ? "for the empty map, write `[]`" : undefined;
+      if (e.kind === "set" && e.elements.length === 0 && t.types.prune(needed.value).kind === "option")
+        return "for the empty map, write `[]`";
       if (given.kind === "seq" || given.kind === "record")
         return `for a function, write \`[key: value, …]\`${isSet ? ` or \`[${k} in ${keys}: …]\`` : ""}`;
       if (
