@@ -16,7 +16,7 @@ const random = [
 
 /** Slow tests of random, long and deeply nested texts. */
 const texts = [
-  "test/diagnostics/fuzz.test.ts",
+  "test/diagnostics/{advice,fuzz}.test.ts",
   "test/lab/labs.test.ts",
   "test/language/{growth,lists}.test.ts",
   "test/model/mutated.test.ts",
