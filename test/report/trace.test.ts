@@ -181,7 +181,7 @@ describe("a behaviour", () => {
       state(undefined, [table(1), boxes(1), at("a", "a", "b")]),
       state(step("P", [1], { kind: "label", from: "a", to: "b" }), [table(2), boxes(2), at("b", "a", "b")]),
     ];
-    expect(formatTraceLines({ variables, states }, { style: plain, full: true }).slice(8)).toEqual([
+    expect(formatTraceLines({ variables, states }, { style: plain, full: true }).slice(7)).toEqual([
       "  2  P(1): a → b",
       "         m = [0: Yes,",
       "       *      1: Yes,",

@@ -174,7 +174,7 @@ export function malformedSentences(failure: ParseFailure): readonly Repair[] {
   return [{ diagnostic, edits: [replace(token.span, '""')] }];
 }
 
-/** `Req(n: 1, m: 2)` as a pattern, or with only some names. Reports print values with these names, and people copy whole values. */
+/** `Req(n: 1, m: 2)` as a pattern, or with only some names. People copy these names from reports. */
 export function namedFields(failure: ParseFailure): readonly Repair[] {
   const variant = failure.at(-2).text === "(" ? failure.at(-3) : undefined;
   if (
@@ -191,7 +191,7 @@ export function namedFields(failure: ParseFailure): readonly Repair[] {
     else if (failure.at(at).text === "," && failure.at(at + 1).kind === "word" && failure.at(at + 2).text === ":")
       fields.push(at + 1);
   }
-  const message = `the fields of \`${variant.text}\` are written in order, without their names`;
+  const message = `here the fields of \`${variant.text}\` are written in order, without their names`;
   const edits = fields.map((field) => remove(failure.span(field, field + 1)));
   return [{ diagnostic: error("E0149", failure.span(-1, 0), message), edits }];
 }
