@@ -102,8 +102,8 @@ export class ValueGrower extends Chance {
     return this.one<ast.Expr>(
       ...leaves,
       () => ({ kind: "call", callee: this.name(), arguments: several(), span }),
-      // `taken step` before a name would be the name `taken` and the start of a declaration.
-      () => ({ kind: "paren", inner: { kind: "taken", step: this.step(depth - 1), span }, span }),
+      // `taken` is a name before a declaration, and among statements before what may call an imported macro.
+      () => ({ kind: "paren", inner: { kind: "taken", step: { ...this.step(0), arguments: [] }, span }, span }),
       () => ({ kind: "enabled", step: this.step(depth - 1), span }),
       () => ({ kind: "index", target: tight(), keys: several(), span }),
       () => ({ kind: "field", target: tight(), name: this.word(), span }),
