@@ -247,9 +247,7 @@ export function foreignExcept(span: Span): Diagnostic {
 /** `a :> 1 @@ b :> 2`. `span`: the first of these signs. */
 export function foreignFunctionMerge(span: Span, sign: string): Diagnostic {
   return error("E0124", span, `there is no ${quote(sign)}`, {
-    hint:
-      "for all values of a function, write `[k in K: if k == a then 1 else 2]`; " +
-      "for a changed copy, `f with {[a]: 2}`",
+    hint: "for all values of a function, write `[a: 1, b: 2]`; for a changed copy, `f with {[a]: 2}`",
   });
 }
 
