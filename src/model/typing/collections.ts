@@ -23,7 +23,8 @@ export function inferBinders(
   mayBeSequence = false,
 ): readonly Type[] {
   return binders.flatMap((binder) => {
-    const but = `${where} ${where.startsWith("the ") ? "range" : "ranges"} over a set${mayBeSequence ? " or a sequence" : ""}`;
+    const over = mayBeSequence ? "a set or a sequence" : "a set";
+    const but = `${where} ${where.startsWith("the ") ? "range" : "ranges"} over ${over}`;
     const advice = where === "`for`" ? iterateKeysHint : sequenceAsSetHint;
     const of = inferElements(t, binder.set, but, undefined, advice, mayBeSequence);
     for (const pattern of binder.patterns) inferPattern(t, pattern, of);
