@@ -195,7 +195,8 @@ describe("taken as a name", () => {
     "action step(n in 0..1) { y := n }\nproperty F: always (taken step(1) => y == 0)",
   ])("%s", (text) => {
     expect(compile(spec(text)).diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);
-    expect(format(new Source("t.steps", spec(text))).text?.match(/\w+/g)).toEqual(spec(text).match(/\w+/g));
+    const formatted = format(new Source("t.steps", spec(text)));
+    expect("text" in formatted && formatted.text.match(/\w+/g)).toEqual(spec(text).match(/\w+/g));
   });
 
   it.each([

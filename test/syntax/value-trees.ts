@@ -102,8 +102,12 @@ export class ValueGrower extends Chance {
     return this.one<ast.Expr>(
       ...leaves,
       () => ({ kind: "call", callee: this.name(), arguments: several(), span }),
-      // `taken` is a name before a declaration, and among statements before what may call an imported macro.
-      () => ({ kind: "paren", inner: { kind: "taken", step: { ...this.step(0), arguments: [] }, span }, span }),
+      // `taken` is a name before a declaration, and among statements before what may call a macro.
+      () => ({
+        kind: "paren",
+        inner: { kind: "taken", step: { name: { text: "Go", span }, arguments: [], span }, span },
+        span,
+      }),
       () => ({ kind: "enabled", step: this.step(depth - 1), span }),
       () => ({ kind: "index", target: tight(), keys: several(), span }),
       () => ({ kind: "field", target: tight(), name: this.word(), span }),
