@@ -46,9 +46,12 @@ test(`${title} (seed ${SEED}) come out the same from both engines`, {
 const NOT_DRAWN =
   /^(Import|qualified|Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
 
+/** Rules that only look ahead, and so are in no tree. */
+const LOOKAHEAD = /^(AfterName|StatementStart|leadingWord)/;
+
 test("random specs use every rule of the grammar", () => {
   const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));
-  expect(unusedRules(specs).filter((rule) => !NOT_DRAWN.test(rule))).toEqual([]);
+  expect(unusedRules(specs).filter((rule) => !NOT_DRAWN.test(rule) && !LOOKAHEAD.test(rule))).toEqual([]);
 });
 
 test("random specs are what the parser reads of their text", async () => {
