@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { expressionText } from "../../src/values/datum.js";
 import { agree } from "../support/compiled.js";
 import { actionSpec, graph, refusal, run } from "../support/meaning.js";
 import { modelOf } from "../support/spec.js";
@@ -34,6 +35,15 @@ step invariant Grows: forall b in Branch: forall n in wire[b]': n in range(wire[
     expect(claims.filter(({ status }) => status === "fails").map(({ name }) => name)).toEqual(["Once", "Small"]);
     expect(agree(modelOf(bank), 1000)).toBeGreaterThan(0);
   });
+
+  it.each(["sum(x for x in s) == 0", "sum(s) == 0", "exists x in s: x == 0"])(
+    "%s shows the sequence",
+    async (claim) => {
+      const { claims } = await run(`spec S\nvar s: seq of int = [7, 7]\ninvariant I: ${claim}`);
+      const shown = claims.at(-1)?.explanation?.parts.filter(({ text }) => text === "s");
+      expect(shown?.map(({ value }) => expressionText(value))).toEqual(["[7, 7]"]);
+    },
+  );
 
   it("keeps the symmetry of an unordered channel in a quantifier", async () => {
     const { symmetry } = await run(`spec S

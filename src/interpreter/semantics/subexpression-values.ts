@@ -14,6 +14,7 @@ export class InformativeParts {
 
   add(expr: Expr, frame: Frame): void {
     const text = frame.text(expr.span);
+    if (text === "" || isAddedByLowering(expr)) return;
     if (this.list.length >= MAX_PARTS || this.list.some((part) => part.text === text)) return;
     // Such a part may fail in the same way, and would then be explained in turn.
     if (frame.activation !== undefined && frame.summaryOf(expr).hasRecursion) return;
@@ -32,6 +33,12 @@ export class InformativeParts {
       this.addWithin(evaluableParts(expr), frame, also);
     }
   }
+}
+
+/** True for the positions or elements of a sequence that a name ranges over. They have the text of the sequence. */
+function isAddedByLowering(expr: Expr): boolean {
+  const hasSameText = ({ span }: Expr): boolean => span.start === expr.span.start && span.end === expr.span.end;
+  return ["builtin", "element", "set", "map"].includes(expr.kind) && childrenOf(expr).some(hasSameText);
 }
 
 /** Returns the informative parts of the operands of a failed expression, including the names bound around it. */

@@ -9,7 +9,8 @@ export function byPosition(sequence: ir.Expr, of: ir.Type, context: Context) {
   const binding = context.newBinding("position", INT);
   const set: ir.Expr = { kind: "builtin", type: { kind: "set", of: INT }, span, name: "domain", arguments: [sequence] };
   const binder: ir.Binder = { patterns: [{ kind: "binding", binding }], set };
-  const element: ir.Expr = { kind: "element", type: of, span, target: sequence, index: readBinding(binding, span) };
+  const index = readBinding(binding, { start: span.end, end: span.end });
+  const element: ir.Expr = { kind: "element", type: of, span, target: sequence, index };
   return { binder, element };
 }
 
