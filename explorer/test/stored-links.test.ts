@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { compile, createStepper, type Model } from "../../src/index.js";
 import { stateFingerprint, stepFingerprint } from "../fingerprints.js";
 import { readLink, type Snapshot } from "../page/link.js";
+import { replayLink } from "../worker/walks.js";
 
 const folder = new URL("../../test/compat/a5797dd/links/", import.meta.url);
 
@@ -29,4 +30,14 @@ describe.each(readdirSync(folder))("the link %s of a5797dd", (name) => {
     }
     expect(state).toBeDefined();
   });
+});
+
+it("a link of a5797dd has its walk although it lists every key of a large map", async () => {
+  const text = `spec Wide
+var r: {m: 1..300 -> bool?} = {m: [k in 1..300: none]}
+action Put(k in {7, 200}) { r.m[k] := true }
+invariant I: true`;
+  const spec = { file: "wide.steps", text, model: undefined, constants: {} };
+  const walk = await replayLink({ spec, fingerprints: [3211233588, 3107583706, 1469468312], starts: [] });
+  expect(walk?.steps.map(({ step }) => step.arguments)).toMatchObject([[200], [7]]);
 });

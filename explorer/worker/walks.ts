@@ -3,6 +3,7 @@ import { findStep } from "../../src/explore/stepper.js";
 import { stateFingerprint, stepFingerprint } from "../fingerprints.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
+import { withDenseMaps } from "./dense-maps.js";
 
 /* Builds walks from initial states, traces and links. */
 
@@ -74,13 +75,18 @@ export async function replayLink({
 }: LinkRequest): Promise<Walk | undefined> {
   const stepper = await stepperOf(spec);
   const isFirst = (state: StepperState): boolean => stateFingerprint(state) === first;
-  const start = starts.find(isFirst) ?? stepper.initialStates(MAX_COMPARED).find(isFirst);
+  const asDense = (state: StepperState): StepperState => withDenseMaps(state, stepper.variables);
+  const find = (is: typeof isFirst) => starts.find(is) ?? stepper.initialStates(MAX_COMPARED).find(is);
+  const start = find(isFirst) ?? find((state) => isFirst(asDense(state)));
   if (start === undefined) return undefined;
   const steps: StepperStep[] = [];
   for (const fingerprint of others) {
     const last = steps.at(-1);
     const from = last === undefined ? start : last.state;
-    const step = from && stepper.steps(from).find((each) => stepFingerprint(each) === fingerprint);
+    const all = from === undefined ? [] : stepper.steps(from);
+    const step =
+      all.find((each) => stepFingerprint(each) === fingerprint) ??
+      all.find((each) => each.state && stepFingerprint({ ...each, state: asDense(each.state) }) === fingerprint);
     if (step === undefined) break;
     steps.push(step);
   }

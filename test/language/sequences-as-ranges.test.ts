@@ -40,7 +40,7 @@ step invariant Grows: forall b in Branch: forall n in wire[b]': n in range(wire[
     "%s shows the sequence",
     async (claim) => {
       const { claims } = await run(`spec S\nvar s: seq of int = [7, 7]\ninvariant I: ${claim}`);
-      const shown = claims.at(-1)?.explanation?.parts.filter(({ text }) => text === "s");
+      const shown = claims.at(-1)?.why?.parts.filter(({ text }) => text === "s");
       expect(shown?.map(({ value }) => expressionText(value))).toEqual(["[7, 7]"]);
     },
   );
