@@ -1,5 +1,6 @@
 import { type Compilation, type Compiler, createTreeCompiler } from "../compile.js";
 import { type Diagnostic, inExcerpt, isError } from "../diagnostic.js";
+import { UNKNOWN_NAME } from "../model/errors/names.js";
 import { inferTypes } from "../model/infer-types.js";
 import { resolveNames } from "../model/resolve-names.js";
 import type { ResolvedSpec } from "../model/symbols.js";
@@ -163,8 +164,6 @@ function withoutHiddenImports(found: readonly Diagnostic[], lab: Lab, answer: Ta
     return { ...each, notes, ...(isUseful && { hint }) };
   });
 }
-
-const UNKNOWN_NAME = "E0203";
 
 /** Moves errors in the student's declarations into the answer's file, and leaves out those that would show a secret. */
 function locateErrors(found: readonly Diagnostic[], source: Source, pieces: readonly Piece[], answer: TakenAnswer) {

@@ -19,6 +19,8 @@ import { actionHint } from "./taken.js";
 
 /* E02xx: names. */
 
+export const UNKNOWN_NAME = "E0203";
+
 /** `second`: what the name declares here. */
 export function declaredTwice(name: ast.Name, first: AnySymbol, second: AnySymbol): Diagnostic {
   const variant = [first, second].find((each) => each.kind === "variant");
@@ -63,7 +65,9 @@ export function nameShadows(
 
 /** `advice`: the meaning of this name in other languages, and its equivalent here. */
 export function unknownName(span: Span, name: string, suggestion: string | undefined, advice?: string): Diagnostic {
-  return error("E0203", span, `\`${name}\` is not declared here`, { hint: advice ?? didYouMean(suggestion, name) });
+  return error(UNKNOWN_NAME, span, `\`${name}\` is not declared here`, {
+    hint: advice ?? didYouMean(suggestion, name),
+  });
 }
 
 /** `isAlone`: the declaration of a type consists of this name only, so it may be meant as an enumeration. */
