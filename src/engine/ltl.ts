@@ -6,8 +6,8 @@ import { cached, present } from "../values/value.js";
  * Behaviours have no stuttering steps, but a behaviour that stops repeats its last state forever. There no step is
  * taken, and a literal about a step has the value `isTrueOnStutter`. As in TLA+, where `[]` applies to `[A]_v` and `<>`
  * to `<A>_v`, this value depends on the operator directly above: `always` and the left side of `until` allow that no
- * step is taken; `eventually` and the right side of `until` require a step. A literal with `taken` can have its own
- * value, which no operator changes.
+ * step is taken; `eventually` and the right side of `until` require a step. In an operand with `taken`, a literal
+ * is evaluated on the stuttering step instead, and no operator changes that.
  */
 
 /** The number of a formula in its `Formulas`. */
@@ -26,12 +26,16 @@ export interface Literal {
   readonly isNegated: boolean;
   /** Value of a step predicate where no step is taken. The operator directly above the literal sets it. */
   readonly isTrueOnStutter: boolean | undefined;
+  /** If true, `isTrueOnStutter` stays undefined, and the predicate is evaluated on the step from a state to itself. */
+  readonly isEvaluatedOnStutter?: true;
 }
 
 export class Formulas {
   readonly #nodes: FormulaNode[] = [];
   readonly #numbers = new Map<string, Formula>();
   readonly #negations = new Map<Formula, Formula>();
+  /** The atoms of the literals that are evaluated on the stuttering step. */
+  readonly stutterAtoms = new Set<number>();
   readonly true = this.#intern({ kind: "true" });
   readonly false = this.#intern({ kind: "false" });
 
@@ -41,6 +45,12 @@ export class Formulas {
 
   literal(about: Literal["about"], atom: number): Formula {
     return this.#intern({ kind: "literal", about, atom, isNegated: false, isTrueOnStutter: undefined });
+  }
+
+  evaluatedOnStutter(atom: number): Formula {
+    this.stutterAtoms.add(atom);
+    const literal = { kind: "literal", about: "step", atom, isNegated: false, isTrueOnStutter: undefined } as const;
+    return this.#intern({ ...literal, isEvaluatedOnStutter: true });
   }
 
   constant(isTrue: boolean): Formula {
@@ -117,7 +127,7 @@ export class Formulas {
   withStutterValue(formula: Formula, isTrueOnStutter: boolean): Formula {
     const node = this.node(formula);
     if (node.kind === "literal" && node.about === "step" && node.isTrueOnStutter === undefined) {
-      return this.#intern({ ...node, isTrueOnStutter });
+      return node.isEvaluatedOnStutter ? formula : this.#intern({ ...node, isTrueOnStutter });
     }
     if (node.kind !== "and" && node.kind !== "or") return formula;
     const left = this.withStutterValue(node.left, isTrueOnStutter);

@@ -4,7 +4,7 @@ import { type Arena, Numbers } from "../search/storage/paged-list.js";
 import { type Automaton, type AutomatonNode, automatonOf } from "./buchi.js";
 import { bitsOf, type FairGroups, type GroupBits } from "./fairness.js";
 import type { Action, FormulaOrbit } from "./formula-orbits.js";
-import { mayEndIn, type PredicateTable } from "./product.js";
+import { mayEndIn, type PredicateTable, STOPPING } from "./product.js";
 import type { Edges } from "./scc.js";
 import type { Graph } from "./state-graph.js";
 
@@ -185,7 +185,7 @@ export class OrbitProduct implements Edges {
       const first = nodes * this.#orbit.permuteInstance(instance, this.#labels.permutationOf(label));
       for (const node of next) this.#addEdge(this.#find(to, 2 * (first + node), vertex, distance + 1), label);
     }
-    if (this.bits.mayStop(state) && steps.every(({ isTrueOnStutter }) => isTrueOnStutter)) {
+    if (this.bits.mayStop(state) && this.#isStopAllowed(steps, state)) {
       for (const node of next)
         this.#addEdge(this.#find(state, 2 * (nodes * instance + node) + 1, vertex, distance), STUTTERING);
     }
@@ -196,6 +196,13 @@ export class OrbitProduct implements Edges {
     for (const { atom, isNegated } of literals)
       if (this.#truths.ofStep(atom, step, from, to) === isNegated) return false;
     return true;
+  }
+
+  #isStopAllowed(literals: readonly Literal[], state: number): boolean {
+    return literals.every(
+      ({ atom, isNegated, isTrueOnStutter }) =>
+        isTrueOnStutter ?? this.#truths.ofStep(atom, STOPPING, state, state) !== isNegated,
+    );
   }
 
   #hasLiterals(state: number, node: AutomatonNode | undefined): boolean {

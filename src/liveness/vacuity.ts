@@ -57,7 +57,7 @@ function isTrueOfAll(
             break;
           case "literal": {
             const value = ((values >>> predicates.indexOf(node.atom)) & 1) === 1;
-            const isStuttering = hasStopped && node.about === "step";
+            const isStuttering = hasStopped && node.about === "step" && !node.isEvaluatedOnStutter;
             truth.set(part, isStuttering ? node.isTrueOnStutter !== false : value !== node.isNegated);
             break;
           }

@@ -63,10 +63,67 @@ describe("taken", () => {
       ["always (x == 2 => not Both(1, 2))", "holds"],
       ["eventually (x == 0 and not taken Up(_) or taken Up(_))", "holds"],
       ["eventually size({n in 1..2: By(n)}) == 0", "holds"],
-      ["always (x' > x or taken Reset)", "holds"],
+      ["always (x' > x or taken Reset)", "fails"],
+      ["always (x' != x => x' > x or taken Reset)", "holds"],
       ["always (x' != x and (taken Up(_) or taken Reset))", "fails"],
       ["eventually (taken Up(_) and x' > x)", "fails"],
     ]));
+
+  const stopping = `spec Stopping
+    var x: 0..2 = 0
+    fair action Inc { when x < 2  x := x + 1 }
+    done when x == 2
+    def both(a, b) = a and b
+    def rises(n) = x' == x + n
+    def then2(a, b) = a and b and eventually x == 2`;
+
+  it.each([
+    "taken Inc and x' > x",
+    "both(taken Inc, x' > x)",
+    "both(both(rises(1), true), both(true, taken Inc))",
+    "let t = taken Inc: t and x' > x",
+    "(taken Inc) == true and x' > x",
+    "(taken Inc <=> true) and x' > x",
+    "if x' > x then taken Inc else taken Inc",
+    "match x { 0: taken Inc, _: taken Inc and x' > x }",
+    "exists n in {x' - x}: n > 0 and taken Inc",
+    "x' > x or taken Inc",
+    "x' > x or (taken Inc or always x == 5)",
+    "then2(taken Inc, x' > x)",
+    "let n = x' - x: (n > 0 or taken Inc) and eventually x == 2",
+    "exists n in {x'} \\ {x}: taken Inc or eventually x == n",
+    "if x' == x then taken Inc else eventually x == 2",
+  ])("makes `%s` false exactly after the stop", async (p) => {
+    await expectStatuses(stopping, [
+      [`always (${p})`, "fails"],
+      [`always eventually (${p})`, "fails"],
+      [`eventually always not (${p})`, "holds"],
+      [`(${p}) until x == 2`, "holds"],
+    ]);
+  });
+
+  it("leaves the rule for primes to the operands without it", () =>
+    expectStatuses(stopping, [
+      ["(always x' > x) and eventually taken Inc", "holds"],
+      ["always (x' > x or eventually taken Inc)", "holds"],
+      ["taken Inc ~> x' == x", "fails"],
+      ["(x' == x and not taken Inc) ~> x == 0", "fails"],
+      ["taken Inc ~> (x' == x and not taken Inc)", "holds"],
+      ["let t = taken Inc: always (t and x' > x)", "holds"],
+    ]));
+
+  it("divides an operand outside all temporal operators without changing it", () =>
+    expectStatuses(counter, [
+      ["x' > x and (taken Fill => x' == 2)", "fails"],
+      ["forall n in 1..2: x' > x and (By(n) => x' == n)", "fails"],
+      ["x' >= x and (taken Fill => x' == 2)", "holds"],
+    ]));
+
+  it("has the errors of a stuttering step only if the behaviour can stop", async () => {
+    const claim = "property F: always (taken Tick or 1 div (if on' == on then 0 else 1) == 1)";
+    expect((await checkWithBoth(`${clock}fairness weak: Tick\n${claim}`)).status).toBe("holds");
+    expect((await checkWithBoth(`${clock}${claim}`)).status).toBe("fails");
+  });
 
   it("is not false between the steps of a behaviour that cannot stop", () =>
     expectStatuses(`${counter}\nfairness weak: Up(_) or Reset`, [
@@ -110,6 +167,31 @@ describe("taken", () => {
       ],
     );
     expect(result.counts.states).toBe(2);
+  });
+
+  it("is evaluated on the stuttering step for each member under symmetry", () =>
+    expectStatuses(
+      `spec Once
+      type P = symmetric 3
+      var owner: P? = none
+      fair action Take(p in P) { when owner == none  owner := p }
+      done when owner != none`,
+      [
+        ["forall p in P: always (owner' == p => taken Take(p))", "fails"],
+        ["forall p in P: always (owner' == p => taken Take(p) or owner == p)", "holds"],
+        ["exists p in P: eventually always (owner' == p and not taken Take(p))", "holds"],
+        ["forall p in P: eventually (owner' == p and not taken Take(p))", "fails"],
+      ],
+    ));
+
+  it("has the errors of a stuttering step under symmetry", async () => {
+    const result = await checkWithBoth(`spec Once
+      type P = symmetric 2
+      var owner: P? = none
+      fair action Take(p in P) { when owner == none  owner := p }
+      done when true
+      property F: always (taken Take(_) or 1 div (if owner' == owner then 0 else 1) == 1)`);
+    expect([result.status, statusesOf(result).F]).toEqual(["fails", "undecided"]);
   });
 
   it("sees each order of independent steps, and those that leave a constraint", async () => {

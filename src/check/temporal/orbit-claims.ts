@@ -4,10 +4,11 @@ import type { Property, TemporalSemantics } from "../../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
 import { FaultAt } from "../../engine/transition-system.js";
 import { Exploration } from "../../liveness/explore.js";
+import { bitsOf } from "../../liveness/fairness.js";
 import { type Action, type FormulaOrbit, formulaOrbits, memoize } from "../../liveness/formula-orbits.js";
 import { findLiftedLasso, type LiftedState, type Lifting } from "../../liveness/orbit-lasso.js";
 import { OrbitProduct } from "../../liveness/orbit-product.js";
-import type { PredicateTable } from "../../liveness/product.js";
+import { type PredicateTable, STOPPING } from "../../liveness/product.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
 import { isImmediate } from "../../liveness/vacuity.js";
 import { unpermuted } from "../../search/orbit-system.js";
@@ -19,7 +20,7 @@ import { present } from "../../values/value.js";
 import type { Outcome } from "../outcome/claim-outcome.js";
 import type { AbstractSteps, GraphWithPredicates, OrbitLabels, Predicates } from "../outcome/search-result.js";
 import { checkAbstractFairness, fairnessFormula, interpretedSteps } from "./abstract-fairness.js";
-import { InterpretedPredicates } from "./interpreted-predicates.js";
+import { evaluateAtom, InterpretedPredicates } from "./interpreted-predicates.js";
 import { MappedFairness } from "./mapped-fairness.js";
 import { checkProperty, type FoundError, findVacuity, type NotRefuted } from "./properties.js";
 import type { RefinementCheck } from "./refinement.js";
@@ -73,7 +74,8 @@ export class OrbitClaims<S> {
     const [ofStates, isTrueOn] = [this.#predicates.tableFor(claim, property), labels.truthsOf(claim)];
     const table: PredicateTable = {
       ofState: ofStates.ofState.bind(ofStates),
-      ofStep: (atom, step) => isTrueOn(atom, graph.actors.at(step)),
+      ofStep: (atom, step, from) =>
+        step === STOPPING ? evaluateAtom(property, graph, atom, from, from) : isTrueOn(atom, graph.actors.at(step)),
     };
     if (labels.hasFault(claim) || (yield* this.#hasFault(property, table))) return MAY_FAIL;
     const found = yield* this.#refute(present(propertyOrbits(property, labels.permutations)), property.formulas, table);
@@ -140,9 +142,15 @@ export class OrbitClaims<S> {
   *#hasFault(property: Property<S>, table: PredicateTable): TimeSliced<boolean> {
     const graph = this.#graph;
     const atoms = [...property.atoms.keys()].filter((atom) => !property.isStep(atom));
+    const { stutterAtoms } = property.formulas;
+    // The bits are computed once, so all groups must be known.
+    if (stutterAtoms.size > 0) this.#addImages(this.#labels.groups, this.#labels.permuteGroup);
+    const mayStop = (state: number): boolean => bitsOf(graph, this.#labels).mayStop(state);
     try {
       for (let state = 0; state < graph.states; state++) {
         if (!graph.isOpen(state)) for (const atom of atoms) table.ofState(atom, state);
+        if (stutterAtoms.size > 0 && mayStop(state))
+          for (const atom of stutterAtoms) table.ofStep(atom, STOPPING, state, state);
         if (state % NODES_PER_SLICE === 0) yield;
       }
     } catch (error) {

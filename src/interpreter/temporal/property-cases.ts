@@ -32,7 +32,7 @@ export function casesOf(expr: Expr, of: "value" | "elements", frame: Frame): Cas
   return values && { values, guard: isDefined({ kind: "check", type: expr.type, span: expr.span, operand: expr }) };
 }
 
-export function trueOfEveryStep({ span }: Expr): Expr {
+function trueOfEveryStep({ span }: Expr): Expr {
   return { kind: "prime", type: BOOL, span, operand: { kind: "literal", type: BOOL, span, value: true } };
 }
 

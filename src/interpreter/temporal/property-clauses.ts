@@ -13,6 +13,8 @@ export interface ClauseSource {
   readonly frame: Frame;
   /** `isTrueOnStutter`: see `Formulas.withStutterValue`. */
   formula(expr: Expr, isTrueOnStutter: boolean): Formula;
+  /** Makes the clause of an operand of a temporal operator. */
+  inOperand(operand: Expr, clause: () => Clause): Clause;
   /** Returns the environments for all choices of the binders; undefined if a set depends on the state. */
   choicesOf(binders: readonly Binder[]): readonly (readonly Value[])[] | undefined;
   rebind(environment: readonly Value[]): void;
@@ -35,16 +37,17 @@ export function clauseOf(expr: Expr, isTrueOnStutter: boolean, source: ClauseSou
   }
   const part = (operand: Expr, isOperandTrue = isTrueOnStutter): Clause =>
     clauseOf(operand, isOperandTrue, source, maxCases);
+  const below = (operand: Expr, isTrue: boolean): Clause => source.inOperand(operand, () => part(operand, isTrue));
   switch (expr.kind) {
     case "not":
       return { kind: "not", ...about, operand: part(expr.operand, !isTrueOnStutter) };
     case "always":
     case "eventually":
-      return { kind: expr.kind, ...about, operand: part(expr.operand, expr.kind === "always") };
+      return { kind: expr.kind, ...about, operand: below(expr.operand, expr.kind === "always") };
     case "until":
-      return { kind: "until", ...about, left: part(expr.left, true), right: part(expr.right, false) };
+      return { kind: "until", ...about, left: below(expr.left, true), right: below(expr.right, false) };
     case "leadsTo":
-      return { kind: "leadsTo", ...about, left: part(expr.left, false), right: part(expr.right, false) };
+      return { kind: "leadsTo", ...about, left: below(expr.left, false), right: below(expr.right, false) };
     case "implies":
       return { kind: "implies", ...about, left: part(expr.left, !isTrueOnStutter), right: part(expr.right) };
     case "and":

@@ -18,9 +18,9 @@ import { evaluate } from "../semantics/expressions.js";
 import type { State } from "../semantics/frame.js";
 import { Frame } from "../semantics/frame.js";
 import { bindArguments, elementsIn } from "../semantics/sets.js";
-import { afterStop } from "./after-stop.js";
+import { literalWithTaken, usesTaken } from "./after-stop.js";
 import { Atoms, type Meaning, meaningOf } from "./property-atoms.js";
-import { atMostMaxCases, casesOf, isDefined, isMatched, MAX_CASES, trueOfEveryStep } from "./property-cases.js";
+import { atMostMaxCases, casesOf, isDefined, isMatched, MAX_CASES } from "./property-cases.js";
 import { type BoundCall, type ClauseSource, clauseOf } from "./property-clauses.js";
 
 /*
@@ -63,6 +63,8 @@ class PropertyTranslator {
   #isWhole = false;
   /** True inside an odd number of negations. It only chooses between equivalent formulas. */
   #isNegated = false;
+  /** True inside an operand that is evaluated on the stuttering step after a stop: see after-stop.ts. */
+  #usesTaken = false;
   #parts = 0;
 
   constructor(program: Program, isFine: boolean) {
@@ -73,6 +75,7 @@ class PropertyTranslator {
   }
 
   property(predicate: Expr): Property<State> {
+    this.#usesTaken = usesTaken(predicate, this.#program.model);
     const conjuncts = this.#conjuncts(predicate, []);
     return {
       formulas: this.#formulas,
@@ -124,6 +127,7 @@ class PropertyTranslator {
           () => this.#rigidChoices(binders),
           () => undefined,
         ),
+      inOperand: (operand, clause) => this.#inOperand(operand, clause),
       rebind: (environment) => this.#rebind(environment),
       bindCall: (expr) =>
         catchFault(
@@ -139,7 +143,7 @@ class PropertyTranslator {
     if (expr.kind === "not") return formulas.not(this.#translateNegated(expr.operand));
     this.#count(expr);
     if (!this.#frame.summaryOf(expr).isTemporal && !(this.#isFinest && this.#isComposed(expr)))
-      return this.#withTaken(expr) ?? (this.#isFinest ? this.#smallestPredicate(expr) : this.#atom({ expr }));
+      return this.#isFinest ? this.#smallestPredicate(expr) : this.#atom({ expr });
     switch (expr.kind) {
       case "and":
         return formulas.and(this.#translate(expr.left), this.#translate(expr.right));
@@ -150,13 +154,15 @@ class PropertyTranslator {
       case "iff":
         return formulas.iff(this.#translateNegated(expr.left), this.#translateNegated(expr.right));
       case "always":
-        return formulas.always(this.#translate(expr.operand));
+        return formulas.always(this.#translateOperand(expr.operand));
       case "eventually":
-        return formulas.eventually(this.#translateWhole(expr.operand));
+        return formulas.eventually(this.#translateOperand(expr.operand, { isWhole: true }));
       case "until":
-        return formulas.until(this.#translate(expr.left), this.#translateWhole(expr.right));
-      case "leadsTo":
-        return formulas.leadsTo(this.#translateAntecedent(expr), this.#translateWhole(expr.right));
+        return formulas.until(this.#translateOperand(expr.left), this.#translateOperand(expr.right, { isWhole: true }));
+      case "leadsTo": {
+        const left = this.#inOperand(expr.left, () => this.#translateAntecedent(expr));
+        return formulas.leadsTo(left, this.#translateOperand(expr.right, { isWhole: true }));
+      }
       case "if": {
         const condition = this.#translateNegated(expr.condition);
         const then = formulas.implies(condition, this.#translate(expr.then));
@@ -181,15 +187,16 @@ class PropertyTranslator {
     }
   }
 
-  /** Translates a predicate whose value after a stop follows from `taken` being false. Undefined for any other. */
-  #withTaken(expr: Expr): Formula | undefined {
-    const formulas = this.#formulas;
-    const last = afterStop(expr, this.#program.model);
-    if (last === undefined) return undefined;
-    const onStep = (part: Expr, isTrue = false) => formulas.withStutterValue(this.#atom({ expr: part }), isTrue);
-    if (last.kind === "literal") return onStep(expr, last.value === true);
-    const hasStopped = formulas.not(onStep(trueOfEveryStep(expr)));
-    return formulas.or(onStep(expr), formulas.and(hasStopped, this.#atom({ expr: last })));
+  #inOperand<T>(operand: Expr, translate: () => T): T {
+    const outside = this.#usesTaken;
+    this.#usesTaken = usesTaken(operand, this.#program.model);
+    const result = translate();
+    this.#usesTaken = outside;
+    return result;
+  }
+
+  #translateOperand(operand: Expr, { isWhole } = { isWhole: false }): Formula {
+    return this.#inOperand(operand, () => (isWhole ? this.#translateWhole(operand) : this.#translate(operand)));
   }
 
   /** Translates an operand that is negated, or may be. */
@@ -382,9 +389,11 @@ class PropertyTranslator {
   }
 
   #atom({ expr, is, has }: AtomTest, meaning = meaningOf(expr, this.#frame)): Formula {
-    const about = this.#frame.summaryOf(expr).isStep ? "step" : "state";
-    const names = this.#frame.boundOf(freeNamesIn(expr));
-    return this.#formulas.literal(about, this.#atoms.add({ expr, names, is, has }, meaning));
+    const { isStep } = this.#frame.summaryOf(expr);
+    const atom = { expr, names: this.#frame.boundOf(freeNamesIn(expr)), is, has };
+    const number = this.#atoms.add(atom, meaning);
+    if (isStep && this.#usesTaken) return literalWithTaken(number, atom, this.#formulas);
+    return this.#formulas.literal(isStep ? "step" : "state", number);
   }
 }
 
