@@ -4,9 +4,9 @@ import type { ResolvedSpec } from "./symbols.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
 import { type GivenNumbers, Inference } from "./typing/context.js";
 import { declareState, inferDeclaration } from "./typing/declarations.js";
+import { orderFields } from "./typing/field-order.js";
 import { nextLateMaps } from "./typing/maps.js";
 import { settleOrdered } from "./typing/order.js";
-import { orderFields } from "./typing/records.js";
 import { inferTemplate } from "./typing/statements.js";
 import { BOOL } from "./typing/unify.js";
 

@@ -121,7 +121,8 @@ describe("what an import brings", () => {
 
   test("a library orders the fields of its records the same in every spec", async () => {
     const lib = { "r.steps": "spec R\ndef least = min({{a: 1, b: 2}, {a: 2, b: 1}})" };
-    const spec = 'import "r.steps"\nvar r: {b: 0..2, a: 0..2} = least\ndone when true\ninvariant I: r.a == 1';
+    const spec =
+      'import "r.steps"\nvar n: 0..2 = least.a\ndone when true\ninvariant I: n == 1 and {b: 2, a: n} == least';
     expect(await outcome(spec, lib)).toBe("holds, 1");
   });
 

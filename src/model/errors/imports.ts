@@ -96,3 +96,12 @@ export function notAVariant(name: ast.Name, symbol: AnySymbol | undefined, varia
   const hint = symbol === undefined ? suggestionHint(name.text, variants) : "compare with its value by `==`";
   return error("E0203", name.span, `\`${name.text}\` ${what}`, { hint });
 }
+
+/** `first`: the record or record type of `file` that has its fields in `order`. */
+export function differentFieldOrder(span: Span, first: Span, file: string, order: readonly string[]): Diagnostic {
+  const fields = order.map((name) => `${name}: …`).join(", ");
+  return error("E0232", span, `these fields are in another order in \`${file}\`, and records compare in that order`, {
+    notes: [{ message: "the other order is here", span: first }],
+    hint: `to compare the records of both files alike, write \`{${fields}}\` here; to keep both orders, rename a field`,
+  });
+}

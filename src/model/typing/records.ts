@@ -1,9 +1,9 @@
 import type * as ast from "../../syntax/ast.js";
-import { allTypes, expressionsIn, typesIn } from "../../syntax/visit.js";
 import { missingFields, unknownField } from "../errors/types.js";
 import type { Type } from "../typed-spec.js";
 import type { Inference } from "./context.js";
 import { checkDeclared, infer } from "./expressions.js";
+import { keyOf } from "./field-order.js";
 import { unbounded } from "./unify.js";
 
 type Field = Extract<Type, { kind: "record" }>["fields"][number];
@@ -19,10 +19,6 @@ export function recordOf(t: Inference, fields: readonly Field[]): Extract<Type, 
   if (order === undefined) return { kind: "record", fields };
   const ordered = order.flatMap((name) => fields.filter((field) => field.name === name).slice(0, 1));
   return { kind: "record", fields: ordered };
-}
-
-function keyOf(names: readonly string[]): string {
-  return names.toSorted().join(",");
 }
 
 /** `{from: p, at: t}` */
@@ -58,21 +54,4 @@ export function requireField(t: Inference, name: ast.Name, type: Type): Type | u
   const names = record.fields.map((field) => field.name);
   if (!names.includes(name.text)) t.report(unknownField(name, t.describe.value(type), names));
   return record.fields[names.indexOf(name.text)]?.type;
-}
-
-/** Determines the order of fields for each set of field names: that of the first record type or record in the text. */
-export function orderFields(t: Inference): void {
-  const { declarations } = t.resolved.spec;
-  const expressions = declarations.flatMap(expressionsIn);
-  const sets = expressions.flatMap((e) => (e.kind === "typeSet" ? [e.type] : []));
-  const nodes = [...allTypes([...declarations.flatMap(typesIn), ...sets]), ...expressions];
-  const records = nodes.filter((node) => node.kind === "record" || node.kind === "recordType");
-  // Imported files come first, so that the order in a library is the same in every spec.
-  const { source } = t.resolved;
-  const rank = ({ span }: ast.Node): number => (source.fileAt(span.start).path === undefined ? 1 : 0);
-  for (const { fields } of records.toSorted((a, b) => rank(a) - rank(b) || a.span.start - b.span.start)) {
-    const names = fields.map(({ name }) => name.text);
-    const key = keyOf(names);
-    if (!t.fieldOrder.has(key)) t.fieldOrder.set(key, names);
-  }
 }
