@@ -63,6 +63,8 @@ export function conversionHint(t: Inference, e: ast.Expr, actual: Type, expected
       return toSetHint(t, e, given, needed.of, text);
     case "seq":
       if (e.kind === "set") return `for a sequence, write \`[${withoutBrackets(text)}]\``;
+      if (given.kind === "function" && t.types.prune(needed.of).kind === "unknown")
+        return "for a copy of a function with another value at a key, write `f with {[k]: v}`";
       if (given.kind === "set" || !t.types.unify(given, needed.of)) return indexHint(t, e, given, needed);
       return `for a sequence with one element, write \`[${text}]\``;
     case "function": {

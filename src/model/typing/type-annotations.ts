@@ -54,14 +54,21 @@ function typeOfAnnotation(t: Inference, type: ast.TypeExpr): Type {
     case "functionType": {
       const key = inferAnnotation(t, type.key);
       const value = inferAnnotation(t, type.value);
-      const hint = `for a map whose keys can be missing, declare \`K -> V?\` and start with \`[]\`; or ${BOUND_HINT}`;
-      if (value.kind !== "option") requireFinite(t, type.key, key, "the key of a total function", hint);
+      if (value.kind !== "option") requireFinite(t, type.key, key, "the key of a total function", mapHint(t, value));
       return { kind: "function", key, value };
     }
   }
 }
 
 const BOUND_HINT = "use a range, such as `0..9`, for `int`, and give a sequence a `max`";
+
+/** For a total function with infinitely many keys and these values. */
+function mapHint(t: Inference, value: Type): string {
+  if ((value.kind !== "set" && value.kind !== "seq") || value.of.kind !== "option")
+    return `for a map whose keys can be missing, declare \`K -> V?\` and start with \`[]\`; or ${BOUND_HINT}`;
+  const whole = t.describe.text({ ...value, of: value.of.of });
+  return `this \`?\` belongs to the elements; for a map whose keys can be missing, write \`(${whole})?\``;
+}
 
 /** The key type must be finite: a channel has a mailbox for each key. */
 export function requireFiniteKeys(t: Inference, at: ast.Node, key: Type, what: string): void {
