@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { type CompileOptions, compile } from "../../src/compile.js";
 import { check, format } from "../../src/index.js";
+import { evaluateConstants } from "../../src/interpreter/semantics/abstract-program.js";
 import { compileQueries } from "../../src/model/compile-queries.js";
 import { toDiagnosticJson } from "../../src/report/diagnostics.js";
 import { Source } from "../../src/source.js";
@@ -138,8 +139,8 @@ describe("what an import brings", () => {
 
   test("queries can use imported names", () => {
     const model = modelOf(Q + BALLOT);
-    expect(compileQueries(model, ["Q.share(k) + Q.N", "agreed"]).expressions).toHaveLength(2);
-    const [wrong] = compileQueries(model, ["1", "1 + Q.shar(k)"]).diagnostics;
+    expect(compileQueries(model, ["Q.share(k) + Q.N", "agreed"], evaluateConstants).expressions).toHaveLength(2);
+    const [wrong] = compileQueries(model, ["1", "1 + Q.shar(k)"], evaluateConstants).diagnostics;
     expect([wrong?.span && wrong.source?.slice(wrong.span), wrong?.hint]).toEqual([
       "Q.shar",
       "did you mean `Q.share`?",
@@ -153,7 +154,7 @@ describe("what an import brings", () => {
 
   test("the formatter needs no other file", () => {
     const text = 'spec A\n\nimport "a.steps" as Q\nimport "b.steps"\n\naction B {\n  Reset\n  Q.Crash(Q.N)\n}\n';
-    expect(format(new Source("", text.replace(" as ", "   as  "))).text).toBe(text);
+    expect(format(new Source("", text.replace(" as ", "   as  ")))).toEqual({ text });
   });
 });
 
