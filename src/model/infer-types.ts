@@ -2,11 +2,13 @@ import { type Diagnostic, isError } from "../diagnostic.js";
 import type { Declaration } from "../syntax/ast.js";
 import type { ResolvedSpec } from "./symbols.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
+import { excuseUnusedImports } from "./typing/argument-types.js";
 import { type GivenNumbers, Inference } from "./typing/context.js";
 import { declareState, inferDeclaration } from "./typing/declarations.js";
 import { orderFields } from "./typing/field-order.js";
 import { nextLateMaps } from "./typing/maps.js";
 import { settleOrdered } from "./typing/order.js";
+import { keyUses } from "./typing/shared-keys.js";
 import { inferTemplate } from "./typing/statements.js";
 import { BOOL } from "./typing/unify.js";
 
@@ -50,6 +52,7 @@ function inferPass(t: Inference): Inference {
   t.runDeferred();
   settleOrdered(t, t.ordered);
   for (const check of t.finalChecks) check();
+  excuseUnusedImports(t);
   return t;
 }
 
@@ -86,5 +89,11 @@ function toTypedSpec(t: Inference): TypedSpec {
     instantiation: new Map([...t.instantiation].map(([use, chosen]) => [use, substituteAll(chosen)])),
     variantFields: new Map([...t.variantFields].map(([variant, fields]) => [variant, fields.map(substitute)])),
     writtenType: substituteAll(t.writtenType),
+    keyUses: keyUses(t).map(({ subject, use, own, given }) => ({
+      subject,
+      use,
+      own: substitute(own),
+      given: substitute(given),
+    })),
   };
 }

@@ -7,6 +7,7 @@ import { checkBounds, reportConstantErrors } from "./lower/bounds.js";
 import { Context, lookUp } from "./lower/context.js";
 import { lowerExpr, lowerTemplate, lowerValue } from "./lower/expressions.js";
 import type { EvaluateConstants } from "./lower/interpreted-bounds.js";
+import { requireSameKeys } from "./lower/maps.js";
 import { lowerBinders } from "./lower/patterns.js";
 import { lowerProcess } from "./lower/processes.js";
 import { lowerConstant, lowerStepReference } from "./lower/references.js";
@@ -70,6 +71,7 @@ function lowerSpec(
   declared = context.typed.resolved.spec.declarations,
 ): ir.Model {
   const { spec, imported, files } = context.typed.resolved;
+  if (declared.length > 0) requireSameKeys(context);
   const processes = declarationsOf(declared, "process").map((declaration) => context.process(declaration));
   for (const [i, action] of declarationsOf(declared, "action").entries()) context.actionOf.set(action, i);
   for (const [i, process] of processes.entries()) context.processOf.set(process.declaration, i);

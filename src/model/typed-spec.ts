@@ -40,6 +40,16 @@ export interface TypedSpec {
   /** The types of the fields of each variant, in order. */
   readonly variantFields: ReadonlyMap<ast.VariantDeclaration, readonly Type[]>;
   readonly writtenType: ReadonlyMap<ast.TypeExpr, Type>;
+  readonly keyUses: readonly KeyUse[];
+}
+
+/** A use of a map literal or a parameter that has one key type in all uses. See typing/shared-keys.ts. */
+export interface KeyUse {
+  readonly subject: ast.Expr | ast.Parameter;
+  readonly use: ast.Expr;
+  /** The keys of the subject, and those that this use needs. */
+  readonly own: Type;
+  readonly given: Type;
 }
 
 /*
@@ -72,6 +82,10 @@ interface Updatable {
   readonly isLiteral?: boolean;
   /** The `[…]` that has this type, if its context did not say which keys it has. See typing/maps.ts. */
   readonly origin?: ast.Expr | undefined;
+  /** The `[…]` that has this type, if it took its keys from one of its uses. */
+  readonly borrower?: ast.Expr | undefined;
+  /** The keys that the function may have instead, as `if c then f else g` may have those of g. */
+  readonly otherKeys?: readonly Type[] | undefined;
 }
 
 /** A type variable of inference, or a type parameter of a definition, which is never bound. */

@@ -1,8 +1,24 @@
 import type * as ast from "../../syntax/ast.js";
+import { twoKeyTypes } from "../errors/maps.js";
 import { isSparse } from "../ir/sizes.js";
-import type * as ir from "../ir.js";
+import * as ir from "../ir.js";
+import type { KeyUse } from "../typed-spec.js";
+import { ConstantError } from "./bounds.js";
 import { asKind, type Context } from "./context.js";
 import { lowerExpr, type NodeBase } from "./expressions.js";
+
+/** Throws a `ConstantError` if the uses of a literal or a parameter disagree on its keys. See typing/shared-keys.ts. */
+export function requireSameKeys(context: Context): void {
+  const { keyUses } = context.typed;
+  const agrees = ({ own, given }: KeyUse): boolean => context.concrete(own) === context.concrete(given);
+  const wrong = keyUses.find((use) => !agrees(use));
+  if (wrong === undefined) return;
+  const isOther = ({ subject, use }: KeyUse): boolean =>
+    subject === wrong.subject && use !== wrong.use && use !== subject;
+  const other = keyUses.find((each) => isOther(each) && agrees(each));
+  const [own, given] = [context.concrete(wrong.own), context.concrete(wrong.given)];
+  throw new ConstantError(twoKeyTypes(wrong, ir.typeName(own), ir.typeName(given), other?.use));
+}
 
 /** `[]` */
 export function emptyMap(node: NodeBase): ir.Expr {

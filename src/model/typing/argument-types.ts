@@ -1,9 +1,11 @@
 import type * as ast from "../../syntax/ast.js";
+import { withFirstUse } from "../errors/maps.js";
 import { isUndetermined } from "../errors/types.js";
 import type { DefinitionSymbol, MacroSymbol } from "../symbols.js";
 import type { Type } from "../typed-spec.js";
 import type { Inference } from "./context.js";
 import { infer } from "./expressions.js";
+import { isInside, reachedFrom } from "./reached.js";
 import { ERROR_TYPE, mapParts, unbounded } from "./unify.js";
 
 /*
@@ -39,6 +41,35 @@ export function recordArguments(t: Inference, symbol: Callable, given: readonly 
   t.diagnostics.length = reported;
   t.deferred.length = Math.min(t.deferred.length, deferred);
   t.finalChecks.length = final;
+}
+
+/** Adds the first use to the mismatch at index `reported`, if that use has decided the type of the parameter. */
+export function mentionFirstUse(
+  t: Inference,
+  use: ast.Node,
+  symbol: Callable,
+  parameter: ast.Parameter,
+  reported: number,
+): void {
+  const [first, diagnostic] = [t.firstUse.get(symbol), t.diagnostics[reported]];
+  if (first === undefined || first === use || diagnostic?.code !== "E0301" || parameter.type !== undefined) return;
+  const binding = t.symbol(parameter);
+  const type = t.types.nonOptional((binding?.kind === "binding" && t.bindingType.get(binding)) || ERROR_TYPE);
+  const isBorrowed = type.kind === "function" && type.borrower !== undefined;
+  if (isBorrowed || t.argumentType.has(parameter))
+    t.diagnostics[reported] = withFirstUse(diagnostic, symbol.name, parameter, first);
+}
+
+/** Drops the errors about undecided types in imported definitions that the spec does not use. */
+export function excuseUnusedImports(t: Inference): void {
+  const { spec, imported } = t.resolved;
+  if (imported.size === 0 || !t.diagnostics.some(isUndetermined)) return;
+  const isOffered = (d: ast.Declaration): boolean => (d.kind === "def" || d.kind === "macro") && imported.has(d);
+  const roots = spec.declarations.filter((d) => !isOffered(d));
+  const used = reachedFrom(t.resolved, roots);
+  const unused = spec.declarations.filter((d) => !used.has(d));
+  const kept = t.diagnostics.filter((each) => !isUndetermined(each) || !unused.some((d) => isInside(each, d)));
+  t.diagnostics.splice(0, t.diagnostics.length, ...kept);
 }
 
 /** Returns the first type of a parameter without a declared one. Only keys keep their bounds. */

@@ -8,11 +8,12 @@ import {
   type VariantSymbol,
 } from "../symbols.js";
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
-import { markIfSequence, recordArguments } from "./argument-types.js";
+import { markIfSequence, mentionFirstUse, recordArguments } from "./argument-types.js";
 import type { Inference } from "./context.js";
 import { inferActionParameters, inferProcessParameter, inferSignature } from "./declarations.js";
 import { checkDeclared, infer } from "./expressions.js";
 import { orderArguments } from "./order.js";
+import { passKeys } from "./shared-keys.js";
 import { BOOL, ERROR_TYPE, stateTypeOf } from "./unify.js";
 
 /** `f(a, b)`, or `f` alone. A generic definition or macro gets new types at each use. */
@@ -22,20 +23,25 @@ export function inferUse(
   symbol: DefinitionSymbol | MacroSymbol,
   given: readonly ast.Expr[],
 ): Type {
+  if (!t.firstUse.has(symbol)) t.firstUse.set(symbol, use);
   recordArguments(t, symbol, given);
   const signature = inferSignature(t, symbol);
   if (signature === undefined) {
     for (const argument of given) infer(t, argument);
     return ERROR_TYPE;
   }
-  const { parameters, result } = instantiate(t, use, signature);
+  const { parameters, result: declaredResult } = instantiate(t, use, signature);
+  let result = declaredResult;
   const declared = symbol.declaration.parameters;
   // Variables come first, so that their declared types decide those of a generic macro.
   const rank = (i: number): number => (declared[i]?.isVariable ? 0 : 1);
   for (const [i, argument] of [...given.entries()].toSorted(([one], [other]) => rank(one) - rank(other))) {
-    const name = declared[i]?.name.text;
-    checkDeclared(t, argument, parameters[i], (is) => `\`${symbol.name}\` takes ${is} as \`${name}\``);
-    markIfSequence(t, symbol, i, parameters[i] ?? ERROR_TYPE, argument);
+    const [parameter, type, reported] = [declared[i], parameters[i], t.diagnostics.length];
+    checkDeclared(t, argument, type, (is) => `\`${symbol.name}\` takes ${is} as \`${parameter?.name.text}\``);
+    markIfSequence(t, symbol, i, type ?? ERROR_TYPE, argument);
+    if (parameter === undefined || type === undefined) continue;
+    if (t.diagnostics.length > reported) mentionFirstUse(t, use, symbol, parameter, reported);
+    result = passKeys(t, symbol, parameter, argument, [type, signature.parameters[i] ?? type], result);
   }
   return orderArguments(t, use, symbol.name, signature, result);
 }

@@ -110,7 +110,8 @@ function checkFunction(
   const body = check(t, e.body, expected.value, `the values of this function are ${t.describe.text(expected.value)}`);
   const value = unbounded(t.types.prune(body));
   const isPartial = t.types.prune(expected.value).kind === "option";
-  return { kind: "function", key: expected.key, value: isPartial ? optional(value) : value, isLiteral: true };
+  const { borrower } = expected;
+  return { kind: "function", key: expected.key, value: isPartial ? optional(value) : value, isLiteral: true, borrower };
 }
 
 function inferFunctionOfKeys(t: Inference, e: ast.ExprNode<"function">, key: Type): Type {

@@ -14,6 +14,7 @@ import { TypeDescriber } from "./describe-types.js";
 import { conversionHint, sameValueHint } from "./error-hints.js";
 import type { LateMaps } from "./maps.js";
 import type { OrderedType } from "./order.js";
+import type { PassedKeys } from "./shared-keys.js";
 import { ERROR_TYPE, isLiteralType, mapParts, seqOf, Unifier } from "./unify.js";
 
 /** The type of an element or a field of the value of `whole`. */
@@ -65,6 +66,8 @@ export class Inference {
   /** Definitions whose parameters need the types of their arguments (argument-types.ts), and these types. */
   readonly foundOpen = new Set<DefinitionSymbol | MacroSymbol>();
   readonly argumentType = new Map<ast.Parameter, Type>();
+  readonly firstUse = new Map<DefinitionSymbol | MacroSymbol, ast.Node>();
+  readonly passedKeys: PassedKeys[] = [];
 
   /** @param knownOptionals the `lateOptionals` of earlier passes */
   constructor(

@@ -33,6 +33,7 @@ import { BOOL, ERROR_TYPE, INT, optional, setOf, stateTypeOf } from "./unify.js"
 export function infer(t: Inference, e: ast.Expr, hint?: Type): Type {
   const type = inferKind(t, e, hint);
   t.typeOf.set(e, type);
+  t.types.latest = e;
   return type;
 }
 

@@ -35,11 +35,14 @@ export function nextLateMaps(t: Inference): LateMaps | undefined {
 export function expectedFunction(t: Inference, e: ast.Expr, hint: Type | undefined): FunctionType | undefined {
   const expected = hint && t.types.nonOptional(hint);
   const late = t.lateMaps.get(e);
-  if (expected?.kind === "function" && (expected.origin === undefined || late === undefined))
-    return { ...expected, origin: expected.origin && e };
+  if (expected?.kind === "function" && (expected.origin === undefined || late === undefined)) {
+    // If the context has several key types, the literal has only the first.
+    const borrower = expected.otherKeys && e.kind !== "function" ? e : expected.borrower;
+    return { ...expected, origin: expected.origin && e, borrower };
+  }
   if (late === undefined) return undefined;
   const renew = (type: Type): Type => (type.kind === "unknown" ? t.fresh() : mapParts(type, renew));
-  return { kind: "function", key: renew(late.key), value: renew(late.value), origin: late.origin && e };
+  return { kind: "function", key: renew(late.key), value: renew(late.value), origin: late.origin && e, borrower: e };
 }
 
 /** Makes a `[]` a map in the next pass, because it is used with a key that is no position. */
@@ -53,11 +56,11 @@ export function takeAsMap(t: Inference, { origin }: Extract<Type, { kind: "seq" 
 
 /** `[]` where a function is expected. */
 export function inferEmptyMap(t: Inference, e: ast.Expr, expected: FunctionType): Type {
-  const { key, value, origin } = expected;
+  const { key, value, origin, borrower } = expected;
   const { kind } = t.types.prune(value);
   if (kind !== "option" && kind !== "unknown" && whyInfinite(t, key) === undefined)
     t.report(emptyTotalFunction(e.span, t.describe.text({ kind: "function", key, value })));
-  return { kind: "function", key, value: optional(value), isLiteral: true, origin };
+  return { kind: "function", key, value: optional(value), isLiteral: true, origin, borrower };
 }
 
 /** `[a: 1, b: 2]` is partial unless it has `_: e`, or a total function is expected. */
@@ -74,7 +77,8 @@ export function inferEntries(t: Inference, e: ast.ExprNode<"entries">, hint: Typ
     requireFinite(t, e.rest, key, "`_`", "leave `_` out, so that the other keys have `none`, or declare finite keys");
   const isPartial = expected === undefined ? e.rest === undefined : t.types.prune(expected.value).kind === "option";
   const origin = expected === undefined ? e : expected.origin;
-  return { kind: "function", key, value: isPartial ? optional(value) : value, isLiteral: true, origin };
+  const borrower = expected?.borrower;
+  return { kind: "function", key, value: isPartial ? optional(value) : value, isLiteral: true, origin, borrower };
 }
 
 function inferValues(t: Inference, values: readonly ast.Expr[], expected: Type | undefined): Type {

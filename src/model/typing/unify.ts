@@ -1,6 +1,6 @@
 import type * as ast from "../../syntax/ast.js";
 import type { AnySymbol } from "../symbols.js";
-import type { Type, TypedSpec, TypeVariable } from "../typed-spec.js";
+import type { KeyUse, Type, TypedSpec, TypeVariable } from "../typed-spec.js";
 
 export const BOOL: Type = { kind: "bool" };
 export const INT: Type = { kind: "int" };
@@ -24,7 +24,10 @@ export function isLiteralType(type: Type): boolean {
 }
 
 /** Returns the type of a variable, a local or a channel. A channel is a sequence of messages, or one for each key. */
-export function stateTypeOf(symbol: AnySymbol | undefined, spec: TypedSpec): Type | undefined {
+export function stateTypeOf(
+  symbol: AnySymbol | undefined,
+  spec: Pick<TypedSpec, "declaredType" | "channelType">,
+): Type | undefined {
   if (symbol?.kind === "variable" || symbol?.kind === "local") return spec.declaredType.get(symbol.declaration);
   const channel = symbol?.kind === "channel" ? spec.channelType.get(symbol) : undefined;
   if (channel === undefined) return undefined;
@@ -52,12 +55,21 @@ export interface Meeting {
   readonly type: Extract<Type, { kind: "function" }>;
 }
 
+/** Returns the key types that a function may have. */
+export function keysOf({ key, otherKeys = [] }: Meeting["type"]): readonly Type[] {
+  return [key, ...otherKeys];
+}
+
 /** Unifies types by binding their type variables. Ranges count as `int`, and `T?` as T. */
 export class Unifier {
   readonly #bindings = new Map<number, Type>();
   #next = 0;
   /** The function types that literals have met, and that have other keys than the literal. See maps.ts. */
   readonly meetings: Meeting[] = [];
+  /** The functions that literals with borrowed keys have met. See shared-keys.ts. */
+  readonly keyUses: KeyUse[] = [];
+  /** The expression that was inferred last. */
+  latest: ast.Expr | undefined;
 
   fresh(): TypeVariable {
     return { kind: "unknown", id: this.#next++ };
@@ -110,7 +122,11 @@ export class Unifier {
    */
   #meet(a: Type, b: Type): boolean {
     const areFunctions = a.kind === "function" && b.kind === "function";
-    if (areFunctions && this.isSame(a.key, b.key)) return true;
+    if (areFunctions) {
+      this.#noteUse(a, b);
+      this.#noteUse(b, a);
+      if (this.isSame(a.key, b.key)) return true;
+    }
     const isFitting = areFunctions && this.#hasSameOpenParts(a.key, b.key);
     for (const [own, type] of [
       [a, b],
@@ -122,6 +138,12 @@ export class Unifier {
         this.meetings.push({ literal, type });
     }
     return isFitting;
+  }
+
+  #noteUse({ borrower, key }: Meeting["type"], other: Meeting["type"]): void {
+    if (borrower === undefined) return;
+    const use = this.latest ?? borrower;
+    for (const given of keysOf(other)) this.keyUses.push({ subject: borrower, use, own: key, given });
   }
 
   /** True if two unified types have `int` and sequences without `max` at the same places. */
@@ -171,7 +193,9 @@ export class Unifier {
     }
     if (a.kind === "function" && b.kind === "function") {
       const value = this.unify(a.key, b.key) && this.#meet(a, b) ? this.join(a.value, b.value) : undefined;
-      return value && this.#preferOriginal({ ...a, key: this.#joinKeys(a.key, b.key), value }, a, b);
+      const others = keysOf(b).filter((key) => !keysOf(a).some((own) => this.isSame(own, key)));
+      const otherKeys = others.length === 0 ? a.otherKeys : [...(a.otherKeys ?? []), ...others];
+      return value && this.#preferOriginal({ ...a, key: this.#joinKeys(a.key, b.key), value, otherKeys }, a, b);
     }
     const others = partsOf(b);
     const parts = partsOf(a).map((part, i) => this.join(part, others[i] ?? part));
@@ -215,6 +239,7 @@ export class Unifier {
     if (a.kind === "unknown" || !hasSameConstructor(a, b)) return false;
     if (a.kind === "range") return isSameRange(a, b);
     if (a.kind === "seq" && b.kind === "seq" && !isSameBound(a.max, b.max)) return false;
+    if (a.kind === "function" && b.kind === "function" && !a.otherKeys !== !b.otherKeys) return false;
     const [these, those] = [partsOf(a), partsOf(b)];
     return these.every((part, i) => this.isSame(part, those[i] ?? part));
   }
