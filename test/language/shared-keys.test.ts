@@ -32,6 +32,8 @@ describe("uses that must agree on their keys", () => {
     "def Reset(var f) { f := [1: 5] }  action A { Reset(a)  Reset(b) }  invariant I: b[1] == 5",
     "def total(m, n) = if n == 0 then 0 else m[n] + total(m, n - 1)  invariant I: total(a, 1) == total(b, 1)",
     "def put(m) = m with {[1]: 6}  invariant I: put(a) == [1: 6] and put(b) == [1: 6]",
+    "def eq(f, g) = f[1] == g[1] and f == g  invariant I: eq(a, [1: 5]) and eq(b, [1: 5])",
+    "def keys(f) = domain(f)  def x = [k in keys(a): 5]  def y = [k in keys(b): 5]  invariant I: x == a and y == b",
     "invariant I: forall f in {a, b}: f == [1: 5]",
     "def isOne(f) = f == [1: 5]  invariant I: forall c in bool: isOne(if c then a else b)",
     "def isOne(r) = r.m == [1: 5]  invariant I: isOne({m: a}) and isOne({m: b})",
@@ -50,6 +52,7 @@ it.each([
   "def get(m, k) = m[k]  invariant I: get(a, 1) == get(b, 1) and get(b, 3) == none",
   "def put(m, k) = m with {[k]: 6}  invariant I: put(a, 2)[2] == 6 and put(b, 3)[3] == 6 and put(b, 3) != b",
   "def Put(var m, k) { m[k] := 6 }  action A { Put(a, 2)  Put(b, 3) }  invariant I: a[2] == b[3]",
+  "def two(f) = f[1] + f[2]  invariant I: two([k in 1..2: k]) == two([k in 1..5: k])",
   "def same(x, y) = x == y  invariant I: same(a, [1: 5]) and same(b, [1: 5]) and a != b",
 ])("other definitions take any keys: %s", (declarations) => expectOutcome(withMaps(3, declarations), "holds"));
 

@@ -33,14 +33,31 @@ export function markIfSequence(t: Inference, symbol: Callable, at: number, param
 /** Records the types of the arguments at the first use of an open definition. The caller checks them afterwards. */
 export function recordArguments(t: Inference, symbol: Callable, given: readonly ast.Expr[]): void {
   if (!t.open.has(symbol) || t.signature.has(symbol) || t.inProgress.has(symbol)) return;
-  const [reported, deferred, final] = [t.diagnostics.length, t.deferred.length, t.finalChecks.length];
   for (const [at, parameter] of symbol.declaration.parameters.entries()) {
     const argument = given[at];
-    if (argument !== undefined && parameter.type === undefined) t.argumentType.set(parameter, infer(t, argument));
+    if (argument !== undefined && parameter.type === undefined)
+      t.argumentType.set(parameter, inferTentatively(t, argument));
   }
+}
+
+/** Returns the type to expect of an argument. A total `[k in 1..5: e]` has its own keys, not those of the first use. */
+export function withKeysOf(t: Inference, parameter: ast.Parameter, type: Type, argument: ast.Expr): Type {
+  const expected = t.types.prune(type);
+  if (!t.argumentType.has(parameter) || argument.kind !== "function" || expected.kind !== "function") return type;
+  if (t.types.prune(expected.value).kind === "option") return type;
+  const own = inferTentatively(t, argument);
+  const isTotal = own.kind === "function" && t.types.prune(own.value).kind !== "option";
+  return isTotal && t.types.unify(own.key, expected.key) ? { ...expected, key: own.key } : type;
+}
+
+/** Infers an expression that is inferred again later, and so drops its diagnostics and checks. */
+function inferTentatively(t: Inference, e: ast.Expr): Type {
+  const [reported, deferred, final] = [t.diagnostics.length, t.deferred.length, t.finalChecks.length];
+  const type = infer(t, e);
   t.diagnostics.length = reported;
   t.deferred.length = Math.min(t.deferred.length, deferred);
   t.finalChecks.length = final;
+  return type;
 }
 
 /** Adds the first use to the mismatch at index `reported`, if that use has decided the type of the parameter. */

@@ -8,7 +8,7 @@ import {
   type VariantSymbol,
 } from "../symbols.js";
 import type { Signature, Type, TypeVariable } from "../typed-spec.js";
-import { markIfSequence, mentionFirstUse, recordArguments } from "./argument-types.js";
+import { markIfSequence, mentionFirstUse, recordArguments, withKeysOf } from "./argument-types.js";
 import type { Inference } from "./context.js";
 import { inferActionParameters, inferProcessParameter, inferSignature } from "./declarations.js";
 import { checkDeclared, infer } from "./expressions.js";
@@ -37,11 +37,13 @@ export function inferUse(
   const rank = (i: number): number => (declared[i]?.isVariable ? 0 : 1);
   for (const [i, argument] of [...given.entries()].toSorted(([one], [other]) => rank(one) - rank(other))) {
     const [parameter, type, reported] = [declared[i], parameters[i], t.diagnostics.length];
-    checkDeclared(t, argument, type, (is) => `\`${symbol.name}\` takes ${is} as \`${parameter?.name.text}\``);
+    const expected = parameter && type && withKeysOf(t, parameter, type, argument);
+    checkDeclared(t, argument, expected, (is) => `\`${symbol.name}\` takes ${is} as \`${parameter?.name.text}\``);
     markIfSequence(t, symbol, i, type ?? ERROR_TYPE, argument);
     if (parameter === undefined || type === undefined) continue;
     if (t.diagnostics.length > reported) mentionFirstUse(t, use, symbol, parameter, reported);
-    result = passKeys(t, symbol, parameter, argument, [type, signature.parameters[i] ?? type], result);
+    const place = { symbol, call: use, subject: parameter, use: argument };
+    result = passKeys(t, place, [type, signature.parameters[i] ?? type], result);
   }
   return orderArguments(t, use, symbol.name, signature, result);
 }

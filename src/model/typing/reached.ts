@@ -6,15 +6,14 @@ export function isInside({ span }: { readonly span?: Span | undefined }, outer: 
   return span !== undefined && outer.span.start <= span.start && span.end <= outer.span.end;
 }
 
-/** Returns the declarations with the constants, definitions and macros that they use, directly or not. */
-export function reachedFrom(resolved: ResolvedSpec, roots: readonly ast.Declaration[]): ReadonlySet<ast.Declaration> {
+/** Returns the roots with the constants, definitions and macros that they use, directly or not. */
+export function reachedFrom(resolved: ResolvedSpec, roots: readonly ast.Node[]): ReadonlySet<ast.Node> {
   const uses = [...resolved.symbolOf].flatMap(([node, symbol]) =>
     symbol.kind === "const" || symbol.kind === "definition" || symbol.kind === "macro"
       ? [{ node, used: symbol.declaration }]
       : [],
   );
   const reached = new Set(roots);
-  for (const declaration of reached)
-    for (const { node, used } of uses) if (isInside(node, declaration)) reached.add(used);
+  for (const outer of reached) for (const { node, used } of uses) if (isInside(node, outer)) reached.add(used);
   return reached;
 }

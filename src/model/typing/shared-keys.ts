@@ -7,8 +7,8 @@ import { keysOf, mapParts, partsOf } from "./unify.js";
 
 /*
  * Ranges unify with each other, but functions with different keys are never equal. A map literal is built with one key
- * type, and a recursive definition has one for each parameter. So all their uses must agree on it. Bounds have no values
- * yet: this file collects the uses, and lower/maps.ts compares them.
+ * type, and a recursive definition has one for each parameter. So all their uses must agree on it. Bounds have no
+ * values yet: this file collects the uses, and lower/maps.ts compares them.
  */
 
 type Callable = DefinitionSymbol | MacroSymbol;
@@ -16,6 +16,7 @@ type Callable = DefinitionSymbol | MacroSymbol;
 /** A function in an argument. The parameter is the `subject`. */
 export interface PassedKeys extends KeyUse {
   readonly symbol: Callable;
+  readonly call: ast.Node;
   /** The keys of the parameter in the body, where they may be generic. */
   readonly inBody: Type | undefined;
 }
@@ -27,9 +28,7 @@ export interface PassedKeys extends KeyUse {
  */
 export function passKeys(
   t: Inference,
-  symbol: Callable,
-  subject: ast.Parameter,
-  use: ast.Expr,
+  place: Pick<PassedKeys, "symbol" | "call" | "subject" | "use">,
   types: readonly [Type, Type],
   result: Type,
 ): Type {
@@ -41,14 +40,14 @@ export function passKeys(
     if (actual.kind === "function" && own.kind === "function") {
       const inBody = body?.kind === "function" ? body.key : undefined;
       for (const key of keysOf(actual)) {
-        t.passedKeys.push({ symbol, subject, use, own: own.key, given: key, inBody });
+        t.passedKeys.push({ ...place, own: own.key, given: key, inBody });
         if (!t.types.isSame(key, own.key)) marked = withOtherKey(t, marked, own.key, key);
       }
     }
     const [parts, bodyParts] = [partsOf(own), body === undefined ? [] : partsOf(body)];
     for (const [i, part] of partsOf(actual).entries()) visit(part, parts[i] ?? part, bodyParts[i]);
   };
-  visit(t.typeOf.get(use) ?? types[0], ...types);
+  visit(t.typeOf.get(place.use) ?? types[0], ...types);
   return marked;
 }
 
@@ -69,8 +68,8 @@ export function keyUses(t: Inference): readonly KeyUse[] {
   return [...agreeing, ...ofLiterals, ...fixed];
 }
 
-/** True if a definition, or one that it uses, may build a map with the keys of the parameter, or recurse on one. */
-function fixesKeys(t: Inference, { symbol, own, inBody }: PassedKeys): boolean {
+/** True if a call, or what it uses, may build a map with the keys of the parameter, or recurse on one. */
+function fixesKeys(t: Inference, { symbol, call, own, inBody }: PassedKeys): boolean {
   // A function whose type is a type parameter as a whole is only passed on.
   if (inBody === undefined) return false;
   const hasKeys = (type: Type): boolean => {
@@ -82,7 +81,13 @@ function fixesKeys(t: Inference, { symbol, own, inBody }: PassedKeys): boolean {
     });
     return isGeneric || t.types.isSame(pruned.key, own) || hasKeys(pruned.value);
   };
-  const reached = [...reachedFrom(t.resolved, [symbol.declaration])];
+  // A caller may build a map on the keys in a result such as `domain(f)`.
+  const isOfKeys = (type: Type): boolean =>
+    t.types.isSame(type, own) ||
+    (t.types.prune(type).kind !== "function" && partsOf(t.types.prune(type)).some(isOfKeys));
+  const result = t.signature.get(symbol)?.result;
+  if (t.open.has(symbol) && result !== undefined && isOfKeys(result)) return true;
+  const reached = [...reachedFrom(t.resolved, [symbol.declaration, call])];
   for (const [{ declaration }, { parameters }] of t.signature)
     if (t.resolved.recursion.has(declaration) && reached.includes(declaration) && parameters.some(hasKeys)) return true;
   // Elsewhere the keys of `[k in S: e]` do not depend on another use.
