@@ -9,6 +9,7 @@ import {
   nestedTooDeeply,
   numberTooLarge,
   prefixNeedsParentheses,
+  reservedWord,
 } from "./errors.js";
 import { AT_LEVEL, isNonAssociative, levelOf, prefixLevelOf } from "./operator-precedence.js";
 import { mappedLabels } from "./visit.js";
@@ -85,6 +86,14 @@ function nodeErrors(node: Checked, labels: Set<object>): readonly Diagnostic[] {
         return [];
       }
       return chainErrors(node.process, AT_LEVEL, "at", node.span);
+    case "entries": {
+      // `[done in S: e]` is meant to bind a name.
+      const key = node.entries[0]?.key;
+      const bound = key?.kind === "binary" && key.operator === "in" ? key.left : undefined;
+      if (bound?.kind !== "name" || bound.text !== "done") return [];
+      labels.add(bound);
+      return [reservedWord(bound.span, bound.text)];
+    }
     case "name":
       return "text" in node && node.text === "done" && !labels.has(node) ? [doneAsValue(node.span)] : [];
     default:

@@ -54,7 +54,8 @@ describe("s[a..b]", () => {
     ["def f = q with {[1..2]: 1}", ["E0301 1..2"]],
     ["def f = b[1..2]", ["E0301 1..2"]],
     ["def f = s[1..2]", ["E0316 s"]],
-    ["def f(a) = a[1..2] def g = f(q) == [1]", ["E0315 a"]],
+    ["def f(a) = a[1..2] def g = f(q) == [1]", []],
+    ["def f(a) = a[1..2]", ["E0315 a"]],
     ["def f(a: set of 1..2 -> bool) = a[1..2] and true", []],
   ])("is checked: %s", (text, problems) => {
     expect(problemsIn(`${PRELUDE}\n${text}`)).toEqual(problems);
