@@ -116,6 +116,10 @@ export function isOverlapping(one: Span, other: Span): boolean {
   return one.start < other.end && other.start < one.end;
 }
 
+export function isInside(inner: Span | undefined, outer: Span): boolean {
+  return inner !== undefined && outer.start <= inner.start && inner.end <= outer.end;
+}
+
 export function characterAt(offset: number): Span {
   return { start: offset, end: offset + 1 };
 }

@@ -1,4 +1,4 @@
-import type { Source, Span } from "../source.js";
+import { isInside, type Source, type Span } from "../source.js";
 import { findOpenBracket, isFirstOnLine, lineBefore, lineEnd, lineStart, nestingOf, scan } from "../syntax/tokens.js";
 import { type Replacement, replaceSpans } from "./declarations.js";
 import type { Exercise, Lab } from "./lab.js";
@@ -13,7 +13,7 @@ export function handoutOf({ source, spec, exercises, hidden, hasSolution }: Lab)
     return withComments(source, d.span, afterComments(text, before.span));
   });
   const marks = marksIn(text)
-    .filter(({ word, span }) => word !== "answer" && !removed.some((r) => r.start <= span.start && span.end <= r.end))
+    .filter(({ word, span }) => word !== "answer" && !removed.some((r) => isInside(span, r)))
     .map(({ span }) => ({ start: lineStart(text, span.start), end: lineEnd(text, span.end) + 1 }));
   const header = lineStart(text, scan(text).tokens[0]?.span.start ?? 0);
   const handout = replaceSpans(text, [

@@ -5,7 +5,7 @@ import { inferTypes } from "../model/infer-types.js";
 import { resolveNames } from "../model/resolve-names.js";
 import type { ResolvedSpec } from "../model/symbols.js";
 import { occurrencesIn } from "../service/occurrences.js";
-import { isOverlapping, Source, type Span } from "../source.js";
+import { isInside, isOverlapping, Source, type Span } from "../source.js";
 import type { Declaration } from "../syntax/ast.js";
 import { parse } from "../syntax/parse.js";
 import {
@@ -167,8 +167,7 @@ function withoutHiddenImports(found: readonly Diagnostic[], lab: Lab, answer: Ta
 
 /** Moves errors in the student's declarations into the answer's file, and leaves out those that would show a secret. */
 function locateErrors(found: readonly Diagnostic[], source: Source, pieces: readonly Piece[], answer: TakenAnswer) {
-  const pieceAt = (at: Span | undefined) =>
-    pieces.find(({ span }) => at && span.start <= at.start && at.end <= span.end);
+  const pieceAt = (at: Span | undefined) => pieces.find(({ span }) => isInside(at, span));
   const located = found.flatMap((each): Diagnostic[] => {
     if (each.source !== undefined) return [each];
     const piece = pieceAt(each.span);

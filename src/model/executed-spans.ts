@@ -1,4 +1,4 @@
-import type { Span } from "../source.js";
+import { isInside, type Span } from "../source.js";
 import type * as ast from "../syntax/ast.js";
 import { blocksOf, declarationsOf, labelsIn } from "../syntax/visit.js";
 import type { Block, Model, Statement } from "./ir.js";
@@ -110,8 +110,4 @@ function loweredBlocks(
 /** An `else if` is a nested `if` in the model, with the span of the whole statement. */
 function testsOf(condition: Span, own: readonly Statement[]) {
   return own.flatMap((each) => (each.kind === "if" && isInside(each.condition.span, condition) ? [each] : []));
-}
-
-function isInside(inner: Span, outer: Span): boolean {
-  return outer.start <= inner.start && inner.end <= outer.end;
 }

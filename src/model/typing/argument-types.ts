@@ -1,3 +1,4 @@
+import { isInside } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { withFirstUse } from "../errors/maps.js";
 import { isUndetermined } from "../errors/types.js";
@@ -5,7 +6,7 @@ import type { DefinitionSymbol, MacroSymbol } from "../symbols.js";
 import type { Type } from "../typed-spec.js";
 import type { Inference } from "./context.js";
 import { infer } from "./expressions.js";
-import { isInside, reachedFrom } from "./reached.js";
+import { reachedFrom } from "./reached.js";
 import { ERROR_TYPE, mapParts, unbounded } from "./unify.js";
 
 /*
@@ -85,7 +86,9 @@ export function excuseUnusedImports(t: Inference): void {
   const roots = spec.declarations.filter((d) => !isOffered(d));
   const used = reachedFrom(t.resolved, roots);
   const unused = spec.declarations.filter((d) => !used.has(d));
-  const kept = t.diagnostics.filter((each) => !isUndetermined(each) || !unused.some((d) => isInside(each, d)));
+  const kept = t.diagnostics.filter(
+    (each) => !isUndetermined(each) || !unused.some((d) => isInside(each.span, d.span)),
+  );
   t.diagnostics.splice(0, t.diagnostics.length, ...kept);
 }
 

@@ -1,10 +1,6 @@
-import type { Span } from "../../source.js";
+import { isInside } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import type { ResolvedSpec } from "../symbols.js";
-
-export function isInside({ span }: { readonly span?: Span | undefined }, outer: ast.Node): boolean {
-  return span !== undefined && outer.span.start <= span.start && span.end <= outer.span.end;
-}
 
 /** Returns the roots with the constants, definitions and macros that they use, directly or not. */
 export function reachedFrom(resolved: ResolvedSpec, roots: readonly ast.Node[]): ReadonlySet<ast.Node> {
@@ -14,6 +10,7 @@ export function reachedFrom(resolved: ResolvedSpec, roots: readonly ast.Node[]):
       : [],
   );
   const reached = new Set(roots);
-  for (const outer of reached) for (const { node, used } of uses) if (isInside(node, outer)) reached.add(used);
+  for (const outer of reached)
+    for (const { node, used } of uses) if (isInside(node.span, outer.span)) reached.add(used);
   return reached;
 }

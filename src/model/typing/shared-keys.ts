@@ -1,8 +1,9 @@
+import { isInside } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import type { DefinitionSymbol, MacroSymbol } from "../symbols.js";
 import type { KeyUse, Type } from "../typed-spec.js";
 import type { Inference } from "./context.js";
-import { isInside, reachedFrom } from "./reached.js";
+import { reachedFrom } from "./reached.js";
 import { keysOf, mapParts, partsOf } from "./unify.js";
 
 /*
@@ -63,7 +64,7 @@ export function keyUses(t: Inference): readonly KeyUse[] {
   const fixed = t.passedKeys.filter((passed) => isDoubtful(passed) && fixesKeys(t, passed));
   const ofLiterals = t.types.keyUses.filter(isDoubtful);
   const subjects = new Set([...fixed, ...ofLiterals].map(({ subject }) => subject));
-  const calls = t.passedKeys.filter(({ symbol, use }) => !isInside(use, symbol.declaration));
+  const calls = t.passedKeys.filter(({ symbol, use }) => !isInside(use.span, symbol.declaration.span));
   const agreeing = [...calls, ...t.types.keyUses].filter((use) => subjects.has(use.subject) && !isDoubtful(use));
   return [...agreeing, ...ofLiterals, ...fixed];
 }
@@ -94,6 +95,9 @@ function fixesKeys(t: Inference, { symbol, call, own, inBody }: PassedKeys): boo
   const kinds = t.open.has(symbol) ? ["seq", "entries", "function"] : ["seq", "entries"];
   return [...t.typeOf].some(
     ([e, type]) =>
-      kinds.includes(e.kind) && type.kind === "function" && hasKeys(type) && reached.some((d) => isInside(e, d)),
+      kinds.includes(e.kind) &&
+      type.kind === "function" &&
+      hasKeys(type) &&
+      reached.some((d) => isInside(e.span, d.span)),
   );
 }
