@@ -91,6 +91,7 @@ export function functionForms(
   const listed = (): Piece => {
     const entry = { 0: anyKey(), 1: of(value) };
     if (g.random(3) === 0) return one("[a: 1, b: 2]", "[($0): $1, ($2): $3]", { ...entry, 2: anyKey(), 3: updated });
+    if (value.kind !== "option" && entry[0].text.length === 3) return one("[a: 1, _: 2]", "[_: $0]", { 0: updated });
     if (value.kind !== "option") return one("[a: 1, _: 2]", "[($0): $1, _: $2]", { ...entry, 2: updated });
     return g.random(3) === 0 ? one("[] as a map", "[]") : one("[a: 1, b: 2]", "[($0): $1]", entry);
   };

@@ -282,7 +282,7 @@ function ownForms(g: Gen, sort: Sort, depth: number, scope: Scope): readonly For
         case "Msg":
           return [
             () => one("V(a, b)", "Num($0)", { 0: g.fitted(of(INT), { low: 0, size: 3 }) }),
-            () => one("V(a, b)", "Of($0, $1)", { 0: of(COLOR), 1: of(BOOL) }),
+            () => one("V(a, b)", depth % 2 === 0 ? "Of($0, $1)" : "Of(c: $0, b: $1)", { 0: of(COLOR), 1: of(BOOL) }),
           ];
         case "Pack":
           return [() => one("V(a, b)", "It($0, $1)", { 0: of(COLOR), 1: of(BOOL) })];

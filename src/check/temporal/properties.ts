@@ -194,7 +194,7 @@ export function* lassoTrace<S>(
  * Returns how the loop treats each fair group. For groups that are disabled now and then, it selects few states in
  * which they are. Each iteration covers at least one group.
  */
-function fairnessOfLoop(lasso: Lasso, fairness: Fairness, graph: Graph): readonly LoopFairness[] {
+function fairnessOfLoop<S>(lasso: Lasso, fairness: Fairness, graph: StateGraph<S>): readonly LoopFairness[] {
   const treated = fairness.groups.map((_, group) => treatment(group, lasso, graph, fairness).kind);
   const enabled = lasso.states.map((state) => enabledIn(state, graph, fairness));
   const stateOfGroup = new Map<number, number>();
@@ -206,8 +206,15 @@ function fairnessOfLoop(lasso: Lasso, fairness: Fairness, graph: Graph): readonl
     const at = idle.findIndex(({ length }) => length === maxCount);
     for (const group of idle[at] ?? []) stateOfGroup.set(group, at);
   }
+  // An engine may have seen further groups beyond the end of the search. The report leaves them out.
+  const unseen = new Set(
+    graph.isComplete ? [] : [...treated.keys()].filter((group) => fairness.groups[group]?.declared === undefined),
+  );
+  for (let state = 0; state < graph.states && unseen.size > 0; state++)
+    if (!graph.isOpen(state)) for (const group of enabledIn(state, graph, fairness)) unseen.delete(group);
   return fairness.groups.flatMap(({ strength, name }, group): LoopFairness[] => {
     const kind = treated[group];
+    if (kind === "never possible" && unseen.has(group)) return [];
     if (kind === undefined || kind === "unfair") throw new Error("internal error: an unfair lasso");
     return [{ strength, name, treatment: kind, state: stateOfGroup.get(group) }];
   });
