@@ -82,7 +82,7 @@ describe.each(["reference", "generated"] as const)("with the engine %s", (engine
   it("checks the keys of a function", async () => {
     const text = `${COUNTER}  def f(m: 1..2 -> int, n) = if n == 0 then m[1] else f(m, n - 1)`;
     expect(await found(`${text}  invariant I: f([k in 1..2: x], 2) == x`)).toEqual([]);
-    expect(await found(`${text}  def wide = [k in 1..3: x]  invariant I: f(wide, 2) == x`)).toEqual(["range"]);
+    await expect(found(`${text}  def wide = [k in 1..3: x]  invariant I: f(wide, 2) == x`)).rejects.toThrow(/^E0321/);
   });
 
   it("finds the `none` of a recursive call", async () => {
