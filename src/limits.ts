@@ -100,7 +100,7 @@ export function isStackOverflow(error: unknown): boolean {
 export const MAX_STACK_ROOM = 2 ** 25;
 let knownStackRoom = 0;
 
-/** True if this thread's stack has room for so many more bytes. It stays true once it was. */
+/** True if the stack of this thread has `bytes` free. A positive result is cached. */
 export function hasStackRoom(bytes: number): boolean {
   if (bytes <= knownStackRoom) return true;
   if (bytes > MAX_STACK_ROOM) return false;

@@ -109,11 +109,11 @@ describe("everystep grade", () => {
 
   it("takes each of several paths as one student", () => {
     const cwd = folderWith({ "a/ada/mine.steps": RIGHT, "b/ada/mine.steps": WRONG, "ben/x.steps": RIGHT });
-    expect(rowsOf(cwd, "a/ada", "b/ada/mine.steps", "ben", "nobody", "--name", "mine.steps")).toEqual({
+    expect(rowsOf(cwd, "a/ada", "b/ada/mine.steps", "ben", "absent", "--name", "mine.steps")).toEqual({
       "a/ada/mine.steps": "right",
       "b/ada/mine.steps": "wrong `Fits` fails",
       ben: "missing there is no `mine.steps`, only `x.steps`",
-      nobody: "missing there is no such file or folder",
+      absent: "missing there is no such file or folder",
     });
   });
 
@@ -181,7 +181,7 @@ describe("everystep grade", () => {
     ["ada.txt -o park.steps", "E0710"],
     ["--handout ada.txt", "takes no answers"],
     ["empty", "E0821"],
-    ["nobody", "E0821"],
+    ["absent", "E0821"],
   ])("refuses `%s`, and changes no file", (args, error) => {
     const cwd = folderWith({ "ada.txt": RIGHT, "empty/": "" });
     const { status, stderr } = everystep(["grade", "park.steps", ...args.split(" ")], { cwd });
@@ -189,7 +189,7 @@ describe("everystep grade", () => {
     expect(["park.steps", "ada.txt"].map((name) => readFileSync(join(cwd, name), "utf8"))).toEqual([LAB, RIGHT]);
   });
 
-  it("grades nobody if the solution fails", () => {
+  it("grades no answer if the solution fails", () => {
     const cwd = folderWith({ "park.steps": LAB.replace("cars < Places", "cars < 2"), "ada.steps": RIGHT });
     expect(grade(cwd, "ada.steps")).toEqual({
       status: 2,
