@@ -17,6 +17,7 @@ export const rows: Readonly<Record<string, Row>> = {
   texts: { folders: [] },
   syntax: { folders: ["texts"], packages: ["ohm-js"] },
   model: { folders: ["texts", "syntax"] },
+  "tla/syntax": { folders: ["texts"] },
   values: { folders: ["texts", "model"], packages: ["immutable"] },
   /** The interface between engines, searches and the check. */
   engine: { folders: ["texts", "model", "values"] },
