@@ -1,9 +1,10 @@
+import type { Diagnostic } from "../diagnostic.js";
 import type { Model } from "../model/ir.js";
 import type { Datum } from "../values/datum.js";
 import type { Permutation } from "../values/permute.js";
 import type { Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
 import type { TemporalSemantics } from "./temporal.js";
-import type { TransitionSystem } from "./transition-system.js";
+import type { Fault, TransitionSystem } from "./transition-system.js";
 
 /** A model with some of its claims, ready to run. `system` is for the search; the rest describes its states. */
 export interface Engine<S> {
@@ -24,6 +25,13 @@ export interface Engine<S> {
   shows(state: S): TraceState["shows"];
   /** Describes a branch, by its index among those of `TransitionSystem.successors`, up to an error if it fails. */
   describeStep(state: S, branch: number): TraceStep;
+  /** Describes all branches of `TransitionSystem.successors`, in the same order. */
+  branches(state: S): readonly Branch<S>[];
+  /**
+   * Compiles an expression about single states, which can use what the spec declares. The value of a `condition` is true
+   * or false. Each diagnostic has the text as its source.
+   */
+  query(text: string, kind: "value" | "condition"): Query<S> | { readonly diagnostics: readonly Diagnostic[] };
   /** Explains the value of an invariant or reachable, by its index into `Model.claims`. */
   explain(claim: number, state: S): Explanation;
   blocked(state: S): readonly Wait[];
@@ -38,6 +46,19 @@ export interface Engine<S> {
   /** Defined if the states of `system` are the representatives of this symmetry. */
   readonly reducedBy?: Symmetry<S> | undefined;
   readonly counters: Counters;
+}
+
+/** A branch out of a state. It ends either in a successor or in an error. */
+export interface Branch<S> {
+  readonly step: TraceStep;
+  readonly next: S | undefined;
+  readonly fault: Fault | undefined;
+}
+
+/** An expression about a state that the spec does not contain, for example one that the user types. */
+export interface Query<S> {
+  /** Returns the value, or the error in evaluating it. */
+  valueIn(state: S): { readonly value: Datum } | { readonly fault: Fault };
 }
 
 export interface Symmetry<S> {

@@ -1,12 +1,11 @@
+import type { Query } from "../engine/engine.js";
 import { inTimeSlices, type Signal } from "../engine/time-slices.js";
 import type { Fault, TransitionSystem } from "../engine/transition-system.js";
-import type { State } from "../interpreter/semantics/frame.js";
 import { Traversal } from "../search/traversal.js";
-import type { Query } from "./queries.js";
 
-export type Nearest =
+export type Nearest<S> =
   /** The states to the nearest one, each with the branch that leads to it from the one before. */
-  | { readonly kind: "found"; readonly path: readonly { readonly state: State; readonly branch: number }[] }
+  | { readonly kind: "found"; readonly path: readonly { readonly state: S; readonly branch: number }[] }
   | { readonly kind: "nowhere"; readonly states: number; readonly outside: number; readonly fault: Fault | undefined }
   | { readonly kind: "unknown"; readonly states: number };
 
@@ -14,16 +13,16 @@ export type Nearest =
  * Searches breadth first, from any of these states, for a state in which a condition is true. States outside a
  * constraint are not expanded.
  */
-export async function findNearest(
-  system: TransitionSystem<State>,
-  from: readonly State[],
-  condition: Pick<Query, "valueIn">,
+export async function findNearest<S>(
+  system: TransitionSystem<S>,
+  from: readonly S[],
+  condition: Query<S>,
   maxStates: number,
   signal: Signal | undefined,
-): Promise<Nearest> {
+): Promise<Nearest<S>> {
   let fault: Fault | undefined;
   let found: number | undefined;
-  const traversal: Traversal<State> = new Traversal(system, {
+  const traversal: Traversal<S> = new Traversal(system, {
     discover(state, id) {
       const result = condition.valueIn(state);
       if ("fault" in result) fault ??= result.fault;
@@ -32,7 +31,7 @@ export async function findNearest(
     mayContinue: () => found === undefined && traversal.states <= maxStates && signal?.aborted !== true,
     expand(state, id) {
       let branch = 0;
-      const step = (after: State): boolean => {
+      const step = (after: S): boolean => {
         traversal.add(after, branch++, id);
         return found === undefined;
       };

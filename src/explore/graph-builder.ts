@@ -1,15 +1,14 @@
 import type { Engine } from "../engine/engine.js";
 import type { TraceStep } from "../engine/result.js";
 import { hasFewInstances } from "../engine/temporal.js";
+import { queryOf } from "../interpreter/queries.js";
 import type { State } from "../interpreter/semantics/frame.js";
 import { programOf } from "../interpreter/semantics/program.js";
 import type { Expr, Model } from "../model/ir.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
 import { formatStep } from "../report/step.js";
-import { toDatum } from "../values/datum.js";
 import { formatGroup } from "./graph-grouping.js";
-import { queryOf } from "./queries.js";
 import type { GraphEdge, GraphNode, StateGraph } from "./state-graph.js";
 
 type Marks = Pick<GraphNode, "isInitial" | "isEnd" | "isDeadlock">;
@@ -103,7 +102,7 @@ export function createLabeller(engine: Engine<State>, by: readonly string[], exp
     }
     return queries.map((query, at) => {
       const result = query.valueIn(state);
-      const value = "value" in result ? toDatum(result.value) : { error: result.fault.message };
+      const value = "value" in result ? result.value : { error: result.fault.message };
       return formatGroup(by[at] ?? "", value, engine.model);
     });
   };

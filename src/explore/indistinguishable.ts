@@ -1,17 +1,14 @@
 import type { Diagnostic } from "../diagnostic.js";
+import type { Query } from "../engine/engine.js";
 import type { Trace } from "../engine/result.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import type { Fault, TransitionSystem } from "../engine/transition-system.js";
 import { interpret } from "../interpreter/engine.js";
-import type { State } from "../interpreter/semantics/frame.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import type { Model } from "../model/ir.js";
 import { pathTo } from "../search/path.js";
 import { isInConstraints } from "../search/traversal.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
-import { type Datum, toDatum } from "../values/datum.js";
-import { cached, present } from "../values/value.js";
-import { type Query, QueryCompiler } from "./queries.js";
+import type { Datum } from "../values/datum.js";
+import { present } from "../values/value.js";
 import { isSameValue, valueKey } from "./state-differences.js";
 import { type FindOptions, findStep, type Stepper, type StepperState, type StepperStep } from "./stepper.js";
 
@@ -66,8 +63,6 @@ export type Indistinguishable =
 
 const MAX_STATES = 200_000;
 
-const compilers = new WeakMap<Model, QueryCompiler>();
-
 /**
  * Searches for a shortest run from an initial state that has the same views as a trace, and ends with a condition true.
  *
@@ -87,12 +82,11 @@ export async function findIndistinguishable(
     if (last === undefined || !isSameValue(last.value, result.value)) views.push({ value: result.value, state });
   }
   const other = options.in ?? stepper;
-  const queries = cached(compilers, other.model, () => new QueryCompiler(programOf(other.model)));
-  const [view, condition] = [queries.compile(options.view, "value"), queries.compile(options.condition, "condition")];
+  const engine = interpret(other.model, []);
+  const [view, condition] = [engine.query(options.view, "value"), engine.query(options.condition, "condition")];
   if ("diagnostics" in view) return { kind: "invalid", diagnostics: view.diagnostics };
   if ("diagnostics" in condition) return { kind: "invalid", diagnostics: condition.diagnostics };
 
-  const engine = interpret(other.model, []);
   const search = new PairSearch(
     engine.system,
     views.map(({ value }) => valueKey(value)),
@@ -122,15 +116,15 @@ export async function findIndistinguishable(
   return { kind: "found", views, start, steps, changes };
 }
 
-interface Pair {
-  readonly state: State;
+interface Pair<S> {
+  readonly state: S;
   readonly position: number;
 }
 
-class PairSearch {
-  readonly store = new VisitedSet<Pair>({
-    hash: ({ state, position }) => state.hash + Math.imul(position, 0x85ebca6b),
-    equals: (one, other) => one.position === other.position && one.state.equals(other.state),
+class PairSearch<S> {
+  readonly store = new VisitedSet<Pair<S>>({
+    hash: ({ state, position }) => this.system.hash(state) + Math.imul(position, 0x85ebca6b),
+    equals: (one, other) => one.position === other.position && this.system.equals(one.state, other.state),
   });
   found: number | undefined;
   matched = 0;
@@ -142,10 +136,10 @@ class PairSearch {
   #next = NOWHERE;
 
   constructor(
-    readonly system: TransitionSystem<State>,
+    readonly system: TransitionSystem<S>,
     readonly views: readonly string[],
-    readonly view: Query,
-    readonly condition: Query,
+    readonly view: Query<S>,
+    readonly condition: Query<S>,
     readonly options: FindOptions,
   ) {}
 
@@ -162,7 +156,7 @@ class PairSearch {
     const from = id === NOWHERE ? undefined : this.store.state(id);
     const isOutside = from !== undefined && !isInConstraints(from.state, this.system);
     let branch = -1;
-    const step = (state: State): boolean => {
+    const step = (state: S): boolean => {
       branch += 1;
       const position = this.#positionOf(state, from?.position);
       if (position !== undefined && isOutside) this.isConstrained = true;
@@ -179,17 +173,17 @@ class PairSearch {
   }
 
   /** Returns undefined if the observer sees a difference. `before` is undefined for an initial state. */
-  #positionOf(state: State, before = -1): number | undefined {
+  #positionOf(state: S, before = -1): number | undefined {
     const result = this.view.valueIn(state);
     if ("fault" in result) {
       this.fault ??= result.fault;
       return undefined;
     }
-    const key = valueKey(toDatum(result.value));
+    const key = valueKey(result.value);
     return [before, before + 1].find((position) => this.views[position] === key);
   }
 
-  #add(pair: Pair, predecessor: number, branch: number): void {
+  #add(pair: Pair<S>, predecessor: number, branch: number): void {
     const known = this.store.size;
     if (this.store.add(pair, predecessor, branch) !== known) return;
     this.matched = Math.max(this.matched, pair.position + 1);

@@ -16,6 +16,7 @@ import { inTimeSlices, type Signal } from "../engine/time-slices.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
 import { interpret } from "../interpreter/engine.js";
 import { type DescribedBranch, describeBranches } from "../interpreter/explain/step.js";
+import { QueryCompiler } from "../interpreter/queries.js";
 import { decodeState } from "../interpreter/semantics/decode-state.js";
 import type { State } from "../interpreter/semantics/frame.js";
 import { Interpreter } from "../interpreter/semantics/interpreter.js";
@@ -29,10 +30,9 @@ import { describeChanges } from "../report/state-changes.js";
 import { formatChoices, formatMessageLines, formatMessages, formatSentence, formatStep } from "../report/step.js";
 import { formatArguments, formatDatum } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
-import { type Datum, toDatum } from "../values/datum.js";
+import type { Datum } from "../values/datum.js";
 import { present } from "../values/value.js";
 import { findNearest } from "./find-nearest.js";
-import { QueryCompiler } from "./queries.js";
 
 /*
  * Walks through a model by hand. States and steps are plain data that survive JSON: a state that was stored can be
@@ -213,7 +213,7 @@ class InterpretedStepper implements Stepper {
     if ("diagnostics" in query) return { kind: "invalid", diagnostics: query.diagnostics };
     const result = query.valueIn(this.#stateOf(state));
     if ("fault" in result) return { kind: "fault", fault: result.fault };
-    const value = toDatum(result.value);
+    const { value } = result;
     return { kind: "value", value, text: formatDatum(value) };
   }
 

@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../diagnostic.js";
 import type { Shown, Trace } from "../engine/result.js";
+import { QueryCompiler } from "../interpreter/queries.js";
 import { evaluateConstants } from "../interpreter/semantics/abstract-program.js";
 import { decodeState } from "../interpreter/semantics/decode-state.js";
 import { programOf } from "../interpreter/semantics/program.js";
@@ -8,8 +9,6 @@ import type { Model } from "../model/ir.js";
 import type { Figure } from "../report/titled-traces.js";
 import { findColumns, groupOfExpression, listColumnGroups, selectChanging } from "../report/trace-columns.js";
 import { listRows, listUnchanged, type TraceTable } from "../report/trace-table.js";
-import { toDatum } from "../values/datum.js";
-import { QueryCompiler } from "./queries.js";
 
 /** A column is neither a name of the trace nor an expression about its states. */
 export class ColumnError extends RangeError {
@@ -65,6 +64,6 @@ function evaluateAlong({ states }: Trace, expression: string, model: Model): Sho
   if ("diagnostics" in query) throw new ColumnError(expression, query.diagnostics);
   return states.map(({ values }) => {
     const result = query.valueIn(decodeState(values, model));
-    return "fault" in result ? { fault: result.fault.message } : toDatum(result.value);
+    return "fault" in result ? { fault: result.fault.message } : result.value;
   });
 }

@@ -16,7 +16,8 @@ import { present } from "../values/value.js";
 import { blockedAtStart, blockedIn } from "./explain/deadlock.js";
 import { explainPredicate } from "./explain/predicate.js";
 import { linesOf } from "./explain/shows.js";
-import { describeBranch } from "./explain/step.js";
+import { describeBranch, describeBranches } from "./explain/step.js";
+import { QueryCompiler } from "./queries.js";
 import { abstractProgramOf } from "./semantics/abstract-program.js";
 import { permuteState, representative, toRepresentative } from "./semantics/canonicalize.js";
 import { decodeState } from "./semantics/decode-state.js";
@@ -36,6 +37,7 @@ export function engineOf(program: Program, claims: readonly number[]): Engine<St
   const reachables = kinds("reachable");
   const stepInvariants = kinds("step invariant");
   const system = new Interpreter(program, { invariants, reachables, stepInvariants });
+  const queries = new QueryCompiler(program);
   return {
     model,
     system,
@@ -48,6 +50,8 @@ export function engineOf(program: Program, claims: readonly number[]): Engine<St
     stateOf: (values) => decodeState(values, model),
     shows: (state) => model.shows.flatMap((show) => linesOf(show, system.frame(state))),
     describeStep: (state, branch) => describeBranch(system, state, branch),
+    branches: (state) => describeBranches(system, state),
+    query: (text, kind) => queries.compile(text, kind),
     explain: (claim, state) => explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state)),
     blocked: (state) => blockedIn(system.frame(state)),
     whyNoInitialState: () => blockedAtStart(program),

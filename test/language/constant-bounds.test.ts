@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { QueryCompiler } from "../../src/explore/queries.js";
 import { check, compile, format } from "../../src/index.js";
+import { QueryCompiler } from "../../src/interpreter/queries.js";
 import { programOf } from "../../src/interpreter/semantics/program.js";
 import { typeName } from "../../src/model/ir.js";
 import { Source } from "../../src/source.js";
@@ -71,7 +71,7 @@ invariant I: size(Node) == 3 and len(c) <= 2 and Squares[3] == 9`,
       return model && (await check(model)).counts.states;
     };
     expect([await statesOf(), await statesOf({ Period: "[1, 1, 1, 1]" })]).toEqual([2, 4]);
-    expect(new QueryCompiler(programOf(modelOf(text))).compile("lamp + N", "value")).toHaveProperty("type");
+    expect(new QueryCompiler(programOf(modelOf(text))).compile("lamp + N", "value")).toHaveProperty("valueIn");
   });
 
   it("of a refined spec uses the constants of the spec that refines it", async () => {

@@ -170,6 +170,8 @@ export function engineOf(drawn: DrawnModel): EngineFactory<number> {
         parts: [{ text: "node", value: node }],
       }),
       blocked: () => [],
+      branches: () => [],
+      query: () => ({ diagnostics: [] }),
       whyNoInitialState: () => [],
       temporal: () => drawnBehaviours(system, model, nodes),
       counters: {

@@ -1,23 +1,18 @@
 import type { Diagnostic } from "../diagnostic.js";
+import type { Query } from "../engine/engine.js";
 import type { Program } from "../engine/program.js";
-import { EvaluationFault, type Fault } from "../engine/transition-system.js";
-import { evaluateConstants } from "../interpreter/semantics/abstract-program.js";
-import { evaluate } from "../interpreter/semantics/expressions.js";
-import type { State } from "../interpreter/semantics/frame.js";
-import { Frame, newEnvironment } from "../interpreter/semantics/frame.js";
-import { programOf } from "../interpreter/semantics/program.js";
+import { EvaluationFault } from "../engine/transition-system.js";
 import { compileConditions, compileQueries } from "../model/compile-queries.js";
-import type { Expr, Type } from "../model/ir.js";
-import { present, type Value } from "../values/value.js";
+import type { Expr } from "../model/ir.js";
+import { toDatum } from "../values/datum.js";
+import { present } from "../values/value.js";
+import { evaluateConstants } from "./semantics/abstract-program.js";
+import { evaluate } from "./semantics/expressions.js";
+import type { State } from "./semantics/frame.js";
+import { Frame, newEnvironment } from "./semantics/frame.js";
+import { programOf } from "./semantics/program.js";
 
-/** An expression about a state that the spec does not contain, for example one that the user types. */
-export interface Query {
-  readonly type: Type;
-  /** Returns the value, or the error in evaluating it. */
-  valueIn(state: State): { readonly value: Value } | { readonly fault: Fault };
-}
-
-export type CompiledQuery = Query | { readonly diagnostics: readonly Diagnostic[] };
+export type CompiledQuery = Query<State> | { readonly diagnostics: readonly Diagnostic[] };
 
 /** Compiles expressions in the terms of one model, each text once. */
 export class QueryCompiler {
@@ -46,12 +41,11 @@ export class QueryCompiler {
 }
 
 /** `expr` belongs to the model of the program. */
-export function queryOf(expr: Expr, program: Program): Query {
+export function queryOf(expr: Expr, program: Program): Query<State> {
   return {
-    type: expr.type,
     valueIn: (state) => {
       try {
-        return { value: evaluate(expr, new Frame(program, state.values, newEnvironment(program))) };
+        return { value: toDatum(evaluate(expr, new Frame(program, state.values, newEnvironment(program)))) };
       } catch (error) {
         if (error instanceof EvaluationFault) return { fault: error.fault };
         throw error;
