@@ -185,6 +185,9 @@ export const rows: Readonly<Record<string, Row>> = {
       "compile",
     ],
   },
+  "tla/evaluate": { folders: ["texts", "engine", "tla/core", "tla/values", "tla/library"] },
+  /** tla/core.ts */
+  "tla/core": { folders: ["texts"] },
   /** compile.ts */
   compile: { folders: ["texts", "syntax", "model", "interpreter/semantics"] },
   /** index.ts, library.ts and threads.ts: what the package exports. */
@@ -305,6 +308,7 @@ function folderOf(path: string): string | undefined {
   const file = parts.pop();
   if (top !== "src" || file === undefined) return undefined;
   if (parts[0] === "sources") return "texts";
+  if (path.startsWith("src/tla/core.")) return "tla/core";
   if (parts.length === 0) return TEXTS.includes(file) ? "texts" : file === "compile" ? "compile" : "api";
   for (let length = parts.length; length > 0; length--) {
     const folder = parts.slice(0, length).join("/");
