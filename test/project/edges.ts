@@ -18,6 +18,7 @@ export const rows: Readonly<Record<string, Row>> = {
   syntax: { folders: ["texts"], packages: ["ohm-js"] },
   model: { folders: ["texts", "syntax"] },
   "tla/syntax": { folders: ["texts"] },
+  "tla/modules": { folders: ["texts", "tla/core", "tla/syntax", "tla/library"] },
   values: { folders: ["texts", "model"], packages: ["immutable"] },
   /** The interface between engines, searches and the check. */
   engine: { folders: ["texts", "model", "values"] },
