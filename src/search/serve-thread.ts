@@ -1,3 +1,4 @@
+import { type EvaluatorFactory, provideEvaluator } from "../compiler/abi/hosted.js";
 import { GraphWorker, type GraphWorkerSetup } from "./graph/worker.js";
 import { type InductionThreadSetup, inductionThread } from "./induction/worker.js";
 import { type SearchThreadSetup, searchThread } from "./packed/worker/worker.js";
@@ -7,8 +8,21 @@ import { type WalkThreadSetup, walkThread } from "./walk/walks-ahead.js";
 /** The data with which a thread starts. It can be cloned. */
 export type ThreadSetup = SearchThreadSetup | GraphWorkerSetup | InductionThreadSetup | WalkThreadSetup;
 
-/** Runs a worker until its work ends. Blocks the thread. `setup` is a clone of the argument of `Threads.start`. */
-export function serve(setup: ThreadSetup): void {
+/** Returns the language whose evaluator a worker needs. Undefined if its code is compiled. */
+export function hostedLanguageOf(setup: ThreadSetup): string | undefined {
+  if (setup.kind === "induction") return undefined;
+  return (setup.kind === "graph" ? setup.block : setup).code.hosted?.language;
+}
+
+/**
+ * Runs a worker until its work ends. Blocks the thread.
+ *
+ * @param setup a clone of the argument of `Threads.start`
+ * @param evaluator the result of `loadEvaluator(setup)`, which only a TLA+ module needs
+ */
+export function serve(setup: ThreadSetup, evaluator?: EvaluatorFactory): void {
+  const language = hostedLanguageOf(setup);
+  if (language !== undefined && evaluator !== undefined) provideEvaluator(language, evaluator);
   joinTeam(setup, createWorker(setup));
 }
 

@@ -2,6 +2,7 @@ import type { Atom, RefinedSpec, ViewPart } from "../../engine/temporal.js";
 import type { Datum } from "../../values/datum.js";
 import type { Callee } from "../wasm/function-builder.js";
 import type { Module } from "../wasm/module-builder.js";
+import type { HostedCode, MayBeHosted } from "./hosted.js";
 import type { Nodes, Recode, StoredLayout } from "./stored-layout.js";
 
 /*
@@ -44,6 +45,8 @@ export interface HostFunctions {
   readonly verdict: Callee;
   /** Returns the time in milliseconds. If present, compiled code measures the cost of each transition. */
   readonly now?: Callee | undefined;
+  /** See hosted.ts. Undefined unless the code `isHosted`. */
+  readonly evaluate?: Callee | undefined;
   /** Undefined if every branch is to be emitted. */
   readonly sleepSets?: SleepSetCells | undefined;
 }
@@ -93,7 +96,7 @@ export interface EmitTarget {
 }
 
 /** A compiled spec. Each worker writes its own module, with its own memory. */
-export interface CompiledModel {
+export interface CompiledModel extends MayBeHosted {
   /** 32-bit words per packed state. */
   readonly words: number;
   readonly transitions: number;
@@ -146,7 +149,7 @@ export interface StateStorage {
 }
 
 /** A spec compiled to evaluate predicates of single steps. */
-export interface CompiledStepPredicates {
+export interface CompiledStepPredicates extends MayBeHosted {
   /**
    * Does not call `HostFunctions.verdict`.
    *
@@ -157,7 +160,7 @@ export interface CompiledStepPredicates {
   writeTruths(target: EmitTarget): EmittedPredicates;
 }
 
-export interface EmittedPredicates extends Pick<EmittedFunctions, "end" | "heap" | "evaluated" | "witnessed"> {
+export interface EmittedPredicates extends EmittedCode, Pick<EmittedFunctions, "evaluated" | "witnessed"> {
   /** `before(state)` and `after(state)` set the packed states before and after the step. */
   readonly before: Callee;
   readonly after: Callee;
@@ -168,7 +171,7 @@ export interface EmittedPredicates extends Pick<EmittedFunctions, "end" | "heap"
 export interface EmittedStepPredicates extends EmittedPredicates, Pick<EmittedFunctions, "expand"> {}
 
 /** A spec compiled to evaluate the state predicates of temporal claims. */
-export interface CompiledStatePredicates {
+export interface CompiledStatePredicates extends MayBeHosted {
   /**
    * Does not call `HostFunctions.verdict`.
    *
@@ -177,7 +180,7 @@ export interface CompiledStatePredicates {
   write(target: EmitTarget): EmittedStatePredicates;
 }
 
-export interface EmittedStatePredicates extends Pick<EmittedFunctions, "expand" | "members" | "end" | "heap"> {
+export interface EmittedStatePredicates extends EmittedCode, Pick<EmittedFunctions, "expand" | "members"> {
   /** Address of a 32-bit cell: the process or action instance whose branch is being emitted. */
   readonly actor: number;
   /** The exclusive upper bound of these numbers, or 0 if they depend on the heap and have no small bound. */
@@ -189,7 +192,7 @@ export interface EmittedStatePredicates extends Pick<EmittedFunctions, "expand" 
 export type Instances = Pick<EmittedStatePredicates, "actor" | "actors">;
 
 /** A spec compiled to evaluate a view. */
-export interface CompiledView {
+export interface CompiledView extends MayBeHosted {
   /**
    * Does not call `HostFunctions.verdict`.
    *
@@ -198,7 +201,7 @@ export interface CompiledView {
   write(target: EmitTarget): EmittedView;
 }
 
-export interface EmittedView extends Pick<EmittedFunctions, "expand" | "end" | "heap"> {
+export interface EmittedView extends EmittedCode, Pick<EmittedFunctions, "expand"> {
   /** `view(state) → number`: the number of the view, the same for equal ones. */
   readonly view: Callee;
   readonly instances: Instances;
@@ -254,7 +257,10 @@ export interface EmittedFunctions {
   readonly moved?: number | undefined;
   /** See heap-layout.ts: `intern(address, words)` → node number, `rehash()`. Undefined if nothing is interned. */
   readonly heap: { readonly intern: Callee; readonly rehash: Callee } | undefined;
+  readonly hosted?: HostedCode | undefined;
 }
+
+export type EmittedCode = Pick<EmittedFunctions, "end" | "heap" | "hosted">;
 
 /*
  * The cost of each transition, as compiled code measures it: one row of four numbers (f64) for each transition, and a

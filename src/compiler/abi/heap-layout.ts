@@ -14,6 +14,8 @@ export const heap = {
   mask: 268,
   count: 272,
   full: 276,
+  /** Not zero while several threads use the heap. At other times, hosted code may call `rehash` itself. */
+  isContended: 280,
 } as const;
 
 /** Byte offsets in a node: of its words, and of their count. */

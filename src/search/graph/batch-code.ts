@@ -1,4 +1,5 @@
 import type { CompiledStatePredicates, HostFunctions, Instances } from "../../compiler/abi/abi.js";
+import { importEvaluate, type MayBeHosted } from "../../compiler/abi/hosted.js";
 import type { Callee, Code, Label, Local } from "../../compiler/wasm/function-builder.js";
 import { type DefinedFunction, Module } from "../../compiler/wasm/module-builder.js";
 import type { ValueType } from "../../compiler/wasm/opcodes.js";
@@ -142,8 +143,8 @@ export function graphCode(
   maxPages: number | undefined,
 ): GraphCode {
   const plan = planOf(words, branches, base);
-  const { module, emit, host } = blockModule(maxPages);
-  const { expand, members, actor, actors, truths, end, heap } = model.write({ module, host, base: plan.end });
+  const { module, emit, host } = blockModule(maxPages, model);
+  const { expand, members, actor, actors, truths, end, heap, hosted } = model.write({ module, host, base: plan.end });
   const expansion = {
     ...plan,
     branches: plan.ends,
@@ -173,11 +174,12 @@ export function graphCode(
     knownWords,
     end: known + 4 * knownWords,
     hasHeap: heap !== undefined,
+    hosted,
   };
 }
 
 /** Returns a module whose code passes branches to `emit`, which the caller has to write, and ignores errors. */
-export function blockModule(maxPages: number | undefined) {
+export function blockModule(maxPages: number | undefined, model: MayBeHosted = {}) {
   const module = new Module({
     module: "env",
     name: "memory",
@@ -185,10 +187,11 @@ export function blockModule(maxPages: number | undefined) {
     maximum: maxPages,
     shared: maxPages !== undefined,
   });
+  const evaluate = importEvaluate(module, model);
   const signature = { parameters: ["i32", "i32"], results: ["i32"] } as const;
   const [emit, fault] = [module.function(signature), module.function(signature)];
   const verdict = module.function({ parameters: ["i32", "i32", "i32", "i32"], results: [] });
-  const host: HostFunctions = { emit, fault, verdict };
+  const host: HostFunctions = { emit, fault, verdict, evaluate };
   fault.code.i32(0);
   return { module, emit, fault, host };
 }

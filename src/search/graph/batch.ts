@@ -45,7 +45,7 @@ export class Block<C extends PlannedCode> extends Instance {
   readonly #source: StateSource;
 
   constructor(source: StateSource, { code, memory, isSeparate }: LoadedCode<C>) {
-    super(code.code, memory);
+    super(code.code, memory, { hosted: code.hosted });
     this.hasOwnHeap = isSeparate;
     this.code = code;
     this.#source = source;

@@ -52,7 +52,7 @@ function projectionCode(
   maxPages: number | undefined,
 ): ProjectionCode {
   const plan = planOf(words, branches, base);
-  const { module, emit, host } = blockModule(maxPages);
+  const { module, emit, host } = blockModule(maxPages, model);
   const written = model.write({ module, host, base: plan.end });
   const states = Math.ceil(written.end / 8) * 8;
   const targets = states + 4 * BLOCK;
@@ -65,7 +65,8 @@ function projectionCode(
   if (written.heap !== undefined) module.export("rehash", written.heap.rehash);
   const actors = written.instances.actors;
   const end = changes + CHANGES * CHANGE_BYTES;
-  return { plan, code: module.encode(), states, targets, changed, actors, end, hasHeap: written.heap !== undefined };
+  const { heap, hosted } = written;
+  return { plan, code: module.encode(), states, targets, changed, actors, end, hasHeap: heap !== undefined, hosted };
 }
 
 function writeCompareViews(code: Code<["i32"]>, { view }: EmittedView, tables: Tables, plan: BlockPlan): void {

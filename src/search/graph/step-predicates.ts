@@ -27,7 +27,7 @@ export class StepPredicateTable {
     const size = { words: retained.words, steps: BRANCHES, predicates };
     const { code, memory } = retained.load((base, maxPages) => predicateTableCode(model, size, base, maxPages));
     this.#code = code;
-    this.#instance = new Instance(code.code, memory);
+    this.#instance = new Instance(code.code, memory, { hosted: code.hosted });
     this.#retained = retained;
     this.#graph = graph;
     this.stateTruths = Array.from({ length: predicates }, () => new Bytes(graph.arena));
@@ -118,7 +118,7 @@ export interface PredicateTablePlan {
   readonly stepTruths: number;
 }
 
-export interface PredicateTableCode extends Pick<PlannedCode, "code" | "end" | "hasHeap"> {
+export interface PredicateTableCode extends Pick<PlannedCode, "code" | "end" | "hasHeap" | "hosted"> {
   readonly plan: PredicateTablePlan;
 }
 
@@ -129,7 +129,7 @@ export function predicateTableCode(
   base: number,
   maxPages: number | undefined,
 ): PredicateTableCode {
-  const { module, emit, host } = blockModule(maxPages);
+  const { module, emit, host } = blockModule(maxPages, model);
   emit.code.i32(0);
   const state = 8 * Math.ceil(words / 2);
   let free = base;
@@ -149,7 +149,7 @@ export function predicateTableCode(
   const written = model.writeTruths({ module, host, base: address(0) });
   writeEvaluate(module.function({ parameters: ["i32"], results: [] }, "evaluate").code, written, plan);
   if (written.heap !== undefined) module.export("rehash", written.heap.rehash);
-  return { plan, code: module.encode(), end: written.end, hasHeap: written.heap !== undefined };
+  return { plan, code: module.encode(), end: written.end, hasHeap: written.heap !== undefined, hosted: written.hosted };
 }
 
 function writeEvaluate(

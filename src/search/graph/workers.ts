@@ -114,6 +114,11 @@ export class GraphWorkers {
   #run(phase: number, first: number, end: number, own: () => void): void {
     this.#views.put(phaseCell.first, first);
     this.#views.put(phaseCell.end, end);
-    this.#team.run(phase, own);
+    for (const { views } of this.#others) views.put(heap.isContended, 1);
+    try {
+      this.#team.run(phase, own);
+    } finally {
+      for (const { views } of this.#others) views.put(heap.isContended, 0);
+    }
   }
 }

@@ -1,4 +1,5 @@
 import type { CompiledModel } from "../../compiler/abi/abi.js";
+import { heap } from "../../compiler/abi/heap-layout.js";
 import { CELLS_END } from "../runtime/barrier.js";
 import { addressAfter, createMemory, type Loadable, MAX_PAGES, PAGE } from "../runtime/instance.js";
 import { Team, type Threads } from "../runtime/team.js";
@@ -130,8 +131,13 @@ export class Workers {
       worker.run(phase, 0, others + 1);
     };
     worker.views.put(cell.next, 0);
-    if (others === 0) runOwnPart();
-    else this.#team?.run(phases.indexOf(phase), runOwnPart);
+    worker.views.put(heap.isContended, others);
+    try {
+      if (others === 0) runOwnPart();
+      else this.#team?.run(phases.indexOf(phase), runOwnPart);
+    } finally {
+      worker.views.put(heap.isContended, 0);
+    }
   }
 
   endThreads(): void {

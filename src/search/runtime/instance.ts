@@ -1,4 +1,5 @@
 import { HEAP_BYTES, heap, initializeHeap, MAX_ADDRESS } from "../../compiler/abi/heap-layout.js";
+import { createEvaluator, type HostEvaluator, type HostedCode } from "../../compiler/abi/hosted.js";
 import { type Memory, MemoryViews } from "../../compiler/wasm/memory.js";
 
 export const PAGE = 65536;
@@ -12,6 +13,8 @@ export type ExportedFunction = (...numbers: number[]) => number;
 export interface HostImports {
   readonly verdict?: (kind: number, index: number, truth: number, number: number) => void;
   readonly fault?: (transition: number, location: number) => number;
+  /** The data of the evaluator behind `evaluate`. */
+  readonly hosted?: HostedCode | undefined;
 }
 
 const modules = new WeakMap<Uint8Array, WebAssembly.Module>();
@@ -19,15 +22,19 @@ const modules = new WeakMap<Uint8Array, WebAssembly.Module>();
 /** A WebAssembly module in a memory. The module uses the memory's heap of interned values if it exports `rehash`. */
 export class Instance {
   readonly views: MemoryViews;
+  /** Undefined unless the code is hosted. */
+  readonly evaluator: HostEvaluator | undefined;
   readonly #memory: Memory;
   readonly #exports: Readonly<Record<string, unknown>>;
   readonly #rehash: ExportedFunction | undefined;
 
   /** @param code is compiled once for all its instances */
-  constructor(code: Uint8Array<ArrayBuffer>, memory: Memory, host: HostImports = {}) {
+  constructor(code: Uint8Array<ArrayBuffer>, memory: Memory, { hosted, ...host }: HostImports = {}) {
     const module = modules.get(code) ?? new WebAssembly.Module(code);
     modules.set(code, module);
-    const env = { ...host, memory, now: () => performance.now() };
+    const evaluator = hosted && createEvaluator(hosted, { memory, function: (name) => this.function(name) });
+    const env = { ...host, memory, now: () => performance.now(), ...(evaluator && { evaluate: evaluator.evaluate }) };
+    this.evaluator = evaluator;
     this.#exports = new WebAssembly.Instance(module, { env }).exports;
     this.#memory = memory;
     this.views = new MemoryViews(memory);
@@ -80,6 +87,7 @@ export class Instance {
 export interface Loadable {
   readonly end: number;
   readonly hasHeap: boolean;
+  readonly hosted?: HostedCode | undefined;
 }
 
 /** Rounds an address up to a cache line. */

@@ -74,16 +74,29 @@ export class CompiledWalker implements Walker {
 
   /** Drops all interned values but those of the current state. Its successors become invalid. */
   collectGarbage(): void {
-    const { plan, layout } = this.code;
-    const words = new Uint32Array(this.#memory.buffer);
-    const copy = (address: number, count = 0): Uint32Array => words.slice(address / 4, address / 4 + count);
-    const read = (node: number): Uint32Array => copy(4 * node + NODE_HEADER, words[node + WORD_COUNT / 4]);
-    const attach = this.#hasState ? detachState(copy(plan.current, layout.packed), layout, read) : undefined;
+    const attach = this.#hasState ? this.#detach() : undefined;
     clearMemory(this.#memory, this.code);
     this.#loaded = this.#load();
     this.#heapBytes = 0;
-    const state = attach?.({ intern: (node) => this.#intern(node) }) ?? [];
-    this.#loaded.instance.views.words.set(state, plan.current / 4);
+    attach?.();
+  }
+
+  /** Copies the current state. Returns a function that stores it again. */
+  #detach(): () => void {
+    const { plan, layout } = this.code;
+    const { evaluator } = this.#loaded.instance;
+    if (evaluator !== undefined) {
+      const state = evaluator.detach(plan.current);
+      return () => this.#loaded.instance.evaluator?.attach(state, plan.current);
+    }
+    const words = new Uint32Array(this.#memory.buffer);
+    const copy = (address: number, count = 0): Uint32Array => words.slice(address / 4, address / 4 + count);
+    const read = (node: number): Uint32Array => copy(4 * node + NODE_HEADER, words[node + WORD_COUNT / 4]);
+    const attach = detachState(copy(plan.current, layout.packed), layout, read);
+    return () => {
+      const state = attach({ intern: (node) => this.#intern(node) });
+      this.#loaded.instance.views.words.set(state, plan.current / 4);
+    };
   }
 
   #maintainHeap(): void {
@@ -129,7 +142,7 @@ export class CompiledWalker implements Walker {
       if (kind !== STEP_INVARIANT) this.violations.push(violation);
       else this.#violationsByBranch.set(branch, [...(this.#violationsByBranch.get(branch) ?? []), violation]);
     };
-    const instance = new Instance(this.code.code, this.#memory, { fault, verdict });
+    const instance = new Instance(this.code.code, this.#memory, { fault, verdict, hosted: this.code.hosted });
     const [initial, expand] = [instance.function("initial"), instance.function("expand")];
     return { instance, initial, expand, checkState: instance.function("checkState") };
   }

@@ -1,4 +1,5 @@
 import type { CompiledModel, EmitTarget, EmittedFunctions, HostFunctions } from "../../compiler/abi/abi.js";
+import { importEvaluate } from "../../compiler/abi/hosted.js";
 import type { StoredLayout } from "../../compiler/abi/stored-layout.js";
 import type { Code } from "../../compiler/wasm/function-builder.js";
 import { Module } from "../../compiler/wasm/module-builder.js";
@@ -54,14 +55,15 @@ export function walkCode(model: CompiledModel): WalkCode {
   const signature = { parameters: ["i32", "i32"], results: ["i32"] } as const;
   const fault = module.import("env", "fault", signature);
   const verdict = module.import("env", "verdict", { parameters: ["i32", "i32", "i32", "i32"], results: [] });
+  const evaluate = importEvaluate(module, model);
   const emit = module.function(signature);
   writeEmit(emit.code, model.words, plan);
-  const host: HostFunctions = { emit, fault, verdict };
+  const host: HostFunctions = { emit, fault, verdict, evaluate };
   const target: EmitTarget = { module, host, base: plan.successors + STORED_BRANCHES * state };
-  const { initial, expand, checkState, mayTerminate, end, heap }: EmittedFunctions = model.write(target);
+  const { initial, expand, checkState, mayTerminate, end, heap, hosted }: EmittedFunctions = model.write(target);
   for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
     module.export(name, callee);
-  return { plan, layout, code: module.encode(), end, hasHeap: heap !== undefined };
+  return { plan, layout, code: module.encode(), end, hasHeap: heap !== undefined, hosted };
 }
 
 function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan): void {

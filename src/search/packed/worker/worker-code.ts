@@ -1,4 +1,5 @@
 import type { CompiledModel, EmittedFunctions } from "../../../compiler/abi/abi.js";
+import { importEvaluate } from "../../../compiler/abi/hosted.js";
 import type { Callee, Code, Label, Local } from "../../../compiler/wasm/function-builder.js";
 import { type DefinedFunction, Module } from "../../../compiler/wasm/module-builder.js";
 import { MaskedCache } from "../../caches/masked-cache.js";
@@ -43,8 +44,9 @@ export function workerCode(model: CompiledModel, plan: Plan, start: number): Wor
   const area = areaOf(plan, start);
   const verdict = module.import("env", "verdict", { parameters: ["i32", "i32", "i32", "i32"], results: [] });
   const now = model.isProfiled ? module.import("env", "now", { parameters: [], results: ["f64"] }) : undefined;
+  const evaluate = importEvaluate(module, model);
   const [emit, fault] = [module.function(HOST_SIGNATURE), module.function(HOST_SIGNATURE)];
-  const host = { emit, fault, verdict, now, sleepSets: plan.hasSleepSets ? sleepSetCells(area) : undefined };
+  const host = { emit, fault, verdict, now, evaluate, sleepSets: plan.hasSleepSets ? sleepSetCells(area) : undefined };
   const emitted = model.write({ module, host, base: area.base });
   const { initial, expand, members, checkState, checkedBits, mayTerminate, heap, ...addresses } = emitted;
   const transitions = members && new TransitionCache(module, members, expansionOf(plan, area), emitted.end);

@@ -54,7 +54,7 @@ export class SearchWorker {
   constructor(setup: WorkerSetup, verdict: VerdictListener) {
     this.#setup = setup;
     this.views = new MemoryViews(setup.memory, { isPrefix: true });
-    this.instance = new Instance(setup.code.code, setup.memory, { verdict });
+    this.instance = new Instance(setup.code.code, setup.memory, { verdict, hosted: setup.code.hosted });
     this.call = callsOf(this.instance);
   }
 

@@ -1,0 +1,59 @@
+import type { Callee } from "../wasm/function-builder.js";
+import type { Memory } from "../wasm/memory.js";
+import type { Module } from "../wasm/module-builder.js";
+
+/*
+ * A language without a compiler can run in the packed search. Its functions (abi.ts) are stubs that call the import
+ *
+ *   evaluate(operation, first, second) → result
+ *
+ * Each instance of the module, in any thread, has an evaluator of its own behind that import. The evaluator reads and
+ * writes the memory, and calls `emit`, `fault` and `verdict` through exports of the module.
+ */
+
+/** The data from which an instance builds its evaluator. It can be cloned. */
+export interface HostedCode {
+  readonly language: string;
+  readonly data: unknown;
+}
+
+/** Code that may need an evaluator. */
+export interface MayBeHosted {
+  /** True if the code calls `HostFunctions.evaluate`. Then `write` returns `hosted`. */
+  readonly isHosted?: boolean | undefined;
+}
+
+/** The instance that an evaluator works for. A factory must not use it yet: a checkpoint may replace its heap. */
+export interface HostedInstance {
+  readonly memory: Memory;
+  function(name: string): (...numbers: number[]) => number;
+}
+
+export interface HostEvaluator {
+  readonly evaluate: (operation: number, first: number, second: number) => number;
+  /** Copies the packed state at an address, with its interned values. The copy stays valid if the heap is cleared. */
+  detach(address: number): unknown;
+  /** Packs a copy that `detach` has made, also one of another instance. */
+  attach(copy: unknown, address: number): void;
+}
+
+export type EvaluatorFactory = (data: unknown, instance: HostedInstance) => HostEvaluator;
+
+const factories = new Map<string, EvaluatorFactory>();
+
+/** Lets this thread instantiate the hosted code of a language. */
+export function provideEvaluator(language: string, factory: EvaluatorFactory): void {
+  factories.set(language, factory);
+}
+
+export function createEvaluator({ language, data }: HostedCode, instance: HostedInstance): HostEvaluator {
+  const factory = factories.get(language);
+  if (factory === undefined) throw new Error("this thread needs `serve(setup, await loadEvaluator(setup))`");
+  return factory(data, instance);
+}
+
+/** Imports `evaluate` if the code needs it. */
+export function importEvaluate(module: Module, { isHosted }: MayBeHosted): Callee | undefined {
+  if (isHosted !== true) return undefined;
+  return module.import("env", "evaluate", { parameters: ["i32", "i32", "i32"], results: ["i32"] });
+}
