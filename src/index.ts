@@ -7,7 +7,6 @@
  */
 
 export type { CheckOptions, Progress } from "./check/check.js";
-export { type StateLayout, stateLayout, type VariableLayout } from "./check/describe-layout.js";
 export { compareExpectations, type ExpectationOutcome } from "./check/expectations.js";
 export type { InductionProgress, InductOptions } from "./check/induction.js";
 export type { Profile, StepProfile, WorkerProfile } from "./check/outcome/profile.js";
@@ -89,5 +88,6 @@ export type { Renaming } from "./service/rename.js";
 export { semanticTokensLegend } from "./service/semantic-tokens.js";
 export { createLanguageService, type LanguageService, type LanguageServiceOptions } from "./service/service.js";
 export { type Position, Source, type Span } from "./source.js";
+export { type StateLayout, stateLayout, type VariableLayout } from "./steps/describe-layout.js";
 export { type Formatted, format } from "./syntax/print.js";
 export type { Datum } from "./values/datum.js";

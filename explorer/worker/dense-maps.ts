@@ -9,7 +9,7 @@ export function withDenseMaps(state: StepperState, variables: readonly TraceVari
 }
 
 function dense(datum: Datum, type: Type | undefined): Datum {
-  if (type === undefined || datum === null || typeof datum !== "object") return datum;
+  if (type === undefined || datum === null || typeof datum !== "object" || "string" in datum) return datum;
   if (type.kind === "option") return dense(datum, type.of);
   const parts = componentsOf(type);
   if ("set" in datum) return { set: datum.set.map((item) => dense(item, parts[0])) };

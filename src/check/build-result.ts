@@ -4,14 +4,14 @@ import type { PathState } from "../search/path.js";
 import { present } from "../values/value.js";
 import { findingsOf } from "./findings.js";
 import { claimResults } from "./outcome/claim-outcome.js";
-import { statusOf } from "./outcome/grant-holds.js";
+import { coverageOf, statusOf } from "./outcome/grant-holds.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { faultResult, traceOf } from "./outcome/trace.js";
 import type { FailureChoices } from "./point-of-no-return.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 
 export interface ResultContext {
-  /** Indices into `Model.claims`. */
+  /** Indices into `Outline.claims`. */
   readonly selected: readonly number[];
   readonly hasNamedClaims: boolean;
   readonly temporal: TemporalOutcomes;
@@ -33,7 +33,11 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
   const path = (id: number | undefined): readonly PathState<S>[] => (id === undefined ? [] : search.path(id));
   return {
     ...headOf(engine),
-    status: statusOf(claims, verdicts.hasFailed || context.temporal.faults.length > 0),
+    status: statusOf(
+      claims,
+      verdicts.hasFailed || context.temporal.faults.length > 0,
+      coverageOf(engine.model, search),
+    ),
     exact: search.counters.end === "exhausted",
     counts: { states, initial, steps, depth, outside },
     cut: context.cut,

@@ -1,14 +1,14 @@
 import type { Engine, EngineFactory } from "../engine/engine.js";
+import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Cut, EngineUsed } from "../engine/result.js";
 import type { End, SearchCounters } from "../engine/search-counters.js";
 import { inTimeSlices, type Signal } from "../engine/time-slices.js";
-import { interpret } from "../interpreter/engine.js";
-import type { Model } from "../model/ir.js";
 import type { BreadthOptions } from "../search/breadth-first.js";
 import type { Checkpoint, CheckpointWriter, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
 import { NUMBERS_EXHAUSTED } from "../search/packed/search.js";
 import type { Threads } from "../search/runtime/team.js";
 import type { Bounds } from "../search/storage/memory-budget.js";
+import { languageOf } from "../steps/language.js";
 import { buildResult } from "./build-result.js";
 import { chooseEngine, isCompiledEngineRequired, startReference, startReferenceFor } from "./choose-engine.js";
 import { checkInductiveSteps, type InductOptions, isBaseCaseCut } from "./induction.js";
@@ -79,8 +79,8 @@ export interface Progress {
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
-export function check(model: Model, options: CheckOptions = {}): Promise<CheckResult> {
-  return checkWith(interpret, model, options, chooseEngine(options));
+export function check(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
+  return checkWith(languageOf(model).engine, model, options, chooseEngine(options));
 }
 
 /** A running search. `advance` does a number of pieces of it and returns false at the end. */
@@ -98,7 +98,7 @@ export interface StartedSearch<S> {
 }
 
 export interface SearchOptions extends BreadthOptions {
-  /** All claims of the check, as indices into `Model.claims`. */
+  /** All claims of the check, as indices into `Outline.claims`. */
   readonly selected: readonly number[];
   readonly symmetryNote?: SymmetryNote | undefined;
   readonly from?: Checkpoint | undefined;
@@ -123,7 +123,7 @@ interface FinishedSearch<S> extends StartedSearch<S> {
 
 export async function checkWith<S>(
   make: EngineFactory<S>,
-  model: Model,
+  model: Outline,
   options: CheckOptions,
   begin: StartSearch<S> = startReference,
 ): Promise<CheckResult> {
@@ -131,6 +131,8 @@ export async function checkWith<S>(
   const elapsed = (): number => (performance.now() - start) / 1000;
   const totalSeconds = (): number => (options.from?.seconds ?? 0) + elapsed();
   const selected = selectClaims(model, options.claims);
+  if (options.induct !== undefined && languageOf(model).compileInduction === undefined)
+    throw new RangeError("inductive steps are checked only for .steps specs, whose variables have types");
   const claims = searchedClaims(model, selected);
   const engine = make(model, claims);
   const stop = (): boolean =>

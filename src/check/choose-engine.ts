@@ -1,13 +1,11 @@
 import type { CompiledModel } from "../compiler/abi/abi.js";
 import { asUnsupported } from "../compiler/abi/unsupported.js";
-import { compileModel } from "../compiler/compile.js";
 import type { Engine } from "../engine/engine.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import type { Model, Refinement, Type } from "../model/ir.js";
 import { blockModule, graphCode } from "../search/graph/batch-code.js";
 import { mappedStepsCode } from "../search/graph/mapped-steps.js";
 import { predicateTableCode } from "../search/graph/step-predicates.js";
 import { hasOldStepChecks } from "../search/packed/snapshot.js";
+import { languageOf } from "../steps/language.js";
 import { present } from "../values/value.js";
 import type { CheckOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
 import { CompiledSearch } from "./compiled-search.js";
@@ -28,15 +26,16 @@ export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
   const isRequired = isCompiledEngineRequired(options);
   const isProfiled = options.onProfile !== undefined;
   return (engine, limits, claims, isReduced) => {
-    const program = programOf(engine.model);
+    const { model } = engine;
+    const language = languageOf(model);
     try {
       const refined = refinementChecks(engine, limits.selected);
       const refinements = refined.map(({ mapping }) => mapping.spec);
-      const compiled = compileModel(program, claims, { isProfiled, isReduced, refinements });
+      const compiled = language.compile(model, claims, { isProfiled, isReduced, refinements });
       const onGraph = graphClaims(engine.model, limits.selected);
       if (onGraph.length > 0) requireGraphCode(engine, compiled, onGraph);
       const isRestarted =
-        !refinements.every((each) => isPlain(each, engine.model)) &&
+        !refinements.every((each) => language.refinement?.isPlain(model, each)) &&
         limits.from !== undefined &&
         hasOldStepChecks(limits.from.head, compiled);
       if (isRestarted) options.onRestart?.("everystep 0.2.0 may have checked a refinement wrongly");
@@ -54,21 +53,10 @@ export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
       // These options refuse an unsupported spec, but not an unsupported claim about steps or behaviours.
       const ofStates = [...engine.invariants, ...engine.reachables];
       const hasOthers = limits.selected.length > ofStates.length;
-      if (isRequired && !(hasOthers && isSupported(() => compileModel(program, ofStates)))) throw refused;
+      if (isRequired && !(hasOthers && isSupported(() => language.compile(model, ofStates)))) throw refused;
       return startReferenceFor<S>(refused.construct)(engine, limits, claims, isReduced);
     }
   };
-}
-
-/** True if a refinement maps only numbers, booleans and literal constants, which release 0.2.0 did correctly. */
-function isPlain({ abstract, constants }: Refinement, model: Model): boolean {
-  const isScalar = ({ kind }: Type): boolean => kind === "bool" || kind === "int" || kind === "range";
-  return (
-    abstract.variables.every(
-      ({ role, type }) => role.kind === "variable" && isScalar(type.kind === "set" ? type.of : type),
-    ) &&
-    constants.every(({ value }) => value.kind === "constant" && model.constants[value.index]?.value.kind === "literal")
-  );
 }
 
 export function isCompiledEngineRequired({ engine, keeper, from }: CheckOptions): boolean {

@@ -44,7 +44,7 @@ export interface CompiledSearchOptions extends PackedOptions {
   /** See `BreadthOptions`. */
   readonly isDecidedByLevel?: boolean | undefined;
   readonly symmetryNote?: SymmetryNote | undefined;
-  /** The refinements that the compiled model checks, as indices into `Model.claims`. */
+  /** The refinements that the compiled model checks, as indices into `Outline.claims`. */
   readonly refinements?: readonly number[] | undefined;
 }
 

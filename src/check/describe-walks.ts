@@ -69,7 +69,7 @@ function* replay<S>(engine: Engine<S>, { start, draws, ending }: WalkSummary, se
   return { path, verdicts, trace };
 }
 
-/** Yields the claims that the end of a path violates, as indices into `Model.claims`, with the reasons. */
+/** Yields the claims that the end of a path violates, as indices into `Outline.claims`, with the reasons. */
 function* explainViolations<S>(
   engine: Engine<S>,
   { deadlock, violations, violatingSteps }: Verdicts<S, "last">,

@@ -1,5 +1,5 @@
+import type { ChosenModel, Expectation } from "../claims.js";
 import type { CheckResult, ClaimResult, Trace } from "../engine/result.js";
-import type { ChosenModel, Expectation } from "../model/ir.js";
 import type { Span } from "../source.js";
 import type { CheckOptions } from "./check.js";
 import { isGranted } from "./outcome/grant-holds.js";

@@ -1,10 +1,9 @@
+import { isRefinement } from "../claims.js";
 import type { Engine } from "../engine/engine.js";
+import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
-import { findStutteringBranches } from "../model/analysis/stuttering-branches.js";
-import { isRefinement, type Model } from "../model/ir.js";
-import { findUnrelated } from "./cone-of-influence.js";
+import { languageOf } from "../steps/language.js";
 import type { SearchResult } from "./outcome/search-result.js";
-import { findMergedSums } from "./sums-over-sets.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 import { isTautologyClaim } from "./temporal/properties.js";
 
@@ -20,9 +19,9 @@ export function findingsOf<S>(
   temporal: TemporalOutcomes,
   hasNamedClaims: boolean,
 ): Finding[] {
+  const language = languageOf(engine.model);
   const written = [
-    ...findMergedSums(engine.model),
-    ...findStutteringBranches(engine.model).map((each): Finding => ({ kind: "fair branch only stutters", ...each })),
+    ...(language.findings?.(engine.model) ?? []),
     ...(hasNamedClaims ? [] : findUncheckedClaims(engine.model)),
   ];
   const cut = [...written, ...findCuts(engine, search)];
@@ -31,12 +30,12 @@ export function findingsOf<S>(
   const vacuousClaims = new Set(vacuous.map((finding) => ("claim" in finding ? finding.claim : "")));
   const always = findTautologies(engine, search, temporal).filter(({ claim }) => !vacuousClaims.has(claim));
   const empty = [...vacuous, ...always, ...temporal.findings];
-  const unrelated = engine.model.claims.length === 0 ? [] : findUnrelated(engine.model);
+  const unrelated = engine.model.claims.length === 0 ? [] : (language.unrelated?.(engine.model) ?? []);
   return [...findIdleSteps(engine, search), ...empty, ...unrelated, ...cut];
 }
 
 /** Returns the claims that no model checks. If the chosen model checks none, only this is reported. */
-function findUncheckedClaims({ chosen, claims }: Model): Finding[] {
+function findUncheckedClaims({ chosen, claims }: Outline): Finding[] {
   const counts = ["states", "steps", "depth"];
   const expected = chosen?.expectations ?? [];
   if (chosen !== undefined && expected.length > 0 && expected.every(({ kind }) => counts.includes(kind))) {

@@ -1,15 +1,15 @@
 import { asUnsupported } from "../compiler/abi/unsupported.js";
-import { compileInduction } from "../compiler/induction.js";
 import type { Engine } from "../engine/engine.js";
 import type { FaultResult, InductionResult } from "../engine/result.js";
 import type { Induction, InductionCounterexample } from "../engine/temporal.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import type { Fault } from "../engine/transition-system.js";
-import { programOf } from "../interpreter/semantics/program.js";
 import { CompiledInduction } from "../search/induction/compiled-induction.js";
 import { Random } from "../search/random-walk.js";
 import type { Threads } from "../search/runtime/team.js";
 import { locationOf } from "../search/verdicts.js";
+import { languageOf } from "../steps/language.js";
+import { present } from "../values/value.js";
 import { claimOf, hasNoViolation, type Outcome, undecidedOutcome } from "./outcome/claim-outcome.js";
 import { coverageOf, cuttingConstraints, grantHolds } from "./outcome/grant-holds.js";
 import { isFinished, type SearchResult } from "./outcome/search-result.js";
@@ -102,8 +102,9 @@ async function checkInductiveStep<S>(
   const semantics = engine.temporal();
   const seed = induct?.seed ?? 1;
   const random = new Random(seed);
-  const sampling = (count: number) => semantics.induction(claim, { samples: { count, below: (n) => random.below(n) } });
-  const whole = semantics.induction(claim, {});
+  const sampling = (count: number) =>
+    present(semantics.induction?.(claim, { samples: { count, below: (n) => random.below(n) } }));
+  const whole = present(semantics.induction?.(claim, {}));
   const samples = induct?.samples ?? (whole.isEnumerable ? undefined : SAMPLES);
   const induction = samples === undefined ? compileIfSupported(whole, engine, options) : sampling(samples);
   const typeCorrect = Number.isFinite(whole.typeCorrect) ? whole.typeCorrect : undefined;
@@ -163,7 +164,7 @@ async function proveWithFewerConstraints<S>(
   const names = engine.model.constraints.map(({ name }) => name);
   const assumed = names.filter((name) => needed.includes(name));
   if (assumed.length === names.length) return undefined;
-  const interpreted = engine.temporal().induction(claim, { assumed });
+  const interpreted = present(engine.temporal().induction?.(claim, { assumed }));
   const induction = compileIfSupported(interpreted, engine, { ...options, workers: 1 });
   const ended = await run(induction, MAX_CHOICES, options.stop, onSlice);
   const state = induction.found?.before ?? induction.fault?.state;
@@ -182,7 +183,8 @@ function compileIfSupported<S>(
   // Within `MAX_CHOICES` each, more workers would get further, and the verdict could depend on their number.
   const helpers = induct && threads && workers > 1 ? { threads, count: workers - 1 } : undefined;
   try {
-    return new CompiledInduction(interpreted, compileInduction(programOf(model), interpreted.choices), helpers);
+    const code = present(languageOf(model).compileInduction?.(model, interpreted.choices));
+    return new CompiledInduction(interpreted, code, helpers);
   } catch (error) {
     if (asUnsupported(error) === undefined) throw error;
     return interpreted;

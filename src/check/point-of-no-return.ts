@@ -18,7 +18,7 @@ import { pathOfStep } from "./outcome/trace.js";
 export const MAX_STATES = 200_000;
 const MAX_ALTERNATIVES = 100;
 
-/** The choices for each violated claim (an index into `Model.claims`), for deadlock, and for each error. */
+/** The choices for each violated claim (an index into `Outline.claims`), for deadlock, and for each error. */
 export interface FailureChoices {
   readonly claims: ReadonlyMap<number | "deadlock", Choices>;
   /** In the order of `Verdicts.faults`. */

@@ -18,7 +18,7 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
   readonly #options: BreadthOptions;
   readonly #refinements: readonly RefinementCheck<S>[];
 
-  /** @param selected indices into `Model.claims` */
+  /** @param selected indices into `Outline.claims` */
   constructor(engine: Engine<S>, selected: readonly number[], options: BreadthOptions) {
     super(engine.system, options);
     this.#engine = engine;

@@ -1,4 +1,5 @@
-import type { ClaimKind, Model } from "../model/ir.js";
+import type { ClaimKind } from "../claims.js";
+import type { Outline } from "../engine/outline.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 
 export { graphClaims } from "./temporal/graph-claims.js";
@@ -6,12 +7,12 @@ export { graphClaims } from "./temporal/graph-claims.js";
 const SEARCHED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "reachable", "step invariant"]);
 
 /**
- * Selects the claims to check, as indices into `Model.claims`: those that the caller names; else those that the chosen
+ * Selects the claims to check, as indices into `Outline.claims`: those that the caller names; else those that the chosen
  * model names; else all. Deadlock is always checked and may be named.
  *
  * @throws RangeError if the caller names a claim that the spec does not have
  */
-export function selectClaims(model: Model, names: readonly string[] | undefined): number[] {
+export function selectClaims(model: Outline, names: readonly string[] | undefined): number[] {
   const wanted = names ?? namesOf(model);
   if (wanted === undefined) return model.claims.map((_, index) => index);
   for (const name of wanted) {
@@ -22,11 +23,11 @@ export function selectClaims(model: Model, names: readonly string[] | undefined)
 }
 
 /** Returns those of the selected claims that a search decides: single states and steps suffice. */
-export function searchedClaims(model: Model, selected: readonly number[]): number[] {
+export function searchedClaims(model: Outline, selected: readonly number[]): number[] {
   return selected.filter((claim) => SEARCHED.has(claimOf(claim, model).kind));
 }
 
-function namesOf({ chosen }: Model): string[] | undefined {
+function namesOf({ chosen }: Outline): string[] | undefined {
   if (chosen === undefined || chosen.expectations.length === 0) return undefined;
   return chosen.expectations.flatMap((expected) =>
     expected.kind === "holds" || expected.kind === "fails" ? [expected.claim] : [],

@@ -1,16 +1,15 @@
+import type { ClaimKind } from "../claims.js";
 import { asUnsupported } from "../compiler/abi/unsupported.js";
-import { compileModel } from "../compiler/compile.js";
 import type { EngineFactory } from "../engine/engine.js";
+import type { Outline } from "../engine/outline.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { inTimeSlices, type Signal, type TimeSliced } from "../engine/time-slices.js";
-import { interpret } from "../interpreter/engine.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import type { ClaimKind, Model } from "../model/ir.js";
 import type { Threads } from "../search/runtime/team.js";
 import { CompiledWalker } from "../search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
 import { Simulation } from "../search/walk/simulation.js";
 import { walkCode } from "../search/walk/walk-code.js";
+import { languageOf } from "../steps/language.js";
 import { headOf } from "./build-result.js";
 import { describeWalks } from "./describe-walks.js";
 import { claimOf } from "./outcome/claim-outcome.js";
@@ -44,14 +43,18 @@ const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invar
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
-export function simulate(model: Model, options: SimulateOptions = {}): Promise<SimulationResult> {
-  return simulateWith(interpret, model, options, (claims) => compileWalker(model, claims, options));
+export function simulate(model: Outline, options: SimulateOptions = {}): Promise<SimulationResult> {
+  return simulateWith(languageOf(model).engine, model, options, (claims) => compileWalker(model, claims, options));
 }
 
-function compileWalker(model: Model, claims: readonly number[], options: SimulateOptions): CompiledWalker | undefined {
+function compileWalker(
+  model: Outline,
+  claims: readonly number[],
+  options: SimulateOptions,
+): CompiledWalker | undefined {
   if (options.engine === "reference") return undefined;
   try {
-    return new CompiledWalker(walkCode(compileModel(programOf(model), claims)));
+    return new CompiledWalker(walkCode(languageOf(model).compile(model, claims)));
   } catch (error) {
     const refused = asUnsupported(error);
     if (refused === undefined && !(error instanceof RangeError)) throw error;
@@ -66,7 +69,7 @@ function compileWalker(model: Model, claims: readonly number[], options: Simulat
 
 export async function simulateWith<S>(
   make: EngineFactory<S>,
-  model: Model,
+  model: Outline,
   options: SimulateOptions,
   makeWalker: (claims: readonly number[]) => CompiledWalker | undefined = () => undefined,
 ): Promise<SimulationResult> {

@@ -1,17 +1,15 @@
 import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine.js";
+import type { ClaimOutline } from "../engine/outline.js";
+import { excerptOf } from "../engine/outline.js";
+import { Permutations } from "../engine/permutations.js";
 import type { SymmetryUsed } from "../engine/result.js";
 import type { RefinedSpec, TemporalSemantics } from "../engine/temporal.js";
 import { TooManyCases } from "../engine/temporal.js";
 import { EvaluationFault, type Fault, type TransitionSystem, type Truth } from "../engine/transition-system.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import type { Claim } from "../model/ir.js";
 import { findStep, OrbitSystem, unpermuted } from "../search/orbit-system.js";
 import type { Checkpoint, SymmetryNote } from "../search/packed/checkpoint.js";
 import { type PathState, stepTo } from "../search/path.js";
 import type { FoundFault, Verdicts } from "../search/verdicts.js";
-import { hasOldMailboxMarks } from "../symmetry/orbits.js";
-import { excerptOf } from "../symmetry/order-dependence.js";
-import { Permutations } from "../symmetry/permutations.js";
 import { cached, present } from "../values/value.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { isFinished, type SearchResult } from "./outcome/search-result.js";
@@ -71,7 +69,7 @@ export function reductionOf<S>(
     !selected.some((claim) => isAboutSteps(claimOf(claim, engine.model))) && symmetry.isReducedInFirstRelease();
   if (saved !== undefined && !(saved.reduced ?? isOldSearchReduced()))
     return all("because the checkpoint contains all states");
-  const isRestarted = isOld && hasOldMailboxMarks(programOf(engine.model));
+  const isRestarted = isOld && symmetry.hasOtherRepresentativesInFirstRelease?.() === true;
   const eager = isOld && !isRestarted ? undefined : symmetry.eager;
   const searched = eager ?? engine;
   const verified = new WeakSet<SearchResult<S>>();
@@ -158,7 +156,7 @@ function obstacleInProperty<S>(index: number, engine: Engine<S>, permutations: P
   return `because ${claim.name} follows too many values at once`;
 }
 
-function mayFailText({ name }: Claim): string {
+function mayFailText({ name }: ClaimOutline): string {
   return `because the evaluation of ${name} may end in an error`;
 }
 

@@ -1,5 +1,5 @@
-import type { RefinedSpec } from "../engine/temporal.js";
 import type { MappedPart } from "../model/ir.js";
+import type { RefinedModel } from "../program/atoms.js";
 import { withBoundsFor } from "../values/bounded-types.js";
 import { valuesOf } from "../values/domain.js";
 import { kindOf } from "../values/infer-bounds.js";
@@ -51,7 +51,7 @@ export interface AbstractSpec {
  * @param writeConditions writes the conditions of fairness. Without it, steps have no actors
  */
 export function writeAbstractSpec(
-  refined: RefinedSpec,
+  refined: RefinedModel,
   context: ModuleContext,
   emit: HostFunctions["emit"],
   writeConditions?: (abstract: ModuleContext) => readonly DefinedFunction[],
@@ -104,7 +104,7 @@ interface MappingFrames extends Pick<AbstractSpec, "from" | "mapped"> {
 }
 
 function writeMap(
-  refined: RefinedSpec,
+  refined: RefinedModel,
   abstract: ModuleContext,
   { from, mapped, frame, pack }: MappingFrames,
   context: ModuleContext,
@@ -127,7 +127,7 @@ function writeMap(
 
 /** Writes the mapped value of an abstract variable. Members that a process does not have keep their zero bits. */
 function writeVariable(
-  { parts, members }: RefinedSpec,
+  { parts, members }: RefinedModel,
   slot: number,
   frame: number,
   abstract: ModuleContext,

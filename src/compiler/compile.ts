@@ -1,5 +1,6 @@
-import type { Program } from "../engine/program.js";
-import type { RefinedSpec } from "../engine/temporal.js";
+import type { CompileModelOptions } from "../engine/language.js";
+import type { ExprAtom, ExprPart, RefinedModel } from "../program/atoms.js";
+import type { Program } from "../program/program.js";
 import { stateSymmetryOf } from "../symmetry/orbits.js";
 import { present } from "../values/value.js";
 import type { CompiledModel, EmittedFunctions } from "./abi/abi.js";
@@ -16,20 +17,15 @@ import { writeInitial } from "./steps/initial-states.js";
 import { type SleepSetPlan, sleepSetPlan } from "./steps/sleep-sets.js";
 import { expandByMember } from "./steps/successors.js";
 
-export interface CompileModelOptions {
-  /** True to measure the cost of transitions. */
-  readonly isProfiled?: boolean | undefined;
-  /** True to reduce by symmetry: states then stand for their orbits. */
-  readonly isReduced?: boolean | undefined;
-  /** The refinements to check on each step, after the step invariants. */
-  readonly refinements?: readonly RefinedSpec[] | undefined;
+export interface CompileProgramOptions extends CompileModelOptions {
+  readonly refinements?: readonly RefinedModel[] | undefined;
 }
 
 /** Compiles a model and some of its claims. `claims` are indices of claims about states and steps in `Model.claims`. */
 export function compileModel(
   program: Program,
   claims: readonly number[],
-  { isProfiled = false, isReduced = false, refinements = [] }: CompileModelOptions = {},
+  { isProfiled = false, isReduced = false, refinements = [] }: CompileProgramOptions = {},
 ): CompiledModel {
   const { model } = program;
   const layout = layoutOf(program);
@@ -57,11 +53,12 @@ export function compileModel(
     isProfiled,
     hasSleepSets: sleepSets !== undefined,
     storage: () => storageOf(program, layout),
-    statePredicates: (atoms, hasActors = true) => statePredicates(program, atoms, hasActors),
-    stepPredicates: (atoms) => stepPredicates(program, atoms),
-    view: (parts) => stateView(program, parts),
-    mappedSteps: (refined) => mappedSteps(program, refined, symmetry),
-    labelledSteps: (ofStates, ofSteps, hasActors = true) => labelledSteps(program, ofStates, ofSteps, hasActors),
+    statePredicates: (atoms: readonly ExprAtom[], hasActors = true) => statePredicates(program, atoms, hasActors),
+    stepPredicates: (atoms: readonly ExprAtom[]) => stepPredicates(program, atoms),
+    view: (parts: readonly ExprPart[]) => stateView(program, parts),
+    mappedSteps: (refined: RefinedModel) => mappedSteps(program, refined, symmetry),
+    labelledSteps: (ofStates: readonly ExprAtom[], ofSteps: readonly ExprAtom[], hasActors = true) =>
+      labelledSteps(program, ofStates, ofSteps, hasActors),
     write: (target) =>
       emitFunctions(
         new ModuleContext(program, layout, target, evaluateEnabled, symmetry),

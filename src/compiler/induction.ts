@@ -1,6 +1,7 @@
-import type { Program } from "../engine/program.js";
-import type { InductionCell, InductionChoices, ViewPart } from "../engine/temporal.js";
+import type { InductionCell } from "../engine/temporal.js";
 import type { Type } from "../model/ir.js";
+import type { ExprChoices, ExprPart } from "../program/atoms.js";
+import type { Program } from "../program/program.js";
 import { withBoundsFor } from "../values/bounded-types.js";
 import { valuesOf } from "../values/domain.js";
 import { kindOf } from "../values/infer-bounds.js";
@@ -36,7 +37,7 @@ const BASE = 1024;
  *
  * @throws Unsupported if the values of cells are interned, or too many
  */
-export function compileInduction(program: Program, choices: InductionChoices): InductionCode {
+export function compileInduction(program: Program, choices: ExprChoices): InductionCode {
   const { words, slots } = layoutOf(program);
   // No state is stored, so chunks would save nothing.
   const layout = { words, slots, chunks: [], packed: words };
@@ -84,7 +85,7 @@ export function compileInduction(program: Program, choices: InductionChoices): I
 /** The functions and addresses of the depth-first search over the values of cells. */
 interface Search {
   readonly context: ModuleContext;
-  readonly choices: InductionChoices;
+  readonly choices: ExprChoices;
   readonly state: number;
   readonly range: number;
   /** A word for each cell, and one after the last: the bitwise or of the truths of all parts before it. */
@@ -163,7 +164,7 @@ function writeChoose(at: number, { context, choices, state, truths, tables }: Se
   return defined;
 }
 
-function writePart({ expr, names }: ViewPart, frame: number, context: ModuleContext): Callee {
+function writePart({ expr, names }: ExprPart, frame: number, context: ModuleContext): Callee {
   const constants = names.map((name) => ({ ...name, type: withBoundsFor(name.value, name.binding.type) }));
   return writeTruth(expr, { context, frame, counting: undefined }, constants);
 }

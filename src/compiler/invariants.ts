@@ -1,5 +1,5 @@
-import type { RefinedSpec } from "../engine/temporal.js";
 import type { Binding, Expr, Type } from "../model/ir.js";
+import type { RefinedModel } from "../program/atoms.js";
 import { present, type Value } from "../values/value.js";
 import { FAULT, STEP_INVARIANT } from "./abi/abi.js";
 import { withSpan } from "./abi/unsupported.js";
@@ -44,7 +44,7 @@ export interface ClaimIndices {
   readonly invariants: readonly number[];
   readonly reachables: readonly number[];
   readonly stepInvariants: readonly number[];
-  readonly refinements: readonly RefinedSpec[];
+  readonly refinements: readonly RefinedModel[];
 }
 
 /** `checkState(state, number)` reports verdicts and returns whether the state is inside all constraints. */

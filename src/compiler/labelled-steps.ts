@@ -1,5 +1,5 @@
-import type { Program } from "../engine/program.js";
-import type { Atom } from "../engine/temporal.js";
+import type { ExprAtom } from "../program/atoms.js";
+import type { Program } from "../program/program.js";
 import { stateSymmetryOf } from "../symmetry/orbits.js";
 import { present } from "../values/value.js";
 import { type CompiledStatePredicates, type EmitTarget, type EmittedStatePredicates, labelWords } from "./abi/abi.js";
@@ -17,8 +17,8 @@ import { defineIntern } from "./values/intern.js";
 /** See `CompiledModel.labelledSteps`. */
 export function labelledSteps(
   program: Program,
-  ofStates: readonly Atom[],
-  ofSteps: readonly Atom[],
+  ofStates: readonly ExprAtom[],
+  ofSteps: readonly ExprAtom[],
   hasActors: boolean,
 ): CompiledStatePredicates {
   return { write: (target) => emitLabelledSteps(program, ofStates, ofSteps, hasActors, target) };
@@ -26,8 +26,8 @@ export function labelledSteps(
 
 function emitLabelledSteps(
   program: Program,
-  ofStates: readonly Atom[],
-  ofSteps: readonly Atom[],
+  ofStates: readonly ExprAtom[],
+  ofSteps: readonly ExprAtom[],
   hasActors: boolean,
   target: EmitTarget,
 ): EmittedStatePredicates {
@@ -59,7 +59,7 @@ function emitLabelledSteps(
 }
 
 /** `truths(successor)` writes the words of a label that depend on the successor before it is permuted. */
-function writeStepTruths(atoms: readonly Atom[], label: number, context: ModuleContext) {
+function writeStepTruths(atoms: readonly ExprAtom[], label: number, context: ModuleContext) {
   const next = context.allocate(context.frames.bytes);
   const truths = atoms.map((atom) =>
     writeAtom(atom, { context, frame: context.frames.at(0), next, counting: undefined }),

@@ -1,5 +1,5 @@
-import type { Program } from "../engine/program.js";
-import type { RefinedSpec } from "../engine/temporal.js";
+import type { RefinedModel } from "../program/atoms.js";
+import type { Program } from "../program/program.js";
 import type { StateSymmetry } from "../symmetry/orbits.js";
 import { present } from "../values/value.js";
 import type { CompiledMappedSteps, EmittedMappedSteps } from "./abi/abi.js";
@@ -23,7 +23,7 @@ import type { Code, Local } from "./wasm/function-builder.js";
 
 export function mappedSteps(
   program: Program,
-  refined: RefinedSpec,
+  refined: RefinedModel,
   symmetry: StateSymmetry | undefined,
 ): CompiledMappedSteps {
   const layout = layoutOf(program);
@@ -34,7 +34,7 @@ export function mappedSteps(
 
 function emitMappedSteps(
   context: ModuleContext,
-  refined: RefinedSpec,
+  refined: RefinedModel,
   symmetry: StateSymmetry | undefined,
 ): EmittedMappedSteps {
   const emit = context.function(["i32", "i32"], ["i32"]);

@@ -1,6 +1,6 @@
-import type { Program } from "../engine/program.js";
-import type { Atom, ViewPart } from "../engine/temporal.js";
 import type { Expr, Type } from "../model/ir.js";
+import type { ExprAtom, ExprPart } from "../program/atoms.js";
+import type { Program } from "../program/program.js";
 import { withBoundsFor } from "../values/bounded-types.js";
 import { kindOf } from "../values/infer-bounds.js";
 import { present, type Value } from "../values/value.js";
@@ -30,7 +30,11 @@ import { fill, inMemory, type Place, part } from "./values/places.js";
 import type { DefinedFunction } from "./wasm/module-builder.js";
 
 /** Compiles a model's steps with their actors, and predicates of states. */
-export function statePredicates(program: Program, atoms: readonly Atom[], hasActors: boolean): CompiledStatePredicates {
+export function statePredicates(
+  program: Program,
+  atoms: readonly ExprAtom[],
+  hasActors: boolean,
+): CompiledStatePredicates {
   const layout = layoutOf(program);
   return {
     write: (target) =>
@@ -40,7 +44,7 @@ export function statePredicates(program: Program, atoms: readonly Atom[], hasAct
 
 function emitStatePredicates(
   context: ModuleContext,
-  atoms: readonly Atom[],
+  atoms: readonly ExprAtom[],
   hasActors: boolean,
 ): EmittedStatePredicates {
   const frame = context.allocate(context.layout.words * 4 + 8);
@@ -63,7 +67,7 @@ function emitStatePredicates(
 }
 
 /** `truth(state)`: see compiler/abi/abi.ts. */
-export function writeStateTruth(atom: Atom, evaluation: PredicateContext): DefinedFunction {
+export function writeStateTruth(atom: ExprAtom, evaluation: PredicateContext): DefinedFunction {
   const { context } = evaluation;
   const predicate = writeAtom(atom, evaluation);
   const defined = context.function(["i32"], ["i32"]);
@@ -75,7 +79,7 @@ export function writeStateTruth(atom: Atom, evaluation: PredicateContext): Defin
 }
 
 /** `truth(state, successor)`: the same for a predicate of steps. */
-export function writeStepTruth(atom: Atom, evaluation: PredicateContext): DefinedFunction {
+export function writeStepTruth(atom: ExprAtom, evaluation: PredicateContext): DefinedFunction {
   const { context, frame } = evaluation;
   const next = context.allocate(context.frames.bytes);
   const predicate = writeAtom(atom, { ...evaluation, next });
@@ -88,7 +92,7 @@ export function writeStepTruth(atom: Atom, evaluation: PredicateContext): Define
   return defined;
 }
 
-export function writeAtom(atom: Atom, evaluation: PredicateContext): DefinedFunction {
+export function writeAtom(atom: ExprAtom, evaluation: PredicateContext): DefinedFunction {
   const names: ConstantName[] = atom.names.map(({ binding, value }) => ({
     binding,
     type: withBoundsFor(value, binding.type),
@@ -99,7 +103,7 @@ export function writeAtom(atom: Atom, evaluation: PredicateContext): DefinedFunc
 }
 
 /** Compiles a model's steps, and predicates of them. */
-export function stepPredicates(program: Program, atoms: readonly Atom[]): CompiledStepPredicates {
+export function stepPredicates(program: Program, atoms: readonly ExprAtom[]): CompiledStepPredicates {
   const layout = layoutOf(program);
   return {
     write: (target) => emitStepPredicates(new ModuleContext(program, layout, target, evaluateEnabled), atoms),
@@ -107,7 +111,7 @@ export function stepPredicates(program: Program, atoms: readonly Atom[]): Compil
   };
 }
 
-function emitStepPredicates(context: ModuleContext, atoms: readonly Atom[]): EmittedStepPredicates {
+function emitStepPredicates(context: ModuleContext, atoms: readonly ExprAtom[]): EmittedStepPredicates {
   const steps = expand({
     context,
     frames: context.frames,
@@ -116,7 +120,7 @@ function emitStepPredicates(context: ModuleContext, atoms: readonly Atom[]): Emi
   return { expand: steps, ...emitTruths(context, atoms) };
 }
 
-function emitTruths(context: ModuleContext, atoms: readonly Atom[]): EmittedPredicates {
+function emitTruths(context: ModuleContext, atoms: readonly ExprAtom[]): EmittedPredicates {
   const { sites } = context.model;
   const bytes = context.layout.words * 4 + 8;
   const [frame, next] = [context.allocate(bytes), context.allocate(bytes)];
@@ -132,7 +136,7 @@ function writeUnpack(frame: number, context: ModuleContext): DefinedFunction {
   return defined;
 }
 
-function predicateOf({ expr, is, has }: Atom, context: ModuleContext, named: (name: ConstantName) => void): Expr {
+function predicateOf({ expr, is, has }: ExprAtom, context: ModuleContext, named: (name: ConstantName) => void): Expr {
   const { span } = expr;
   const name = (value: Value, type: Type): Expr => {
     const binding = { number: context.freshBindingNumber(), name: "it", type };
@@ -154,12 +158,12 @@ function predicateOf({ expr, is, has }: Atom, context: ModuleContext, named: (na
  */
 
 /** Compiles a model's steps and the view of its states. */
-export function stateView(program: Program, parts: readonly ViewPart[]): CompiledView {
+export function stateView(program: Program, parts: readonly ExprPart[]): CompiledView {
   const layout = layoutOf(program);
   return { write: (target) => emitView(new ModuleContext(program, layout, target, evaluateEnabled), parts) };
 }
 
-function emitView(context: ModuleContext, parts: readonly ViewPart[]): EmittedView {
+function emitView(context: ModuleContext, parts: readonly ExprPart[]): EmittedView {
   const frame = context.allocate(context.layout.words * 4 + 8);
   const actors = new Actors(context, "few");
   const steps = expand({
@@ -173,7 +177,7 @@ function emitView(context: ModuleContext, parts: readonly ViewPart[]): EmittedVi
   return { expand: steps, view, instances, end: context.end, heap: context.heap.functions };
 }
 
-function writeView(parts: readonly ViewPart[], frame: number, context: ModuleContext): DefinedFunction {
+function writeView(parts: readonly ExprPart[], frame: number, context: ModuleContext): DefinedFunction {
   const defined = context.function(["i32"], ["i32"]);
   const { code } = defined;
   const f = new FunctionContext(context, code, undefined);
@@ -186,7 +190,7 @@ function writeView(parts: readonly ViewPart[], frame: number, context: ModuleCon
   const words = Math.max(1, Math.ceil(widthOf(all) / 32));
   const at = context.allocate(4 * words + 8);
   const place = inMemory(all, undefined, at);
-  const write = (each: ViewPart, item: number): void => {
+  const write = (each: ExprPart, item: number): void => {
     const into = part(place, present(partsOf(all)[item]));
     withNames(each, f, () => withSpan(each.expr.span, () => evaluateAs(each.expr, into.type, f)));
     fill(into, f);
@@ -217,7 +221,7 @@ function writeOrMark(f: FunctionContext, write: () => void, failed: Place): void
 }
 
 /** Runs the body with the names of a part bound to their values. */
-function withNames<T>({ names }: ViewPart, f: FunctionContext, body: () => T): T {
+function withNames<T>({ names }: ExprPart, f: FunctionContext, body: () => T): T {
   for (const { binding, value } of names) f.bindConstant(binding, withBoundsFor(value, binding.type), value);
   return body();
 }

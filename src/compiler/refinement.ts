@@ -1,4 +1,4 @@
-import type { RefinedSpec } from "../engine/temporal.js";
+import type { RefinedModel } from "../program/atoms.js";
 import { type AbstractSpec, writeAbstractSpec } from "./abstract-spec.js";
 import { FunctionContext } from "./context/function-context.js";
 import type { ModuleContext } from "./context/module-context.js";
@@ -26,7 +26,7 @@ interface StepFrames {
  * mapping.
  */
 export function writeRefinedStep(
-  refined: RefinedSpec,
+  refined: RefinedModel,
   { frame, next }: StepFrames,
   context: ModuleContext,
 ): Pick<AbstractSpec, "heap"> & { readonly truth: DefinedFunction } {

@@ -1,21 +1,22 @@
 import type { Diagnostic } from "../diagnostic.js";
-import type { Model } from "../model/ir.js";
 import type { Datum } from "../values/datum.js";
 import type { Permutation } from "../values/permute.js";
+import type { Language } from "./language.js";
+import type { Outline } from "./outline.js";
 import type { Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
 import type { TemporalSemantics } from "./temporal.js";
 import type { Fault, TransitionSystem } from "./transition-system.js";
 
 /** A model with some of its claims, ready to run. `system` is for the search; the rest describes its states. */
 export interface Engine<S> {
-  readonly model: Model;
+  readonly model: Outline;
   readonly system: TransitionSystem<S>;
-  /** Indices into `Model.claims` of the invariants and inductive invariants that `system` evaluates. */
+  /** Indices into `Outline.claims` of the invariants and inductive invariants that `system` evaluates. */
   readonly invariants: readonly number[];
   /** The same for `TransitionSystem.reachable` and `TransitionSystem.stepInvariant`. */
   readonly reachables: readonly number[];
   readonly stepInvariants: readonly number[];
-  /** Values of `Model.constants`, in the same order. */
+  /** Values of `Outline.constants`, in the same order. */
   readonly constants: readonly Datum[];
   readonly variables: readonly TraceVariable[];
   /** Returns the value of each of `variables`. */
@@ -32,7 +33,7 @@ export interface Engine<S> {
    * or false. Each diagnostic has the text as its source.
    */
   query(text: string, kind: "value" | "condition"): Query<S> | { readonly diagnostics: readonly Diagnostic[] };
-  /** Explains the value of an invariant or reachable, by its index into `Model.claims`. */
+  /** Explains the value of an invariant or reachable, by its index into `Outline.claims`. */
   explain(claim: number, state: S): Explanation;
   blocked(state: S): readonly Wait[];
   whyNoInitialState(): readonly Wait[];
@@ -46,6 +47,8 @@ export interface Engine<S> {
   /** Defined if the states of `system` are the representatives of this symmetry. */
   readonly reducedBy?: Symmetry<S> | undefined;
   readonly counters: Counters;
+  /** Returns what identifies the spec in a checkpoint. Default: all texts of the source, and the constants. */
+  identity?(): readonly unknown[];
 }
 
 /** A branch out of a state. It ends either in a successor or in an error. */
@@ -71,6 +74,8 @@ export interface Symmetry<S> {
   readonly eager: Engine<S> | undefined;
   /** True if checkpoints without `SearchHead.reduced` are of a search of orbits. */
   isReducedInFirstRelease(): boolean;
+  /** True if such checkpoints have other representatives. */
+  hasOtherRepresentativesInFirstRelease?(): boolean;
   readonly orderDependentSites: ReadonlySet<number>;
   /** Returns the representative of the state's orbit: the same for all states of the orbit. */
   representative(state: S): S;
@@ -85,11 +90,11 @@ export interface Counters {
    * message, whether or not a step resulted. The reference interpreter counts how often.
    */
   readonly tried: ArrayLike<number>;
-  /** For each of `Model.sites`: not zero if the implication or quantifier was ever evaluated. */
+  /** For each of `Outline.sites`: not zero if the implication or quantifier was ever evaluated. */
   readonly evaluated: ArrayLike<number>;
-  /** For each of `Model.sites`: not zero if the left side was ever true, or the quantifier ever had an element. */
+  /** For each of `Outline.sites`: not zero if the left side was ever true, or the quantifier ever had an element. */
   readonly witnessed: ArrayLike<number>;
 }
 
-/** `claims`: indices into `Model.claims` of the claims about single states and steps to evaluate. */
-export type EngineFactory<S> = (model: Model, claims: readonly number[]) => Engine<S>;
+/** `claims`: indices into `Outline.claims` of the claims about single states and steps to evaluate. */
+export type EngineFactory<S> = Language<Outline, S>["engine"];

@@ -1,9 +1,10 @@
-import type { ClaimKind, Type } from "../model/ir.js";
+import type { ClaimKind } from "../claims.js";
+import type { Type } from "../model/ir/types.js";
 import type { Span } from "../source.js";
 import type { Count, Datum } from "../values/datum.js";
 import type { Fault, Part } from "./transition-system.js";
 
-export type { FieldType, Type, VariantType } from "../model/ir.js";
+export type { FieldType, Type, VariantType } from "../model/ir/types.js";
 
 /* The result of a run, as plain data that survives JSON and msgpack. The API returns it, and report/ formats it. */
 
@@ -42,6 +43,9 @@ export interface EngineUsed {
   /** Only in runs saved by everystep 0.1.0: claims that the interpreter checked after a compiled search. */
   readonly interpreted?: readonly string[] | undefined;
 }
+
+/** `steps` is the language of `.steps` files, `tla` is TLA+. */
+export type LanguageName = "steps" | "tla";
 
 export type Status = "holds" | "fails" | "incomplete";
 

@@ -1,15 +1,15 @@
-import type { Action, Binding, Expr, Refinement } from "../model/ir.js";
+import type { Atom, RefinedSpec, ViewPart } from "../compiler/abi/parts.js";
 import type { Span } from "../source.js";
-import { sizeOf } from "../values/domain.js";
 import type { Permutation } from "../values/permute.js";
 import type { Value } from "../values/value.js";
 import type { Engine } from "./engine.js";
 import type { Formula, Formulas } from "./ltl.js";
-import type { Program } from "./program.js";
 import type { Explanation, NamedValue } from "./result.js";
 import type { Fault, Truth } from "./transition-system.js";
 
-/** The semantics of temporal claims. Claims are indices into `Model.claims`. */
+export type { Atom, RefinedSpec, ViewPart };
+
+/** The semantics of temporal claims. Claims are indices into `Outline.claims`. */
 export interface TemporalSemantics<S> {
   /** Enumerates steps with their actors. Branches that fail have an index, too. Stops if `visit` returns false. */
   steps(state: S, visit: (next: S, branch: number, actor: number) => boolean): void;
@@ -24,7 +24,10 @@ export interface TemporalSemantics<S> {
   stepInvariant(claim: number, before: S, after: S): Truth;
   /** Evaluates an invariant or the predicate of an `always possible` in a state. */
   holdsIn(claim: number, state: S): Truth;
-  induction(claim: number, options: InductionOptions): Induction<S>;
+  /** Returns the predicate of an `always possible`. Missing if the language has no such claims. */
+  atomOf?(claim: number): Atom;
+  /** Missing if `Language.compileInduction` is. */
+  induction?(claim: number, options: InductionOptions): Induction<S>;
   /** Translates a `property` to a formula. Throws `TooManyCases` if it cannot be checked. */
   property(claim: number): Property<S>;
   /**
@@ -33,7 +36,7 @@ export interface TemporalSemantics<S> {
    */
   finestFormula(claim: number): Pick<Property<S>, "formulas" | "conjuncts"> | undefined;
   /** Returns the refinement mapping of a `refines`; undefined if it is not known. */
-  refinement(claim: number): RefinementMapping<S> | undefined;
+  refinement?(claim: number): RefinementMapping<S> | undefined;
   /** Explains the value of a claim in a state, or on a step if `after` is given. */
   explain(claim: number, before: S, after: S | undefined): Explanation;
   /** Returns the parts that decide the value of an expression with bound names. */
@@ -101,9 +104,6 @@ export interface Induction<S> {
  */
 export interface InductionChoices {
   readonly cells: readonly InductionCell[];
-  /** The predicates that must not be false once a cell has a value, by cell. */
-  readonly parts: readonly (readonly ViewPart[])[];
-  readonly predicate: Expr;
   /** Continues at this complete choice, with the numbers counted before it. */
   continueAt(choice: readonly number[], counted: Pick<Induction<never>, "satisfying" | "steps">): void;
 }
@@ -128,15 +128,6 @@ export interface InductionCounterexample<S> {
   readonly fault: Fault | undefined;
 }
 
-/** A refinement with the program of its abstract spec, to compile it. */
-export interface RefinedSpec extends Refinement {
-  readonly program: Program;
-  /** For each part: the members of its abstract process, each with the value of the part's parameter for it. */
-  readonly members: readonly (readonly (readonly [member: Value, argument: Value])[])[];
-  /** Returns `Fairness.conditions` of the abstract spec. */
-  conditions(): readonly Condition[];
-}
-
 /** Maps the states of a spec to those of the abstract spec that it refines. */
 export interface RefinementMapping<S> {
   /** Engine of the abstract spec, without its claims. */
@@ -148,9 +139,6 @@ export interface RefinementMapping<S> {
   /** Names the abstract variable whose mapped value is outside its type; undefined for any other error. */
   outsideType(fault: Fault): string | undefined;
 }
-
-/** An expression over the state, with the values of names that are bound outside. */
-export type ViewPart = Pick<Atom, "expr" | "names">;
 
 /** A step along which the values of some expressions, the view, change. Views are given by numbers. */
 export interface ViewChange {
@@ -177,21 +165,6 @@ export interface Property<S> {
   truth(atom: number, before: S, after: S | undefined): Truth;
   /** Returns the atom that says the same about permuted members, if the property has it. */
   permuteAtom(atom: number, by: Permutation): number | undefined;
-}
-
-/** An atomic predicate: a condition on the value of an expression in a state or along a step. */
-export interface Atom {
-  readonly expr: Expr;
-  /** Values of the names that are bound outside the expression. */
-  readonly names: readonly { readonly binding: Binding; readonly value: Value }[];
-  /** The value that the expression must have, or contain if it is a set. With neither, it must be true. */
-  readonly is: Value | undefined;
-  readonly has: Value | undefined;
-}
-
-/** Makes the atom that an expression without outside names is true. */
-export function trueAtom(expr: Expr): Atom {
-  return { expr, names: [], is: undefined, has: undefined };
 }
 
 export interface Conjunct {
@@ -238,14 +211,4 @@ export class TooManyCases extends Error {
 export function withBindings(around: Conjunct["bindings"], inner: Conjunct["bindings"]): Conjunct["bindings"] {
   const names = new Set(around.map((each) => JSON.stringify(each)));
   return [...around, ...inner.filter((each) => !names.has(JSON.stringify(each)))];
-}
-
-const MAX_INSTANCES = 256;
-
-/** True if an action has so few possible arguments that its steps can be distinguished by them. */
-export function hasFewInstances({ parameters }: Action): boolean {
-  const sizes = parameters.flatMap(({ patterns, set }) =>
-    patterns.map(() => (set.type.kind === "set" ? sizeOf(set.type.of) : Number.POSITIVE_INFINITY)),
-  );
-  return sizes.reduce((product, size) => product * size, 1) <= MAX_INSTANCES;
 }

@@ -1,10 +1,10 @@
-import type { Engine } from "../engine/engine.js";
 import type { TraceStep } from "../engine/result.js";
-import { hasFewInstances } from "../engine/temporal.js";
+import type { InterpretedEngine } from "../interpreter/engine.js";
 import { queryOf } from "../interpreter/queries.js";
 import type { State } from "../interpreter/semantics/frame.js";
 import { programOf } from "../interpreter/semantics/program.js";
 import type { Expr, Model } from "../model/ir.js";
+import { hasFewInstances } from "../program/atoms.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
 import { formatStep } from "../report/step.js";
@@ -15,7 +15,7 @@ type Marks = Pick<GraphNode, "isInitial" | "isEnd" | "isDeadlock">;
 
 /** Collects nodes and edges. In a projection, states with equal labels share a node. */
 export class GraphBuilder {
-  readonly #engine: Engine<State>;
+  readonly #engine: InterpretedEngine;
   readonly #by: readonly string[];
   readonly #labelOf: (state: State) => readonly string[];
   readonly #nodes = new Map<string, { readonly index: number; node: GraphNode }>();
@@ -24,7 +24,7 @@ export class GraphBuilder {
   readonly #steps = new StepNames();
 
   /** `expressions` are those of `by`, and belong to the model of the engine. */
-  constructor(engine: Engine<State>, by: readonly string[], expressions: readonly Expr[]) {
+  constructor(engine: InterpretedEngine, by: readonly string[], expressions: readonly Expr[]) {
     this.#engine = engine;
     this.#by = by;
     this.#labelOf = createLabeller(engine, by, expressions);
@@ -92,7 +92,7 @@ export class GraphBuilder {
  * Returns a function that labels the node of a state. Different nodes have different labels. `expressions` are those
  * of `by`, and belong to the model of the engine.
  */
-export function createLabeller(engine: Engine<State>, by: readonly string[], expressions: readonly Expr[]) {
+export function createLabeller(engine: InterpretedEngine, by: readonly string[], expressions: readonly Expr[]) {
   const queries = expressions.map((expr) => queryOf(expr, programOf(engine.model)));
   return (state: State): readonly string[] => {
     if (by.length === 0) {

@@ -12,6 +12,7 @@ import type { Datum } from "../values/datum.js";
 /** Returns a text that is equal for equal values, whatever the order of declarations in their specs. */
 export function valueKey(value: Datum): string {
   if (value === null || typeof value !== "object") return String(value);
+  if ("string" in value) return JSON.stringify(value.string);
   if ("variant" in value) return `${value.variant}(${(value.arguments ?? []).map(valueKey)})`;
   if ("tuple" in value) return `(${value.tuple.map(valueKey)})`;
   if ("seq" in value) return `[${value.seq.map(valueKey)}]`;

@@ -1,6 +1,6 @@
-import { statementsIn } from "../engine/program.js";
 import type { MessageEvent, TraceStep } from "../engine/result.js";
 import type { Binder, Model } from "../model/ir.js";
+import { statementsIn } from "../program/program.js";
 import { formatOneLine } from "../report/explain-violation.js";
 import { joinWords } from "../report/phrases.js";
 import { groupBy, hasForm } from "../report/plain-data.js";

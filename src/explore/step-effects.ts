@@ -1,6 +1,6 @@
-import { statementsIn } from "../engine/program.js";
 import type { Trace, TraceStep } from "../engine/result.js";
 import type { Model } from "../model/ir.js";
+import { statementsIn } from "../program/program.js";
 import { hasForm, isSameDatum } from "../report/plain-data.js";
 import { withSameKeys } from "../report/sparse-maps.js";
 import { partsOf } from "../report/state.js";

@@ -1,9 +1,9 @@
-import type { Engine, EngineFactory, Symmetry } from "../engine/engine.js";
-import type { Program } from "../engine/program.js";
+import type { Engine, Symmetry } from "../engine/engine.js";
 import type { TraceVariable } from "../engine/result.js";
 import type { Model, Type, Variable } from "../model/ir.js";
+import type { Program } from "../program/program.js";
 import { eagerModel } from "../symmetry/eager-evaluation.js";
-import { countPermutations, stateSymmetryOf } from "../symmetry/orbits.js";
+import { countPermutations, hasOldMailboxMarks, stateSymmetryOf } from "../symmetry/orbits.js";
 import {
   isReducedInFirstRelease,
   obstacleInAbstract,
@@ -26,10 +26,18 @@ import { Interpreter } from "./semantics/interpreter.js";
 import { programOf } from "./semantics/program.js";
 import { InterpretedSemantics } from "./temporal/semantics.js";
 
-/** Makes the reference interpreter, which defines the language. The model's constants have been checked. */
-export const interpret: EngineFactory<State> = (model, claims): Engine<State> => engineOf(programOf(model), claims);
+/** The engine of a `.steps` model. */
+export interface InterpretedEngine extends Engine<State> {
+  readonly model: Model;
+  temporal(): InterpretedSemantics;
+}
 
-export function engineOf(program: Program, claims: readonly number[]): Engine<State> {
+/** Makes the reference interpreter, which defines the language. The model's constants have been checked. */
+export function interpret(model: Model, claims: readonly number[]): InterpretedEngine {
+  return engineOf(programOf(model), claims);
+}
+
+export function engineOf(program: Program, claims: readonly number[]): InterpretedEngine {
   const { model } = program;
   const kinds = (...among: readonly string[]): readonly number[] =>
     claims.filter((claim) => among.includes(present(model.claims[claim]).kind));
@@ -58,7 +66,17 @@ export function engineOf(program: Program, claims: readonly number[]): Engine<St
     temporal: () => new InterpretedSemantics(system, engineOf),
     symmetry: (selected = claims) => symmetryOf(program, selected),
     counters: { tried: system.tried, ...system.siteCounters },
+    identity: () => identityOf(program),
   };
+}
+
+/** Constants from outside follow the text in any order, so their values count. */
+function identityOf({ model, constants }: Program): readonly unknown[] {
+  const text = model.source.text.slice(0, model.tree.spec.span.end);
+  const refined = model.claims.map(({ refinement }) => refinement?.abstract.source.text);
+  const sources = [model.source, ...model.claims.map(({ refinement }) => refinement?.abstract.source)];
+  const imported = sources.flatMap((each) => each?.others ?? []).filter(({ path }) => path !== undefined);
+  return [text, constants.map(toDatum), refined, ...imported.map(({ source }) => source.text)];
 }
 
 function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State> | undefined {
@@ -79,6 +97,7 @@ function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State
     permutations: countPermutations(symmetry),
     obstacle: obstacleTo(symmetry, evaluated) ?? inAbstractSpecs[0],
     eager: model && engineOf({ ...program, model }, claims),
+    hasOtherRepresentativesInFirstRelease: () => hasOldMailboxMarks(program),
     isReducedInFirstRelease: () => isReducedInFirstRelease(symmetry, evaluated),
     orderDependentSites: orderDependentSites(program.model),
     representative: (state) => representative(state, symmetry, program),

@@ -1,9 +1,9 @@
 import type { Diagnostic } from "../diagnostic.js";
 import type { Query } from "../engine/engine.js";
-import type { Program } from "../engine/program.js";
 import { EvaluationFault } from "../engine/transition-system.js";
 import { compileConditions, compileQueries } from "../model/compile-queries.js";
 import type { Expr } from "../model/ir.js";
+import type { Program } from "../program/program.js";
 import { toDatum } from "../values/datum.js";
 import { present } from "../values/value.js";
 import { evaluateConstants } from "./semantics/abstract-program.js";

@@ -1,3 +1,4 @@
+import type { ChosenModel, ClaimKind, Site } from "../claims.js";
 import type { Source, Span } from "../source.js";
 import type * as ast from "../syntax/ast.js";
 import type { Binder, Binding, Expr, Pattern, StepReference, Template } from "./ir/expressions.js";
@@ -17,6 +18,7 @@ import type { ResolvedSpec } from "./symbols.js";
  * is a `domain`. A definition used at two types occurs twice in `definitions`.
  */
 
+export { type ChosenModel, type ClaimKind, type Expectation, isRefinement, type Site } from "../claims.js";
 export type * from "./ir/expressions.js";
 export type * from "./ir/types.js";
 export { ALL_INTS, componentsOf, mapComponents, typeName, withAllInts } from "./ir/types.js";
@@ -148,16 +150,6 @@ export type Stepper =
   | { readonly kind: "process"; readonly process: number }
   | { readonly kind: "lose"; readonly channel: number };
 
-export type ClaimKind =
-  | "invariant"
-  | "inductive invariant"
-  | "step invariant"
-  | "property"
-  | "reachable"
-  | "always possible"
-  | "refines"
-  | "step refines";
-
 export interface Claim {
   readonly kind: ClaimKind;
   readonly name: string;
@@ -234,29 +226,6 @@ export interface FairnessGroup {
   readonly span: Span;
 }
 
-export type Expectation =
-  | { readonly kind: "holds"; readonly claim: string; readonly within: readonly string[]; readonly span: Span }
-  | { readonly kind: "fails"; readonly claim: string; readonly steps: number | undefined; readonly span: Span }
-  | { readonly kind: "deadlock"; readonly span: Span }
-  | { readonly kind: "states" | "steps" | "depth"; readonly count: number; readonly span: Span };
-
-/** The chosen model of the spec. Its constants are already in `Model.constants`. */
-export interface ChosenModel {
-  readonly name: string;
-  readonly doc?: string | undefined;
-  readonly expectations: readonly Expectation[];
-  readonly span: Span;
-}
-
-/** The position of an implication or a quantifier in a claim. */
-export interface Site {
-  readonly kind: "implies" | "quantifier";
-  /** The left side of an implication, or the whole quantifier. */
-  readonly span: Span;
-  /** Index into `Model.claims`. For a site in a definition, the first claim that uses it. */
-  readonly claim: number;
-}
-
 export interface Model {
   readonly name: string;
   readonly doc: string | undefined;
@@ -323,8 +292,3 @@ export type Access =
   | { readonly kind: "key"; readonly key: Expr; readonly span: Span }
   | { readonly kind: "element"; readonly index: Expr; readonly span: Span }
   | { readonly kind: "field"; readonly field: number; readonly span: Span };
-
-/** True for claims that compare the behaviours or the steps of the spec with those of an abstract one. */
-export function isRefinement(kind: string | undefined): boolean {
-  return kind === "refines" || kind === "step refines";
-}

@@ -1,6 +1,7 @@
 import { compareExpectations } from "../check/expectations.js";
+import type { Expectation } from "../claims.js";
+import type { Outline } from "../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
-import type { Expectation, Model } from "../model/ir.js";
 import { joinWords } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import type { Style } from "./style.js";
@@ -19,7 +20,7 @@ export interface Surprises {
 }
 
 /** Returns undefined if the check has no model, or one without expectations. Undecided claims are no surprise. */
-export function findSurprises(result: CheckResult, { chosen }: Model): Surprises | undefined {
+export function findSurprises(result: CheckResult, { chosen }: Outline): Surprises | undefined {
   if (chosen === undefined || chosen.expectations.length === 0) return undefined;
   const expects = `Model ${sanitize(chosen.name)} expects`;
   const failing = chosen.expectations.filter(({ kind }) => kind === "fails" || kind === "deadlock");
@@ -44,14 +45,14 @@ export function findSurprises(result: CheckResult, { chosen }: Model): Surprises
 }
 
 /** Returns the claims about which the model expects something, and which this check has not decided. */
-export function listUnconfirmed(result: CheckResult, { chosen }: Model): readonly string[] {
+export function listUnconfirmed(result: CheckResult, { chosen }: Outline): readonly string[] {
   const claims = (chosen?.expectations ?? []).flatMap((expected) => claimOf(expected, result) ?? []);
   const open = claims.filter(({ status }) => status !== "holds" && status !== "holds within" && status !== "fails");
   return [...new Set(open.map(({ name }) => sanitize(name)))];
 }
 
 /** Returns the last lines of a report if a failure is missing, or if the model's comment may explain a failure. */
-export function formatSurprises(result: CheckResult, model: Model, style: Style): string {
+export function formatSurprises(result: CheckResult, model: Outline, style: Style): string {
   const { missing = [], unexpected = [] } = findSurprises(result, model) ?? {};
   const comment = model.chosen?.doc?.split("\n") ?? [];
   const sentences = comment.length === 0 ? missing : [...missing, ...unexpected];

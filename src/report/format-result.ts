@@ -1,8 +1,7 @@
+import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
-import type { Model } from "../model/ir.js";
-import { hasPart } from "../model/visit.js";
 import type { Source } from "../source.js";
-import { magnitudeOf } from "../values/domain.js";
+import { languageOf } from "../steps/language.js";
 import { formatItf } from "./itf.js";
 import { formatJson } from "./json.js";
 import { formatMermaid } from "./mermaid.js";
@@ -45,7 +44,7 @@ export function formatResult(
 }
 
 /** Returns what a report says about the claims of a model. `claims`: those that were selected by name. */
-export function selectionOf(model: Model | undefined, claims: readonly string[] | undefined) {
+export function selectionOf(model: Outline | undefined, claims: readonly string[] | undefined) {
   const isSelectedByName = claims !== undefined;
   return {
     hasWitnesses: isSelectedByName,
@@ -55,7 +54,7 @@ export function selectionOf(model: Model | undefined, claims: readonly string[] 
 }
 
 /** Returns the claims that the chosen model expects to fail. A deadlock has the name `deadlock`. */
-export function expectedToFail({ chosen }: Model): ReadonlySet<string> {
+export function expectedToFail({ chosen }: Outline): ReadonlySet<string> {
   const names = chosen?.expectations.flatMap((expected) => {
     if (expected.kind === "deadlock") return ["deadlock"];
     return expected.kind === "fails" ? [expected.claim] : [];
@@ -64,15 +63,9 @@ export function expectedToFail({ chosen }: Model): ReadonlySet<string> {
 }
 
 /** Names the variables and channels that may grow for ever and that no constraint reads, if the search hit a limit. */
-export function describeGrowth({ cut }: CheckResult, model: Model): string | undefined {
+export function describeGrowth({ cut }: CheckResult, model: Outline): string | undefined {
   if (cut === undefined || cut.kind === "max-depth") return undefined;
-  const isConstrained = (slot: number): boolean =>
-    model.constraints.some(({ predicate }) =>
-      hasPart(predicate, model.definitions, (part) => part.kind === "variable" && part.slot === slot),
-    );
-  const names = model.variables
-    .filter(({ type }, slot) => magnitudeOf(type) === undefined && !isConstrained(slot))
-    .map(({ name }) => sanitize(name));
+  const names = (languageOf(model).unbounded?.(model) ?? []).map(sanitize);
   if (names.length === 0) return undefined;
   const verb = names.length === 1 ? "has" : "have";
   return (

@@ -1,5 +1,5 @@
 import type { Trace, TraceState } from "../engine/result.js";
-import { componentsOf, type Type } from "../model/ir.js";
+import { componentsOf, type Type } from "../model/ir/types.js";
 import type { Datum } from "../values/datum.js";
 import { hasForm } from "./plain-data.js";
 import { formatStep } from "./step.js";
@@ -62,6 +62,7 @@ function toItf(datum: Datum, type: Type | undefined): Itf {
   if (type?.kind === "option") return { tag: "Some", value: toItf(datum, type.of) };
   if (typeof datum === "boolean") return datum;
   if (typeof datum === "number") return { "#bigint": String(datum) };
+  if ("string" in datum) return datum.string;
   if ("variant" in datum) return variantToItf(datum.variant, datum.arguments ?? [], type);
   const parts = type === undefined ? [] : componentsOf(type);
   if ("record" in datum)

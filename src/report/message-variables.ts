@@ -1,5 +1,5 @@
 import type { Trace, TraceStep } from "../engine/result.js";
-import type { Type } from "../model/ir.js";
+import type { Type } from "../model/ir/types.js";
 import type { Datum } from "../values/datum.js";
 import { wordsOf } from "../values/words.js";
 import { addressOf, fieldsOf, kindOf } from "./message-fields.js";

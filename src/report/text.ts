@@ -1,5 +1,5 @@
+import { isRefinement } from "../claims.js";
 import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
-import { isRefinement } from "../model/ir.js";
 import { formatBlockedLines } from "./blocked-steps.js";
 import { type ClaimSelection, formatClaimLines, formatClaimName } from "./claims.js";
 import { formatFailing, formatWhyLines, type LoopExplanation, positionOfParts } from "./explain-violation.js";

@@ -1,7 +1,7 @@
-import type { Program } from "../engine/program.js";
 import { isCall } from "../model/analysis/call-graph.js";
 import type { Binder, Binding, Block, Claim, Definition, Expr, ExprNode, Model, Statement, Type } from "../model/ir.js";
 import { withChildren, withParts } from "../model/visit.js";
+import type { Program } from "../program/program.js";
 import { MAX_SET_SIZE } from "../values/domain.js";
 import { isLazy, summaryOf } from "../values/evaluation-rules.js";
 import { present } from "../values/value.js";

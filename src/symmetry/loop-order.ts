@@ -1,6 +1,6 @@
-import { type Program, statementsIn } from "../engine/program.js";
 import { AccessWalk, isChange, type StateAccess } from "../model/analysis/accesses.js";
 import type { Access, Binding, Expr, Statement, StatementNode } from "../model/ir.js";
+import { type Program, statementsIn } from "../program/program.js";
 import type { Span } from "../source.js";
 import { present } from "../values/value.js";
 import { isStatementTotal, isTotal } from "./totality.js";

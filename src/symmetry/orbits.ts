@@ -1,9 +1,9 @@
 import { Map as ImmutableMap } from "immutable";
-import { membersOf, type Program } from "../engine/program.js";
 import { componentsOf, type Model, type Type, type Variable } from "../model/ir.js";
+import { membersOf, type Program } from "../program/program.js";
 import { toDatum } from "../values/datum.js";
 import { hasType, sizeOf, valuesOf } from "../values/domain.js";
-import { type Permutation, symmetricIn } from "../values/permute.js";
+import { symmetricIn } from "../values/permute.js";
 import {
   asFunction,
   asProduct,
@@ -193,11 +193,6 @@ function shapeOf(value: Value, type: Type, types: readonly SymmetricType[]): str
   const parts = typedPartsOf(value, type).map(([part, of]) => shapeOf(part, of, types));
   if (type.kind === "set") return `{${[...new Set(parts)].sort()}}`;
   return `${type.kind === "variants" ? asProduct(value).shape.index : ""}(${parts})`;
-}
-
-export function transposition({ name, size }: SymmetricType, first: number, second: number): Permutation {
-  const to = Array.from({ length: size }, (_, at) => (at === first ? second : at === second ? first : at));
-  return new Map([[name, to]]);
 }
 
 interface Occurrence {

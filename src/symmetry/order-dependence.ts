@@ -1,6 +1,8 @@
-import { fairnessExprsOf, initialExprOf, membersOf, type Program, statementsIn } from "../engine/program.js";
+import { excerptOf } from "../engine/outline.js";
+import { transposition } from "../engine/permutations.js";
 import type { Block, Claim, Expr, Model, Refinement, Statement, Type } from "../model/ir.js";
 import { eachChild, ownExpressions } from "../model/visit.js";
+import { fairnessExprsOf, initialExprOf, membersOf, type Program, statementsIn } from "../program/program.js";
 import type { Span } from "../source.js";
 import { sizeOf } from "../values/domain.js";
 import { childrenOf } from "../values/evaluation-rules.js";
@@ -9,7 +11,7 @@ import { present, same, setOfSorted, type Value } from "../values/value.js";
 import { type EvaluatedParts, eagerModel, mayHideError } from "./eager-evaluation.js";
 import { isEquivariant } from "./expression-order.js";
 import { type OrderDependence, whyOrderMatters } from "./loop-order.js";
-import { countPermutations, type StateSymmetry, transposition } from "./orbits.js";
+import { countPermutations, type StateSymmetry } from "./orbits.js";
 
 /*
  * Finds places where the order of symmetric values matters, so that one state cannot stand for its orbit:
@@ -69,14 +71,6 @@ function findFixedValue(symmetry: StateSymmetry, program: Program): string | und
     ({ set }, index) => set !== undefined && !isFixed(setOfSorted(membersOf(index, program)), set.type),
   );
   return process && `the members of ${process.name} distinguish its values`;
-}
-
-const MAX_TEXT_LENGTH = 60;
-
-/** Returns the beginning of a piece of the spec's text, on one line. */
-export function excerptOf(span: Span, { source }: Model): string {
-  const text = source.slice(span).replaceAll(/\s+/g, " ");
-  return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
 }
 
 const MAX_EVALUATIONS = 10_000;

@@ -1,6 +1,6 @@
-import { membersOf, type Program } from "../engine/program.js";
 import { type Binder, componentsOf, type Expr, type Pattern, type Statement, type Type } from "../model/ir.js";
 import { ownExpressions, subpatternsOf } from "../model/visit.js";
+import { membersOf, type Program } from "../program/program.js";
 import { hasType, MAX_SET_SIZE, sizeOf } from "../values/domain.js";
 import { childrenOf } from "../values/evaluation-rules.js";
 import { cached, present } from "../values/value.js";

@@ -1,4 +1,3 @@
-import { eachSearchedPart, type Program } from "../engine/program.js";
 import {
   type Binder,
   componentsOf,
@@ -10,6 +9,7 @@ import {
   type Type,
 } from "../model/ir.js";
 import { subpatternsOf } from "../model/visit.js";
+import { eachSearchedPart, type Program } from "../program/program.js";
 import { cached, itemTypes, present, type Value } from "../values/value.js";
 
 /*

@@ -35,6 +35,7 @@ interface TextOptions {
 function write(datum: Datum, options: TextOptions): string {
   if (datum === null) return "none";
   if (typeof datum !== "object") return String(datum);
+  if ("string" in datum) return JSON.stringify(datum.string);
   const { maxLength } = options;
   const writeValue = (part: Datum, room: number): string => write(part, { ...options, maxLength: room });
   const writePair = ([name, part]: readonly [string, Datum], room: number): string =>

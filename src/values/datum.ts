@@ -13,6 +13,8 @@ export type Datum =
   | boolean
   | Integer
   | null
+  /** Only in TLA+, where a model value is a `variant`. */
+  | { readonly string: string }
   /**
    * Without arguments: `{ variant: "Ack" }`. Labels of processes and symmetric values (`RM#1`) have this form, too.
    * Runs saved by version 0.1.0 have no `fields`.

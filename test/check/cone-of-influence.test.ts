@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { findUnrelated } from "../../src/check/cone-of-influence.js";
 import { compile } from "../../src/compile.js";
+import { findUnrelated } from "../../src/steps/cone-of-influence.js";
 import { modelOf } from "../support/spec.js";
 
 /** Names of what no claim of the spec depends on. */

@@ -9,19 +9,25 @@ interface Row {
   readonly packages?: readonly string[];
 }
 
-const contract = ["texts", "model", "values", "engine"];
+/** What the check and the reports may know of a spec, whatever its language. */
+const outline = ["texts", "types", "values", "engine"];
+const contract = [...outline, "model", "program"];
 const compiled = ["compiler/abi", "compiler/wasm"];
 
 export const rows: Readonly<Record<string, Row>> = {
   /** Files in src/ itself and in sources/: texts, their paths, spans in them, and diagnostics. */
   texts: { folders: [] },
   syntax: { folders: ["texts"], packages: ["ohm-js"] },
-  model: { folders: ["texts", "syntax"] },
+  /** model/ir/types.ts: the types of variables, which saved traces have. */
+  types: { folders: [] },
+  model: { folders: ["texts", "syntax", "types"] },
   "tla/syntax": { folders: ["texts"] },
   "tla/modules": { folders: ["texts", "tla/core", "tla/syntax", "tla/library"] },
-  values: { folders: ["texts", "model"], packages: ["immutable"] },
+  values: { folders: ["texts", "types", "model"], packages: ["immutable"] },
   /** The interface between engines, searches and the check. */
-  engine: { folders: ["texts", "model", "values"] },
+  engine: { folders: ["texts", "types", "values", "compiler/abi"] },
+  /** What the interpreter and the compiler share. */
+  program: { folders: [...outline, "model"] },
   symmetry: { folders: contract, packages: ["immutable"] },
   /** The interpreter and the compiler never import each other. */
   "interpreter/semantics": { folders: [...contract, "symmetry"], packages: ["immutable"] },
@@ -36,8 +42,8 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   "compiler/wasm": { folders: ["texts"] },
   /** The interface between compiled code and the searches that run it. */
-  "compiler/abi": { folders: ["texts", "values", "engine", "compiler/wasm"] },
-  "compiler/layout": { folders: ["texts", "model", "values", "engine", "compiler/abi"], packages: ["immutable"] },
+  "compiler/abi": { folders: ["texts", "values", "compiler/wasm"] },
+  "compiler/layout": { folders: [...contract, "compiler/abi"], packages: ["immutable"] },
   "compiler/context": { folders: [...contract, "symmetry", ...compiled, "compiler/layout"] },
   "compiler/values": { folders: [...contract, ...compiled, "compiler/layout", "compiler/context"] },
   "compiler/expressions": {
@@ -70,6 +76,8 @@ export const rows: Readonly<Record<string, Row>> = {
       "compiler/steps",
     ],
   },
+  /** `.steps` as a `Language`, and its static findings. */
+  steps: { folders: [...contract, "interpreter", "interpreter/semantics", "compiler", "compiler/layout"] },
   /** Searches know no language. */
   "search/storage": { folders: [] },
   /** Instances of compiled code, and their threads. */
@@ -114,11 +122,11 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
   },
   liveness: { folders: ["engine", "search", "search/storage"] },
-  "check/outcome": { folders: [...contract, "symmetry", "search", "liveness"] },
+  "check/outcome": { folders: [...outline, "search", "liveness"] },
   "check/temporal": {
     folders: [
-      ...contract,
-      "symmetry",
+      ...outline,
+      "steps",
       ...compiled,
       "search",
       "search/storage",
@@ -130,13 +138,9 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   check: {
     folders: [
-      ...contract,
-      "symmetry",
-      "interpreter",
-      "interpreter/semantics",
-      "compiler",
+      ...outline,
+      "steps",
       "compiler/abi",
-      "compiler/layout",
       "search",
       "search/storage",
       "search/packed",
@@ -148,7 +152,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "check/temporal",
     ],
   },
-  report: { folders: [...contract, "check", "check/outcome"], packages: ["get-east-asian-width"] },
+  report: { folders: [...outline, "steps", "check", "check/outcome"], packages: ["get-east-asian-width"] },
   /** The stepper and the state graph. */
   explore: {
     folders: [
@@ -194,6 +198,7 @@ export const rows: Readonly<Record<string, Row>> = {
   /** index.ts, library.ts and threads.ts: what the package exports. */
   api: {
     folders: [
+      "steps",
       "syntax",
       ...contract,
       "interpreter/semantics",
@@ -249,7 +254,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
 };
 
-const TEXTS = ["source", "diagnostic", "limits", "suggest"];
+const TEXTS = ["source", "claims", "diagnostic", "limits", "suggest"];
 
 /** One import: the file (`src/model/ir.ts`), and what it names (`../source.js`, `immutable`). */
 export interface Edge {
@@ -308,6 +313,7 @@ function folderOf(path: string): string | undefined {
   const [top, ...parts] = path.replace(/\.(js|ts)$/, "").split("/");
   const file = parts.pop();
   if (top !== "src" || file === undefined) return undefined;
+  if (path.startsWith("src/model/ir/types.")) return "types";
   if (parts[0] === "sources") return "texts";
   if (path.startsWith("src/tla/core.")) return "tla/core";
   if (parts.length === 0) return TEXTS.includes(file) ? "texts" : file === "compile" ? "compile" : "api";

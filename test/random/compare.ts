@@ -6,10 +6,10 @@ import type { CompiledModel } from "../../src/compiler/abi/abi.js";
 import { Unsupported } from "../../src/compiler/abi/unsupported.js";
 import { compileModel } from "../../src/compiler/compile.js";
 import type { CheckResult } from "../../src/engine/result.js";
-import type { Atom } from "../../src/engine/temporal.js";
 import { interpret } from "../../src/interpreter/engine.js";
 import { programOf } from "../../src/interpreter/semantics/program.js";
 import type { Model } from "../../src/model/ir.js";
+import type { ExprAtom } from "../../src/program/atoms.js";
 import type { Threads } from "../../src/search/runtime/team.js";
 import { Source } from "../../src/source.js";
 import { Shelf } from "../support/shelf.js";
@@ -92,7 +92,7 @@ export async function byCompiled(
   const found = await outcomeOf(() =>
     checkWith(interpret, model, options(mayContinue, maxStates), (engine, limits, claims, reduces) => {
       const compiled = fromCopy(
-        compileModel(programOf(broken ?? engine.model), claims, { isReduced: reduces }),
+        compileModel(programOf(broken ?? (engine.model as Model)), claims, { isReduced: reduces }),
         broken ?? model,
       );
       const own = {
@@ -117,12 +117,12 @@ export async function byCompiled(
 /** Evaluates predicates of the model as they are in its copy. */
 function fromCopy(compiled: CompiledModel, copy: Model): CompiledModel {
   const { statePredicates, stepPredicates } = compiled;
-  const inCopy = (atoms: readonly Atom[]): readonly Atom[] =>
+  const inCopy = (atoms: readonly ExprAtom[]): readonly ExprAtom[] =>
     atoms.map((atom) => ({ ...atom, expr: twinOf(atom.expr, copy) }));
   return {
     ...compiled,
-    ...(statePredicates && { statePredicates: (atoms) => statePredicates(inCopy(atoms)) }),
-    ...(stepPredicates && { stepPredicates: (atoms) => stepPredicates(inCopy(atoms)) }),
+    ...(statePredicates && { statePredicates: (atoms: readonly ExprAtom[]) => statePredicates(inCopy(atoms)) }),
+    ...(stepPredicates && { stepPredicates: (atoms: readonly ExprAtom[]) => stepPredicates(inCopy(atoms)) }),
   };
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { stateLayout } from "../../src/check/describe-layout.js";
 import { formatLayout } from "../../src/report/state-layout.js";
 import { plain } from "../../src/report/style.js";
+import { stateLayout } from "../../src/steps/describe-layout.js";
 import { modelOf } from "../support/spec.js";
 
 const layoutOf = (declarations: string): string =>

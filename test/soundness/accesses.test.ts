@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../src/check/check.js";
-import { findUnrelated } from "../../src/check/cone-of-influence.js";
 import { isIndependent, stepsOf } from "../../src/compiler/steps/independence.js";
+import { findUnrelated } from "../../src/steps/cone-of-influence.js";
 import { present } from "../../src/values/value.js";
 import { modelOf } from "../support/spec.js";
 

@@ -4,11 +4,12 @@ import { chooseEngine } from "../../src/check/choose-engine.js";
 import type { EngineFactory } from "../../src/engine/engine.js";
 import { interpret } from "../../src/interpreter/engine.js";
 import type { State } from "../../src/interpreter/semantics/frame.js";
+import type { Model } from "../../src/model/ir.js";
 import { specOf } from "../support/outcome.js";
 import { modelOf } from "../support/spec.js";
 
 /** The interpreter without its static rules for symmetry. */
-const credulous: EngineFactory<State> = (model, claims) => {
+const credulous: EngineFactory<State> = (model: Model, claims) => {
   const engine = interpret(model, claims);
   return {
     ...engine,

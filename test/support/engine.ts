@@ -126,7 +126,7 @@ function drawnBehaviours(
 
 /** An engine for the drawn graph; a state is shown as its node, a step as the index of its branch. */
 export function engineOf(drawn: DrawnModel): EngineFactory<number> {
-  return (model, claims): Engine<number> => {
+  return (model: Model, claims): Engine<number> => {
     const indices = (kinds: readonly Claim["kind"][]) =>
       claims.filter((index) => kinds.some((kind) => kind === model.claims[index]?.kind));
     const nodes = (index: number): Predicate => drawn.claims?.[index]?.nodes ?? [];

@@ -12,7 +12,9 @@ export function orbitOf<S>(state: S, engine: Engine<S>, types: ReadonlyMap<strin
   const values = engine.values(state);
   let least: string | undefined;
   for (const renaming of renamings([...types])) {
-    const text = JSON.stringify(values.map((value, slot) => named(value, renaming, hasNoOrder(slot, engine.model))));
+    const text = JSON.stringify(
+      values.map((value, slot) => named(value, renaming, hasNoOrder(slot, engine.model as Model))),
+    );
     if (least === undefined || text < least) least = text;
   }
   return least ?? "";
@@ -46,7 +48,7 @@ function orders(size: number): readonly (readonly number[])[] {
 /** A value as data that is the same for equal values; `hasMailboxes`: the sequences in it have no order, nor have those of a function. */
 function named(value: Datum, renaming: Renaming, hasMailboxes: boolean): unknown {
   const inner = (part: Datum): unknown => named(part, renaming, false);
-  if (value === null || typeof value !== "object") return value;
+  if (value === null || typeof value !== "object" || "string" in value) return value;
   if ("variant" in value) return [renaming.get(value.variant) ?? value.variant, ...(value.arguments ?? []).map(inner)];
   if ("record" in value) return value.record.map(([field, item]) => [field, inner(item)]);
   if ("tuple" in value) return value.tuple.map(inner);

@@ -1,8 +1,8 @@
 import { compile } from "../../src/compile.js";
 import type { Engine } from "../../src/engine/engine.js";
 import type { Fault } from "../../src/engine/transition-system.js";
+import type { InterpretedEngine } from "../../src/interpreter/engine.js";
 import { interpret } from "../../src/interpreter/engine.js";
-import type { State } from "../../src/interpreter/semantics/frame.js";
 import type { Model } from "../../src/model/ir.js";
 import { datumText } from "../../src/values/datum.js";
 import { readerFor } from "./models.js";
@@ -21,7 +21,7 @@ export function modelOf(text: string, chosen?: string): Model {
 }
 
 /** A spec brought to life with all claims that can be evaluated in one state. */
-export function engineOf(text: string): Engine<State> {
+export function engineOf(text: string): InterpretedEngine {
   const model = modelOf(text);
   const claims = model.claims.flatMap(({ kind }, index) =>
     kind === "invariant" || kind === "inductive invariant" || kind === "reachable" ? [index] : [],

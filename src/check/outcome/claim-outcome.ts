@@ -1,6 +1,6 @@
 import type { Engine } from "../../engine/engine.js";
+import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { ClaimResult, ClaimStatus } from "../../engine/result.js";
-import type { Claim, Model } from "../../model/ir.js";
 import type { PathState } from "../../search/path.js";
 import { present } from "../../values/value.js";
 import { coverageOf, type Granted, grantHolds } from "./grant-holds.js";
@@ -10,7 +10,7 @@ import { pathOfStep, traceOf } from "./trace.js";
 export type Outcome = (Granted | { readonly status: Exclude<ClaimStatus, Granted["status"]> }) &
   Partial<Pick<ClaimResult, "within" | "reason" | "trace" | "why" | "induction" | "waits">>;
 
-export function claimResult(claim: Claim | "deadlock", found: Outcome): ClaimResult {
+export function claimResult(claim: ClaimOutline | "deadlock", found: Outcome): ClaimResult {
   const about =
     claim === "deadlock"
       ? { kind: claim, name: claim, doc: undefined, span: undefined }
@@ -34,6 +34,7 @@ export function claimResults<S>(
 }
 
 function deadlockOutcome<S>(engine: Engine<S>, search: SearchResult<S>): Outcome {
+  if (engine.model.isDeadlockAllowed) return { status: "not selected" };
   const found = search.verdicts.deadlock;
   if (found !== undefined) return { status: "fails", ...deadlockTrace(engine, search.path(found)) };
   return outcomeWithoutViolation(engine.model, search, search.verdicts.isUnevaluable("deadlock"));
@@ -45,7 +46,7 @@ function deadlockTrace<S>(engine: Engine<S>, path: readonly PathState<S>[]): Pic
   return { trace: traceOf(engine, path), waits: last === undefined ? [] : engine.blocked(last.state) };
 }
 
-function outcomeOf<S>(claim: Claim, index: number, engine: Engine<S>, search: SearchResult<S>): Outcome {
+function outcomeOf<S>(claim: ClaimOutline, index: number, engine: Engine<S>, search: SearchResult<S>): Outcome {
   switch (claim.kind) {
     case "invariant":
       return invariantOutcome(index, engine, search);
@@ -93,12 +94,12 @@ export function hasNoViolation<S>(claim: number, engine: Engine<S>, { verdicts }
   return verdicts.violations[index] === undefined && !verdicts.isUnevaluable({ kind: "invariant", index });
 }
 
-export function claimOf(index: number, model: Model): Claim {
+export function claimOf(index: number, model: Outline): ClaimOutline {
   return present(model.claims[index]);
 }
 
 /** Returns the outcome of a claim whose check after the search did not take place. */
-export function undecidedOutcome<S>(model: Model, search: SearchResult<S>): Outcome {
+export function undecidedOutcome<S>(model: Outline, search: SearchResult<S>): Outcome {
   const { reason } = outcomeWithoutViolation(model, search, false);
   return { status: "undecided", reason: reason ?? "the check was stopped before it was decided" };
 }
@@ -122,7 +123,7 @@ function explainedTrace<S>(claim: number, engine: Engine<S>, path: readonly Path
   return { trace: traceOf(engine, path), why: engine.explain(claim, present(path.at(-1)).state) };
 }
 
-function outcomeWithoutViolation<S>(model: Model, search: SearchResult<S>, isUnevaluable: boolean): Outcome {
+function outcomeWithoutViolation<S>(model: Outline, search: SearchResult<S>, isUnevaluable: boolean): Outcome {
   if (isUnevaluable) return { status: "undecided", reason: "its evaluation ended in an error" };
   if (search.counters.end === "violation")
     return { status: "undecided", reason: "the search stopped at the first violation" };

@@ -1,5 +1,5 @@
+import type { Outline } from "../../engine/outline.js";
 import type { ClaimResult, Status, Trace } from "../../engine/result.js";
-import type { Model } from "../../model/ir.js";
 import type { SearchResult } from "./search-result.js";
 
 /*
@@ -61,7 +61,7 @@ function findGap(evidence: Evidence): string | undefined {
 }
 
 /** Returns what a search has covered. */
-export function coverageOf<S>(model: Model, search: SearchResult<S>): Coverage {
+export function coverageOf<S>(model: Outline, search: SearchResult<S>): Coverage {
   const { counters, symmetry } = search;
   const isVerified = symmetry?.obstacle === undefined && search.isSymmetryVerified === true;
   return {
@@ -75,7 +75,7 @@ export function coverageOf<S>(model: Model, search: SearchResult<S>): Coverage {
 }
 
 /** Returns the names of the constraints that exclude states. */
-export function cuttingConstraints<S>(model: Model, { verdicts }: SearchResult<S>): readonly string[] {
+export function cuttingConstraints<S>(model: Outline, { verdicts }: SearchResult<S>): readonly string[] {
   return model.constraints.flatMap(({ name }, index) =>
     (verdicts.constraints[index]?.outside ?? 0) > 0 ? [name] : [],
   );
@@ -86,8 +86,9 @@ export function isGranted({ status }: Pick<ClaimResult, "status">): boolean {
   return status === "holds" || status === "holds within";
 }
 
-/** Returns the status of a whole check. Deadlock is among the claims, so *holds* needs a complete search. */
-export function statusOf(claims: readonly ClaimResult[], hasFailed: boolean): Status {
+/** Returns the status of a whole check. *Holds* needs a search that would suffice to rule out a deadlock. */
+export function statusOf(claims: readonly ClaimResult[], hasFailed: boolean, coverage: Coverage): Status {
   if (hasFailed || claims.some(({ status }) => status === "fails")) return "fails";
+  if (findGap(coverage) !== undefined) return "incomplete";
   return claims.every((claim) => isGranted(claim) || claim.status === "not selected") ? "holds" : "incomplete";
 }

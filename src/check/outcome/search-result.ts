@@ -1,4 +1,5 @@
 import type { Counters, Symmetry } from "../../engine/engine.js";
+import type { Permutations } from "../../engine/permutations.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 import type { FairGroup, Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
 import type { Truth } from "../../engine/transition-system.js";
@@ -7,7 +8,6 @@ import type { PredicateTable } from "../../liveness/product.js";
 import type { GrowingGraph } from "../../liveness/state-graph.js";
 import type { PathState } from "../../search/path.js";
 import type { FoundStep, Verdicts } from "../../search/verdicts.js";
-import type { Permutations } from "../../symmetry/permutations.js";
 import type { Permutation } from "../../values/permute.js";
 import type { Effort } from "./profile.js";
 
@@ -60,7 +60,7 @@ export interface SearchResult<S> {
   readonly spilled?: number;
   /** Counts of what was evaluated, if the engine of the claims does not have them. */
   readonly evaluations?: Counters;
-  /** Indices into `Model.sites` for which the counters are inconclusive, because states stand for their orbits. */
+  /** Indices into `Outline.sites` for which the counters are inconclusive, because states stand for their orbits. */
   readonly orderDependentSites?: ReadonlySet<number>;
   /** True for a search of the reference interpreter. */
   readonly isInterpreted?: boolean | undefined;
@@ -70,7 +70,7 @@ export interface SearchResult<S> {
   readonly isSymmetryVerified?: boolean | undefined;
   readonly effort?: Effort | undefined;
   /**
-   * The refinements whose steps the search checks, by index into `Model.claims`. Each has the first step that is not
+   * The refinements whose steps the search checks, by index into `Outline.claims`. Each has the first step that is not
    * one of its abstract spec, or on which the mapping fails.
    */
   readonly refinedSteps?: ReadonlyMap<number, FoundStep<number> | undefined> | undefined;

@@ -1,7 +1,8 @@
+import { isRefinement } from "../../claims.js";
 import type { Engine } from "../../engine/engine.js";
+import type { ClaimOutline } from "../../engine/outline.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { inTimeSlices, isExhaustion, type TimeSliced } from "../../engine/time-slices.js";
-import { type Claim, isRefinement } from "../../model/ir.js";
 import { reasonOf } from "../../search/storage/memory-budget.js";
 import { cuttingConstraints } from "../outcome/grant-holds.js";
 import { isFinished, type SearchResult } from "../outcome/search-result.js";
@@ -12,7 +13,7 @@ import { RefutedRefinements } from "./searched-refinements.js";
 
 /* Decides the temporal claims after the search, on the graph of the reachable states with their steps and actors. */
 
-export function isTemporal({ kind }: Claim): boolean {
+export function isTemporal({ kind }: ClaimOutline): boolean {
   return kind === "always possible" || kind === "property" || isRefinement(kind);
 }
 
@@ -63,7 +64,7 @@ async function decideAfterSearch<S>(
   if (!isFinished(search)) return NOTHING;
   // Initial states outside the constraints are checked but not expanded. Of these claims, only refinements apply to
   // them.
-  const isDecidable = search.counters.states > 0 ? isTemporal : ({ kind }: Claim): boolean => isRefinement(kind);
+  const isDecidable = search.counters.states > 0 ? isTemporal : ({ kind }: ClaimOutline): boolean => isRefinement(kind);
   const claims = engine.model.claims.flatMap((claim, index) =>
     isDecidable(claim) && selected.includes(index) ? [index] : [],
   );

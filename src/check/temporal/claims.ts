@@ -1,10 +1,10 @@
 import type { Engine } from "../../engine/engine.js";
+import type { ClaimOutline } from "../../engine/outline.js";
 import type { FaultResult, Finding } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import type { TimeSliced, Work } from "../../engine/time-slices.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { nearestWithout } from "../../liveness/reachability.js";
-import type { Claim } from "../../model/ir.js";
 import type { PathState } from "../../search/path.js";
 import { present } from "../../values/value.js";
 import { claimOf, howToDecide, type Outcome } from "../outcome/claim-outcome.js";
@@ -17,7 +17,7 @@ import { MAY_FAIL, OrbitClaims } from "./orbit-claims.js";
 import { checkProperty, findIdleFairness } from "./properties.js";
 import { refinementChecks } from "./refinement.js";
 
-/** The outcomes of claims, by index into `Model.claims`, and the errors in evaluating them. */
+/** The outcomes of claims, by index into `Outline.claims`, and the errors in evaluating them. */
 export interface TemporalOutcomes {
   readonly outcomes: ReadonlyMap<number, Outcome>;
   readonly faults: readonly FaultResult[];
@@ -120,7 +120,7 @@ export class TemporalClaims<S> implements Work {
     return { outcomes, faults: this.#faults, findings: [], inconclusive, cut: undefined };
   }
 
-  #kind(claim: number): Claim["kind"] | undefined {
+  #kind(claim: number): ClaimOutline["kind"] | undefined {
     return this.#engine.model.claims[claim]?.kind;
   }
 

@@ -7,7 +7,6 @@ import {
   type RefinedSpec,
   type TemporalSemantics,
   TooManyCases,
-  trueAtom,
 } from "../../engine/temporal.js";
 import { isExhaustion } from "../../engine/time-slices.js";
 import { EvaluationFault, type Truth } from "../../engine/transition-system.js";
@@ -64,7 +63,7 @@ export function requestedPredicates<S>(
 ): readonly RequestedPredicate[] {
   const { kind, predicate } = model.claims[claim] ?? {};
   if (kind === "always possible" && predicate !== undefined) {
-    return [{ atom: trueAtom(predicate), about: "state" }];
+    return [{ atom: present(semantics.atomOf?.(claim)), about: "state" }];
   }
   if (kind !== "property") return [];
   try {

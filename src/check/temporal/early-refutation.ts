@@ -1,7 +1,7 @@
 import type { Engine } from "../../engine/engine.js";
+import type { Outline } from "../../engine/outline.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { isExhaustion, type TimeSliced, type Work } from "../../engine/time-slices.js";
-import type { Model } from "../../model/ir.js";
 import { reasonOf } from "../../search/storage/memory-budget.js";
 import { claimOf } from "../outcome/claim-outcome.js";
 import type { SearchResult } from "../outcome/search-result.js";
@@ -107,13 +107,13 @@ export class EarlyRefutation<S> implements Work {
   }
 }
 
-function firstPauseOf(model: Model, claims: readonly number[]): number {
+function firstPauseOf(model: Outline, claims: readonly number[]): number {
   return claims.every((claim) => claimOf(claim, model).kind === "refines") ? FIRST_PAUSE_OF_REFINEMENTS : FIRST_PAUSE;
 }
 
 /** Returns the claims of which a part of the states can have a counterexample. */
-export function refutable(model: Model, claims: readonly number[]): readonly number[] {
+export function refutable(model: Outline, claims: readonly number[]): readonly number[] {
   const properties = claims.filter((claim) => ["property", "always possible"].includes(claimOf(claim, model).kind));
   // Refinements take longest, and the time after a stop is limited.
-  return [...properties, ...claims.filter((claim) => hasAbstractFairness(claimOf(claim, model)))];
+  return [...properties, ...claims.filter((claim) => hasAbstractFairness(claim, model))];
 }

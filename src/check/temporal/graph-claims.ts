@@ -1,18 +1,17 @@
-import type { Claim, Model } from "../../model/ir.js";
+import type { Outline } from "../../engine/outline.js";
+import { languageOf } from "../../steps/language.js";
 import { claimOf } from "../outcome/claim-outcome.js";
 
 /** Returns those of the selected claims that need the state graph. It also shows if a `fairness` has no effect. */
-export function graphClaims(model: Model, selected: readonly number[]): number[] {
-  const needsGraph = (claim: Claim): boolean =>
-    claim.kind === "refines"
-      ? hasAbstractFairness(claim) || model.fairness.length > 0
-      : claim.kind === "property" || claim.kind === "always possible";
-  return selected.filter((claim) => needsGraph(claimOf(claim, model)));
+export function graphClaims(model: Outline, selected: readonly number[]): number[] {
+  return selected.filter((claim) => {
+    const { kind } = claimOf(claim, model);
+    if (kind !== "refines") return kind === "property" || kind === "always possible";
+    return hasAbstractFairness(claim, model) || languageOf(model).refinement?.declaresFairness(model);
+  });
 }
 
 /** True for a refinement that has to preserve some fairness of its abstract spec. */
-export function hasAbstractFairness({ kind, refinement }: Claim): boolean {
-  if (kind !== "refines" || refinement === undefined) return false;
-  const { actions, processes, fairness } = refinement.abstract;
-  return fairness.length > 0 || [...actions, ...processes].some((each) => each.fairness !== "none");
+export function hasAbstractFairness(claim: number, model: Outline): boolean {
+  return languageOf(model).refinement?.hasAbstractFairness(model, claim) ?? false;
 }

@@ -1,5 +1,6 @@
 import type { Engine } from "../../engine/engine.js";
 import { type Formula, Formulas } from "../../engine/ltl.js";
+import type { Permutations } from "../../engine/permutations.js";
 import type { Property, TemporalSemantics } from "../../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
 import { FaultAt } from "../../engine/transition-system.js";
@@ -15,7 +16,6 @@ import { unpermuted } from "../../search/orbit-system.js";
 import type { PathState } from "../../search/path.js";
 import { Numbers } from "../../search/storage/paged-list.js";
 import { VisitedSet } from "../../search/visited-set.js";
-import type { Permutations } from "../../symmetry/permutations.js";
 import { present } from "../../values/value.js";
 import type { Outcome } from "../outcome/claim-outcome.js";
 import type { AbstractSteps, GraphWithPredicates, OrbitLabels, Predicates } from "../outcome/search-result.js";

@@ -1,5 +1,6 @@
 import type { Engine } from "../../engine/engine.js";
 import type { Formula } from "../../engine/ltl.js";
+import type { Outline } from "../../engine/outline.js";
 import type { Explanation, Finding, Loop, LoopFairness, Trace } from "../../engine/result.js";
 import {
   type Conjunct,
@@ -16,7 +17,6 @@ import type { PredicateTable } from "../../liveness/product.js";
 import { isValid, refute, treatment } from "../../liveness/refute.js";
 import type { Graph, StateGraph } from "../../liveness/state-graph.js";
 import { demandsProgress, isImmediate, isTautology } from "../../liveness/vacuity.js";
-import type { Model } from "../../model/ir.js";
 import type { PathState } from "../../search/path.js";
 import type { Span } from "../../source.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
@@ -243,7 +243,7 @@ function explainLasso<S>(
 }
 
 interface PropertyContext<S> {
-  readonly model: Model;
+  readonly model: Outline;
   readonly semantics: TemporalSemantics<S>;
   readonly graph: StateGraph<S>;
 }

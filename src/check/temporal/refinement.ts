@@ -1,8 +1,8 @@
+import { isRefinement } from "../../claims.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Trace, TraceState, TraceStep } from "../../engine/result.js";
 import type { RefinementMapping } from "../../engine/temporal.js";
 import type { Fault } from "../../engine/transition-system.js";
-import { isRefinement } from "../../model/ir.js";
 import type { PathState } from "../../search/path.js";
 import { VisitedSet } from "../../search/visited-set.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
@@ -23,7 +23,7 @@ const MAX_NAMES = 4;
 /** Returns the checks of the refinements among some claims, if their abstract specs are available. */
 export function refinementChecks<S>(engine: Engine<S>, claims: readonly number[]): RefinementCheck<S>[] {
   return claims.flatMap((claim) => {
-    const mapping = isRefinement(claimOf(claim, engine.model).kind) ? engine.temporal().refinement(claim) : undefined;
+    const mapping = isRefinement(claimOf(claim, engine.model).kind) ? engine.temporal().refinement?.(claim) : undefined;
     return mapping === undefined ? [] : [new RefinementCheck(claim, engine, mapping)];
   });
 }
@@ -47,7 +47,7 @@ export class RefinementCheck<S> {
     this.claim = claim;
     this.name = claimOf(claim, engine.model).name;
     this.mapping = mapping;
-    this.isFair = hasAbstractFairness(claimOf(claim, engine.model));
+    this.isFair = hasAbstractFairness(claim, engine.model);
     this.#engine = engine;
     this.#store = new VisitedSet(mapping.engine.system);
   }

@@ -1,8 +1,8 @@
-import type { Atom, RefinedSpec, ViewPart } from "../../engine/temporal.js";
 import type { Datum } from "../../values/datum.js";
 import type { Callee } from "../wasm/function-builder.js";
 import type { Module } from "../wasm/module-builder.js";
 import type { HostedCode, MayBeHosted } from "./hosted.js";
+import type { Atom, RefinedSpec, ViewPart } from "./parts.js";
 import type { Nodes, Recode, StoredLayout } from "./stored-layout.js";
 
 /*

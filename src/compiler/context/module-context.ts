@@ -1,5 +1,5 @@
-import type { Program } from "../../engine/program.js";
 import type { Expr, ExprNode, Model, Type } from "../../model/ir.js";
+import type { Program } from "../../program/program.js";
 import type { Span } from "../../source.js";
 import type { StateSymmetry } from "../../symmetry/orbits.js";
 import { withBounds } from "../../values/bounded-types.js";

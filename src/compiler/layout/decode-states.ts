@@ -1,6 +1,6 @@
 import { List } from "immutable";
-import type { Program } from "../../engine/program.js";
 import { mapComponents, type Type } from "../../model/ir.js";
+import type { Program } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
 import { functionFrom, isSparse, MIN_STORED_INT, valuesOf } from "../../values/domain.js";
 import { asProduct, itemTypes, present, product, same, setOfSorted, type Value } from "../../values/value.js";

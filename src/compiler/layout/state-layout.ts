@@ -1,5 +1,5 @@
-import { membersOf, type Program } from "../../engine/program.js";
 import type { Channel, Type, Variable } from "../../model/ir.js";
+import { membersOf, type Program } from "../../program/program.js";
 import { withBoundsFor } from "../../values/bounded-types.js";
 import { hasType, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { present, type Value } from "../../values/value.js";

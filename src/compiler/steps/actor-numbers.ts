@@ -1,5 +1,5 @@
-import { hasFewInstances } from "../../engine/temporal.js";
 import type { Model } from "../../model/ir.js";
+import { hasFewInstances } from "../../program/atoms.js";
 import { sizeOf } from "../../values/domain.js";
 import { present } from "../../values/value.js";
 import { Unsupported } from "../abi/unsupported.js";

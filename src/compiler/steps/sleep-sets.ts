@@ -1,6 +1,6 @@
-import type { Program } from "../../engine/program.js";
 import type { Block, Channel, Model, Statement } from "../../model/ir.js";
 import { eachStatement } from "../../model/visit.js";
+import type { Program } from "../../program/program.js";
 import { present } from "../../values/value.js";
 import { MAX_ASLEEP, type SleepSetCells, type SleepSetEffect } from "../abi/abi.js";
 import type { ModuleContext } from "../context/module-context.js";

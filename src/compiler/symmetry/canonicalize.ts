@@ -1,5 +1,5 @@
-import { membersOf } from "../../engine/program.js";
 import type { Type } from "../../model/ir.js";
+import { membersOf } from "../../program/program.js";
 import {
   isExact,
   MAX_SKETCHED_LENGTH,

@@ -1,7 +1,7 @@
-import type { Program } from "../../engine/program.js";
 import type { TraceStep, Wait } from "../../engine/result.js";
 import type { Part } from "../../engine/transition-system.js";
 import type { Binder, Expr } from "../../model/ir.js";
+import type { Program } from "../../program/program.js";
 import { cover, type Span } from "../../source.js";
 import { lineAt } from "../../sources/locate.js";
 import { datumText, keyText, toDatum } from "../../values/datum.js";

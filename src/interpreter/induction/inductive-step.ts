@@ -1,14 +1,8 @@
-import type { Program } from "../../engine/program.js";
-import type {
-  Induction,
-  InductionCell,
-  InductionChoices,
-  InductionCounterexample,
-  InductionOptions,
-  ViewPart,
-} from "../../engine/temporal.js";
+import type { Induction, InductionCell, InductionCounterexample, InductionOptions } from "../../engine/temporal.js";
 import { type Fault, resultOrFault, type Truth } from "../../engine/transition-system.js";
 import type { Binding, Expr, Model } from "../../model/ir.js";
+import type { ExprChoices, ExprPart } from "../../program/atoms.js";
+import type { Program } from "../../program/program.js";
 import { functionFrom, MAX_SET_SIZE } from "../../values/domain.js";
 import { namesOfBinders } from "../../values/evaluation-rules.js";
 import { withValueAt } from "../../values/maps.js";
@@ -27,7 +21,7 @@ import { type Below, cellsOf, cellsRead, drawCell, isDrawable } from "./state-ce
  * that read a changed variable are evaluated.
  */
 
-interface Part extends ViewPart {
+interface Part extends ExprPart {
   readonly environment: readonly Value[];
   readonly slots: ReadonlySet<number>;
   /** The last cell that the part reads; -1 if it reads none. */
@@ -40,7 +34,7 @@ export class InterpretedInduction implements Induction<State> {
   satisfying = 0;
   steps = 0;
   found: InductionCounterexample<State> | undefined;
-  readonly choices: InductionChoices | undefined;
+  readonly choices: ExprChoices | undefined;
   fault: { readonly fault: Fault; readonly state: State } | undefined;
 
   readonly #program: Program;
@@ -81,7 +75,7 @@ export class InterpretedInduction implements Induction<State> {
     this.choices = samples === undefined && this.isEnumerable && this.#cells.length > 0 ? this.#describe() : undefined;
   }
 
-  #describe(): InductionChoices {
+  #describe(): ExprChoices {
     return {
       cells: this.#cells,
       parts: this.#parts,

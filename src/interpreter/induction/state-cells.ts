@@ -1,9 +1,9 @@
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import type { Program } from "../../engine/program.js";
 import type { InductionCell } from "../../engine/temporal.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../model/analysis/accesses.js";
 import { componentsOf, type Expr, type Model, type Type } from "../../model/ir.js";
+import type { Program } from "../../program/program.js";
 import { functionFrom, isSparse, MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
 import { namesIn } from "../../values/evaluation-rules.js";
 import {

@@ -1,9 +1,9 @@
 import type { Diagnostic } from "../../diagnostic.js";
-import { membersOf, type Program } from "../../engine/program.js";
 import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
 import { constantFaults, differentConstant, missingMember } from "../../model/errors/claims.js";
 import { type Conversion, type MappedPart, type Model, type Refinement, typeName } from "../../model/ir.js";
 import type { GivenConstants } from "../../model/lower/interpreted-bounds.js";
+import { membersOf, type Program } from "../../program/program.js";
 import { briefText, toDatum } from "../../values/datum.js";
 import { present, same, type Value } from "../../values/value.js";
 import { evaluate, holds } from "./expressions.js";

@@ -1,6 +1,6 @@
 import { List } from "immutable";
-import type { Program } from "../../engine/program.js";
 import type { Type } from "../../model/ir.js";
+import type { Program } from "../../program/program.js";
 import { type Mark, type StateSymmetry, type SymmetricType, sketchOf, sketchType } from "../../symmetry/orbits.js";
 import { type Permutation, permute } from "../../values/permute.js";
 import { asFunction, asSet, compare, compareAll, present, same, type Value } from "../../values/value.js";

@@ -1,8 +1,8 @@
-import type { Program } from "../../engine/program.js";
 import type { NamedValue } from "../../engine/result.js";
-import type { Atom } from "../../engine/temporal.js";
 import type { Executed } from "../../model/executed-spans.js";
 import type { Binding, Expr } from "../../model/ir.js";
+import type { ExprAtom } from "../../program/atoms.js";
+import type { Program } from "../../program/program.js";
 import type { Span } from "../../source.js";
 import { toDatum } from "../../values/datum.js";
 import { summaryOf } from "../../values/evaluation-rules.js";
@@ -163,7 +163,7 @@ export class Frame {
   }
 
   /** Returns those of the names that are bound, with their values. */
-  boundOf(bindings: readonly Binding[]): Atom["names"] {
+  boundOf(bindings: readonly Binding[]): ExprAtom["names"] {
     return bindings.flatMap((binding) => {
       const value = this.environment[binding.number];
       return value === undefined ? [] : [{ binding, value }];

@@ -1,7 +1,7 @@
 import { Map as ImmutableMap } from "immutable";
-import { membersOf, type Program } from "../../engine/program.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Initialisation, Type } from "../../model/ir.js";
+import { membersOf, type Program } from "../../program/program.js";
 import { MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { present, type Value } from "../../values/value.js";
 import { choicesAt } from "./binders.js";

@@ -1,4 +1,3 @@
-import type { Program } from "../../engine/program.js";
 import {
   type Fault,
   resultOrFault,
@@ -8,6 +7,7 @@ import {
   type Truth,
 } from "../../engine/transition-system.js";
 import type { Expr, Model } from "../../model/ir.js";
+import type { Program } from "../../program/program.js";
 import { present, type Value } from "../../values/value.js";
 import { holds } from "./expressions.js";
 import { Frame, newEnvironment, type SiteCounters, State } from "./frame.js";

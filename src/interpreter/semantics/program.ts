@@ -1,9 +1,9 @@
 import type { Diagnostic } from "../../diagnostic.js";
-import type { Program } from "../../engine/program.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { assumptionFails, constantFaults } from "../../model/errors/claims.js";
 import type { Expr, Model, Process } from "../../model/ir.js";
 import { eachExpr } from "../../model/visit.js";
+import type { Program } from "../../program/program.js";
 import { briefText, toDatum } from "../../values/datum.js";
 import { asSet, cached, elementsOf, present, product, type Value } from "../../values/value.js";
 import { evaluate, holds } from "./expressions.js";

@@ -1,6 +1,6 @@
-import { statementsIn } from "../../engine/program.js";
 import { componentsOf, type Type } from "../../model/ir/types.js";
 import type { Access, Block, Statement, StatementNode } from "../../model/ir.js";
+import { statementsIn } from "../../program/program.js";
 import { unwrapped } from "../../values/bounded-types.js";
 import { asFunction, asProduct, cached, present, type Value } from "../../values/value.js";
 import { update } from "./access.js";

@@ -1,8 +1,8 @@
 import type { Formula, Formulas } from "../../engine/ltl.js";
-import type { Atom } from "../../engine/temporal.js";
 import { ownLevelOf } from "../../model/analysis/levels.js";
 import type { Expr, Model } from "../../model/ir.js";
 import { eachChild, hasPart } from "../../model/visit.js";
+import type { ExprAtom } from "../../program/atoms.js";
 import { summaryOf } from "../../values/evaluation-rules.js";
 import { present } from "../../values/value.js";
 
@@ -24,7 +24,7 @@ export function usesTaken(expr: Expr, model: Model): boolean {
 }
 
 /** Returns the literal of an atom about steps in such an operand. The value of `taken` needs no evaluation. */
-export function literalWithTaken(number: number, { expr, is }: Atom, formulas: Formulas): Formula {
+export function literalWithTaken(number: number, { expr, is }: ExprAtom, formulas: Formulas): Formula {
   if (expr.kind !== "taken") return formulas.evaluatedOnStutter(number);
   return formulas.withStutterValue(formulas.literal("step", number), is === false);
 }

@@ -1,8 +1,9 @@
 import { Map as ImmutableMap, List } from "immutable";
-import type { Program } from "../../engine/program.js";
-import { type Condition, type FairGroup, type Fairness, trueAtom } from "../../engine/temporal.js";
+import type { FairGroup, Fairness } from "../../engine/temporal.js";
 import { type Fault, resultOrFault } from "../../engine/transition-system.js";
 import type { Expr, FairnessGroup, Stepper, StepReference } from "../../model/ir.js";
+import { type ExprCondition, trueAtom } from "../../program/atoms.js";
+import type { Program } from "../../program/program.js";
 import { datumText, toDatum } from "../../values/datum.js";
 import { freeNamesIn, namesOfBinders } from "../../values/evaluation-rules.js";
 import { type Permutation, permuteUntyped } from "../../values/permute.js";
@@ -53,7 +54,7 @@ export class Actors implements Fairness {
   readonly #declared: readonly DeclaredGroup[];
   readonly #actors = ImmutableMap<List<string | Value>, number>().asMutable();
   readonly #groupsOf: (readonly number[])[] = [[]];
-  readonly conditions: Condition[] = [];
+  readonly conditions: ExprCondition[] = [];
   readonly #variants = new Map<number, ActorVariants>();
   readonly #instances: GroupInstance[] = [];
 

@@ -1,8 +1,8 @@
 import { Map as ImmutableMap, List } from "immutable";
-import type { Program } from "../../engine/program.js";
-import type { Atom } from "../../engine/temporal.js";
 import { resultOrFault, type Truth } from "../../engine/transition-system.js";
 import type { Binding, Expr } from "../../model/ir.js";
+import type { ExprAtom } from "../../program/atoms.js";
+import type { Program } from "../../program/program.js";
 import { freeNamesIn } from "../../values/evaluation-rules.js";
 import { type Permutation, permuteUntyped } from "../../values/permute.js";
 import { asBoolean, cached, present, same, type Value } from "../../values/value.js";
@@ -31,7 +31,7 @@ function shapeOf(expr: Expr): string {
 
 /** Numbers the atoms of a property. Those with the same meaning are one. */
 export class Atoms {
-  readonly all: Atom[] = [];
+  readonly all: ExprAtom[] = [];
   readonly #program: Program;
   readonly #keys: List<string | Value | undefined>[] = [];
   readonly #numbers = ImmutableMap<List<string | Value | undefined>, number>().asMutable();
@@ -40,7 +40,7 @@ export class Atoms {
     this.#program = program;
   }
 
-  add(atom: Atom, meaning: Meaning): number {
+  add(atom: ExprAtom, meaning: Meaning): number {
     const key = List([atom.is, atom.has, ...meaning]);
     return cached(this.#numbers, key, () => {
       this.#keys.push(key);

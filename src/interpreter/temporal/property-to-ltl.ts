@@ -1,8 +1,6 @@
 import { type Formula, Formulas } from "../../engine/ltl.js";
-import type { Program } from "../../engine/program.js";
 import {
   type Antecedent,
-  type Atom,
   type Clause,
   type Conjunct,
   type Property,
@@ -11,6 +9,8 @@ import {
 } from "../../engine/temporal.js";
 import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
 import type { Binder, Expr, ExprNode, Pattern } from "../../model/ir.js";
+import type { ExprAtom } from "../../program/atoms.js";
+import type { Program } from "../../program/program.js";
 import { freeNamesIn, namesOfBinders } from "../../values/evaluation-rules.js";
 import { present, type Value } from "../../values/value.js";
 import { matches } from "../semantics/binders.js";
@@ -397,4 +397,4 @@ class PropertyTranslator {
   }
 }
 
-type AtomTest = Pick<Atom, "expr"> & Partial<Pick<Atom, "is" | "has">>;
+type AtomTest = Pick<ExprAtom, "expr"> & Partial<Pick<ExprAtom, "is" | "has">>;

@@ -1,24 +1,25 @@
 import { Map as ImmutableMap } from "immutable";
 import type { Engine } from "../../engine/engine.js";
-import type { Program } from "../../engine/program.js";
-import type { RefinementMapping } from "../../engine/temporal.js";
+import type { RefinementMapping, TemporalSemantics } from "../../engine/temporal.js";
 import { type Fault, resultOrFault } from "../../engine/transition-system.js";
 import type { Expr, MappedPart, Refinement } from "../../model/ir.js";
+import type { RefinedModel } from "../../program/atoms.js";
+import type { Program } from "../../program/program.js";
 import type { Span } from "../../source.js";
 import { childrenOf } from "../../values/evaluation-rules.js";
 import { present, type Value } from "../../values/value.js";
 import { abstractProgramOf, convert, findFalseAssumption, mappedMembersOf } from "../semantics/abstract-program.js";
 import { evaluate } from "../semantics/expressions.js";
 import { Frame, newEnvironment, State } from "../semantics/frame.js";
+import type { Actors } from "./fairness.js";
 
-export type EngineOfProgram = (program: Program, claims: readonly number[]) => Engine<State>;
+export type EngineOfProgram = (
+  program: Program,
+  claims: readonly number[],
+) => Omit<Engine<State>, "temporal"> & { temporal(): TemporalSemantics<State> & { readonly fairness: Actors } };
 
 /** Makes the mapping from states of a program to states of the spec that it refines, which has the same constants. */
-export function refinementOf(
-  refinement: Refinement,
-  program: Program,
-  engineOf: EngineOfProgram,
-): RefinementMapping<State> {
+export function refinementOf(refinement: Refinement, program: Program, engineOf: EngineOfProgram): InterpretedMapping {
   const { abstract, parts } = refinement;
   const abstractProgram = abstractProgramOf(refinement, program);
   const engine = engineOf(abstractProgram, []);
@@ -34,9 +35,10 @@ export function refinementOf(
       }),
     );
   };
+  const conditions = () => engine.temporal().fairness.conditions;
   return {
     engine,
-    spec: { ...refinement, program: abstractProgram, members, conditions: () => engine.temporal().fairness.conditions },
+    spec: { ...refinement, program: abstractProgram, members, conditions },
     falseAssumption: findFalseAssumption(abstractProgram),
     outsideType: ({ kind, span }) => {
       if (kind !== "range") return undefined;
@@ -73,4 +75,8 @@ function typeCheckedSpans(expr: Expr): readonly Span[] {
     default:
       return [];
   }
+}
+
+export interface InterpretedMapping extends RefinementMapping<State> {
+  readonly spec: RefinedModel;
 }

@@ -1,14 +1,9 @@
 import type { Explanation } from "../../engine/result.js";
-import type {
-  Induction,
-  InductionOptions,
-  Property,
-  RefinementMapping,
-  TemporalSemantics,
-  ViewPart,
-} from "../../engine/temporal.js";
+import type { InductionOptions, Property, TemporalSemantics } from "../../engine/temporal.js";
 import { resultOrFault, type Truth } from "../../engine/transition-system.js";
 import type { Expr } from "../../model/ir.js";
+import type { ExprPart } from "../../program/atoms.js";
+import { type ExprAtom, trueAtom } from "../../program/atoms.js";
 import { present } from "../../values/value.js";
 import { decidingParts, explainPredicate } from "../explain/predicate.js";
 import { InterpretedInduction } from "../induction/inductive-step.js";
@@ -19,7 +14,7 @@ import type { Interpreter } from "../semantics/interpreter.js";
 import { eachBranch, type TransitionSource, transitionSources } from "../semantics/successors.js";
 import { Actors, NO_ACTOR } from "./fairness.js";
 import { finestPropertyOf, propertyOf } from "./property-to-ltl.js";
-import { type EngineOfProgram, refinementOf } from "./refinement.js";
+import { type EngineOfProgram, type InterpretedMapping, refinementOf } from "./refinement.js";
 
 export class InterpretedSemantics implements TemporalSemantics<State> {
   readonly fairness: Actors;
@@ -85,7 +80,11 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     return this.#system.evaluate(this.#predicate(claim), state, undefined);
   }
 
-  induction(claim: number, options: InductionOptions): Induction<State> {
+  atomOf(claim: number): ExprAtom {
+    return trueAtom(present(this.#system.program.model.claims[claim]?.predicate));
+  }
+
+  induction(claim: number, options: InductionOptions): InterpretedInduction {
     return new InterpretedInduction(this.#predicate(claim), this.#system.program, options);
   }
 
@@ -97,7 +96,7 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     return finestPropertyOf(this.#predicate(claim), this.#system.program);
   }
 
-  refinement(claim: number): RefinementMapping<State> | undefined {
+  refinement(claim: number): InterpretedMapping | undefined {
     const { program } = this.#system;
     const { refinement } = present(program.model.claims[claim]);
     return refinement && refinementOf(refinement, program, this.#engineOf);
@@ -107,11 +106,11 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     return explainPredicate(this.#predicate(claim), this.#frame([], before, after));
   }
 
-  decidingParts({ expr, names }: ViewPart, before: State, after: State | undefined): Explanation["parts"] {
+  decidingParts({ expr, names }: ExprPart, before: State, after: State | undefined): Explanation["parts"] {
     return decidingParts(expr, this.#frame(names, before, after));
   }
 
-  #frame(names: ViewPart["names"], before: State, after?: State): Frame {
+  #frame(names: ExprPart["names"], before: State, after?: State): Frame {
     const frame = new Frame(this.#system.program, before.values, undefined, after?.values);
     for (const { binding, value } of names) frame.bind(binding, value);
     return frame;

@@ -94,6 +94,7 @@ export class Shape {
 export function formOf(datum: Datum): Form {
   if (datum === null) return "none";
   if (typeof datum !== "object") return typeof datum === "number" ? "number" : "bool";
+  if ("string" in datum) return "name";
   if ("variant" in datum) return datum.arguments === undefined ? "name" : "variant";
   if ("record" in datum) return "record";
   if ("tuple" in datum) return "tuple";
@@ -105,6 +106,7 @@ export function formOf(datum: Datum): Form {
 export function isBlank(datum: Datum): boolean {
   if (datum === null) return true;
   if (typeof datum !== "object" || "tuple" in datum) return false;
+  if ("string" in datum) return datum.string === "";
   if ("variant" in datum) return datum.variant === "";
   if ("function" in datum) return datum.function.every(([, value]) => isBlank(value));
   if ("record" in datum) return datum.record.every(([, value]) => isBlank(value));

@@ -106,13 +106,15 @@ export class VerifiedCheckpoint implements SavedBytes {
   }
 }
 
-/** Returns `SearchHead.spec`. Constants from outside follow the text in any order, so their values count. */
-export function specChecksum<S>({ model, constants }: Engine<S>): string {
-  const text = model.source.text.slice(0, model.tree.spec.span.end);
-  const refined = model.claims.map(({ refinement }) => refinement?.abstract.source.text);
-  const sources = [model.source, ...model.claims.map(({ refinement }) => refinement?.abstract.source)];
-  const imported = sources.flatMap((each) => each?.others ?? []).filter(({ path }) => path !== undefined);
-  return checksumOf(bytesOf(JSON.stringify([text, constants, refined, ...imported.map(({ source }) => source.text)])));
+/** Returns `SearchHead.spec`. */
+export function specChecksum<S>(engine: Engine<S>): string {
+  const { source } = engine.model;
+  const identity = engine.identity?.() ?? [
+    source.text,
+    engine.constants,
+    ...source.others.map((each) => each.source.text),
+  ];
+  return checksumOf(bytesOf(JSON.stringify(identity)));
 }
 
 /** True if the saved search is known to be of another spec. A change that leaves the code the same does not count. */

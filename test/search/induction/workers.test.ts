@@ -44,7 +44,7 @@ test.each([
   ["reads processes with gaps", over("process P(i in {2, 5}) { go: skip }", "P(5) at done"), "found"],
 ])("any number of workers agrees with the interpreter on an invariant that %s", (_, text, failure) => {
   const model = modelOf(text);
-  const begin = (): Induction<State> => interpret(model, []).temporal().induction(0, {});
+  const begin = () => interpret(model, []).temporal().induction(0, {});
   const expected = finish(begin(), 100);
   expect(["found", "fault"].find((each) => each in expected)).toBe(failure);
   for (const count of [0, 2]) {

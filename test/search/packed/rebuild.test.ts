@@ -52,7 +52,7 @@ async function run(
   };
   const keeper = { due: () => false, keep };
   const result = await checkWith(interpret, model, { ...options, keeper }, (engine, limits, claims, reduces) => {
-    const generated = compileModel(programOf(engine.model), claims, { isReduced: reduces });
+    const generated = compileModel(programOf(engine.model as Model), claims, { isReduced: reduces });
     const stop = (): boolean => asked++ >= batches;
     const batch = { wave: 40, records: 4000 };
     const { from, memory, disk } = options;

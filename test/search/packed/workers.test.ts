@@ -24,7 +24,7 @@ const SMALL: Sizes = { wave: 40, records: 4000, wide: 12 };
 async function found(model: Model, options: CheckOptions, workers: number): Promise<CheckResult & { threads: number }> {
   const threads = new ReadyThreads();
   const result = await checkWith(interpret, model, options, (engine, limits, claims, reduces) => {
-    const generated = compileModel(programOf(engine.model), claims, { isReduced: reduces });
+    const generated = compileModel(programOf(engine.model as Model), claims, { isReduced: reduces });
     const search = new CompiledSearch(engine, generated, {
       ...limits,
       workers,

@@ -1,6 +1,10 @@
 import type { Permutation } from "../values/permute.js";
 import { cached, present } from "../values/value.js";
-import { type SymmetricType, transposition } from "./orbits.js";
+
+interface SymmetricType {
+  readonly name: string;
+  readonly size: number;
+}
 
 /** Numbers permutations of symmetric types as they are found. The identity is 0. */
 export class Permutations {
@@ -54,4 +58,9 @@ export class Permutations {
     );
     return cached(this.#numbers, entries.join(), () => this.#all.push(new Map(entries)) - 1);
   }
+}
+
+export function transposition({ name, size }: SymmetricType, first: number, second: number): Permutation {
+  const to = Array.from({ length: size }, (_, at) => (at === first ? second : at === second ? first : at));
+  return new Map([[name, to]]);
 }

@@ -1,4 +1,3 @@
-import { eachSearchedPart, statementsIn } from "../engine/program.js";
 import type { Finding } from "../engine/result.js";
 import { resultOrFault } from "../engine/transition-system.js";
 import { evaluate } from "../interpreter/semantics/expressions.js";
@@ -8,6 +7,7 @@ import type { Call } from "../model/analysis/call-graph.js";
 import type { Binding, Expr, ExprNode, Model, Pattern, Statement, Type } from "../model/ir.js";
 import { type IsTaken, type SumParts, sumOfValuesText, sumText } from "../model/typing/error-hints.js";
 import { eachExpr, eachTemplateExpr } from "../model/visit.js";
+import { eachSearchedPart, statementsIn } from "../program/program.js";
 import { hasCollections, sizeOf, valuesOf } from "../values/domain.js";
 import { childrenOf, namesIn, summaryOf } from "../values/evaluation-rules.js";
 import { cached, present, type Value } from "../values/value.js";

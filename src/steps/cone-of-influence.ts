@@ -1,7 +1,7 @@
-import { fairnessExprsOf, initialExprOf, slotsWrittenIn, statementsIn } from "../engine/program.js";
 import type { Finding } from "../engine/result.js";
 import { AccessWalk, type StateAccess } from "../model/analysis/accesses.js";
 import type { Action, Block, Expr, Model, Process, Statement } from "../model/ir.js";
+import { fairnessExprsOf, initialExprOf, slotsWrittenIn, statementsIn } from "../program/program.js";
 import { summaryOf } from "../values/evaluation-rules.js";
 import { present } from "../values/value.js";
 

@@ -1,0 +1,41 @@
+import type { Span } from "./source.js";
+
+/* What a spec claims and a model expects, in any language. */
+
+export type ClaimKind =
+  | "invariant"
+  | "inductive invariant"
+  | "step invariant"
+  | "property"
+  | "reachable"
+  | "always possible"
+  | "refines"
+  | "step refines";
+
+export type Expectation =
+  | { readonly kind: "holds"; readonly claim: string; readonly within: readonly string[]; readonly span: Span }
+  | { readonly kind: "fails"; readonly claim: string; readonly steps: number | undefined; readonly span: Span }
+  | { readonly kind: "deadlock"; readonly span: Span }
+  | { readonly kind: "states" | "steps" | "depth"; readonly count: number; readonly span: Span };
+
+/** The chosen model of the spec. Its constants are already among those of the outline. */
+export interface ChosenModel {
+  readonly name: string;
+  readonly doc?: string | undefined;
+  readonly expectations: readonly Expectation[];
+  readonly span: Span;
+}
+
+/** The position of an implication or a quantifier in a claim. */
+export interface Site {
+  readonly kind: "implies" | "quantifier";
+  /** The left side of an implication, or the whole quantifier. */
+  readonly span: Span;
+  /** Index into `Model.claims`. For a site in a definition, the first claim that uses it. */
+  readonly claim: number;
+}
+
+/** True for claims that compare the behaviours or the steps of the spec with those of an abstract one. */
+export function isRefinement(kind: string | undefined): boolean {
+  return kind === "refines" || kind === "step refines";
+}

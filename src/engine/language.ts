@@ -1,0 +1,51 @@
+import type { CompiledModel } from "../compiler/abi/abi.js";
+import type { InductionCode } from "../compiler/abi/induction.js";
+import type { Engine } from "./engine.js";
+import type { Outline } from "./outline.js";
+import type { Finding, LanguageName } from "./result.js";
+import type { InductionChoices, RefinedSpec } from "./temporal.js";
+
+/** Runs the models `M` of one language. `claims` are indices of claims about single states and steps. */
+export interface Language<M extends Outline = Outline, S = unknown> {
+  readonly name: LanguageName;
+  /** Makes the reference engine. */
+  engine(model: M, claims: readonly number[]): Engine<S>;
+  /**
+   * Compiles the model for the packed search. It has the same branches as the engine, in the same order.
+   *
+   * @throws Unsupported if only the engine can run it
+   */
+  compile(model: M, claims: readonly number[], options?: CompileModelOptions): CompiledModel;
+  /**
+   * Compiles the choices of `TemporalSemantics.induction`. Missing if the language has no inductive steps.
+   *
+   * @throws Unsupported
+   */
+  compileInduction?(model: M, choices: InductionChoices): InductionCode;
+  /** Missing if the language has no claims of the kinds `refines` and `step refines`. */
+  readonly refinement?: Refinements<M>;
+  /** Returns the findings that follow from the text alone. */
+  findings?(model: M): readonly Finding[];
+  /** Returns the variables and constants on which no claim depends. */
+  unrelated?(model: M): readonly Finding[];
+  /** Returns the names of the variables that have no declared bound and that no constraint reads. */
+  unbounded?(model: M): readonly string[];
+}
+
+export interface CompileModelOptions {
+  /** True to measure the cost of transitions. */
+  readonly isProfiled?: boolean | undefined;
+  /** True to reduce by symmetry: states then stand for their orbits. */
+  readonly isReduced?: boolean | undefined;
+  /** The refinements to check on each step, after the step invariants. */
+  readonly refinements?: readonly RefinedSpec[] | undefined;
+}
+
+export interface Refinements<M extends Outline> {
+  /** True for a claim that has to preserve some fairness of its abstract spec. */
+  hasAbstractFairness(model: M, claim: number): boolean;
+  /** True if the model has `fairness` declarations. */
+  declaresFairness(model: M): boolean;
+  /** True if release 0.2.0 mapped the states of this refinement correctly. */
+  isPlain(model: M, refined: RefinedSpec): boolean;
+}

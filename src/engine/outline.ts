@@ -1,0 +1,41 @@
+import type { ChosenModel, ClaimKind, Site } from "../claims.js";
+import type { Source, Span } from "../source.js";
+import type { Language } from "./language.js";
+
+/** The parts of a model that the check and the reports read, in any language. Indices of claims refer to `claims`. */
+export interface Outline {
+  /** Missing for a `.steps` spec. */
+  readonly language?: Language;
+  readonly name: string;
+  /** The file table that all spans refer to. */
+  readonly source: Source;
+  /** Undefined if the spec has no models or is checked without one. */
+  readonly chosen: ChosenModel | undefined;
+  readonly constants: readonly { readonly name: string }[];
+  /** Several claims may have one name, as parts of one formula. The name then selects all of them. */
+  readonly claims: readonly ClaimOutline[];
+  readonly constraints: readonly { readonly name: string; readonly span: Span }[];
+  /** Implications and quantifiers of claims, by site number. */
+  readonly sites: readonly Site[];
+  /** True if deadlock is not checked. `TransitionSystem.mayTerminate` must then be true of every state. */
+  readonly isDeadlockAllowed?: boolean;
+}
+
+export interface ClaimOutline {
+  readonly kind: ClaimKind;
+  readonly name: string;
+  readonly doc: string | undefined;
+  /** The formula as written. Undefined for refinements. */
+  readonly predicate: { readonly span: Span } | undefined;
+  /** True if every model of the spec names claims or counts, and none names this claim. */
+  readonly unnamed?: boolean | undefined;
+  readonly span: Span;
+}
+
+const MAX_TEXT_LENGTH = 60;
+
+/** Returns the beginning of a piece of the spec's text, on one line. */
+export function excerptOf(span: Span, { source }: Outline): string {
+  const text = source.slice(span).replaceAll(/\s+/g, " ");
+  return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
+}

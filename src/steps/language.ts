@@ -1,0 +1,70 @@
+import type { CompileProgramOptions } from "../compiler/compile.js";
+import { compileModel } from "../compiler/compile.js";
+import { compileInduction } from "../compiler/induction.js";
+import type { Language } from "../engine/language.js";
+import type { Outline } from "../engine/outline.js";
+import type { Finding } from "../engine/result.js";
+import { interpret } from "../interpreter/engine.js";
+import { programOf } from "../interpreter/semantics/program.js";
+import { findStutteringBranches } from "../model/analysis/stuttering-branches.js";
+import type { Claim, Model, Refinement, Type } from "../model/ir.js";
+import { hasPart } from "../model/visit.js";
+import type { ExprChoices, RefinedModel } from "../program/atoms.js";
+import { magnitudeOf } from "../values/domain.js";
+import { present } from "../values/value.js";
+import { findUnrelated } from "./cone-of-influence.js";
+import { findMergedSums } from "./sums-over-sets.js";
+
+const steps: Language<Model> = {
+  name: "steps",
+  engine: interpret,
+  compile: (model, claims, options?: CompileProgramOptions) => compileModel(programOf(model), claims, options),
+  compileInduction: (model, choices: ExprChoices) => compileInduction(programOf(model), choices),
+  refinement: {
+    hasAbstractFairness: (model, claim) => hasAbstractFairness(present(model.claims[claim])),
+    declaresFairness: ({ fairness }) => fairness.length > 0,
+    isPlain: (model, refined: RefinedModel) => isPlain(refined, model),
+  },
+  findings: (model) => [
+    ...findMergedSums(model),
+    ...findStutteringBranches(model).map((each): Finding => ({ kind: "fair branch only stutters", ...each })),
+  ],
+  unrelated: findUnrelated,
+  unbounded,
+};
+
+/** Returns the language of a model. */
+export function languageOf(model: Outline): Language {
+  return model.language ?? steps;
+}
+
+export function isStepsModel(model: Outline): model is Model {
+  return model.language === undefined;
+}
+
+function hasAbstractFairness({ kind, refinement }: Claim): boolean {
+  if (kind !== "refines" || refinement === undefined) return false;
+  const { actions, processes, fairness } = refinement.abstract;
+  return fairness.length > 0 || [...actions, ...processes].some((each) => each.fairness !== "none");
+}
+
+/** True if a refinement maps only numbers, booleans and literal constants, which release 0.2.0 did correctly. */
+function isPlain({ abstract, constants }: Refinement, model: Model): boolean {
+  const isScalar = ({ kind }: Type): boolean => kind === "bool" || kind === "int" || kind === "range";
+  return (
+    abstract.variables.every(
+      ({ role, type }) => role.kind === "variable" && isScalar(type.kind === "set" ? type.of : type),
+    ) &&
+    constants.every(({ value }) => value.kind === "constant" && model.constants[value.index]?.value.kind === "literal")
+  );
+}
+
+function unbounded(model: Model): readonly string[] {
+  const isConstrained = (slot: number): boolean =>
+    model.constraints.some(({ predicate }) =>
+      hasPart(predicate, model.definitions, (part) => part.kind === "variable" && part.slot === slot),
+    );
+  return model.variables
+    .filter(({ type }, slot) => magnitudeOf(type) === undefined && !isConstrained(slot))
+    .map(({ name }) => name);
+}
