@@ -6,6 +6,10 @@
  * if (model !== undefined) console.log((await check(model)).status);
  */
 
+import type { Outline } from "./engine/outline.js";
+import type { Stepper as AnyStepper } from "./explore/stepper.js";
+import type { Model } from "./model/ir.js";
+
 export type { CheckOptions, Progress } from "./check/check.js";
 export { compareExpectations, type ExpectationOutcome } from "./check/expectations.js";
 export type { InductionProgress, InductOptions } from "./check/induction.js";
@@ -53,7 +57,6 @@ export {
   type Evaluation,
   type FindOptions,
   type Found,
-  type Stepper,
   type StepperState,
   type StepperStep,
 } from "./explore/stepper.js";
@@ -91,3 +94,5 @@ export { type Position, Source, type Span } from "./source.js";
 export { type StateLayout, stateLayout, type VariableLayout } from "./steps/describe-layout.js";
 export { type Formatted, format } from "./syntax/print.js";
 export type { Datum } from "./values/datum.js";
+
+export type Stepper<M extends Outline = Model> = AnyStepper<M>;

@@ -1,4 +1,6 @@
-import { type CheckResult, type ClaimResult, check, type Explanation, type Model, type Trace } from "everystep";
+import type { CheckResult, ClaimResult, Explanation, Trace } from "everystep";
+import { check } from "../../src/check/check.js";
+import type { Outline } from "../../src/engine/outline.js";
 import type { Failure } from "../../src/explore/picture/failure.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../src/report/claims.js";
@@ -101,7 +103,7 @@ export async function checkSpec(
   };
 }
 
-function describeVerdict(result: CheckResult, model: Model, { constants }: SpecInput) {
+function describeVerdict(result: CheckResult, model: Outline, { constants }: SpecInput) {
   const headline = formatHeadline(result, plain);
   const found = Object.keys(constants).length === 0 ? findSurprises(result, model) : undefined;
   if (found === undefined) return { headline, surprises: undefined };
@@ -141,7 +143,7 @@ function placeInImport({ start }: Span, table: Source | undefined): readonly str
   return file?.path === undefined ? [] : [`the error is in ${quote(file.source.name)}, line ${table?.lineOf(start)}`];
 }
 
-function expectedFailures({ chosen }: Model): ReadonlySet<string> {
+function expectedFailures({ chosen }: Outline): ReadonlySet<string> {
   return new Set(chosen?.expectations.flatMap((each) => (each.kind === "fails" ? [each.claim] : [])));
 }
 

@@ -1,4 +1,6 @@
-import { type Compilation, compile, createStepper, type Diagnostic, type Model, type Stepper } from "everystep";
+import { type Compilation, compile, createStepper, type Diagnostic } from "everystep";
+import type { Outline } from "../../src/engine/outline.js";
+import type { Stepper } from "../../src/explore/stepper.js";
 import { formatDatum } from "../../src/report/values.js";
 import type { Source } from "../../src/source.js";
 import { locateDiagnostic } from "../../src/sources/locate.js";
@@ -28,7 +30,7 @@ export async function compileSpec(spec: SpecInput): Promise<Compilation> {
 }
 
 /** @throws Error if the spec has errors */
-export async function modelOf(spec: SpecInput): Promise<Model> {
+export async function modelOf(spec: SpecInput): Promise<Outline> {
   const { model } = await compileSpec(spec);
   if (model === undefined) throw new Error("The spec has errors.");
   return model;

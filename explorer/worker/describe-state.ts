@@ -1,6 +1,8 @@
-import type { ClaimValue, Ending, Stepper, StepperState, StepperStep } from "everystep";
+import type { ClaimValue, Ending, StepperState, StepperStep } from "everystep";
 import type { TraceVariable } from "../../src/engine/result.js";
+import { actionsOf } from "../../src/explore/engine-of.js";
 import { executedText } from "../../src/explore/executed-text.js";
+import type { Stepper } from "../../src/explore/stepper.js";
 import { processPositions } from "../../src/explore/walk-text.js";
 import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
@@ -59,6 +61,7 @@ export async function describeState({ spec, state, before, step }: StateRequest)
   const stepper = await stepperOf(spec);
   const processes = processNames(stepper);
   const positions = processPositions(stepper, state);
+  const taken = step && statementsOf(stepper, step);
   // The statements of an imported macro are in another file.
   const isInSpec = ({ end }: Range): boolean => end <= spec.text.length;
   return {
@@ -68,10 +71,10 @@ export async function describeState({ spec, state, before, step }: StateRequest)
     ending: stepper.ending(state),
     claims: stepper.claims(state).map(describeClaim),
     markers: positions.map(({ process, label }) => ({ process, ...label.span })),
-    taken: step && statementsOf(stepper, step),
+    taken: taken && isInSpec(taken) ? taken : undefined,
     executed: step && before ? executedText(stepper.model, before, step).filter(isInSpec) : [],
     processes,
-    actors: [...processes, ...stepper.model.actions.map(({ name }) => name)],
+    actors: [...processes, ...new Set(actionsOf(stepper.model).map(({ name }) => name))],
   };
 }
 
@@ -97,8 +100,8 @@ function processNames(stepper: Stepper): readonly string[] {
 /** Returns the range of an action, or the statements from a label to the next one. */
 function statementsOf({ model }: Stepper, { step: { kind, name, from } }: StepperStep): Range | undefined {
   const text = model.source.text;
-  if (kind === "action") return model.actions.find((action) => action.name === name)?.span;
-  const process = model.processes.find((each) => each.name === name);
+  if (kind === "action") return actionsOf(model).find((action) => action.name === name)?.span;
+  const process = model.processes?.find((each) => each.name === name);
   const labels = process?.labels.slice(0, -1) ?? [];
   const at = labels.findIndex((label) => label.name === from);
   const start = labels[at]?.span.start;

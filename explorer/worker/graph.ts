@@ -5,13 +5,14 @@ import {
   graphPlaces,
   type LayoutEngine,
   layoutGraph,
-  type Model,
   type StateGraph,
   type StepperState,
-  stateGraph,
 } from "everystep";
+import type { Outline, ProcessOutline } from "../../src/engine/outline.js";
+import { engineOf } from "../../src/explore/engine-of.js";
 import { layoutDots, MAX_LABELLED } from "../../src/explore/graph-dots.js";
 import { formatNodeLines } from "../../src/explore/graph-text.js";
+import { stateGraph } from "../../src/explore/state-graph.js";
 import type { SpecInput, Walk } from "../types.js";
 import type { Context } from "./calls.js";
 import { diagnosticText, modelOf } from "./compile.js";
@@ -98,16 +99,16 @@ export async function walkToNode(
   const states = path.map((state) => ({ step: undefined, ...state }));
   return replayTrace({
     spec,
-    trace: { states, variables: model.variables.map(({ name }) => ({ name, role: "variable", process: undefined })) },
+    trace: { states, variables: engineOf(model).variables },
   });
 }
 
 /** Proposes projections: where the processes are, then each variable, then each claim. */
 export async function projections(spec: SpecInput): Promise<readonly Projection[]> {
   const model = await modelOf(spec);
-  const places = model.processes.flatMap((process) => labelsOf(process, model).map(({ text }) => text));
+  const places = (model.processes ?? []).flatMap((process) => labelsOf(process, model).map(({ text }) => text));
   const claims = model.claims.filter(({ kind }) => kind === "invariant" || kind === "reachable");
-  const variables = model.variables.filter(({ role }) => role.kind === "variable");
+  const variables = engineOf(model).variables.filter(({ role }) => role === "variable");
   return [
     { title: "nothing", by: [] },
     ...(places.length === 0 ? [] : [{ title: "process labels", by: places }]),
@@ -116,7 +117,7 @@ export async function projections(spec: SpecInput): Promise<readonly Projection[
 }
 
 /** For each label, the members of the process that are there: `{i in Proc: P(i) at cs}`. */
-function labelsOf({ name, set, labels }: Model["processes"][number], { source }: Model) {
+function labelsOf({ name, set, labels }: ProcessOutline, { source }: Outline) {
   return labels.map((label) => ({
     label: label.name,
     text:
@@ -125,9 +126,9 @@ function labelsOf({ name, set, labels }: Model["processes"][number], { source }:
 }
 
 /** Returns the text of a node, with `1 at cs` for the expressions of `labelsOf`. It omits unoccupied labels. */
-function linesOf(node: GraphNode, graph: StateGraph, model: Model): readonly string[] {
+function linesOf(node: GraphNode, graph: StateGraph, model: Outline): readonly string[] {
   const places = new Map(
-    model.processes.flatMap((process) => labelsOf(process, model)).map(({ label, text }) => [text, label]),
+    (model.processes ?? []).flatMap((process) => labelsOf(process, model)).map(({ label, text }) => [text, label]),
   );
   const label = node.label.flatMap((line, at) => {
     const text = graph.by[at] ?? "";

@@ -1,5 +1,5 @@
-import type { Stepper, StepperState, StepperStep, Trace } from "everystep";
-import { findStep } from "../../src/explore/stepper.js";
+import type { StepperState, StepperStep, Trace } from "everystep";
+import { findStep, type Stepper } from "../../src/explore/stepper.js";
 import { stateFingerprint, stepFingerprint } from "../fingerprints.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";

@@ -4,6 +4,7 @@ import type { Permutation } from "../values/permute.js";
 import type { Language } from "./language.js";
 import type { Outline } from "./outline.js";
 import type { Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
+import type { StepCode } from "./step-code.js";
 import type { TemporalSemantics } from "./temporal.js";
 import type { Fault, TransitionSystem } from "./transition-system.js";
 
@@ -29,10 +30,12 @@ export interface Engine<S> {
   /** Describes all branches of `TransitionSystem.successors`, in the same order. */
   branches(state: S): readonly Branch<S>[];
   /**
-   * Compiles an expression about single states, which can use what the spec declares. The value of a `condition` is true
-   * or false. Each diagnostic has the text as its source.
+   * Compiles an expression about single states, which can use what the spec declares. The value of a `condition` is
+   * true or false. Each diagnostic has the text as its source.
    */
   query(text: string, kind: "value" | "condition"): Query<S> | { readonly diagnostics: readonly Diagnostic[] };
+  /** Missing if the language has no statements. */
+  readonly code?: StepCode<S>;
   /** Explains the value of an invariant or reachable, by its index into `Outline.claims`. */
   explain(claim: number, state: S): Explanation;
   blocked(state: S): readonly Wait[];

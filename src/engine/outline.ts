@@ -17,6 +17,9 @@ export interface Outline {
   readonly constraints: readonly { readonly name: string; readonly span: Span }[];
   /** Implications and quantifiers of claims, by site number. */
   readonly sites: readonly Site[];
+  /** Missing if the language has none. */
+  readonly processes?: readonly ProcessOutline[];
+  readonly shows?: readonly { readonly name: string }[];
   /** True if deadlock is not checked. `TransitionSystem.mayTerminate` must then be true of every state. */
   readonly isDeadlockAllowed?: boolean;
 }
@@ -29,6 +32,17 @@ export interface ClaimOutline {
   readonly predicate: { readonly span: Span } | undefined;
   /** True if every model of the spec names claims or counts, and none names this claim. */
   readonly unnamed?: boolean | undefined;
+  readonly span: Span;
+}
+
+export interface ProcessOutline {
+  readonly name: string;
+  /** Index of the variable that holds the label. */
+  readonly pc: number;
+  /** The last one is `done`. */
+  readonly labels: readonly { readonly name: string; readonly span: Span }[];
+  /** The set of its members; undefined if it has no parameter. */
+  readonly set: { readonly span: Span } | undefined;
   readonly span: Span;
 }
 

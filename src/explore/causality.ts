@@ -1,5 +1,5 @@
+import type { Outline } from "../engine/outline.js";
 import type { Trace, TraceStep } from "../engine/result.js";
-import type { Model } from "../model/ir.js";
 import { labelStep } from "../report/message-label.js";
 import type { Arrow } from "../report/space-time-diagram.js";
 import { formatChoices, formatStep } from "../report/step.js";
@@ -82,7 +82,7 @@ export interface CausalityOptions {
  *
  * @throws RangeError if the trace does not belong to this model
  */
-export function causality(trace: Trace, model: Model, options: CausalityOptions = {}): Causality {
+export function causality(trace: Trace, model: Outline, options: CausalityOptions = {}): Causality {
   const { participants: columns, steps, inTransit, slots } = drawWithParticipants(trace, model, options.failing);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));

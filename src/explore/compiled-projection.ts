@@ -1,16 +1,15 @@
 import { CompiledSearch } from "../check/compiled-search.js";
 import { Unsupported } from "../compiler/abi/unsupported.js";
-import { compileModel } from "../compiler/compile.js";
+import type { Outline } from "../engine/outline.js";
 import type { TraceStep } from "../engine/result.js";
 import type { ViewChange } from "../engine/temporal.js";
 import { inTimeSlices } from "../engine/time-slices.js";
-import { interpret } from "../interpreter/engine.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import type { Model } from "../model/ir.js";
 import { isInConstraints } from "../search/traversal.js";
+import { compileGrouping } from "../steps/grouping.js";
+import { isStepsModel, languageOf } from "../steps/language.js";
 import { present } from "../values/value.js";
+import { engineOf } from "./engine-of.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
-import { compileGrouping } from "./graph-grouping.js";
 import type { GraphOptions, StateGraph } from "./state-graph.js";
 
 /*
@@ -36,22 +35,21 @@ interface Group {
  * many groups
  */
 export async function projectCompiled(
-  model: Model,
+  model: Outline,
   by: readonly string[],
   { maxNodes, signal, workers, threads }: GraphOptions & { readonly maxNodes: number },
 ): Promise<Pick<StateGraph, "nodes" | "edges" | "states" | "isComplete">> {
-  const invariants = model.claims.filter(({ kind }) => kind === "invariant" || kind === "inductive invariant");
-  const marks = [...invariants, ...model.constraints].map(({ name }) => name);
-  const { model: copy, expressions } = compileGrouping(model, by, [...marks, terminationText(model)]);
-  if (copy === undefined) throw new Unsupported("these expressions", undefined);
-  const stepInvariants = copy.claims.flatMap(({ kind }, claim) => (kind === "step invariant" ? [claim] : []));
-  const compiled = compileModel(programOf(copy), stepInvariants);
+  const grouping = isStepsModel(model) ? compileGrouping(model, by, true) : undefined;
+  if (grouping === undefined || "diagnostics" in grouping) throw new Unsupported("these expressions", undefined);
+  const { model: copy, parts } = grouping;
+  const [language, engine] = [languageOf(copy), engineOf(copy)];
+  const { system, stepInvariants } = engine;
+  const compiled = language.compile(copy, stepInvariants);
   const stop = (): boolean => signal?.aborted === true;
   const options = { continueAfterViolation: true, retainStates: true, stop, workers: threads && workers, threads };
-  const search = new CompiledSearch(interpret(copy, stepInvariants), compiled, options);
+  const search = new CompiledSearch(language.engine(copy, stepInvariants), compiled, options);
   await inTimeSlices(search, () => {});
-  const claims = [...copy.claims.keys()];
-  const builder = new GraphBuilder(interpret(copy, claims), by, expressions.slice(0, by.length));
+  const builder = new GraphBuilder({ ...grouping, by });
   if (search.counters.end === "stopped") return builder.graph(false);
   if (search.counters.end !== "exhausted") throw new RangeError("Out of memory: the states do not fit");
   // A state whose steps all end in errors is not a deadlock. Compiled code does not distinguish them.
@@ -61,7 +59,6 @@ export async function projectCompiled(
     throw new Unsupported("violated step invariants", undefined);
 
   const steps = new Map<string, ViewChange>();
-  const parts = expressions.map((expr) => ({ expr, names: [] }));
   const view = search.groupStates(parts, (change) => {
     const { before, after, transition, actor } = change;
     steps.set(`${before} ${after} ${transition} ${actor}`, change);
@@ -77,8 +74,6 @@ export async function projectCompiled(
     if (group === undefined) groups.set(key, { first: state, states: 1, isInitial: state < view.initial });
     else group.states += 1;
   }
-  const engine = interpret(copy, []);
-  const { system } = engine;
   const nodeOf = new Map<number, number>();
   for (const [key, { first, states, isInitial }] of groups) {
     if (builder.size > maxNodes) break;
@@ -98,20 +93,10 @@ export async function projectCompiled(
   };
   for (const change of steps.values()) {
     const [from, to] = [nodeOf.get(change.before), nodeOf.get(change.after)];
-    if (from !== undefined && to !== undefined) builder.connect(from, to, stepName(exampleOf(change), copy));
+    if (from !== undefined && to !== undefined) builder.connect(from, to, stepName(exampleOf(change), engine));
   }
   const isComplete = builder.size <= maxNodes && !stop();
   if (isComplete && (groups.size > maxGroups || steps.size >= MAX_STEPS))
     throw new Unsupported("a projection with too many groups", undefined);
   return builder.graph(isComplete);
-}
-
-/** Returns an expression that is true where a run may stop: `done when` is true, or all processes are at `done`. */
-function terminationText({ processes, done, source }: Model): string {
-  const condition = done === undefined ? [] : [`(${source.slice(done.span)}\n)`];
-  const all = processes.map(({ name, set }) => {
-    if (set === undefined) return `${name} at done`;
-    return `(forall every_${name} in (${source.slice(set.span)}\n): ${name}(every_${name}) at done)`;
-  });
-  return [...condition, ...(all.length === 0 ? [] : [`(${all.join(" and ")})`])].join(" or ") || "false";
 }

@@ -1,21 +1,13 @@
+import type { Outline } from "../engine/outline.js";
 import type { Trace, TraceStep } from "../engine/result.js";
-import { describeStep } from "../interpreter/explain/step.js";
-import type { BlockingPoint } from "../interpreter/semantics/branches.js";
-import { mailboxOf } from "../interpreter/semantics/channels.js";
-import { decodeState } from "../interpreter/semantics/decode-state.js";
-import type { Frame } from "../interpreter/semantics/frame.js";
-import { Interpreter } from "../interpreter/semantics/interpreter.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import { eachBranch, transitionSources } from "../interpreter/semantics/successors.js";
-import type { Model } from "../model/ir.js";
+import type { BlockedBranch } from "../engine/step-code.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { participantsIn } from "../report/set-messages.js";
 import { formatActor, formatMailbox } from "../report/step.js";
 import { formatDatum } from "../report/values.js";
-import { toDatum } from "../values/datum.js";
-import { present } from "../values/value.js";
 import type { Causality } from "./causality.js";
+import { engineOf } from "./engine-of.js";
 import { describeAccess } from "./shared-accesses.js";
 
 /*
@@ -36,34 +28,29 @@ interface Cause {
 }
 
 /** Adds `waits` if the trace ends in a deadlock. */
-export function withWaits(causality: Causality, trace: Trace, model: Model): Causality {
+export function withWaits(causality: Causality, trace: Trace, model: Outline): Causality {
   const last = trace.states.at(-1);
   if (last === undefined || trace.loop !== undefined) return causality;
-  const system = new Interpreter(programOf(model));
-  const state = decodeState(last.values, model);
+  const engine = engineOf(model);
+  const state = engine.stateOf(last.values);
   let isEnabled = false;
   const stop = (): boolean => {
     isEnabled = true;
     return false;
   };
-  eachBranch(model, system.frame(state), { end: stop, fault: stop });
-  if (isEnabled || system.mayTerminate(state) !== false) return causality;
-  const sources = transitionSources(model);
+  engine.system.successors(state, { step: stop, fault: stop });
+  if (isEnabled || engine.system.mayTerminate(state) !== false) return causality;
   const waits = causality.columns.map(() => new Map<string, readonly string[]>());
-  eachBranch(model, system.frame(state).startTrail(), {
-    end: stop,
-    fault: stop,
-    blocked: (point, frame, transition, running) => {
-      const step = describeStep(present(sources[transition]), frame, running, false);
-      const column = causality.columns.indexOf(participantOf(step));
-      const own = waits[column];
-      if (own === undefined || own.size >= MAX_WAITS) return true;
-      const cause = mailboxCause(point, frame) ?? variableCause(frame, column, causality, trace);
-      const head = step.kind === "label" ? `waits at ${sanitize(step.from ?? "")}` : `${sanitize(step.name)} waits`;
-      if (step.kind === "label" || cause?.isExternal)
-        own.set(cause?.text ?? "", cause ? [`${head}:`, cause.text] : [head]);
-      return true;
-    },
+  engine.code?.eachBlocked(state, (branch) => {
+    const { step } = branch;
+    const column = causality.columns.indexOf(participantOf(step));
+    const own = waits[column];
+    if (own === undefined || own.size >= MAX_WAITS) return;
+    const cause =
+      mailboxCause(branch) ?? variableCause(branch, column, causality, { ...trace, variables: engine.variables });
+    const head = step.kind === "label" ? `waits at ${sanitize(step.from ?? "")}` : `${sanitize(step.name)} waits`;
+    if (step.kind === "label" || cause?.isExternal)
+      own.set(cause?.text ?? "", cause ? [`${head}:`, cause.text] : [head]);
   });
   return { ...causality, waits: waits.map((own) => [...new Set([...own.values()].flat())]) };
 }
@@ -73,24 +60,24 @@ function participantOf(step: TraceStep): string {
   return step.kind === "label" ? formatActor(step) : first === undefined ? "" : formatDatum(first);
 }
 
-function mailboxCause(point: BlockingPoint, frame: Frame): Cause | undefined {
-  if (point.kind !== "send" && point.kind !== "receive") return undefined;
-  const { channel, key } = mailboxOf(point, frame);
-  const mailbox = formatMailbox(channel.name, key === undefined ? undefined : toDatum(key));
+function mailboxCause({ mailbox: point }: BlockedBranch): Cause | undefined {
+  if (point === undefined) return undefined;
+  const mailbox = formatMailbox(point.channel, point.key);
   return { text: point.kind === "send" ? `${mailbox} is full` : `needs a message in ${mailbox}`, isExternal: true };
 }
 
-function variableCause(frame: Frame, column: number, causality: Causality, { states }: Trace): Cause | undefined {
-  const { model } = frame.program;
-  const read = frame.accesses
-    ?.all()
-    .findLast(({ kind, slot }) => kind === "read" && model.variables[slot]?.role.kind !== "local");
-  if (read === undefined || model.variables[read.slot]?.role.kind === "pc") return undefined;
+function variableCause(
+  { accesses }: BlockedBranch,
+  column: number,
+  causality: Causality,
+  { states, variables }: Trace,
+): Cause | undefined {
+  const read = accesses.findLast(({ kind, slot }) => kind === "read" && variables[slot]?.role !== "local");
+  if (read === undefined || variables[read.slot]?.role === "pc") return undefined;
   // The value that blocks a branch that has assigned the variable is in no state.
-  if (frame.accesses?.all().some(({ kind, slot }) => kind === "write" && slot === read.slot)) return undefined;
-  const access = { ...read, key: read.key === undefined ? undefined : toDatum(read.key) };
+  if (accesses.some(({ kind, slot }) => kind === "write" && slot === read.slot)) return undefined;
   const at = (state: number) =>
-    describeAccess(access, states[state - 1]?.values ?? [], states[state]?.values ?? [], model);
+    describeAccess(read, states[state - 1]?.values ?? [], states[state]?.values ?? [], variables);
   const now = at(states.length - 1);
   const value = formatDatum(now.valueAfter());
   const text = value.length <= MAX_VALUE ? `${now.text} = ${value}` : now.text;

@@ -1,18 +1,19 @@
-import { describeBranches } from "../interpreter/explain/step.js";
-import { decodeState } from "../interpreter/semantics/decode-state.js";
-import { Interpreter } from "../interpreter/semantics/interpreter.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import { executedSpans } from "../model/executed-spans.js";
-import type { Model } from "../model/ir.js";
+import type { Outline } from "../engine/outline.js";
 import { isSameDatum } from "../report/plain-data.js";
 import type { Span } from "../source.js";
-import { toDatum } from "../values/datum.js";
+import { actionsOf, engineOf, valuesOf } from "./engine-of.js";
 import type { StepperState, StepperStep } from "./stepper.js";
 
-/** Returns the parts of the spec's text that ran in a step. If several branches have its effect, the first counts. */
-export function executedText(model: Model, before: StepperState, { step, state }: StepperStep): readonly Span[] {
-  const branch = describeBranches(new Interpreter(programOf(model)), decodeState(before.values, model)).find(
-    (each) => isSameDatum(each.step, step) && isSameDatum(each.next?.values.map(toDatum), state?.values),
-  );
-  return executedSpans(model, step, branch?.executed ?? []);
+/**
+ * Returns the parts of the spec's text that ran in a step. If several branches have its effect, the first counts. In a
+ * language without statements, it is the whole action.
+ */
+export function executedText(model: Outline, before: StepperState, { step, state }: StepperStep): readonly Span[] {
+  const engine = engineOf(model);
+  if (engine.code === undefined)
+    return actionsOf(model).flatMap(({ name, span }) => (name === step.name ? [span] : []));
+  const branch = engine.code
+    .branches(engine.stateOf(before.values), step)
+    .find(({ step: own, next }) => isSameDatum(own, step) && isSameDatum(valuesOf(engine, next), state?.values));
+  return branch?.executed() ?? [];
 }

@@ -1,4 +1,4 @@
-import type { Model } from "../model/ir.js";
+import type { Outline } from "../engine/outline.js";
 import type { FigureFormat } from "../report/format-result.js";
 import { formatCsv } from "../report/table-csv.js";
 import { formatMarkdown } from "../report/table-markdown.js";
@@ -16,7 +16,7 @@ export function formatFigure(
   figure: Figure,
   format: FigureFormat,
   columns: readonly string[],
-  loadModel: () => Model,
+  loadModel: () => Outline,
 ): string {
   switch (format) {
     case "markdown":
@@ -28,7 +28,7 @@ export function formatFigure(
   }
 }
 
-function formatPicture({ title, trace, failing, violated, error }: Figure, model: Model): string {
+function formatPicture({ title, trace, failing, violated, error }: Figure, model: Outline): string {
   // The default title names a violation or an error, but no witness, and no counterexample to induction.
   const isNamed = title === undefined || error !== undefined || (violated !== undefined && !trace.arbitrary);
   return formatSpaceTimeSvg(trace, model, {

@@ -1,33 +1,25 @@
+import type { Engine } from "../engine/engine.js";
 import type { TraceStep } from "../engine/result.js";
-import type { InterpretedEngine } from "../interpreter/engine.js";
-import { queryOf } from "../interpreter/queries.js";
-import type { State } from "../interpreter/semantics/frame.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import type { Expr, Model } from "../model/ir.js";
-import { hasFewInstances } from "../program/atoms.js";
 import { sanitize } from "../report/printable-text.js";
-import { formatStateLines } from "../report/state.js";
 import { formatStep } from "../report/step.js";
-import { formatGroup } from "./graph-grouping.js";
+import { engineOf } from "./engine-of.js";
+import { type Grouping, nodeLabel } from "./graph-grouping.js";
 import type { GraphEdge, GraphNode, StateGraph } from "./state-graph.js";
 
 type Marks = Pick<GraphNode, "isInitial" | "isEnd" | "isDeadlock">;
 
 /** Collects nodes and edges. In a projection, states with equal labels share a node. */
 export class GraphBuilder {
-  readonly #engine: InterpretedEngine;
-  readonly #by: readonly string[];
-  readonly #labelOf: (state: State) => readonly string[];
+  readonly #engine: Engine<unknown>;
+  readonly #grouping: Grouping;
   readonly #nodes = new Map<string, { readonly index: number; node: GraphNode }>();
   readonly #edges = new Map<string, { readonly edge: GraphEdge; readonly steps: StepNames }>();
   /** The names of all steps between nodes. */
   readonly #steps = new StepNames();
 
-  /** `expressions` are those of `by`, and belong to the model of the engine. */
-  constructor(engine: InterpretedEngine, by: readonly string[], expressions: readonly Expr[]) {
-    this.#engine = engine;
-    this.#by = by;
-    this.#labelOf = createLabeller(engine, by, expressions);
+  constructor(grouping: Grouping) {
+    this.#engine = engineOf(grouping.model);
+    this.#grouping = grouping;
   }
 
   get size(): number {
@@ -35,9 +27,9 @@ export class GraphBuilder {
   }
 
   /** Adds `states` states that have the label of this one. Returns the index of their node. */
-  add(state: State, states: number, marks: Marks): number {
-    const label = this.#labelOf(state);
-    const key = JSON.stringify(this.#by.length === 0 ? this.#engine.values(state) : label);
+  add(state: unknown, states: number, marks: Marks): number {
+    const label = nodeLabel(this.#grouping, state);
+    const key = JSON.stringify(this.#grouping.by.length === 0 ? this.#engine.values(state) : label);
     const { system, invariants, model } = this.#engine;
     const claims = invariants.map((claim) => model.claims[claim]?.name ?? "");
     const breaks = claims.filter((_, index) => system.invariant(index, state) === false);
@@ -88,26 +80,6 @@ export class GraphBuilder {
   }
 }
 
-/**
- * Returns a function that labels the node of a state. Different nodes have different labels. `expressions` are those
- * of `by`, and belong to the model of the engine.
- */
-export function createLabeller(engine: InterpretedEngine, by: readonly string[], expressions: readonly Expr[]) {
-  const queries = expressions.map((expr) => queryOf(expr, programOf(engine.model)));
-  return (state: State): readonly string[] => {
-    if (by.length === 0) {
-      const values = engine.values(state);
-      const trace = { variables: engine.variables, states: [{ step: undefined, values, shows: [] }] };
-      return formatStateLines(trace, values).map(({ text }) => text);
-    }
-    return queries.map((query, at) => {
-      const result = query.valueIn(state);
-      const value = "value" in result ? result.value : { error: result.fault.message };
-      return formatGroup(by[at] ?? "", value, engine.model);
-    });
-  };
-}
-
 /** `P(1): ask` and its kind `P: ask`, or `Send(1)` and `Send` */
 export interface StepName {
   readonly kind: string;
@@ -115,12 +87,11 @@ export interface StepName {
 }
 
 /** Returns the name of a step without the label that it leads to, and without messages. */
-export function stepName(step: TraceStep, { actions }: Model): StepName {
+export function stepName(step: TraceStep, { code }: Engine<unknown>): StepName {
   if (step.kind === "lose") return { kind: `lose ${sanitize(step.name)}`, name: `lose ${sanitize(step.name)}` };
   const short = { ...step, to: undefined };
   const kind = formatStep({ ...short, arguments: [] });
-  const action = step.kind === "action" ? actions.find(({ name }) => name === step.name) : undefined;
-  return { kind, name: action === undefined || hasFewInstances(action) ? formatStep(short) : kind };
+  return { kind, name: code?.hasFewInstances(step) === false ? kind : formatStep(short) };
 }
 
 /** The names of some steps, by their kind. */

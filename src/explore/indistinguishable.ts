@@ -3,12 +3,12 @@ import type { Query } from "../engine/engine.js";
 import type { Trace } from "../engine/result.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import type { Fault, TransitionSystem } from "../engine/transition-system.js";
-import { interpret } from "../interpreter/engine.js";
 import { pathTo } from "../search/path.js";
 import { isInConstraints } from "../search/traversal.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
 import type { Datum } from "../values/datum.js";
 import { present } from "../values/value.js";
+import { engineOf, plainState } from "./engine-of.js";
 import { isSameValue, valueKey } from "./state-differences.js";
 import { type FindOptions, findStep, type Stepper, type StepperState, type StepperStep } from "./stepper.js";
 
@@ -82,7 +82,7 @@ export async function findIndistinguishable(
     if (last === undefined || !isSameValue(last.value, result.value)) views.push({ value: result.value, state });
   }
   const other = options.in ?? stepper;
-  const engine = interpret(other.model, []);
+  const engine = engineOf(other.model);
   const [view, condition] = [engine.query(options.view, "value"), engine.query(options.condition, "condition")];
   if ("diagnostics" in view) return { kind: "invalid", diagnostics: view.diagnostics };
   if ("diagnostics" in condition) return { kind: "invalid", diagnostics: condition.diagnostics };
@@ -105,7 +105,7 @@ export async function findIndistinguishable(
   }
   const path = pathTo(store, found);
   const first = present(path[0]).state.state;
-  const start = { values: engine.values(first), shows: engine.shows(first) };
+  const start = plainState(engine, first);
   const steps: StepperStep[] = [];
   for (const [at, { state, branch }] of path.slice(1).entries()) {
     const step = engine.describeStep(present(path[at]).state.state, branch);

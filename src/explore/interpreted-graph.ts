@@ -1,32 +1,24 @@
 import { inTimeSlices } from "../engine/time-slices.js";
-import { interpret } from "../interpreter/engine.js";
-import { describeBranches } from "../interpreter/explain/step.js";
-import type { State } from "../interpreter/semantics/frame.js";
-import { Interpreter } from "../interpreter/semantics/interpreter.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import type { Expr, Model } from "../model/ir.js";
 import { formatChoices, formatStep } from "../report/step.js";
 import { Traversal } from "../search/traversal.js";
 import { present } from "../values/value.js";
+import { engineOf } from "./engine-of.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
+import type { Grouping } from "./graph-grouping.js";
 import type { GraphOptions, StateGraph } from "./state-graph.js";
 
 /** Builds the graph by the interpreter, breadth first. Without expressions, each state is a node. */
 export async function buildInterpretedGraph(
-  model: Model,
-  by: readonly string[],
-  expressions: readonly Expr[],
+  grouping: Grouping,
   { maxNodes, signal }: GraphOptions & { readonly maxNodes: number },
 ): Promise<Pick<StateGraph, "nodes" | "edges" | "states" | "isComplete">> {
-  const engine = interpret(model, [...model.claims.keys()]);
-  const { system } = engine;
-  const interpreter = new Interpreter(programOf(model));
-  const semantics = engine.temporal();
-  const stepInvariants = model.claims.flatMap(({ kind }, claim) => (kind === "step invariant" ? [claim] : []));
-  const builder = new GraphBuilder(engine, by, expressions);
+  const { model, by } = grouping;
+  const engine = engineOf(model);
+  const { system, stepInvariants } = engine;
+  const builder = new GraphBuilder(grouping);
   /** The node of each state, by its number. */
   const nodeOf: number[] = [];
-  const endingOf = (state: State, id: number): { readonly isEnd: boolean; readonly isDeadlock: boolean } => {
+  const endingOf = (state: unknown, id: number): { readonly isEnd: boolean; readonly isDeadlock: boolean } => {
     let isStuck = !traversal.isOutside(id);
     const onBranch = (): boolean => {
       isStuck = false;
@@ -36,19 +28,19 @@ export async function buildInterpretedGraph(
     const mayTerminate = isStuck ? system.mayTerminate(state) : undefined;
     return { isEnd: mayTerminate === true, isDeadlock: mayTerminate === false };
   };
-  const expand = (state: State, id: number): void => {
+  const expand = (state: unknown, id: number): void => {
     const from = present(nodeOf[id]);
-    for (const { step, next } of describeBranches(interpreter, state)) {
+    for (const { step, next } of engine.branches(state)) {
       if (next === undefined) continue;
       const whole = formatStep(step) + formatChoices(step);
       const to = present(nodeOf[traversal.add(next, 0, id)]);
-      builder.connect(from, to, by.length === 0 ? { kind: whole, name: whole } : stepName(step, model));
-      for (const claim of stepInvariants)
-        if (semantics.stepInvariant(claim, state, next) === false)
+      builder.connect(from, to, by.length === 0 ? { kind: whole, name: whole } : stepName(step, engine));
+      for (const [index, claim] of stepInvariants.entries())
+        if (system.stepInvariant(index, state, next) === false)
           builder.addBrokenStep(from, present(model.claims[claim]).name);
     }
   };
-  const traversal: Traversal<State> = new Traversal(system, {
+  const traversal: Traversal<unknown> = new Traversal(system, {
     discover: (state, id, isInitial) => nodeOf.push(builder.add(state, 1, { isInitial, ...endingOf(state, id) })),
     mayContinue: () => builder.size <= maxNodes && signal?.aborted !== true,
     expand,

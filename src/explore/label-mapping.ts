@@ -1,5 +1,5 @@
+import type { Outline, ProcessOutline } from "../engine/outline.js";
 import type { Trace } from "../engine/result.js";
-import type { Model, Process } from "../model/ir.js";
 
 /**
  * Relates the labels of the processes in a trace to those of a model. Labels of the same name correspond. After each of
@@ -9,8 +9,8 @@ export class LabelMapping {
   /** By process: the label of the model for each label of the trace that has one. */
   readonly #labels = new Map<string, ReadonlyMap<string, string>>();
 
-  constructor(trace: Trace, model: Model) {
-    for (const process of model.processes) this.#labels.set(process.name, pairLabels(trace, process));
+  constructor(trace: Trace, model: Outline) {
+    for (const process of model.processes ?? []) this.#labels.set(process.name, pairLabels(trace, process));
   }
 
   /** Returns the label of the model; undefined if the label was removed. */
@@ -24,7 +24,7 @@ export class LabelMapping {
   }
 }
 
-function pairLabels(trace: Trace, process: Process): ReadonlyMap<string, string> {
+function pairLabels(trace: Trace, process: ProcessOutline): ReadonlyMap<string, string> {
   const now = process.labels.map(({ name }) => name);
   // Without the types, labels that the trace does not visit are unknown, so none counts as added.
   const old = labelsIn(trace, process.name) ?? now;

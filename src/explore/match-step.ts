@@ -1,16 +1,13 @@
+import type { Engine } from "../engine/engine.js";
+import type { Outline } from "../engine/outline.js";
 import type { Trace, TraceState, TraceStep, Wait } from "../engine/result.js";
-import { blockedIn } from "../interpreter/explain/deadlock.js";
-import { describeBranches } from "../interpreter/explain/step.js";
-import { decodeState } from "../interpreter/semantics/decode-state.js";
-import { Interpreter } from "../interpreter/semantics/interpreter.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import type { Model } from "../model/ir.js";
 import { formatBlocked } from "../report/blocked-steps.js";
 import { groupBy, hasForm, isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
-import { formatActor } from "../report/step.js";
+import { formatActor, formatStep } from "../report/step.js";
 import { formatBrief, formatKey } from "../report/values.js";
-import { type Datum, toDatum } from "../values/datum.js";
+import type { Datum } from "../values/datum.js";
+import { actionsOf, engineOf } from "./engine-of.js";
 import { LabelMapping } from "./label-mapping.js";
 import { countWaits, OtherBranches, type RecordedStep, waitsBeyond } from "./other-branches.js";
 import { differencesOf, namedParts, type Parts, valueKey } from "./state-differences.js";
@@ -47,16 +44,16 @@ export class StepMatcher {
   readonly labels: LabelMapping;
   readonly #stepper: Stepper;
   readonly #trace: Trace;
-  readonly #interpreter: Interpreter;
+  readonly #engine: Engine<unknown>;
   readonly #choices: ChoiceComparison;
   readonly #others: OtherBranches | undefined;
 
   /** `of`: the model of the trace, if it is known. */
-  constructor(stepper: Stepper, trace: Trace, of: Model | undefined) {
+  constructor(stepper: Stepper, trace: Trace, of: Outline | undefined) {
     this.#others = of && new OtherBranches(of);
     this.#stepper = stepper;
     this.#trace = trace;
-    this.#interpreter = new Interpreter(programOf(stepper.model));
+    this.#engine = engineOf(stepper.model);
     this.#choices = new ChoiceComparison(stepper.model);
     this.labels = new LabelMapping(trace, stepper.model);
   }
@@ -92,7 +89,7 @@ export class StepMatcher {
 
   /** Returns the label of the process that takes a recorded step; undefined if the model has no such process. */
   labelOf({ kind, name, arguments: [member] }: TraceStep, state: StepperState): string | undefined {
-    const process = kind === "label" ? this.#stepper.model.processes.find((each) => each.name === name) : undefined;
+    const process = kind === "label" ? this.#stepper.model.processes?.find((each) => each.name === name) : undefined;
     const labels = process && state.values[process.pc];
     const label = member === undefined ? labels : entryOf(labels, member);
     return hasForm(label, "variant") ? label.variant : undefined;
@@ -100,14 +97,14 @@ export class StepMatcher {
 
   /** Describes the values that a step reads, which decide where it goes: `turn is 1`. */
   describeReads({ step }: StepperStep, state: StepperState): string {
-    const { model } = this.#stepper;
-    const branches = describeBranches(this.#interpreter, decodeState(state.values, model));
-    const accesses = branches.find((branch) => isSameDatum(branch.step, step))?.accesses ?? [];
+    const { code, variables } = this.#engine;
+    const branches = code?.branches(this.#engine.stateOf(state.values), step) ?? [];
+    const accesses = branches.find((branch) => isSameDatum(branch.step, step))?.accesses() ?? [];
     const reads = accesses.flatMap(({ kind, slot, key }) => {
-      const value = key === undefined ? state.values[slot] : entryOf(state.values[slot], toDatum(key));
+      const value = key === undefined ? state.values[slot] : entryOf(state.values[slot], key);
       if (kind !== "read" || value === undefined) return [];
-      const index = key === undefined ? "" : `[${formatKey(toDatum(key))}]`;
-      return [`${sanitize(model.variables[slot]?.name ?? "")}${index} is ${formatBrief(value, MAX_VALUE_LENGTH)}`];
+      const index = key === undefined ? "" : `[${formatKey(key)}]`;
+      return [`${sanitize(variables[slot]?.name ?? "")}${index} is ${formatBrief(value, MAX_VALUE_LENGTH)}`];
     });
     return [...new Set(reads)].join(", ");
   }
@@ -171,9 +168,10 @@ export class StepMatcher {
   }
 
   #isDeclared(step: TraceStep, state: StepperState): boolean {
-    const { actions, channels } = this.#stepper.model;
+    const { model, variables } = this.#stepper;
     if (step.kind === "label") return this.labelOf(step, state) !== undefined;
-    return (step.kind === "action" ? actions : channels).some(({ name }) => name === step.name);
+    const declared = step.kind === "action" ? actionsOf(model) : variables.filter(({ role }) => role === "channel");
+    return declared.some(({ name }) => name === step.name);
   }
 
   /** Returns the steps that lead to the recorded state, or else those that make the recorded changes. */
@@ -223,11 +221,12 @@ export class StepMatcher {
     this.#waits(state, (step) => isSameActor(step, old) && branches.push(step) < 0);
     const unavailable = this.#choices.describeUnavailable(old, branches);
     if (unavailable !== undefined) return unavailable;
+    if (old.kind === "action" && this.#engine.code === undefined) return `${formatStep(old)} is not enabled`;
     return old.kind === "lose" ? `${sanitize(old.name)} cannot lose this message here` : `${formatActor(old)} is done`;
   }
 
   #waits(state: StepperState, isWanted: (step: TraceStep) => boolean): readonly Wait[] {
-    return blockedIn(this.#interpreter.frame(decodeState(state.values, this.#stepper.model)), isWanted);
+    return this.#engine.code?.waits(this.#engine.stateOf(state.values), isWanted) ?? [];
   }
 
   #parts(state: StepperState): Parts {

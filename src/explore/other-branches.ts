@@ -1,12 +1,7 @@
+import type { Outline } from "../engine/outline.js";
 import type { TraceState, TraceStep, Wait } from "../engine/result.js";
-import { blockedIn } from "../interpreter/explain/deadlock.js";
-import { describeBranches } from "../interpreter/explain/step.js";
-import { decodeState } from "../interpreter/semantics/decode-state.js";
-import { Interpreter } from "../interpreter/semantics/interpreter.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import type { Model } from "../model/ir.js";
 import { isSameDatum } from "../report/plain-data.js";
-import { toDatum } from "../values/datum.js";
+import { engineOf, valuesOf } from "./engine-of.js";
 import { ChoiceComparison, isSameActor } from "./step-choices.js";
 
 /** A step of a trace. It has no state after it if it ends in an error. */
@@ -18,11 +13,9 @@ export interface RecordedStep {
 
 /** Finds the branches that a recorded step did not take in its own model, among those that agree with its choices. */
 export class OtherBranches {
-  readonly #interpreter: Interpreter;
   readonly #choices: ChoiceComparison;
 
-  constructor(readonly model: Model) {
-    this.#interpreter = new Interpreter(programOf(model));
+  constructor(readonly model: Outline) {
     this.#choices = new ChoiceComparison(model);
   }
 
@@ -30,12 +23,13 @@ export class OtherBranches {
   of({ step: taken, before, after }: RecordedStep): { enabled: RecordedStep[]; waits: readonly Wait[] } | undefined {
     const isRival = (step: TraceStep): boolean => isSameActor(step, taken) && this.#choices.agree(taken, step);
     try {
-      const state = decodeState(before.values, this.model);
-      const enabled = describeBranches(this.#interpreter, state).flatMap(({ step, next }) => {
-        const values = isRival(step) ? next?.values.map(toDatum) : undefined;
+      const engine = engineOf(this.model);
+      const state = engine.stateOf(before.values);
+      const enabled = engine.branches(state).flatMap(({ step, next }) => {
+        const values = isRival(step) ? valuesOf(engine, next) : undefined;
         return values === undefined || isSameDatum(values, after?.values) ? [] : [{ step, before, after: { values } }];
       });
-      return { enabled, waits: blockedIn(this.#interpreter.frame(state), isRival) };
+      return { enabled, waits: engine.code?.waits(state, isRival) ?? [] };
     } catch (error) {
       if (error instanceof RangeError) return undefined;
       throw error;

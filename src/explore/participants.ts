@@ -1,5 +1,5 @@
+import type { Outline } from "../engine/outline.js";
 import type { Trace, TraceStep } from "../engine/result.js";
-import type { Model } from "../model/ir.js";
 import { groupBy } from "../report/plain-data.js";
 import {
   type Arrow,
@@ -16,7 +16,7 @@ import { findSharedAccesses } from "./shared-accesses.js";
  */
 
 /** Returns the space-time diagram of a trace, with a column for each such group of actions. */
-export function drawWithParticipants(trace: Trace, model: Model, failing: TraceStep | undefined): SpaceTimeDiagram {
+export function drawWithParticipants(trace: Trace, model: Outline, failing: TraceStep | undefined): SpaceTimeDiagram {
   const diagram = drawSpaceTime(trace, failing);
   const groups = groupActions(diagram, trace, () => findSharedAccesses(trace, model, failing));
   const names = groups.flatMap(({ actions }) =>

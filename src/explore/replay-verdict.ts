@@ -1,8 +1,8 @@
 import type { Trace } from "../engine/result.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
-import { interpret } from "../interpreter/engine.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { present } from "../values/value.js";
+import { engineOf } from "./engine-of.js";
 import type { Stepper, StepperState } from "./stepper.js";
 
 /** What the states of a replay say about a claim. `state` is the first one that violates it, or has the error. */
@@ -41,12 +41,20 @@ function truthsOf(stepper: Stepper, name: string, states: readonly StepperState[
     if (typeof ending === "object" && "outside" in ending) return undefined;
     return [...states.slice(1).map(() => true), typeof ending === "object" ? ending.fault : ending !== "deadlock"];
   }
-  const claim = model.claims.findIndex((each) => each.name === name);
-  const kind = model.claims[claim]?.kind;
-  if (kind !== "invariant" && kind !== "inductive invariant" && kind !== "step invariant") return undefined;
-  const engine = interpret(model, [claim]);
+  const engine = engineOf(model);
+  const { system } = engine;
+  const indicesIn = (claims: readonly number[]): readonly number[] =>
+    claims.flatMap((claim, index) => (model.claims[claim]?.name === name ? [index] : []));
+  const [invariants, stepInvariants] = [indicesIn(engine.invariants), indicesIn(engine.stepInvariants)];
+  const parts = invariants.length + stepInvariants.length;
+  if (parts === 0) return undefined;
   const decoded = states.map(({ values }) => engine.stateOf(values));
-  if (kind !== "step invariant") return decoded.map((state) => engine.system.invariant(0, state));
-  const semantics = engine.temporal();
-  return decoded.map((state, at) => at === 0 || semantics.stepInvariant(claim, present(decoded[at - 1]), state));
+  const truths = decoded.map((state, at) => {
+    const ofState = invariants.map((index) => system.invariant(index, state));
+    const ofStep = at === 0 ? [] : stepInvariants.map((index) => system.stepInvariant(index, decoded[at - 1], state));
+    return [...ofState, ...ofStep].find((truth) => truth !== true) ?? true;
+  });
+  // Another part of the claim may be temporal.
+  const isPartial = model.claims.filter((claim) => claim.name === name).length > parts;
+  return isPartial && truths.every((truth) => truth === true) ? undefined : truths;
 }

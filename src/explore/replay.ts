@@ -1,11 +1,11 @@
+import type { Outline } from "../engine/outline.js";
 import type { Trace, TraceState, TraceStep } from "../engine/result.js";
-import { interpret } from "../interpreter/engine.js";
-import type { Model } from "../model/ir.js";
 import { groupDigits } from "../report/phrases.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatActor } from "../report/step.js";
 import { present } from "../values/value.js";
+import { engineOf } from "./engine-of.js";
 import { type Mismatch, mismatch, StepMatcher } from "./match-step.js";
 import type { RecordedStep } from "./other-branches.js";
 import { checkReplay, type ReplayVerdict } from "./replay-verdict.js";
@@ -25,7 +25,7 @@ export interface ReplayOptions {
   /** What has the error in which the trace ends, if that is no step: `FaultResult.during`. */
   readonly errorIn?: string | undefined;
   /** The model of the trace. Without it, an edited or blocked branch of an `either` often has no clear counterpart. */
-  readonly of?: Model | undefined;
+  readonly of?: Outline | undefined;
 }
 
 /** A step of the trace, and the step of the replay that corresponds to it. */
@@ -84,7 +84,7 @@ class Replayer {
     readonly stepper: Stepper,
     readonly trace: Trace,
     readonly start: StepperState,
-    of: Model | undefined,
+    of: Outline | undefined,
   ) {
     this.#matcher = new StepMatcher(stepper, trace, of);
     this.#states = [start];
@@ -239,7 +239,7 @@ function findStart(
   trace: Trace,
   first: TraceState,
 ): { state: StepperState; note: string | undefined } | undefined {
-  const engine = interpret(stepper.model, []);
+  const engine = engineOf(stepper.model);
   const plain = (values: TraceState["values"]): StepperState => ({
     values,
     shows: engine.shows(engine.stateOf(values)),

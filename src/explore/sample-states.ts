@@ -1,9 +1,9 @@
 import { initialStates } from "../check/point-of-no-return.js";
+import type { Outline } from "../engine/outline.js";
 import type { TransitionSystem } from "../engine/transition-system.js";
-import { interpret } from "../interpreter/engine.js";
-import type { Model } from "../model/ir.js";
 import { Random } from "../search/random-walk.js";
 import { isInConstraints } from "../search/traversal.js";
+import { engineOf, plainState } from "./engine-of.js";
 import type { StepperState } from "./stepper.js";
 
 const MAX_STATES = 192;
@@ -13,8 +13,8 @@ const MAX_SUCCESSORS = 5000;
 const MAX_CHARACTERS = 500_000;
 
 /** Yields the states of a few short random runs, which show what values the variables take. The seed is fixed. */
-export function* sampleStates(model: Model): Generator<StepperState> {
-  const engine = interpret(model, []);
+export function* sampleStates(model: Outline): Generator<StepperState> {
+  const engine = engineOf(model);
   const starts = initialStates(engine.system, MAX_STATES);
   const random = new Random(1);
   const pick = <Item>(items: readonly Item[]): Item | undefined => items[random.below(items.length)];
@@ -23,7 +23,7 @@ export function* sampleStates(model: Model): Generator<StepperState> {
   while (starts.length > 0 && !isDone()) {
     let state = pick(starts);
     for (let depth = 0; state !== undefined && depth < MAX_DEPTH && !isDone(); depth++) {
-      const plain = { values: engine.values(state), shows: engine.shows(state) };
+      const plain = plainState(engine, state);
       yield plain;
       states += 1;
       characters += JSON.stringify(plain).length;

@@ -1,5 +1,5 @@
+import type { Outline } from "../engine/outline.js";
 import type { Trace } from "../engine/result.js";
-import type { Model } from "../model/ir.js";
 import { type CausalityOptions, causality } from "./causality.js";
 import { type Failure, formatFailure } from "./picture/failure.js";
 import type { Story } from "./picture/layout.js";
@@ -18,7 +18,7 @@ export interface SpaceTimeSvgOptions extends CausalityOptions, Failure {
  *
  * @throws RangeError if the trace does not belong to this model
  */
-export function formatSpaceTimeSvg(trace: Trace, model: Model, options: SpaceTimeSvgOptions = {}): string {
+export function formatSpaceTimeSvg(trace: Trace, model: Outline, options: SpaceTimeSvgOptions = {}): string {
   const story = storyOf(trace, model, options);
   const name = model.chosen === undefined ? model.name : `${model.name} (${model.chosen.name})`;
   const title = options.title ?? (story.failure === undefined ? name : `${name}: ${story.failure}`);
@@ -26,7 +26,7 @@ export function formatSpaceTimeSvg(trace: Trace, model: Model, options: SpaceTim
 }
 
 /** Returns the content of a trace's diagram. */
-export function storyOf(trace: Trace, model: Model, options: CausalityOptions & Failure): Story {
+export function storyOf(trace: Trace, model: Outline, options: CausalityOptions & Failure): Story {
   const { states, loop, omitted: first = 0 } = trace;
   const found = causality(trace, model, options);
   const steps = [...states.map(({ step }) => step), loop?.back ?? options.failing];
@@ -40,8 +40,8 @@ export function storyOf(trace: Trace, model: Model, options: CausalityOptions & 
   };
 }
 
-function commentsOf({ tree, claims }: Model, violated: string | undefined): readonly string[] {
+function commentsOf({ chosen, claims }: Outline, violated: string | undefined): readonly string[] {
   const claim = claims.find(({ name }) => name === violated)?.doc;
-  const comments = [tree.chosen?.doc, claim && `${violated}: ${claim}`];
+  const comments = [chosen?.doc, claim && `${violated}: ${claim}`];
   return comments.flatMap((comment) => (comment ? [comment.replace(/\s+/g, " ")] : []));
 }

@@ -2,17 +2,14 @@ import { headOf } from "../check/build-result.js";
 import { initialStates } from "../check/point-of-no-return.js";
 import { asUnsupported } from "../compiler/abi/unsupported.js";
 import type { Diagnostic } from "../diagnostic.js";
+import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Signal } from "../engine/time-slices.js";
-import { interpret } from "../interpreter/engine.js";
-import { decodeState } from "../interpreter/semantics/decode-state.js";
-import type { State } from "../interpreter/semantics/frame.js";
-import type { Model } from "../model/ir.js";
 import type { Threads } from "../search/runtime/team.js";
 import { projectCompiled } from "./compiled-projection.js";
+import { engineOf, plainState } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
-import { createLabeller } from "./graph-builder.js";
-import { compileGrouping } from "./graph-grouping.js";
+import { groupingOf, nodeLabel } from "./graph-grouping.js";
 import { buildInterpretedGraph } from "./interpreted-graph.js";
 import type { StepperState } from "./stepper.js";
 
@@ -84,21 +81,21 @@ export interface GraphResult {
  *
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
-export async function stateGraph(model: Model, options: GraphOptions = {}): Promise<GraphResult> {
+export async function stateGraph(model: Outline, options: GraphOptions = {}): Promise<GraphResult> {
   const by = options.by ?? [];
-  const { diagnostics, expressions, model: copy } = compileGrouping(model, by);
-  if (copy === undefined) return { graph: undefined, diagnostics };
-  const head = { ...headOf(interpret(model, [])), by };
+  const grouping = groupingOf(model, by);
+  if ("diagnostics" in grouping) return { graph: undefined, diagnostics: grouping.diagnostics };
+  const head = { ...headOf(engineOf(model)), by };
   const limits = { ...options, maxNodes: options.maxNodes ?? MAX_NODES };
   if (by.length > 0 && options.engine !== "reference") {
     try {
-      return { graph: { ...head, ...(await projectCompiled(model, by, limits)) }, diagnostics };
+      return { graph: { ...head, ...(await projectCompiled(model, by, limits)) }, diagnostics: [] };
     } catch (error) {
       const refused = asUnsupported(error);
       if (options.engine === "generated" || refused === undefined) throw refused ?? error;
     }
   }
-  return { graph: { ...head, ...(await buildInterpretedGraph(copy, by, expressions, limits)) }, diagnostics };
+  return { graph: { ...head, ...(await buildInterpretedGraph(grouping, limits)) }, diagnostics: [] };
 }
 
 /** Relates the nodes of a state graph to single states. */
@@ -110,21 +107,21 @@ export interface GraphPlaces {
 }
 
 /** `model` is that of the graph. */
-export function graphPlaces(model: Model, graph: Pick<StateGraph, "nodes" | "by">): GraphPlaces {
-  const { model: copy, expressions } = compileGrouping(model, graph.by);
-  if (copy === undefined) throw new RangeError("the graph does not belong to this model");
-  const engine = interpret(model, []);
-  const labelOf = createLabeller(interpret(copy, []), graph.by, expressions);
+export function graphPlaces(model: Outline, graph: Pick<StateGraph, "nodes" | "by">): GraphPlaces {
+  const grouping = groupingOf(model, graph.by);
+  if ("diagnostics" in grouping) throw new RangeError("the graph does not belong to this model");
+  const engine = engineOf(model);
+  const labelOf = (state: unknown) => nodeLabel(grouping, state);
   const nodes = new Map(graph.nodes.map(({ label }, node) => [JSON.stringify(label), node]));
   return {
-    nodeOf: ({ values }) => nodes.get(JSON.stringify(labelOf(decodeState(values, model)))) ?? -1,
+    nodeOf: ({ values }) => nodes.get(JSON.stringify(labelOf(engine.stateOf(values)))) ?? -1,
     pathTo: async (node, signal) => {
       const wanted = JSON.stringify(graph.nodes[node]?.label);
-      const query = { valueIn: (state: State) => ({ value: JSON.stringify(labelOf(state)) === wanted }) };
+      const query = { valueIn: (state: unknown) => ({ value: JSON.stringify(labelOf(state)) === wanted }) };
       const starts = initialStates(engine.system);
       const found = await findNearest(engine.system, starts, query, Number.POSITIVE_INFINITY, signal);
       if (found.kind !== "found") return undefined;
-      return found.path.map(({ state }) => ({ values: engine.values(state), shows: engine.shows(state) }));
+      return found.path.map(({ state }) => plainState(engine, state));
     },
   };
 }

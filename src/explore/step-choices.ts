@@ -1,6 +1,5 @@
+import type { Outline } from "../engine/outline.js";
 import type { MessageEvent, TraceStep } from "../engine/result.js";
-import type { Binder, Model } from "../model/ir.js";
-import { statementsIn } from "../program/program.js";
 import { formatOneLine } from "../report/explain-violation.js";
 import { joinWords } from "../report/phrases.js";
 import { groupBy, hasForm } from "../report/plain-data.js";
@@ -8,9 +7,10 @@ import { sanitize } from "../report/printable-text.js";
 import { formatLine } from "../report/source-excerpt.js";
 import { formatMailbox } from "../report/step.js";
 import { formatDatum } from "../report/values.js";
+import type { Span } from "../source.js";
 import { lineAt } from "../sources/locate.js";
 import type { Datum } from "../values/datum.js";
-import { bindingsOf } from "../values/evaluation-rules.js";
+import { engineOf } from "./engine-of.js";
 import { isSameValue, type ValueDifference, valueKey } from "./state-differences.js";
 
 /*
@@ -25,8 +25,8 @@ interface Choice {
   readonly value: Datum;
   /** The parameter, name or mailbox. */
   readonly name: string;
-  /** The set from which it is chosen; undefined for a message. */
-  readonly binder: Binder | undefined;
+  /** The set from which it is chosen; undefined for a message, and in a language without statements. */
+  readonly set: Span | undefined;
   readonly mailbox: string | undefined;
 }
 
@@ -34,13 +34,13 @@ const MAX_OFFERED = 6;
 
 /** Compares the choices of recorded steps with those of a model's steps. */
 export class ChoiceComparison {
-  readonly #model: Model;
+  readonly #model: Outline;
   /** By mailbox and recorded message: what the replay sent in its place. Elements of sets have no mailbox. */
   readonly #counterparts = new Map<string, Set<string>>();
   /** The messages that the replay sent, each after its mailbox. */
   readonly #sent = new Set<string>();
 
-  constructor(model: Model) {
+  constructor(model: Outline) {
     this.#model = model;
   }
 
@@ -78,11 +78,11 @@ export class ChoiceComparison {
     if (first === undefined) return undefined;
     const values = [...new Set(nearest.map(({ now }) => formatDatum(now.value)))];
     const offered = joinWords(values.length > MAX_OFFERED ? [...values.slice(0, MAX_OFFERED), "others"] : values, "or");
-    const { name, binder } = first.now;
+    const { name, set: span } = first.now;
     const wanted = formatDatum(first.old.value);
-    if (binder === undefined) return `${name} does not deliver ${wanted} here, only ${offered}`;
+    if (first.now.mailbox !== undefined) return `${name} does not deliver ${wanted} here, only ${offered}`;
+    if (span === undefined) return `${name} can be ${offered}, but not ${wanted}`;
     const { source } = this.#model;
-    const { span } = binder.set;
     const set = `${name} in ${formatOneLine(source.slice(span))}`;
     return `${formatLine(lineAt(source, span.start))}: ${set} — ${name} can be ${offered}, but not ${wanted}`;
   }
@@ -132,35 +132,24 @@ export class ChoiceComparison {
 
   /** `like`: a step of the model, whose text says which names are picked. */
   #choicesOf(step: TraceStep, like: TraceStep): Choices {
-    const action = like.kind === "action" ? this.#model.actions.find(({ name }) => name === like.name) : undefined;
-    const process = like.kind === "label" ? this.#model.processes.find(({ name }) => name === like.name) : undefined;
-    const body = action?.body ?? process?.labels.find(({ name }) => name === like.from)?.body ?? [];
-    const picks = statementsIn(body).flatMap((statement) => (statement.kind === "pick" ? statement.binders : []));
-    const parameters = (action?.parameters ?? []).flatMap((binder) =>
-      binder.patterns.map((pattern) => ({
-        binder,
-        name:
-          bindingsOf(pattern)
-            .map(({ name }) => name)
-            .join(", ") || "_",
-      })),
-    );
+    const { parameters, picks } = engineOf(this.#model).code?.choices(like) ?? {
+      parameters: like.arguments.map((_, at) => ({ name: `argument ${at + 1}`, set: undefined })),
+      picks: [],
+    };
     const choices = [
-      ...parameters.flatMap(({ binder, name }, at) => {
+      ...parameters.flatMap(({ set, name }, at) => {
         const value = step.arguments[at];
-        return value === undefined
-          ? []
-          : [{ place: "argument", name: sanitize(name), value, binder, mailbox: undefined }];
+        return value === undefined ? [] : [{ place: "argument", name: sanitize(name), value, set, mailbox: undefined }];
       }),
       ...step.messages.flatMap(({ kind, channel, key, message: value }) => {
         const mailbox = formatMailbox(channel, key);
-        return kind === "send" ? [] : [{ place: "message", name: mailbox, value, binder: undefined, mailbox }];
+        return kind === "send" ? [] : [{ place: "message", name: mailbox, value, set: undefined, mailbox }];
       }),
       ...step.bindings.flatMap(({ name, value }) => {
-        const binder = picks.find(({ patterns }) => patterns.flatMap(bindingsOf).some((each) => each.name === name));
-        return binder === undefined
+        const set = picks.find((each) => each.name === name)?.set;
+        return set === undefined
           ? []
-          : [{ place: `pick ${name}`, name: sanitize(name), value, binder, mailbox: undefined }];
+          : [{ place: `pick ${name}`, name: sanitize(name), value, set, mailbox: undefined }];
       }),
     ];
     return groupBy(choices, ({ place }) => place);

@@ -1,13 +1,12 @@
+import type { Outline } from "../engine/outline.js";
 import type { Trace, TraceStep } from "../engine/result.js";
-import type { Model } from "../model/ir.js";
-import { statementsIn } from "../program/program.js";
 import { hasForm, isSameDatum } from "../report/plain-data.js";
 import { withSameKeys } from "../report/sparse-maps.js";
 import { partsOf } from "../report/state.js";
 import { findChanges, formatChange } from "../report/state-changes.js";
 import { formatDatum } from "../report/values.js";
 import type { Datum } from "../values/datum.js";
-import { bindingsOf } from "../values/evaluation-rules.js";
+import { engineOf } from "./engine-of.js";
 
 /* A step without a `says` sentence is only a name. Its row in a diagram therefore lists what it assigns. */
 
@@ -72,10 +71,10 @@ function formatEffect(path: string, before: Datum, after: Datum): string {
 }
 
 /** Keeps only the names from `pick`. Those from `let` and `receive` show in the effects and on the arrows. */
-export function withChoicesOnly(step: TraceStep, { actions, processes }: Model): TraceStep {
-  const labels = processes.find(({ name }) => name === step.name)?.labels ?? [];
-  const code = labels.find(({ name }) => name === step.from) ?? actions.find(({ name }) => name === step.name);
-  const binders = statementsIn(code?.body ?? []).flatMap((each) => (each.kind === "pick" ? each.binders : []));
-  const picked = binders.flatMap(({ patterns }) => patterns.flatMap(bindingsOf)).map(({ name }) => name);
+export function withChoicesOnly(step: TraceStep, model: Outline): TraceStep {
+  const picked =
+    engineOf(model)
+      .code?.choices(step)
+      .picks.map(({ name }) => name) ?? [];
   return { ...step, bindings: step.bindings.filter(({ name }) => picked.includes(name)) };
 }

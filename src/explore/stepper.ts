@@ -1,7 +1,9 @@
 import { headOf } from "../check/build-result.js";
 import { forbiddenDeadlock, initialStates } from "../check/point-of-no-return.js";
+import type { ClaimKind } from "../claims.js";
 import type { Diagnostic } from "../diagnostic.js";
-import type { Engine } from "../engine/engine.js";
+import type { Branch, Engine } from "../engine/engine.js";
+import type { Outline } from "../engine/outline.js";
 import type {
   Avoidable,
   CheckResult,
@@ -14,14 +16,6 @@ import type {
 } from "../engine/result.js";
 import { inTimeSlices, type Signal } from "../engine/time-slices.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
-import { interpret } from "../interpreter/engine.js";
-import { type DescribedBranch, describeBranches } from "../interpreter/explain/step.js";
-import { QueryCompiler } from "../interpreter/queries.js";
-import { decodeState } from "../interpreter/semantics/decode-state.js";
-import type { State } from "../interpreter/semantics/frame.js";
-import { Interpreter } from "../interpreter/semantics/interpreter.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import type { ClaimKind, Model } from "../model/ir.js";
 import { formatBlocked } from "../report/blocked-steps.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
@@ -32,6 +26,7 @@ import { formatArguments, formatDatum } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import type { Datum } from "../values/datum.js";
 import { present } from "../values/value.js";
+import { engineOf, plainState } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
 
 /*
@@ -105,8 +100,8 @@ export interface FindOptions {
  */
 export type Ending = "done" | "deadlock" | { readonly fault: Fault } | { readonly outside: string };
 
-export interface Stepper {
-  readonly model: Model;
+export interface Stepper<M extends Outline = Outline> {
+  readonly model: M;
   /** The names of the spec, its file and its model, and the values of its constants. */
   readonly about: Pick<CheckResult, "spec" | "file" | "model" | "constants">;
   readonly variables: readonly TraceVariable[];
@@ -135,25 +130,23 @@ export interface Stepper {
 }
 
 /** Returns a stepper that uses the reference interpreter, which defines the language. */
-export function createStepper(model: Model): Stepper {
-  return new InterpretedStepper(model);
+export function createStepper<M extends Outline>(model: M): Stepper<M> {
+  return new EngineStepper(model, engineOf(model));
 }
 
 /** Number of states after which a search gives up. */
 const MAX_STATES = 200_000;
 
-class InterpretedStepper implements Stepper {
-  readonly #engine: Engine<State>;
-  readonly #interpreter: Interpreter;
-  readonly #queries: QueryCompiler;
-  /** The interpreter's state of each state that this stepper returned. */
-  readonly #states = new WeakMap<StepperState, State>();
+class EngineStepper<M extends Outline, S> implements Stepper<M> {
+  readonly #engine: Engine<S>;
+  /** The engine's state of each state that this stepper returned. */
+  readonly #states = new WeakMap<StepperState, S>();
 
-  constructor(readonly model: Model) {
-    const program = programOf(model);
-    this.#engine = interpret(model, [...model.claims.keys()]);
-    this.#interpreter = new Interpreter(program);
-    this.#queries = new QueryCompiler(program);
+  constructor(
+    readonly model: M,
+    engine: Engine<S>,
+  ) {
+    this.#engine = engine;
   }
 
   get about(): Stepper["about"] {
@@ -171,7 +164,7 @@ class InterpretedStepper implements Stepper {
   steps(state: StepperState): readonly StepperStep[] {
     const from = this.#stateOf(state);
     const distinct = new Map<string, StepperStep>();
-    for (const branch of describeBranches(this.#interpreter, from)) {
+    for (const branch of this.#engine.branches(from)) {
       const step = this.#describeStep(state, from, branch);
       const key = JSON.stringify([step.description, step.changes, step.state?.values]);
       if (!distinct.has(key)) distinct.set(key, step);
@@ -181,7 +174,7 @@ class InterpretedStepper implements Stepper {
 
   blocked(state: StepperState): readonly BlockedStep[] {
     const from = this.#stateOf(state);
-    const enabled = new Set(describeBranches(this.#interpreter, from).map(({ step }) => actorKey(step)));
+    const enabled = new Set(this.#engine.branches(from).map(({ step }) => actorKey(step)));
     return this.#engine
       .blocked(from)
       .filter((wait) => !enabled.has(actorKey({ ...wait, arguments: wait.ways[0]?.arguments ?? [] })))
@@ -193,7 +186,7 @@ class InterpretedStepper implements Stepper {
     const from = this.#stateOf(state);
     const outside = model.constraints.find((_, index) => system.constraint(index, from) === false);
     if (outside !== undefined) return { outside: outside.name };
-    if (describeBranches(this.#interpreter, from).length > 0) return undefined;
+    if (this.#engine.branches(from).length > 0) return undefined;
     const mayTerminate = system.mayTerminate(from);
     if (typeof mayTerminate !== "boolean") return { fault: mayTerminate };
     return mayTerminate ? "done" : "deadlock";
@@ -209,7 +202,7 @@ class InterpretedStepper implements Stepper {
   }
 
   evaluate(state: StepperState, expression: string): Evaluation {
-    const query = this.#queries.compile(expression, "value");
+    const query = this.#engine.query(expression, "value");
     if ("diagnostics" in query) return { kind: "invalid", diagnostics: query.diagnostics };
     const result = query.valueIn(this.#stateOf(state));
     if ("fault" in result) return { kind: "fault", fault: result.fault };
@@ -218,7 +211,7 @@ class InterpretedStepper implements Stepper {
   }
 
   async find(from: StepperState, condition: string, options: FindOptions = {}): Promise<Found> {
-    const query = this.#queries.compile(condition, "condition");
+    const query = this.#engine.query(condition, "condition");
     if ("diagnostics" in query) return { kind: "invalid", diagnostics: query.diagnostics };
     const { maxStates = MAX_STATES, signal } = options;
     const found = await findNearest(this.#engine.system, [this.#stateOf(from)], query, maxStates, signal);
@@ -226,7 +219,7 @@ class InterpretedStepper implements Stepper {
     let state = from;
     const steps = found.path.slice(1).map(({ branch }) => {
       const before = this.#stateOf(state);
-      const step = this.#describeStep(state, before, present(describeBranches(this.#interpreter, before)[branch]));
+      const step = this.#describeStep(state, before, present(this.#engine.branches(before)[branch]));
       state = present(step.state);
       return step;
     });
@@ -255,20 +248,20 @@ class InterpretedStepper implements Stepper {
     return { variables: this.variables, states: [{ step: undefined, ...start }, ...after] };
   }
 
-  #toPlain(state: State): StepperState {
-    const plain = { values: this.#engine.values(state), shows: this.#engine.shows(state) };
+  #toPlain(state: S): StepperState {
+    const plain = plainState(this.#engine, state);
     this.#states.set(plain, state);
     return plain;
   }
 
-  #stateOf(state: StepperState): State {
-    const known = this.#states.get(state) ?? decodeState(state.values, this.model);
+  #stateOf(state: StepperState): S {
+    const known = this.#states.get(state) ?? this.#engine.stateOf(state.values);
     this.#states.set(state, known);
     return known;
   }
 
-  #describeStep(before: StepperState, from: State, { step, next, fault }: DescribedBranch): StepperStep {
-    const state = next && this.#toPlain(next);
+  #describeStep(before: StepperState, from: S, { step, next, fault }: Branch<S>): StepperStep {
+    const state = next === undefined ? undefined : this.#toPlain(next);
     const description = formatStep(step) + formatChoices(step) + formatSentence(step);
     return {
       description,
@@ -288,26 +281,22 @@ class InterpretedStepper implements Stepper {
     return [...messages, ...changed];
   }
 
-  #findViolations(before: State, after: State): readonly string[] {
-    const { system, invariants, model } = this.#engine;
-    const semantics = this.#engine.temporal();
-    return model.claims.flatMap(({ kind, name }, claim) => {
-      const index = invariants.indexOf(claim);
-      const value =
-        kind === "step invariant"
-          ? semantics.stepInvariant(claim, before, after)
-          : index < 0 || system.invariant(index, after);
-      return value === false ? [name] : [];
-    });
+  #findViolations(before: S, after: S): readonly string[] {
+    const { system, invariants, stepInvariants } = this.#engine;
+    const violated = [
+      ...invariants.filter((_, index) => system.invariant(index, after) === false),
+      ...stepInvariants.filter((_, index) => system.stepInvariant(index, before, after) === false),
+    ];
+    return [...new Set(this.model.claims.filter((_, claim) => violated.includes(claim)).map(({ name }) => name))];
   }
 
-  #describeClaim(claim: number, state: State, truth: Truth): ClaimValue {
+  #describeClaim(claim: number, state: S, truth: Truth): ClaimValue {
     const { name, kind } = present(this.model.claims[claim]);
     if (typeof truth !== "boolean") return { name, kind, value: undefined, why: undefined, fault: truth };
     return { name, kind, value: truth, why: this.#engine.explain(claim, state), fault: undefined };
   }
 
-  #forbidden(name: string): Forbidden<State> {
+  #forbidden(name: string): Forbidden<S> {
     const { system, invariants } = this.#engine;
     if (name === "deadlock") return forbiddenDeadlock(this.#engine);
     const index = invariants.findIndex((claim) => this.model.claims[claim]?.name === name);

@@ -1,14 +1,10 @@
 import type { Diagnostic } from "../diagnostic.js";
+import type { Outline } from "../engine/outline.js";
 import type { Shown, Trace } from "../engine/result.js";
-import { QueryCompiler } from "../interpreter/queries.js";
-import { evaluateConstants } from "../interpreter/semantics/abstract-program.js";
-import { decodeState } from "../interpreter/semantics/decode-state.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import { compileQueries } from "../model/compile-queries.js";
-import type { Model } from "../model/ir.js";
 import type { Figure } from "../report/titled-traces.js";
 import { findColumns, groupOfExpression, listColumnGroups, selectChanging } from "../report/trace-columns.js";
 import { listRows, listUnchanged, type TraceTable } from "../report/trace-table.js";
+import { engineOf } from "./engine-of.js";
 
 /** A column is neither a name of the trace nor an expression about its states. */
 export class ColumnError extends RangeError {
@@ -30,7 +26,7 @@ export class ColumnError extends RangeError {
 export function tabulate(
   { title, trace, failing }: Figure,
   chosen: readonly string[],
-  loadModel: () => Model,
+  loadModel: () => Outline,
 ): TraceTable {
   const all = listColumnGroups(trace);
   const rows = listRows({ trace, failing });
@@ -49,21 +45,24 @@ export function tabulate(
  *
  * @throws ColumnError
  */
-export function refuseWrongColumns(model: Model, chosen: readonly string[]): void {
-  const owners = [...model.processes, ...model.shows, ...model.claims].map(({ name }) => name);
+export function refuseWrongColumns(model: Outline, chosen: readonly string[]): void {
+  const engine = engineOf(model);
+  const { processes = [], shows = [], claims } = model;
+  const owners = [...processes, ...shows, ...claims, ...engine.variables].map(({ name }) => name);
   for (const text of chosen) {
     const [, head = ""] = /^(?:show )?([\p{L}\p{N}_]+)(?:\(.*\)|\[.*\]|\.[\p{L}\p{N}_]+)*$/u.exec(text.trim()) ?? [];
-    if ([...owners, ...model.variables.map(({ name }) => name)].includes(head)) continue;
-    const { model: copy, diagnostics } = compileQueries(model, [text], evaluateConstants);
-    if (copy === undefined) throw new ColumnError(text, diagnostics);
+    if (owners.includes(head)) continue;
+    const query = engine.query(text, "value");
+    if ("diagnostics" in query) throw new ColumnError(text, query.diagnostics);
   }
 }
 
-function evaluateAlong({ states }: Trace, expression: string, model: Model): Shown[] {
-  const query = new QueryCompiler(programOf(model)).compile(expression, "value");
+function evaluateAlong({ states }: Trace, expression: string, model: Outline): Shown[] {
+  const engine = engineOf(model);
+  const query = engine.query(expression, "value");
   if ("diagnostics" in query) throw new ColumnError(expression, query.diagnostics);
   return states.map(({ values }) => {
-    const result = query.valueIn(decodeState(values, model));
+    const result = query.valueIn(engine.stateOf(values));
     return "fault" in result ? { fault: result.fault.message } : result.value;
   });
 }

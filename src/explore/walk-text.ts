@@ -1,4 +1,4 @@
-import type { Label } from "../model/ir.js";
+import type { ProcessOutline } from "../engine/outline.js";
 import { formatBlockedLines } from "../report/blocked-steps.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
 import { hasForm } from "../report/plain-data.js";
@@ -8,6 +8,7 @@ import type { Style } from "../report/style.js";
 import { formatShowLines } from "../report/trace.js";
 import type { Span } from "../source.js";
 import { present } from "../values/value.js";
+import { actionsOf } from "./engine-of.js";
 import type { Ending, Stepper, StepperState, StepperStep } from "./stepper.js";
 
 /* Formats a position of a walk: the state, the enabled steps, and the blocked steps. */
@@ -152,9 +153,11 @@ export function formatInitialLines(
 
 /** Shows the text of all processes and actions, with each process beside the line where it is. */
 export function formatCodeLines(stepper: Stepper, state: StepperState | undefined, style: Style): string[] {
-  const { source, processes, actions } = stepper.model;
+  const { source, processes = [] } = stepper.model;
   const positions = state === undefined ? [] : processPositions(stepper, state);
-  const spans = [...processes, ...actions].map(({ span }) => span).sort((one, other) => one.start - other.start);
+  const spans = [...processes, ...actionsOf(stepper.model)]
+    .map(({ span }) => span)
+    .sort((one, other) => one.start - other.start);
   return spans.flatMap((span) => ["", ...textOf(span)]);
 
   function textOf({ start, end }: Span): string[] {
@@ -172,9 +175,12 @@ export function formatCodeLines(stepper: Stepper, state: StepperState | undefine
 }
 
 /** Returns the label at which each process is. A process at `done` has none. */
-export function processPositions(stepper: Stepper, state: StepperState): readonly { process: string; label: Label }[] {
+export function processPositions(
+  stepper: Stepper,
+  state: StepperState,
+): readonly { process: string; label: ProcessOutline["labels"][number] }[] {
   const trace = stepper.trace(state, []);
-  return stepper.model.processes.flatMap(({ pc, labels }) =>
+  return (stepper.model.processes ?? []).flatMap(({ pc, labels }) =>
     partsOf(present(trace.variables[pc]), state.values[pc] ?? null, trace).flatMap(({ path, value }) => {
       const label = labels.slice(0, -1).find(({ name }) => hasForm(value, "variant") && name === value.variant);
       return label === undefined ? [] : [{ process: path, label }];

@@ -17,6 +17,7 @@ import { blockedAtStart, blockedIn } from "./explain/deadlock.js";
 import { explainPredicate } from "./explain/predicate.js";
 import { linesOf } from "./explain/shows.js";
 import { describeBranch, describeBranches } from "./explain/step.js";
+import { stepCodeOf } from "./explain/step-code.js";
 import { QueryCompiler } from "./queries.js";
 import { abstractProgramOf } from "./semantics/abstract-program.js";
 import { permuteState, representative, toRepresentative } from "./semantics/canonicalize.js";
@@ -60,6 +61,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     describeStep: (state, branch) => describeBranch(system, state, branch),
     branches: (state) => describeBranches(system, state),
     query: (text, kind) => queries.compile(text, kind),
+    code: stepCodeOf(system),
     explain: (claim, state) => explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state)),
     blocked: (state) => blockedIn(system.frame(state)),
     whyNoInitialState: () => blockedAtStart(program),

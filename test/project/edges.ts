@@ -156,11 +156,8 @@ export const rows: Readonly<Record<string, Row>> = {
   /** The stepper and the state graph. */
   explore: {
     folders: [
-      ...contract,
-      "interpreter",
-      "interpreter/semantics",
-      "interpreter/explain",
-      "compiler",
+      ...outline,
+      "steps",
       "compiler/abi",
       "search",
       "search/runtime",

@@ -1,0 +1,48 @@
+import type { Span } from "../source.js";
+import type { Datum } from "../values/datum.js";
+import type { Branch } from "./engine.js";
+import type { TraceStep, Wait } from "./result.js";
+
+/** What the statements of steps do, in a language that has statements. Diagrams and replays use it. */
+export interface StepCode<S> {
+  /** Describes the branches out of a state. They include all of the process or action instance that takes `like`. */
+  branches(state: S, like: TraceStep): readonly ExecutedBranch<S>[];
+  /** `Engine.blocked` for some branches. `isWanted` gets the step up to the point at which it is blocked. */
+  waits(state: S, isWanted: (step: TraceStep) => boolean): readonly Wait[];
+  eachBlocked(state: S, visit: (branch: BlockedBranch) => void): void;
+  /** Returns the parameters of the action of a step, in order, and the names that its code picks. */
+  choices(step: TraceStep): { readonly parameters: readonly ChosenName[]; readonly picks: readonly ChosenName[] };
+  /** False for a step of an action with too many possible arguments to name its steps by them. */
+  hasFewInstances(step: TraceStep): boolean;
+}
+
+/** A read or an assignment of a variable, by its index into `Engine.variables`. */
+export interface Access {
+  readonly kind: "read" | "write";
+  readonly slot: number;
+  /** The element; undefined for the whole variable. */
+  readonly key: Datum | undefined;
+}
+
+export interface ExecutedBranch<S> extends Branch<S> {
+  /** Its messages and the labels of the process are not among them. */
+  accesses(): readonly Access[];
+  /** Returns the parts of the spec's text that ran. */
+  executed(): readonly Span[];
+}
+
+/** A branch up to the point at which it is blocked. */
+export interface BlockedBranch {
+  readonly step: TraceStep;
+  readonly accesses: readonly Access[];
+  /** The mailbox, if it is full or lacks a message. */
+  readonly mailbox:
+    | { readonly kind: "send" | "receive"; readonly channel: string; readonly key: Datum | undefined }
+    | undefined;
+}
+
+export interface ChosenName {
+  readonly name: string;
+  /** The set from which its value is chosen. */
+  readonly set: Span;
+}

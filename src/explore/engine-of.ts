@@ -1,0 +1,31 @@
+import type { Engine } from "../engine/engine.js";
+import type { Outline } from "../engine/outline.js";
+import type { TraceState } from "../engine/result.js";
+import type { Transition } from "../engine/transition-system.js";
+import { languageOf } from "../steps/language.js";
+import { cached } from "../values/value.js";
+
+const engines = new WeakMap<Outline, Engine<unknown>>();
+
+const EVALUATED: readonly string[] = ["invariant", "inductive invariant", "reachable", "step invariant"];
+
+/** Returns the reference engine of a model, with all its claims about single states and steps. It is made once. */
+export function engineOf(model: Outline): Engine<unknown> {
+  return cached(engines, model, () => {
+    const claims = model.claims.flatMap(({ kind }, claim) => (EVALUATED.includes(kind) ? [claim] : []));
+    return languageOf(model).engine(model, claims);
+  });
+}
+
+export function plainState<S>(engine: Engine<S>, state: S): Pick<TraceState, "values" | "shows"> {
+  return { values: engine.values(state), shows: engine.shows(state) };
+}
+
+export function actionsOf(model: Outline): readonly Transition[] {
+  return engineOf(model).system.transitions.filter(({ kind }) => kind === "action");
+}
+
+/** Returns the values of the successor of a branch; undefined if it has none. */
+export function valuesOf<S>(engine: Engine<S>, next: S | undefined): TraceState["values"] | undefined {
+  return next === undefined ? undefined : engine.values(next);
+}

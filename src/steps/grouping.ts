@@ -1,0 +1,106 @@
+import type { Diagnostic } from "../diagnostic.js";
+import type { Query } from "../engine/engine.js";
+import type { ViewPart } from "../engine/temporal.js";
+import { queryOf } from "../interpreter/queries.js";
+import { evaluateConstants } from "../interpreter/semantics/abstract-program.js";
+import { programOf } from "../interpreter/semantics/program.js";
+import { compileQueries, type Queries } from "../model/compile-queries.js";
+import type { Model } from "../model/ir.js";
+
+/*
+ * What the states of a graph are grouped by. A process is no value of the language, but here `P(1)` stands for its
+ * label, and `P` for the labels of all its members. The label is computed as a tuple with one `at` for each.
+ */
+
+type Process = Model["processes"][number];
+
+export interface CompiledGrouping {
+  /** A copy of the model that has the expressions. */
+  readonly model: Model;
+  /** One for each text of `by`. */
+  readonly queries: readonly Query<unknown>[];
+  /** All expressions, for compiled code. */
+  readonly parts: readonly ViewPart[];
+}
+
+/** Compiles the texts of `by`. With `hasMarks`, the parts also decide the invariants, constraints and termination. */
+export function compileGrouping(
+  model: Model,
+  by: readonly string[],
+  hasMarks = false,
+): CompiledGrouping | { readonly diagnostics: readonly Diagnostic[] } {
+  const invariants = model.claims.filter(({ kind }) => kind === "invariant" || kind === "inductive invariant");
+  const marks = [...[...invariants, ...model.constraints].map(({ name }) => name), terminationText(model)];
+  const { model: copy, expressions, diagnostics } = compileTexts(model, by, hasMarks ? marks : []);
+  if (copy === undefined) return { diagnostics };
+  return {
+    model: copy,
+    queries: expressions.slice(0, by.length).map((expr) => queryOf(expr, programOf(copy))),
+    parts: expressions.map((expr) => ({ expr, names: [] })),
+  };
+}
+
+/** Returns the labels that the tuple of a text stands for; undefined if the text is no process. */
+export function labelsIn(text: string, model: Model): readonly string[] | undefined {
+  const process = processIn(text, model);
+  return process && labelsOf(process);
+}
+
+function compileTexts(model: Model, by: readonly string[], others: readonly string[]): Queries {
+  const queries = compileQueries(
+    model,
+    [...by.map((text) => expressionFor(text, model)), ...others],
+    evaluateConstants,
+  );
+  if (queries.model !== undefined) return queries;
+  // The tuple repeats an error in the argument of a process once for each label.
+  const brief = by.map((text) => {
+    const process = processIn(text, model);
+    if (process === undefined) return text;
+    return isFamily(text, process) ? "true" : `${text} at done`;
+  });
+  const again = compileQueries(model, brief, evaluateConstants);
+  return again.model === undefined ? again : queries;
+}
+
+function expressionFor(text: string, model: Model): string {
+  const process = processIn(text, model);
+  if (process === undefined) return text;
+  const tests = (member: string): string =>
+    labelsOf(process)
+      .map((label) => `${member} at ${label}`)
+      .join(", ");
+  if (process.set === undefined || !isFamily(text, process)) return `(${tests(text)})`;
+  const each = `every_${process.name}`;
+  return `[${each} in (${model.source.slice(process.set.span)}\n): (${tests(`${process.name}(${each})`)})]`;
+}
+
+function labelsOf({ labels }: Process): readonly string[] {
+  return [...new Set([...labels.map(({ name }) => name), "done"])];
+}
+
+function isFamily(text: string, { name, set }: Process): boolean {
+  return set !== undefined && text.trim() === name;
+}
+
+/** Returns the process if the whole text is `P` or `P(…)`. */
+function processIn(text: string, { processes }: Model): Process | undefined {
+  const [, name, inside = ""] = /^\s*([^\s()]+)\s*(?:\((.*)\))?\s*$/s.exec(text) ?? [];
+  let depth = 0;
+  // In `P(1).x + f(2)`, the last parenthesis does not close the first.
+  for (const character of inside) {
+    if (character === "(") depth += 1;
+    else if (character === ")" && --depth < 0) return undefined;
+  }
+  return processes.find((process) => process.name === name);
+}
+
+/** Returns an expression that is true where a run may stop: `done when` is true, or all processes are at `done`. */
+function terminationText({ processes, done, source }: Model): string {
+  const condition = done === undefined ? [] : [`(${source.slice(done.span)}\n)`];
+  const all = processes.map(({ name, set }) => {
+    if (set === undefined) return `${name} at done`;
+    return `(forall every_${name} in (${source.slice(set.span)}\n): ${name}(every_${name}) at done)`;
+  });
+  return [...condition, ...(all.length === 0 ? [] : [`(${all.join(" and ")})`])].join(" or ") || "false";
+}
