@@ -1,6 +1,6 @@
 /*
  * The trees of TLA+ modules and of configurations. They are plain data. Spans are offsets in the file table.
- * Parentheses leave no node. Proofs, USE and HIDE leave none either. No tree is higher than `MAX_NESTING`.
+ * Parentheses leave no node. Proofs, USE and HIDE leave none either. No tree is higher than `limits.levels`.
  */
 import type { Diagnostic } from "../../diagnostic.js";
 import type { Span } from "../../source.js";
@@ -161,10 +161,20 @@ export interface Algorithm {
   readonly untranslated: Diagnostic | undefined;
 }
 
+/** A header after the first module whose text does not parse. The error counts only if that module is needed. */
+export interface UnparsedModule {
+  readonly name: string;
+  readonly error: Diagnostic;
+}
+
 export interface ParsedModules {
   /** The modules at the top of the file, in order. Empty if there is an error. */
   readonly modules: readonly Module[];
+  readonly unparsed: readonly UnparsedModule[];
+  /** That of the first module. */
   readonly interned: Interned;
+  /** That of each of `modules`. TLC reads a later module of a file only if it is needed. */
+  readonly internedByModule: readonly Interned[];
   readonly algorithm: Algorithm | undefined;
   /** At most one error, and warnings. */
   readonly diagnostics: readonly Diagnostic[];

@@ -1,0 +1,39 @@
+import { type Diagnostic, type Extra, error } from "../../diagnostic.js";
+import { limits } from "../../limits.js";
+import type { Span } from "../../source.js";
+
+/** Ends parsing at the first error. Only `attempt` catches it. */
+export class Refusal extends Error {
+  constructor(readonly diagnostic: Diagnostic) {
+    super(diagnostic.message);
+  }
+}
+
+/** Returns the result of `parse`, or its refusal. */
+export function attempt<Result>(parse: () => Result): Result | Refusal {
+  try {
+    return parse();
+  } catch (thrown) {
+    if (thrown instanceof Refusal) return thrown;
+    throw thrown;
+  }
+}
+
+function refusal(code: string): (span: Span, message: string, extra?: Extra) => Refusal {
+  return ({ start, end }, message, extra) => new Refusal(error(code, { start, end }, message, extra));
+}
+
+export const syntaxError = refusal("E0851");
+export const precedenceError = refusal("E0852");
+export const configError = refusal("E0853");
+const limitError = refusal("E0854");
+
+export function tooDeep(span: Span, levels: number): Refusal {
+  const hint = "move parts of it into definitions, and write long conjunctions and disjunctions as bullet lists";
+  return limitError(span, `this is nested deeper than ${levels} levels`, { hint });
+}
+
+export function checkSize(text: string, start: number): void {
+  if (text.length <= limits.fileSize.value) return;
+  throw limitError({ start, end: start }, `this file is larger than ${limits.fileSize.value} bytes`);
+}
