@@ -95,10 +95,18 @@ export interface EmitTarget {
   readonly base: number;
 }
 
+/** The visited set compares narrower states in full. */
+export const MIN_KEYED_WORDS = 5;
+
 /** A compiled spec. Each worker writes its own module, with its own memory. */
 export interface CompiledModel extends MayBeHosted {
   /** 32-bit words per packed state. */
   readonly words: number;
+  /**
+   * If defined, this many 64-bit words at the start identify a state. Of several states with one key, the search keeps
+   * the first. Such a state has at least `MIN_KEYED_WORDS` words.
+   */
+  readonly keyWords64?: number | undefined;
   readonly transitions: number;
   readonly invariants: number;
   readonly reachables: number;

@@ -166,10 +166,10 @@ export class GraphBuilder {
 
   /** Returns an index with room for all states, or undefined if it does not fit. */
   #growIndex(): StateIndex | undefined {
-    const { words, states, workers, memory } = this.#retained;
+    const { words, keyWords64, states, workers, memory } = this.#retained;
     const known = this.#numbers instanceof StateIndex ? this.#numbers : undefined;
     const ends = [...(known?.shape.ends ?? []), states.length];
-    const shape = { words64: Math.ceil(words / 2), ends, batch: BRANCHES, workers };
+    const shape = { words64: Math.ceil(words / 2), keyWords64, ends, batch: BRANCHES, workers };
     const bytes = bytesOf(shape) - (known === undefined ? 0 : bytesOf(known.shape));
     if (bytes > memory.room) return undefined;
     try {
@@ -205,7 +205,7 @@ export class GraphBuilder {
   *#joinTargets(): TimeSliced<StateNumbering> {
     const { states, finished } = this.#retained;
     this.releaseNumbers();
-    const join = new StateJoin(states, this.arena);
+    const join = new StateJoin(states, this.arena, this.#retained.keyWords64);
     this.#numbers = join;
     for (let first = this.#expanded; first < finished; ) {
       const done = this.#enumerate(first, finished);

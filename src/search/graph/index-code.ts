@@ -38,6 +38,8 @@ const SLOT = 4;
 
 export interface StateIndexShape {
   readonly words64: number;
+  /** The first words, if only they identify a state. */
+  readonly keyWords64?: number | undefined;
   /** For each segment, the number of states up to its last one. All states are different. */
   readonly ends: readonly number[];
   /** The most states per lookup. */
@@ -48,6 +50,7 @@ export interface StateIndexShape {
 
 interface IndexPlan {
   readonly words64: number;
+  readonly keyWords64: number;
   readonly isShared: boolean;
   /** The number of the first state of the segment, and how many it has. */
   readonly first: number;
@@ -66,7 +69,8 @@ interface IndexPlan {
 }
 
 /** Returns the addresses that a worker uses for each segment. */
-export function plansOf({ words64, ends, batch, workers }: StateIndexShape, worker: number): readonly IndexPlan[] {
+export function plansOf(shape: StateIndexShape, worker: number): readonly IndexPlan[] {
+  const { words64, keyWords64 = words64, ends, batch, workers } = shape;
   const own = align(batch * (8 * words64 + 8) + CHUNK * HOME + 4);
   const wanted = FIRST_ADDRESS + worker * own;
   const found = wanted + batch * 8 * words64;
@@ -80,7 +84,8 @@ export function plansOf({ words64, ends, batch, workers }: StateIndexShape, work
     const table = end;
     const states = align(table + SLOT * slots);
     end = align(states + 8 * words64 * count);
-    return { ...common, first, count, slots, table, states, end, mask: 2 ** Math.ceil(Math.log2(count + 1)) - 1 };
+    const mask = 2 ** Math.ceil(Math.log2(count + 1)) - 1;
+    return { ...common, keyWords64, first, count, slots, table, states, end, mask };
   });
 }
 
@@ -125,7 +130,7 @@ function writeHomes(code: Code, state: Local, count: Local, plan: IndexPlan): vo
   code.i32(0).set(touched);
   code.get(count).elementAddress(HOME, homes).set(end);
   code.forStep(home, homes, end, HOME, () => {
-    hash(code, state, words64);
+    hash(code, state, plan.keyWords64);
     code.tee(hashed).i64(32).op("i64.shr_u").i64(slots).op("i64.mul").i64(32).op("i64.shr_u", "i32.wrap_i64");
     code.i32(2).op("i32.shl").i32(table).op("i32.add").set(slot);
     code.get(home).get(hashed).op("i32.wrap_i64").i32(~mask).op("i32.and").memory("i32.store");
@@ -267,7 +272,7 @@ function writeCompare(code: Code, { wanted, home, other, missing }: Compared, pl
       code.add(missing, 1).br(done);
     });
     stateOf(code, entry, plan).set(state);
-    sameWords(code, inMemory(code, state), inMemory(code, wanted), plan.words64);
+    sameWords(code, inMemory(code, state), inMemory(code, wanted), plan.keyWords64);
     code.if("none", () => {
       code.get(entry).i32(plan.mask).op("i32.and").i32(plan.first).op("i32.add").tee(entry);
       code.i32(plan.next).memory("i32.load").op("i32.gt_u");

@@ -35,15 +35,18 @@ export class StateJoin implements StateNumbering {
   readonly #states: Rows;
   /** 32-bit words per state. */
   readonly #size: number;
+  /** The first words, which identify a state. */
+  readonly #keySize: number;
   readonly #partitions: readonly Partition[];
   #found = new Uint32Array();
   /** The words of all states, for `copyStates`. */
   readonly #words: Numbers;
 
-  constructor(states: Rows, within: Arena) {
+  constructor(states: Rows, within: Arena, keyWords64 = states.width / 8) {
     this.arena = new Arena(within);
     this.#states = states;
     this.#size = states.width / 4;
+    this.#keySize = 2 * keyWords64;
     this.#words = new Numbers(this.arena);
     const pages = (4 * states.length * (this.#size + 1 + SLOTS_PER_STATE)) / PAGE_BYTES;
     this.#partitions = Array.from({ length: Math.ceil(Math.sqrt(pages)) }, () => {
@@ -126,8 +129,8 @@ export class StateJoin implements StateNumbering {
         const entry = table.at(slot);
         if (entry === 0) throw new Error("internal error: a state that was not found before");
         let word = 0;
-        while (word < size && rows.at(entry - size + word) === requests.at(at + word)) word++;
-        if (word < size) continue;
+        while (word < this.#keySize && rows.at(entry - size + word) === requests.at(at + word)) word++;
+        if (word < this.#keySize) continue;
         answers.push(rows.at(entry));
         break;
       }
@@ -140,7 +143,7 @@ export class StateJoin implements StateNumbering {
 
   #partitionOf(words: Int32Array, at: number): Partition {
     let hash = 0;
-    for (let word = 0; word < this.#size; word++) hash = mix(hash, words[at + word] ?? 0);
+    for (let word = 0; word < this.#keySize; word++) hash = mix(hash, words[at + word] ?? 0);
     const partition = this.#partitions[scale(hash, this.#partitions.length)];
     if (partition === undefined) throw new Error("internal error: no such partition");
     return partition;
@@ -149,7 +152,7 @@ export class StateJoin implements StateNumbering {
   /** This hash has another seed than the one that selects the partition. */
   #homeOf(list: Numbers, at: number, table: Numbers): number {
     let hash = 0x3c6ef372;
-    for (let word = 0; word < this.#size; word++) hash = mix(hash, list.at(at + word));
+    for (let word = 0; word < this.#keySize; word++) hash = mix(hash, list.at(at + word));
     return scale(hash, table.length);
   }
 }

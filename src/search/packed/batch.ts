@@ -12,6 +12,9 @@ import type { Workers } from "./workers.js";
 /** Milliseconds that a batch should take at most, so that the caller can act between two batches. */
 const MAX_DURATION = 100;
 
+/** States in the first batch of hosted code. A single one may take long, and an event makes a batch run twice. */
+const FIRST_HOSTED_BATCH = 16;
+
 /** The level from which narrow ones are searched together, and the most states of such a batch. */
 const MIN_NARROW_DEPTH = 8;
 const MAX_NARROW_BATCH = 1 << 12;
@@ -40,7 +43,8 @@ export class BatchSearch {
     this.#slowPath = slowPath;
     this.#resolver = new DuplicateResolver(context, slowPath, relieveMemory);
     this.#narrow = new NarrowLevels(context, slowPath);
-    this.#size = context.workers.plan.batch;
+    const { batch, isHosted } = context.workers.plan;
+    this.#size = isHosted ? Math.min(batch, FIRST_HOSTED_BATCH) : batch;
   }
 
   /** Searches one batch of the states from `first` up to `end`. Returns the number of the first state after it. */
@@ -185,7 +189,9 @@ export class BatchSearch {
   }
 
   #limitDuration(count: number, duration: number): void {
-    if (duration > MAX_DURATION) this.#size = Math.max(1, Math.floor((count * MAX_DURATION) / duration));
+    const affordable = Math.max(1, Math.floor((count * MAX_DURATION) / duration));
+    if (duration > MAX_DURATION) this.#size = affordable;
+    else if (this.#context.workers.plan.isHosted) this.#size = Math.min(this.#size, affordable);
   }
 
   /**

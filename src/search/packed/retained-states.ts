@@ -8,6 +8,8 @@ import type { Rows } from "../storage/row-file.js";
 export interface RetainedStates {
   /** 32-bit words of a packed state. */
   readonly words: number;
+  /** See `CompiledModel`. */
+  readonly keyWords64?: number | undefined;
   /** Packed states by number, in whole 64-bit words. */
   readonly states: Rows;
   /** For each state, a byte that is not zero if the state violates a constraint. */

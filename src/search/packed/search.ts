@@ -174,6 +174,7 @@ export class PackedSearch {
     const finished = end === "exhausted" ? this.found : this.#foundStates.positionAfter(this.counters.expanded);
     return {
       words: this.#workers.plan.words,
+      keyWords64: this.#model.keyWords64,
       states,
       excluded,
       initial,

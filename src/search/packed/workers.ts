@@ -55,11 +55,11 @@ export class Workers {
     { workers, shards, sizes, memory, threads }: WorkersOptions,
     onVerdict: VerdictListener,
   ) {
-    const { words, transitions, constraints, invariants, reachables, hasSleepSets } = model;
+    const { words, keyWords64, transitions, constraints, invariants, reachables, hasSleepSets, isHosted } = model;
     const hasPredicates = invariants + reachables + constraints > 0;
     const isShared = workers > 1;
     const needs = { words, transitions, constraints, hasPredicates, hasSleepSets, isProfiled: model.isProfiled };
-    this.plan = planOf({ ...needs, workers, shards, memory, sizes });
+    this.plan = planOf({ ...needs, keyWords64, isHosted, workers, shards, memory, sizes });
     const { plan } = this;
     const code = workerCode(model, plan, plan.end);
     // The workers' codes differ only in addresses, so all need equally much memory.
@@ -67,7 +67,7 @@ export class Workers {
     const end = plan.end + workers * size;
     this.heapStart = code.hasHeap ? end : undefined;
     this.#memory = createMemory({ end, hasHeap: code.hasHeap }, isShared);
-    const shardPlan: ShardPlan = { words64: plan.words64, maxBytes: 0, isShared };
+    const shardPlan: ShardPlan = { words64: plan.words64, keyWords64, maxBytes: 0, isShared };
     const memories = Array.from({ length: shards }, () => Shard.memory(shardPlan));
     const setup = { plan, shardPlan, memory: this.#memory, shards: memories };
     this.area = code.area;

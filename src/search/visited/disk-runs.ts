@@ -92,7 +92,7 @@ export class Runs {
     return this.#runs.some((run) =>
       run.ranges.some(({ least, greatest }, block) => {
         if (hash < least || hash > greatest) return false;
-        return isAmong(wanted, this.#shard.packed(0, this.#read(run, block, block + 1)));
+        return isAmong(wanted, this.#shard.packed(0, this.#read(run, block, block + 1)), 2 * this.#shard.keyWords64);
       }),
     );
   }
@@ -194,13 +194,13 @@ function isNoted(notes: Uint8Array, { least, greatest }: Range): boolean {
   return false;
 }
 
-function isAmong(state: Uint8Array, states: Uint8Array): boolean {
+function isAmong(state: Uint8Array, states: Uint8Array, keyWords: number): boolean {
   const wanted = new Uint32Array(state.buffer, state.byteOffset, state.length / 4);
   const words = new Uint32Array(states.buffer, states.byteOffset, states.length / 4);
   for (let at = 0; at < words.length; at += wanted.length) {
     let same = 0;
-    while (same < wanted.length && words[at + same] === wanted[same]) same += 1;
-    if (same === wanted.length) return true;
+    while (same < keyWords && words[at + same] === wanted[same]) same += 1;
+    if (same === keyWords) return true;
   }
   return false;
 }

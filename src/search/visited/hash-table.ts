@@ -51,8 +51,9 @@ export interface Slots {
   copy(to: Local, from: Local): void;
 }
 
-export function slotsOf(code: Code, words64: number): Slots {
-  return isInline(words64) ? inlineSlots(code, words64) : taggedSlots(code, words64);
+/** @param keyWords64 the words that identify a state. They are all of an inline one. */
+export function slotsOf(code: Code, words64: number, keyWords64 = words64): Slots {
+  return isInline(words64) ? inlineSlots(code, words64) : taggedSlots(code, words64, keyWords64);
 }
 
 /** Returns the emitters that all slots share. `width`: 64-bit words per slot. */
@@ -152,7 +153,7 @@ function inlineSlots(code: Code, words64: number): Slots {
   };
 }
 
-function taggedSlots(code: Code, words64: number): Slots {
+function taggedSlots(code: Code, words64: number, keyWords64: number): Slots {
   const [state, tag, stored, maybe, slot] = code.locals("i32", "i64", "i32", "i32", "i32");
   const find = (from: Local): Code => addressInStore(code.get(from).memory("i32.load").i32(1).op("i32.sub"), words64);
   const plain = sharedEmitters(code, 1);
@@ -169,7 +170,7 @@ function taggedSlots(code: Code, words64: number): Slots {
         plain.toSlot(bucket).set(slot);
         plain.isFree(slot).brIf(done);
         find(slot).set(stored);
-        sameWords(code, inMemory(code, stored), inMemory(code, state), words64).brIf(done);
+        sameWords(code, inMemory(code, stored), inMemory(code, state), keyWords64).brIf(done);
         code.get(maybe).get(maybe).i32(1).op("i32.sub", "i32.and").set(maybe);
       });
       return code.get(maybe);

@@ -21,9 +21,9 @@ export interface Calls {
 
 const kernels = new Map<string, Uint8Array<ArrayBuffer>>();
 
-export function instantiateKernel(words64: number, isShared: boolean, memory: Memory): Calls {
-  const key = `${words64} ${isShared}`;
-  const code = kernels.get(key) ?? writeKernel(words64, isShared);
+export function instantiateKernel(words64: number, isShared: boolean, memory: Memory, keyWords64 = words64): Calls {
+  const key = `${words64} ${keyWords64} ${isShared}`;
+  const code = kernels.get(key) ?? writeKernel(words64, isShared, keyWords64);
   kernels.set(key, code);
   const instance = new Instance(code, memory);
   return {
@@ -39,10 +39,10 @@ export function instantiateKernel(words64: number, isShared: boolean, memory: Me
   };
 }
 
-export function writeKernel(words64: number, isShared: boolean): Uint8Array<ArrayBuffer> {
+export function writeKernel(words64: number, isShared: boolean, keyWords64 = words64): Uint8Array<ArrayBuffer> {
   const module = new Module({ module: "env", name: "memory", minimum: 1, maximum: MAX_PAGES, shared: isShared });
-  writeLookUps(module, words64);
+  writeLookUps(module, words64, keyWords64);
   writeGrowth(module, words64);
-  writeDrain(module, words64);
+  writeDrain(module, words64, keyWords64);
   return module.encode();
 }

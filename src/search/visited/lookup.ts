@@ -28,22 +28,23 @@ import { BATCH, CHUNK, cell, load, loadLocal, PROBES, store } from "./memory-map
  *   unmarked(count)  moves the records of unmarked states to the start of the batch area; all `count` states must be in
  *                    the table
  */
-export function writeLookUps(module: Module, words64: number): void {
+export function writeLookUps(module: Module, words64: number, keyWords64: number): void {
   const state = 8 * words64;
   const record = state + 8;
-  const prefetch = writePrefetch(module, words64);
+  const prefetch = writePrefetch(module, words64, keyWords64);
+  const slots = (code: Code): Slots => slotsOf(code, words64, keyWords64);
   const write = (name: string, stride: number, lookUp: LookUp): void =>
     writeBatch(module, prefetch, { name, stride, lookUp });
-  write("probe", record, (code, wanted) => addStates(code, words64, wanted, record));
-  write("add", state, (code, wanted) => addStates(code, words64, wanted, undefined));
+  write("probe", record, (code, wanted) => addStates(code, slots(code), wanted, words64));
+  write("add", state, (code, wanted) => addStates(code, slots(code), wanted, undefined));
   write("mark", state, (code, wanted) =>
-    findStates(code, words64, wanted, {
+    findStates(code, slots(code), wanted, {
       known: (slot) => slot !== undefined && setMark(code, slot, words64),
       missing: () => {},
     }),
   );
   write("unmarked", record, (code, wanted) =>
-    findStates(code, words64, wanted, {
+    findStates(code, slots(code), wanted, {
       known(slot) {
         if (slot === undefined) keepRecord(code, wanted, words64);
         else isUnmarked(code, slot, words64).if("none", () => keepRecord(code, wanted, words64));
@@ -76,7 +77,7 @@ const UNROLLED = 8;
 const CROWDED_LOAD = 0.5;
 
 /** Emits prefetch(at, end, stride), which writes the probes of the states from `at` up to `end`, at least one. */
-function writePrefetch(module: Module, words64: number): Callee {
+function writePrefetch(module: Module, words64: number, keyWords64: number): Callee {
   const defined = module.function({ parameters: ["i32", "i32", "i32"], results: [] });
   const { code } = defined;
   const [at, end, stride] = code.parameters;
@@ -84,7 +85,7 @@ function writePrefetch(module: Module, words64: number): Callee {
   const [probe, from, bucket, hashed, sum] = code.locals("i32", "i32", "i32", "i64", "i64");
   code.i32(PROBES).set(probe);
   code.loop("none", (again) => {
-    highHashOf(code, at, words64).set(hashed);
+    highHashOf(code, at, keyWords64).set(hashed);
     homeBucket(code.get(probe), hashed, table).tee(bucket).op("i64.extend_i32_u");
     if (!isInline(words64)) code.get(hashed).i64(HIGH_HALF).op("i64.and", "i64.or");
     code.memory("i64.store").add(probe, 8);
@@ -156,14 +157,14 @@ function writeBatch(module: Module, prefetch: Callee, { name, stride, lookUp }: 
   store(code, cell.count, () => code.get(fresh).i32(BATCH).op("i32.sub").i32(stride).op("i32.div_u"));
 }
 
-/** Adds new states. If `record` is given, keeps their records, which have that many bytes. */
-function addStates(code: Code, words64: number, wanted: Wanted, record: number | undefined): Each {
-  const slots = slotsOf(code, words64);
+/** Adds new states. If the number of their words is given, keeps their records. */
+function addStates(code: Code, slots: Slots, wanted: Wanted, words64: number | undefined): Each {
   const isNew = code.local("i32");
   const size = loadLocal(code, cell.size);
   /** Always writes the record, and keeps it only if the state is new: a mispredicted branch would take longer. */
   const addRecord = (): void => {
-    if (record !== undefined) {
+    if (words64 !== undefined) {
+      const record = 8 * words64 + 8;
       copyWords(code, wanted.fresh, wanted.state, words64 + 1);
       code.get(wanted.fresh).get(isNew).i32(record).op("i32.mul", "i32.add").set(wanted.fresh);
     }
@@ -191,8 +192,7 @@ interface LookUpCases {
   missing(): unknown;
 }
 
-function findStates(code: Code, words64: number, wanted: Wanted, { known, missing }: LookUpCases): Each {
-  const slots = slotsOf(code, words64);
+function findStates(code: Code, slots: Slots, wanted: Wanted, { known, missing }: LookUpCases): Each {
   const zero = (): unknown => load(code, cell.zero).if("none", () => known(undefined), missing);
   const others = (slot: Local): unknown => slots.isFree(slot).if("none", missing, () => known(slot));
   return { one: () => lookUpOne(code, wanted, slots, zero, others), end: () => {} };

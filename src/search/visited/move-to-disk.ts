@@ -15,10 +15,10 @@ import { BATCH, cell, loadLocal, NOTES, store } from "./memory-map.js";
  *                      and `greatest`; `count` is at least 1
  *   note(count)        notes the highest 16 bits of the hashes of `count` records
  */
-export function writeDrain(module: Module, words64: number): void {
+export function writeDrain(module: Module, words64: number, keyWords64: number): void {
   writeTake(module.function({ parameters: ["i32", "i32"], results: ["i32"] }, "take").code, words64);
-  writeRange(module.function({ parameters: ["i32"], results: [] }, "range").code, words64);
-  writeNote(module.function({ parameters: ["i32"], results: [] }, "note").code, words64);
+  writeRange(module.function({ parameters: ["i32"], results: [] }, "range").code, words64, keyWords64);
+  writeNote(module.function({ parameters: ["i32"], results: [] }, "note").code, words64, keyWords64);
 }
 
 function writeTake(code: Code<["i32", "i32"]>, words64: number): void {
@@ -57,10 +57,10 @@ function writeTake(code: Code<["i32", "i32"]>, words64: number): void {
   code.i32(8 * words64).op("i32.div_u");
 }
 
-function writeRange(code: Code<["i32"]>, words64: number): void {
+function writeRange(code: Code<["i32"]>, words64: number, keyWords64: number): void {
   const [least, greatest, high] = code.locals("i32", "i32", "i32");
   code.i32(-1).set(least).i32(0).set(greatest);
-  eachHash(code, words64, 8 * words64, (hashed) => {
+  eachHash(code, keyWords64, 8 * words64, (hashed) => {
     code.get(hashed).i64(32).op("i64.shr_u", "i32.wrap_i64").set(high);
     code.get(high).get(least).get(high).get(least).op("i32.lt_u", "select").set(least);
     code.get(high).get(greatest).get(high).get(greatest).op("i32.gt_u", "select").set(greatest);
@@ -69,10 +69,10 @@ function writeRange(code: Code<["i32"]>, words64: number): void {
   store(code, cell.greatest, () => code.get(greatest));
 }
 
-function writeNote(code: Code<["i32"]>, words64: number): void {
+function writeNote(code: Code<["i32"]>, words64: number, keyWords64: number): void {
   const bit = code.local("i32");
   const byte = code.local("i32");
-  eachHash(code, words64, 8 * words64 + 8, (hashed) => {
+  eachHash(code, keyWords64, 8 * words64 + 8, (hashed) => {
     code.get(hashed).i64(48).op("i64.shr_u", "i32.wrap_i64").tee(bit).i32(3).op("i32.shr_u").tee(byte);
     code.get(byte).memory("i32.load8_u", NOTES);
     code.i32(1).get(bit).i32(7).op("i32.and", "i32.shl", "i32.or").memory("i32.store8", NOTES);

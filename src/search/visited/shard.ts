@@ -18,6 +18,8 @@ import { PAGE, PAGES, ShardMemory } from "./shard-memory.js";
 
 export interface ShardPlan {
   readonly words64: number;
+  /** The first words, if only they identify a state. */
+  readonly keyWords64?: number | undefined;
   /** The most bytes that it may use. */
   readonly maxBytes: number;
   /** True if several threads use it, one at a time. */
@@ -54,13 +56,15 @@ export class Shard extends ShardMemory {
     return createTableMemory(initial, PAGES, isShared);
   }
 
+  readonly keyWords64: number;
   readonly #words64: number;
   readonly #call: Calls;
 
-  constructor({ words64, maxBytes, isShared }: ShardPlan, memory: Memory) {
+  constructor({ words64, keyWords64 = words64, maxBytes, isShared }: ShardPlan, memory: Memory) {
     super(memory, maxBytes);
     this.#words64 = words64;
-    this.#call = instantiateKernel(words64, isShared, memory);
+    this.keyWords64 = keyWords64;
+    this.#call = instantiateKernel(words64, isShared, memory, keyWords64);
     if (this.get(cell.buckets) === 0) this.#begin();
   }
 

@@ -87,7 +87,7 @@ function writeRoute(code: Code, plan: Plan, area: Area): void {
   code.i32(area.start).i32(area.stage).memory("i32.store", own.staged);
   code.forStep(record, area.stage, end, plan.record, () => {
     const load = inLocals(code, plan.words64, inMemory(code, record));
-    mixOf(code, load, plan.words64);
+    mixOf(code, load, plan.keyWords64);
     code.set(mix);
     outBufferOf(code, mix, plan, area).tee(room).memory("i32.load").tee(write);
     code.get(room).memory("i32.load", 4).op("i32.ge_u");
@@ -147,10 +147,11 @@ function outBufferOf(code: Code, mix: Local, { shards }: Plan, { start }: Area):
 }
 
 /** Pushes 0 if the state is in the front cache. Otherwise it pushes 1 and adds the state. */
-function isNotRecent(code: Code, load: Load, mix: Local, { words64, state: size }: Plan, area: Area): Code {
+function isNotRecent(code: Code, load: Load, mix: Local, plan: Plan, area: Area): Code {
+  const { words64, keyWords64, state: size } = plan;
   const recent = code.local("i32");
   highestOf(code.get(mix), Math.log2(area.frontStates)).elementAddress(size, area.front).set(recent);
-  differ(code, load, inMemory(code, recent), words64);
+  differ(code, load, inMemory(code, recent), keyWords64);
   storeWords(code, recent, load, words64);
   return code.release(recent);
 }

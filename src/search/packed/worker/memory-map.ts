@@ -100,6 +100,8 @@ const RECORD_BYTES = 1 << 25;
 
 export interface PlanOptions {
   readonly words: number;
+  /** See `CompiledModel`. */
+  readonly keyWords64?: number | undefined;
   readonly transitions: number;
   readonly constraints: number;
   /** True if there is a claim or constraint to evaluate. */
@@ -107,6 +109,8 @@ export interface PlanOptions {
   readonly hasSleepSets?: boolean | undefined;
   /** True if workers measure the time of each phase. */
   readonly isProfiled?: boolean | undefined;
+  /** True if an evaluator expands the states, which takes a hundred times as long as compiled code. */
+  readonly isHosted?: boolean | undefined;
   readonly workers: number;
   readonly shards: number;
   readonly sizes?: Sizes | undefined;
@@ -124,6 +128,7 @@ export interface Sizes {
 
 export interface Plan extends PlanOptions {
   readonly words64: number;
+  readonly keyWords64: number;
   /** Bytes of a state, and of a record. */
   readonly state: number;
   readonly record: number;
@@ -190,6 +195,7 @@ const MAX_BATCH_SHARED = 1 << 18;
 /** A memory limit does not make batches smaller than this. */
 const MIN_BATCH = 1 << 11;
 const WIDE = 1 << 12;
+const WIDE_IF_HOSTED = 1 << 8;
 const BATCH_BYTES = 1 << 22;
 
 /** Bytes that a batch takes with its successors, for each byte of its states, roughly. */
@@ -210,7 +216,7 @@ export function planOf(needs: PlanOptions): Plan {
   const { words, workers, shards, constraints, hasSleepSets = false } = needs;
   const words64 = Math.ceil(words / 2);
   const [state, record] = [8 * words64, 8 * words64 + 8];
-  const { sizes = { wide: WIDE, wave: workers === 1 ? MAX_BATCH_ALONE : MAX_BATCH_SHARED, records: RECORDS } } = needs;
+  const { sizes = { wave: workers === 1 ? MAX_BATCH_ALONE : MAX_BATCH_SHARED, records: RECORDS } } = needs;
   const { memory = Number.POSITIVE_INFINITY } = needs;
   const affordable = Math.max(MIN_BATCH, Math.floor((memory * BATCH_SHARE) / (BYTES_PER_STATE_BYTE * state)));
   const batch = Math.min(sizes.wave, Math.max(16, Math.floor(BATCH_BYTES / state)), affordable);
@@ -223,8 +229,9 @@ export function planOf(needs: PlanOptions): Plan {
   return {
     ...needs,
     ...{ words64, state, record, batch, blocks, records, shardRecords: room, positions, entry },
+    keyWords64: needs.keyWords64 ?? words64,
     bytes: BYTES_PER_STATE_BYTE * batch * state,
-    wide: sizes.wide ?? WIDE,
+    wide: sizes.wide ?? (needs.isHosted ? WIDE_IF_HOSTED : WIDE),
     states: address(batch * state),
     excluded: address(constraints > 0 ? batch : 0),
     sleepSets: address(hasSleepSets ? batch : 0),

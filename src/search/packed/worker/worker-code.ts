@@ -23,10 +23,10 @@ type Addresses = Omit<
   "initial" | "expand" | "members" | "checkState" | "checkedBits" | "mayTerminate" | "heap"
 >;
 
-function writeShardOf({ code }: DefinedFunction<["i32"]>, { words64, shards }: Plan): void {
+function writeShardOf({ code }: DefinedFunction<["i32"]>, { keyWords64, shards }: Plan): void {
   const [state] = code.parameters;
   const mix = code.local("i64");
-  mixOf(code, inMemory(code, state), words64);
+  mixOf(code, inMemory(code, state), keyWords64);
   partOf(code.set(mix), mix, shards);
 }
 
