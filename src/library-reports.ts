@@ -20,6 +20,7 @@ import { formatSimulation } from "./report/simulation.js";
 import { coloured, plain } from "./report/style.js";
 import { type Figure, figureOf } from "./report/titled-traces.js";
 import { formatTraceLines } from "./report/trace.js";
+import { inLanguage } from "./report/values.js";
 import type { Source } from "./source.js";
 
 /* The formatters that the package exports. Each returns what the command prints. */
@@ -90,20 +91,22 @@ function formatOf<Format extends string>({ format }: FormatOptions<Format>, know
  * @throws RangeError for another format, for a wrong column, or if there is no such trace
  */
 export function formatReport(result: CheckResult | SimulationResult, options: FormatReportOptions = {}): string {
-  const { model, source = model?.source, claims, why } = options;
-  warnAbout(options, [...TRACE_OPTIONS, "source", "claims", "why"]);
-  const display = { ...displayOf(options), source };
-  if ("runs" in result) {
-    const format = formatOf(options, ["text", "json", ...FIGURE_FORMATS]);
+  return inLanguage(result.language, () => {
+    const { model, source = model?.source, claims, why } = options;
+    warnAbout(options, [...TRACE_OPTIONS, "source", "claims", "why"]);
+    const display = { ...displayOf(options), source };
+    if ("runs" in result) {
+      const format = formatOf(options, ["text", "json", ...FIGURE_FORMATS]);
+      if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
+      return format === "json" ? formatSimulationJson(result, source) : formatSimulation(result, display);
+    }
+    const format = formatOf(options, ["text", "json", "itf", "mermaid", ...FIGURE_FORMATS]);
     if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
-    return format === "json" ? formatSimulationJson(result, source) : formatSimulation(result, display);
-  }
-  const format = formatOf(options, ["text", "json", "itf", "mermaid", ...FIGURE_FORMATS]);
-  if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
-  const report = formatResult(result, source, format, { ...display, why, ...selectionOf(model, claims) });
-  if (report === undefined) throw new RangeError("the result has no trace");
-  const growth = format === "text" && model !== undefined ? describeGrowth(result, model) : undefined;
-  return growth === undefined ? report : `${report}${growth}\n`;
+    const report = formatResult(result, source, format, { ...display, why, ...selectionOf(model, claims) });
+    if (report === undefined) throw new RangeError("the result has no trace");
+    const growth = format === "text" && model !== undefined ? describeGrowth(result, model) : undefined;
+    return growth === undefined ? report : `${report}${growth}\n`;
+  });
 }
 
 /**
@@ -112,18 +115,20 @@ export function formatReport(result: CheckResult | SimulationResult, options: Fo
  * @throws RangeError for another format, or for a wrong column
  */
 export function formatTrace(trace: Trace, options: FormatTraceOptions = {}): string {
-  warnAbout(options, TRACE_OPTIONS);
-  const titled = { title: "trace", trace };
-  const format = formatOf(options, ["text", "itf", "mermaid", ...FIGURE_FORMATS]);
-  if (isFigureFormat(format)) return formatAsFigure({ trace }, format, options);
-  switch (format) {
-    case "text":
-      return `${formatTraceLines(trace, displayOf(options)).join("\n")}\n`;
-    case "itf":
-      return formatItf(titled, "");
-    case "mermaid":
-      return formatMermaid(titled);
-  }
+  return inLanguage(trace.language, () => {
+    warnAbout(options, TRACE_OPTIONS);
+    const titled = { title: "trace", trace };
+    const format = formatOf(options, ["text", "itf", "mermaid", ...FIGURE_FORMATS]);
+    if (isFigureFormat(format)) return formatAsFigure({ trace }, format, options);
+    switch (format) {
+      case "text":
+        return `${formatTraceLines(trace, displayOf(options)).join("\n")}\n`;
+      case "itf":
+        return formatItf(titled, "");
+      case "mermaid":
+        return formatMermaid(titled);
+    }
+  });
 }
 
 /** Formats errors and warnings with excerpts of their `source`. The text is empty if there are none. */

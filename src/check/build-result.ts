@@ -1,4 +1,5 @@
 import type { Engine } from "../engine/engine.js";
+import { languageMember } from "../engine/outline.js";
 import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
 import { present } from "../values/value.js";
@@ -71,6 +72,7 @@ function hasNoInitialState<S>({ counters: { end, states, outside }, verdicts }: 
 /** Returns the members of a result that identify the model. */
 export function headOf<S>({ model, constants }: Engine<S>) {
   return {
+    ...languageMember(model),
     spec: model.name,
     file: model.source.name,
     // A model that consists of constants from outside has no name.

@@ -1,4 +1,5 @@
 import type { Engine } from "../engine/engine.js";
+import { languageMember } from "../engine/outline.js";
 import type { ClaimResult, FaultResult, Trace, TraceState } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import type { TimeSliced } from "../engine/time-slices.js";
@@ -65,7 +66,12 @@ function* replay<S>(engine: Engine<S>, { start, draws, ending }: WalkSummary, se
     yield undefined;
   }
   const omitted = draws - path.length;
-  const trace: Trace = { states, variables: engine.variables, ...(omitted > 0 && { omitted }) };
+  const trace: Trace = {
+    ...languageMember(engine.model),
+    states,
+    variables: engine.variables,
+    ...(omitted > 0 && { omitted }),
+  };
   return { path, verdicts, trace };
 }
 

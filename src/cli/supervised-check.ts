@@ -1,4 +1,5 @@
 import { selectClaims } from "../check/select-claims.js";
+import { languageMember } from "../engine/outline.js";
 import type { CheckOptions, Checkpoint, CheckResult, ClaimResult, Model, Progress } from "../index.js";
 import { checkWithin, type Resources } from "../node/resource-limits.js";
 import { send, type Termination, termination } from "./supervisor-messages.js";
@@ -34,6 +35,7 @@ function undecidedResult(
   const deadlock = { ...open, kind: "deadlock", name: "deadlock", doc: undefined, span: undefined } as const;
   const { states = 0, steps = 0, depth = 0, queue = 0 } = progress ?? {};
   return {
+    ...languageMember(model),
     spec: model.name,
     file: model.source.name,
     model: model.chosen?.name || undefined,

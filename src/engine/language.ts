@@ -24,6 +24,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   compileInduction?(model: M, choices: InductionChoices): InductionCode;
   /** Missing if the language has no claims of the kinds `refines` and `step refines`. */
   readonly refinement?: Refinements<M>;
+  /** How a step is restricted, for advice: "a `when`". Default: "a guard". */
+  readonly guard?: string;
   /** Returns the findings that follow from the text alone. */
   findings?(model: M): readonly Finding[];
   /** Returns the variables and constants on which no claim depends. */

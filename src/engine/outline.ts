@@ -53,3 +53,8 @@ export function excerptOf(span: Span, { source }: Outline): string {
   const text = source.slice(span).replaceAll(/\s+/g, " ");
   return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
 }
+
+/** Returns the member `language` of a result or a trace. */
+export function languageMember({ language }: Outline): { readonly language?: Language["name"] } {
+  return language === undefined ? {} : { language: language.name };
+}

@@ -2,9 +2,12 @@ import type { ClaimKind } from "../claims.js";
 import type { Type } from "../model/ir/types.js";
 import type { Span } from "../source.js";
 import type { Count, Datum } from "../values/datum.js";
+import type { LanguageName } from "../values/notation.js";
+import type { Finding, UnplacedFinding } from "./finding.js";
 import type { Fault, Part } from "./transition-system.js";
 
 export type { FieldType, Type, VariantType } from "../model/ir/types.js";
+export type { Finding, LanguageName, UnplacedFinding };
 
 /* The result of a run, as plain data that survives JSON and msgpack. The API returns it, and report/ formats it. */
 
@@ -44,12 +47,11 @@ export interface EngineUsed {
   readonly interpreted?: readonly string[] | undefined;
 }
 
-/** `steps` is the language of `.steps` files, `tla` is TLA+. */
-export type LanguageName = "steps" | "tla";
-
 export type Status = "holds" | "fails" | "incomplete";
 
 export interface CheckResult {
+  /** Missing for a `.steps` spec. */
+  readonly language?: LanguageName;
   readonly spec: string;
   /** Name of the source, usually its path. */
   readonly file: string;
@@ -267,6 +269,7 @@ export type FailingOf<Kind extends string, Parts extends keyof FailingParts> = P
 };
 
 export interface Trace {
+  readonly language?: LanguageName;
   /** Starts in an initial state, or in any type-correct state if `arbitrary` is true. */
   readonly states: readonly TraceState[];
   readonly arbitrary?: boolean | undefined;
@@ -363,37 +366,3 @@ export interface MessageEvent {
   readonly key: Datum | undefined;
   readonly message: Datum;
 }
-
-export type Finding = UnplacedFinding & { readonly span: Span };
-
-export type UnplacedFinding =
-  /** `step changes nothing`: no step of the action or label changed the state. */
-  | { readonly kind: "step never taken" | "label never reached" | "step changes nothing"; readonly name: string }
-  /**
-   * `leads from nowhere`: the left side of a `~>` is never true. `needs no step`: the property would also be true if no
-   * step were ever taken.
-   */
-  | {
-      readonly kind: "left side never true" | "leads from nowhere" | "needs no step" | "always over an empty set";
-      readonly claim: string;
-      readonly text: string;
-    }
-  /** The claim would be true of any spec. */
-  | { readonly kind: "true of every behaviour"; readonly claim: string; readonly text: string }
-  | {
-      readonly kind: "no claim depends on";
-      readonly what: "variable" | "channel" | "constant";
-      readonly name: string;
-    }
-  /** No step of the `fairness` is ever enabled and changes the state. */
-  | { readonly kind: "fair to nothing"; readonly name: string }
-  /**
-   * A branch of a fair label or action changes nothing, so it cannot put off the other branches. `instead`: for a
-   * process, a `fairness` declaration that leaves the label out.
-   */
-  | { readonly kind: "fair branch only stutters"; readonly name: string; readonly instead: string | undefined }
-  /** Numbers are added over a set, which merges equal values. `instead`: an expression that adds each. */
-  | { readonly kind: "equal values add once"; readonly name: string; readonly instead: string }
-  /** No model of the spec names the claim; or the chosen model expects counts and names no claim. */
-  | { readonly kind: "no model checks" | "model checks no claim"; readonly name: string }
-  | { readonly kind: "cut off by a constraint"; readonly name: string; readonly outside: Count };

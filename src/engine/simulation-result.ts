@@ -1,7 +1,9 @@
 import type { Count } from "../values/datum.js";
-import type { ClaimResult, FaultResult, NamedValue, Trace } from "./result.js";
+import type { ClaimResult, FaultResult, LanguageName, NamedValue, Trace } from "./result.js";
 
 export interface SimulationResult {
+  /** Missing for a `.steps` spec. */
+  readonly language?: LanguageName;
   readonly spec: string;
   readonly file: string;
   readonly model: string | undefined;

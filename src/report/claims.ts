@@ -1,6 +1,7 @@
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { formatWhen } from "./loop-fairness.js";
 import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
+import { groupBy } from "./plain-data.js";
 import { padToWidth, sanitize, widthOf } from "./printable-text.js";
 import type { Style } from "./style.js";
 
@@ -20,16 +21,29 @@ export function formatClaimName(claim: ClaimResult): string {
 
 /** Returns one line with name and status for each claim. If some were selected, the others are only counted. */
 export function formatClaimLines(result: CheckResult, selection: ClaimSelection, style: Style): string[] {
+  const claims = [...groupBy(result.claims, ({ kind, name }) => `${kind === "deadlock"} ${name}`).values()].map(worst);
   const selected = selection.isSelectedByName
-    ? result.claims.filter(({ status }) => status !== "not selected")
-    : result.claims;
+    ? claims.filter((claim) => claim.status !== "not selected" || isAllowedDeadlock(claim))
+    : claims;
   const column = Math.max(0, ...selected.map((claim) => widthOf(formatClaimName(claim))));
   const lines = selected.map((claim) => {
     const outcome = formatOutcome(claim, result.model, selection);
     return `  ${formatMark(claim, style)} ${padToWidth(formatClaimName(claim), column)}   ${outcome}`;
   });
-  const others = result.claims.length - selected.length;
+  const others = claims.length - selected.length;
   return others === 0 ? lines : [...lines, style.faint(`  – ${pluralize(others, "claim")} not selected`)];
+}
+
+const WORST_FIRST: readonly ClaimResult["status"][] = ["fails", "not checked yet", "undecided", "holds within"];
+
+/** Returns the part that decides a formula. A TLA+ property can have parts about states, steps and behaviours. */
+function worst(parts: readonly [ClaimResult, ...ClaimResult[]]): ClaimResult {
+  return WORST_FIRST.flatMap((status) => parts.filter((part) => part.status === status))[0] ?? parts[0];
+}
+
+/** True for the claim about deadlock, if the model turns it off. */
+export function isAllowedDeadlock({ kind, status }: ClaimResult): boolean {
+  return kind === "deadlock" && status === "not selected";
 }
 
 /** Returns a sign of one column for the status of a claim. */
@@ -64,6 +78,7 @@ export function formatOutcome(claim: ClaimResult, model: string | undefined, sel
     case "not checked yet":
       return claim.reason === undefined ? claim.status : `${claim.status}: ${sanitize(claim.reason)}`;
     case "not selected":
+      if (isAllowedDeadlock(claim)) return "not checked: the configuration has `CHECK_DEADLOCK FALSE`";
       if (selection.isSelectedByName || model === undefined) return "not checked: not selected";
       return `not checked: model ${sanitize(model)} does not name it`;
   }

@@ -22,7 +22,9 @@ const UNIT = { tag: "UNIT" };
  * @param file the path of the spec
  */
 export function formatItf({ title, trace }: TitledTrace, file: string): string {
-  const types = trace.variables.map(
+  // TLA+ has no types: a variable can have values of any form.
+  const typed = trace.language === "tla" ? [] : trace.variables;
+  const types = typed.map(
     ({ type }, slot) => type ?? typeOfValues(trace.states.map(({ values }) => values[slot] ?? null)),
   );
   const names = trace.variables.map(({ name }) => name);
@@ -32,7 +34,7 @@ export function formatItf({ title, trace }: TitledTrace, file: string): string {
     "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
     source: file,
     description: title,
-    varTypes,
+    ...(trace.language !== "tla" && { varTypes }),
   };
   const states = trace.states.map((state, index) => `    ${JSON.stringify(stateToItf(trace, types, state, index))}`);
   const loop = trace.loop === undefined ? "" : `\n  "loop": ${trace.loop.start},`;
@@ -56,7 +58,7 @@ function stateToItf({ variables }: Trace, types: readonly Type[], { step, values
   return { "#meta": meta, ...Object.fromEntries(entries) };
 }
 
-/** `type`: undefined if a saved run contains a value outside its type. */
+/** `type`: undefined in TLA+, and if a saved run contains a value outside its type. */
 function toItf(datum: Datum, type: Type | undefined): Itf {
   if (datum === null) return { tag: "None", value: UNIT };
   if (type?.kind === "option") return { tag: "Some", value: toItf(datum, type.of) };
@@ -65,6 +67,9 @@ function toItf(datum: Datum, type: Type | undefined): Itf {
   if ("string" in datum) return datum.string;
   if ("variant" in datum) return variantToItf(datum.variant, datum.arguments ?? [], type);
   const parts = type === undefined ? [] : componentsOf(type);
+  // Members that begin with `#` have a meaning in the format.
+  if ("record" in datum && datum.record.some(([name]) => name.startsWith("#")))
+    return { "#map": datum.record.map(([name, value]) => [name, toItf(value, undefined)]) };
   if ("record" in datum)
     return Object.fromEntries(datum.record.map(([name, value], at) => [name, toItf(value, parts[at])]));
   if ("tuple" in datum) return { "#tup": datum.tuple.map((value, at) => toItf(value, parts[at])) };

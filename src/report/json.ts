@@ -84,7 +84,7 @@ interface AlternativeJson extends Omit<OtherChoice, "values"> {
   readonly values: Values | undefined;
 }
 
-export interface TraceJson extends Omit<Trace, "states" | "variables"> {
+export interface TraceJson extends Omit<Trace, "language" | "states" | "variables"> {
   readonly variables: readonly Omit<TraceVariable, "type">[];
   readonly states: readonly StateJson[];
 }
@@ -164,7 +164,7 @@ function toChoicesJson({ states, ...choices }: Choices, trace: Trace): ChoicesJs
   return { ...choices, states: states.map((state) => ({ ...state, others: state.others.map(alternative) })) };
 }
 
-function toTraceJson(trace: Trace): TraceJson {
+function toTraceJson({ language: _, ...trace }: Trace): TraceJson {
   return {
     ...trace,
     variables: trace.variables.map(({ name, role, process }) => ({ name, role, process })),

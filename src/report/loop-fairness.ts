@@ -1,4 +1,5 @@
 import type { Loop, LoopFairness, Trace } from "../engine/result.js";
+import { advice } from "./advice.js";
 import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
@@ -25,7 +26,7 @@ export function formatFairnessLines({ fairness, back, start }: Loop, style: Styl
   const title = style.strong("Fair:");
   if (fairness.length === 0) {
     const may = back === undefined ? "stop for ever in any state" : "repeat this loop for ever";
-    return [`${title} no action or process is declared \`fair\`, so a behaviour may ${may}`];
+    return [`${title} ${advice().noFairness}, so a behaviour may ${may}`];
   }
   const where = back === undefined ? `in state ${start + 1}` : "in the loop";
   const lines = [

@@ -38,7 +38,12 @@ export function addressOf(message: Datum, end: End): Datum | undefined {
   return fieldsOf(message).find(([name, value]) => endNamedBy(name) === end && mayBeParticipant(value))?.[1];
 }
 
+/** True for a variant, and for a string, which TLA+ specs use in its place. */
+export function isName(value: Datum | undefined): boolean {
+  return hasForm(value, "variant") || hasForm(value, "string");
+}
+
 /** A record, a collection, a truth value and `none` are data. */
 export function mayBeParticipant(value: Datum): boolean {
-  return typeof value === "number" || hasForm(value, "variant") || hasForm(value, "tuple");
+  return typeof value === "number" || isName(value) || hasForm(value, "tuple");
 }

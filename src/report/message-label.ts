@@ -1,6 +1,15 @@
 import type { TraceStep } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
-import { addressOf, type End, endNamedBy, type Field, fieldsOf, isKindField, kindOf } from "./message-fields.js";
+import {
+  addressOf,
+  type End,
+  endNamedBy,
+  type Field,
+  fieldsOf,
+  isKindField,
+  isName,
+  kindOf,
+} from "./message-fields.js";
 import { hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { formatChoices, formatStep } from "./step.js";
@@ -46,7 +55,7 @@ function withoutPrefix(fields: readonly Field[], all: readonly Field[]): readonl
 
 /** Returns the field that says what the message is: one named `kind` or `type`, or else the only variant. */
 function findKind(fields: readonly Field[]): Field | undefined {
-  const variants = fields.filter(([, value]) => hasForm(value, "variant"));
+  const variants = fields.filter(([, value]) => isName(value));
   const named = variants.find(([name]) => isKindField(name));
   const others = variants.filter(([name]) => endNamedBy(name) === undefined);
   const [only] = others.length === 1 ? others : [];

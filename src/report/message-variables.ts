@@ -49,15 +49,17 @@ const MESSAGE_TYPE = /^(msg|message|packet|rpc|letter|envelope)s?$/;
 
 export function findMessageVariables(trace: Trace, moves: readonly Move[]): readonly MessageVariable[] {
   const candidates = trace.variables.flatMap(({ name, role, type }, slot) => {
-    const first = trace.states[0]?.values[slot] ?? null;
     const words = wordsOf(name);
     if (role !== "variable" || words.some((word) => HISTORY.test(word))) return [];
+    const depth = trace.language === "tla" ? depthOfBoxes(trace.states.map(({ values }) => values[slot] ?? null)) : 0;
+    const valueIn = (values: readonly Datum[] | undefined): Datum => asBoxes(values?.[slot] ?? null, depth);
+    const first = valueIn(trace.states[0]?.values);
     const isNamed = words.some((word) => BOX.test(word) || NETWORK.test(word));
     const isTyped = hasMessageType(type);
     const form = formOf(first, isTyped);
     if (form === undefined || !(isNamed || isTyped || mayHaveFields(type))) return [];
     const initial = findChanges(null, first, []);
-    const changes = moves.map(({ before, after }) => findChanges(before[slot] ?? null, after[slot] ?? null, []));
+    const changes = moves.map(({ before, after }) => findChanges(valueIn(before), valueIn(after), []));
     const variable = { slot, name, initial, changes };
     return holdsMessages(variable, form, isTyped, moves) ? [{ variable, isNamed }] : [];
   });
@@ -65,6 +67,28 @@ export function findMessageVariables(trace: Trace, moves: readonly Move[]): read
   for (const { variable } of candidates.sort((left, right) => Number(right.isNamed) - Number(left.isNamed)))
     if (!isRecordOfOthers(variable, found, moves)) found.push(variable);
   return found;
+}
+
+/** Returns the entries of a function. In TLA+, sequences and records are functions, too. */
+function entriesOf(value: Datum): readonly (readonly [Datum, Datum])[] {
+  if (hasForm(value, "seq")) return value.seq.map((item, at) => [at + 1, item]);
+  if (hasForm(value, "record")) return value.record.map(([name, item]) => [{ string: name }, item]);
+  return hasForm(value, "function") ? value.function : [];
+}
+
+/** Counts the outer levels at which the values of a TLA+ variable have fixed keys, each with a collection. */
+function depthOfBoxes(values: readonly Datum[]): number {
+  const all = values.map(entriesOf);
+  const keys = all.map((entries) => entries.map(([key]) => key));
+  const inner = all.flatMap((entries) => entries.map(([, item]) => item));
+  if (inner.length === 0 || !keys.every((each) => isEqual(each, keys[0]))) return 0;
+  const depth = depthOfBoxes(inner);
+  const isCollection = (item: Datum) => hasForm(item, "set") || hasForm(item, "seq") || hasForm(item, "function");
+  return depth > 0 || inner.every(isCollection) ? depth + 1 : 0;
+}
+
+function asBoxes(value: Datum, depth: number): Datum {
+  return depth === 0 ? value : { function: entriesOf(value).map(([key, item]) => [key, asBoxes(item, depth - 1)]) };
 }
 
 type Form = "set" | "seq" | "bag";
@@ -149,9 +173,21 @@ function isRecordOfOthers(variable: MessageVariable, others: readonly MessageVar
   });
 }
 
+/** A bag of TLA+ has only the messages in it as keys, and is `<<>>` if it is empty. Marks two such values as sparse. */
+function asBags(before: Datum, after: Datum): readonly [Datum, Datum] {
+  const isBag = (value: Datum) => hasForm(value, "function") || isEqual(value, { seq: [] });
+  if (!isBag(before) || !isBag(after)) return [before, after];
+  const [old, present] = [entriesOf(before), entriesOf(after)];
+  if (old.length === present.length && old.every(([key], at) => isEqual(key, present[at]?.[0]))) return [before, after];
+  return [
+    { function: old, sparse: true },
+    { function: present, sparse: true },
+  ];
+}
+
 /** Compares two values of a variable. `before` is null for a variable without messages. */
 function findChanges(earlier: Datum, later: Datum, keys: readonly Datum[]): Change[] {
-  const [before, after] = withSameKeys(earlier, later);
+  const [before, after] = withSameKeys(...asBags(earlier, later));
   if (!hasForm(after, "function")) return findElementChanges(elementsOf(before), elementsOf(after), keys);
   const old = hasForm(before, "function") ? before.function : [];
   const changes: Change[] = [];

@@ -5,6 +5,7 @@ import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatClaimBlock, formatHeadingLines } from "./text.js";
 import { formatTraceLines, type SourceDisplay } from "./trace.js";
+import { inLanguage } from "./values.js";
 import { listFailures } from "./verdict.js";
 
 /** True if the runs found no initial state, so that they checked nothing. */
@@ -14,28 +15,30 @@ export function hasNoInitialState({ status, endings, sample }: SimulationResult)
 
 /** Formats the report of `simulate`: the failures, or the last run if there are none. */
 export function formatSimulation(result: SimulationResult, options: SourceDisplay): string {
-  const { style } = options;
-  if (hasNoInitialState(result)) {
-    const why = "there is no initial state. `everystep check` lists the conditions that rule them all out.";
-    return joinBlocks([formatHeadingLines(result, style), [`${style.caution(style.strong("Incomplete"))}: ${why}`]]);
-  }
-  const failing = result.claims.filter(({ trace }) => trace !== undefined);
-  const blocks = [
-    formatHeadingLines(result, style),
-    ...result.faults.map((fault) => formatFaultLines(fault, options)),
-    ...failing.map((claim) => formatClaimBlock(claim, options)),
-  ];
-  if (blocks.length === 1 && result.sample !== undefined) {
-    const steps = pluralize(result.sample.states.length - 1, "step");
-    const title = result.sampleSteps === undefined ? "The last trace:" : `The first ${steps} of the last trace:`;
-    blocks.push([title, "", ...formatTraceLines(result.sample, options)]);
-  }
-  if (result.unchecked.length > 0) {
-    const claims = result.unchecked.map(({ kind, name }) => `  ${kind} ${sanitize(name)}`);
-    blocks.push(["Not checked, because only `everystep check` can decide them:", ...claims]);
-  }
-  blocks.push(formatVerdict(result, style));
-  return joinBlocks(blocks);
+  return inLanguage(result.language, () => {
+    const { style } = options;
+    if (hasNoInitialState(result)) {
+      const why = "there is no initial state. `everystep check` lists the conditions that rule them all out.";
+      return joinBlocks([formatHeadingLines(result, style), [`${style.caution(style.strong("Incomplete"))}: ${why}`]]);
+    }
+    const failing = result.claims.filter(({ trace }) => trace !== undefined);
+    const blocks = [
+      formatHeadingLines(result, style),
+      ...result.faults.map((fault) => formatFaultLines(fault, options)),
+      ...failing.map((claim) => formatClaimBlock(claim, options)),
+    ];
+    if (blocks.length === 1 && result.sample !== undefined) {
+      const steps = pluralize(result.sample.states.length - 1, "step");
+      const title = result.sampleSteps === undefined ? "The last trace:" : `The first ${steps} of the last trace:`;
+      blocks.push([title, "", ...formatTraceLines(result.sample, options)]);
+    }
+    if (result.unchecked.length > 0) {
+      const claims = result.unchecked.map(({ kind, name }) => `  ${kind} ${sanitize(name)}`);
+      blocks.push(["Not checked, because only `everystep check` can decide them:", ...claims]);
+    }
+    blocks.push(formatVerdict(result, style));
+    return joinBlocks(blocks);
+  });
 }
 
 /** Formats the verdict, and how to repeat the simulation. */

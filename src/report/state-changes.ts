@@ -1,12 +1,12 @@
 import type { Trace, TraceState, TraceStep } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
-import { sanitize, widthOf } from "./printable-text.js";
+import { widthOf } from "./printable-text.js";
 import { withSameKeys } from "./sparse-maps.js";
 import { partsOf, type StatePart } from "./state.js";
 import { formatStep, isShownByMessages } from "./step.js";
 import { plain } from "./style.js";
-import { formatDatum, formatKey } from "./values.js";
+import { currentNotation, formatDatum, formatField, formatKey } from "./values.js";
 
 type Before = Pick<TraceState, "values">;
 type After = Pick<TraceState, "values" | "step">;
@@ -67,8 +67,9 @@ function findInnerChanges(path: string, before: Datum, after: Datum): Change[] |
     return zip(before.function, after.function, ([key]) => `${path}[${formatKey(key)}]`);
   }
   if (hasForm(before, "record") && hasForm(after, "record")) {
-    if (before.record.length !== after.record.length) return undefined;
-    return zip(before.record, after.record, ([name]) => `${path}.${sanitize(name)}`);
+    const isRenamed = before.record.some(([name], at) => name !== after.record[at]?.[0]);
+    if (before.record.length !== after.record.length || isRenamed) return undefined;
+    return zip(before.record, after.record, ([name]) => path + formatField(name));
   }
   if (hasForm(before, "seq") && hasForm(after, "seq")) return findElementChange(path, before.seq, after.seq);
   return undefined;
@@ -129,7 +130,8 @@ function formatSetDifference(before: readonly Datum[], after: readonly Datum[]):
 function formatSeqDifference(before: readonly Datum[], after: readonly Datum[]): string | undefined {
   const hasPrefix = (whole: readonly Datum[], part: readonly Datum[]): boolean =>
     part.length > 0 && isSameDatum({ seq: whole.slice(0, part.length) }, { seq: part });
-  if (hasPrefix(after, before)) return `… ++ ${formatDatum({ seq: after.slice(before.length) })}`;
+  if (hasPrefix(after, before))
+    return `… ${currentNotation().concatenation} ${formatDatum({ seq: after.slice(before.length) })}`;
   if (hasPrefix(before, after)) return `cut to the first ${after.length} of ${before.length}`;
   const removed = before.length - after.length;
   if (removed > 0 && isSameDatum({ seq: before.slice(removed) }, { seq: after })) {

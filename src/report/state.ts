@@ -3,7 +3,7 @@ import type { Datum } from "../values/datum.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize, widthOf } from "./printable-text.js";
 import { isSparseMap, withSameKeys } from "./sparse-maps.js";
-import { formatDatum, formatKey } from "./values.js";
+import { currentLanguage, currentNotation, formatDatum, formatKey } from "./values.js";
 
 /*
  * A state in the terms of the language: `P(1), P(2) at Li0`, `P(1).unchecked = {2}`, `road[John] = [Plan(1)]`, `k = 1`.
@@ -85,8 +85,9 @@ export function formatFixedLines(trace: Trace, values: readonly Datum[], before 
     if (isSparseMap(value) || isSparseMap(old)) return [whole];
     if (!isNested && widthOf(whole.text) <= MAX_FUNCTION_WIDTH) return [whole];
     const olds = hasForm(old, "function") ? old.function : [];
-    return value.function.map(([key, each], at) =>
-      lineOf(`${name}[${formatKey(key)}] = ${formatDatum(each)}`, each, olds[at]?.[1]),
+    const oldAt = (key: Datum) => olds.find(([each]) => isSameDatum(each, key))?.[1];
+    return value.function.map(([key, each]) =>
+      lineOf(`${name}[${formatKey(key)}] = ${formatDatum(each)}`, each, oldAt(key)),
     );
   });
 }
@@ -114,32 +115,44 @@ const MAX_FUNCTION_WIDTH = 90;
 
 /**
  * Formats a value as an expression: `k = [1: true, 2: false]`. A long function has its most frequent value last, as in
- * `k = [3: true, _: false]`, and lists only the keys that have another value or have changed.
+ * `k = [3: true, _: false]`, and lists only the keys that have another value or have changed. TLA+ has no `_`.
  */
 export function formatValueLines(name: string, value: Datum, old = value): StateLine[] {
   const whole = { text: `${name} = ${formatDatum(value)}`, changed: !isSameDatum(value, old) };
   if (!hasForm(value, "function") || isSparseMap(value) || widthOf(whole.text) <= MAX_FUNCTION_WIDTH) return [whole];
+  if (currentLanguage() === "tla") {
+    const before = new Map(hasForm(old, "function") ? old.function.map(([key, each]) => [formatKey(key), each]) : []);
+    const lineOf = ([key, each]: readonly [Datum, Datum]): StateLine => ({
+      text: formatEntry(key, each),
+      changed: !isSameDatum(each, before.get(formatKey(key))),
+    });
+    return formatEntryLines(name, value.function.map(lineOf));
+  }
   const equal = [...groupBy(value.function, ([, each]) => formatDatum(each))];
   const [usual] = equal.reduce((best, each) => (each[1].length > best[1].length ? each : best));
   const earlier = withSameKeys(value, old)[1];
   const before = hasForm(earlier, "function") ? earlier.function : [];
   const shown = value.function.flatMap(([key, each], at) => {
     const changed = !isSameDatum(each, before[at]?.[1]);
-    return changed || formatDatum(each) !== usual
-      ? [{ text: `${formatDatum(key)}: ${formatDatum(each)}`, changed }]
-      : [];
+    return changed || formatDatum(each) !== usual ? [{ text: formatEntry(key, each), changed }] : [];
   });
   // `_` stands for at least two keys.
   if (value.function.length - shown.length < 2) return [whole];
   return formatEntryLines(name, [...shown, { text: `_: ${usual}`, changed: false }]);
 }
 
+function formatEntry(key: Datum, value: Datum): string {
+  const [, arrow] = currentNotation().entries;
+  return formatDatum(key) + arrow + formatDatum(value);
+}
+
 /** Lays out `name = [a: 1, b: 2]`. Entries share a line if they fit, and all or none of them changed. */
 function formatEntryLines(name: string, entries: readonly StateLine[]): StateLine[] {
-  const head = `${name} = [`;
+  const [open, , separator, close] = currentNotation().entries;
+  const head = `${name} = ${open}`;
   const lines: StateLine[] = [];
   for (const [at, { text, changed }] of entries.entries()) {
-    const entry = text + (at === entries.length - 1 ? "]" : ",");
+    const entry = text + (at === entries.length - 1 ? close : separator);
     const last = lines.at(-1);
     if (last?.changed === changed && widthOf(last.text + entry) < MAX_FUNCTION_WIDTH)
       lines[lines.length - 1] = { text: `${last.text} ${entry}`, changed };

@@ -1,5 +1,6 @@
 import { isRefinement } from "../claims.js";
 import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
+import { advice } from "./advice.js";
 import { formatBlockedLines } from "./blocked-steps.js";
 import { type ClaimSelection, formatClaimLines, formatClaimName } from "./claims.js";
 import { formatFailing, formatWhyLines, type LoopExplanation, positionOfParts } from "./explain-violation.js";
@@ -11,7 +12,7 @@ import { sanitize } from "./printable-text.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatTraceLines, type SourceDisplay, type TraceOptions } from "./trace.js";
-import { formatBrief } from "./values.js";
+import { formatBrief, inLanguage } from "./values.js";
 import { formatVerdictLines } from "./verdict.js";
 
 export interface ReportOptions extends ClaimSelection, SourceDisplay {
@@ -25,20 +26,22 @@ export interface ReportOptions extends ClaimSelection, SourceDisplay {
 
 /** Formats the report of `check`. Traces come first and the verdict last, because a terminal shows the end. */
 export function formatCheck(result: CheckResult, options: ReportOptions): string {
-  const { style } = options;
-  const blocks = [
-    formatHeadingLines(result, style),
-    ...result.faults.map((fault) => formatFaultLines(fault, options)),
-    ...result.claims.filter((claim) => isShown(claim, options)).map((claim) => formatClaimBlock(claim, options)),
-    formatSection("Findings", formatFindingLines(result, options.source, style), style),
-    formatSection("Claims", formatClaimLines(result, options, style), style),
-    [
-      ...formatVerdictLines(result, style),
-      ...formatStrictLines(result, options),
-      ...formatMissingNoReturnLines(result, options),
-    ],
-  ];
-  return joinBlocks(blocks);
+  return inLanguage(result.language, () => {
+    const { style } = options;
+    const blocks = [
+      formatHeadingLines(result, style),
+      ...result.faults.map((fault) => formatFaultLines(fault, options)),
+      ...result.claims.filter((claim) => isShown(claim, options)).map((claim) => formatClaimBlock(claim, options)),
+      formatSection("Findings", formatFindingLines(result, options.source, style), style),
+      formatSection("Claims", formatClaimLines(result, options, style), style),
+      [
+        ...formatVerdictLines(result, style),
+        ...formatStrictLines(result, options),
+        ...formatMissingNoReturnLines(result, options),
+      ],
+    ];
+    return joinBlocks(blocks);
+  });
 }
 
 function formatStrictLines({ status, findings, counts }: CheckResult, { strict, style }: ReportOptions): string[] {
@@ -114,6 +117,7 @@ export function formatClaimBlock(claim: ClaimResult, options: TraceOptions): str
     ...fair,
     ...deadlock,
     ...formatBlockedLines(claim.waits ?? [], style),
+    ...(claim.kind === "deadlock" ? advice().allowDeadlock : []),
     ...noReturn,
     ...induction,
   ];
@@ -150,7 +154,7 @@ function formatWhere({ kind, status, trace }: ClaimResult, states: number): stri
 }
 
 function formatDeadlock({ waits = [] }: ClaimResult, states: number, style: Style): string {
-  const why = `state ${states} has no enabled step, and no \`done when\` condition allows stopping there`;
+  const why = `state ${states} has no enabled step${advice().deadlock}`;
   return `${style.strong("Why:")} ${why}${waits.length === 0 ? "" : ":"}`;
 }
 

@@ -1,16 +1,47 @@
 import type { NamedValue } from "../engine/result.js";
 import type { Datum } from "../values/datum.js";
-import { briefText, datumText, keyText } from "../values/datum-text.js";
+import { isFieldName, type LanguageName, type Notation, notationOf } from "../values/notation.js";
 import { sanitize } from "./printable-text.js";
+
+/*
+ * Nearly every formatter prints values, so the language is a setting and no parameter. A command or a page shows one
+ * spec and sets it once. The functions that format a whole result or trace set it for the time of the call.
+ */
+
+let current: LanguageName = "steps";
+
+/** Sets the language in whose notation this thread formats values. */
+export function useLanguage(language: LanguageName = "steps"): void {
+  current = language;
+}
+
+/** Runs a synchronous formatter in a language. Undefined leaves the language as it is. */
+export function inLanguage<T>(language: LanguageName | undefined, format: () => T): T {
+  const outer = current;
+  current = language ?? outer;
+  try {
+    return format();
+  } finally {
+    current = outer;
+  }
+}
+
+export function currentLanguage(): LanguageName {
+  return current;
+}
+
+export function currentNotation(): Notation {
+  return notationOf(current);
+}
 
 /** Formats a value for printing: `{1, 2}`, `[1: true, 2: false]`, `Plan(1)`, `none`. */
 export function formatDatum(datum: Datum): string {
-  return sanitize(datumText(datum));
+  return sanitize(currentNotation().text(datum));
 }
 
 /** Formats a value in about `maxLength` characters: `{1, 2, … 4,094 more}`. */
 export function formatBrief(datum: Datum, maxLength: number): string {
-  return sanitize(briefText(datum, maxLength));
+  return sanitize(currentNotation().text(datum, maxLength));
 }
 
 /** Formats arguments: `(1, John)`; empty if there are none. */
@@ -20,7 +51,12 @@ export function formatArguments(values: readonly Datum[]): string {
 
 /** Formats a value between brackets: `1`, and `1, 2` for a pair. */
 export function formatKey(key: Datum): string {
-  return sanitize(keyText(key));
+  return sanitize(currentNotation().key(key));
+}
+
+/** Formats the access to a field: `.term`, or `["a b"]` for a key of a TLA+ record that is no name. */
+export function formatField(name: string): string {
+  return current === "steps" || isFieldName(name) ? `.${sanitize(name)}` : `[${formatKey({ string: name })}]`;
 }
 
 /**

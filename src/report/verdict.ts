@@ -1,6 +1,7 @@
 import type { CheckResult, ClaimResult, Cut, SymmetryUsed } from "../engine/result.js";
+import { advice } from "./advice.js";
 import { formatBlockedLines } from "./blocked-steps.js";
-import { formatClaimName } from "./claims.js";
+import { formatClaimName, isAllowedDeadlock } from "./claims.js";
 import { formatDuration, formatSize, formatTimeLimit, groupDigits, joinWords, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import { listFaults } from "./runtime-errors.js";
@@ -13,8 +14,10 @@ export function formatVerdictLines(result: CheckResult, style: Style): string[] 
     ...formatBlockedLines(result.noStart ?? [], style),
     formatBasis(result),
   ];
-  if (result.claims.every(({ kind }) => kind === "deadlock"))
-    lines.push("The check covers assertions, errors and deadlock. The spec has no other claim.");
+  if (result.claims.every(({ kind }) => kind === "deadlock")) {
+    const covered = result.claims.some(isAllowedDeadlock) ? "assertions and errors" : "assertions, errors and deadlock";
+    lines.push(`The check covers ${covered}. The ${advice().claimsOwner} has no other claim.`);
+  }
   const { refused } = result.engine;
   if (refused !== undefined) {
     lines.push(
@@ -95,12 +98,12 @@ export function listFailures({ claims, faults }: Pick<CheckResult, "claims" | "f
   const names = claims
     .filter(({ status }) => status === "fails")
     .map((claim) => (claim.kind === "deadlock" ? "deadlock" : formatClaimName(claim)));
-  return [...names, ...listFaults(faults)];
+  return [...new Set(names), ...listFaults(faults)];
 }
 
 /** `A and B are undecided` */
 function listWithStatus({ claims }: CheckResult, status: ClaimResult["status"]): string[] {
-  const names = claims.filter((claim) => claim.status === status).map(formatClaimName);
+  const names = [...new Set(claims.filter((claim) => claim.status === status).map(formatClaimName))];
   return names.length === 0 ? [] : [`${joinWords(names)} ${names.length === 1 ? "is" : "are"} ${status}`];
 }
 

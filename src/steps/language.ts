@@ -25,6 +25,7 @@ const steps: Language<Model> = {
     declaresFairness: ({ fairness }) => fairness.length > 0,
     isPlain: (model, refined: RefinedModel) => isPlain(refined, model),
   },
+  guard: "a `when`",
   findings: (model) => [
     ...findMergedSums(model),
     ...findStutteringBranches(model).map((each): Finding => ({ kind: "fair branch only stutters", ...each })),

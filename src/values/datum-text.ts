@@ -60,7 +60,7 @@ function write(datum: Datum, options: TextOptions): string {
 type Write<Item> = (item: Item, maxLength: number) => string;
 
 /** Writes all parts, each with its share of the room that is left. */
-function writeParts<Item>(items: readonly Item[], maxLength: number, write: Write<Item>): string {
+export function writeParts<Item>(items: readonly Item[], maxLength: number, write: Write<Item>): string {
   let remaining = maxLength;
   return items
     .map((item, at) => {
@@ -72,7 +72,12 @@ function writeParts<Item>(items: readonly Item[], maxLength: number, write: Writ
 }
 
 /** Writes the first element, as many others as there is room for, and the number of the rest. */
-function writeElements<Item>(items: readonly Item[], maxLength: number, write: Write<Item>): string {
+export function writeElements<Item>(
+  items: readonly Item[],
+  maxLength: number,
+  write: Write<Item>,
+  separator = ", ",
+): string {
   const texts: string[] = [];
   let remaining = maxLength;
   for (const item of items) {
@@ -82,7 +87,7 @@ function writeElements<Item>(items: readonly Item[], maxLength: number, write: W
       break;
     }
     texts.push(text);
-    remaining -= text.length + ", ".length;
+    remaining -= text.length + separator.length;
   }
-  return texts.join(", ");
+  return texts.join(separator);
 }

@@ -122,7 +122,7 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
   },
   liveness: { folders: ["engine", "search", "search/storage"] },
-  "check/outcome": { folders: [...outline, "search", "liveness"] },
+  "check/outcome": { folders: [...outline, "steps", "search", "liveness"] },
   "check/temporal": {
     folders: [
       ...outline,

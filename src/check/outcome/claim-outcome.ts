@@ -2,6 +2,7 @@ import type { Engine } from "../../engine/engine.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { ClaimResult, ClaimStatus } from "../../engine/result.js";
 import type { PathState } from "../../search/path.js";
+import { languageOf } from "../../steps/language.js";
 import { present } from "../../values/value.js";
 import { coverageOf, type Granted, grantHolds } from "./grant-holds.js";
 import type { SearchResult } from "./search-result.js";
@@ -144,5 +145,6 @@ export function howToDecide<S>(within: readonly string[], engine: Engine<S>, sea
     steps.flatMap(({ kind, name, from }) => (kind === "lose" ? [] : [kind === "label" ? `${name} at ${from}` : name])),
   );
   const examples = names.size === 0 ? "" : `, such as ${[...names].join(" and ")}`;
-  return `To decide it, write the bound of ${within.join(" and ")} as a \`when\` of the steps that leave it${examples}`;
+  const { guard = "a guard" } = languageOf(engine.model);
+  return `To decide it, write the bound of ${within.join(" and ")} as ${guard} of the steps that leave it${examples}`;
 }

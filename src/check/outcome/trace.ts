@@ -1,14 +1,15 @@
 import type { Engine } from "../../engine/engine.js";
-import type { FaultResult, Trace, TraceState, TraceStep } from "../../engine/result.js";
+import { languageMember } from "../../engine/outline.js";
+import type { FaultResult, LanguageName, Trace, TraceState, TraceStep } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { type PathState, stepTo } from "../../search/path.js";
 import type { During, FoundFault } from "../../search/verdicts.js";
-import { datumText } from "../../values/datum.js";
+import { notationOf } from "../../values/notation.js";
 
 /** Describes a path for people. Each step is run again to record its events. */
 export function traceOf<S>(engine: Engine<S>, path: readonly PathState<S>[]): Trace {
   const states = path.map((state, index) => traceStateOf(engine, state, path[index - 1]));
-  return { states, variables: engine.variables };
+  return { ...languageMember(engine.model), states, variables: engine.variables };
 }
 
 export function traceStateOf<S>(engine: Engine<S>, { state, branch }: PathState<S>, before?: PathState<S>): TraceState {
@@ -64,7 +65,7 @@ function describeDuring<S>(
     case "init":
       return "the initial values";
     case "step":
-      return step === undefined ? "a step" : describeStart(step);
+      return step === undefined ? "a step" : describeStart(step, model.language?.name);
     case "invariant":
       return `invariant ${model.claims[invariants[during.index] ?? -1]?.name}`;
     case "reachable":
@@ -79,8 +80,8 @@ function describeDuring<S>(
 }
 
 /** `Read(John)`, `P(2) at Li3`, `lose road[John]` */
-function describeStart(step: TraceStep): string {
-  return step.kind === "label" ? `${describeActor(step)} at ${step.from}` : describeActor(step);
+function describeStart(step: TraceStep, language: LanguageName | undefined): string {
+  return step.kind === "label" ? `${describeActor(step)} at ${step.from}` : describeActor(step, language);
 }
 
 /** `Read(John)`, `P(2): Li3 → Li4`, `lose road[John]` */
@@ -88,8 +89,8 @@ export function stepName(step: TraceStep): string {
   return step.kind === "label" ? `${describeActor(step)}: ${step.from} → ${step.to}` : describeActor(step);
 }
 
-function describeActor({ kind, name, arguments: values }: TraceStep): string {
-  const list = values.map(datumText).join(", ");
+function describeActor({ kind, name, arguments: values }: TraceStep, language?: LanguageName): string {
+  const list = values.map((value) => notationOf(language).text(value)).join(", ");
   if (kind === "lose") return list === "" ? `lose ${name}` : `lose ${name}[${list}]`;
   return list === "" ? name : `${name}(${list})`;
 }

@@ -1,0 +1,36 @@
+import type { Span } from "../source.js";
+import type { Count } from "../values/datum.js";
+
+export type Finding = UnplacedFinding & { readonly span: Span };
+
+export type UnplacedFinding =
+  /** `step changes nothing`: no step of the action or label changed the state. */
+  | { readonly kind: "step never taken" | "label never reached" | "step changes nothing"; readonly name: string }
+  /**
+   * `leads from nowhere`: the left side of a `~>` is never true. `needs no step`: the property would also be true if no
+   * step were ever taken.
+   */
+  | {
+      readonly kind: "left side never true" | "leads from nowhere" | "needs no step" | "always over an empty set";
+      readonly claim: string;
+      readonly text: string;
+    }
+  /** The claim would be true of any spec. */
+  | { readonly kind: "true of every behaviour"; readonly claim: string; readonly text: string }
+  | {
+      readonly kind: "no claim depends on";
+      readonly what: "variable" | "channel" | "constant";
+      readonly name: string;
+    }
+  /** No step of the `fairness` is ever enabled and changes the state. */
+  | { readonly kind: "fair to nothing"; readonly name: string }
+  /**
+   * A branch of a fair label or action changes nothing, so it cannot put off the other branches. `instead`: for a
+   * process, a `fairness` declaration that leaves the label out.
+   */
+  | { readonly kind: "fair branch only stutters"; readonly name: string; readonly instead: string | undefined }
+  /** Numbers are added over a set, which merges equal values. `instead`: an expression that adds each. */
+  | { readonly kind: "equal values add once"; readonly name: string; readonly instead: string }
+  /** No model of the spec names the claim; or the chosen model expects counts and names no claim. */
+  | { readonly kind: "no model checks" | "model checks no claim"; readonly name: string }
+  | { readonly kind: "cut off by a constraint"; readonly name: string; readonly outside: Count };

@@ -1,0 +1,32 @@
+import type { LanguageName } from "../engine/result.js";
+import { currentLanguage } from "./values.js";
+
+/** The parts of a report that name keywords of a language. */
+interface Advice {
+  /** Follows "state 4 has no enabled step". */
+  readonly deadlock: string;
+  /** Follows the steps that are blocked in a deadlock. */
+  readonly allowDeadlock: readonly string[];
+  readonly noFairness: string;
+  /** The text that lists the claims. */
+  readonly claimsOwner: string;
+}
+
+const ADVICE: Readonly<Record<LanguageName, Advice>> = {
+  steps: {
+    deadlock: ", and no `done when` condition allows stopping there",
+    allowDeadlock: [],
+    noFairness: "no action or process is declared `fair`",
+    claimsOwner: "spec",
+  },
+  tla: {
+    deadlock: "",
+    allowDeadlock: ["", "If a behaviour may end there, add `CHECK_DEADLOCK FALSE` to the configuration."],
+    noFairness: "the specification has no `WF_` or `SF_` condition",
+    claimsOwner: "configuration",
+  },
+};
+
+export function advice(): Advice {
+  return ADVICE[currentLanguage()];
+}
