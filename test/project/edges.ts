@@ -187,6 +187,8 @@ export const rows: Readonly<Record<string, Row>> = {
       "compile",
     ],
   },
+  "tla/values": { folders: ["values", "engine", ...compiled, "compiler/values"] },
+  "tla/library": { folders: ["tla/values"] },
   "tla/evaluate": { folders: ["texts", "engine", "tla/core", "tla/values", "tla/library"] },
   /** tla/core.ts */
   "tla/core": { folders: ["texts"] },

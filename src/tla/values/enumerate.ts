@@ -1,0 +1,242 @@
+import { apply, functionOf } from "./functions.js";
+import type { Heap } from "./heap.js";
+import { operand } from "./lazy-sets.js";
+import {
+  DIFFERENCE,
+  FILTERED,
+  FUNCTIONS,
+  HAS_LAZY,
+  INTEGERS,
+  INTERSECTION,
+  INTERVAL,
+  kindTag,
+  LAZY_FUNCTION,
+  MAX_SET_SIZE,
+  NATURALS,
+  PRODUCT,
+  SEQUENCES,
+  SET,
+  STRINGS,
+  SUBSETS,
+  TAG,
+  UNBOUNDED,
+  UNION,
+  type Value,
+} from "./nodes.js";
+import { expected, fromInteger } from "./scalars.js";
+import { contains } from "./set-operations.js";
+import { elementAt, elementsOf, merge, sizeOf, sortedSetOf } from "./sets.js";
+import { brief } from "./show.js";
+import { ValueError } from "./value-error.js";
+
+/** Returns false to end the enumeration. */
+type Visitor = (element: Value) => boolean;
+
+const MAX_FORCED = 1 << 20;
+
+/** Returns the header of a set. */
+export function requireSet(h: Heap, value: Value): number {
+  const header = h.header(value);
+  if (kindTag(header) !== SET) throw expected(h, "a set", value);
+  return header;
+}
+
+/** @throws ValueError if the value is no set */
+export function isEnumerable(h: Heap, set: Value): boolean {
+  return (requireSet(h, set) & UNBOUNDED) === 0;
+}
+
+/** True if the set is known to be infinite. A set such as `{n \in Nat : n < 3}` is neither this nor enumerable. */
+export function isInfinite(h: Heap, set: Value): boolean {
+  if (isEnumerable(h, set)) return false;
+  const first = operand(h, set, 0);
+  switch (h.header(set) & TAG) {
+    case NATURALS:
+    case INTEGERS:
+    case STRINGS:
+      return true;
+    case SUBSETS:
+      return isInfinite(h, first);
+    case SEQUENCES:
+      return isInhabited(h, first);
+    case FUNCTIONS:
+      return isInhabited(h, first) && isInfinite(h, operand(h, set, 1));
+    case PRODUCT:
+      return factorsOf(h, set).every((factor) => isInhabited(h, factor));
+    case UNION:
+      return isInfinite(h, first) || isInfinite(h, operand(h, set, 1));
+    case DIFFERENCE:
+      return isInfinite(h, first) && isEnumerable(h, operand(h, set, 1));
+    default:
+      return false;
+  }
+}
+
+function isInhabited(h: Heap, set: Value): boolean {
+  return isEnumerable(h, set) ? !forEach(h, set, () => false) : isInfinite(h, set);
+}
+
+/** Returns the range of each key in a set of functions with a finite domain. */
+function factorsOf(h: Heap, set: Value): Value[] {
+  const isProduct = (h.header(set) & TAG) === PRODUCT;
+  return Array.from({ length: sizeOf(h, operand(h, set, 0)) }, (_, i) => operand(h, set, isProduct ? 1 + i : 1));
+}
+
+/** Returns the canonical form of a value, or the value itself if it cannot be enumerated. */
+export function force(h: Heap, value: Value): Value {
+  const header = h.header(value);
+  if ((header & TAG) <= SET || header & UNBOUNDED) return value;
+  return h.forced.get(value) ?? build(h, value, header & TAG);
+}
+
+function build(h: Heap, lazy: Value, tag: number): Value {
+  let result: Value;
+  if (tag === LAZY_FUNCTION) {
+    const domain = force(h, operand(h, lazy, 0));
+    const values = elementsOf(h, domain).map((key) => apply(h, lazy, key));
+    result = functionOf(h, domain, values);
+  } else if (tag === UNION) {
+    result = merge(h, force(h, operand(h, lazy, 0)), force(h, operand(h, lazy, 1)));
+  } else {
+    const items: Value[] = [];
+    const isTooLarge = tag <= PRODUCT && count(h, lazy) > MAX_SET_SIZE;
+    if (isTooLarge || !forEach(h, lazy, (element) => items.push(element) <= MAX_SET_SIZE)) throw tooLarge(h, lazy);
+    result = sortedSetOf(h, items);
+  }
+  if (h.forced.size === MAX_FORCED) h.forced.clear();
+  h.forced.set(lazy, result);
+  return result;
+}
+
+function tooLarge(h: Heap, set: Value): ValueError {
+  return new ValueError(
+    "limit",
+    `the set ${brief(h, set)} has more than ${MAX_SET_SIZE.toLocaleString("en-US")} elements, too many to build`,
+    "Check the spec with smaller constants.",
+  );
+}
+
+function notEnumerable(h: Heap, set: Value): ValueError {
+  return new ValueError(
+    "limit",
+    `cannot enumerate ${brief(h, set)}, which ${isInfinite(h, set) ? "is" : "is built from"} an infinite set`,
+    "Use a finite set here, or replace the infinite one in the .cfg file, as in `CONSTANT Nat <- SmallNat`.",
+  );
+}
+
+/** Returns the explicit form of a finite set. */
+export function explicit(h: Heap, set: Value): Value {
+  if ((h.header(set) & TAG) === SET) return set;
+  if (!isEnumerable(h, set)) throw notEnumerable(h, set);
+  return force(h, set);
+}
+
+/** Visits the elements of a finite set in sorted order. Returns false if the visitor did. */
+export function forEach(h: Heap, set: Value, visit: Visitor): boolean {
+  const header = h.header(set);
+  if ((header & TAG) === SET) {
+    for (let i = 0, size = sizeOf(h, set); i < size; i++) if (!visit(elementAt(h, set, i))) return false;
+    return true;
+  }
+  if ((header & TAG) === INTERVAL) {
+    const high = operand(h, set, 1);
+    for (let n = operand(h, set, 0); n <= high; n++) if (!visit(fromInteger(h, n))) return false;
+    return true;
+  }
+  return forEachLazily(h, set, visit);
+}
+
+function forEachLazily(h: Heap, set: Value, visit: Visitor): boolean {
+  if (!isEnumerable(h, set)) throw notEnumerable(h, set);
+  const forced = h.forced.get(set);
+  if (forced !== undefined) return forEach(h, forced, visit);
+  const tag = h.header(set) & TAG;
+  const first = operand(h, set, 0);
+  switch (tag) {
+    case SUBSETS:
+      return forEachSubset(h, elementsOf(h, force(h, first)), visit);
+    case FUNCTIONS:
+    case PRODUCT:
+      return forEachFunction(h, first, factorsOf(h, set), visit);
+    case INTERSECTION:
+    case DIFFERENCE: {
+      const second = operand(h, set, 1);
+      return forEach(h, first, (element) => contains(h, second, element) !== (tag === INTERSECTION) || visit(element));
+    }
+    case FILTERED: {
+      const test = h.tests[operand(h, set, 1)] as Visitor;
+      return forEach(h, first, (element) => !test(element) || visit(element));
+    }
+    default:
+      return forEach(h, force(h, set), visit);
+  }
+}
+
+function forEachSubset(h: Heap, elements: readonly Value[], visit: Visitor): boolean {
+  for (let size = 0; size <= elements.length; size++) if (!forEachCombination(h, elements, size, visit)) return false;
+  return true;
+}
+
+/** Visits the sets of `size` of the sorted elements, in sorted order. */
+export function forEachCombination(h: Heap, elements: readonly Value[], size: number, visit: Visitor): boolean {
+  if (size < 0 || size > elements.length) return true;
+  const indices = Array.from({ length: size }, (_, i) => i);
+  const items = elements.slice(0, size);
+  for (;;) {
+    if (!visit(sortedSetOf(h, items, size))) return false;
+    let at = size - 1;
+    while (at >= 0 && indices[at] === elements.length - size + at) at--;
+    if (at < 0) return true;
+    for (let index = (indices[at] as number) + 1; at < size; at++, index++) {
+      indices[at] = index;
+      items[at] = elements[index] as Value;
+    }
+  }
+}
+
+/** The value of the last key varies fastest. */
+function forEachFunction(h: Heap, domain: Value, factors: readonly Value[], visit: Visitor): boolean {
+  const ranges = factors.map((factor) => force(h, factor));
+  if (ranges.includes(h.emptySet)) return true;
+  const indices = ranges.map(() => 0);
+  const values = ranges.map((range) => elementAt(h, range, 0));
+  for (;;) {
+    if (!visit(functionOf(h, domain, values))) return false;
+    for (let at = ranges.length - 1; ; at--) {
+      if (at < 0) return true;
+      const range = ranges[at] as Value;
+      const index = ((indices[at] as number) + 1) % sizeOf(h, range);
+      indices[at] = index;
+      values[at] = elementAt(h, range, index);
+      if (index > 0) break;
+    }
+  }
+}
+
+/** Returns the number of elements of a finite set. It may exceed the 32-bit integers. */
+export function cardinality(h: Heap, set: Value): number {
+  const header = h.header(set);
+  if ((header & (TAG | HAS_LAZY)) === SET) return sizeOf(h, set);
+  if (!isEnumerable(h, set)) throw notEnumerable(h, set);
+  return count(h, set, true);
+}
+
+/** @param isExact false if an upper bound will do for a set that contains infinite sets */
+function count(h: Heap, set: Value, isExact = false): number {
+  const header = h.header(set);
+  switch (header & TAG) {
+    case SET:
+      if (!isExact || (header & HAS_LAZY) === 0 || sizeOf(h, set) === 1) return sizeOf(h, set);
+      throw new ValueError("limit", `cannot count the elements of ${brief(h, set)}, as they contain infinite sets`);
+    case INTERVAL:
+      return operand(h, set, 1) - operand(h, set, 0) + 1;
+    case SUBSETS:
+      return 2 ** count(h, operand(h, set, 0), isExact);
+    case FUNCTIONS:
+      return count(h, operand(h, set, 1), isExact) ** count(h, operand(h, set, 0), isExact);
+    case PRODUCT:
+      return factorsOf(h, set).reduce((size, factor) => size * count(h, factor, isExact) || 0, 1);
+    default:
+      return count(h, force(h, set), isExact);
+  }
+}

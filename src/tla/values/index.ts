@@ -1,0 +1,52 @@
+export { fromDatum, toDatum } from "./datum.js";
+export { cardinality, explicit, force, forEach, forEachCombination, isEnumerable, isInfinite } from "./enumerate.js";
+export {
+  apply,
+  domainOf,
+  functionFrom,
+  functionOf,
+  indexOfKey,
+  lazyFunction,
+  replaceAt,
+  tupleDomain,
+  tupleLength,
+  tupleOf,
+  valueAt,
+  valuesOf,
+} from "./functions.js";
+export { Heap, type HeapSetup } from "./heap.js";
+export {
+  filtered,
+  functionSet,
+  integers,
+  interval,
+  naturals,
+  product,
+  recordSet,
+  sequences,
+  strings,
+  subsets,
+} from "./lazy-sets.js";
+export { FALSE, MAX_SET_SIZE, TRUE, UNSET, type Value } from "./nodes.js";
+export { compare, equal } from "./order.js";
+export { Permutation, permute, symmetryGroup } from "./permute.js";
+export {
+  describe,
+  expected,
+  fromBoolean,
+  fromInteger,
+  fromString,
+  isExplicit,
+  isStorable,
+  type Kind,
+  kindOf,
+  modelValue,
+  textOf,
+  toBoolean,
+  toInteger,
+  toText,
+} from "./scalars.js";
+export { contains, difference, intersection, isSubset, union, unionAll } from "./set-operations.js";
+export { elementAt, elementsOf, indexIn, setOf, sizeOf, sortedSetOf } from "./sets.js";
+export { brief, isRecord, show } from "./show.js";
+export { ValueError } from "./value-error.js";

@@ -1,0 +1,132 @@
+import type { Heap } from "./heap.js";
+import {
+  BODY,
+  FALSE,
+  HAS_LAZY,
+  HAS_MODEL,
+  INTEGER,
+  kindTag,
+  MODEL,
+  SET,
+  STRING,
+  TAG,
+  TRUE,
+  TYPE_SHIFT,
+  UNRANKED,
+  type Value,
+} from "./nodes.js";
+import { brief } from "./show.js";
+import { ValueError } from "./value-error.js";
+
+export type Kind = "boolean" | "integer" | "string" | "model" | "set" | "function";
+
+const KINDS: readonly Kind[] = ["model", "boolean", "integer", "string", "function", "set"];
+const MAX_CACHED_TEXTS = 1 << 18;
+
+export function kindOf(h: Heap, value: Value): Kind {
+  return KINDS[kindTag(h.header(value)) - 1] as Kind;
+}
+
+/** False for a lazy set or function. */
+export function isExplicit(h: Heap, value: Value): boolean {
+  return (h.header(value) & TAG) <= SET;
+}
+
+/** False if the value is lazy or contains a lazy one. The id of such a value does not identify it. */
+export function isStorable(h: Heap, value: Value): boolean {
+  return (h.header(value) & HAS_LAZY) === 0;
+}
+
+/** Names a value with its kind, for a message: `the integer 3`. */
+export function describe(h: Heap, value: Value): string {
+  const kind = kindOf(h, value);
+  const text = brief(h, value);
+  if (kind === "function") return `the ${text[0] === "<" ? "sequence" : text[0] === "[" ? "record" : kind} ${text}`;
+  return `the ${kind === "model" ? "model value" : kind === "boolean" ? "Boolean" : kind} ${text}`;
+}
+
+/** @param what with its article: `a set` */
+export function expected(h: Heap, what: string, found: Value): ValueError {
+  return new ValueError("type", `expected ${what}, but found ${describe(h, found)}`);
+}
+
+export function fromBoolean(truth: boolean): Value {
+  return truth ? TRUE : FALSE;
+}
+
+export function toBoolean(h: Heap, value: Value): boolean {
+  if (value === TRUE) return true;
+  if (value === FALSE) return false;
+  throw expected(h, "TRUE or FALSE", value);
+}
+
+export function fromInteger(h: Heap, n: number): Value {
+  return n >= -0x4000_0000 && n < 0x4000_0000 ? (n << 1) | 1 : boxed(h, n);
+}
+
+function boxed(h: Heap, n: number): Value {
+  if ((n | 0) !== n) {
+    const number = Number.isSafeInteger(n) ? `the number ${n}` : "the number";
+    throw new ValueError("overflow", `${number} is outside the 32-bit integers, -2147483648..2147483647`);
+  }
+  const at = h.begin(2);
+  h.words[at] = INTEGER;
+  h.words[at + 1] = n;
+  return h.finish(2);
+}
+
+export function toInteger(h: Heap, value: Value): number {
+  if (value & 1) return value >> 1;
+  if (h.header(value) !== INTEGER) throw expected(h, "an integer", value);
+  return h.word((value >> 1) + BODY);
+}
+
+export function fromString(h: Heap, text: string): Value {
+  let value = h.strings.get(text);
+  if (value === undefined) {
+    value = internText(h, STRING, text);
+    if (h.strings.size === MAX_CACHED_TEXTS) h.strings.clear();
+    h.strings.set(text, value);
+  }
+  return value;
+}
+
+/** A name such as `P_1` has the type `P`, and can be compared only with model values of that type or of none. */
+export function modelValue(h: Heap, name: string): Value {
+  const type = name.length > 2 && name[1] === "_" ? name.charCodeAt(0) : 0;
+  return internText(h, MODEL | HAS_MODEL | (type << TYPE_SHIFT), name);
+}
+
+function internText(h: Heap, header: number, text: string): Value {
+  const count = 3 + ((text.length + 1) >> 1);
+  const at = h.begin(count);
+  const { words } = h;
+  words[at] = header;
+  words[at + 1] = h.ranks.get(text) ?? UNRANKED;
+  words[at + 2] = text.length;
+  for (let i = 0; i < text.length; i += 2) {
+    words[at + 3 + (i >> 1)] = text.charCodeAt(i) | (i + 1 < text.length ? text.charCodeAt(i + 1) << 16 : 0);
+  }
+  return h.finish(count);
+}
+
+export function toText(h: Heap, value: Value): string {
+  if (h.header(value) !== STRING) throw expected(h, "a string", value);
+  return textOf(h, value);
+}
+
+/** Returns the text of a string or the name of a model value. */
+export function textOf(h: Heap, value: Value): string {
+  let text = h.texts.get(value);
+  if (text === undefined) {
+    const words = h.view(value);
+    const at = (value >> 1) + BODY + 1;
+    text = "";
+    for (let i = 0; i < (words[at] as number); i++) {
+      text += String.fromCharCode(((words[at + 1 + (i >> 1)] as number) >>> ((i & 1) << 4)) & 0xffff);
+    }
+    if (h.texts.size === MAX_CACHED_TEXTS) h.texts.clear();
+    h.texts.set(value, text);
+  }
+  return text;
+}

@@ -1,0 +1,16 @@
+import type { FaultKind } from "../../engine/transition-system.js";
+
+/** An error of the spec in an operation on values. The evaluator adds the place. */
+export class ValueError extends Error {
+  readonly hint?: string;
+
+  constructor(
+    readonly kind: FaultKind,
+    message: string,
+    hint?: string,
+  ) {
+    super(message);
+    this.name = "ValueError";
+    if (hint !== undefined) this.hint = hint;
+  }
+}
