@@ -2,7 +2,7 @@
 // reading some four hundred modules takes half of the time of `everystep check` on a small spec. The library (dist/index.js
 // and what it imports) stays as it is.
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join, resolve, sep } from "node:path";
 import { rolldown } from "rolldown";
 import { licences } from "./licences.mjs";
 
@@ -13,23 +13,31 @@ const external = ["msgpackr-extract"];
 export async function bundleCommand(cli, workshop) {
   const output = join(workshop, "cli");
   mkdirSync(output);
+  const tla = splitTla(dirname(cli));
   const modules = [
     ...(await bundle(
       [join(cli, "main.js"), join(cli, "command-thread.js")],
       { dir: output, chunkFileNames: "[name].js" },
       workshop,
     )),
-    ...(await bundle(join(cli, "../node/search-thread.js"), { dir: output, codeSplitting: false }, workshop)),
+    ...(await bundle(
+      join(cli, "../node/search-thread.js"),
+      { dir: output, chunkFileNames: "search-thread-[name].js" },
+      workshop,
+    )),
+    ...(await bundle(tla.entry, { file: join(output, "tla.cjs"), format: "cjs" }, workshop, [tla.leaveOutShared])),
     // One script of CommonJS, for which src/cli/bytecode-cache.ts keeps bytecode.
     ...(await bundle(
       join(cli, "command.js"),
       { file: join(output, "command.cjs"), format: "cjs", codeSplitting: false },
       workshop,
+      [tla.loadOnDemand],
     )),
     ...(await bundle(
       join(cli, "lsp/main.js"),
       { file: join(output, "language-server.cjs"), format: "cjs", codeSplitting: false },
       workshop,
+      [tla.loadOnDemand],
     )),
   ];
   for (const name of readdirSync(output)) {
@@ -39,6 +47,42 @@ export async function bundleCommand(cli, workshop) {
   writeFileSync(join(output, "LICENSES.txt"), licences(modules));
   rmSync(cli, { recursive: true });
   renameSync(output, cli);
+}
+
+/**
+ * Returns the plugins that keep TLA+ in a script of its own. That script takes all other modules from the one that loads
+ * it, so that both have the same classes. It must be bundled first, to find these modules.
+ */
+function splitTla(dist) {
+  const folder = join(dist, "tla") + sep;
+  const entry = join(folder, "index.js");
+  const shared = [];
+  const exported = [];
+  const nameOf = (path) => `shared:${shared.indexOf(path)}`;
+  const leaveOutShared = {
+    name: "leave-out-shared",
+    resolveId(name, importer) {
+      const path = importer && name.startsWith(".") ? resolve(dirname(importer), name) : undefined;
+      if (path === undefined || path.startsWith(folder)) return null;
+      if (!shared.includes(path)) shared.push(path);
+      return { id: nameOf(path), external: true };
+    },
+    generateBundle(_, chunks) {
+      exported.push(...Object.values(chunks).flatMap((chunk) => chunk.exports));
+    },
+  };
+  const loadOnDemand = {
+    name: "load-on-demand",
+    load(path) {
+      if (!path.startsWith(folder)) return null;
+      if (path !== entry) throw new Error(`only src/languages.ts may load TLA+, but the command imports ${path}`);
+      return `import { launch } from ${JSON.stringify(join(dist, "cli/bytecode-cache.js"))};
+        ${shared.map((each, at) => `import * as m${at} from ${JSON.stringify(each)};`).join("\n")}
+        const shared = { ${shared.map((each, at) => `"${nameOf(each)}": { ...m${at} }`)} };
+        export const { ${exported} } = launch(new URL("./tla.cjs", import.meta.url), shared);`;
+    },
+  };
+  return { entry, leaveOutShared, loadOnDemand };
 }
 
 /**
@@ -52,8 +96,8 @@ function escaped(script) {
 }
 
 /** Bundles a module with all that it imports; returns the paths of the modules in the bundle. */
-async function bundle(input, output, cwd) {
-  const made = await rolldown({ input, cwd, platform: "node", external, onLog: refuse });
+async function bundle(input, output, cwd, plugins = []) {
+  const made = await rolldown({ input, cwd, platform: "node", external, plugins, onLog: refuse });
   const { output: chunks } = await made.write({ format: "esm", ...output });
   await made.close();
   return chunks.flatMap((chunk) => Object.keys(chunk.modules ?? {}));

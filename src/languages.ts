@@ -4,3 +4,8 @@ import type { LanguageName } from "./engine/result.js";
 export function languageOfFile(path: string): LanguageName {
   return /\.(tla|cfg)$/i.test(path) ? "tla" : "steps";
 }
+
+/** Loads the code of TLA+. No other file outside tla/ imports it, so a check of a `.steps` file runs without it. */
+export function loadTla(): Promise<typeof import("./tla/index.js")> {
+  return import("./tla/index.js");
+}

@@ -1,8 +1,8 @@
 import type { Diagnostic } from "./diagnostic.js";
+import type { Outline } from "./engine/outline.js";
 import type { CheckResult, Trace } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
 import { formatFigure } from "./explore/figures.js";
-import type { Model } from "./model/ir.js";
 import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./option-warnings.js";
 import { formatDiagnostics as formatAsText, formatDiagnosticsJson } from "./report/diagnostics.js";
 import {
@@ -40,12 +40,12 @@ export interface FormatTraceOptions<Format = "text" | "itf" | "mermaid" | Figure
   /** The columns of `markdown` and `csv`: names and expressions. Default: all that changes. */
   readonly columns?: readonly string[] | undefined;
   /** The model of the trace. The format `svg` and expressions in `columns` need it. */
-  readonly model?: Model | undefined;
+  readonly model?: Outline | undefined;
 }
 
 export interface FormatReportOptions extends FormatTraceOptions<ReportFormat> {
   /** The model that was checked. It gives positions, excerpts and the expected failures. */
-  readonly model?: Model | undefined;
+  readonly model?: Outline | undefined;
   /** The text of the spec, if there is no model. A saved run has it. */
   readonly source?: Source | undefined;
   /** The option `claims` of the check. The report then shows witnesses, and only counts the other claims. */

@@ -1,10 +1,10 @@
 import { type CheckOptions, check as checkModel } from "./check/check.js";
 import { type SimulateOptions, simulate as simulateModel } from "./check/simulate.js";
 import { type Compilation, type CompileOptions, compile as compileText } from "./compile.js";
+import type { Outline } from "./engine/outline.js";
 import type { CheckResult } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
 import { type GraphOptions, type GraphResult, stateGraph as graphOf } from "./explore/state-graph.js";
-import type { Model } from "./model/ir.js";
 import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./option-warnings.js";
 
 /* The exported functions with options. An option without effect gets a warning: earlier releases accepted it. */
@@ -71,19 +71,19 @@ export function compile(text: string, options: CompileOptions & WarningOptions =
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
-export function check(model: Model, options: CheckOptions & WarningOptions = {}): Promise<CheckResult> {
+export function check(model: Outline, options: CheckOptions & WarningOptions = {}): Promise<CheckResult> {
   warnAbout(options, CHECK);
   return checkModel(model, options);
 }
 
 /** Takes random steps, and checks invariants, step invariants and deadlock on the way. */
-export function simulate(model: Model, options: SimulateOptions & WarningOptions = {}): Promise<SimulationResult> {
+export function simulate(model: Outline, options: SimulateOptions & WarningOptions = {}): Promise<SimulationResult> {
   warnAbout(options, SIMULATE);
   return simulateModel(model, options);
 }
 
 /** Returns the reachable states of a model and the steps between them, or their projection by some expressions. */
-export function stateGraph(model: Model, options: GraphOptions & WarningOptions = {}): Promise<GraphResult> {
+export function stateGraph(model: Outline, options: GraphOptions & WarningOptions = {}): Promise<GraphResult> {
   warnAbout(options, GRAPH);
   return graphOf(model, options);
 }

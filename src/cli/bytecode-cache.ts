@@ -17,12 +17,15 @@ const BYTECODE_LIFETIME = 10;
 /**
  * Runs a CommonJS script in ASCII. Keeps its bytecode for the next run if this one is a short check: other commands
  * compile few functions. Flags change what V8 accepts.
+ *
+ * @param modules what `require` returns for some names
+ * @returns the exports of the script
  */
-export function launch(url: URL): void {
+export function launch(url: URL, modules: Readonly<Record<string, object>> = {}): object {
   const filename = fileURLToPath(url);
   const { version, versions, platform, arch } = process;
   const cachePath = `${filename}.${version}-${versions.v8}-${platform}-${arch}.cache`;
-  const text = `(function (require, __filename) {${readFileSync(filename, "latin1")}\n})`;
+  const text = `(function (require, __filename, exports) {${readFileSync(filename, "latin1")}\n})`;
   const script = new Script(text, { filename, cachedData: readIfPresent(cachePath) });
   const hasFlags = process.execArgv.length > 0 || process.env.NODE_OPTIONS !== undefined;
   if (script.cachedDataRejected !== false && !hasFlags && !isMainThread) {
@@ -30,7 +33,10 @@ export function launch(url: URL): void {
       if (process.uptime() < BYTECODE_LIFETIME) saveBytecode(cachePath, script);
     });
   }
-  script.runInThisContext()(createRequire(url), filename);
+  const require = createRequire(url);
+  const exports = {};
+  script.runInThisContext()((name: string) => modules[name] ?? require(name), filename, exports);
+  return exports;
 }
 
 function readIfPresent(path: string): Buffer | undefined {

@@ -1,4 +1,7 @@
-import type { CheckResult, Model, Profile, Progress } from "../index.js";
+import type { Outline } from "../engine/outline.js";
+import type { CheckResult, Profile, Progress } from "../index.js";
+import { languageOfFile } from "../languages.js";
+import { type FileCompilation, filesOf } from "../node/compile-file.js";
 import { cannotWrite } from "../node/errors.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";
 import { isSameFile, refuseUnwritable } from "../node/files.js";
@@ -9,6 +12,7 @@ import { sanitize } from "../report/printable-text.js";
 import { formatProfile, type TimedProfile } from "../report/profile.js";
 import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
+import { useLanguage } from "../report/values.js";
 import { formatVerdictLines } from "../report/verdict.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
@@ -58,11 +62,13 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   if (command.out !== undefined) refuseOutput(command.out, check.file, command);
   if (isProgressShown(command)) showPhase(`reading ${sanitize(check.file)}`);
   const start = process.uptime();
-  const compilation = check.compile();
+  useLanguage(languageOfFile(check.file));
+  const compilation = await check.compile();
   const compile = process.uptime() - start;
   printDiagnostics(compilation, command.format);
   const { model, source } = compilation;
   if (model === undefined || !acceptColumns(model, command)) return status.wrong;
+  if (command.out !== undefined) refuseInputs(command.out, compilation);
   const { result, profile } = await search(check, model, command);
   const options = { ...command, style: styleFor(process.stdout), source, ...selectionOf(model, command.claims) };
   const timed = profile && { start, compile, ...profile };
@@ -81,7 +87,7 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   // The report is already printed, so a run that cannot be saved still has its verdict.
   if (command.out !== undefined) {
     const { saveRun } = await import("../node/saved-run.js");
-    saveRun(command.out, { result, source, files: model.tree.files });
+    saveRun(command.out, { result, source, ...filesOf(compilation) });
   }
   check.saved?.finish(result);
   return hasRightColumns ? statusOf(result, command.strict) : status.wrong;
@@ -97,6 +103,11 @@ function refuseOutput(out: string, spec: string, { resume, checkpoint = resume }
   refuseUnwritable(out);
   if (isSameFile(out, spec)) throw cannotWrite(out, "it is the spec");
   if (checkpoint !== undefined && isSameFile(out, checkpoint)) throw cannotWrite(out, "it is the checkpoint");
+}
+
+function refuseInputs(out: string, { input }: FileCompilation<Outline>): void {
+  const files = input === undefined ? [] : [input, input.config, ...input.modules];
+  if (files.some(({ name }) => isSameFile(out, name))) throw cannotWrite(out, "it is a file of the model");
 }
 
 /** Prints how to resume the check, or that it cannot be resumed. */
@@ -122,7 +133,7 @@ function isProgressShown({ progress }: CheckCommand): boolean {
 
 async function search(
   check: FileCheck,
-  model: Model,
+  model: Outline,
   command: CheckCommand,
 ): Promise<{ readonly result: CheckResult; readonly profile: Profile | undefined }> {
   const interrupt = new Interrupt();

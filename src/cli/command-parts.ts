@@ -29,6 +29,18 @@ export function specCommand(name: string, description: string): Command {
   return addSpecOptions(command.argument("<file>", "the spec, a file that ends in .steps"));
 }
 
+/** A command that also takes TLA+. */
+export function anySpecCommand(name: string, description: string): Command {
+  const command = new Command(name).description(description);
+  return addTlaOptions(addSpecOptions(command.argument("<file>", "a .steps spec, or a TLA+ module or configuration")));
+}
+
+export function addTlaOptions(command: Command): Command {
+  return command
+    .option("--config <file>", "use this TLA+ configuration (default: the module's .cfg)")
+    .option("--library <folder>", "look for TLA+ modules here, too; can be repeated", collect);
+}
+
 export function addTraceOptions(command: Command): Command {
   return command
     .option("--full", "show whole states in traces")

@@ -1,17 +1,19 @@
+import type { Outline } from "../engine/outline.js";
 import { firstRunOf } from "../explore/first-run.js";
 import { findIndistinguishable } from "../explore/indistinguishable.js";
 import { replay } from "../explore/replay.js";
 import { describeIndistinguishable, describeReplay, type FirstRun } from "../explore/two-runs.js";
 import { formatTwoRuns } from "../explore/two-runs-text.js";
-import { type CheckResult, type Compilation, check, createStepper, type Model, type Stepper } from "../index.js";
-import { refuseUnknownClaims, type SpecOptions } from "../node/compile-file.js";
+import { type CheckResult, check, createStepper, type Stepper } from "../index.js";
+import { languageOfFile } from "../languages.js";
+import { type FileCompilation, refuseUnknownClaims, type SpecOptions } from "../node/compile-file.js";
 import { callError, runOfOtherSpec } from "../node/errors.js";
 import { loadRun } from "../node/saved-run.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
-import { loadModel, printDiagnostics } from "./compile-file.js";
+import { loadFile, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { Interrupt } from "./interrupt.js";
-import { compileSaved, savedSpec } from "./saved-model.js";
+import { compileAnySaved, savedSpec } from "./saved-model.js";
 import { termination } from "./supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
@@ -31,8 +33,8 @@ type Saved = ReturnType<typeof loadRun> & { readonly file: string };
 /** The first run and its model. The text in a saved run may have errors: a file that it refines may be gone. */
 interface Origin {
   readonly run: FirstRun;
-  readonly model: Model | undefined;
-  readonly compilation?: Compilation;
+  readonly model: Outline | undefined;
+  readonly compilation?: FileCompilation<Outline>;
 }
 
 /**
@@ -52,13 +54,18 @@ export async function runCompare(path: string, command: CompareCommand): Promise
   if (view === undefined && command.with === undefined && command.from === undefined)
     throw nothingToCompare("there is no second run", "name another model with `--with`, or give `--view` and `--ends`");
   const saved = command.from === undefined ? undefined : { file: command.from, ...loadRun(command.from) };
-  const other = loadModel(path, secondOptions(command, saved));
+  if (saved !== undefined && (saved.result.language ?? "steps") !== languageOfFile(path))
+    throw nothingToCompare(
+      `\`${saved.file}\` is a run in another language than \`${path}\``,
+      "name the spec of the run",
+    );
+  const { model: other } = await loadFile(path, secondOptions(command, saved));
   if (other === undefined) return status.wrong;
   const interrupt = new Interrupt();
   try {
     const { signal } = interrupt;
     const first =
-      saved === undefined ? await checkFirst(path, command, other, signal) : loadFirst(path, saved, command);
+      saved === undefined ? await checkFirst(path, command, other, signal) : await loadFirst(path, saved, command);
     if (typeof first === "number") return first;
     const stepper = createStepper(other);
     if (view === undefined || condition === undefined) return printReplay(first, stepper, command.from ?? path);
@@ -68,12 +75,21 @@ export async function runCompare(path: string, command: CompareCommand): Promise
   }
 }
 
+function firstOptions(command: CompareCommand): SpecOptions {
+  return { ...command, claims: command.claim === undefined ? undefined : [command.claim] };
+}
+
 /** If the command names no model, the question what an observer knows in a saved run is about the model of that run. */
 function secondOptions(command: CompareCommand, saved: Saved | undefined): SpecOptions {
   const model = command.with ?? command.model;
-  if (model !== undefined || saved === undefined || command.view === undefined) return { ...command, model };
+  const options = { ...firstOptions(command), config: command.with === undefined ? command.config : undefined };
+  if (model !== undefined || saved === undefined || command.view === undefined) return { ...options, model };
+  if (saved.input !== undefined) {
+    const { config, constants } = saved.input;
+    return { ...options, config: command.config ?? config.name, constants: { ...constants, ...command.constants } };
+  }
   const constants = { ...savedSpec(saved.source).constants, ...command.constants };
-  return { ...command, model: saved.result.model, constants };
+  return { ...options, model: saved.result.model, constants };
 }
 
 function nothingToCompare(message: string, hint: string): Error {
@@ -83,10 +99,10 @@ function nothingToCompare(message: string, hint: string): Error {
 async function checkFirst(
   path: string,
   command: CompareCommand,
-  other: Model,
+  other: Outline,
   signal: AbortSignal,
 ): Promise<Origin | ExitStatus> {
-  const model = command.with === undefined ? other : loadModel(path, command);
+  const model = command.with === undefined ? other : (await loadFile(path, firstOptions(command))).model;
   if (model === undefined) return status.wrong;
   const { claim, maxStates } = command;
   if (claim !== undefined) refuseUnknownClaims(model, [claim]);
@@ -107,10 +123,10 @@ function isUndecided({ claims }: CheckResult, claim: string | undefined): boolea
   return claims.some(({ name, status }) => name === claim && status === "undecided");
 }
 
-function loadFirst(path: string, saved: Saved, { claim, root }: CompareCommand): Origin {
+async function loadFirst(path: string, saved: Saved, { claim, root }: CompareCommand): Promise<Origin> {
   const run = firstRunOf(saved.result, claim);
   if (run === undefined) throw noFirstRun(saved.file, claim);
-  const { compilation } = compileSaved(path, saved, root);
+  const { compilation } = await compileAnySaved(path, saved, root);
   return { run, model: compilation.model, compilation };
 }
 
@@ -120,7 +136,7 @@ function noFirstRun(name: string, claim: string | undefined): Error {
   return nothingToCompare(`\`${name}\` has no trace${claim === undefined ? "" : ` of \`${claim}\``}`, hint);
 }
 
-function printReplay({ run, model }: Origin, stepper: Stepper, origin: string): ExitStatus {
+function printReplay({ run, model }: Origin, stepper: Stepper<Outline>, origin: string): ExitStatus {
   const replayed = replay(stepper, run.trace, { ...run, of: model });
   if (replayed === undefined) throw runOfOtherSpec(origin, stepper.about.file);
   const runs = describeReplay(run, stepper, replayed);
@@ -130,7 +146,7 @@ function printReplay({ run, model }: Origin, stepper: Stepper, origin: string): 
 
 async function printSearch(
   first: Origin,
-  stepper: Stepper,
+  stepper: Stepper<Outline>,
   question: Parameters<typeof findIndistinguishable>[2],
 ): Promise<ExitStatus> {
   const { run, model, compilation } = first;

@@ -1,12 +1,23 @@
 import { isError } from "../diagnostic.js";
-import type { Compilation, Model } from "../index.js";
-import { compileFile, type SpecOptions } from "../node/compile-file.js";
+import type { Outline } from "../engine/outline.js";
+import type { Model } from "../index.js";
+import { languageOfFile } from "../languages.js";
+import { compileAnyFile, compileFile, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
 import { formatDiagnostics, formatDiagnosticsJson } from "../report/diagnostics.js";
+import { useLanguage } from "../report/values.js";
 import { readSpec } from "./read-spec.js";
 import { termination } from "./supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
-/** Compiles the spec in a file, and prints its diagnostics. Undefined if it has errors. */
+/** Compiles a file of any language, and prints its diagnostics. The command then prints values in that language. */
+export async function loadFile(path: string, options: SpecOptions, format = "text"): Promise<FileCompilation<Outline>> {
+  useLanguage(languageOfFile(path));
+  const compilation = await compileAnyFile(path, options, readSpec);
+  printDiagnostics(compilation, format);
+  return compilation;
+}
+
+/** Compiles the `.steps` spec in a file, and prints its diagnostics. Undefined if it has errors. */
 export function loadModel(path: string, options: SpecOptions, format = "text"): Model | undefined {
   const compilation = compileFile(path, options, readSpec);
   printDiagnostics(compilation, format);
@@ -14,7 +25,10 @@ export function loadModel(path: string, options: SpecOptions, format = "text"): 
 }
 
 /** Prints diagnostics, for people on standard error, for programs on standard output. */
-export function printDiagnostics({ diagnostics, source }: Compilation, format: string): void {
+export function printDiagnostics(
+  { diagnostics, source }: Omit<FileCompilation<Outline>, "texts">,
+  format: string,
+): void {
   // They were printed before the search began.
   if (termination() !== undefined) return;
   if (format === "json" && diagnostics.some(isError)) {

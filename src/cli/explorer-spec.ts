@@ -1,7 +1,7 @@
 import { dirname, relative, sep } from "node:path";
-import type { Compilation } from "../compile.js";
+import type { Outline } from "../engine/outline.js";
 import { attempt } from "../node/attempt.js";
-import type { SpecOptions } from "../node/compile-file.js";
+import { type FileCompilation, filesOf, type SpecOptions } from "../node/compile-file.js";
 import { createFileReader, readSpec } from "../node/files.js";
 import { type Read, ReadLog, type StoredFile } from "../sources/read-log.js";
 import { type NamedFiles, otherFiles, withShortNames } from "../syntax/spec-graph.js";
@@ -14,8 +14,8 @@ export interface ExplorerSpec extends NamedFiles {
 }
 
 /** `compilation` has no errors. */
-export function explorerSpec(path: string, { source, model }: Compilation, options: SpecOptions): ExplorerSpec {
-  return withFiles(path, source.text, model?.tree.files ?? [], options);
+export function explorerSpec(path: string, compilation: FileCompilation<Outline>, options: SpecOptions): ExplorerSpec {
+  return withFiles(path, compilation.source.text, filesOf(compilation).files ?? [], options);
 }
 
 function withFiles(

@@ -1,6 +1,6 @@
+import type { Outline } from "../engine/outline.js";
 import { formatFigure } from "../explore/figures.js";
 import { ColumnError, refuseWrongColumns } from "../explore/tabulate.js";
-import type { Model } from "../index.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import type { FigureFormat } from "../report/format-result.js";
 import type { Figure } from "../report/titled-traces.js";
@@ -11,7 +11,7 @@ export interface ColumnOptions {
 }
 
 /** Prints the errors in `--column`, so that no search runs in vain. Returns true if there are none. */
-export function acceptColumns(model: Model, { column = [] }: ColumnOptions): boolean {
+export function acceptColumns(model: Outline, { column = [] }: ColumnOptions): boolean {
   return reportColumnError(() => refuseWrongColumns(model, column));
 }
 
@@ -20,7 +20,7 @@ export function printFigure(
   figure: Figure | undefined,
   format: FigureFormat,
   { column = [] }: ColumnOptions,
-  loadModel: () => Model,
+  loadModel: () => Outline,
 ): boolean {
   return reportColumnError(() => {
     if (figure === undefined) writeError("There is no trace to show.\n");

@@ -1,4 +1,5 @@
 import { format, Source } from "../index.js";
+import { refuseTla } from "../node/compile-file.js";
 import { CallError } from "../node/errors.js";
 import { findSpecs, readSpec, writeOutput } from "../node/files.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
@@ -23,6 +24,7 @@ export function runFmt(paths: readonly string[], { check = false }): ExitStatus 
 
 function formatFile(file: string, isDryRun: boolean): Formatting {
   try {
+    refuseTla("everystep fmt", file);
     const text = readSpec(file);
     const source = new Source(file, text);
     const formatted = format(source);

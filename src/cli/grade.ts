@@ -4,6 +4,7 @@ import { handoutOf } from "../lab/handout.js";
 import type { Lab } from "../lab/lab.js";
 import { readLab } from "../lab/read-lab.js";
 import { attempt } from "../node/attempt.js";
+import { refuseTla } from "../node/compile-file.js";
 import { type CallError, callError, cannotWrite, fileExists } from "../node/errors.js";
 import {
   createFileReader,
@@ -80,6 +81,7 @@ export async function runGrade(path: string, paths: readonly string[], flags: Gr
 
 /** Reads a lab, and prints its errors. */
 function loadLab(path: string, { root, format }: GradeCommand): Lab | undefined {
+  refuseTla("everystep grade", path);
   if (root !== undefined) refuseMissingFolder(root);
   // The lab is compiled several times, and must have the same files each time.
   const texts = new Map<string, string>();

@@ -1,6 +1,7 @@
 import { isGranted } from "../check/outcome/grant-holds.js";
 import type { InductionProgress } from "../index.js";
 import type { SpecOptions } from "../node/compile-file.js";
+import { refuseTla } from "../node/compile-file.js";
 import { unknownClaim } from "../node/errors.js";
 import { formatInduction } from "../report/induction.js";
 import { formatJson } from "../report/json.js";
@@ -29,6 +30,7 @@ export interface InductCommand extends SpecOptions, TraceDisplay {
 }
 
 export async function runInduct(path: string, command: InductCommand): Promise<ExitStatus> {
+  refuseTla("everystep induct", path);
   const model = loadModel(path, command, command.format);
   if (model === undefined) return status.wrong;
   const invariants = model.claims.filter(({ kind }) => kind === "invariant" || kind === "inductive invariant");

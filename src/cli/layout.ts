@@ -1,11 +1,12 @@
 import { stateLayout } from "../index.js";
-import { type SpecOptions, unsupported } from "../node/compile-file.js";
+import { refuseTla, type SpecOptions, unsupported } from "../node/compile-file.js";
 import { formatLayout } from "../report/state-layout.js";
 import { loadModel } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export function runLayout(path: string, command: SpecOptions): ExitStatus {
+  refuseTla("everystep layout", path);
   const model = loadModel(path, command);
   if (model === undefined) return status.wrong;
   try {

@@ -7,7 +7,7 @@ import { type Mutant, mutantsOf } from "../mutate/mutants.js";
 import type { Outcome, Tried } from "../mutate/outcome.js";
 import { describeTotals, formatMutationJson, formatMutationReport, totalsOf } from "../mutate/report.js";
 import type { Original } from "../mutate/subject.js";
-import { compileFile, refuseUnknownClaims, type SpecOptions } from "../node/compile-file.js";
+import { compileFile, refuseTla, refuseUnknownClaims, type SpecOptions } from "../node/compile-file.js";
 import { type CallError, callError } from "../node/errors.js";
 import { countCores, measureFreeMemory } from "../node/free-memory.js";
 import { sanitize } from "../report/printable-text.js";
@@ -47,6 +47,7 @@ const MIN_MEMORY = 512 * 2 ** 20;
 type Pool = ProcessPool<MutateJob, Original | Outcome>;
 
 export async function runMutate(path: string, command: MutateCommand): Promise<ExitStatus> {
+  refuseTla("everystep mutate", path);
   const compilation = compileFile(path, command, readSpec);
   printDiagnostics(compilation, command.format);
   if (compilation.model === undefined) return status.wrong;

@@ -5,7 +5,9 @@ import {
   addResourceOptions,
   addSpecOptions,
   addTableOptions,
+  addTlaOptions,
   addTraceOptions,
+  anySpecCommand,
   engineOption,
   formatOption,
   run,
@@ -80,15 +82,15 @@ export function createProgram(): Command {
 
 /** Adds the likely command to commander's message about `everystep bakery.steps`. */
 function withCheck(text: string): string {
-  const file = /^error: unknown command '(.+\.steps)'/.exec(text)?.[1];
+  const file = /^error: unknown command '(.+\.(?:steps|tla|cfg))'/.exec(text)?.[1];
   return file === undefined ? text : `${text.trimEnd()}\n(Did you mean everystep check ${file}?)\n`;
 }
 
 function check(): Command {
   const command = new Command("check")
     .description("Check the claims in every reachable state. If one fails, show a counterexample.")
-    .argument("[file]", "the spec, a file that ends in .steps; optional with --resume");
-  return addTableOptions(addResourceOptions(addSpecOptions(command)))
+    .argument("[file]", "a .steps spec, or a TLA+ module or configuration; optional with --resume");
+  return addTableOptions(addResourceOptions(addTlaOptions(addSpecOptions(command))))
     .option("--claim <name>", "check only this claim; can be repeated", collectNames)
     .option("--continue", "go on after the first violation, and decide every claim")
     .option("--max-states <n>", "stop after n states", parseCount)
@@ -177,7 +179,7 @@ function induct(): Command {
 }
 
 function simulate(): Command {
-  const command = specCommand("simulate", "Take random steps. This finds some bugs quickly, but is not a proof.");
+  const command = anySpecCommand("simulate", "Take random steps. This finds some bugs quickly, but is not a proof.");
   return addTableOptions(command)
     .option("--claim <name>", "check only this claim; can be repeated", collectNames)
     .option("--seed <n>", "repeat the run with this seed (default: a random one)", parseSeed)
@@ -279,7 +281,7 @@ function compare(): Command {
     "everystep compare examples/04-peterson.steps -m swapped --with right",
     "everystep compare specs/two_generals.steps -m two --view 'sees(Harald)' --ends 'attacks(Maniakes)'",
   );
-  return specCommand(
+  return anySpecCommand(
     "compare",
     "Show two runs side by side: replay a counterexample, or find a run with the same views.",
   )

@@ -1,9 +1,23 @@
-import { createFileCompiler } from "../node/compile-file.js";
+import type { Outline } from "../engine/outline.js";
+import { createFileCompiler, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
+import { callError } from "../node/errors.js";
 import type { Run } from "../node/saved-run.js";
 import type { Source } from "../source.js";
 import { splitConstants } from "./explorer-spec.js";
 
-/** Compiles the texts in a saved run, with its model and its constants, as if the spec stood in the file at `path`. */
+/** Like `compileSaved`, for a run of any language. */
+export async function compileAnySaved(
+  path: string,
+  run: Run,
+  root?: string,
+): Promise<{ readonly compilation: FileCompilation<Outline>; readonly options: SpecOptions }> {
+  if (run.result.language !== "tla") return compileSaved(path, run, root);
+  if (run.input === undefined) throw callError("E0722", "the run was saved without its TLA+ modules");
+  const { compileTlaInput } = await import("../node/tla-files.js");
+  return { compilation: await compileTlaInput(run.input), options: { constants: run.input.constants } };
+}
+
+/** Compiles a saved `.steps` spec with its model and its constants, as if it stood in the file at `path`. */
 export function compileSaved(path: string, { result, source, files }: Run, root?: string) {
   const { text, constants } = savedSpec(source);
   const options = { model: result.model, constants };

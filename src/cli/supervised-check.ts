@@ -1,11 +1,16 @@
 import { selectClaims } from "../check/select-claims.js";
+import type { Outline } from "../engine/outline.js";
 import { languageMember } from "../engine/outline.js";
-import type { CheckOptions, Checkpoint, CheckResult, ClaimResult, Model, Progress } from "../index.js";
+import type { CheckOptions, Checkpoint, CheckResult, ClaimResult, Progress } from "../index.js";
 import { checkWithin, type Resources } from "../node/resource-limits.js";
 import { send, type Termination, termination } from "./supervisor-messages.js";
 
 /** Runs `checkWithin` and informs the main thread. Returns at once if that has terminated the same check before. */
-export async function checkSupervised(model: Model, options: CheckOptions, resources: Resources): Promise<CheckResult> {
+export async function checkSupervised(
+  model: Outline,
+  options: CheckOptions,
+  resources: Resources,
+): Promise<CheckResult> {
   const ended = termination();
   if (ended !== undefined) return undecidedResult(model, options, ended);
   send({ kind: "begun", seconds: options.seconds, isResumed: options.from !== undefined });
@@ -26,7 +31,7 @@ function savedProgress({ head, seconds }: Checkpoint): Progress {
 
 /** Returns the result of a check that was terminated. */
 function undecidedResult(
-  model: Model,
+  model: Outline,
   { claims, seconds }: CheckOptions,
   { cut, progress, seconds: taken }: Termination,
 ): CheckResult {
@@ -47,7 +52,7 @@ function undecidedResult(
     unexplored: queue,
     seconds: taken,
     claims: [
-      { ...deadlock, status: "undecided" },
+      { ...deadlock, status: model.isDeadlockAllowed ? "not selected" : "undecided" },
       ...model.claims.map(({ kind, name, doc, span }, index): ClaimResult => {
         return { ...open, kind, name, doc, span, status: selected.includes(index) ? "undecided" : "not selected" };
       }),

@@ -1,6 +1,6 @@
 import { type Compilation, declaredModels } from "../compile.js";
 import { isError } from "../diagnostic.js";
-import { createFileCompiler, type FileCompilation } from "../node/compile-file.js";
+import { createFileCompiler, type FileCompilation, refuseTla } from "../node/compile-file.js";
 import { CallError, noModels, orCallError } from "../node/errors.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { plain } from "../report/style.js";
@@ -32,7 +32,10 @@ export class TestFile {
   static all(paths: readonly string[], { part, parts }: Shard = { part: 1, parts: 1 }): readonly TestFile[] {
     let before = 0;
     const found = paths.map((path) => {
-      const text = orCallError(() => readSpec(path));
+      const text = orCallError(() => {
+        refuseTla("everystep test", path);
+        return readSpec(path);
+      });
       return { path, text, declared: typeof text === "string" ? declaredModels(text) : [] };
     });
     return withoutLibraries(found).map(({ path, text, declared }) => {

@@ -1,17 +1,18 @@
-import type { Model } from "../index.js";
+import type { Outline } from "../engine/outline.js";
 import { isStackOverflow } from "../limits.js";
 import { damagedRun, noTrace } from "../node/errors.js";
 import { loadRun, type Run } from "../node/saved-run.js";
 import { type FigureFormat, formatResult, isFigureFormat } from "../report/format-result.js";
 import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
+import { useLanguage } from "../report/values.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec } from "./explorer-spec.js";
 import { type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import type { Format } from "./options.js";
-import { compileSaved } from "./saved-model.js";
+import { compileAnySaved } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export interface TraceCommand extends TraceDisplay, ColumnOptions {
@@ -23,9 +24,10 @@ export interface TraceCommand extends TraceDisplay, ColumnOptions {
  *
  * @throws CallError if the file is no saved run, or has no trace
  */
-export function runTrace(path: string, { format, ...display }: TraceCommand): ExitStatus {
+export async function runTrace(path: string, { format, ...display }: TraceCommand): Promise<ExitStatus> {
   const run = loadRun(path);
   const { result, source } = run;
+  useLanguage(result.language);
   if (format === "html") return printPage(run);
   if (isFigureFormat(format)) return printRunFigure(path, run, format, display);
   const options = {
@@ -42,28 +44,29 @@ export function runTrace(path: string, { format, ...display }: TraceCommand): Ex
   return status.holds;
 }
 
-/** A run of 0.2.0 has no other files. Those that its spec refines are read where it was. */
-function compileRun(run: Run) {
-  const { compilation, options } = compileSaved(run.source.name, run);
+async function printPage(run: Run): Promise<ExitStatus> {
+  // A run of 0.2.0 has no other files. Those that its spec refines are read where it was.
+  const { compilation, options } = await compileAnySaved(run.source.name, run);
   if (compilation.model === undefined) printDiagnostics(compilation, "text");
-  return { compilation, options };
-}
-
-function printPage(run: Run): ExitStatus {
-  const { compilation, options } = compileRun(run);
   if (compilation.model === undefined) return status.wrong;
   writeOut(formatHtml(explorerSpec(run.source.name, compilation, options), run.result));
   return status.holds;
 }
 
-function printRunFigure(path: string, run: Run, format: FigureFormat, columns: ColumnOptions): ExitStatus {
+async function printRunFigure(
+  path: string,
+  run: Run,
+  format: FigureFormat,
+  columns: ColumnOptions,
+): Promise<ExitStatus> {
   const figure = figureOf(run.result);
   if (figure === undefined) throw noTrace(path);
-  let model: Model | undefined;
-  const loadModel = (): Model => {
-    model ??= compileRun(run).compilation.model;
-    if (model === undefined) throw damagedRun(path, "its spec has errors");
-    return model;
+  const mayNeedModel = format === "svg" || columns.column !== undefined;
+  const compilation = mayNeedModel ? (await compileAnySaved(run.source.name, run)).compilation : undefined;
+  const loadModel = (): Outline => {
+    if (compilation?.model !== undefined) return compilation.model;
+    if (compilation !== undefined) printDiagnostics(compilation, "text");
+    throw damagedRun(path, "its spec has errors");
   };
   try {
     return printFigure(figure, format, columns, loadModel) ? status.holds : status.wrong;

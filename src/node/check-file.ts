@@ -1,4 +1,5 @@
 import { setTimeout } from "node:timers/promises";
+import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult, Compilation, Diagnostic, Model, Source } from "../index.js";
 import { limits } from "../limits.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
@@ -7,13 +8,14 @@ import { plain } from "../report/style.js";
 import { formatCheck } from "../report/text.js";
 import type { StoredFile } from "../sources/read-log.js";
 import { suggest } from "../suggest.js";
-import { compileFile as compileSpec } from "./compile-file.js";
+import { compileFile as compileSpec, filesOf, refuseTla } from "./compile-file.js";
 import { differentOptions } from "./errors.js";
 import { FileCheck, type FileCheckSettings } from "./file-check.js";
 import { readSpec } from "./files.js";
 import { MIN_MEMORY } from "./free-memory.js";
 import { collectGarbage, HeapWatch } from "./heap-watch.js";
 import { checkWithin } from "./resource-limits.js";
+import type { Run } from "./saved-run.js";
 
 export interface CompileFileOptions {
   /** Default: the first model of the spec. */
@@ -34,14 +36,16 @@ export interface CheckFileOptions
   readonly onNotice?: ((text: string) => void) | undefined;
 }
 
-export interface CheckedFile {
+export interface CheckedFile<M extends Outline = Model> {
   readonly result: CheckResult;
   /** The text that `everystep check` prints, without colours. */
   readonly report: string;
-  readonly model: Model;
+  readonly model: M;
   readonly source: Source;
   /** The files that the spec imports or refines, for `saveRun`. */
   readonly files: readonly StoredFile[];
+  /** The modules and the configuration of a TLA+ model, for `saveRun`. */
+  readonly input?: Run["input"];
   readonly warnings: readonly Diagnostic[];
 }
 
@@ -79,6 +83,8 @@ const COMPILE_RULES: Readonly<Record<keyof CompileFileOptions, Rule>> = {
 
 const CHECK_RULES: Readonly<Record<keyof CheckFileOptions, Rule>> = {
   ...COMPILE_RULES,
+  config: STRING,
+  library: ["an array of folders", (value) => Array.isArray(value) && value.every(isText)],
   claims: ["an array of names", (value) => Array.isArray(value) && value.every(isText)],
   continue: BOOLEAN,
   why: BOOLEAN,
@@ -146,25 +152,32 @@ function refuseOverridden(options: CheckFileOptions, { settings }: FileCheck): v
  */
 export function compileFile(path: string, options: CompileFileOptions = {}): Compilation {
   refuseInvalid(path, options, COMPILE_RULES);
+  refuseTla("compileFile", path, "use `checkFile`, or `compileTla` of everystep/tla");
   const { model, models, diagnostics, source } = compileSpec(path, withWarnings(options));
   return { model, models, diagnostics, source };
 }
 
 /**
- * Checks the spec in a file, as `everystep check` does.
+ * Checks the spec or the TLA+ module in a file, as `everystep check` does.
  *
  * @throws SpecError if the spec has errors
  * @throws CallError if a file cannot be used, or if options contradict each other or a checkpoint
  * @throws TypeError for an unknown option, or an invalid value
  */
-export async function checkFile(path: string, options: CheckFileOptions = {}): Promise<CheckedFile> {
+export function checkFile(
+  path: `${string}.${"tla" | "cfg"}`,
+  options?: CheckFileOptions,
+): Promise<CheckedFile<Outline>>;
+export function checkFile(path: string, options?: CheckFileOptions): Promise<CheckedFile>;
+export async function checkFile(path: string, options: CheckFileOptions = {}): Promise<CheckedFile<Outline>> {
   refuseInvalid(path, options, CHECK_RULES);
   const { seconds, onProgress, onProfile, onNotice = (text) => console.warn(`everystep: ${text}`) } = options;
   const check = await FileCheck.open(path, withWarnings(options), { readSpec, check: checkWithin, onNotice });
   const heap = new HeapWatch(options.signal);
   try {
     refuseOverridden(options, check);
-    const { model, source, diagnostics } = check.compile();
+    const compilation = await check.compile();
+    const { model, source, diagnostics } = compilation;
     if (model === undefined) throw new SpecError(diagnostics, source);
     if (options.memory !== undefined) await reclaim(options.memory);
     const result = await check.search(model, { seconds, signal: heap.signal, onProgress, onProfile });
@@ -173,7 +186,8 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
     const writer = check.saved?.writer;
     if (result.cut !== undefined && writer && !writer.hasSaved && !writer.hasFailed) onNotice(writer.describeUnsaved());
     check.saved?.finish(result);
-    return { result, report, model, source, files: model.tree.files, warnings: diagnostics };
+    const { files = [], input } = filesOf(compilation);
+    return { result, report, model, source, files, ...(input && { input }), warnings: diagnostics };
   } finally {
     heap.release();
     check.close();

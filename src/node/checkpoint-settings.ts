@@ -6,7 +6,6 @@ import type { CheckSettings } from "./saved-file-types.js";
 
 /** The options on which the result of a check depends. */
 export interface CheckFlags extends SpecOptions {
-  readonly claims?: readonly string[] | undefined;
   readonly continue?: boolean | undefined;
   readonly maxStates?: number | undefined;
   readonly maxDepth?: number | undefined;
@@ -21,6 +20,8 @@ export function settingsOf(file: string, digest: string, flags: CheckFlags): Che
     digest,
     root: flags.root,
     model: flags.model,
+    ...(flags.config !== undefined && { config: flags.config }),
+    ...(flags.library !== undefined && { library: flags.library }),
     constants: Object.entries(flags.constants ?? {}),
     claims: flags.claims,
     continue: flags.continue ?? false,
@@ -53,9 +54,20 @@ export function restoreFlags({ path, fileHead: { asked: settings } }: OpenCheckp
     if (value !== undefined && value !== before) throw differentOptions(path, before ?? `no \`${name}\``, value);
   }
   // Only these members of the file become options.
-  const { root, model, claims, maxStates, maxDepth, symmetry } = settings;
+  const { root, model, config, library, claims, maxStates, maxDepth, symmetry } = settings;
   const constants = Object.fromEntries(settings.constants);
-  return { root, model, constants, claims, continue: settings.continue, maxStates, maxDepth, symmetry };
+  return {
+    root,
+    model,
+    config,
+    library,
+    constants,
+    claims,
+    continue: settings.continue,
+    maxStates,
+    maxDepth,
+    symmetry,
+  };
 }
 
 /**
@@ -82,6 +94,8 @@ function optionsOf(settings: CheckSettings): ReadonlyMap<string, string | undefi
   return new Map([
     option("--root", settings.root),
     option("--model", settings.model),
+    option("--config", settings.config),
+    option("--library", ...(settings.library ?? [])),
     option("--const", ...constants.map(([name, value]) => `${name}=${value}`)),
     // An empty list selects only deadlock. No list selects the claims of the model.
     option("--claim", ...(settings.claims?.length === 0 ? ["deadlock"] : (settings.claims ?? []))),

@@ -1,10 +1,22 @@
 import { type Compilation, createCompiler } from "../compile.js";
 import { Unsupported } from "../compiler/abi/unsupported.js";
+import type { Outline } from "../engine/outline.js";
 import type { Model } from "../index.js";
+import { languageOfFile } from "../languages.js";
 import type { Source } from "../source.js";
 import { type StoredFile, storedReader } from "../sources/read-log.js";
-import { CallError, callError, unknownClaim } from "./errors.js";
+import { isStepsModel } from "../steps/language.js";
+import type { SpecInput } from "../tla/core.js";
+import {
+  CallError,
+  callError,
+  deadlockNotChecked,
+  onlyForSteps,
+  optionOfOtherLanguage,
+  unknownClaim,
+} from "./errors.js";
 import { createFileReader, readSpec, refuseMissingFolder } from "./files.js";
+import type { Run } from "./saved-run.js";
 
 export interface SpecOptions {
   readonly model?: string | undefined;
@@ -13,19 +25,54 @@ export interface SpecOptions {
   readonly root?: string | undefined;
   /** Optional warnings to enable. */
   readonly warn?: readonly string[] | undefined;
+  /** The configuration of a TLA+ module, and the folders with further modules. */
+  readonly config?: string | undefined;
+  readonly library?: readonly string[] | undefined;
+  /** The selected claims. In TLA+, they may be definitions that the configuration does not list. */
+  readonly claims?: readonly string[] | undefined;
 }
 
-export interface FileCompilation extends Compilation {
+export interface FileCompilation<M extends Outline = Model> extends Omit<Compilation, "model"> {
+  readonly model: M | undefined;
+  /** All texts of a TLA+ model. */
+  readonly input?: SpecInput;
   /** The text of the spec, then those of the files it refers to. */
   readonly texts: readonly string[];
 }
 
 /**
- * Reads and compiles the spec in a file. Its errors are in `diagnostics`.
+ * Reads and compiles a file of any language. Its errors are in `diagnostics`.
+ *
+ * @throws CallError if a file cannot be read, or for an option of another language
+ */
+export async function compileAnyFile(
+  path: string,
+  options: SpecOptions,
+  readText = readSpec,
+): Promise<FileCompilation<Outline>> {
+  if (languageOfFile(path) === "steps") return compileFile(path, options, readText);
+  const { compileTlaFile } = await import("./tla-files.js");
+  return compileTlaFile(path, options, readText);
+}
+
+/** Returns the members of a saved run from which its model can be compiled again. */
+export function filesOf({ model, input }: FileCompilation<Outline>): Pick<Run, "files" | "input"> {
+  return { files: model !== undefined && isStepsModel(model) ? model.tree.files : [], ...(input && { input }) };
+}
+
+/** @throws CallError if the file is TLA+. `what`: a command or a function. */
+export function refuseTla(what: string, path: string, hint?: string): void {
+  if (languageOfFile(path) === "tla") throw onlyForSteps(what, path, hint);
+}
+
+/**
+ * Reads and compiles the `.steps` spec in a file. Its errors are in `diagnostics`.
  *
  * @throws CallError if the file cannot be read, or if the folder of `--root` does not exist
  */
 export function compileFile(path: string, options: SpecOptions, readText = readSpec): FileCompilation {
+  if (options.config !== undefined) throw optionOfOtherLanguage("--config", "tla", "`--model NAME` chooses a model");
+  if (options.library?.length) throw optionOfOtherLanguage("--library", "tla");
   if (options.root !== undefined) refuseMissingFolder(options.root);
   return createFileCompiler(path, readText(path), options.root, readText)(options);
 }
@@ -61,7 +108,8 @@ export function unsupported(error: unknown, source: Source): unknown {
   return new CallError({ ...diagnostic, source, ...(error.span && { span: error.span }) });
 }
 
-export function refuseUnknownClaims(model: Model, names: readonly string[]): void {
-  const known = [...model.claims.map(({ name }) => name), "deadlock"];
+export function refuseUnknownClaims(model: Outline, names: readonly string[]): void {
+  if (model.isDeadlockAllowed && names.includes("deadlock")) throw deadlockNotChecked();
+  const known = [...new Set(model.claims.map(({ name }) => name)), "deadlock"];
   for (const name of names) if (!known.includes(name)) throw unknownClaim(name, known);
 }

@@ -1,4 +1,6 @@
 import { type Diagnostic, didYouMean } from "../diagnostic.js";
+import type { LanguageName } from "../engine/result.js";
+import { languageOfFile } from "../languages.js";
 import { suggest } from "../suggest.js";
 
 /* Errors about files and the command line: E07xx. */
@@ -56,7 +58,10 @@ export function notUtf8(path: string, offset: number): CallError {
 }
 
 export function emptyFile(path: string): CallError {
-  const hint = "a spec starts with `spec Name`; `everystep new Name` writes a first one";
+  const hint =
+    languageOfFile(path) === "tla"
+      ? "a module starts with `---- MODULE Name ----`"
+      : "a spec starts with `spec Name`; `everystep new Name` writes a first one";
   return callError("E0706", `\`${path}\` is empty`, hint);
 }
 
@@ -243,6 +248,22 @@ export function portUnavailable(port: number, reason: string): CallError {
 export function noModels(path: string): CallError {
   const hint = "add `model all { }` to check that every claim holds, or `model small { holds I }` to check one";
   return callError("E0741", `\`${path}\` has no model, so there is nothing to test`, hint);
+}
+
+/** `what`: a command or a function. */
+export function onlyForSteps(what: string, path: string, hint = "`everystep check` checks a TLA+ module"): CallError {
+  return callError("E0770", `\`${what}\` is for .steps specs, and \`${path}\` is TLA+`, hint);
+}
+
+/** `language`: the one that has the option. */
+export function optionOfOtherLanguage(option: string, language: LanguageName, hint = "leave it out"): CallError {
+  const [own, other] = language === "tla" ? ["TLA+ modules", ".steps specs"] : [".steps specs", "TLA+ modules"];
+  return callError("E0770", `\`${option}\` is for ${own}, not for ${other}`, hint);
+}
+
+export function deadlockNotChecked(): CallError {
+  const hint = "remove that line to check for deadlock";
+  return callError("E0732", "`deadlock` is no claim: the configuration has `CHECK_DEADLOCK FALSE`", hint);
 }
 
 export function orCallError<T>(act: () => T): T | CallError {

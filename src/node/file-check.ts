@@ -1,7 +1,8 @@
-import type { CheckOptions, CheckResult, Model } from "../index.js";
+import type { Outline } from "../engine/outline.js";
+import type { CheckOptions, CheckResult } from "../index.js";
 import { describeGrowth } from "../report/format-result.js";
 import type { CheckFlags } from "./checkpoint-settings.js";
-import { compileFile, type FileCompilation, refuseUnknownClaims } from "./compile-file.js";
+import { compileAnyFile, type FileCompilation, refuseUnknownClaims } from "./compile-file.js";
 import { checkpointMissing } from "./errors.js";
 import { checkResources, type checkWithin, explainDefaultLimit, type Resources } from "./resource-limits.js";
 import type { CheckpointListener, CheckpointOptions, ResumableCheck } from "./resumable-check.js";
@@ -44,15 +45,15 @@ export class FileCheck {
     return new FileCheck(saved.file, { ...settings, ...saved.flags }, host, saved);
   }
 
-  compile(): FileCompilation {
+  async compile(): Promise<FileCompilation<Outline>> {
     checkResources(this.settings.engine, this.settings);
-    const compilation = compileFile(this.file, this.settings, this.#host.readSpec);
+    const compilation = await compileAnyFile(this.file, this.settings, this.#host.readSpec);
     this.saved?.begin(compilation.texts);
     return compilation;
   }
 
   search(
-    model: Model,
+    model: Outline,
     run: Pick<CheckOptions, "seconds" | "signal" | "onProgress" | "onProfile">,
   ): Promise<CheckResult> {
     const { settings, saved } = this;
@@ -65,7 +66,7 @@ export class FileCheck {
   }
 
   /** Returns the lines that follow the report of a search that ended at a limit. */
-  explainCut(result: CheckResult, model: Model): string {
+  explainCut(result: CheckResult, model: Outline): string {
     const notes = [explainDefaultLimit(result, this.settings), describeGrowth(result, model)];
     return notes.map((note) => (note === undefined ? "" : `${note}\n`)).join("");
   }

@@ -103,9 +103,9 @@ export function readError(path: string, error: unknown): unknown {
 /** Returns a spec in the same folder with a name similar to that of the missing file. */
 function findLikelyFile(path: string): string | undefined {
   const folder = dirname(path);
-  const names = (attempt(() => readdirSync(folder)) ?? []).filter((name) => name.endsWith(".steps"));
+  const names = (attempt(() => readdirSync(folder)) ?? []).filter((name) => /\.(steps|tla)$/.test(name));
   const name = basename(path);
-  const likely = names.includes(`${name}.steps`) ? `${name}.steps` : suggest(name, names);
+  const likely = [`${name}.steps`, `${name}.tla`].find((each) => names.includes(each)) ?? suggest(name, names);
   return likely === undefined ? undefined : join(folder, likely);
 }
 

@@ -1,6 +1,7 @@
 import { type CheckOptions, check } from "../check/check.js";
 import { graphClaims, selectClaims } from "../check/select-claims.js";
-import type { CheckResult, Model } from "../index.js";
+import type { Outline } from "../engine/outline.js";
+import type { CheckResult } from "../index.js";
 import { limits } from "../limits.js";
 import { unsupported } from "./compile-file.js";
 import { unsupportedOption } from "./errors.js";
@@ -78,7 +79,7 @@ function defaultMemory(): FreeMemory {
  * @throws CallError E0750 if the engine does not support the spec
  */
 export async function checkWithin(
-  model: Model,
+  model: Outline,
   options: CheckOptions,
   { workers, memory, spill }: Resources,
 ): Promise<CheckResult> {

@@ -2,6 +2,7 @@ import { createRequire } from "node:module";
 import type { CheckResult } from "../engine/result.js";
 import type { SearchHead } from "../search/packed/checkpoint.js";
 import type { StoredFile } from "../sources/read-log.js";
+import type { SpecInput } from "../tla/core.js";
 import type { Count } from "../values/datum.js";
 
 /*
@@ -17,6 +18,8 @@ export interface SavedRun {
   readonly others?: readonly { readonly name: string; readonly text: string; readonly path?: string | undefined }[];
   /** The files that the spec imports or refines. Runs of 0.2.0 have none. */
   readonly files?: readonly StoredFile[] | undefined;
+  /** The modules and the configuration of a TLA+ model. */
+  readonly input?: SpecInput | undefined;
 }
 
 /** The head of a checkpoint file. */
@@ -37,6 +40,8 @@ export interface CheckSettings {
   readonly digest: string;
   readonly root: string | undefined;
   readonly model: string | undefined;
+  readonly config?: string | undefined;
+  readonly library?: readonly string[] | undefined;
   readonly constants: readonly (readonly [name: string, value: string])[];
   readonly claims: readonly string[] | undefined;
   readonly continue: boolean;

@@ -4,6 +4,7 @@ import type { CheckResult, Trace } from "../engine/result.js";
 import { limits } from "../limits.js";
 import { Source, type SourceFile } from "../source.js";
 import type { StoredFile } from "../sources/read-log.js";
+import type { SpecInput } from "../tla/core.js";
 import { damagedRun, newerRun, notARun } from "./errors.js";
 import { readBytes, writeOutput } from "./files.js";
 import { describeError, loadValidators, type SavedRun } from "./saved-file-types.js";
@@ -15,8 +16,10 @@ import { describeError, loadValidators, type SavedRun } from "./saved-file-types
  */
 
 const MAGIC = Buffer.from("everystep run\n", "latin1");
+/** Version 4 is for TLA+: the result names its language, and values may be strings. */
+const FORMAT = 4;
 /** In version 3, spans may refer to other texts than that of the spec. */
-const FORMAT = 3;
+const FORMAT_OF_STEPS = 3;
 /** In version 2, variants have the names of their fields, and the variables of a trace their types. */
 const FORMAT_OF_ONE_TEXT = 2;
 const MAX_BYTES = limits.runSize.value;
@@ -26,15 +29,24 @@ export interface Run {
   readonly source: Source;
   /** The files that the spec imports or refines. Without them, a run has only the imported files of `source`. */
   readonly files?: readonly StoredFile[] | undefined;
+  /** The modules and the configuration of a TLA+ model. Without them, a run cannot be replayed. */
+  readonly input?: SpecInput | undefined;
 }
 
 const packr = new Packr({ useRecords: false });
 
 /** @throws CallError if the file cannot be written */
-export function saveRun(path: string, { result, source, files }: Run): void {
+export function saveRun(path: string, { result, source, files, input }: Run): void {
   const others = source.others.map(({ source: { name, text }, path: own }) => ({ name, text, path: own }));
-  const content: SavedRun = { result, source: { name: source.name, text: source.text }, others, files };
-  const format = others.length === 0 ? FORMAT_OF_ONE_TEXT : FORMAT;
+  const content: SavedRun = {
+    result,
+    source: { name: source.name, text: source.text },
+    others,
+    files,
+    ...(input && { input }),
+  };
+  const ofSteps = others.length === 0 ? FORMAT_OF_ONE_TEXT : FORMAT_OF_STEPS;
+  const format = result.language === "tla" ? FORMAT : ofSteps;
   writeOutput(path, Buffer.concat([MAGIC, Buffer.of(format), gzipSync(packr.pack(content))]));
 }
 
@@ -50,14 +62,19 @@ export function loadRun(path: string): Run {
   if (!isRun(content)) throw damagedRun(path, describeError(isRun));
   const wrong = findInconsistentTrace(content.result);
   if (wrong !== undefined) throw damagedRun(path, `\`result.${wrong}\` is invalid`);
-  const { result, source, others = [], files } = content;
+  const { result, source, others = [], files, input } = content;
   let start = source.text.length + 1;
   const table = others.map(({ name, text, path: own }): SourceFile => {
     const file = { source: new Source(name, text), start, path: own };
     start += text.length + 1;
     return file;
   });
-  return { result, source: new Source(source.name, source.text, table), ...(files && { files }) };
+  return {
+    result,
+    source: new Source(source.name, source.text, table),
+    ...(files && { files }),
+    ...(input && { input }),
+  };
 }
 
 function unpack(path: string, bytes: Uint8Array): unknown {

@@ -192,6 +192,10 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/evaluate": { folders: ["texts", "engine", "tla/core", "tla/values", "tla/library"] },
   /** tla/core.ts */
   "tla/core": { folders: ["texts"] },
+  /** languages.ts */
+  /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
+  tla: { folders: ["engine", "tla/modules"] },
+  languages: { folders: ["engine", "tla"] },
   /** compile.ts */
   compile: { folders: ["texts", "syntax", "model", "interpreter/semantics"] },
   /** index.ts, library.ts and threads.ts: what the package exports. */
@@ -218,6 +222,9 @@ export const rows: Readonly<Record<string, Row>> = {
   /** Files, threads and the disk, for the command and for `everystep/node`. */
   node: {
     folders: [
+      "languages",
+      "steps",
+      "tla/core",
       "texts",
       "values",
       "engine",
@@ -233,6 +240,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   cli: {
     folders: [
+      "languages",
       "node",
       "texts",
       "syntax",
@@ -315,6 +323,7 @@ function folderOf(path: string): string | undefined {
   if (path.startsWith("src/model/ir/types.")) return "types";
   if (parts[0] === "sources") return "texts";
   if (path.startsWith("src/tla/core.")) return "tla/core";
+  if (path.startsWith("src/languages.")) return "languages";
   if (parts.length === 0) return TEXTS.includes(file) ? "texts" : file === "compile" ? "compile" : "api";
   for (let length = parts.length; length > 0; length--) {
     const folder = parts.slice(0, length).join("/");

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Progress } from "../../index.js";
-import { compileFile } from "../../node/compile-file.js";
+import { compileFile, refuseTla } from "../../node/compile-file.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { explorerSpec } from "../explorer-spec.js";
 import { Interrupt } from "../interrupt.js";
@@ -25,6 +25,7 @@ export interface EditorCheck {
  */
 export async function runEditorCheck(path: string, { uri, model, root, workers }: EditorCheck): Promise<ExitStatus> {
   if (termination() === undefined) useOpenTexts(JSON.parse(readFileSync(0, "utf8")));
+  refuseTla("everystep lsp", path);
   const compilation = compileFile(path, { model, root }, readSpec);
   const print = (report: CheckReport): void => writeOut(JSON.stringify(report));
   if (compilation.model === undefined) {

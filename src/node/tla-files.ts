@@ -1,0 +1,139 @@
+import { existsSync, readdirSync } from "node:fs";
+import { basename, delimiter, dirname, extname, join } from "node:path";
+import { didYouMean } from "../diagnostic.js";
+import type { Outline } from "../engine/outline.js";
+import { loadTla } from "../languages.js";
+import { suggest } from "../suggest.js";
+import type { SpecInput } from "../tla/core.js";
+import { attempt } from "./attempt.js";
+import type { FileCompilation, SpecOptions } from "./compile-file.js";
+import { type CallError, callError, optionOfOtherLanguage, orCallError } from "./errors.js";
+import { refuseMissingFolder } from "./files.js";
+
+/* Finds the files of a TLA+ model: the root module, its configuration, and the modules that it names. */
+
+/**
+ * Reads and compiles a module with its configuration. `path` names either of them.
+ *
+ * @throws CallError if a file is missing or cannot be read, or for an option of `.steps` specs
+ */
+export async function compileTlaFile(
+  path: string,
+  options: SpecOptions,
+  readText: (path: string) => string,
+): Promise<FileCompilation<Outline>> {
+  refuseOptionsOfSteps(options);
+  const name = isConfig(path) ? moduleBeside(path, options) : path;
+  const text = readText(name);
+  const configPath = isConfig(path) ? path : configOf(name, options);
+  const config = { name: configPath, text: readConfig(configPath, readText) };
+  const folders = [dirname(name), ...libraryOf(options)];
+  const findModule = (module: string) => {
+    const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => existsSync(each));
+    return found === undefined ? undefined : { name: found, text: readText(found) };
+  };
+  const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
+  return compileModules({ name, text, config, constants: options.constants ?? {}, claims }, findModule, folders);
+}
+
+/** Compiles the texts of a saved run. */
+export function compileTlaInput(input: SpecInput): Promise<FileCompilation<Outline>> {
+  return compileModules(input, (name) => input.modules.find(({ module }) => module === name), []);
+}
+
+async function compileModules(
+  root: Omit<SpecInput, "modules">,
+  find: (module: string) => SpecInput["config"] | undefined,
+  folders: readonly string[],
+): Promise<FileCompilation<Outline>> {
+  const { compileTla } = await loadTla();
+  const { name, text, config, constants, claims } = root;
+  const found = new Map<string, SpecInput["modules"][number]>();
+  const findModule = (module: string) => {
+    const file = find(module);
+    if (file !== undefined) found.set(module, { module, name: file.name, text: file.text });
+    return file;
+  };
+  const { model, diagnostics, source } = compileTla(text, { name, config, constants, claims, findModule, folders });
+  const input = { name, text, config, constants, claims, modules: [...found.values()] };
+  const texts = [input, config, ...input.modules].map((each) => each.text);
+  return { model, models: [], diagnostics, source, texts, input };
+}
+
+function refuseOptionsOfSteps({ root, warn = [], model, config }: SpecOptions): void {
+  if (root !== undefined) throw optionOfOtherLanguage("--root", "steps", "`--library DIR` adds a folder of modules");
+  if (warn.length > 0) throw optionOfOtherLanguage("--warn", "steps");
+  if (model !== undefined && config !== undefined) throw twoConfigs(`--model ${model}`, `--config ${config}`);
+}
+
+function twoConfigs(one: string, other: string): CallError {
+  return callError("E0771", `\`${one}\` and \`${other}\` both name a configuration`, "leave out one of them");
+}
+
+function isConfig(path: string): boolean {
+  return extname(path).toLowerCase() === ".cfg";
+}
+
+function withEnding(path: string, ending: string): string {
+  return path.slice(0, -extname(path).length) + ending;
+}
+
+function filesBeside(path: string, ending: string): string[] {
+  const names = attempt(() => readdirSync(dirname(path))) ?? [];
+  return names.filter((name) => name.endsWith(ending)).sort();
+}
+
+const MAX_LISTED = 8;
+
+function list(names: readonly string[]): string {
+  const listed = names.slice(0, MAX_LISTED).map((name) => `\`${name}\``);
+  return listed.join(", ") + (names.length > MAX_LISTED ? ` and ${names.length - MAX_LISTED} more` : "");
+}
+
+function moduleBeside(path: string, { model, config }: SpecOptions): string {
+  if (config !== undefined) throw twoConfigs(path, `--config ${config}`);
+  if (model !== undefined) throw twoConfigs(path, `--model ${model}`);
+  const module = withEnding(path, ".tla");
+  if (existsSync(module)) return module;
+  if (!existsSync(path)) throw callError("E0701", `there is no file \`${path}\``, likelyConfig(path));
+  const modules = filesBeside(path, ".tla");
+  const example = modules.length === 1 ? join(dirname(path), modules[0] ?? "") : "MODULE.tla";
+  const others = modules.length > 1 ? `; the folder has ${list(modules)}` : "";
+  const hint = `name the module first: \`${example} --config ${path}\`${others}`;
+  throw callError("E0771", `the configuration \`${path}\` has no module \`${basename(module)}\` beside it`, hint);
+}
+
+function likelyConfig(path: string): string | undefined {
+  const likely = suggest(basename(path), filesBeside(path, ".cfg"));
+  return didYouMean(likely && join(dirname(path), likely));
+}
+
+/** As in TLC, the ending of a configuration can be left out, and one that is not here can be beside the module. */
+function configOf(module: string, { model, config }: SpecOptions): string {
+  const ended = (name: string): string => (isConfig(name) ? name : `${name}.cfg`);
+  const beside = (name: string): string => join(dirname(module), ended(name));
+  const own = model === undefined ? withEnding(module, ".cfg") : beside(model);
+  const wanted = config === undefined ? [own] : [config, ended(config), beside(config)];
+  const found = wanted.find((path) => existsSync(path));
+  if (found !== undefined) return found;
+  const others = filesBeside(module, ".cfg");
+  const hint =
+    others.length > 0
+      ? `choose one with \`--config\`: the folder of the module has ${list(others)}`
+      : "write one with lines such as `SPECIFICATION Spec`, `CONSTANT N = 3` and `INVARIANT TypeOK`";
+  throw callError("E0771", `there is no configuration \`${config ?? own}\` for \`${module}\``, hint);
+}
+
+/** An empty configuration is allowed: the check then covers the assumptions. */
+function readConfig(path: string, readText: (path: string) => string): string {
+  const text = orCallError(() => readText(path));
+  if (typeof text === "string") return text;
+  if (text.diagnostic.code === "E0706") return "";
+  throw text;
+}
+
+/** Returns the folders of `--library`, then those of `TLA_LIBRARY`. */
+function libraryOf({ library = [] }: SpecOptions): string[] {
+  for (const folder of library) refuseMissingFolder(folder);
+  return [...library, ...(process.env.TLA_LIBRARY ?? "").split(delimiter).filter((folder) => folder !== "")];
+}
