@@ -32,6 +32,7 @@ export type FaultKind =
   | "match" // a `let` whose pattern does not match
   | "function" // a function that does not cover its keys
   | "assert"
+  | "unassigned" // a TLA+ variable without a value
   | "type" // in TLA+, a value of the wrong kind
   | "recursion" // more recursive calls in progress than the limit
   | "limit"; // a set too large to enumerate

@@ -1,0 +1,175 @@
+import type { Binder, Parameter } from "../core.js";
+import {
+  brief,
+  cardinality,
+  elementAt,
+  explicit,
+  forEach,
+  isEnumerable,
+  isExplicit,
+  sizeOf,
+  tupleLength,
+  type Value,
+  valueAt,
+} from "../values/index.js";
+import { folded, lazy, truth } from "./compile.js";
+import { type Cell, type Code, type Context, failing, fault, guarded, located, type Step } from "./context.js";
+import { type Binding, part, type Scope, type Term, type TermOf } from "./scope.js";
+
+/* Loops over the values of binders. As in TLC, the first binder varies fastest. */
+
+/** A constant set with up to this many elements is built once. A larger one is enumerated each time. */
+const MAX_BUILT = 1 << 16;
+
+export interface Pattern {
+  readonly scope: Scope;
+  /** Holds the whole value. */
+  readonly cell: Cell;
+  /** Gives the names the components of the value in `cell`. Undefined if there is only one name. */
+  readonly split: (() => void) | undefined;
+}
+
+function splitter(cell: Cell, parts: readonly Pattern[], term: Term, { run: { heap } }: Context): () => void {
+  return () => {
+    const whole = cell.value;
+    if (tupleLength(heap, whole) !== parts.length) {
+      throw fault("match", term.expr.span, `${brief(heap, whole)} is no tuple with ${parts.length} components`);
+    }
+    for (let at = 0; at < parts.length; at++) {
+      const each = parts[at] as Pattern;
+      each.cell.value = valueAt(heap, whole, at);
+      each.split?.();
+    }
+  };
+}
+
+export function patternOf({ names, isTuple }: Binder, term: Term, context: Context): Pattern {
+  const cells = names.map(() => context.frame.add());
+  const scope = term.scope.with(
+    names.map((name, at): [Parameter, Binding] => [name, { kind: "cell", cell: cells[at] as Cell }]),
+  );
+  if (!isTuple) return { scope, cell: cells[0] as Cell, split: undefined };
+  const cell = context.frame.add();
+  const parts = cells.map((each) => ({ scope, cell: each, split: undefined }));
+  return { scope, cell, split: splitter(cell, parts, term, context) };
+}
+
+export function patternsOf(binders: readonly Binder[], term: Term, context: Context): Pattern[] {
+  let { scope } = term;
+  return binders.map((binder) => {
+    const pattern = patternOf(binder, { expr: term.expr, scope }, context);
+    scope = pattern.scope;
+    return pattern;
+  });
+}
+
+/** The key of a function with several binders is a tuple. */
+export function keyPattern(term: TermOf<"function">, context: Context): Pattern {
+  const parts = patternsOf(term.expr.binders, term, context);
+  const last = parts.at(-1) as Pattern;
+  if (parts.length === 1) return last;
+  const cell = context.frame.add();
+  return { scope: last.scope, cell, split: splitter(cell, parts, term, context) };
+}
+
+export function unbounded({ names }: Binder, { expr }: Term): () => never {
+  const name = names[0]?.name;
+  const instead = expr.kind === "choose" ? ", or give this definition a model value in the configuration" : "";
+  return failing("limit", expr.span, `\`${name}\` ranges over no set; write \`${name} \\in S\`${instead}`);
+}
+
+/** Compiles a set that is to be enumerated. */
+export function enumerated(set: Term, context: Context): Code {
+  const code = lazy(set, context);
+  const { run } = context;
+  const { heap } = run;
+  if (!run.analysis.isFixed(set)) return code;
+  const built = (): Value => {
+    const found = code();
+    return isExplicit(heap, found) || !isSmall(found, context) ? found : explicit(heap, found);
+  };
+  return folded(set, context, () => guarded(run, set.expr.span, built));
+}
+
+function isSmall(set: Value, { run: { heap } }: Context): boolean {
+  try {
+    return isEnumerable(heap, set) && cardinality(heap, set) <= MAX_BUILT;
+  } catch {
+    return false;
+  }
+}
+
+export function rangeOf(binder: Binder, term: Term, context: Context): Code {
+  return binder.set === undefined ? unbounded(binder, term) : enumerated(part(term, binder.set), context);
+}
+
+/** Returns code that runs `body` for each element of a set, until it returns false. */
+export function loop(set: Code, { cell, split }: Omit<Pattern, "scope">, body: Step, at: Term, context: Context): Step {
+  const { run } = context;
+  const { heap } = run;
+  const visit = (element: Value): boolean => {
+    cell.value = element;
+    split?.();
+    return body();
+  };
+  return () => {
+    const elements = set();
+    try {
+      if (split !== undefined || !isEnumerable(heap, elements) || !isExplicit(heap, elements))
+        return forEach(heap, elements, visit);
+      for (let index = 0, size = sizeOf(heap, elements); index < size; index++) {
+        cell.value = elementAt(heap, elements, index);
+        if (!body()) return false;
+      }
+      return true;
+    } catch (error) {
+      throw located(error, run, at.expr.span);
+    }
+  };
+}
+
+/** Compiles nested loops. `body` receives the scope with the bound names. */
+export function loops(binders: readonly Binder[], term: Term, context: Context, body: (scope: Scope) => Step): Step {
+  const patterns = patternsOf(binders, term, context);
+  const sets = binders.map((binder) => rangeOf(binder, term, context));
+  const cells = binders.length === 1 ? [] : binders.map(() => context.frame.add());
+  const all = patterns.reduce(
+    (inner, pattern, at) => {
+      const cell = cells[at];
+      const where = part(term, binders[at]?.set ?? term.expr);
+      return loop(cell === undefined ? (sets[at] as Code) : () => cell.value, pattern, inner, where, context);
+    },
+    body(patterns.at(-1)?.scope ?? term.scope),
+  );
+  if (cells.length === 0) return all;
+  return () => {
+    for (let at = 0; at < cells.length; at++) (cells[at] as Cell).value = (sets[at] as Code)();
+    return all();
+  };
+}
+
+/** Takes the least value in TLC's order. */
+export function choose(term: TermOf<"choose">, context: Context): Code {
+  const { binder, body, span } = term.expr;
+  const { run } = context;
+  const pattern = patternOf(binder, term, context);
+  const test = truth({ expr: body, scope: pattern.scope }, context);
+  const range = rangeOf(binder, term, context);
+  const set = context.frame.add();
+  const search = loop(
+    () => set.value,
+    pattern,
+    () => !test(),
+    term,
+    context,
+  );
+  return () => {
+    set.value = range();
+    if (!search()) return pattern.cell.value;
+    throw fault(
+      "the",
+      span,
+      `\`CHOOSE\` finds no element of ${brief(run.heap, set.value)} that satisfies its condition`,
+    );
+  };
+}

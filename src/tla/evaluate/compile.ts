@@ -1,0 +1,151 @@
+import {
+  FALSE,
+  fromInteger,
+  fromString,
+  modelValue,
+  setOf,
+  strings,
+  TRUE,
+  toBoolean,
+  UNSET,
+  type Value,
+} from "../values/index.js";
+import { choose } from "./binders.js";
+import { type Code, type Context, Frame, failing, guarded, located, type Test } from "./context.js";
+import { application, except, functionValue, record, tuple } from "./functions.js";
+import { isLogical, logical } from "./logic.js";
+import { conditional, expand, named, underPrime } from "./names.js";
+import { native } from "./natives.js";
+import { is, type Term } from "./scope.js";
+import { forced, isLazy, setValue } from "./sets.js";
+import { placeOf } from "./unfold.js";
+
+/* Compiles a term for its value, for its value as a set that need not be built, or for its truth. */
+
+export type Compile<T> = (term: Term, context: Context) => () => T;
+
+/** The value is canonical, unless it is infinite. */
+export function value(term: Term, context: Context): Code {
+  const literal = literalOf(term, context);
+  if (literal !== UNSET) return () => literal;
+  return isFolded(term, context) ? folded(term, context, computed) : computed(term, context);
+}
+
+/** The value may be a finite lazy set. */
+export function lazy(term: Term, context: Context): Code {
+  if (!isLazy(term, context)) return value(term, context);
+  return isFolded(term, context) ? folded(term, context, computedLazily) : computedLazily(term, context);
+}
+
+export function truth(term: Term, context: Context): Test {
+  if (!isFolded(term, context) && placeOf(term, context) === undefined) {
+    const test = isLogical(term) ? logical(term, context) : through(term, context, truth);
+    if (test !== undefined) return test;
+  }
+  const code = value(term, context);
+  const { run } = context;
+  return () => {
+    const result = code();
+    if (result === TRUE) return true;
+    if (result === FALSE) return false;
+    try {
+      return toBoolean(run.heap, result);
+    } catch (error) {
+      throw located(error, run, term.expr.span);
+    }
+  };
+}
+
+/** Returns the value of a literal, or of a name that is bound to one; else `UNSET`. */
+export function literalOf({ expr, scope }: Term, { run: { heap } }: Context): Value {
+  switch (expr.kind) {
+    case "boolean":
+      return expr.value ? TRUE : FALSE;
+    case "integer":
+      return (expr.value | 0) === expr.value ? fromInteger(heap, expr.value) : UNSET;
+    case "string":
+      return fromString(heap, expr.value);
+    case "modelValue":
+      return modelValue(heap, expr.name);
+    case "builtinSet":
+      return expr.of === "string" ? strings(heap) : setOf(heap, [FALSE, TRUE], 2);
+    case "call": {
+      const binding = expr.target.kind === "parameter" ? scope.get(expr.target) : undefined;
+      return binding?.kind === "value" ? binding.value : UNSET;
+    }
+    default:
+      return UNSET;
+  }
+}
+
+function isFolded(term: Term, context: Context): boolean {
+  return context.run.analysis.isFixed(term) && placeOf(term, context) === undefined;
+}
+
+/** Evaluates a term on its first use only. An error is thus reported only if the term is reached. */
+export function folded(term: Term, context: Context, compile: Compile<Value>): Code {
+  let known = UNSET;
+  return () => {
+    if (known === UNSET) known = compile(term, { ...context, frame: new Frame(), depth: 0 })();
+    return known;
+  };
+}
+
+/** Compiles a node that only selects another term. Undefined for all others, and for names with a value. */
+function through<T>(term: Term, context: Context, compile: Compile<T>): (() => T) | undefined {
+  if (is(term, "if") || is(term, "case")) return conditional(term, context, compile);
+  if (is(term, "unary") && term.expr.operator === "prime") return underPrime(term, term.expr.operand, context, compile);
+  return expand(term, context, compile);
+}
+
+export function computedLazily(term: Term, context: Context): Code {
+  if (is(term, "native")) return native(term, context);
+  return (
+    through(term, context, lazy) ??
+    (is(term, "call") ? named(term, context, lazy) : undefined) ??
+    setValue(term, context)
+  );
+}
+
+function booleanOf(test: Test): Code {
+  return () => (test() ? TRUE : FALSE);
+}
+
+export function computed(term: Term, context: Context): Code {
+  if (isLogical(term)) return booleanOf(logical(term, context));
+  const inner = placeOf(term, context) === undefined ? through(term, context, value) : undefined;
+  if (inner !== undefined) return inner;
+  const { expr, scope } = term;
+  const { run } = context;
+  switch (expr.kind) {
+    case "call":
+      return named({ expr, scope }, context, value);
+    case "native":
+      return native({ expr, scope }, context, true);
+    case "integer":
+      return guarded(run, expr.span, () => fromInteger(run.heap, expr.value));
+    case "choose":
+      return choose({ expr, scope }, context);
+    case "function":
+      return functionValue({ expr, scope }, context);
+    case "tuple":
+      return tuple({ expr, scope }, context);
+    case "record":
+      return record({ expr, scope }, context);
+    case "apply":
+      return application({ expr, scope }, context);
+    case "except":
+      return except({ expr, scope }, context);
+    case "boolean":
+    case "string":
+    case "modelValue":
+    case "builtinSet":
+      return value(term, context);
+    case "lambda":
+      return failing("type", expr.span, "an operator has no value; apply it to arguments");
+    case "unsupported":
+      return failing("limit", expr.span, `${expr.what} is not supported`);
+    default:
+      return forced(setValue(term, context), term, context);
+  }
+}

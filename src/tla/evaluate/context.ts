@@ -1,0 +1,148 @@
+import { EvaluationFault, type FaultKind, type Part } from "../../engine/transition-system.js";
+import type { Span } from "../../source.js";
+import type { Declaration, Expr, Spec } from "../core.js";
+import type { NativeContext } from "../library/index.js";
+import { type Heap, isExplicit, isStorable, toDatum, UNSET, type Value, ValueError } from "../values/index.js";
+import type { Analysis } from "./facts.js";
+import type { Procedure } from "./recursion.js";
+import type { ModuleScope } from "./scope.js";
+
+/* Compiled code is closures without arguments. They read bound names from cells, and variables from arrays. */
+
+export type Code = () => Value;
+export type Test = () => boolean;
+
+/** Runs the rest of an action, or the body of a loop. Returns false to stop. */
+export type Step = () => boolean;
+
+export class Cell {
+  value: Value = UNSET;
+}
+
+/** The cells of code that can be entered again before it has returned. */
+export class Frame {
+  readonly cells: Cell[] = [];
+
+  constructor(readonly outer?: Frame) {}
+
+  add(): Cell {
+    const cell = new Cell();
+    this.cells.push(cell);
+    return cell;
+  }
+
+  save(): Value[] {
+    const { cells } = this;
+    const saved: Value[] = [];
+    for (const cell of cells) saved.push(cell.value);
+    return saved;
+  }
+
+  restore(saved: readonly Value[]): void {
+    const { cells } = this;
+    for (let at = 0; at < saved.length; at++) (cells[at] as Cell).value = saved[at] as Value;
+  }
+
+  /** Returns a function that runs `evaluate` with the present values of this frame and all outer ones. */
+  capture<T>(evaluate: (argument: Value) => T): (argument: Value) => T {
+    const inner = this.outer?.capture(evaluate) ?? evaluate;
+    const captured = this.save();
+    return (argument) => {
+      const saved = this.save();
+      this.restore(captured);
+      try {
+        return inner(argument);
+      } finally {
+        this.restore(saved);
+      }
+    };
+  }
+}
+
+/** Where the values of the variables are. `UNSET`: not assigned yet. */
+export interface StateCells {
+  readonly id: number;
+  readonly values: Int32Array;
+  /** In an `ENABLED`: the indices of the variables of the instances around it. */
+  readonly solved?: ReadonlyMap<ModuleScope, ReadonlyMap<Declaration, number>>;
+}
+
+/** What all code of an evaluator shares. */
+export interface Runtime {
+  readonly spec: Spec;
+  readonly heap: Heap;
+  readonly analysis: Analysis;
+  readonly natives: { -readonly [K in keyof NativeContext]: NativeContext[K] };
+  readonly indices: ReadonlyMap<Declaration, number>;
+  readonly countsWitnesses: boolean;
+  readonly seed: number;
+  readonly warn: (span: Span, message: string) => void;
+  /** Recursive calls in progress, and the errors in their arguments. */
+  depth: number;
+  readonly failedArguments: EvaluationFault[];
+  /** The number of `StateCells` so far. */
+  states: number;
+}
+
+export interface Context {
+  readonly run: Runtime;
+  readonly now: StateCells;
+  /** Undefined under a prime. */
+  readonly next: StateCells | undefined;
+  readonly isPrimed: boolean;
+  readonly frame: Frame;
+  /** The recursive definitions whose bodies are being compiled. */
+  readonly procedures: readonly Procedure[];
+  /** The number of definitions that are being expanded. */
+  readonly depth: number;
+}
+
+/** Compiles on the first run. Code that is never reached costs nothing, and recursion ends. */
+export function deferred<T>(compile: () => () => T): () => T {
+  let code: (() => T) | undefined;
+  return () => {
+    code ??= compile();
+    return code();
+  };
+}
+
+export function fault(kind: FaultKind, span: Span, message: string, parts: readonly Part[] = []): EvaluationFault {
+  return new EvaluationFault({ kind, span, message, parts });
+}
+
+export function failing(kind: FaultKind, span: Span, message: string): () => never {
+  return () => {
+    throw fault(kind, span, message);
+  };
+}
+
+const LITERALS: ReadonlySet<Expr["kind"]> = new Set(["boolean", "integer", "string", "lambda"]);
+
+/** Gives an error of an operation on values its place, and the values of the operands. Returns others unchanged. */
+export function located(
+  error: unknown,
+  { heap, spec }: Runtime,
+  span: Span,
+  operands: readonly Expr[] = [],
+  values: readonly unknown[] = [],
+): unknown {
+  if (!(error instanceof ValueError)) return error;
+  const parts = operands.flatMap((operand, at) => {
+    const value = values[at];
+    const isShown = typeof value === "number" && isExplicit(heap, value) && isStorable(heap, value);
+    if (!isShown || LITERALS.has(operand.kind)) return [];
+    return [{ text: spec.source.slice(operand.span).replace(/\s+/g, " "), value: toDatum(heap, value) }];
+  });
+  return fault(error.kind, span, error.hint === undefined ? error.message : `${error.message}. ${error.hint}`, parts);
+}
+
+/** Returns code that gives the errors of operations in `code` a place. */
+export function guarded<T>(run: Runtime, span: Span, code: () => T): () => T {
+  return () => {
+    try {
+      return code();
+    } catch (error) {
+      throw located(error, run, span);
+    }
+  };
+}

@@ -1,0 +1,196 @@
+import { joinCode } from "../../diagnostic.js";
+import { isStackOverflow } from "../../limits.js";
+import type { Span } from "../../source.js";
+import type { Declaration, Expr, Spec } from "../core.js";
+import type { NativeContext } from "../library/index.js";
+import { type Heap, UNSET, type Value } from "../values/index.js";
+import { action } from "./actions.js";
+import { loops } from "./binders.js";
+import { lazy, truth, value } from "./compile.js";
+import { type Context, deferred, Frame, fault, type Runtime, type StateCells, type Step } from "./context.js";
+import { Analysis } from "./facts.js";
+import { is, ModuleScope, type Term } from "./scope.js";
+import { Level, Trait } from "./summary.js";
+import { unfold } from "./unfold.js";
+
+export interface EvaluatorOptions {
+  readonly hooks: Omit<NativeContext, "heap">;
+  /** True to branch in guards as TLC does. An action then yields a successor once for each witness of its guards. */
+  readonly countsWitnesses?: boolean | undefined;
+  /** Selects the random values of constant definitions. */
+  readonly seed?: number | undefined;
+  /** Called for an `EXCEPT` outside the domain. */
+  readonly onWarning?: ((span: Span, message: string) => void) | undefined;
+}
+
+/** The body of a quantifier with a value for each of its names. */
+export interface Case {
+  readonly term: Term;
+  readonly bindings: readonly { readonly name: string; readonly value: Value }[];
+}
+
+/**
+ * Compiles terms to closures. The caller fills `now` and `next` before it runs them. They throw `EvaluationFault`. Code
+ * may run other code, but not itself.
+ */
+export class Evaluator {
+  /** One value for each of `Spec.variables`, or `UNSET`. */
+  readonly now: Int32Array;
+  readonly next: Int32Array;
+  readonly #root = new ModuleScope(undefined, new Map());
+  readonly #run: Runtime;
+  readonly #now: StateCells;
+  readonly #next: StateCells;
+
+  constructor(
+    readonly spec: Spec,
+    readonly heap: Heap,
+    { hooks, countsWitnesses = false, seed = 0, onWarning = () => {} }: EvaluatorOptions,
+  ) {
+    this.now = new Int32Array(spec.variables.length);
+    this.next = new Int32Array(spec.variables.length);
+    this.#now = { id: 0, values: this.now };
+    this.#next = { id: 1, values: this.next };
+    this.#run = {
+      spec,
+      heap,
+      analysis: new Analysis(),
+      natives: {
+        heap,
+        print: (text) => hooks.print(text),
+        random: (bound) => hooks.random(bound),
+        get: (key) => hooks.get(key),
+        set: (key, given) => hooks.set(key, given),
+      },
+      indices: new Map(spec.variables.map((variable, index) => [variable, index])),
+      countsWitnesses,
+      seed,
+      warn: onWarning,
+      depth: 0,
+      failedArguments: [],
+      states: 1,
+    };
+  }
+
+  /** Returns an expression of the root module as a term. */
+  term(expr: Expr): Term {
+    return { expr, scope: this.#root.scope };
+  }
+
+  level(term: Term): Level {
+    return this.#run.analysis.facts(term).level;
+  }
+
+  /** True if the term can print, draw a random value or use a register. */
+  hasEffect(term: Term): boolean {
+    return (this.#run.analysis.facts(term).traits & (Trait.once | Trait.registers)) !== 0;
+  }
+
+  /** Returns the variables of the root module that a term reaches. */
+  uses(term: Term): ReadonlySet<Declaration> {
+    const variables = new Set<Declaration>();
+    this.#run.analysis.addVariables(term, variables);
+    return variables;
+  }
+
+  /** Goes one step into a call, `LET` or instance. Undefined for other nodes, variables, and names of values. */
+  unfold(term: Term): Term | undefined {
+    return unfold(term, this.#run)?.term;
+  }
+
+  /** Returns the cases of a `\A` or `\E`, the first binder fastest. Its sets are evaluated in `now` and `next`. */
+  cases(term: Term): Case[] {
+    if (!is(term, "forall") && !is(term, "exists")) return [];
+    const { binders, body } = term.expr;
+    const names = binders.flatMap((binder) => binder.names);
+    const cases: Case[] = [];
+    this.#compiled(term, (context) =>
+      loops(binders, term, context, (scope) => {
+        const codes = names.map((target) =>
+          value({ expr: { kind: "call", target, args: [], span: target.span }, scope }, context),
+        );
+        return () => {
+          const bound = names.map((name, at) => [name, { kind: "value", value: codes[at]?.() as Value }] as const);
+          const bindings = bound.map(([{ name }, binding]) => ({ name, value: binding.value }));
+          return cases.push({ term: { expr: body, scope: term.scope.with(bound) }, bindings }) > 0;
+        };
+      }),
+    )();
+    return cases;
+  }
+
+  value(term: Term): () => Value {
+    return this.#compiled(term, (context) => value(term, context));
+  }
+
+  /** Like `value`, but a set need not be built. */
+  lazyValue(term: Term): () => Value {
+    return this.#compiled(term, (context) => lazy(term, context));
+  }
+
+  /** Evaluates a predicate in `now`, or on the step from there to `next`. */
+  truth(term: Term): () => boolean {
+    return this.#compiled(term, (context) => truth(term, context));
+  }
+
+  /** Calls `emit` with each solution of a conjunction in `now`, until it returns false. Returns false if it did. */
+  initial(terms: readonly Term[], emit: Step): Step {
+    return this.#solver(terms, this.#now, Level.state, emit);
+  }
+
+  /** Calls `emit` with each successor of `now` in `next`, until it returns false. Returns false if it did. */
+  action(term: Term, emit: Step): Step {
+    return this.#solver([term], this.#next, Level.action, emit);
+  }
+
+  #solver(terms: readonly Term[], state: StateCells, level: Level, emit: Step): Step {
+    const { values } = state;
+    const last = terms.at(-1) ?? this.term({ kind: "boolean", value: true, span: { start: 0, end: 0 } });
+    const complete = (): boolean => {
+      for (let at = 0; at < values.length; at++) if (values[at] === UNSET) throw this.#unassigned(last, state);
+      return emit();
+    };
+    const goal = { state, level, countsWitnesses: this.#run.countsWitnesses };
+    const code = this.#compiled(last, (context) =>
+      terms.reduceRight((rest, term) => action(term, context, goal, rest), complete),
+    );
+    return () => {
+      for (let at = 0; at < values.length; at++) values[at] = UNSET;
+      return code();
+    };
+  }
+
+  #unassigned({ expr }: Term, state: StateCells): Error {
+    const names = this.spec.variables.filter((_, at) => state.values[at] === UNSET).map(({ name }) => name);
+    const [first] = names;
+    const kept = names.length === 1 ? first : `<<${names.join(", ")}>>`;
+    const message =
+      state === this.#now
+        ? `the initial predicate gives ${joinCode(names)} no value; add \`${first} = …\` or \`${first} \\in …\``
+        : `this step gives ${joinCode(names.map((name) => `${name}'`))} no value; add \`UNCHANGED ${kept}\``;
+    return fault("unassigned", expr.span, message);
+  }
+
+  #compiled<T>({ expr }: Term, compile: (context: Context) => () => T): () => T {
+    const run = this.#run;
+    const context = {
+      run,
+      now: this.#now,
+      next: this.#next,
+      isPrimed: false,
+      frame: new Frame(),
+      procedures: [],
+      depth: 0,
+    };
+    const code = deferred(() => compile(context));
+    return () => {
+      try {
+        return code();
+      } catch (error) {
+        if (run.depth === 0) run.failedArguments.length = 0;
+        if (!isStackOverflow(error)) throw error;
+        throw fault("recursion", expr.span, "the evaluation is nested too deeply; check that each recursion ends");
+      }
+    };
+  }
+}

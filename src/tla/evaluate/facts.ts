@@ -1,0 +1,74 @@
+import type { Declaration, Definition } from "../core.js";
+import { meaningOf, type Scope, type Term, type TermBinding } from "./scope.js";
+import { type FreeName, higher, Level, lower, Summaries, Trait } from "./summary.js";
+
+/** What a term depends on. */
+export interface Facts {
+  readonly level: Level;
+  /** Bits of `Trait`. */
+  readonly traits: number;
+  /** True if it uses a name whose value is in a cell. */
+  readonly hasCells: boolean;
+}
+
+const FIXED: Facts = { level: Level.constant, traits: 0, hasCells: false };
+const IN_CELL: Facts = { ...FIXED, hasCells: true };
+const VARIABLE: Facts = { ...FIXED, level: Level.state };
+
+export class Analysis extends Summaries {
+  readonly #constants = new Map<Definition, TermBinding>();
+
+  facts({ expr, scope }: Term): Facts {
+    const summary = this.of(expr);
+    let { level, traits } = summary;
+    let hasCells = false;
+    for (const [name, cap] of summary.free) {
+      const facts = this.#ofName(name, scope);
+      level = higher(level, lower(facts.level, cap));
+      traits |= facts.traits;
+      hasCells ||= facts.hasCells;
+    }
+    return { level, traits, hasCells };
+  }
+
+  /** True if the term has one value during the whole check, and no effect. */
+  isFixed(term: Term): boolean {
+    const { level, traits, hasCells } = this.facts(term);
+    return level === Level.constant && !hasCells && (traits & (Trait.once | Trait.registers)) === 0;
+  }
+
+  /** Adds the variables of the root module that a term reaches. */
+  addVariables({ expr, scope }: Term, variables: Set<Declaration>, seen = new Set<TermBinding>()): void {
+    for (const name of this.of(expr).free.keys()) {
+      const binding = this.#bindingOf(name, scope);
+      if (binding === undefined && name.kind === "variable") variables.add(name);
+      if (binding?.kind !== "term" || seen.has(binding)) continue;
+      seen.add(binding);
+      this.addVariables(binding.term, variables, seen);
+    }
+  }
+
+  #bindingOf(name: FreeName, scope: Scope) {
+    if (name.kind === "parameter") return scope.get(name);
+    const { module } = scope;
+    const substituted = module.ownerOf(name)?.substitutions.get(name);
+    if (substituted !== undefined || name.definition === undefined) return substituted;
+    let binding = this.#constants.get(name.definition);
+    binding ??= { kind: "term", term: { expr: meaningOf(name.definition), scope: module.root.scope } };
+    this.#constants.set(name.definition, binding);
+    return binding;
+  }
+
+  #ofName(name: FreeName, scope: Scope): Facts {
+    const binding = this.#bindingOf(name, scope);
+    if (binding === undefined) return name.kind === "variable" ? VARIABLE : FIXED;
+    if (binding.kind !== "term") return binding.kind === "cell" ? IN_CELL : FIXED;
+    if (binding.facts === undefined) {
+      // The configuration can define a constant in terms of itself.
+      binding.facts = IN_CELL;
+      binding.facts = this.facts(binding.term);
+    }
+    const { facts } = binding;
+    return name.kind === "variable" ? { ...facts, level: higher(facts.level, Level.state) } : facts;
+  }
+}

@@ -1,0 +1,224 @@
+import type { Expr, Field, Update } from "../core.js";
+import {
+  apply,
+  brief,
+  contains,
+  domainOf,
+  elementAt,
+  elementsOf,
+  equal,
+  explicit,
+  force,
+  fromString,
+  functionOf,
+  type Heap,
+  indexOfKey,
+  isEnumerable,
+  isExplicit,
+  lazyFunction,
+  product,
+  replaceAt,
+  setOf,
+  sizeOf,
+  tupleOf,
+  type Value,
+  valueAt,
+} from "../values/index.js";
+import { keyPattern, type Pattern, unbounded } from "./binders.js";
+import { type Compile, lazy, value } from "./compile.js";
+import { type Code, type Context, deferred, fault, guarded, located } from "./context.js";
+import { expand, hasOwnCode } from "./names.js";
+import { keptApplication, limited } from "./recursion.js";
+import { is, part, type Term, type TermOf } from "./scope.js";
+import { Trait } from "./summary.js";
+import { definitionOf, homeOf, isRecursiveCall, resolve, unfold } from "./unfold.js";
+
+/* Functions, tuples and records. As in TLC, applying `[x \in S |-> e]` evaluates `e` for that key alone. */
+
+/** Returns code that evaluates all items, in order, into a new array. */
+export function valuesOf(items: readonly Code[]): () => Value[] {
+  const [first, second] = items;
+  if (first !== undefined && items.length === 1) return () => [first()];
+  if (first !== undefined && second !== undefined && items.length === 2) return () => [first(), second()];
+  return () => {
+    const values: Value[] = [];
+    for (const item of items) values.push(item());
+    return values;
+  };
+}
+
+export function tuple(term: TermOf<"tuple">, context: Context): Code {
+  const { heap } = context.run;
+  const { length } = term.expr.items;
+  const items = valuesOf(term.expr.items.map((item) => value(part(term, item), context)));
+  return () => tupleOf(heap, items(), length);
+}
+
+/** Returns the set of the field names, and the expressions in its order. */
+export function fieldsOf(fields: readonly Field[], heap: Heap): { names: Value; values: Expr[] } {
+  const byName = new Map(fields.map(({ name, value: expr }) => [fromString(heap, name), expr]));
+  const names = setOf(heap, [...byName.keys()]);
+  return { names, values: elementsOf(heap, names).map((name) => byName.get(name) as Expr) };
+}
+
+export function record(term: TermOf<"record">, context: Context): Code {
+  const { heap } = context.run;
+  const { names, values } = fieldsOf(term.expr.fields, heap);
+  const items = valuesOf(values.map((item) => value(part(term, item), context)));
+  return () => functionOf(heap, names, items());
+}
+
+/** Compiles the domain of a formula. It may be lazy. */
+export function keysOf(term: TermOf<"function">, context: Context): Code {
+  const { binders, span } = term.expr;
+  const sets = binders.map((binder) => (binder.set ? lazy(part(term, binder.set), context) : unbounded(binder, term)));
+  if (sets.length === 1) return sets[0] as Code;
+  const all = valuesOf(sets);
+  return guarded(context.run, span, () => product(context.run.heap, all()));
+}
+
+export function functionValue(term: TermOf<"function">, context: Context): Code {
+  const { run, frame } = context;
+  const { heap } = run;
+  const keys = keysOf(term, context);
+  const { cell, split, scope } = keyPattern(term, context);
+  const body = value({ expr: term.expr.body, scope }, context);
+  const at = (key: Value): Value => {
+    cell.value = key;
+    split?.();
+    return body();
+  };
+  return guarded(run, term.expr.span, () => {
+    const described = keys();
+    if (!isEnumerable(heap, described)) return lazyFunction(heap, described, frame.capture(at));
+    const domain = explicit(heap, described);
+    const values: Value[] = [];
+    for (let index = 0, size = sizeOf(heap, domain); index < size; index++) {
+      values.push(at(elementAt(heap, domain, index)));
+    }
+    return functionOf(heap, domain, values);
+  });
+}
+
+/** Returns a function that checks a key against the domain of a formula, and binds its names. */
+export function checkedKey(formula: TermOf<"function">, { cell, split }: Pattern, call: Term, context: Context) {
+  const { run } = context;
+  const keys = keysOf(formula, context);
+  return (key: Value): void => {
+    const domain = keys();
+    try {
+      if (!contains(run.heap, domain, key)) {
+        const message = `${brief(run.heap, key)} is outside the domain of the function, ${brief(run.heap, domain)}`;
+        throw fault("key", call.expr.span, message);
+      }
+    } catch (error) {
+      throw located(error, run, call.expr.span);
+    }
+    cell.value = key;
+    split?.();
+  };
+}
+
+/** Returns the `[x \in S |-> e]` that a term names, if it has no effect. */
+export function formulaOf(given: Term, context: Context): TermOf<"function"> | undefined {
+  let term = resolve(given, context);
+  if (isRecursiveCall(term, context.run)) {
+    const body = definitionOf(term)?.body;
+    if (body?.kind === "function" && term.expr.args.length === 0) return { expr: body, scope: homeOf(term) };
+    term = given;
+  }
+  return is(term, "function") && (context.run.analysis.facts(term).traits & Trait.once) === 0 ? term : undefined;
+}
+
+/** Compiles the body of a formula for one key. */
+export function bodyAt<T>(formula: TermOf<"function">, key: Code, call: Term, context: Context, compile: Compile<T>) {
+  const pattern = keyPattern(formula, context);
+  const bind = checkedKey(formula, pattern, call, context);
+  const body = limited(
+    deferred(() => compile({ expr: formula.expr.body, scope: pattern.scope }, context)),
+    call,
+    context,
+  );
+  return (): T => {
+    bind(key());
+    return body();
+  };
+}
+
+/** Follows the names of `term` to its formula, so that arguments and `LET` definitions on the way keep their values. */
+function applied(term: Term, key: Code, call: Term, context: Context): Code {
+  const { run } = context;
+  if (is(term, "function") && !run.analysis.isFixed(term)) return bodyAt(term, key, call, context, value);
+  if (is(term, "function") || isRecursiveCall(term, run)) {
+    return keptApplication(formulaOf(term, context) as TermOf<"function">, key, call, context);
+  }
+  if (is(term, "call") && hasOwnCode(term, context))
+    return applied(unfold(term, run)?.term as Term, key, call, context);
+  return expand(term, context, (inner, deeper) => applied(inner, key, call, deeper)) as Code;
+}
+
+export function application(term: TermOf<"apply">, context: Context): Code {
+  const { expr } = term;
+  const { run } = context;
+  const { heap } = run;
+  const key = value(part(term, expr.key), context);
+  const subject = part(term, expr.function);
+  if (formulaOf(subject, context) !== undefined) return applied(subject, key, term, context);
+  const code = value(subject, context);
+  return () => {
+    const found = code();
+    const argument = key();
+    try {
+      return apply(heap, found, argument);
+    } catch (error) {
+      throw located(error, run, expr.span, [expr.function, expr.key], [found, argument]);
+    }
+  };
+}
+
+export function except(term: TermOf<"except">, context: Context): Code {
+  const { run } = context;
+  const subject = value(part(term, term.expr.function), context);
+  const updates = term.expr.updates.map((each) => update(each, term, context));
+  return () => {
+    let result = subject();
+    try {
+      for (const each of updates) result = each(result);
+    } catch (error) {
+      throw located(error, run, term.expr.span);
+    }
+    return result;
+  };
+}
+
+function update({ path, old, value: expr }: Update, term: Term, context: Context): (subject: Value) => Value {
+  const { run } = context;
+  const { heap } = run;
+  const cell = context.frame.add();
+  const code = value({ expr, scope: term.scope.with([[old, { kind: "cell", cell }]]) }, context);
+  const last = (before: Value): Value => {
+    cell.value = before;
+    return code();
+  };
+  return path.reduceRight((inner, step) => {
+    const keyCode = value(part(term, step), context);
+    const outside = (subject: Value, key: Value): Value => {
+      const domain = brief(heap, domainOf(heap, subject));
+      run.warn(step.span, `this \`EXCEPT\` changes nothing: ${brief(heap, key)} is outside the domain ${domain}`);
+      return subject;
+    };
+    return (subject) => {
+      const key = keyCode();
+      if (isExplicit(heap, subject)) {
+        const index = indexOfKey(heap, subject, key);
+        return index < 0
+          ? outside(subject, key)
+          : replaceAt(heap, subject, index, inner(valueAt(heap, subject, index)));
+      }
+      const domain = domainOf(heap, subject);
+      if (!contains(heap, domain, key)) return outside(subject, key);
+      const changed = inner(force(heap, apply(heap, subject, key)));
+      return lazyFunction(heap, domain, (other) => (equal(heap, other, key) ? changed : apply(heap, subject, other)));
+    };
+  }, last);
+}

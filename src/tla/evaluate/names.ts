@@ -1,0 +1,192 @@
+import type { Definition, Expr } from "../core.js";
+import { UNSET } from "../values/index.js";
+import { type Compile, computed, computedLazily, folded, lazy, truth, value } from "./compile.js";
+import { Cell, type Code, type Context, deferred, Frame, failing, fault } from "./context.js";
+import { isCalledByValue, limited, readArgument, recursiveCall } from "./recursion.js";
+import { type Cache, is, part, type Term, type TermBinding, type TermOf } from "./scope.js";
+import { isLazy } from "./sets.js";
+import { Level, Trait } from "./summary.js";
+import { bindingOf, definitionOf, homeOf, isRecursiveCall, type Place, placeOf, primed, unfold } from "./unfold.js";
+
+/* Compiles names: variables, bound names, and definitions, which are expanded where they are used. */
+
+/** Every so many nested definitions, expansion waits until the code runs. This bounds the size of the code. */
+const EAGER_DEPTH = 8;
+
+/**
+ * Compiles the meaning of a call, `LET` or instance. Undefined for other nodes, and for what `named` compiles.
+ *
+ * @param cachedBelow arguments and `LET` definitions of a lower level are evaluated at most once
+ */
+export function expand<T>(
+  term: Term,
+  context: Context,
+  compile: Compile<T>,
+  cachedBelow: Level = Level.temporal,
+): (() => T) | undefined {
+  if (is(term, "call") && cachedBelow === Level.temporal && hasOwnCode(term, context)) return undefined;
+  const unfolded = unfold(term, context.run);
+  if (unfolded === undefined) return undefined;
+  const cells = unfolded.bound.flatMap((binding) => addCache(binding, context, cachedBelow) ?? []);
+  const inner = { ...context, depth: context.depth + 1 };
+  const body = () => compile(unfolded.term, inner);
+  if (isRecursiveCall(term, context.run)) return limited(clearing(cells, deferred(body)), term, context);
+  return clearing(cells, inner.depth % EAGER_DEPTH === 0 ? deferred(body) : body());
+}
+
+export function hasOwnCode(term: TermOf<"call">, context: Context): boolean {
+  if (cacheOf(term, context) !== undefined || sharedOf(term, context) !== undefined) return true;
+  return isRecursiveCall(term, context.run) && isCalledByValue(term, context);
+}
+
+function addCache(binding: TermBinding, context: Context, below: Level): Cell | undefined {
+  const { term } = binding;
+  const { expr } = term;
+  const { analysis } = context.run;
+  const isName = expr.kind === "call" && expr.args.length === 0;
+  const isAlias = isName && (expr.target.kind !== "definition" || expr.target.isInLet);
+  if (expr.kind === "lambda" || isAlias || analysis.facts(term).level >= below) return undefined;
+  if (analysis.isFixed(term)) {
+    binding.cache = { cell: new Cell(), context };
+    return undefined;
+  }
+  binding.cache = { cell: context.frame.add(), context };
+  return binding.cache.cell;
+}
+
+function clearing<T>(cells: readonly Cell[], body: () => T): () => T {
+  const [first] = cells;
+  if (first === undefined) return body;
+  if (cells.length === 1) {
+    return () => {
+      first.value = UNSET;
+      return body();
+    };
+  }
+  return () => {
+    for (const cell of cells) cell.value = UNSET;
+    return body();
+  };
+}
+
+/** Returns the cache of a name, if it holds the value that the name has in this context. */
+export function cacheOf(term: TermOf<"call">, context: Context): Cache | undefined {
+  const binding = bindingOf(term);
+  if (binding?.kind !== "term" || binding.cache === undefined) return undefined;
+  const { now, next } = binding.cache.context;
+  const { level } = context.run.analysis.facts(binding.term);
+  const isValid = (level < Level.state || now === context.now) && (level < Level.action || next === context.next);
+  return isValid ? binding.cache : undefined;
+}
+
+/** Returns the definition of a call if all calls share its code. */
+function sharedOf(term: TermOf<"call">, { run }: Context): Definition | undefined {
+  const definition = definitionOf(term);
+  if (definition === undefined || definition.isInLet || definition.parameters.length > 0) return undefined;
+  if (run.analysis.facts(term).hasCells) return undefined;
+  return definition.body.kind === "function" || !run.analysis.isInCycle(definition) ? definition : undefined;
+}
+
+/** Compiles a name that `expand` leaves. `compile` is `value` or `lazy`. */
+export function named(term: TermOf<"call">, context: Context, compile: Compile<number>): Code {
+  const { target, span } = term.expr;
+  const place = placeOf(term, context);
+  if (place !== undefined) return variable(term, place, context);
+  const binding = bindingOf(term);
+  if (binding?.kind === "value") return () => binding.value;
+  if (binding?.kind === "cell") {
+    const { cell } = binding;
+    return binding.mayFail ? readArgument(cell, context) : () => cell.value;
+  }
+  const cache = cacheOf(term, context);
+  if (binding !== undefined && cache !== undefined) {
+    // A lazy set is cheap to make again, and the cache is for its elements.
+    return compile === lazy && isLazy(binding.term, context)
+      ? lazy(binding.term, context)
+      : cached(binding.term, cache);
+  }
+  const definition = sharedOf(term, context);
+  if (definition !== undefined) return shared(term, definition, context, compile === lazy);
+  if (isRecursiveCall(term, context.run)) return recursiveCall(term, context);
+  return failing("type", span, `the constant \`${target.name}\` has no value`);
+}
+
+function variable({ expr }: TermOf<"call">, { state: { values }, index }: Place, { isPrimed }: Context): Code {
+  const name = `${expr.target.name}${isPrimed ? "'" : ""}`;
+  return () => {
+    const found = values[index] as number;
+    if (found !== UNSET) return found;
+    const hint = `conjuncts run from first to last, so put \`${name} = …\` or \`${name} \\in …\` before this one`;
+    throw fault("unassigned", expr.span, `\`${name}\` is read before it has a value; ${hint}`);
+  };
+}
+
+function cached(term: Term, cache: Cache): Code {
+  const { cell } = cache;
+  cache.code ??= deferred(() => value(term, cache.context));
+  const { code } = cache;
+  return () => {
+    if (cell.value === UNSET) cell.value = code();
+    return cell.value;
+  };
+}
+
+/** As in TLC, a constant definition without parameters prints once, and draws its random values once. */
+function shared(call: TermOf<"call">, definition: Definition, context: Context, isLazyUse: boolean): Code {
+  const { run, now, next } = context;
+  const term = { expr: definition.body, scope: homeOf(call) };
+  const { level, traits } = run.analysis.facts(term);
+  const isConstant = level === Level.constant && (traits & Trait.registers) === 0;
+  const key = isConstant
+    ? `${isLazyUse && traits === 0}`
+    : `${isLazyUse} ${now.id} ${level >= Level.action && next?.id}`;
+  const codes = term.scope.module.shared.get(definition) ?? new Map<string, Code>();
+  term.scope.module.shared.set(definition, codes);
+  let code = codes.get(key);
+  if (code !== undefined) return code;
+  const own = { ...context, frame: new Frame(), procedures: [], depth: 0 };
+  if (!isConstant) code = deferred(() => (isLazyUse ? lazy : value)(term, own));
+  else if (traits === 0) code = folded(term, own, isLazyUse ? computedLazily : computed);
+  else code = folded(term, own, () => withOwnRandomness(definition, value(term, own), own));
+  codes.set(key, code);
+  return code;
+}
+
+/** Makes random values depend on the definition alone, so that all threads agree on them. */
+function withOwnRandomness({ span }: Definition, code: Code, { run: { natives, seed } }: Context): Code {
+  return () => {
+    const { random } = natives;
+    let state = seed ^ span.start;
+    natives.random = (bound) => {
+      state = (state + 0x9e37_79b9) | 0;
+      const mixed = Math.imul(state ^ (state >>> 16), 0x85eb_ca6b);
+      return Math.floor(((Math.imul(mixed ^ (mixed >>> 13), 0xc2b2_ae35) >>> 0) / 2 ** 32) * bound);
+    };
+    try {
+      return code();
+    } finally {
+      natives.random = random;
+    }
+  };
+}
+
+export function underPrime<T>(term: Term, operand: Expr, context: Context, compile: Compile<T>): () => T {
+  const inner = primed(context);
+  if (inner === undefined) return failing("type", term.expr.span, "a primed expression cannot be primed again");
+  return compile(part(term, operand), inner);
+}
+
+/** Compiles `IF` or `CASE`. The first true guard decides. */
+export function conditional<T>(term: TermOf<"if"> | TermOf<"case">, context: Context, compile: Compile<T>): () => T {
+  const { expr } = term;
+  const arms = expr.kind === "if" ? [{ guard: expr.condition, value: expr.then }] : expr.arms;
+  const last = expr.kind === "if" ? expr.else : expr.other;
+  const other = last
+    ? compile(part(term, last), context)
+    : failing("match", expr.span, "no guard of this `CASE` is true; add an arm, or `[] OTHER -> …`");
+  return arms.reduceRight<() => T>((otherwise, arm) => {
+    const guard = truth(part(term, arm.guard), context);
+    const then = compile(part(term, arm.value), context);
+    return () => (guard() ? then() : otherwise());
+  }, other);
+}

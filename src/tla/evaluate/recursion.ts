@@ -1,0 +1,189 @@
+import { EvaluationFault } from "../../engine/transition-system.js";
+import type { Definition, Expr } from "../core.js";
+import { UNSET, type Value } from "../values/index.js";
+import { keyPattern } from "./binders.js";
+import { value } from "./compile.js";
+import { type Cell, type Code, type Context, deferred, Frame, fault, type Runtime } from "./context.js";
+import { checkedKey } from "./functions.js";
+import { type Binding, is, part, type Term, type TermOf } from "./scope.js";
+import { Level, Trait } from "./summary.js";
+import { bindingOf, definitionOf, homeOf } from "./unfold.js";
+
+/*
+ * A recursive definition is compiled once for each call from outside. Its calls pass values in cells, and save the
+ * cells of the caller. TLA+ passes arguments by name, so an error in an argument waits until the argument is used. A
+ * definition that primes anything could prime a parameter: names.ts expands it by name, one level at a time.
+ */
+
+/** The most recursive calls in progress. */
+export const MAX_RECURSION = 10_000;
+
+/** The most results of a recursive function that are kept. */
+const MAX_RESULTS = 1 << 20;
+
+export interface Procedure {
+  /** Calls that agree in all of these share the procedure. */
+  readonly identity: readonly unknown[];
+  readonly frame: Frame;
+  readonly parameters: readonly Cell[];
+  readonly body: Code;
+  /** The number of its calls in progress. */
+  active: number;
+  /** For a function: its values so far. */
+  results: Map<Value, Value>;
+}
+
+export function isCalledByValue(term: TermOf<"call">, { run: { analysis } }: Context): boolean {
+  const { body } = definitionOf(term) as Definition;
+  const operators = term.expr.args.filter(({ kind }) => kind === "lambda");
+  const traits = operators.reduce(
+    (all, expr) => all | analysis.facts(part(term, expr)).traits,
+    analysis.of(body).traits,
+  );
+  return (traits & Trait.primes) === 0;
+}
+
+function tooDeep(term: Term): EvaluationFault {
+  const message = `more than ${MAX_RECURSION} recursive calls are in progress; check that the recursion ends`;
+  return fault("recursion", term.expr.span, message);
+}
+
+/** Counts `code` as a recursive call. */
+export function limited<T>(code: () => T, term: Term, { run }: Context): () => T {
+  return () => {
+    if (run.depth >= MAX_RECURSION) throw tooDeep(term);
+    run.depth += 1;
+    try {
+      return code();
+    } finally {
+      run.depth -= 1;
+    }
+  };
+}
+
+/** Returns the operator that an argument names: `LAMBDA x : Op(x)` for a parameter `Op` is the same as `Op`. */
+function operatorOf(term: Term): Term {
+  if (!is(term, "lambda")) return term;
+  const { parameters, body } = term.expr;
+  if (body.kind !== "call" || body.target.kind !== "parameter" || body.args.length !== parameters.length) return term;
+  const isPassed = (argument: Expr, at: number) => argument.kind === "call" && argument.target === parameters[at];
+  const binding = body.args.every(isPassed) ? bindingOf({ expr: body, scope: term.scope }) : undefined;
+  return binding?.kind === "term" ? operatorOf(binding.term) : term;
+}
+
+function procedureOf(
+  identity: readonly unknown[],
+  cells: number,
+  context: Context,
+  compile: (parameters: readonly Cell[], context: Context) => Code,
+): Procedure {
+  const whole = [...identity, context.now, context.next];
+  const known = context.procedures.find((each) => whole.every((item, at) => item === each.identity[at]));
+  if (known !== undefined) return known;
+  const frame = new Frame(context.frame);
+  const parameters = Array.from({ length: cells }, () => frame.add());
+  const body = deferred(() =>
+    compile(parameters, { ...context, frame, depth: 0, procedures: [...context.procedures, procedure] }),
+  );
+  const procedure: Procedure = { identity: whole, frame, parameters, body, active: 0, results: new Map() };
+  return procedure;
+}
+
+function invoke(procedure: Procedure, values: readonly Value[], term: Term, run: Runtime): Value {
+  if (run.depth >= MAX_RECURSION) throw tooDeep(term);
+  const { frame, parameters } = procedure;
+  const saved = procedure.active > 0 ? frame.save() : undefined;
+  for (let at = 0; at < values.length; at++) (parameters[at] as Cell).value = values[at] as Value;
+  procedure.active += 1;
+  run.depth += 1;
+  try {
+    return procedure.body();
+  } finally {
+    run.depth -= 1;
+    procedure.active -= 1;
+    if (saved !== undefined) frame.restore(saved);
+  }
+}
+
+export function recursiveCall(term: TermOf<"call">, context: Context): Code {
+  const { run } = context;
+  const definition = definitionOf(term) as Definition;
+  const home = homeOf(term);
+  const args = term.expr.args.map((argument) => operatorOf(part(term, argument)));
+  const operators = args.filter((argument) => is(argument, "lambda"));
+  const codes = args.flatMap((argument) => (is(argument, "lambda") ? [] : [value(argument, context)]));
+  const identity = [definition, home, ...operators.flatMap(({ expr, scope }) => [expr, scope])];
+  const procedure = procedureOf(identity, codes.length, context, (cells, inner) => {
+    const left = [...cells];
+    const bind = (argument: Term): Binding =>
+      is(argument, "lambda")
+        ? { kind: "term", term: argument }
+        : { kind: "cell", cell: left.shift() as Cell, mayFail: true };
+    const scope = home.with(definition.parameters.map((parameter, at) => [parameter, bind(args[at] as Term)]));
+    return value({ expr: definition.body, scope }, inner);
+  });
+  const failed = run.failedArguments;
+  return () => {
+    const before = failed.length;
+    const values: Value[] = [];
+    for (const code of codes) {
+      try {
+        values.push(code());
+      } catch (error) {
+        if (!(error instanceof EvaluationFault) || error.fault.kind === "recursion") throw error;
+        values.push(-2 * failed.push(error));
+      }
+    }
+    const result = invoke(procedure, values, term, run);
+    if (failed.length > before) failed.length = before;
+    return result;
+  };
+}
+
+/** A negative even number is no value. It counts from 1 into `Runtime.failedArguments`. */
+export function readArgument(cell: Cell, { run }: Context): Code {
+  return () => {
+    const found = cell.value;
+    if (found > 0 || (found & 1) === 1) return found;
+    throw run.failedArguments[-found / 2 - 1];
+  };
+}
+
+/**
+ * Compiles the application of a function that is given by a formula, without building the function. A recursive one
+ * keeps its values during the outermost application, and a constant one keeps them for ever.
+ */
+export function keptApplication(formula: TermOf<"function">, key: Code, call: Term, context: Context): Code {
+  const { run } = context;
+  const { expr, scope } = formula;
+  const procedure = procedureOf([expr, scope], 1, context, ([cell], inner) => {
+    const pattern = keyPattern(formula, inner);
+    const bind = checkedKey(formula, pattern, call, inner);
+    const body = value({ expr: expr.body, scope: pattern.scope }, inner);
+    return () => {
+      bind((cell as Cell).value);
+      return body();
+    };
+  });
+  const { level, traits, hasCells } = run.analysis.facts(formula);
+  const hasEffect = (traits & (Trait.once | Trait.registers)) !== 0;
+  const isKept = context.procedures.includes(procedure) || (level === Level.constant && !hasCells);
+  const lookUp = (argument: Value): Value => {
+    let result = procedure.results.get(argument) ?? UNSET;
+    if (result !== UNSET) return result;
+    result = invoke(procedure, [argument], call, run);
+    if (!hasEffect && procedure.results.size < MAX_RESULTS) procedure.results.set(argument, result);
+    return result;
+  };
+  if (isKept) return () => lookUp(key());
+  return () => {
+    const argument = key();
+    const { results } = procedure;
+    procedure.results = new Map();
+    try {
+      return lookUp(argument);
+    } finally {
+      procedure.results = results;
+    }
+  };
+}

@@ -1,0 +1,219 @@
+import type { BinaryOperator, Expr } from "../core.js";
+import {
+  difference,
+  domainOf,
+  elementAt,
+  filtered,
+  force,
+  functionSet,
+  type Heap,
+  intersection,
+  isEnumerable,
+  isExplicit,
+  MAX_SET_SIZE,
+  product,
+  recordSet,
+  setOf,
+  sizeOf,
+  sortedSetOf,
+  subsets,
+  union,
+  unionAll,
+  type Value,
+  ValueError,
+} from "../values/index.js";
+import { enumerated, loop, loops, patternOf, unbounded } from "./binders.js";
+import { lazy, truth, value } from "./compile.js";
+import { type Code, type Context, fault, guarded, located, type Step } from "./context.js";
+import { fieldsOf, formulaOf, keysOf, valuesOf } from "./functions.js";
+import { is, part, type Term, type TermOf } from "./scope.js";
+import { resolve } from "./unfold.js";
+
+/* Compiles the operators that make sets. A result may be lazy. */
+
+const BINARY: Partial<Record<BinaryOperator, (heap: Heap, left: Value, right: Value) => Value>> = {
+  union,
+  intersection,
+  difference,
+  functionSet,
+};
+
+/** Bounds the nodes that `isLazy` visits. */
+const MAX_VISITED = 64;
+
+/** True if the value of a term can be a finite set that is not built. */
+export function isLazy(given: Term, context: Context, budget = { left: MAX_VISITED }): boolean {
+  if (budget.left-- <= 0) return false;
+  const term = resolve(given, context);
+  const { expr } = term;
+  const some = (...exprs: (Expr | undefined)[]) =>
+    exprs.some((each) => each !== undefined && isLazy(part(term, each), context, budget));
+  switch (expr.kind) {
+    case "recordSet":
+    case "product":
+      return true;
+    case "native":
+      return expr.name === "..";
+    case "binary":
+      return expr.operator === "functionSet" || (expr.operator in BINARY && some(expr.left, expr.right));
+    case "unary":
+      return expr.operator === "subsets" || expr.operator === "unionAll";
+    case "filter":
+      return context.run.analysis.isFixed(term) && some(expr.binder.set);
+    case "if":
+      return some(expr.then, expr.else);
+    default:
+      return false;
+  }
+}
+
+export function forced(code: Code, term: Term, { run }: Context): Code {
+  const { heap } = run;
+  return () => {
+    const result = code();
+    try {
+      return force(heap, result);
+    } catch (error) {
+      throw located(error, run, term.expr.span);
+    }
+  };
+}
+
+function operation(
+  term: Term,
+  operands: readonly Expr[],
+  context: Context,
+  apply: (heap: Heap, left: Value, right: Value) => Value,
+): Code {
+  const [left, right] = operands.map((operand) => lazy(part(term, operand), context)) as [Code, Code?];
+  const { run } = context;
+  return () => {
+    const one = left();
+    const other = right === undefined ? one : right();
+    try {
+      return apply(run.heap, one, other);
+    } catch (error) {
+      throw located(error, run, term.expr.span, operands, [one, other]);
+    }
+  };
+}
+
+export function setValue(term: Term, context: Context): Code {
+  const { expr, scope } = term;
+  const { run } = context;
+  const { heap } = run;
+  const all = (exprs: readonly Expr[], compile = lazy) =>
+    valuesOf(exprs.map((each) => compile(part(term, each), context)));
+  switch (expr.kind) {
+    case "set": {
+      const items = all(expr.items, value);
+      return guarded(run, expr.span, () => setOf(heap, items()));
+    }
+    case "product": {
+      const sets = all(expr.items);
+      return guarded(run, expr.span, () => product(heap, sets()));
+    }
+    case "recordSet": {
+      const { names, values } = fieldsOf(expr.fields, heap);
+      const sets = all(values);
+      return guarded(run, expr.span, () => recordSet(heap, names, sets()));
+    }
+    case "filter":
+      return filter({ expr, scope }, context);
+    case "image":
+      return collected(term, context, (add) =>
+        loops(expr.binders, term, context, (inner) => add(value({ expr: expr.body, scope: inner }, context))),
+      )(setOf);
+    case "binary":
+      return operation(term, [expr.left, expr.right], context, BINARY[expr.operator] ?? union);
+    case "unary": {
+      const operand = part(term, expr.operand);
+      if (expr.operator === "unionAll") return bigUnion(term, operand, context);
+      if (expr.operator === "subsets") return operation(term, [expr.operand], context, subsets);
+      const formula = formulaOf(operand, context);
+      return formula ? keysOf(formula, context) : operation(term, [expr.operand], context, domainOf);
+    }
+    default:
+      throw new Error(`internal error: ${expr.kind} is no set`);
+  }
+}
+
+/** Compiles a loop that collects values, and what is made of them. The loop may be entered again while it runs. */
+function collected(term: Term, { run }: Context, compile: (add: (item: Code) => Step) => Step) {
+  let items: Value[] = [];
+  const fill = compile((item) => () => {
+    const found = item();
+    if (items.push(found) <= MAX_SET_SIZE) return true;
+    throw fault("limit", term.expr.span, `this set has more than ${MAX_SET_SIZE} elements, too many to build`);
+  });
+  return (finish: (heap: Heap, items: Value[]) => Value): Code =>
+    () => {
+      const outer = items;
+      items = [];
+      try {
+        fill();
+        return finish(run.heap, items);
+      } catch (error) {
+        throw located(error, run, term.expr.span);
+      } finally {
+        items = outer;
+      }
+    };
+}
+
+function filter(term: TermOf<"filter">, context: Context): Code {
+  const { binder, body, span } = term.expr;
+  if (binder.set === undefined) return unbounded(binder, term);
+  const { run, frame } = context;
+  const { heap } = run;
+  const pattern = patternOf(binder, term, context);
+  const test = truth({ expr: body, scope: pattern.scope }, context);
+  const base = enumerated(part(term, binder.set), context);
+  const set = frame.add();
+  const build = collected(term, context, (add) => {
+    const keep = add(() => pattern.cell.value);
+    return loop(
+      () => set.value,
+      pattern,
+      () => !test() || keep(),
+      term,
+      context,
+    );
+  })(sortedSetOf);
+  const admits = (element: Value): boolean => {
+    pattern.cell.value = element;
+    pattern.split?.();
+    return test();
+  };
+  const isFixed = run.analysis.isFixed(term);
+  return guarded(run, span, () => {
+    set.value = base();
+    const isBuilt = isExplicit(heap, set.value) || (!isFixed && isEnumerable(heap, set.value));
+    return isBuilt ? build() : filtered(heap, set.value, frame.capture(admits));
+  });
+}
+
+/** `UNION {e : x \in S}` and `UNION {a, b}` do not build their operand, so its elements may stay lazy. */
+function bigUnion(whole: Term, operand: Term, context: Context): Code {
+  const term = context.run.analysis.isFixed(operand) ? resolve(operand, context) : operand;
+  if (is(term, "image")) {
+    const { binders, body } = term.expr;
+    return collected(whole, context, (add) =>
+      loops(binders, term, context, (scope) => add(lazy({ expr: body, scope }, context))),
+    )(unionOf);
+  }
+  if (!is(term, "set")) return operation(whole, [operand.expr], context, unionAll);
+  const sets = valuesOf(term.expr.items.map((item) => lazy(part(term, item), context)));
+  return guarded(context.run, whole.expr.span, () => unionOf(context.run.heap, sets()));
+}
+
+function unionOf(heap: Heap, sets: readonly Value[]): Value {
+  const elements: Value[] = [];
+  let described = heap.emptySet;
+  for (const set of sets) {
+    if (!isEnumerable(heap, set) || !isExplicit(heap, set)) described = union(heap, described, set);
+    else for (let at = 0, size = sizeOf(heap, set); at < size; at++) elements.push(elementAt(heap, set, at));
+    if (elements.length > 4 * MAX_SET_SIZE) throw new ValueError("limit", "this union has too many elements to build");
+  }
+  return union(heap, described, setOf(heap, elements));
+}

@@ -1,0 +1,238 @@
+import type { Binder, Declaration, Definition, Expr, ExprNode, Parameter } from "../core.js";
+import { nativeOf } from "../library/index.js";
+
+/* What an expression depends on, before its free names have a meaning. Definitions are followed to a fixed point. */
+
+export const Level = { constant: 0, state: 1, action: 2, temporal: 3 } as const;
+export type Level = (typeof Level)[keyof typeof Level];
+
+/** Bits. `once`: prints or draws a random value. `registers`: any other effect. `primes`: also under `ENABLED`. */
+export const Trait = { once: 1, registers: 2, primes: 4 } as const;
+
+export type FreeName = Parameter | Declaration;
+
+export interface Summary {
+  /** The level if all free names are constant. */
+  readonly level: Level;
+  readonly traits: number;
+  /** Each free name, with the highest level that it can give the expression. */
+  readonly free: ReadonlyMap<FreeName, Level>;
+}
+
+const NOTHING: Summary = { level: Level.constant, traits: 0, free: new Map() };
+const PRIME: Summary = { ...NOTHING, level: Level.action, traits: Trait.primes };
+const TEMPORAL: Summary = { ...NOTHING, level: Level.temporal };
+const ONCE = /^(Print|Random)/;
+
+export class Summaries {
+  readonly #known = new WeakMap<Expr | Definition, Summary>();
+  readonly #open = new Map<Definition, { summary: Summary; readonly depth: number }>();
+  /** The least depth of an open definition whose preliminary summary was read. */
+  #lowest = Number.POSITIVE_INFINITY;
+  /** Summaries that rest on preliminary ones. They are valid until one of those changes. */
+  readonly #tentative = new Map<Definition, { readonly summary: Summary; readonly depth: number }>();
+  readonly #recursive = new Set<Definition>();
+  readonly #inCycle = new Set<Definition>();
+
+  /** True for at least one definition of each cycle of calls. */
+  isRecursive(definition: Definition): boolean {
+    this.#ofDefinition(definition);
+    return this.#recursive.has(definition);
+  }
+
+  isInCycle(definition: Definition): boolean {
+    this.#ofDefinition(definition);
+    return this.#inCycle.has(definition);
+  }
+
+  of(expr: Expr): Summary {
+    const known = this.#known.get(expr);
+    if (known !== undefined) return known;
+    const summary = this.#compute(expr);
+    if (this.#lowest === Number.POSITIVE_INFINITY) this.#known.set(expr, summary);
+    return summary;
+  }
+
+  /** Its parameters are free in the result. */
+  #ofDefinition(definition: Definition): Summary {
+    const known = this.#known.get(definition);
+    if (known !== undefined) return known;
+    const open = this.#open.get(definition) ?? this.#tentative.get(definition);
+    if (open !== undefined) {
+      if (this.#open.has(definition)) this.#recursive.add(definition);
+      this.#lowest = Math.min(this.#lowest, open.depth);
+      return open.summary;
+    }
+    const entry = { summary: NOTHING, depth: this.#open.size };
+    let outer = this.#lowest;
+    this.#lowest = Number.POSITIVE_INFINITY;
+    this.#open.set(definition, entry);
+    try {
+      for (let isStable = false; !isStable; ) {
+        const summary = join([entry.summary, this.of(definition.body)]);
+        isStable = !this.#recursive.has(definition) || weight(summary) === weight(entry.summary);
+        entry.summary = summary;
+        if (this.#recursive.has(definition)) this.#tentative.clear();
+      }
+      if (this.#lowest <= entry.depth) this.#inCycle.add(definition);
+      if (this.#lowest >= entry.depth) this.#known.set(definition, entry.summary);
+      else {
+        outer = Math.min(outer, this.#lowest);
+        this.#tentative.set(definition, { summary: entry.summary, depth: this.#lowest });
+      }
+      return entry.summary;
+    } finally {
+      this.#open.delete(definition);
+      this.#lowest = entry.depth === 0 ? Number.POSITIVE_INFINITY : outer;
+    }
+  }
+
+  #all(exprs: readonly (Expr | undefined)[], ...more: Summary[]): Summary {
+    return join([...exprs.flatMap((expr) => (expr === undefined ? [] : [this.of(expr)])), ...more]);
+  }
+
+  #bound(binders: readonly Binder[], body: Expr): Summary {
+    const names = binders.flatMap((binder) => binder.names);
+    return this.#all(
+      binders.map(({ set }) => set),
+      without(this.of(body), names),
+    );
+  }
+
+  #substituted(inner: Summary, pairs: readonly (readonly [FreeName, Expr | undefined])[]): Summary {
+    const used = pairs.flatMap(([name, expr]) => {
+      const cap = inner.free.get(name);
+      if (cap === undefined || expr === undefined) return [];
+      // ENABLED solves for the variable of an instance, whatever replaces it.
+      const own = name.kind === "variable" ? [{ ...NOTHING, level: Level.state }] : [];
+      return [capped(this.of(expr), cap), ...own];
+    });
+    const names = pairs.map(([name]) => name);
+    return join([without(inner, names), ...used]);
+  }
+
+  #call({ target, args }: ExprNode<"call">): Summary {
+    if (target.kind !== "definition") return this.#all(args, { ...NOTHING, free: new Map([[target, Level.temporal]]) });
+    return this.#substituted(
+      this.#ofDefinition(target),
+      target.parameters.map((parameter, at) => [parameter, args[at]]),
+    );
+  }
+
+  #unary({ operator, operand }: ExprNode<"unary">): Summary {
+    const inner = this.of(operand);
+    if (operator === "prime" || operator === "unchanged") return join([inner, PRIME]);
+    if (operator === "always" || operator === "eventually") return join([inner, TEMPORAL]);
+    return operator === "enabled" ? { ...capped(inner, Level.state), level: Level.state } : inner;
+  }
+
+  #compute(expr: Expr): Summary {
+    switch (expr.kind) {
+      case "boolean":
+      case "integer":
+      case "string":
+      case "modelValue":
+      case "builtinSet":
+        return NOTHING;
+      case "unsupported":
+        return expr.isTemporal ? TEMPORAL : NOTHING;
+      case "call":
+        return this.#call(expr);
+      case "lambda":
+        return without(this.of(expr.body), expr.parameters);
+      case "native": {
+        const effect = ONCE.test(expr.name) ? Trait.once : Trait.registers;
+        return this.#all(expr.args, { ...NOTHING, traits: nativeOf(expr.module, expr.name)?.hasEffect ? effect : 0 });
+      }
+      case "let":
+        return this.of(expr.body);
+      case "instance":
+        return this.#substituted(
+          this.of(expr.body),
+          expr.instance.substitutions.map((each) => [each.declaration, each.expr]),
+        );
+      case "and":
+      case "or":
+      case "set":
+      case "tuple":
+      case "product":
+        return this.#all(expr.items);
+      case "unary":
+        return this.#unary(expr);
+      case "binary": {
+        const own = expr.operator === "leadsTo" ? TEMPORAL : expr.operator === "compose" ? PRIME : NOTHING;
+        return this.#all([expr.left, expr.right], own);
+      }
+      case "if":
+        return this.#all([expr.condition, expr.then, expr.else]);
+      case "case":
+        return this.#all([...expr.arms.flatMap(({ guard, value }) => [guard, value]), expr.other]);
+      case "forall":
+      case "exists":
+      case "image":
+      case "function":
+        return this.#bound(expr.binders, expr.body);
+      case "choose":
+      case "filter":
+        return this.#bound([expr.binder], expr.body);
+      case "record":
+      case "recordSet":
+        return this.#all(expr.fields.map(({ value }) => value));
+      case "apply":
+        return this.#all([expr.function, expr.key]);
+      case "except":
+        return join([
+          this.of(expr.function),
+          ...expr.updates.map(({ path, old, value }) => this.#all(path, without(this.of(value), [old]))),
+        ]);
+      case "box":
+      case "angle":
+        return this.#all([expr.action, expr.subscript], PRIME);
+      case "fairness":
+        return this.#all([expr.action, expr.subscript], PRIME, TEMPORAL);
+    }
+  }
+}
+
+export function higher(one: Level, other: Level): Level {
+  return one > other ? one : other;
+}
+
+export function lower(one: Level, other: Level): Level {
+  return one < other ? one : other;
+}
+
+function join(summaries: readonly Summary[]): Summary {
+  let { level, traits, free } = NOTHING;
+  let own: Map<FreeName, Level> | undefined;
+  for (const summary of summaries) {
+    level = higher(level, summary.level);
+    traits |= summary.traits;
+    if (free.size === 0) free = summary.free;
+    if (free === summary.free) continue;
+    for (const [name, cap] of summary.free) {
+      if ((free.get(name) ?? -1) >= cap) continue;
+      own ??= new Map(free);
+      free = own.set(name, cap);
+    }
+  }
+  return { level, traits, free };
+}
+
+function without(summary: Summary, names: readonly FreeName[]): Summary {
+  if (!names.some((name) => summary.free.has(name))) return summary;
+  const free = new Map(summary.free);
+  for (const name of names) free.delete(name);
+  return { ...summary, free };
+}
+
+function capped(summary: Summary, cap: Level): Summary {
+  if (cap === Level.temporal) return summary;
+  const free = new Map([...summary.free].map(([name, own]) => [name, lower(own, cap)]));
+  return { ...summary, level: lower(summary.level, cap), free };
+}
+
+/** Grows whenever a join adds something. */
+function weight({ level, traits, free }: Summary): number {
+  return [...free.values()].reduce<number>((sum, cap) => sum + 1 + cap, level + traits);
+}

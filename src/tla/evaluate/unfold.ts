@@ -1,0 +1,113 @@
+import type { Declaration, Definition, Expr, Instance } from "../core.js";
+import type { Context, Runtime, StateCells } from "./context.js";
+import { is, ModuleScope, meaningOf, part, Scope, type Term, type TermBinding, type TermOf } from "./scope.js";
+
+/* Replaces a name by its meaning. */
+
+export interface Unfolded {
+  readonly term: Term;
+  /** The arguments and `LET` definitions that got a name. */
+  readonly bound: readonly TermBinding[];
+}
+
+/** Returns the definition that a call reaches directly, or through a constant of the root module. */
+export function definitionOf({ expr: { target }, scope }: TermOf<"call">): Definition | undefined {
+  if (target.kind === "definition") return target;
+  return target.kind === "constant" && scope.module.ownerOf(target) === undefined ? target.definition : undefined;
+}
+
+/** Returns the scope in which the body of the definition of a call is evaluated, without its parameters. */
+export function homeOf({ expr: { target }, scope }: TermOf<"call">): Scope {
+  if (target.kind !== "definition") return scope.module.root.scope;
+  return target.isInLet ? (scope.get(target) as TermBinding).term.scope : scope.module.scope;
+}
+
+/** Returns the binding of a parameter, a `LET` definition or a substituted name. */
+export function bindingOf({ expr: { target }, scope }: TermOf<"call">) {
+  if (target.kind === "definition") return target.isInLet ? scope.get(target) : undefined;
+  return target.kind === "parameter" ? scope.get(target) : scope.module.ownerOf(target)?.substitutions.get(target);
+}
+
+/** Goes one step into a call, `LET` or instance. Undefined for other nodes, variables, and names of values. */
+export function unfold(term: Term, run: Runtime): Unfolded | undefined {
+  const { expr, scope } = term;
+  if (expr.kind === "let") {
+    const bound = expr.definitions.map((each): TermBinding => ({ kind: "term", term: part(term, meaningOf(each)) }));
+    const inner = scope.with(expr.definitions.map((each, at) => [each, bound[at] as TermBinding]));
+    for (const binding of bound) binding.term = { expr: binding.term.expr, scope: inner };
+    return { term: { expr: expr.body, scope: inner }, bound };
+  }
+  if (expr.kind === "instance")
+    return { term: { expr: expr.body, scope: inside(expr.instance, scope, run) }, bound: [] };
+  if (!is(term, "call")) return undefined;
+  const binding = bindingOf(term);
+  const definition = definitionOf(term);
+  const meaning =
+    binding?.kind === "term" ? binding.term : definition && { expr: meaningOf(definition), scope: homeOf(term) };
+  if (meaning === undefined) return undefined;
+  if (meaning.expr.kind !== "lambda") return { term: meaning, bound: [] };
+  const { parameters, body } = meaning.expr;
+  const { args, span } = term.expr;
+  // Errors of a native operator are reported at its call.
+  if (body.kind === "native" && body.args.length === args.length) {
+    return { term: part(term, { ...body, args, span }), bound: [] };
+  }
+  const bound = args.map((argument): TermBinding => ({ kind: "term", term: part(term, argument) }));
+  const inner = meaning.scope.with(parameters.map((parameter, at) => [parameter, bound[at] as TermBinding]));
+  return { term: { expr: body, scope: inner }, bound };
+}
+
+function inside(instance: Instance, scope: Scope, { analysis }: Runtime): Scope {
+  const { module } = scope;
+  let inner = module.instances.get(instance);
+  if (inner === undefined) {
+    const bindings = instance.substitutions.map(
+      ({ declaration, expr }) => [declaration, { kind: "term", term: { expr, scope } }] as const,
+    );
+    inner = new ModuleScope(module, new Map<Declaration, TermBinding>(bindings));
+    const usesParameter = (expr: Expr) => [...analysis.of(expr).free.keys()].some(({ kind }) => kind === "parameter");
+    const isClosed = !scope.isInLet && !instance.substitutions.some(({ expr }) => usesParameter(expr));
+    if (isClosed) module.instances.set(instance, inner);
+  }
+  // The arguments of the call in the body are names of the outer scope.
+  return new Scope(inner, scope, new Map());
+}
+
+export function isRecursiveCall(term: Term, { analysis }: Runtime): term is TermOf<"call"> {
+  const definition = is(term, "call") ? definitionOf(term) : undefined;
+  return definition !== undefined && analysis.isRecursive(definition);
+}
+
+export interface Place {
+  readonly state: StateCells;
+  readonly index: number;
+}
+
+/** Returns where the value of a variable is; undefined if the term is no variable, or stands for an expression. */
+export function placeOf(term: Term, { run, now }: Context): Place | undefined {
+  const { expr, scope } = term;
+  if (expr.kind !== "call" || expr.target.kind !== "variable") return undefined;
+  const owner = scope.module.ownerOf(expr.target);
+  const index = (owner === undefined ? run.indices : now.solved?.get(owner))?.get(expr.target);
+  return index === undefined ? undefined : { state: now, index };
+}
+
+/** Bounds the steps through a configuration that defines a constant in terms of itself. */
+const MAX_STEPS = 1000;
+
+/** Unfolds a term up to a variable, a recursive call, or a node that is no name. */
+export function resolve(term: Term, context: Context): Term {
+  let current = term;
+  for (let steps = 0; steps < MAX_STEPS; steps++) {
+    if (placeOf(current, context) !== undefined || isRecursiveCall(current, context.run)) break;
+    const inner = unfold(current, context.run);
+    if (inner === undefined) break;
+    current = inner.term;
+  }
+  return current;
+}
+
+/** Returns the context of an expression under a prime; undefined if there is one already. */
+export function primed(context: Context): Context | undefined {
+  return context.next && { ...context, now: context.next, next: undefined, isPrimed: true };
+}
