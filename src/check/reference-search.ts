@@ -53,7 +53,7 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
     stop: (() => boolean) | undefined,
   ): GraphWithPredicates<S> {
     const labels = this.symmetry && new StepLabels(this.#engine, semantics, this.symmetry, claims);
-    const options = { ...this.#options, stop, hasOrbits: labels !== undefined };
+    const options = { ...this.#options, stop, hasOrbits: labels !== undefined, hasLoops: semantics.hasLoops };
     const graph = new Exploration(this.#engine.system, labels?.steps ?? semantics.steps.bind(semantics), options);
     return { graph, labels, predicates: new InterpretedPredicates(semantics, graph) };
   }

@@ -24,6 +24,8 @@ export type UnplacedFinding =
     }
   /** No step of the `fairness` is ever enabled and changes the state. */
   | { readonly kind: "fair to nothing"; readonly name: string }
+  /** No behaviour satisfies the temporal conjuncts of the specification `name`. */
+  | { readonly kind: "no fair behaviour"; readonly name: string }
   /**
    * A branch of a fair label or action changes nothing, so it cannot put off the other branches. `instead`: for a
    * process, a `fairness` declaration that leaves the label out.

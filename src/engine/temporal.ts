@@ -14,6 +14,10 @@ export interface TemporalSemantics<S> {
   /** Enumerates steps with their actors. Branches that fail have an index, too. Stops if `visit` returns false. */
   steps(state: S, visit: (next: S, branch: number, actor: number) => boolean): void;
   readonly fairness: Fairness;
+  /** True if behaviours that leave a constraint do not count, as in TLC. */
+  readonly staysInConstraints?: boolean | undefined;
+  /** True if states that count as equal may differ. A step between them stutters only if its actor is 0. */
+  readonly hasLoops?: boolean | undefined;
   /**
    * The first error in a condition of fairness that `steps` found, where the condition counts as false. An error in the
    * sets or arguments of a declaration has no state.
@@ -165,6 +169,28 @@ export interface Property<S> {
   truth(atom: number, before: S, after: S | undefined): Truth;
   /** Returns the atom that says the same about permuted members, if the property has it. */
   permuteAtom(atom: number, by: Permutation): number | undefined;
+  /** Defined if formulas state the fairness, in place of `TemporalSemantics.fairness`. */
+  readonly assumptions?: Assumptions | undefined;
+}
+
+/**
+ * Formulas that all behaviours of a spec satisfy. They need not be machine closed. All properties of such a spec share
+ * this object, their formulas and their atoms. An atom of steps is false on stuttering steps, and the actor of a step
+ * decides its value.
+ */
+export interface Assumptions {
+  /** The name of the specification. */
+  readonly name: string;
+  readonly conjuncts: readonly Assumption[];
+  /** Returns the value of an atom on the steps of an actor; undefined for an error. */
+  truthOfActor(atom: number, actor: number): boolean | undefined;
+}
+
+export interface Assumption {
+  readonly formula: Formula;
+  readonly span: Span;
+  /** The name of the fair group, if the formula is written as weak or strong fairness. */
+  readonly name: string | undefined;
 }
 
 export interface Conjunct {

@@ -36,11 +36,24 @@ interface Alternative {
   readonly promises: readonly Formula[];
 }
 
-export function automatonOf(formula: Formula, formulas: Formulas): Automaton {
+export class AutomatonTooLarge extends Error {
+  constructor() {
+    super("it combines so many temporal operators that its automaton is too large");
+    this.name = "AutomatonTooLarge";
+  }
+}
+
+/** @throws AutomatonTooLarge after about `maxEffort` expansions of formulas */
+export function automatonOf(formula: Formula, formulas: Formulas, maxEffort = Number.POSITIVE_INFINITY): Automaton {
+  let effort = 0;
+  const spend = (more: number): void => {
+    effort += more;
+    if (effort > maxEffort) throw new AutomatonTooLarge();
+  };
   const alternatives: Alternative[] = [];
   const known = new Map<string, number>();
   const numbersOf = (obligations: readonly Formula[]): number[] =>
-    coverOf(obligations, formulas).map((branch) => {
+    coverOf(obligations, formulas, spend).map((branch) => {
       const key = keyOf(branch);
       const number = known.get(key) ?? alternatives.push(branch) - 1;
       known.set(key, number);
@@ -68,10 +81,11 @@ export function automatonOf(formula: Formula, formulas: Formulas): Automaton {
 }
 
 /** Returns the alternatives to make all these formulas true, without those that demand more than another one. */
-function coverOf(obligations: readonly Formula[], formulas: Formulas): Alternative[] {
+function coverOf(obligations: readonly Formula[], formulas: Formulas, spend: (effort: number) => void): Alternative[] {
   const found = new Map<string, Alternative>();
   const open: Partial[] = [new Partial(obligations)];
   for (let partial = open.pop(); partial !== undefined; partial = open.pop()) {
+    spend(1);
     const formula = partial.todo.pop();
     if (formula === undefined) {
       const branch = partial.alternative();
@@ -79,6 +93,7 @@ function coverOf(obligations: readonly Formula[], formulas: Formulas): Alternati
     } else open.push(...expand(partial, formula, formulas));
   }
   const branches = [...found.values()];
+  spend(branches.length ** 2 / 16);
   return branches.filter((branch) => !branches.some((other) => other !== branch && demandsLess(other, branch)));
 }
 

@@ -12,6 +12,8 @@ export interface ExploreOptions<S> {
   readonly stop?: (() => boolean) | undefined;
   /** True if the steps are between orbits. A step back to its own orbit is then no stuttering step. */
   readonly hasOrbits?: boolean | undefined;
+  /** See `TemporalSemantics.hasLoops`. */
+  readonly hasLoops?: boolean | undefined;
   /** Limits the graph to one initial state, and to the steps of some states. */
   readonly part?: { readonly initial: S; has(state: S): boolean } | undefined;
 }
@@ -57,6 +59,10 @@ export class Exploration<S> implements GrowingGraph<S> {
 
   get states(): number {
     return this.#traversal.states;
+  }
+
+  get hasLoops(): boolean | undefined {
+    return this.#options.hasLoops;
   }
 
   get outside(): number {
@@ -124,7 +130,8 @@ export class Exploration<S> implements GrowingGraph<S> {
   #expand(before: S, from: number): void {
     this.#steps(before, (after, branch, actor) => {
       const to = this.#traversal.add(after, branch, from);
-      if ((to !== from || this.#options.hasOrbits) && !this.#isKnown(from, to, actor)) {
+      const isStep = to !== from || this.#options.hasOrbits || (this.hasLoops && actor !== 0);
+      if (isStep && !this.#isKnown(from, to, actor)) {
         this.targets.push(to);
         this.actors.push(actor);
       }

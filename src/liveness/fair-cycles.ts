@@ -188,8 +188,7 @@ function findStarved(
     const enabled = bits.enabledIn(vertices.state(vertex), word);
     everEnabled |= enabled;
     candidates &= enabled | strong;
-    // A group takes no step here if it is not enabled here.
-    const edges = (candidates & enabled) === 0 ? 0 : vertices.edges(vertex);
+    const edges = (candidates & (enabled | bits.takenWhileDisabled)) === 0 ? 0 : vertices.edges(vertex);
     for (let edge = 0; edge < edges; edge++) {
       const step = vertices.step(vertex, edge);
       const taken = step < 0 ? 0 : bits.takenBy(step, word) & candidates;

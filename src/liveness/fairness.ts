@@ -1,13 +1,23 @@
+import type { FairGroup } from "../engine/temporal.js";
 import { Bytes, Numbers, type PagedList } from "../search/storage/paged-list.js";
 import type { Graph } from "./state-graph.js";
 
 export interface FairGroups {
   readonly groups: readonly { readonly strength: "weak" | "strong" }[];
   groupsOf(actor: number): readonly number[];
+  /** Returns a word of the groups that are enabled in a state. If it is missing, they are those of the state's steps. */
+  readonly enabledIn?: ((state: number, word: number) => number) | undefined;
+}
+
+export interface NamedGroups extends FairGroups {
+  readonly groups: readonly FairGroup[];
 }
 
 /** Returns the groups that have an enabled step in the state. Stuttering steps do not count. */
 export function enabledIn(state: number, graph: Graph, fair: FairGroups): Set<number> {
+  const given = fair.enabledIn;
+  if (given !== undefined)
+    return new Set([...fair.groups.keys()].filter((group) => (given(state, group >> 5) & (1 << group)) !== 0));
   const enabled = new Set<number>();
   const end = graph.offsets.at(state + 1);
   for (let step = graph.offsets.at(state); step < end; step++) {
@@ -24,7 +34,10 @@ export class GroupBits {
   readonly words: number;
   readonly weak: Uint32Array;
   readonly strong: Uint32Array;
+  /** All bits if a group may take a step from a state in which it is not enabled, else 0. */
+  readonly takenWhileDisabled: number;
   readonly #graph: Graph;
+  readonly #given: FairGroups["enabledIn"];
   readonly #actors: PagedList;
   /** By actor: `words` words each. */
   readonly #takenBy: Uint32Array;
@@ -37,6 +50,8 @@ export class GroupBits {
     const words = Math.max(1, Math.ceil(fair.groups.length / BITS));
     this.words = words;
     this.#graph = graph;
+    this.#given = fair.enabledIn;
+    this.takenWhileDisabled = fair.enabledIn === undefined ? 0 : -1;
     this.#actors = graph.actors;
     this.weak = this.#of(fair.groups.flatMap(({ strength }, group) => (strength === "weak" ? [group] : [])));
     this.strong = this.#of(fair.groups.flatMap(({ strength }, group) => (strength === "strong" ? [group] : [])));
@@ -44,6 +59,7 @@ export class GroupBits {
     this.#takenBy = new Uint32Array((max + 1) * words);
     for (let actor = 0; actor <= max; actor++) this.#takenBy.set(this.#of(fair.groupsOf(actor)), actor * words);
     this.#isFair = Uint8Array.from({ length: max + 1 }, (_, actor) => (fair.groupsOf(actor).length > 0 ? 1 : 0));
+    if (fair.enabledIn !== undefined) this.#isFair.fill(0);
   }
 
   none(): Uint32Array {
@@ -52,6 +68,7 @@ export class GroupBits {
 
   enabledIn(state: number, word: number): number {
     if (this.#enabled !== undefined) return this.#enabled.at(state * this.words + word);
+    if (this.#given !== undefined) return this.#given(state, word);
     this.#calls += 1;
     if (this.#calls > this.#graph.states >> 3) this.#enabled = this.#inAll();
     return this.#possibleIn(state, word);
@@ -61,13 +78,17 @@ export class GroupBits {
     return this.#takenBy[this.#actors.at(step) * this.words + word] ?? 0;
   }
 
-  /** True if the step belongs to a group. */
+  /** True if the step shows that a group is enabled in its state. */
   isFair(step: number): boolean {
     return this.#isFair[this.#actors.at(step)] !== 0;
   }
 
   /** True if fairness lets a behaviour stutter in the state forever. */
   mayStop(state: number): boolean {
+    if (this.#given !== undefined) {
+      for (let word = 0; word < this.words; word++) if (this.#given(state, word) !== 0) return false;
+      return !this.#graph.isOpen(state);
+    }
     const { offsets } = this.#graph;
     const end = offsets.at(state + 1);
     for (let step = offsets.at(state); step < end; step++) if (this.isFair(step)) return false;

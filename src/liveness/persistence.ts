@@ -26,6 +26,8 @@ export interface Persistence {
   readonly within: readonly Formula[];
   /** Each is true infinitely often. */
   readonly often: readonly Formula[];
+  /** True of the steps that it eventually avoids. */
+  readonly isAvoided?: ((step: number) => boolean) | undefined;
 }
 
 /** Returns the behaviours that satisfy a formula, if they are of this kind. */
@@ -111,7 +113,7 @@ const MAX_KEPT_PARTS = 16;
 
 /** True if the graph has such a behaviour. `key`: see `refute`. */
 export function* isPersistent(
-  { mayBeginAnywhere, from, within, often }: Persistence,
+  { mayBeginAnywhere, from, within, often, isAvoided }: Persistence,
   formulas: Formulas,
   graph: Graph,
   bits: GroupBits,
@@ -126,10 +128,11 @@ export function* isPersistent(
   const part = growth?.parts.get(key) ?? new ReachablePart((growth ?? graph).arena);
   // A part cannot be continued if this work is abandoned or throws.
   growth?.parts.delete(key);
+  const vertices = isAvoided === undefined ? new States(graph) : new StatesWithout(graph, isAvoided);
   const isFound =
     !(yield* part.extend(graph, { mayBeginAnywhere, mayBegin, mayStay, isAccepting, bits })) ||
     (part.mayHaveCycle &&
-      (yield* graph.arena.during((arena) => hasFairCycle(graph, part, { bits, acceptance }, arena))));
+      (yield* graph.arena.during((arena) => hasFairCycle(graph, vertices, part, { bits, acceptance }, arena))));
   if (!isFound && growth !== undefined && growth.parts.size < MAX_KEPT_PARTS) growth.parts.set(key, part);
   else part.arena.release();
   return isFound;
@@ -139,10 +142,15 @@ export function* isPersistent(
  * Often each step of some fair group leaves the part. The states that this rules out are removed before the search for
  * components. For a semaphore under strong fairness, that saves a quarter of the time.
  */
-function* hasFairCycle(graph: Graph, { marks }: ReachablePart, demands: Demands, arena: Arena): TimeSliced<boolean> {
-  const vertices = new States(graph);
+function* hasFairCycle(
+  graph: Graph,
+  vertices: States,
+  { marks }: ReachablePart,
+  demands: Demands,
+  arena: Arena,
+): TimeSliced<boolean> {
   const kept = yield* trim(graph, marks, arena);
-  const mayRecur = classify(kept, (state) => marks.at(state) === IN, vertices, demands);
+  const mayRecur = classify(kept, (state) => state >= 0 && marks.at(state) === IN, vertices, demands);
   if (mayRecur === "none") return false;
   if (mayRecur === "fair") return yield* hasFair(vertices, kept, demands, arena);
   for (let at = 0; at < kept.length; at++) {
@@ -192,13 +200,27 @@ export class States implements Vertices {
   }
 }
 
+/** The states of a graph, without some of its steps. */
+export class StatesWithout extends States {
+  readonly #isLeftOut: (step: number) => boolean;
+
+  constructor(graph: Graph, isLeftOut: (step: number) => boolean) {
+    super(graph);
+    this.#isLeftOut = isLeftOut;
+  }
+
+  override target(vertex: number, edge: number): number {
+    return this.#isLeftOut(this.step(vertex, edge)) ? -1 : super.target(vertex, edge);
+  }
+}
+
 function allOf(all: readonly Formula[], formulas: Formulas, truths: PredicateTable): Predicate {
   const predicates = all.map((each) => predicateOf(each, formulas, truths));
   const [only] = predicates;
   return only !== undefined && predicates.length === 1 ? only : (state) => predicates.every((each) => each(state));
 }
 
-function predicateOf(formula: Formula, formulas: Formulas, truths: PredicateTable): Predicate {
+export function predicateOf(formula: Formula, formulas: Formulas, truths: PredicateTable): Predicate {
   const node = formulas.node(formula);
   switch (node.kind) {
     case "true":

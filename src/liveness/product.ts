@@ -135,7 +135,7 @@ export class Product implements Vertices {
   }
 
   hasLoop(vertex: number): boolean {
-    if (!this.hasStopped(vertex)) return false;
+    if (!this.hasStopped(vertex) && this.#graph.hasLoops !== true) return false;
     const edges = this.edges(vertex);
     for (let edge = 0; edge < edges; edge++) if (this.target(vertex, edge) === vertex) return true;
     return false;

@@ -11,12 +11,19 @@ import { mayViolate, singleStepPart } from "./safety.js";
 import { Components } from "./scc.js";
 import type { Graph } from "./state-graph.js";
 
+export interface RefuteOptions {
+  /** False if a bad prefix is no counterexample, because it may have no fair continuation. Default true. */
+  readonly allowsPrefix?: boolean;
+  /** See `automatonOf`. */
+  readonly maxEffort?: number;
+}
+
 /**
  * Returns a fair behaviour of the graph that violates the formula, or undefined if there is none. The definitions of
  * truth and fairness confirm the result, without automata.
  *
  * If states are open, the result may be a bad prefix: every behaviour that begins with it violates the formula
- * (Kupferman and Vardi, "Model checking of safety properties", 2001). One of these is fair: specs are machine closed.
+ * (Kupferman and Vardi, "Model checking of safety properties", 2001). If the spec is machine closed, one is fair.
  *
  * @param key identifies the formula and its predicates, so that a call for a grown graph continues this one
  */
@@ -27,16 +34,18 @@ export function* refute(
   fair: FairGroups,
   truths: PredicateTable,
   key = "",
+  { allowsPrefix = true, maxEffort }: RefuteOptions = {},
 ): TimeSliced<Lasso | undefined> {
   const negation = formulas.not(formulas.withStutterValue(formula, true));
   const bits = bitsOf(graph, fair);
   const persistence = persistenceOf(negation, formulas) ?? eventualPersistenceOf(negation, formulas, truths);
-  const isAboutLoops = persistence !== undefined && persistence.within.length + persistence.often.length > 0;
+  const isAboutLoops =
+    persistence !== undefined && !graph.hasLoops && persistence.within.length + persistence.often.length > 0;
   if (isAboutLoops && !(yield* isPersistent(persistence, formulas, graph, bits, truths, key))) return undefined;
   const stepPredicate = singleStepPart(negation, formulas);
   if (stepPredicate !== undefined && !(yield* mayViolate(stepPredicate, formulas, graph, bits, truths)))
     return undefined;
-  const automaton = automatonOf(negation, formulas);
+  const automaton = automatonOf(negation, formulas, maxEffort);
   const withStutterValue = formulas.withStutterValue(formula, true);
   const isCounterexample = (each: Lasso): boolean => truthsAlong(each, withStutterValue, formulas, truths)[0] === FALSE;
   const lasso = yield* graph.arena.during(function* (arena) {
@@ -44,7 +53,7 @@ export function* refute(
     yield* product.grow();
     const components = yield* fairComponents(product, bits, automaton, arena);
     if (components.length > 0) return yield* lassoIn(components, { product, graph, fair, automaton }, isCounterexample);
-    const end = findFinal(product, automaton);
+    const end = allowsPrefix ? findFinal(product, automaton) : undefined;
     return end === undefined ? undefined : prefixTo(end, product);
   });
   if (lasso === undefined) return undefined;

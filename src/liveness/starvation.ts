@@ -3,7 +3,7 @@ import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import { type Arena, Bytes, Numbers, type Slice } from "../search/storage/paged-list.js";
 import { eachFair, hasFair } from "./fair-cycles.js";
 import { bitsOf, type FairGroups, type GroupBits } from "./fairness.js";
-import { States } from "./persistence.js";
+import { States, StatesWithout } from "./persistence.js";
 import type { Graph } from "./state-graph.js";
 import { IN, trim } from "./trim.js";
 
@@ -124,18 +124,4 @@ function* inFairComponents(graph: Graph, among: Slice, bits: GroupBits, arena: A
   };
   yield* eachFair(new States(graph), among, { bits, acceptance: [] }, { maySkip: () => false, onFound }, arena);
   return among.copyTo(new Numbers(arena), (state) => marks.at(state) === IN);
-}
-
-/** The states of a graph, without some of its steps. */
-class StatesWithout extends States {
-  readonly #isLeftOut: (step: number) => boolean;
-
-  constructor(graph: Graph, isLeftOut: (step: number) => boolean) {
-    super(graph);
-    this.#isLeftOut = isLeftOut;
-  }
-
-  override target(vertex: number, edge: number): number {
-    return this.#isLeftOut(this.step(vertex, edge)) ? -1 : super.target(vertex, edge);
-  }
 }

@@ -17,6 +17,8 @@ export interface Graph {
   readonly actors: PagedList;
   /** Holds the lists that are computed from the graph, as long as it does not change. */
   readonly arena: Arena;
+  /** True if a step may lead back to its state after all: see `TemporalSemantics.hasLoops`. */
+  readonly hasLoops?: boolean | undefined;
   /** Undefined unless the graph is one of a series, each of which continues the one before. */
   readonly growth?: Growth | undefined;
   /** True if steps of the state are missing, because it is outside a constraint or beyond a limit. */

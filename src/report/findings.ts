@@ -40,6 +40,8 @@ export function formatFinding(finding: Finding): string {
       return `no claim depends on the ${finding.what} ${sanitize(finding.name)}`;
     case "fair to nothing":
       return `${quote(finding.name)} has no effect: none of these steps ever changes anything`;
+    case "no fair behaviour":
+      return `no behaviour satisfies the fairness of ${sanitize(finding.name)}, so its liveness properties hold trivially`;
     case "fair branch only stutters":
       return formatStutteringBranch(finding.name, finding.instead);
     case "equal values add once":

@@ -12,6 +12,7 @@ import { type Coverage, coverageOf, grantHolds, isGranted } from "../outcome/gra
 import type { GraphWithPredicates, SearchResult } from "../outcome/search-result.js";
 import { faultIn, traceOf } from "../outcome/trace.js";
 import { checkAbstractFairness } from "./abstract-fairness.js";
+import { findFairnessProblems } from "./assumed-fairness.js";
 import { graphClaims } from "./graph-claims.js";
 import { MAY_FAIL, OrbitClaims } from "./orbit-claims.js";
 import { checkProperty, findIdleFairness } from "./properties.js";
@@ -93,8 +94,11 @@ export class TemporalClaims<S> implements Work {
     const isTemporal = (claim: number): boolean => ["property", "refines"].includes(this.#kind(claim) ?? "");
     const graph = this.#claims.some(isTemporal) ? this.#source?.graph : undefined;
     const fairness = this.#source?.labels ?? this.#semantics.fairness;
-    if (graph?.isComplete && this.#search.counters.states > 0 && this.#semantics.fairnessFault === undefined)
-      this.#findings.push(...findIdleFairness(fairness, graph, this.#engine.model.source));
+    if (!graph?.isComplete || this.#search.counters.states === 0 || this.#semantics.fairnessFault !== undefined) return;
+    const { source } = this.#engine.model;
+    const isClosed = within.length === 0 || this.#semantics.staysInConstraints === true;
+    this.#findings.push(...findIdleFairness(fairness, graph, source));
+    this.#findings.push(...(yield* findFairnessProblems(graph, isClosed, source)));
   }
 
   giveUp(reason: string): void {
@@ -182,7 +186,7 @@ export class TemporalClaims<S> implements Work {
 
   /** If constraints exclude states, the claim is undecided: a behaviour outside them could violate it. */
   #passOnBehaviours(within: readonly string[]): Outcome {
-    const outcome = this.#pass("behaviours");
+    const outcome = this.#pass(this.#semantics.staysInConstraints ? "states" : "behaviours");
     if (isGranted(outcome) || !isGranted(this.#pass("states"))) return outcome;
     return { ...outcome, reason: `${outcome.reason}. ${howToDecide(within, this.#engine, this.#search)}` };
   }

@@ -52,7 +52,8 @@ export function compiledGraph<S>(
 
 interface RequestedPredicate {
   readonly atom: Atom;
-  readonly about: "state" | "step";
+  /** `actor`: a predicate of steps whose value follows from the actor. */
+  readonly about: "state" | "step" | "actor";
 }
 
 /** Returns the predicates of a claim. */
@@ -68,7 +69,8 @@ export function requestedPredicates<S>(
   if (kind !== "property") return [];
   try {
     const property = semantics.property(claim);
-    return property.atoms.map((atom, index) => ({ atom, about: property.isStep(index) ? "step" : "state" }));
+    const ofSteps = property.assumptions === undefined ? "step" : "actor";
+    return property.atoms.map((atom, index) => ({ atom, about: property.isStep(index) ? ofSteps : "state" }));
   } catch (error) {
     // The error is reported when the claim is checked.
     if (error instanceof TooManyCases || error instanceof EvaluationFault) return [];
@@ -128,11 +130,12 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     this.claims = [...requested.keys()];
     this.states = retained.states.length;
     this.initial = Array.from({ length: retained.initial }, (_, number) => number);
-    const atoms: Record<RequestedPredicate["about"], Atom[]> = { state: [], step: [] };
+    const atoms: Record<RequestedPredicate["about"], Atom[]> = { state: [], step: [], actor: [] };
+    const indices = new Map<Atom, number>();
     for (const [claim, each] of requested) {
       this.#numbers.set(
         claim,
-        each.map(({ atom, about }) => atoms[about].push(atom) - 1),
+        each.map(({ atom, about }) => cached(indices, atom, () => atoms[about].push(atom) - 1)),
       );
     }
     const conditions = source.labels ? [] : semantics.fairness.conditions;

@@ -11,7 +11,8 @@ import {
 } from "../../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
 import { EvaluationFault, type Fault, FaultAt } from "../../engine/transition-system.js";
-import { enabledIn } from "../../liveness/fairness.js";
+import { AutomatonTooLarge } from "../../liveness/buchi.js";
+import { enabledIn, type NamedGroups } from "../../liveness/fairness.js";
 import { isPrefix, type Lasso } from "../../liveness/lasso.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import { isValid, refute, treatment } from "../../liveness/refute.js";
@@ -22,6 +23,7 @@ import type { Span } from "../../source.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { traceOf } from "../outcome/trace.js";
+import { assumedOn } from "./assumed-fairness.js";
 import { explainFailure } from "./explain-violation.js";
 
 /*
@@ -48,11 +50,16 @@ export function* checkProperty<S>(
   predicates: Predicates<S>,
 ): TimeSliced<Outcome | FoundError<S> | NotRefuted> {
   try {
-    const { fairness } = semantics;
     const { model } = engine;
     const property = semantics.property(claim);
-    const table = predicates.tableFor(claim, property);
-    const found = yield* findViolation(claim, property, graph, fairness, table);
+    const assumed = yield* assumedOn(graph, claim, property, predicates);
+    const table = assumed?.truths ?? predicates.tableFor(claim, property);
+    const fairness = assumed?.named ?? semantics.fairness;
+    const found = yield* findViolation(property, (formula, index) =>
+      assumed === undefined
+        ? refute(formula, property.formulas, graph, fairness, table, `${claim} ${index}`)
+        : assumed.refute(formula, semantics.staysInConstraints !== true),
+    );
     if (found !== undefined) {
       const { conjunct, lasso } = found;
       const trace = yield* lassoTrace(lasso, engine, fairness, graph);
@@ -63,7 +70,8 @@ export function* checkProperty<S>(
       all.every((formula) => isImmediate(formula, property.formulas, graph, table));
     return { findings: graph.isComplete ? findVacuity(claim, engine, property, graph, table, areImmediate) : [] };
   } catch (error) {
-    if (error instanceof TooManyCases) return { status: "not checked yet", reason: error.message };
+    if (error instanceof TooManyCases || error instanceof AutomatonTooLarge)
+      return { status: "not checked yet", reason: error.message };
     if (error instanceof FaultAt) return { fault: error.fault, path: pathTo(error, graph) };
     if (error instanceof EvaluationFault) return { fault: error.fault, path: graph.path(graph.initial[0] ?? 0) };
     throw error;
@@ -77,16 +85,13 @@ interface Violation {
 
 /** Returns the first conjunct with a lasso, else the first with a bad prefix. Models state the length of that lasso. */
 function* findViolation<S>(
-  claim: number,
-  { conjuncts, formulas }: Property<S>,
-  graph: Graph,
-  fairness: Fairness,
-  table: PredicateTable,
+  { conjuncts }: Property<S>,
+  findLasso: (formula: Formula, index: number) => TimeSliced<Lasso | undefined>,
 ): TimeSliced<Violation | undefined> {
   let prefix: Violation | undefined;
   try {
     for (const [index, conjunct] of conjuncts.entries()) {
-      const lasso = yield* refute(conjunct.formula, formulas, graph, fairness, table, `${claim} ${index}`);
+      const lasso = yield* findLasso(conjunct.formula, index);
       if (lasso === undefined) continue;
       if (!isPrefix(lasso)) return { conjunct, lasso };
       prefix ??= { conjunct, lasso };
@@ -116,7 +121,7 @@ function stepsOf(state: number, { offsets }: Graph): readonly number[] {
 export function findVacuity<S>(
   claim: number,
   engine: Engine<S>,
-  { formulas, conjuncts, antecedents }: Property<S>,
+  { formulas, conjuncts, antecedents, assumptions }: Property<S>,
   graph: StateGraph<S>,
   table: PredicateTable,
   areImmediate: (conjuncts: readonly Formula[]) => boolean,
@@ -124,7 +129,9 @@ export function findVacuity<S>(
   const { name, predicate, span } = claimOf(claim, engine.model);
   const text = (at: Span): string => engine.model.source.slice(at);
   const claimSpan = predicate?.span ?? span;
-  if (isTautologyClaim(claim, engine.temporal()) || conjuncts.every(({ formula }) => isValid(formula, formulas))) {
+  // With assumptions, a formula can be checked although its automaton is too large.
+  const isAlwaysTrue = assumptions === undefined ? isValid : isTautology;
+  if (isTautologyClaim(claim, engine.temporal()) || conjuncts.every(({ formula }) => isAlwaysTrue(formula, formulas))) {
     return [{ kind: "true of every behaviour", claim: name, text: text(claimSpan), span: claimSpan }];
   }
   const bySpan = new Map(antecedents.map((each) => [`${each.span.start} ${each.span.end}`, each]));
@@ -168,7 +175,7 @@ function isTrueWithoutError(evaluate: () => boolean): boolean {
 export function* lassoTrace<S>(
   lasso: Lasso,
   engine: Engine<S>,
-  fairness: Fairness,
+  fairness: NamedGroups,
   graph: StateGraph<S>,
 ): TimeSliced<Trace> {
   const path: PathState<S>[] = [];
@@ -194,7 +201,7 @@ export function* lassoTrace<S>(
  * Returns how the loop treats each fair group. For groups that are disabled now and then, it selects few states in
  * which they are. Each iteration covers at least one group.
  */
-function fairnessOfLoop<S>(lasso: Lasso, fairness: Fairness, graph: StateGraph<S>): readonly LoopFairness[] {
+function fairnessOfLoop<S>(lasso: Lasso, fairness: NamedGroups, graph: StateGraph<S>): readonly LoopFairness[] {
   const treated = fairness.groups.map((_, group) => treatment(group, lasso, graph, fairness).kind);
   const enabled = lasso.states.map((state) => enabledIn(state, graph, fairness));
   const stateOfGroup = new Map<number, number>();

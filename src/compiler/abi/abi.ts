@@ -180,6 +180,8 @@ export interface EmittedStepPredicates extends EmittedPredicates, Pick<EmittedFu
 
 /** A spec compiled to evaluate the state predicates of temporal claims. */
 export interface CompiledStatePredicates extends MayBeHosted {
+  /** The number of predicates, if they are so costly that all workers should evaluate them together with the steps. */
+  readonly eagerPredicates?: number | undefined;
   /**
    * Does not call `HostFunctions.verdict`.
    *

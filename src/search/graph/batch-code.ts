@@ -33,7 +33,7 @@ import { LOG_WORDS } from "./sparse-actors.js";
 export const BLOCK = 1 << 11;
 export const BRANCHES = 1 << 15;
 
-/** Number of predicates whose truths have their own area. Further predicates share these areas. */
+/** The default number of predicates whose truths have their own area. Further predicates share these areas. */
 export const TRUTH_AREAS = 4;
 
 export const BRANCH = 8;
@@ -73,6 +73,7 @@ export interface BlockPlan {
   readonly stepActors: number;
   readonly stepBytes: number;
   readonly truths: number;
+  readonly truthAreas: number;
   readonly end: number;
 }
 
@@ -91,7 +92,7 @@ export interface GraphCode extends PlannedCode {
   readonly knownWords: number;
 }
 
-export function planOf(words: number, branches: number, base: number): BlockPlan {
+export function planOf(words: number, branches: number, base: number, truthAreas = TRUTH_AREAS): BlockPlan {
   const words64 = Math.ceil(words / 2);
   const state = 8 * words64;
   let free = base;
@@ -101,7 +102,7 @@ export function planOf(words: number, branches: number, base: number): BlockPlan
     return at;
   };
   return {
-    ...{ words, words64, state, branches },
+    ...{ words, words64, state, branches, truthAreas },
     next: address(8),
     found: address(8),
     states: address(BLOCK * state),
@@ -118,7 +119,7 @@ export function planOf(words: number, branches: number, base: number): BlockPlan
     stepTargets: address(4 * branches),
     stepActors: address(4 * branches),
     stepBytes: address(branches),
-    truths: address(TRUTH_AREAS * BLOCK),
+    truths: address(truthAreas * BLOCK),
     end: address(0),
   };
 }
@@ -142,7 +143,7 @@ export function graphCode(
   base: number,
   maxPages: number | undefined,
 ): GraphCode {
-  const plan = planOf(words, branches, base);
+  const plan = planOf(words, branches, base, model.eagerPredicates);
   const { module, emit, host } = blockModule(maxPages, model);
   const { expand, members, actor, actors, truths, end, heap, hosted } = model.write({ module, host, base: plan.end });
   const expansion = {
@@ -364,8 +365,8 @@ function writeSteps(code: Code<["i32", "i32"]>, known: number | undefined, plan:
   code.i32(0);
 }
 
-export function truthAddress(predicate: number, { truths }: BlockPlan): number {
-  return truths + (predicate % TRUTH_AREAS) * BLOCK;
+export function truthAddress(predicate: number, { truths, truthAreas }: BlockPlan): number {
+  return truths + (predicate % truthAreas) * BLOCK;
 }
 
 function writeTruth(code: Code<["i32"]>, truth: { readonly index: number }, truths: number, plan: BlockPlan): void {

@@ -3,7 +3,7 @@ import type { TimeSliced } from "../../engine/time-slices.js";
 import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
 import { Arena, Bytes, Numbers, type PagedList } from "../storage/paged-list.js";
 import { GraphBlock } from "./batch.js";
-import { BLOCK, BRANCHES, type GraphCode, TRUTH_AREAS } from "./batch-code.js";
+import { BLOCK, BRANCHES, type GraphCode } from "./batch-code.js";
 import { bytesOf } from "./index-code.js";
 import { type LabelDecoder, LabelledBlock } from "./labelled-block.js";
 import { StateIndex, type StateNumbering } from "./state-index.js";
@@ -74,7 +74,7 @@ export class GraphBuilder {
     this.actors = labels === undefined ? new Bytes(arena) : new Numbers(arena);
     this.#outside = new Bytes(arena);
     this.#truths = Array.from({ length: this.#block.code.predicates }, () => new Bytes(arena));
-    this.#eagerTruths = this.#truths.length <= TRUTH_AREAS ? this.#truths : [];
+    this.#eagerTruths = this.#truths.length <= this.#block.plan.truthAreas ? this.#truths : [];
     this.#work = this.#build();
   }
 

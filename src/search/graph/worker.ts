@@ -64,7 +64,7 @@ export class GraphWorker {
     this.#numbers = numbers;
     this.#block = new GraphBlock({ states, excluded: outside.length > 0 ? marks : undefined }, block);
     this.#predicates = predicates;
-    this.#edges = new EdgeBuffer(edges, blocks);
+    this.#edges = new EdgeBuffer(edges, blocks, predicates);
   }
 
   run(phase: number, index: number, workers: number): void {
@@ -112,12 +112,12 @@ export class EdgeBuffer implements StepSource {
   readonly #actorBytes: Uint8Array;
   readonly #truths: readonly Uint8Array[];
 
-  static bytes(blocks: number): number {
-    return 8 + blocks * (BLOCK * (4 + TRUTH_AREAS) + BRANCHES * 9);
+  static bytes(blocks: number, predicates = TRUTH_AREAS): number {
+    return 8 + blocks * (BLOCK * (4 + predicates) + BRANCHES * 9);
   }
 
-  /** @param buffer has `EdgeBuffer.bytes(blocks)` bytes */
-  constructor(buffer: SharedArrayBuffer, blocks: number) {
+  /** @param buffer has `EdgeBuffer.bytes(blocks, predicates)` bytes */
+  constructor(buffer: SharedArrayBuffer, blocks: number, predicates: number) {
     const [states, steps] = [blocks * BLOCK, blocks * BRANCHES];
     let free = 0;
     const words = (length: number): Int32Array => {
@@ -133,7 +133,7 @@ export class EdgeBuffer implements StepSource {
     this.#targets = words(steps);
     this.#actors = words(steps);
     this.#actorBytes = bytes(steps);
-    this.#truths = Array.from({ length: TRUTH_AREAS }, () => bytes(states));
+    this.#truths = Array.from({ length: predicates }, () => bytes(states));
   }
 
   get states(): number {

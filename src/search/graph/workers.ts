@@ -47,7 +47,7 @@ export class GraphWorkers {
     const blocks = Math.max(1, Math.min(MAX_BLOCKS, Math.floor(states / (MIN_PHASES * shape.workers * BLOCK))));
     this.#maxBlocks = blocks;
     const setups = loaded.map((block, at): GraphWorkerSetup => {
-      const edges = new SharedArrayBuffer(EdgeBuffer.bytes(blocks));
+      const edges = new SharedArrayBuffer(EdgeBuffer.bytes(blocks, shared.predicates));
       return {
         ...shared,
         kind: "graph",
@@ -60,7 +60,8 @@ export class GraphWorkers {
       };
     });
     this.#others = setups.map(({ block, edges }) => {
-      return { code: block.code, views: new MemoryViews(block.memory), edges: new EdgeBuffer(edges, blocks) };
+      const buffer = new EdgeBuffer(edges, blocks, shared.predicates);
+      return { code: block.code, views: new MemoryViews(block.memory), edges: buffer };
     });
     this.#team = new Team(helpers.threads, memory, setups);
   }

@@ -1,0 +1,62 @@
+import type { Finding } from "../../engine/result.js";
+import type { Property } from "../../engine/temporal.js";
+import type { TimeSliced } from "../../engine/time-slices.js";
+import { FaultAt } from "../../engine/transition-system.js";
+import { AssumedBehaviours } from "../../liveness/assumptions.js";
+import { AutomatonTooLarge } from "../../liveness/buchi.js";
+import type { PredicateTable } from "../../liveness/product.js";
+import type { Graph, StateGraph } from "../../liveness/state-graph.js";
+import type { Source } from "../../source.js";
+import type { Predicates } from "../outcome/search-result.js";
+import { evaluateAtom } from "./interpreted-predicates.js";
+
+/* Fairness that is given by formulas: see `Assumptions`. */
+
+const ofGraphs = new WeakMap<Graph, AssumedBehaviours>();
+
+/** Evaluates the assumptions of a property on a graph, once for all properties. Throws `FaultAt`. */
+export function* assumedOn<S>(
+  graph: StateGraph<S>,
+  claim: number,
+  property: Property<S>,
+  predicates: Predicates<S>,
+): TimeSliced<AssumedBehaviours | undefined> {
+  const { assumptions, formulas } = property;
+  const known = ofGraphs.get(graph);
+  if (assumptions === undefined || known !== undefined) return known;
+  const ofStates = predicates.tableFor(claim, property);
+  const truths: PredicateTable = {
+    ...(ofStates.tableOf && { tableOf: ofStates.tableOf.bind(ofStates) }),
+    ofState: ofStates.ofState.bind(ofStates),
+    ofStep: (atom, step, from, to) =>
+      assumptions.truthOfActor(atom, graph.actors.at(step)) ?? evaluateAtom(property, graph, atom, from, to),
+  };
+  const behaviours = new AssumedBehaviours(graph, formulas, assumptions, truths);
+  yield* behaviours.prepare();
+  ofGraphs.set(graph, behaviours);
+  return behaviours;
+}
+
+/**
+ * Finds fairness that is never enabled, and assumptions that no behaviour satisfies, if `assumedOn` has evaluated any.
+ * `hasAllBehaviours`: false if some continue outside a constraint.
+ */
+export function* findFairnessProblems(graph: Graph, hasAllBehaviours: boolean, source: Source): TimeSliced<Finding[]> {
+  const behaviours = ofGraphs.get(graph);
+  const [first] = behaviours?.assumptions.conjuncts ?? [];
+  if (behaviours === undefined || first === undefined) return [];
+  const spans = behaviours.named.groups.map(({ declared }) => declared ?? first.span);
+  const idle = new Map(spans.map((span) => [span.start, span]));
+  for (const [group, { start }] of spans.entries()) if (behaviours.isEverEnabled(group)) idle.delete(start);
+  const findings = [...idle.values()].map(
+    (span): Finding => ({ kind: "fair to nothing", name: source.slice(span), span }),
+  );
+  try {
+    if (hasAllBehaviours && !(yield* behaviours.exist()))
+      findings.push({ kind: "no fair behaviour", name: behaviours.assumptions.name, span: first.span });
+  } catch (error) {
+    // No verdict depends on this search.
+    if (!(error instanceof FaultAt || error instanceof AutomatonTooLarge)) throw error;
+  }
+  return findings;
+}
