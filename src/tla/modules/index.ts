@@ -1,21 +1,28 @@
-import type { Diagnostic } from "../../diagnostic.js";
+import { type Diagnostic, inTextOrder } from "../../diagnostic.js";
+import { isStackOverflow } from "../../limits.js";
 import { Source } from "../../source.js";
-import type { Expr, Spec, SpecInput } from "../core.js";
+import type { Declaration, Definition, Expr, Name, Spec, SpecInput } from "../core.js";
+import type * as ast from "../syntax/ast.js";
+import { parseConfig } from "../syntax/config.js";
+import { parseExpression } from "../syntax/parse.js";
+import { Constants, type Given } from "./constants.js";
+import { type Context, contextOf, definitionOf } from "./context.js";
+import { resolve } from "./expressions.js";
+import type { TextFile } from "./files.js";
+import { Levels } from "./levels.js";
+import { Loader, type ModuleFinder } from "./loader.js";
+import { internOrder } from "./order.js";
+import { codes, Problems, TooLarge } from "./problems.js";
+import type { Module } from "./scope.js";
+import { bindSections } from "./sections.js";
 
-export interface TextFile {
-  /** Its name in messages, usually its path. */
-  readonly name: string;
-  readonly text: string;
-}
+export type { TextFile } from "./files.js";
+export { tlcStatusOf } from "./problems.js";
 
-export interface LoadOptions extends TextFile {
+export interface LoadOptions extends TextFile, ModuleFinder {
   readonly config: TextFile;
   readonly constants?: Readonly<Record<string, string>> | undefined;
   readonly claims?: readonly string[] | undefined;
-  /** Returns the file of a module. It may throw an `Error` with the reason why the file cannot be read. */
-  findModule(module: string): TextFile | undefined;
-  /** The folders that `findModule` searches, for the message about a missing module. */
-  readonly folders?: readonly string[] | undefined;
 }
 
 export interface Loaded {
@@ -25,26 +32,130 @@ export interface Loaded {
   readonly source: Source;
 }
 
-export function loadSpec({ name, text }: LoadOptions): Loaded {
-  return { spec: undefined, diagnostics: [], source: new Source(name, text) };
+/** What a query needs besides its `Spec`. */
+const sessions = new WeakMap<Spec, { loader: Loader; root: Module; levels: Levels; modelValues: Set<string> }>();
+
+export function loadSpec(options: LoadOptions): Loaded {
+  const loader = new Loader({ name: options.name, text: options.text }, options);
+  const spec = guarded(loader.problems, 0, () => load(loader, options));
+  return { spec, diagnostics: inTextOrder(loader.problems.list), source: spec?.source ?? loader.files.source };
 }
 
 /** Makes a `Spec` again from its `input`, as another thread does. */
 export function specOf(input: SpecInput): Spec {
-  const { spec } = loadSpec({ ...input, findModule: (name) => input.modules.find(({ module }) => module === name) });
-  if (spec === undefined) throw new Error(`${input.name} has errors`);
+  const findModule = (name: string) => input.modules.find(({ module }) => module === name);
+  const { spec, diagnostics } = loadSpec({ ...input, findModule });
+  if (spec === undefined) throw new Error(`${input.name}: ${diagnostics.map(({ message }) => message).join("; ")}`);
   return spec;
 }
 
 /** Resolves an expression in the root module. `source` is the file table with the query as its last file. */
 export function resolveQuery(
   spec: Spec,
-  _text: string,
+  text: string,
 ): { readonly expr: Expr | undefined; readonly diagnostics: readonly Diagnostic[]; readonly source: Source } {
-  return { expr: undefined, diagnostics: [], source: spec.source };
+  const session = sessions.get(spec);
+  if (session === undefined) throw new Error("the spec is not a result of `loadSpec`");
+  const { loader, root, levels, modelValues } = session;
+  const problems = new Problems();
+  const start = spec.source.nextStart;
+  const { expression, diagnostics } = parseExpression(text, start);
+  for (const diagnostic of diagnostics) problems.add(diagnostic);
+  const fallback: Context["fallback"] = (name) => (modelValues.has(name.text) ? modelValueOf(name) : undefined);
+  const expr = guarded(problems, start, () => {
+    const resolved = expression && resolve({ ...contextOf(loader, root, problems), fallback }, expression);
+    levels.problems = problems;
+    if (resolved !== undefined) levels.ofExpr(resolved);
+    return problems.hasError ? undefined : resolved;
+  });
+  return { expr, diagnostics: problems.list, source: spec.source.withFile(new Source("query", text)) };
 }
 
-/** The exit status of TLC for an error of `loadSpec`. */
-export function tlcStatusOf(_diagnostic: Diagnostic): 150 | 151 | 255 {
-  return 150;
+function guarded<T>(problems: Problems, start: number, run: () => T): T | undefined {
+  try {
+    return run();
+  } catch (problem) {
+    if (problem instanceof TooLarge) problems.report(codes.size, problem.span, problem.message);
+    else if (isStackOverflow(problem)) {
+      problems.report(codes.size, { start, end: start }, "expressions and modules are nested too deeply");
+    } else throw problem;
+    return undefined;
+  }
+}
+
+function load(loader: Loader, options: LoadOptions): Spec | undefined {
+  const { problems, files } = loader;
+  const { name, text, constants = {}, claims = [] } = options;
+  const configFile = { name: options.config.name, text: options.config.text };
+  const start = files.add(configFile, true);
+  const { config, interned, diagnostics } = parseConfig(configFile.text, start);
+  for (const diagnostic of diagnostics) problems.add(diagnostic);
+  const root = loader.loadRoot();
+  if (root === undefined) return undefined;
+  const levels = new Levels(loader, problems);
+  levels.checkAll();
+  if (config === undefined || root.isIncomplete) return undefined;
+
+  const context = contextOf(loader, root, problems);
+  const modelValues = new Set(
+    config.constants.flatMap((each) => (each.kind === "value" ? modelValuesIn(each.value) : [])),
+  );
+  const given = Object.entries(constants).map(([key, value]) => resolveGiven(context, key, value, modelValues));
+  const bound = new Constants(context, levels);
+  const configSpan = { start, end: start };
+  bound.bind(config.constants, given, configSpan);
+  const levelOf = (each: Definition | Declaration): number =>
+    bound.replaced.get(each) ?? (each.kind === "definition" ? levels.of(each) : 0);
+  const sections = bindSections(context, config, claims, levelOf, configSpan);
+  loader.isSealed = true;
+  if (problems.hasError) return undefined;
+
+  const spec: Spec = {
+    name: root.name,
+    doc: undefined,
+    input: { name, text, config: configFile, modules: loader.read, constants: { ...constants }, claims: [...claims] },
+    source: files.source,
+    order: internOrder(loader, root, [interned, ...given.map((each) => each.interned)]),
+    constants: root.declarations.filter(({ kind }) => kind === "constant"),
+    variables: root.declarations.filter(({ kind }) => kind === "variable"),
+    names: new Map([...root.names].filter((entry): entry is [string, Name] => entry[1].kind !== "instance")),
+    assumptions: [...root.assumptions],
+    ...sections,
+    checksDeadlock: config.checkDeadlock ?? true,
+  };
+  sessions.set(spec, { loader, root, levels, modelValues });
+  return spec;
+}
+
+function modelValuesIn(value: ast.ConfigValue): readonly string[] {
+  return value.kind === "set" ? value.items.flatMap(modelValuesIn) : value.kind === "modelValue" ? [value.name] : [];
+}
+
+function modelValueOf(name: ast.Name): Definition {
+  return definitionOf(name, "", { kind: "modelValue", span: name.span, name: name.text });
+}
+
+/** Resolves a value of `--const`. It may use the operators of `Integers`, and an unknown name is a model value. */
+function resolveGiven(
+  context: Context,
+  text: string,
+  value: string,
+  modelValues: Set<string>,
+): Given & { readonly interned: ast.Interned } {
+  const { loader, module, problems } = context;
+  const start = loader.files.add({ name: "--const", text: `${text}=${value}` }, false);
+  const { expression, interned, diagnostics } = parseExpression(value, start + text.length + 1);
+  for (const diagnostic of diagnostics) problems.add(diagnostic);
+  const fallback: Context["fallback"] = (name, arity) => {
+    if (arity > 0) return loader.library("Integers")?.definitions.find((each) => each.name === name.text);
+    modelValues.add(name.text);
+    return modelValueOf(name);
+  };
+  const name = { text, span: { start, end: start + text.length } };
+  const expr = module.within(() => {
+    // As in a configuration, `Nil=Nil` makes a model value.
+    module.bind(modelValueOf(name));
+    return expression && resolve({ ...context, fallback }, expression);
+  });
+  return { name, expr, interned };
 }

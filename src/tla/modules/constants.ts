@@ -1,0 +1,235 @@
+import { suggestionHint } from "../../diagnostic.js";
+import type { Span } from "../../source.js";
+import { suggest } from "../../suggest.js";
+import type { Declaration, Definition, Expr, Parameter } from "../core.js";
+import type * as ast from "../syntax/ast.js";
+import { type Context, definitionOf, describeEntry, freshParameters, passOn } from "./context.js";
+import { integerOf } from "./expressions.js";
+import { Level, type Levels, levelNames } from "./levels.js";
+import { codes, countArguments, quote } from "./problems.js";
+import { arityOf, type Entry } from "./scope.js";
+
+type Target = Declaration | Definition;
+/** Returns the new body for the parameters of what is replaced. */
+type Meaning = (parameters: readonly Parameter[]) => Expr;
+
+/** A value of `--const`. `expr` is undefined if it has an error. */
+export interface Given {
+  readonly name: ast.Name;
+  readonly expr: Expr | undefined;
+}
+
+/** Applies the CONSTANT section of a configuration, and the values of `--const`, to the modules. */
+export class Constants {
+  /** For each name that `<-` or `=` replaces, the level of its replacement. */
+  readonly replaced = new Map<Target, number>();
+  readonly #inModules = new Map<Definition, Meaning>();
+  readonly #inRoot = new Map<Target, Meaning>();
+  /** The names that have an entry with an error. */
+  readonly #failed = new Set<string>();
+  readonly #unknown: ast.Name[] = [];
+
+  constructor(
+    private readonly context: Context,
+    private readonly levels: Levels,
+  ) {}
+
+  bind(entries: readonly ast.ConfigConstant[], given: readonly Given[], configSpan: Span): void {
+    const groups = new Map<string, ast.ConfigConstant[]>();
+    const onCommandLine = new Set(given.map(({ name }) => name.text));
+    for (const entry of entries) {
+      if (entry.module === undefined && onCommandLine.has(entry.name.text)) continue;
+      const key = `${entry.module?.text ?? ""} ${entry.name.text}`;
+      groups.set(key, groups.get(key) ?? []);
+      groups.get(key)?.push(entry);
+    }
+    for (const group of groups.values()) this.#bindGroup(group, groups);
+    for (const each of given) this.#bindGiven(each);
+    this.#reportMissing(configSpan);
+    this.#apply();
+  }
+
+  #bindGroup(group: readonly ast.ConfigConstant[], all: ReadonlyMap<string, readonly ast.ConfigConstant[]>): void {
+    const { problems } = this.context;
+    const entry = group.findLast(({ kind }) => kind === "override") ?? (group.at(-1) as ast.ConfigConstant);
+    const cases = group.filter((each) => each.kind === "value").filter(({ operands }) => operands.length > 0);
+    const isTable = entry.kind === "value" && entry.operands.length > 0;
+    for (const { name } of group.filter((each) => each !== entry && !(isTable && cases.includes(each as never)))) {
+      problems.report(codes.noEffect, name.span, `this value of ${quote(name.text)} has no effect`, {
+        notes: [{ message: "this one replaces it", span: entry.span }],
+      });
+    }
+    const target = this.#findTarget(entry);
+    const meaning =
+      target && (entry.kind === "override" ? this.#override(entry, target, all) : this.#value(entry, target, cases));
+    if (target === undefined || meaning === undefined) this.#failed.add(entry.name.text);
+    else if (entry.module !== undefined && target.kind === "definition") this.#inModules.set(target, meaning);
+    else this.#inRoot.set(target, meaning);
+  }
+
+  #findTarget(entry: ast.ConfigConstant): Target | undefined {
+    const { loader, problems, module: root } = this.context;
+    const { name, module: written } = entry;
+    const code = entry.kind === "override" ? codes.config : codes.noEffect;
+    const module = written === undefined ? root : loader.modules.find((each) => each.name === written.text);
+    if (module === undefined) {
+      const { text, span } = written as ast.Name;
+      const names = loader.modules.map((each) => each.name);
+      problems.report(code, span, `the spec uses no module \`${text}\``, { hint: suggestionHint(text, names) });
+      return undefined;
+    }
+    const found = module.names.get(name.text);
+    if (found?.kind === "definition" || (found?.kind === "constant" && written === undefined)) return found;
+    if (found !== undefined) {
+      const hint = found.kind === "variable" ? "a variable gets its first value in the initial predicate" : undefined;
+      const message = `the configuration cannot replace ${quote(name.text)}, which is ${describeEntry(found)}`;
+      problems.report(code, name.span, written ? `${message} of \`${module.name}\`` : message, { hint });
+    } else if (entry.kind === "override") this.#reportUnknown(code, name, module.name, module.names);
+    // `a = a` only introduces a model value.
+    else if (entry.value.kind !== "modelValue" || entry.value.name !== name.text) this.#unknown.push(name);
+    return undefined;
+  }
+
+  #reportUnknown(code: string, { text, span }: ast.Name, owner: string, names: ReadonlyMap<string, Entry>): void {
+    const { loader, problems, module } = this.context;
+    const untranslated = code === codes.config ? loader.untranslatedIn(module) : undefined;
+    if (untranslated !== undefined) problems.add(untranslated);
+    else {
+      problems.report(code, span, `\`${owner}\` has no constant or definition ${quote(text)}`, () => {
+        const home = loader.modules.find((each) => each.names.get(text)?.kind === "definition");
+        const elsewhere =
+          home && `to replace the definition in \`${home.name}\`, write \`${text} <- [${home.name}] …\``;
+        return { hint: elsewhere ?? suggestionHint(text, names.keys()) };
+      });
+    }
+  }
+
+  #override(
+    entry: ast.ConfigConstant & { kind: "override" },
+    target: Target,
+    all: ReadonlyMap<string, readonly ast.ConfigConstant[]>,
+  ): Meaning | undefined {
+    const { module } = this.context;
+    const { text, span } = entry.definition;
+    const fail = (message: string, hint?: string): undefined => {
+      this.context.problems.report(codes.config, span, message, { hint });
+    };
+    const other = module.names.get(text);
+    if (other === undefined) {
+      this.#reportUnknown(codes.config, entry.definition, module.name, module.names);
+      return undefined;
+    }
+    if (other.kind !== "definition" && other.kind !== "constant") {
+      return fail(`${quote(text)} is ${describeEntry(other)}, but \`<-\` needs a definition`);
+    }
+    if (other === target || all.get(`${entry.module?.text ?? ""} ${text}`)?.some(({ kind }) => kind === "override")) {
+      return fail(`${quote(text)} is itself replaced by \`<-\``, "name the definition that replaces it");
+    }
+    const [mine, theirs] = [aritiesOf(target), aritiesOf(other)];
+    if (mine.length !== theirs.length) {
+      return fail(
+        `${quote(target.name)} takes ${countArguments(mine.length)}, but ${quote(text)} takes ${theirs.length}`,
+      );
+    }
+    if (mine.join() !== theirs.join()) return fail(`${quote(target.name)} and ${quote(text)} take different operators`);
+    const level = other.kind === "definition" ? this.levels.of(other) : Level.constant;
+    if (target.kind === "constant" && target.arity === 0 && level > Level.constant) {
+      return fail(`${quote(text)} is ${levelNames[level]}, and cannot replace the constant ${quote(target.name)}`);
+    }
+    this.replaced.set(target, level);
+    return (parameters) => ({ kind: "call", span, target: other, args: passOn(parameters, span) });
+  }
+
+  #value(
+    entry: ast.ConfigConstant & { kind: "value" },
+    target: Target,
+    cases: readonly (ast.ConfigConstant & { kind: "value" })[],
+  ): Meaning | undefined {
+    this.replaced.set(target, Level.constant);
+    if (entry.operands.length === 0) return () => literal(entry.value);
+    const arities = aritiesOf(target);
+    const wrong = cases.find(({ operands }) => operands.length !== arities.length || arities.some(Boolean));
+    if (wrong !== undefined) {
+      const message = `${quote(target.name)} takes ${countArguments(arities.length)}, but is given ${wrong.operands.length}`;
+      this.context.problems.report(codes.config, wrong.name.span, message);
+      return undefined;
+    }
+    return (parameters) => {
+      const arms = cases.map(({ operands, value, span }) => {
+        const items = passOn(parameters, span).map((left, index): Expr => {
+          return { kind: "binary", span, operator: "equal", left, right: literal(operands[index] as ast.ConfigValue) };
+        });
+        return { guard: { kind: "and", span, items } as const, value: literal(value) };
+      });
+      return { kind: "case", span: entry.span, arms, other: undefined };
+    };
+  }
+
+  #bindGiven({ name, expr }: Given): void {
+    const { module, problems } = this.context;
+    const target = module.names.get(name.text);
+    this.#failed.add(name.text);
+    if (target?.kind !== "constant" && target?.kind !== "definition") {
+      this.#reportUnknown(codes.config, name, module.name, module.names);
+    } else if (arityOf(target) > 0) {
+      problems.report(codes.config, name.span, `${quote(name.text)} is an operator, but \`--const\` gives a value`, {
+        hint: `replace it in the configuration: \`${name.text} <- Definition\``,
+      });
+    } else if (expr !== undefined && this.levels.ofExpr(expr) > Level.constant) {
+      problems.report(codes.config, expr.span, `the value of ${quote(name.text)} is not constant`);
+    } else if (expr !== undefined) {
+      this.replaced.set(target, Level.constant);
+      this.#inRoot.set(target, () => expr);
+    }
+  }
+
+  #reportMissing(configSpan: Span): void {
+    const { module, problems, loader } = this.context;
+    const missing = module.declarations.filter(
+      (each) => each.kind === "constant" && !this.#inRoot.has(each) && !this.#failed.has(each.name),
+    );
+    const unknown = new Map(this.#unknown.map((name) => [name.text, name]));
+    const configName = missing.length === 0 ? "" : loader.files.source.fileAt(configSpan.start).source.name;
+    for (const { name, arity, span } of missing) {
+      problems.report(codes.noValue, span, `the constant ${quote(name)} has no value`, () => {
+        const similar = unknown.get(suggest(name, unknown.keys()) ?? "");
+        if (similar !== undefined) {
+          unknown.delete(similar.text);
+          const notes = [{ message: `the configuration gives one to ${quote(similar.text)}`, span: similar.span }];
+          return { notes, hint: `did you mean ${quote(name)} there?` };
+        }
+        const values = `\`CONSTANT ${name} = …\` to ${configName}, with a value like \`3\` or \`{a, b}\``;
+        if (arity === 0) return { hint: `add ${values}, or pass \`--const ${name}=…\`` };
+        return {
+          hint: `define an operator with ${countArguments(arity)}, and add \`CONSTANT ${name} <- Operator\` to ${configName}`,
+        };
+      });
+    }
+    for (const name of unknown.values()) this.#reportUnknown(codes.noEffect, name, module.name, module.names);
+  }
+
+  #apply(): void {
+    const { loader, module } = this.context;
+    const bodies = new Map([...this.#inModules].map(([each, meaning]) => [each.body, meaning(each.parameters)]));
+    if (bodies.size > 0) for (const each of loader.definitions) each.body = bodies.get(each.body) ?? each.body;
+    for (const [target, meaning] of this.#inRoot) {
+      if (target.kind === "definition") target.body = meaning(target.parameters);
+      else {
+        const parameters = freshParameters(target.arity, target.span);
+        const name = { text: target.name, span: target.span };
+        target.definition = { ...definitionOf(name, module.name, meaning(parameters)), parameters };
+      }
+    }
+  }
+}
+
+function aritiesOf(target: Target): readonly number[] {
+  return target.kind === "definition" ? target.parameters.map(({ arity }) => arity) : Array(target.arity).fill(0);
+}
+
+function literal(value: ast.ConfigValue): Expr {
+  const { span } = value;
+  if (value.kind === "set") return { kind: "set", span, items: value.items.map(literal) };
+  if (value.kind !== "number") return value;
+  return integerOf(value.value, span);
+}

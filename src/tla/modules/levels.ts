@@ -1,0 +1,382 @@
+import type { Span } from "../../source.js";
+import type { Binder, Definition, Expr, ExprNode, Instance, Name } from "../core.js";
+import { spellingOf } from "./built-ins.js";
+import type { Loader } from "./loader.js";
+import { codes, type Problems, quote } from "./problems.js";
+import type { Module } from "./scope.js";
+
+/*
+ * The levels of expressions, and SANY's rules for them (Lamport, "Specifying Systems", section 17.2).
+ * A definition is summarised once: its level, and for each parameter, constant and variable how the body uses it.
+ */
+
+export const Level = { constant: 0, state: 1, action: 2, temporal: 3 } as const;
+export const levelNames = ["a constant", "a state expression", "an action", "a temporal formula"] as const;
+
+/* A use is the highest level that is allowed at a place, with these flags. */
+const MAX = 3;
+/** The level at the place counts for the level of the whole. */
+const COUNTS = 4;
+/** The whole depends on more than the value at the place, as under a prime: it is not Leibniz. */
+const OPAQUE = 8;
+const ANY = Level.temporal | COUNTS;
+const VALUE = Level.action | COUNTS;
+
+/** The use of a place that has the use `inner` in an expression that has the use `outer`. */
+function nest(outer: number, inner: number): number {
+  const max = inner & COUNTS ? Math.min(outer & MAX, inner & MAX) : inner & MAX;
+  return max | (outer & inner & COUNTS) | ((outer | inner) & OPAQUE);
+}
+
+function join(one: number, other: number): number {
+  return Math.min(one & MAX, other & MAX) | ((one | other) & ~MAX);
+}
+
+interface Summary {
+  readonly level: number;
+  readonly uses: ReadonlyMap<Name, number>;
+}
+
+/** The arguments of native operators that TLC's definitions ignore, so that they have no level. */
+const IGNORED: ReadonlyMap<string, readonly number[]> = new Map([
+  ["Print", [0]],
+  ["PrintT", [0]],
+  ["Assert", [1]],
+  ["TLCGet", [0]],
+  ["TLCSet", [0, 1]],
+  ["ToString", [0]],
+  ["TLCDefer", [0]],
+]);
+
+export class Levels {
+  readonly #summaries = new Map<Definition | Expr, Summary>();
+  readonly #open = new Set<Definition>();
+  readonly #constantModules = new Map<Module, boolean>();
+  /** What was summarised since the outermost definition began, and whether it met a cycle. */
+  #recent: Definition[] = [];
+  #isRecursive = false;
+  #uses = new Map<Name, number>();
+
+  constructor(
+    private readonly loader: Loader,
+    public problems: Problems,
+  ) {}
+
+  /** Checks all that the user's modules contain. It goes in the order of definition, which keeps the stack low. */
+  checkAll(): void {
+    const { loader } = this;
+    for (const definition of loader.definitions) {
+      const isChecked = !loader.homeOf(definition)?.isBuiltIn && definition.body.kind !== "instance";
+      if (isChecked && !loader.theorems.has(definition.body)) this.of(definition);
+    }
+    for (const { expr, module } of loader.assumed) {
+      const level = module.isBuiltIn ? Level.constant : this.ofExpr(expr);
+      if (level === Level.constant) continue;
+      this.#report(expr.span, `an assumption must be constant, but this is ${levelNames[level]}`, {
+        hint: "to check a condition on variables, define it and list it under `INVARIANT` in the configuration",
+      });
+    }
+    for (const [instance, module] of loader.instances) this.#checkInstance(instance, module);
+  }
+
+  of(definition: Definition): number {
+    const { level } = this.#summaryOf(definition);
+    // The other definitions of a cycle were summarised before this one was known.
+    if (this.#isRecursive) for (const each of this.#recent) if (each !== definition) this.#summaries.delete(each);
+    [this.#recent, this.#isRecursive] = [[], false];
+    return level;
+  }
+
+  ofExpr(expr: Expr): number {
+    return this.#summaryOfExpr(expr).level;
+  }
+
+  #summaryOfExpr(expr: Expr): Summary {
+    const summary = this.#summaries.get(expr) ?? this.#summarise(expr);
+    this.#summaries.set(expr, summary);
+    return summary;
+  }
+
+  #summarise(expr: Expr): Summary {
+    const outer = this.#uses;
+    const uses = new Map<Name, number>();
+    this.#uses = uses;
+    const level = this.#walk(expr, ANY);
+    this.#uses = outer;
+    return { level, uses };
+  }
+
+  #summaryOf(definition: Definition): Summary {
+    const known = this.#summaries.get(definition);
+    if (known !== undefined) return known;
+    if (this.#open.has(definition)) {
+      this.#isRecursive = true;
+      return { level: Level.constant, uses: new Map(definition.parameters.map((each) => [each, ANY])) };
+    }
+    this.#open.add(definition);
+    const summary = this.#summarise(definition.body);
+    this.#open.delete(definition);
+    this.#summaries.set(definition, summary);
+    if (!definition.isInLet) this.#recent.push(definition);
+    return summary;
+  }
+
+  #use(name: Name, use: number): void {
+    const known = this.#uses.get(name);
+    this.#uses.set(name, known === undefined ? use : join(known, use));
+  }
+
+  /** Returns the level of `expr`, and records the uses of its names. */
+  #walk(expr: Expr, use: number): number {
+    switch (expr.kind) {
+      case "call":
+        return this.#call(expr, use);
+      case "and":
+      case "or":
+        return this.#logic(expr.items, use, expr.kind === "and" ? "/\\" : "\\/");
+      case "unary":
+        return this.#unary(expr, use);
+      case "binary":
+        return this.#binary(expr, use);
+      case "if":
+        return this.#all([expr.condition, expr.then, expr.else], use, ANY, "`IF`");
+      case "apply":
+        return this.#all([expr.function, expr.key], use, VALUE, "the application of a function");
+      case "let":
+        for (const each of expr.definitions) if (each.body.kind !== "instance") this.#summaryOf(each);
+        return this.#walk(expr.body, use);
+      default:
+        return this.#walkRare(expr, use);
+    }
+  }
+
+  #walkRare(expr: Expr, use: number): number {
+    switch (expr.kind) {
+      case "native": {
+        const ignored = IGNORED.get(expr.name) ?? [];
+        const counted = expr.args.filter((_, index) => !ignored.includes(index));
+        return this.#all(counted, use, expr.module === "Naturals" ? VALUE : ANY, quote(expr.name));
+      }
+      case "lambda": {
+        const level = this.#walk(expr.body, use);
+        for (const parameter of expr.parameters) this.#uses.delete(parameter);
+        return level;
+      }
+      case "instance":
+        return this.#instance(expr, use);
+      case "case": {
+        const parts = expr.arms.flatMap(({ guard, value }) => [guard, value]);
+        return this.#all(expr.other === undefined ? parts : [...parts, expr.other], use, ANY, "`CASE`");
+      }
+      case "forall":
+      case "exists":
+      case "function":
+        return this.#binding(expr, expr.binders, use, ANY);
+      case "image":
+        return this.#binding(expr, expr.binders, use, VALUE);
+      case "choose":
+      case "filter":
+        return this.#binding(expr, [expr.binder], use, VALUE);
+      case "set":
+      case "tuple":
+      case "product":
+        return this.#all(expr.items, use, VALUE, `a ${expr.kind}`);
+      case "record":
+      case "recordSet": {
+        const values = expr.fields.map(({ value }) => value);
+        return this.#all(values, use, expr.kind === "record" ? ANY : VALUE, "a set of records");
+      }
+      case "except": {
+        const parts = expr.updates.flatMap(({ path, value }) => [...path, value]);
+        const level = this.#all([expr.function, ...parts], use, VALUE, "`EXCEPT`");
+        for (const { old } of expr.updates) this.#uses.delete(old);
+        return level;
+      }
+      case "box":
+      case "angle":
+      case "fairness": {
+        const form = expr.kind === "box" ? "`[A]_v`" : expr.kind === "angle" ? "`<<A>>_v`" : "a fairness condition";
+        this.#part(expr.action, use, Level.action | OPAQUE, form);
+        this.#part(expr.subscript, use, Level.state | OPAQUE, `the subscript of ${form}`);
+        return expr.kind === "fairness" ? Level.temporal : Level.action;
+      }
+      default:
+        return expr.kind === "unsupported" && expr.isTemporal ? Level.temporal : Level.constant;
+    }
+  }
+
+  /** Checks a part against its use in `owner`. Returns what it adds to the level of the whole. */
+  #part(part: Expr, outer: number, inner: number, owner: string): number {
+    const level = this.#walk(part, nest(outer, inner));
+    const max = inner & MAX;
+    if (level > max) {
+      const hints = [undefined, "an expression can be primed only once", "`[]`, `<>` and `~>` belong outside actions"];
+      this.#report(part.span, `${owner} cannot take ${levelNames[level]}`, { hint: hints[level === 3 ? 2 : max] });
+    }
+    return inner & COUNTS ? Math.min(level, max) : Level.constant;
+  }
+
+  #all(parts: readonly Expr[], outer: number, inner: number, owner: string): number {
+    let level = 0;
+    for (const part of parts) level = Math.max(level, this.#part(part, outer, inner, owner));
+    return level;
+  }
+
+  #call({ target, args }: ExprNode<"call">, use: number): number {
+    if (target.kind !== "definition") {
+      this.#use(target, use);
+      return Math.max(target.kind === "variable" ? Level.state : Level.constant, this.#all(args, use, ANY, ""));
+    }
+    const summary = this.#summaryOf(target);
+    const { parameters } = target;
+    for (const [name, inner] of summary.uses) {
+      if (name.kind !== "parameter" || !parameters.includes(name)) this.#use(name, nest(use, inner));
+    }
+    let { level } = summary;
+    for (let index = 0; index < args.length; index++) {
+      const inner = summary.uses.get(parameters[index] as Name) ?? Level.temporal;
+      level = Math.max(level, this.#part(args[index] as Expr, use, inner, quote(target.name)));
+    }
+    return level;
+  }
+
+  #logic(items: readonly Expr[], use: number, operator: string): number {
+    let [highest, action, temporal]: [number, Expr?, Expr?] = [0];
+    for (const item of items) {
+      const level = this.#walk(item, use);
+      if (level === Level.action) action ??= item;
+      if (level === Level.temporal) temporal ??= item;
+      highest = Math.max(highest, level);
+    }
+    if (action !== undefined && temporal !== undefined) {
+      this.#report(action.span, `\`${operator}\` joins this action with a temporal formula`, {
+        hint: "in a temporal formula, write an action `A` as `[][A]_vars` or `<><<A>>_vars`",
+        notes: [{ message: "the temporal formula is here", span: temporal.span }],
+      });
+    }
+    return highest;
+  }
+
+  #unary({ operator, operand }: ExprNode<"unary">, use: number): number {
+    switch (operator) {
+      case "not":
+        return this.#walk(operand, use);
+      case "prime":
+      case "unchanged":
+        this.#part(operand, use, Level.state | OPAQUE, operator === "prime" ? "a prime" : "`UNCHANGED`");
+        return Level.action;
+      case "enabled":
+        this.#part(operand, use, Level.action | OPAQUE, "`ENABLED`");
+        return Level.state;
+      case "always":
+      case "eventually": {
+        const level = this.#walk(operand, nest(use, Level.temporal | OPAQUE));
+        const [kind, form] = operator === "always" ? ["box", "[][A]_vars"] : ["angle", "<><<A>>_vars"];
+        if (level === Level.action && operand.kind !== kind && operand.kind !== "let") {
+          this.#report(operand.span, `\`${spellingOf(operator)}\` cannot take an action in this form`, {
+            hint: `write \`${form}\` for the action \`A\`, so that stuttering steps do not matter`,
+          });
+        }
+        return Level.temporal;
+      }
+      default:
+        return this.#part(operand, use, VALUE, quote(spellingOf(operator)));
+    }
+  }
+
+  #binary({ operator, left, right }: ExprNode<"binary">, use: number): number {
+    if (operator === "implies" || operator === "equivalent")
+      return this.#logic([left, right], use, spellingOf(operator));
+    if (operator === "leadsTo") {
+      for (const side of [left, right]) {
+        if (this.#walk(side, nest(use, Level.temporal | OPAQUE)) !== Level.action) continue;
+        this.#report(side.span, "`~>` cannot take an action", { hint: "use a condition on one state, without primes" });
+      }
+      return Level.temporal;
+    }
+    if (operator !== "compose") return this.#all([left, right], use, VALUE, quote(spellingOf(operator)));
+    this.#all([left, right], use, Level.action | OPAQUE, "`\\cdot`");
+    return Level.action;
+  }
+
+  #binding({ kind, body }: Expr & { body: Expr }, binders: readonly Binder[], use: number, inner: number): number {
+    const level = this.#part(body, use, inner, kind === "choose" ? "`CHOOSE`" : "a set");
+    const max = level === Level.temporal && kind !== "function" ? Level.state : Level.action;
+    let highest = level;
+    for (const { names, set } of binders) {
+      for (const name of names) this.#uses.delete(name);
+      const own = set === undefined ? Level.constant : this.#walk(set, use);
+      if (set !== undefined && own > max)
+        this.#report(set.span, `the set of a bound name cannot be ${levelNames[own]} here`);
+      highest = Math.max(highest, Math.min(own, max));
+    }
+    return highest;
+  }
+
+  #instance({ instance, body }: ExprNode<"instance">, use: number): number {
+    const summary = this.#summarise(body);
+    const module = this.loader.instances.get(instance);
+    const isConstant = module === undefined || this.#isConstant(module);
+    let { level } = summary;
+    const rest = new Map(summary.uses);
+    for (const { declaration, expr } of instance.substitutions) {
+      const max = isConstant ? Level.temporal : declaration.kind === "variable" ? Level.state : Level.constant;
+      const used = rest.get(declaration);
+      if (used === undefined) continue;
+      rest.delete(declaration);
+      const value = this.#summaryOfExpr(expr);
+      const inner = join(used, max);
+      for (const [name, each] of value.uses) this.#use(name, nest(use, nest(inner, each)));
+      if (inner & COUNTS) level = Math.max(level, Math.min(value.level, inner & MAX));
+    }
+    for (const [name, inner] of rest) this.#use(name, nest(use, inner));
+    return level;
+  }
+
+  /** True if a module has no variable and only constant definitions. Anything may then replace its constants. */
+  #isConstant(module: Module): boolean {
+    const known = this.#constantModules.get(module);
+    if (known !== undefined) return known;
+    const isConstant =
+      module.declarations.every(({ kind }) => kind === "constant") &&
+      this.#ownDefinitions(module).every((each) => this.#summaryOf(each).level === Level.constant);
+    this.#constantModules.set(module, isConstant);
+    return isConstant;
+  }
+
+  #ownDefinitions(module: Module): readonly Definition[] {
+    const { loader } = this;
+    return module.definitions.filter((each) => !loader.homeOf(each)?.isBuiltIn && !loader.theorems.has(each.body));
+  }
+
+  #checkInstance({ substitutions }: Instance, module: Module): void {
+    if (substitutions.length === 0) return;
+    const isConstant = this.#isConstant(module);
+    for (const { declaration, expr } of substitutions) {
+      const { kind, name } = declaration;
+      const level = this.ofExpr(expr);
+      let max: number = isConstant ? Level.temporal : kind === "variable" ? Level.state : Level.constant;
+      for (const each of isConstant && level === Level.temporal ? this.#ownDefinitions(module) : []) {
+        max = Math.min(max, (this.#summaryOf(each).uses.get(declaration) ?? ANY) & MAX);
+      }
+      const what = `the ${kind} ${quote(name)} of \`${module.name}\``;
+      if (level > max) {
+        const hint =
+          level === Level.state ? `if it changes, declare it as a \`VARIABLE\` in \`${module.name}\`` : undefined;
+        this.#report(expr.span, `${levelNames[level]} cannot replace ${what}`, { hint });
+      }
+      if (expr.kind !== "lambda") continue;
+      const { uses } = this.#summarise(expr.body);
+      if (expr.parameters.some((each) => (uses.get(each) ?? 0) & OPAQUE)) {
+        this.#report(
+          expr.span,
+          `an operator that primes its argument, or applies a temporal operator or \`ENABLED\` to it, cannot replace ${what}`,
+        );
+      }
+    }
+  }
+
+  #report(span: Span, message: string, extra?: Parameters<Problems["report"]>[3]): void {
+    this.problems.report(codes.level, span, message, extra);
+  }
+}

@@ -1,0 +1,215 @@
+import { type Diagnostic, isError, joinCode, suggestionHint } from "../../diagnostic.js";
+import { isInside } from "../../source.js";
+import { MAX_FILES } from "../../sources/import-graph.js";
+import type { Definition, Expr, Instance, SpecInput } from "../core.js";
+import { isStandardModule, libraryModule } from "../library/index.js";
+import type * as ast from "../syntax/ast.js";
+import { parseModules } from "../syntax/parse.js";
+import { type Context, contextOf } from "./context.js";
+import { FileTable, type TextFile } from "./files.js";
+import { codes, Problems, TooLarge } from "./problems.js";
+import { Module } from "./scope.js";
+import { resolveUnits } from "./units.js";
+
+/** Instances of instances multiply definitions. */
+export const MAX_DEFINITIONS = 200_000;
+
+const STANDARD_NAMES = "Naturals Integers Sequences FiniteSets TLC Bags SequencesExt FiniteSetsExt".split(" ");
+
+export interface ModuleFinder {
+  /** Returns the file of a module. It may throw an `Error` with the reason why the file cannot be read. */
+  findModule(module: string): TextFile | undefined;
+  /** The folders that `findModule` searches, for the message about a missing module. */
+  readonly folders?: readonly string[] | undefined;
+}
+
+/** A module at the top of a file. */
+interface Parsed {
+  readonly syntax: ast.Module;
+  readonly interned: ast.Interned;
+  readonly untranslated: Diagnostic | undefined;
+  readonly isBuiltIn: boolean;
+}
+
+/** Finds, parses and resolves modules, each once and when it is first named. */
+export class Loader {
+  readonly problems = new Problems();
+  readonly files: FileTable;
+  /** The files that `findModule` has returned. */
+  readonly read: SpecInput["modules"][number][] = [];
+  /** The resolved modules, each after those that it uses. */
+  readonly modules: Module[] = [];
+  readonly instances = new Map<Instance, Module>();
+  readonly assumed: { readonly expr: Expr; readonly module: Module }[] = [];
+  /** The bodies of named theorems. */
+  readonly theorems = new Set<Expr>();
+  /** If true, no more files are read. */
+  isSealed = false;
+  readonly #homes = new Map<Definition, Module>();
+  readonly #closed = new Set<Module>();
+  readonly #parsed = new Map<Module, Parsed>();
+  /** Null for a module that cannot be loaded. */
+  readonly #ofUser = new Map<string, Module | null>();
+  readonly #ofLibrary = new Map<string, Module | null>();
+  readonly #absent = new Set<string>();
+  /** The modules that follow the first one in a file. */
+  readonly #spare = new Map<string, Parsed>();
+  readonly #unparsed = new Map<string, Diagnostic>();
+  readonly #open: Module[] = [];
+
+  constructor(
+    root: TextFile,
+    private readonly finder: ModuleFinder,
+  ) {
+    this.files = new FileTable(root);
+  }
+
+  loadRoot(): Module | undefined {
+    const { root } = this.files;
+    const parsed = this.#parse(root.text, 0, /([^/\\]+)\.tla$/.exec(root.name)?.[1], false);
+    return parsed && this.#resolve(parsed, parsed.syntax.name.text, this.#ofUser);
+  }
+
+  /** Returns the module of an `EXTENDS` or `INSTANCE`, or undefined after an error. */
+  find({ module: from, problems }: Context, name: ast.Name, isLocal: boolean): Module | undefined {
+    const { text, span } = name;
+    const inner = from.findInner(text);
+    if (inner !== undefined) return inner;
+    // What a built-in module uses only for itself does not depend on the user's files.
+    const isBuiltIn = isStandardModule(text) || (from.isBuiltIn && isLocal);
+    let module = isBuiltIn ? undefined : this.#findOfUser(name, problems);
+    if (module === undefined) module = this.library(text);
+    if (module === undefined) this.#reportMissing(name, problems);
+    if (!module || !this.#open.includes(module)) return module ?? undefined;
+    const cycle = [...this.#open.slice(this.#open.indexOf(module)), module].map((each) => each.name).join(" → ");
+    problems.report(codes.module, span, `the module \`${text}\` depends on itself: ${cycle}`, {
+      hint: "move what both modules need into a third one",
+    });
+    return undefined;
+  }
+
+  library(name: string): Module | null | undefined {
+    if (this.#ofLibrary.has(name) || this.isSealed) return this.#ofLibrary.get(name);
+    const text = libraryModule(name);
+    if (text === undefined) return undefined;
+    const start = this.files.add({ name: `${name}.tla (built in)`, text }, false);
+    const parsed = this.#parse(text, start, name, true);
+    return parsed === undefined ? null : this.#resolve(parsed, name, this.#ofLibrary);
+  }
+
+  /** Records a definition that the configuration may replace. */
+  register<D extends Definition>(definition: D, home: Module): D {
+    if (this.#homes.size >= MAX_DEFINITIONS) {
+      throw new TooLarge(definition.span, `the modules and their instances have over ${MAX_DEFINITIONS} definitions`);
+    }
+    this.#homes.set(definition, home);
+    return definition;
+  }
+
+  get definitions(): Iterable<Definition> {
+    return this.#homes.keys();
+  }
+
+  /** The module whose constants and variables a definition may use. */
+  homeOf(definition: Definition): Module | undefined {
+    return this.#homes.get(definition);
+  }
+
+  /** True if no instance changes the meaning of a definition. */
+  isClosed(definition: Definition): boolean {
+    const home = this.#homes.get(definition);
+    return home !== undefined && this.#closed.has(home);
+  }
+
+  finish(module: Module): void {
+    this.modules.push(module);
+    if (module.isClosed && module.outer === undefined) this.#closed.add(module);
+  }
+
+  internedOf(module: Module): ast.Interned | undefined {
+    return this.#parsed.get(module)?.interned;
+  }
+
+  /** Returns the error about a PlusCal algorithm without a translation, in a module or one that it extends. */
+  untranslatedIn(module: Module): Diagnostic | undefined {
+    const all = new Set([module]);
+    for (const each of all) for (const base of each.extended) all.add(base);
+    return [...all].map((each) => this.#parsed.get(each)?.untranslated).find((each) => each !== undefined);
+  }
+
+  #findOfUser({ text: name, span }: ast.Name, problems: Problems): Module | null | undefined {
+    if (this.#ofUser.has(name) || this.#absent.has(name) || this.isSealed) return this.#ofUser.get(name);
+    let file: TextFile | undefined;
+    try {
+      if (this.read.length >= MAX_FILES) throw new Error(`a spec can have at most ${MAX_FILES} files`);
+      file = this.finder.findModule(name);
+    } catch (problem) {
+      const reason = problem instanceof Error ? problem.message : String(problem);
+      problems.report(codes.module, span, `cannot read the module \`${name}\`: ${reason}`);
+      return null;
+    }
+    if (file === undefined && !this.#spare.has(name)) {
+      const error = this.#unparsed.get(name);
+      if (error !== undefined) {
+        problems.add(error);
+        return null;
+      }
+      this.#absent.add(name);
+      return undefined;
+    }
+    if (file !== undefined) this.read.push({ module: name, name: file.name, text: file.text });
+    const parsed = file ? this.#parse(file.text, this.files.add(file, true), name, false) : this.#spare.get(name);
+    this.#ofUser.set(name, null);
+    return parsed === undefined ? null : this.#resolve(parsed, name, this.#ofUser);
+  }
+
+  #parse(text: string, start: number, expected: string | undefined, isBuiltIn: boolean): Parsed | undefined {
+    const { modules, unparsed, interned, internedByModule, algorithm, diagnostics } = parseModules(text, start);
+    for (const diagnostic of diagnostics) this.problems.add(diagnostic);
+    if (diagnostics.some(isError)) return undefined;
+    const all = modules.map((syntax, index): Parsed => {
+      const untranslated = isInside(algorithm?.span, syntax.span) || index === 0 ? algorithm?.untranslated : undefined;
+      return { syntax, interned: internedByModule[index] ?? interned, untranslated, isBuiltIn };
+    });
+    for (const { name, error } of unparsed) this.#unparsed.set(name, error);
+    const main = all.find(({ syntax }) => syntax.name.text === expected) ?? all[0];
+    for (const each of all) if (each !== main) this.#spare.set(each.syntax.name.text, each);
+    const name = main?.syntax.name;
+    if (name !== undefined && expected !== undefined && name.text !== expected) {
+      this.problems.report(
+        codes.moduleName,
+        name.span,
+        `the module \`${name.text}\` is in the file \`${expected}.tla\``,
+        {
+          hint: "give both the same name, or TLC refuses the file",
+        },
+      );
+    }
+    return main;
+  }
+
+  #resolve(parsed: Parsed, name: string, known: Map<string, Module | null>): Module {
+    if (this.#open.length >= MAX_FILES) {
+      throw new TooLarge(
+        parsed.syntax.name.span,
+        `over ${MAX_FILES} modules form a chain, in which each uses the next`,
+      );
+    }
+    const module = new Module(parsed.syntax, parsed.isBuiltIn);
+    known.set(name, module);
+    this.#parsed.set(module, parsed);
+    this.#open.push(module);
+    resolveUnits(contextOf(this, module, this.problems));
+    this.#open.pop();
+    return module;
+  }
+
+  #reportMissing({ text, span }: ast.Name, problems: Problems): void {
+    const { folders = [] } = this.finder;
+    const where = folders.length === 0 ? "beside the spec" : `in ${joinCode(folders)}`;
+    problems.report(codes.module, span, `cannot find the module \`${text}\``, {
+      notes: [{ message: `it is not built in, and there is no file \`${text}.tla\` ${where}` }],
+      hint: suggestionHint(text, STANDARD_NAMES) ?? "add the folder that has the file with `--library DIR`",
+    });
+  }
+}

@@ -1,0 +1,79 @@
+import { type Diagnostic, type Extra, error, isError, warning } from "../../diagnostic.js";
+import type { Span } from "../../source.js";
+
+export const codes = {
+  module: "E0901",
+  unknown: "E0902",
+  twice: "E0903",
+  arity: "E0904",
+  level: "E0905",
+  instance: "E0906",
+  misplaced: "E0907",
+  size: "E0908",
+  noValue: "E0910",
+  config: "E0911",
+  invariant: "E0912",
+  moduleName: "W0301",
+  ambiguous: "W0302",
+  noEffect: "W0303",
+} as const;
+
+/** The exit status of TLC for an error of `loadSpec`. */
+export function tlcStatusOf({ code }: Diagnostic): 76 | 150 | 151 | 255 {
+  if (code === codes.invariant) return 76;
+  return code === codes.noValue || code === codes.config ? 151 : 150;
+}
+
+const MAX_PROBLEMS = 30;
+
+/** Collects diagnostics, each once. */
+export class Problems {
+  #list: Diagnostic[] = [];
+  #errors = 0;
+
+  get list(): readonly Diagnostic[] {
+    return this.#list;
+  }
+
+  get hasError(): boolean {
+    return this.#errors > 0;
+  }
+
+  add(diagnostic: Diagnostic): void {
+    const { span, message } = diagnostic;
+    if (!this.#hasRoom(isError(diagnostic))) return;
+    if (this.#list.some((each) => each.span?.start === span?.start && each.message === message)) return;
+    this.#list.push(diagnostic);
+    if (isError(diagnostic)) this.#errors += 1;
+  }
+
+  /** `extra` may be a function, if it is costly. */
+  report(code: string, span: Span, message: string, extra: Extra | (() => Extra) = {}): void {
+    const isAnError = code.startsWith("E");
+    if (!this.#hasRoom(isAnError)) return;
+    this.add((isAnError ? error : warning)(code, span, message, typeof extra === "function" ? extra() : extra));
+  }
+
+  #hasRoom(isAnError: boolean): boolean {
+    return (isAnError ? this.#errors : this.#list.length - this.#errors) < MAX_PROBLEMS;
+  }
+}
+
+/** Ends the loading of a spec that exceeds a limit. */
+export class TooLarge extends Error {
+  constructor(
+    readonly span: Span,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+export function countArguments(count: number): string {
+  return count === 0 ? "no arguments" : count === 1 ? "1 argument" : `${count} arguments`;
+}
+
+/** A name as a user writes it, in backquotes. */
+export function quote(name: string): string {
+  return `\`${name === "-." ? "-" : name}\``;
+}

@@ -1,0 +1,129 @@
+import { type Extra, suggestionHint } from "../../diagnostic.js";
+import { libraryModule } from "../library/index.js";
+import type * as ast from "../syntax/ast.js";
+import { parseModules } from "../syntax/parse.js";
+import type { Context } from "./context.js";
+import { codes, quote } from "./problems.js";
+import type { InstanceName, Module } from "./scope.js";
+
+/** The modules in which a hint looks for a name, in this order. */
+const COMMON_MODULES = "Naturals Integers Sequences FiniteSets TLC Bags Functions FiniteSetsExt SequencesExt".split(
+  " ",
+);
+
+/** What users of other languages write. */
+const HABITS: ReadonlyMap<string, string> = new Map([
+  ["true", "write `TRUE`"],
+  ["false", "write `FALSE`"],
+  ["True", "write `TRUE`"],
+  ["False", "write `FALSE`"],
+  ["Bool", "write `BOOLEAN`"],
+  ["Boolean", "write `BOOLEAN`"],
+  ["String", "write `STRING`"],
+  ["&&", "write `/\\` for a conjunction"],
+  ["&", "write `/\\` for a conjunction"],
+  ["||", "write `\\/` for a disjunction"],
+  ["|", "write `\\/` for a disjunction"],
+  [":=", "an action gives a variable its next value with `x' = e`"],
+  ["/", "write `\\div` to divide integers, or `\\` for the difference of sets"],
+  ["++", "write `\\o` to join sequences, or `\\cup` to unite sets"],
+  ["\\subset", "write `\\subseteq`"],
+  ["\\supseteq", "swap the sets, and write `\\subseteq`"],
+]);
+
+export function reportUnknown(context: Context, name: ast.Name, isInstance = false): void {
+  const { module, problems, unknown, loader } = context;
+  const { text, span } = name;
+  const later = context.isQuiet ? undefined : findDeclaration(context, text);
+  if (unknown.has(text) || (module.isIncomplete && later === undefined)) return;
+  unknown.add(text);
+  const own = context.defining.find((each) => each.name.text === text);
+  if (own?.kind === "operator") {
+    const list = own.parameters.length === 0 ? "" : `(${own.parameters.map(() => "_").join(", ")})`;
+    problems.report(codes.unknown, span, `${quote(text)} is used in its own definition`, {
+      hint: `for a recursive operator, write \`RECURSIVE ${text}${list}\` above the definition`,
+    });
+  } else if (later !== undefined && later.span.start > span.start) {
+    problems.report(codes.unknown, span, `${quote(text)} is used above its declaration`, {
+      hint: "move the declaration up: TLA+ reads a module from top to bottom",
+      notes: [{ message: `${quote(text)} is declared here`, span: later.span }],
+    });
+  } else {
+    const extra = (): Extra => (context.isQuiet ? {} : { hint: hintFor(context, text, isInstance) });
+    const what = isInstance ? "instance" : text === "-." ? "prefix operator" : /^\w/.test(text) ? "name" : "operator";
+    const untranslated = context.isQuiet ? undefined : loader.untranslatedIn(module);
+    if (untranslated !== undefined && what === "name") problems.add(untranslated);
+    else problems.report(codes.unknown, span, `unknown ${what} ${quote(text)}`, extra);
+  }
+}
+
+export function reportUnknownMember({ module, problems }: Context, instance: InstanceName, name: ast.Name): void {
+  if (instance.isIncomplete) return;
+  const prefix = `${instance.name}!`;
+  const other = [...module.instantiated].find((each) => each.name === instance.module);
+  const hint = (): string | undefined => {
+    if (other?.locals.has(name.text)) return `it is \`LOCAL\` in \`${instance.module}\``;
+    if (other?.names.has(name.text)) return "an instance replaces constants and variables, so use what replaces it";
+    const members = visibleNames(module).filter((each) => each.startsWith(prefix));
+    return suggestionHint(
+      name.text,
+      members.map((each) => each.slice(prefix.length)),
+    );
+  };
+  const message = `the instance \`${instance.name}\` has no definition ${quote(name.text)}`;
+  problems.report(codes.unknown, name.span, message, () => ({ hint: hint() }));
+}
+
+function visibleNames(module: Module): readonly string[] {
+  return [...module.names.keys(), ...(module.outer === undefined ? [] : visibleNames(module.outer))];
+}
+
+function namesOf(unit: ast.Unit): readonly ast.Name[] {
+  if (unit.kind === "constants") return unit.declarations.map(({ name }) => name);
+  if (unit.kind === "variables") return unit.names;
+  return unit.kind !== "module" && "name" in unit && unit.name !== undefined ? [unit.name] : [];
+}
+
+const declared = new WeakMap<readonly ast.Unit[], ReadonlyMap<string, ast.Name>>();
+
+function findDeclaration({ units }: Context, text: string): ast.Name | undefined {
+  for (const list of units) {
+    const names = declared.get(list) ?? new Map(list.flatMap(namesOf).map((name) => [name.text, name]));
+    declared.set(list, names);
+    if (names.has(text)) return names.get(text);
+  }
+  return undefined;
+}
+
+function hintFor({ module }: Context, text: string, isInstance: boolean): string | undefined {
+  const names = visibleNames(module);
+  if (isInstance) {
+    const instances = names.filter((name) => module.find(name)?.kind === "instance");
+    return suggestionHint(text, instances) ?? `define it first: \`${text} == INSTANCE ${text}\``;
+  }
+  const library = COMMON_MODULES.find((each) => isDefinedIn(each, text));
+  if (library !== undefined) {
+    const hasList = module.syntax.extends.length > 0;
+    return hasList ? `add \`${library}\` to \`EXTENDS\`` : `add \`EXTENDS ${library}\` below the module's first line`;
+  }
+  const hider = [...module.extended, ...module.instantiated].find(({ locals }) => locals.has(text));
+  if (hider !== undefined) return `it is \`LOCAL\` in \`${hider.name}\``;
+  const member = names.find((name) => name.endsWith(`!${text}`));
+  if (member !== undefined) return `did you mean \`${member}\`?`;
+  if (HABITS.has(text) || !/^\w/.test(text)) return HABITS.get(text);
+  const words = names.filter((name) => /^\w+$/.test(name));
+  return suggestionHint(text, words) ?? `declare or define it above, or write \`"${text}"\` for a string`;
+}
+
+const exportsOf = new Map<string, ReadonlySet<string>>();
+
+function isDefinedIn(library: string, text: string): boolean {
+  let names = exportsOf.get(library);
+  if (names === undefined) {
+    const units = parseModules(libraryModule(library) ?? "", 0).modules[0]?.units ?? [];
+    const exported = units.filter((unit) => !("isLocal" in unit && unit.isLocal));
+    names = new Set(exported.flatMap(namesOf).map((name) => name.text));
+    exportsOf.set(library, names);
+  }
+  return names.has(text);
+}
