@@ -1,0 +1,89 @@
+import type { Transition } from "../../engine/transition-system.js";
+import type { Span } from "../../source.js";
+import type { Definition } from "../core.js";
+import type { Evaluator, Term } from "../evaluate/index.js";
+import type { Behaviour } from "./behaviour.js";
+import { type Binding, calledDefinition, constantCases, isConstant, MAX_DEPTH, partOf } from "./terms.js";
+
+/*
+ * Splits the next-state action into disjuncts, through `\/`, `LET`, instances, `\E` over constant sets, and calls with
+ * constant arguments. The last definition entered names a disjunct. The order of the branches stays that of the text.
+ */
+
+/** An action with its name. */
+export interface NamedAction {
+  readonly term: Term;
+  readonly name: string;
+  readonly span: Span;
+  readonly doc: string | undefined;
+  readonly arguments: readonly Term[];
+  /** The names that `\E` has bound since the definition was entered. */
+  readonly bindings: readonly Binding[];
+  /** The names of the instances around it: `Buffer!`. */
+  readonly prefix: string;
+}
+
+export interface ActionInstance extends NamedAction {
+  /** Index into `Machine.transitions`. */
+  readonly transition: number;
+}
+
+/** Each instance has code of its own, so an `\E` that would exceed this number stays whole. */
+const MAX_INSTANCES = 4096;
+
+export function splitNext(
+  evaluator: Evaluator,
+  next: Behaviour["next"] | undefined,
+): { readonly transitions: readonly Transition[]; readonly instances: readonly ActionInstance[] } {
+  const found: NamedAction[] = [];
+  const split = (action: NamedAction, copies: number, depth: number): void => {
+    const parts = depth < MAX_DEPTH ? disjunctsOf(evaluator, action, MAX_INSTANCES / copies) : undefined;
+    const factor = action.term.expr.kind === "exists" ? (parts?.length ?? 1) : 1;
+    if (parts === undefined) found.push(named(action));
+    else for (const part of parts) split(part, copies * factor, depth + 1);
+  };
+  if (next !== undefined) split({ ...next, doc: undefined, arguments: [], bindings: [], prefix: "" }, 1, 0);
+  const transitions: Transition[] = [];
+  const numbers = new Map<string, number>();
+  const instances = found.map((action) => {
+    const { name, span } = action;
+    const key = `${name} ${span.start}`;
+    const transition = numbers.get(key) ?? transitions.push({ kind: "action", name, span }) - 1;
+    numbers.set(key, transition);
+    return { ...action, transition };
+  });
+  return { transitions, instances };
+}
+
+function disjunctsOf(evaluator: Evaluator, action: NamedAction, room: number): readonly NamedAction[] | undefined {
+  const { term, bindings } = action;
+  const { expr } = term;
+  if (expr.kind === "or") return expr.items.map((item) => ({ ...action, term: partOf(term, item) }));
+  if (expr.kind === "exists") {
+    const cases = constantCases(evaluator, term) ?? [];
+    if (cases.length === 0 || cases.length > room) return undefined;
+    return cases.map((each) => ({ ...action, term: each.term, bindings: [...bindings, ...each.bindings] }));
+  }
+  const isFixed = (each: Term): boolean => each.expr.kind === "lambda" || isConstant(evaluator, each);
+  if (expr.kind === "call" && !expr.args.every((each) => isFixed(partOf(term, each)))) return undefined;
+  const inner = entered(evaluator, action);
+  return inner && [inner];
+}
+
+/** Goes one step into a call, `LET` or instance. A definition gives the action its name. */
+export function entered(evaluator: Evaluator, action: NamedAction): NamedAction | undefined {
+  const term = evaluator.unfold(action.term);
+  if (term === undefined) return undefined;
+  const definition = calledDefinition(action.term);
+  const prefix = action.prefix + (definition?.name.slice(0, definition.name.lastIndexOf("!") + 1) ?? "");
+  return { ...named(action), term, prefix };
+}
+
+function named(action: NamedAction): NamedAction {
+  const { term, prefix } = action;
+  const definition: Definition | undefined = calledDefinition(term);
+  if (definition === undefined || term.expr.kind !== "call") return action;
+  const { name, span, doc } = definition;
+  const values = term.expr.args.filter(({ kind }) => kind !== "lambda").map((each) => partOf(term, each));
+  return { term, name: prefix + name, span, doc, arguments: values, bindings: [], prefix };
+}

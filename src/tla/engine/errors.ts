@@ -1,0 +1,49 @@
+import { type Diagnostic, error } from "../../diagnostic.js";
+import type { Span } from "../../source.js";
+import type { Named } from "../core.js";
+
+const LEVELS = ["a constant", "a state predicate", "an action", "a temporal formula"];
+
+const FORM = "a specification has the form `Init /\\ [][Next]_vars /\\ Fairness`";
+
+export function wrongLevel({ name, expr, span }: Named, section: string, found: number, most: number): Diagnostic {
+  const temporal = section === "INIT" || section === "NEXT" ? "SPECIFICATION" : "PROPERTY";
+  const hint =
+    found === LEVELS.length - 1
+      ? `name it after \`${temporal}\``
+      : section === "CONSTRAINT"
+        ? "name it after `ACTION_CONSTRAINT`"
+        : `remove its primes${section === "INVARIANT" ? `, or check \`[][${name}]_vars\` as a \`PROPERTY\`` : ""}`;
+  return error("E1001", expr.span, `\`${section}\` needs ${LEVELS[most]}, but \`${name}\` is ${LEVELS[found]}`, {
+    hint,
+    notes: [{ message: `\`${name}\` is defined here`, span }],
+  });
+}
+
+export function actionAsConjunct(span: Span, name: string): Diagnostic {
+  return error("E1001", span, `this conjunct of \`${name}\` is an action, not a temporal formula`, {
+    hint: "to say that every step satisfies the action `A`, write `[][A]_vars`",
+  });
+}
+
+export function missingInSpecification({ name, span }: Named, what: string): Diagnostic {
+  return error("E1002", span, `the specification \`${name}\` has no ${what}`, { hint: FORM });
+}
+
+export function secondNext(span: Span, first: Span): Diagnostic {
+  return error("E1002", span, "the specification has a second next-state action", {
+    hint: "join both actions in one `[][Next]_vars`",
+    notes: [{ message: "the first one is here", span: first }],
+  });
+}
+
+export function invariantInSpecification(span: Span): Diagnostic {
+  return error("E1002", span, "a specification cannot have a conjunct `[]P` with a state predicate `P`", {
+    hint: "conjoin `P` to the initial predicate, and `P'` to the next-state action",
+  });
+}
+
+/** `what` is in backquotes. */
+export function unsupported(span: Span, what: string, hint?: string): Diagnostic {
+  return error("E1003", span, `${what} is not supported`, { hint });
+}

@@ -1,0 +1,26 @@
+import { resultOrFault } from "../../engine/transition-system.js";
+import type { Machine, Predicate } from "./machine.js";
+
+const MAX_LISTED = 4096;
+
+/**
+ * Turns a predicate of initial states into an invariant, so that a search need not know which states are initial. It
+ * lists the initial states in which the predicate is not true, and evaluates it in these alone.
+ *
+ * If they are too many, or the search replaces states by others, it is evaluated in every state. The claim is false
+ * then, and a breadth-first search finds that among the initial states.
+ */
+export function initialClaimCode(machine: Machine, predicate: Predicate): Predicate {
+  const { now, spec } = machine;
+  const listed = new Set<string>();
+  const isComplete = machine.initial({
+    state: () => {
+      if (resultOrFault(predicate) !== true) listed.add(now.join());
+      return listed.size < MAX_LISTED;
+    },
+    fault: () => true,
+  });
+  if (listed.size === 0) return () => true;
+  if (!isComplete || spec.symmetry !== undefined || spec.view !== undefined) return predicate;
+  return () => !listed.has(now.join()) || predicate();
+}

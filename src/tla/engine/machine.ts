@@ -1,0 +1,149 @@
+import { EvaluationFault, type Fault, type Transition } from "../../engine/transition-system.js";
+import { present } from "../../values/value.js";
+import type { Spec } from "../core.js";
+import { Evaluator, type Term } from "../evaluate/index.js";
+import type { Heap } from "../values/index.js";
+import { type ActionInstance, splitNext } from "./actions.js";
+import { type Behaviour, behaviourOf } from "./behaviour.js";
+import { claimsOf, type TlaClaim } from "./claims.js";
+import { Effects } from "./effects.js";
+import { initialClaimCode } from "./initial-claims.js";
+
+/** Plain data. Machines with equal specs and options have the same branches, in the same order. */
+export interface MachineOptions {
+  /** Counts a successor once for each witness of a guard, as TLC does. */
+  readonly countsWitnesses?: boolean | undefined;
+  /** Replaces `CHECK_DEADLOCK` of the configuration. */
+  readonly checksDeadlock?: boolean | undefined;
+  /** Seed of `RandomElement` and its relatives. Default 0. */
+  readonly seed?: number | undefined;
+}
+
+/** Receives branches in their fixed order. Either function returns false to stop. */
+export interface BranchVisitor {
+  /** An initial state is in `now`, and its transition is -1. A successor is in `next`. Both must stay unchanged. */
+  state(transition: number): boolean;
+  /** An error is the last branch of `Init`, or of one instance of an action. */
+  fault(fault: Fault, transition: number): boolean;
+}
+
+/** Evaluates a predicate in `now`, or on the step from `now` to `next`. Throws `EvaluationFault`. */
+export type Predicate = () => boolean;
+
+/**
+ * A spec that is ready to run on one heap. Its lists have the same order in every thread. It is not re-entrant: a
+ * visitor may evaluate predicates, but must not enumerate states.
+ */
+export class Machine {
+  readonly evaluator: Evaluator;
+  readonly effects: Effects;
+  /** One value for each of `Spec.variables`. */
+  readonly now: Int32Array;
+  readonly next: Int32Array;
+  /** Undefined if the configuration names none. Then there is no state, and only the assumptions are checked. */
+  readonly behaviour: Behaviour | undefined;
+  /** The named actions of `Next`. */
+  readonly transitions: readonly Transition[];
+  /** The disjuncts of `Next`, in the order of their branches. */
+  readonly instances: readonly ActionInstance[];
+  /** In the order of `Outline.claims`. */
+  readonly claims: readonly TlaClaim[];
+  readonly checksDeadlock: boolean;
+  /** Index into `instances` of the one whose branch is being visited. */
+  instance = 0;
+
+  #visitor: BranchVisitor | undefined;
+  #transition = -1;
+  #initial: (() => boolean) | undefined;
+  #actions: readonly (() => boolean)[] | undefined;
+  readonly #claims = new Map<number, Predicate>();
+  readonly #emit = (): boolean => (this.#visitor as BranchVisitor).state(this.#transition);
+
+  /** @throws Refusal if the specification or a claim has a form that cannot be checked */
+  constructor(
+    readonly spec: Spec,
+    readonly heap: Heap,
+    readonly options: MachineOptions = {},
+  ) {
+    this.effects = new Effects(this);
+    const { hooks, onWarning } = this.effects;
+    this.evaluator = new Evaluator(spec, heap, { hooks, onWarning, countsWitnesses: options.countsWitnesses ?? false });
+    this.now = this.evaluator.now;
+    this.next = this.evaluator.next;
+    this.behaviour = behaviourOf(this.evaluator);
+    const { transitions, instances } = splitNext(this.evaluator, this.behaviour?.next);
+    this.transitions = transitions;
+    this.instances = instances;
+    this.claims = this.behaviour === undefined ? [] : claimsOf(this.evaluator);
+    this.checksDeadlock = options.checksDeadlock ?? spec.checksDeadlock;
+  }
+
+  /** Enumerates the initial states, with repetitions. Returns false if the visitor stopped. */
+  initial(visitor: BranchVisitor): boolean {
+    if (this.behaviour === undefined) return true;
+    this.#initial ??= this.evaluator.initial(this.behaviour.initial, this.#emit);
+    this.#visitor = visitor;
+    this.effects.beginInitial();
+    return this.#run(this.#initial, -1, visitor);
+  }
+
+  /** Enumerates the successors of `now`, without regard to any constraint. Returns false if the visitor stopped. */
+  successors(visitor: BranchVisitor): boolean {
+    this.#actions ??= this.instances.map(({ term }) => this.evaluator.action(term, this.#emit));
+    const actions = this.#actions;
+    this.#visitor = visitor;
+    this.effects.beginState();
+    for (let at = 0; at < actions.length; at++) {
+      this.instance = at;
+      const { transition } = this.instances[at] as ActionInstance;
+      if (!this.#run(actions[at] as () => boolean, transition, visitor)) return false;
+    }
+    return true;
+  }
+
+  /**
+   * Compiles a claim that is no `liveness`. That about initial states becomes an invariant, which only they can
+   * violate. This enumerates them once and changes `now`, so no visitor may call it.
+   */
+  claim(index: number): Predicate {
+    let code = this.#claims.get(index);
+    if (code === undefined) {
+      const { part, conjuncts } = present(this.claims[index]);
+      const all = this.predicate(conjuncts.map(({ term }) => term));
+      code = part === "initial" ? initialClaimCode(this, all) : all;
+      this.#claims.set(index, code);
+    }
+    return code;
+  }
+
+  /** Compiles each of `Spec.constraints`. */
+  constraints(): readonly Predicate[] {
+    return this.spec.constraints.map(({ expr }) => this.predicate([this.evaluator.term(expr)]));
+  }
+
+  /** Compiles each of `Spec.actionConstraints`. */
+  actionConstraints(): readonly Predicate[] {
+    return this.spec.actionConstraints.map(({ expr }) => this.predicate([this.evaluator.term(expr)]));
+  }
+
+  /** Compiles a conjunction. */
+  predicate(terms: readonly Term[]): Predicate {
+    const codes = terms.map((term) => this.evaluator.truth(term));
+    const all = (): boolean => {
+      for (let at = 0; at < codes.length; at++) if (!(codes[at] as Predicate)()) return false;
+      return true;
+    };
+    const code = codes.length === 1 ? present(codes[0]) : all;
+    return terms.some((term) => this.evaluator.hasEffect(term)) ? this.effects.isolate(code) : code;
+  }
+
+  #run(code: () => boolean, transition: number, visitor: BranchVisitor): boolean {
+    this.#transition = transition;
+    try {
+      return code();
+    } catch (error) {
+      if (!(error instanceof EvaluationFault)) throw error;
+      return visitor.fault(error.fault, transition);
+    }
+  }
+}

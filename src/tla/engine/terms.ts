@@ -1,0 +1,98 @@
+import type { Diagnostic } from "../../diagnostic.js";
+import { catchFault } from "../../engine/transition-system.js";
+import type { Definition, Expr, ExprNode } from "../core.js";
+import { type Evaluator, Level, type Term } from "../evaluate/index.js";
+import type { Value } from "../values/index.js";
+
+export interface Binding {
+  readonly name: string;
+  readonly value: Value;
+}
+
+/** A part of a formula, with the values of the quantified names around it. */
+export interface Conjunct {
+  readonly term: Term;
+  readonly bindings: readonly Binding[];
+}
+
+/** Thrown if a model has a form that cannot be checked. */
+export class Refusal extends Error {
+  constructor(readonly diagnostic: Diagnostic) {
+    super(diagnostic.message);
+    this.name = "Refusal";
+  }
+}
+
+/** Formulas are taken apart down to this depth, which only a recursive definition reaches. */
+export const MAX_DEPTH = 200;
+
+export function partOf({ scope }: Term, expr: Expr): Term {
+  return { expr, scope };
+}
+
+/** Returns the definition that a term calls, unless that is native. */
+export function calledDefinition({ expr }: Term): Definition | undefined {
+  if (expr.kind !== "call" || expr.target.kind !== "definition") return undefined;
+  return expr.target.body.kind === "native" ? undefined : expr.target;
+}
+
+/** Returns the first term that is no call, `LET` or instance. */
+export function unfolded(evaluator: Evaluator, term: Term): Term {
+  let found = term;
+  for (let depth = 0; depth < MAX_DEPTH; depth++) {
+    const inner = evaluator.unfold(found);
+    if (inner === undefined) break;
+    found = inner;
+  }
+  return found;
+}
+
+export function isConstant(evaluator: Evaluator, term: Term): boolean {
+  return evaluator.level(term) === Level.constant && !evaluator.hasEffect(term);
+}
+
+/** Returns the cases of a quantifier; undefined if a set depends on the state, or cannot be enumerated. */
+export function constantCases(evaluator: Evaluator, term: Term): readonly Conjunct[] | undefined {
+  const { binders } = term.expr as ExprNode<"forall" | "exists">;
+  if (!binders.every(({ set }) => set !== undefined && isConstant(evaluator, partOf(term, set)))) return undefined;
+  return catchFault(
+    () => evaluator.cases(term),
+    () => undefined,
+  );
+}
+
+/**
+ * Splits a temporal formula into its conjuncts, through definitions, instances, `\A` over constant sets, and conditions
+ * that are constant. A conjunct of a lower level stays whole.
+ */
+export function conjunctsOf(evaluator: Evaluator, whole: Conjunct, depth = 0): readonly Conjunct[] {
+  const { term, bindings } = whole;
+  if (depth > MAX_DEPTH || evaluator.level(term) < Level.temporal) return [whole];
+  const split = (inner: Term, more: readonly Binding[] = []): readonly Conjunct[] =>
+    conjunctsOf(evaluator, { term: inner, bindings: [...bindings, ...more] }, depth + 1);
+  const { expr } = term;
+  if (expr.kind === "and") return expr.items.flatMap((item) => split(partOf(term, item)));
+  if (expr.kind === "forall")
+    return constantCases(evaluator, term)?.flatMap((each) => split(each.term, each.bindings)) ?? [whole];
+  if (expr.kind === "if") {
+    const truth = constantTruth(evaluator, partOf(term, expr.condition));
+    return truth === undefined ? [whole] : split(partOf(term, truth ? expr.then : expr.else));
+  }
+  if (expr.kind === "binary" && expr.operator === "implies") {
+    const truth = constantTruth(evaluator, partOf(term, expr.left));
+    if (truth === undefined) return [whole];
+    return truth ? split(partOf(term, expr.right)) : [];
+  }
+  const inner = evaluator.unfold(term);
+  return inner === undefined ? [whole] : split(inner);
+}
+
+function constantTruth(evaluator: Evaluator, term: Term): boolean | undefined {
+  return isConstant(evaluator, term) ? catchFault(evaluator.truth(term), () => undefined) : undefined;
+}
+
+/** Returns `F` of `[]F`. */
+export function alwaysOperand(term: Term): Term | undefined {
+  const { expr } = term;
+  return expr.kind === "unary" && expr.operator === "always" ? partOf(term, expr.operand) : undefined;
+}
