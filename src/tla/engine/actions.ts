@@ -1,6 +1,5 @@
 import type { Transition } from "../../engine/transition-system.js";
 import type { Span } from "../../source.js";
-import type { Definition } from "../core.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
 import type { Behaviour } from "./behaviour.js";
 import { type Binding, calledDefinition, constantCases, isConstant, MAX_DEPTH, partOf } from "./terms.js";
@@ -21,6 +20,8 @@ export interface NamedAction {
   readonly bindings: readonly Binding[];
   /** The names of the instances around it: `Buffer!`. */
   readonly prefix: string;
+  /** The definitions that were entered, outermost first. */
+  readonly path: readonly string[];
 }
 
 export interface ActionInstance extends NamedAction {
@@ -42,7 +43,7 @@ export function splitNext(
     if (parts === undefined) found.push(named(action));
     else for (const part of parts) split(part, copies * factor, depth + 1);
   };
-  if (next !== undefined) split({ ...next, doc: undefined, arguments: [], bindings: [], prefix: "" }, 1, 0);
+  if (next !== undefined) split({ ...next, doc: undefined, arguments: [], bindings: [], prefix: "", path: [] }, 1, 0);
   const transitions: Transition[] = [];
   const numbers = new Map<string, number>();
   const instances = found.map((action) => {
@@ -71,7 +72,7 @@ function disjunctsOf(evaluator: Evaluator, action: NamedAction, room: number): r
 }
 
 /** Goes one step into a call, `LET` or instance. A definition gives the action its name. */
-export function entered(evaluator: Evaluator, action: NamedAction): NamedAction | undefined {
+function entered(evaluator: Evaluator, action: NamedAction): NamedAction | undefined {
   const term = evaluator.unfold(action.term);
   if (term === undefined) return undefined;
   const definition = calledDefinition(action.term);
@@ -79,11 +80,13 @@ export function entered(evaluator: Evaluator, action: NamedAction): NamedAction 
   return { ...named(action), term, prefix };
 }
 
-function named(action: NamedAction): NamedAction {
+/** Gives an action the name of the definition that its term calls, if any. */
+export function named(action: NamedAction): NamedAction {
   const { term, prefix } = action;
-  const definition: Definition | undefined = calledDefinition(term);
+  const definition = calledDefinition(term);
   if (definition === undefined || term.expr.kind !== "call") return action;
   const { name, span, doc } = definition;
   const values = term.expr.args.filter(({ kind }) => kind !== "lambda").map((each) => partOf(term, each));
-  return { term, name: prefix + name, span, doc, arguments: values, bindings: [], prefix };
+  const path = [...action.path, prefix + name];
+  return { term, name: prefix + name, span, doc, arguments: values, bindings: [], prefix, path };
 }

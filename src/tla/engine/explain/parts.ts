@@ -1,0 +1,133 @@
+import type { NamedValue } from "../../../engine/result.js";
+import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
+import { isStackOverflow } from "../../../limits.js";
+import type { Datum } from "../../../values/datum.js";
+import type { Expr } from "../../core.js";
+import { type Evaluator, Level, type Term } from "../../evaluate/index.js";
+import { toDatum, type Value, ValueError } from "../../values/index.js";
+import { childrenOf, setsOf } from "../reach.js";
+import { type Binding, partOf } from "../terms.js";
+
+/** The trace shows the whole state. */
+const MAX_PARTS = 12;
+
+/** Returns undefined if the evaluation ends in an error. */
+export function attempt<T>(evaluate: () => T): T | undefined {
+  try {
+    return evaluate();
+  } catch (error) {
+    if (error instanceof EvaluationFault || error instanceof ValueError || isStackOverflow(error)) return undefined;
+    throw error;
+  }
+}
+
+export function valueIn(evaluator: Evaluator, term: Term): Value | undefined {
+  return attempt(() => evaluator.value(term)());
+}
+
+export function truthOf(evaluator: Evaluator, term: Term): boolean | undefined {
+  return attempt(() => evaluator.truth(term)());
+}
+
+export function datumOf(evaluator: Evaluator, term: Term): Datum | undefined {
+  return attempt(() => toDatum(evaluator.heap, evaluator.value(term)()));
+}
+
+export function namedValues({ heap }: Evaluator, bindings: readonly Binding[]): readonly NamedValue[] {
+  return bindings.flatMap(({ name, value }) => attempt(() => ({ name, value: toDatum(heap, value) })) ?? []);
+}
+
+/** Returns an expression as written, without comments. Its later lines keep their columns relative to the first. */
+export function textOf({ spec: { source } }: Evaluator, { span }: Expr): string {
+  const text = source
+    .slice(span)
+    .replace(/"(?:[^"\\\n]|\\.)*"|\\\*[^\n]*|\(\*[\s\S]*?\*\)/g, (found) =>
+      found.startsWith('"') ? found : found.replace(/[^\n]/g, " "),
+    );
+  const margin = source.position(span.start).column - 1;
+  const [first = "", ...rest] = text.split("\n").map((line) => line.trimEnd());
+  const lines = rest.filter((line) => line !== "");
+  const indent = Math.min(margin, ...lines.map((line) => line.length - line.trimStart().length));
+  return [first, ...lines.map((line) => line.slice(indent))].join("\n");
+}
+
+export function oneLine(evaluator: Evaluator, expr: Expr): string {
+  return textOf(evaluator, expr).replace(/\s+/g, " ");
+}
+
+/** Collects parts of expressions with their values, each text once. It skips those that cannot be evaluated. */
+export class Parts {
+  readonly list: Part[] = [];
+
+  constructor(readonly evaluator: Evaluator) {}
+
+  get isFull(): boolean {
+    return this.list.length >= MAX_PARTS;
+  }
+
+  addValue(text: string, value: Datum | undefined): void {
+    if (value !== undefined && this.#isNew(text)) this.list.push({ text, value });
+  }
+
+  add(term: Term): void {
+    const text = oneLine(this.evaluator, term.expr);
+    if (!isLiteral(term.expr) && this.#isNew(text)) this.addValue(text, datumOf(this.evaluator, term));
+  }
+
+  /** Adds the names, look-ups and calls inside a term. */
+  addWithin(term: Term): void {
+    for (const expr of evaluableParts(term.expr)) {
+      const inner = partOf(term, expr);
+      if (this.#isInformative(inner, term.expr)) this.add(inner);
+      this.addWithin(inner);
+    }
+  }
+
+  #isNew(text: string): boolean {
+    return text !== "" && !this.isFull && !this.list.some((part) => part.text === text);
+  }
+
+  #isInformative(term: Term, around: Expr): boolean {
+    const { expr } = term;
+    if (expr.kind === "unary") return ["prime", "enabled", "domain"].includes(expr.operator);
+    if (expr.kind !== "call") return ["apply", "forall", "exists", "choose", "filter", "image"].includes(expr.kind);
+    if (expr.target.kind !== "definition") return expr.target.arity === 0;
+    // A constant set in a test of membership may be too large to enumerate.
+    const isType = around.kind === "binary" && around.right === expr && TESTS.includes(around.operator);
+    if (isType && this.evaluator.level(term) === Level.constant) return false;
+    return /^[\p{L}\p{N}_]/u.test(expr.target.name);
+  }
+}
+
+const TESTS = ["in", "notIn", "subsetEq"];
+
+function isLiteral(expr: Expr): boolean {
+  if (expr.kind === "set" || expr.kind === "tuple") return expr.items.every(isLiteral);
+  return ["boolean", "integer", "string", "modelValue", "builtinSet", "lambda"].includes(expr.kind);
+}
+
+/** Returns the parts that bind no further names and belong to the same state. A path has only its keys. */
+function evaluableParts(expr: Expr): readonly Expr[] {
+  switch (expr.kind) {
+    case "forall":
+    case "exists":
+    case "image":
+    case "function":
+      return setsOf(expr.binders);
+    case "choose":
+    case "filter":
+      return setsOf([expr.binder]);
+    case "let":
+    case "lambda":
+    case "instance":
+      return [];
+    case "unary":
+      return expr.operator === "prime" || expr.operator === "enabled" ? [] : [expr.operand];
+    case "apply":
+      return [...(expr.function.kind === "apply" ? evaluableParts(expr.function) : []), expr.key];
+    case "except":
+      return [expr.function, ...expr.updates.flatMap(({ path }) => path)];
+    default:
+      return childrenOf(expr);
+  }
+}

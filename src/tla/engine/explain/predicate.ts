@@ -1,0 +1,203 @@
+import type { Explanation } from "../../../engine/result.js";
+import type { Part } from "../../../engine/transition-system.js";
+import type { Expr, ExprNode } from "../../core.js";
+import type { Evaluator, Term } from "../../evaluate/index.js";
+import { type Binding, type Conjunct, calledDefinition, MAX_DEPTH, partOf, unfolded } from "../terms.js";
+import { explainMembership } from "./membership.js";
+import { attempt, datumOf, namedValues, oneLine, Parts, textOf, truthOf, valueIn } from "./parts.js";
+
+/*
+ * Explains the value of a predicate in `now`, or on the step to `next`, by the parts that decide it. A false
+ * conjunction leads to its first false item, a false `\A` to a counterexample, and a call into its definition. A part
+ * that is not divided further is reported with the values of its operands.
+ */
+
+/** Explains a conjunction by its first false conjunct, narrowed through conjunctions and definitions. */
+export function explainConjuncts(evaluator: Evaluator, conjuncts: readonly Conjunct[]): Explanation {
+  const found = conjuncts.find(({ term }) => truthOf(evaluator, term) === false);
+  const conjunct = found ?? conjuncts[0];
+  if (conjunct === undefined) return { text: "TRUE", value: true, bindings: [], parts: [] };
+  const explainer = new Explainer(evaluator, conjunct.bindings);
+  const term = found === undefined ? conjunct.term : explainer.narrow(conjunct.term);
+  explainer.explain(term, true);
+  const text = textOf(evaluator, term.expr);
+  const parts = withoutWhole(oneLine(evaluator, term.expr), explainer.list);
+  return { text, value: found === undefined, bindings: namedValues(evaluator, explainer.bindings), parts };
+}
+
+/** Returns the false part of a false predicate that `explainConjuncts` quotes. */
+export function falsePartOf(evaluator: Evaluator, term: Term): Term {
+  return new Explainer(evaluator, []).narrow(term);
+}
+
+/** Returns the witnesses and the deciding parts of a predicate in one list. */
+export function decidingParts(evaluator: Evaluator, term: Term): readonly Part[] {
+  const explainer = new Explainer(evaluator, []);
+  explainer.explain(term, true);
+  const witnesses = namedValues(evaluator, explainer.bindings).map(({ name, value }) => ({ text: name, value }));
+  return [...witnesses, ...withoutWhole(oneLine(evaluator, term.expr), explainer.list)];
+}
+
+function withoutWhole(whole: string, parts: readonly Part[]): readonly Part[] {
+  const others = parts.filter(({ text }) => text !== whole);
+  return others.length === 0 ? parts : others;
+}
+
+class Explainer {
+  readonly bindings: Binding[];
+  readonly #parts: Parts;
+  #depth = 0;
+
+  constructor(
+    readonly evaluator: Evaluator,
+    bindings: readonly Binding[],
+  ) {
+    this.bindings = [...bindings];
+    this.#parts = new Parts(evaluator);
+  }
+
+  get list(): readonly Part[] {
+    return this.#parts.list.filter(({ text }) => !this.bindings.some(({ name }) => name === text));
+  }
+
+  /** Goes into a false term, as long as no name is bound. It lists the definitions on the way, except the first. */
+  narrow(whole: Term): Term {
+    let term = whole;
+    for (let depth = 0; depth < MAX_DEPTH; depth++) {
+      const { expr } = term;
+      const items = expr.kind === "and" ? expr.items.map((item) => partOf(term, item)) : undefined;
+      if (expr.kind === "call" && expr.args.length > 0) break;
+      const inner = items?.find((item) => this.#truth(item) === false) ?? this.evaluator.unfold(term);
+      if (inner === undefined || inner.expr.kind === "native") break;
+      if (depth > 0 && calledDefinition(term) !== undefined) this.#parts.add(term);
+      term = inner;
+    }
+    return term;
+  }
+
+  /** `isAlone`: this part decides by itself, so the names that it binds are unambiguous. */
+  explain(term: Term, isAlone: boolean): void {
+    const truth = this.#parts.isFull ? undefined : this.#truth(term);
+    if (truth === undefined) return;
+    this.#depth += 1;
+    if (this.#depth > MAX_DEPTH || !this.#divide(term, truth, isAlone)) {
+      this.#parts.add(term);
+      this.#parts.addWithin(term);
+    }
+    this.#depth -= 1;
+  }
+
+  /** Explains the parts of a term. Returns false if it has none that can be explained. */
+  #divide(term: Term, truth: boolean, isAlone: boolean): boolean {
+    const { expr } = term;
+    const explain = (inner: Expr | undefined, alone: boolean): boolean => {
+      if (inner !== undefined) this.explain(partOf(term, inner), alone);
+      return inner !== undefined;
+    };
+    const isTrue = (inner: Expr): boolean => this.#truth(partOf(term, inner)) === true;
+    switch (expr.kind) {
+      case "and":
+      case "or": {
+        if (truth !== (expr.kind === "or")) return expr.items.every((item) => explain(item, expr.items.length === 1));
+        const deciding = expr.items.find((item) => isTrue(item) === truth);
+        return explain(deciding, isAlone);
+      }
+      case "unary":
+        if (expr.operator === "unchanged") return !truth && this.#addChanges(partOf(term, expr.operand));
+        return expr.operator === "not" && explain(expr.operand, isAlone);
+      case "binary":
+        if (expr.operator === "in" || expr.operator === "subsetEq")
+          return !truth && explainMembership(this.#parts, term, expr);
+        if (expr.operator === "equivalent") return explain(expr.left, false) && explain(expr.right, false);
+        if (expr.operator !== "implies") return false;
+        if (truth) return explain(isTrue(expr.left) ? expr.right : expr.left, isAlone);
+        return explain(expr.left, false) && explain(expr.right, isAlone);
+      case "if":
+        return explain(expr.condition, false) && explain(isTrue(expr.condition) ? expr.then : expr.else, isAlone);
+      case "case": {
+        const arm = expr.arms.find(({ guard }) => isTrue(guard));
+        explain(arm?.guard, false);
+        return explain(arm?.value ?? expr.other, isAlone);
+      }
+      case "box":
+      case "angle":
+        if (!this.#addChanges(partOf(term, expr.subscript))) this.#addUnchanged(term, expr);
+        else explain(expr.action, isAlone);
+        return true;
+      case "forall":
+      case "exists":
+        return this.#explainQuantifier(term, truth, isAlone);
+      default:
+        return this.#explainCall(term, isAlone);
+    }
+  }
+
+  #explainQuantifier(term: Term, truth: boolean, isAlone: boolean): boolean {
+    const cases = attempt(() => this.evaluator.cases(term)) ?? [];
+    const isDecidedByOne = truth === (term.expr.kind === "exists") || cases.length === 1;
+    const found = isDecidedByOne ? cases.find((each) => this.#truth(each.term) === truth) : undefined;
+    if (found === undefined || !this.#tryBind(found.bindings)) return false;
+    this.explain(found.term, isAlone);
+    return true;
+  }
+
+  #explainCall(term: Term, isAlone: boolean): boolean {
+    const { expr } = term;
+    const inner = this.evaluator.unfold(term);
+    if (inner === undefined || inner.expr.kind === "native") return false;
+    const definition = calledDefinition(term);
+    if (definition !== undefined && expr.kind === "call") {
+      if (expr.args.length > 0 && !isAlone) return false;
+      const values = definition.parameters.flatMap(({ name, arity }, at) => {
+        const argument = partOf(term, expr.args[at] as Expr);
+        const value = arity === 0 && !this.#isType(argument) ? valueIn(this.evaluator, argument) : undefined;
+        return value === undefined ? [] : [{ name, value }];
+      });
+      if (!this.#tryBind(values)) return false;
+      this.#parts.add(term);
+    }
+    this.explain(inner, isAlone);
+    return true;
+  }
+
+  /** True for a set that may be too large to enumerate. */
+  #isType(term: Term): boolean {
+    const { expr } = unfolded(this.evaluator, term);
+    if (expr.kind === "unary" || expr.kind === "binary") return ["subsets", "functionSet"].includes(expr.operator);
+    return expr.kind === "recordSet" || expr.kind === "product";
+  }
+
+  /** Lists the items of a tuple that the step changes, with both values. Returns false if there are none. */
+  #addChanges(term: Term): boolean {
+    const inner = unfolded(this.evaluator, term);
+    const isVariable = term.expr.kind === "call" && term.expr.target.kind === "variable";
+    if (inner.expr.kind === "tuple" && !isVariable)
+      return inner.expr.items.map((item) => this.#addChanges(partOf(inner, item))).includes(true);
+    const { expr } = term;
+    const primed = partOf(term, { kind: "unary", operator: "prime", operand: expr, span: expr.span });
+    if (valueIn(this.evaluator, term) === valueIn(this.evaluator, primed)) return false;
+    const text = oneLine(this.evaluator, expr);
+    this.#parts.addValue(text, datumOf(this.evaluator, term));
+    this.#parts.addValue(expr.kind === "call" ? `${text}'` : `(${text})'`, datumOf(this.evaluator, primed));
+    return true;
+  }
+
+  #addUnchanged(term: Term, { subscript }: ExprNode<"box" | "angle">): void {
+    if (valueIn(this.evaluator, partOf(term, subscript)) === undefined) return;
+    this.#parts.addValue(`UNCHANGED ${oneLine(this.evaluator, subscript)}`, true);
+  }
+
+  /** Records the values of names. Returns false and records nothing if one of them already has another value. */
+  #tryBind(bindings: readonly Binding[]): boolean {
+    const shown = (name: string) => this.bindings.find((each) => each.name === name)?.value;
+    const isListed = (name: string): boolean => this.#parts.list.some(({ text }) => text === name);
+    if (bindings.some(({ name, value }) => (shown(name) === undefined ? isListed(name) : shown(name) !== value)))
+      return false;
+    this.bindings.push(...bindings.filter(({ name }) => shown(name) === undefined));
+    return true;
+  }
+
+  #truth(term: Term): boolean | undefined {
+    return truthOf(this.evaluator, term);
+  }
+}

@@ -1,0 +1,160 @@
+import type { Branch } from "../../../engine/engine.js";
+import type { TraceStep, Wait } from "../../../engine/result.js";
+import { lineAt } from "../../../sources/locate.js";
+import { present } from "../../../values/value.js";
+import type { Term } from "../../evaluate/index.js";
+import type { NamedAction } from "../actions.js";
+import type { Machine } from "../machine.js";
+import { load, type State } from "../state.js";
+import { type Ending, endingsOf } from "../system.js";
+import { datumOf, namedValues, oneLine, Parts } from "./parts.js";
+import { decidingParts } from "./predicate.js";
+import { Node, type Trail, Walk } from "./walk.js";
+
+const MAX_BLOCKED_BRANCHES = 3;
+
+/** Describes the steps of a machine, and why there are none. */
+export class StepDescriber {
+  readonly #machine: Machine;
+  readonly #nodes = new Map<number, Node>();
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+  }
+
+  step(state: State, branch: number): TraceStep {
+    const endings = endingsOf(this.#machine, state, branch + 1);
+    const instance = endings[branch]?.instance;
+    // An action that reads registers may have other branches now than during the search.
+    if (instance === undefined) return this.#describe(this.#whole());
+    const own = endings.filter((each) => each.instance === instance);
+    return present(this.#stepsOf(state, instance, own).at(-1));
+  }
+
+  branches(state: State): readonly Branch<State>[] {
+    const byInstance = new Map<number, Ending[]>();
+    for (const ending of endingsOf(this.#machine, state)) {
+      if (byInstance.get(ending.instance)?.push(ending) === undefined) byInstance.set(ending.instance, [ending]);
+    }
+    return [...byInstance].flatMap(([instance, endings]) => {
+      const steps = this.#stepsOf(state, instance, endings);
+      return endings.map(({ next, fault }, at) => ({ step: present(steps[at]), next, fault }));
+    });
+  }
+
+  /** Lists the first false guard of each branch, once for each action and place in the text. */
+  blocked(state: State): readonly Wait[] {
+    const { evaluator, instances } = this.#machine;
+    const waits = new Map<string, Wait>();
+    const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
+      this.#addWait(waits, "action", trail, guard, emptySet);
+      return true;
+    };
+    load(this.#machine, state);
+    for (const [index, action] of instances.entries()) {
+      new Walk(evaluator, false, { end: () => true, blocked }).run([this.#nodeOf(index)], action);
+    }
+    return [...waits.values()];
+  }
+
+  /** Lists the conjuncts that rule out the initial states. Only the branches that come furthest count. */
+  blockedAtStart(): readonly Wait[] {
+    const { evaluator, behaviour, spec, effects } = this.#machine;
+    const [first] = behaviour?.initial ?? [];
+    if (behaviour === undefined || first === undefined) return [];
+    const waits = new Map<string, Wait>();
+    let furthest = 0;
+    const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
+      if (trail.passed > furthest) waits.clear();
+      furthest = Math.max(furthest, trail.passed);
+      if (trail.passed === furthest) this.#addWait(waits, "start", trail, guard, emptySet);
+      return true;
+    };
+    effects.beginInitial();
+    const name = (spec.init ?? spec.specification)?.name ?? "";
+    const nodes = behaviour.initial.map((term) => new Node(evaluator, term));
+    new Walk(evaluator, true, { end: () => true, blocked }).run(nodes, { ...this.#whole(), term: first, name });
+    return [...waits.values()];
+  }
+
+  /** Describes branches of one instance. Each gets the choices of a walk that ends in the same successor. */
+  #stepsOf(state: State, instance: number, endings: readonly Ending[]): readonly TraceStep[] {
+    const { evaluator, instances, next, effects } = this.#machine;
+    const action = present(instances[instance]);
+    const found = new Map(endings.map((each): [string, NamedAction[]] => [each.next?.values.join() ?? "fault", []]));
+    const wanted = endings.at(-1)?.fault === undefined ? endings.length : Number.POSITIVE_INFINITY;
+    let count = 0;
+    const end = (trail: Trail): boolean => {
+      if (found.get(next.join())?.push(trail.action) !== undefined) count += 1;
+      return count < wanted || [...found.values()].some(({ length }) => length === 0);
+    };
+    load(this.#machine, state);
+    effects.beginState();
+    const walk = new Walk(evaluator, false, { end });
+    if (!walk.run([this.#nodeOf(instance)], action) && walk.latest) found.get("fault")?.push(walk.latest.action);
+    return endings.map((ending) => {
+      const actions = found.get(ending.next?.values.join() ?? "fault") ?? [];
+      load(this.#machine, state, ending.next);
+      return this.#describe((actions.length > 1 ? actions.shift() : actions[0]) ?? action);
+    });
+  }
+
+  #describe({ name, doc, arguments: terms, bindings }: NamedAction): TraceStep {
+    const { evaluator } = this.#machine;
+    const values = terms.map((term) => datumOf(evaluator, term));
+    return {
+      kind: "action",
+      name,
+      arguments: values.every((value) => value !== undefined) ? values : [],
+      from: undefined,
+      to: undefined,
+      says: undefined,
+      doc,
+      bindings: namedValues(evaluator, bindings),
+      messages: [],
+    };
+  }
+
+  #addWait(waits: Map<string, Wait>, kind: Wait["kind"], trail: Trail, guard: Term, emptySet: Term | undefined): void {
+    const { evaluator, spec } = this.#machine;
+    const { name } = trail.action;
+    const { expr } = guard;
+    const key = `${name} ${expr.span.start}`;
+    const isChoice = expr.kind === "exists" && emptySet !== undefined;
+    const span = isChoice ? { start: expr.span.start, end: expr.binders.at(-1)?.set?.span.end ?? expr.span.end } : expr.span;
+    const wait = waits.get(key) ?? {
+      kind,
+      name,
+      from: undefined,
+      reason: emptySet === undefined ? "false" : "empty",
+      ...lineAt(spec.source, span.start),
+      text: oneLine(evaluator, { ...expr, span }),
+      ways: [],
+      untold: 0,
+    };
+    if (wait.ways.length >= MAX_BLOCKED_BRANCHES) {
+      waits.set(key, { ...wait, untold: wait.untold + 1 });
+      return;
+    }
+    const step = this.#describe(trail.action);
+    const ofSet = new Parts(evaluator);
+    if (emptySet !== undefined) {
+      ofSet.add(emptySet);
+      ofSet.addWithin(emptySet);
+    }
+    const parts = emptySet === undefined ? decidingParts(evaluator, guard) : ofSet.list;
+    waits.set(key, { ...wait, ways: [...wait.ways, { arguments: step.arguments, bindings: step.bindings, parts }] });
+  }
+
+  #nodeOf(instance: number): Node {
+    const { evaluator, instances } = this.#machine;
+    const node = this.#nodes.get(instance) ?? new Node(evaluator, present(instances[instance]).term);
+    this.#nodes.set(instance, node);
+    return node;
+  }
+
+  #whole(): NamedAction {
+    const { next } = present(this.#machine.behaviour);
+    return { ...next, doc: undefined, arguments: [], bindings: [], prefix: "", path: [] };
+  }
+}

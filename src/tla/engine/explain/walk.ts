@@ -1,0 +1,240 @@
+import { EvaluationFault } from "../../../engine/transition-system.js";
+import type { Declaration, Expr, ExprNode } from "../../core.js";
+import { type Evaluator, Level, type Term } from "../../evaluate/index.js";
+import { force, forEach, subsets, UNSET, type Value, ValueError } from "../../values/index.js";
+import { type NamedAction, named } from "../actions.js";
+import { type Binding, calledDefinition, MAX_DEPTH, partOf, unfolded } from "../terms.js";
+
+/*
+ * Follows the branches of an action or an initial predicate through its text, to find what each has chosen and where
+ * it is blocked. The evaluator computes every guard and value. Only descriptions use the result, never a verdict.
+ */
+
+/** What a branch has chosen so far. */
+export interface Trail {
+  readonly action: NamedAction;
+  /** True if the next definition names the step: it is one of several disjuncts, outside any conjunction. */
+  readonly mayRename: boolean;
+  readonly isInConjunction: boolean;
+  /** The number of guards and assignments that it has passed. */
+  readonly passed: number;
+}
+
+/** Each function returns false to stop. */
+export interface WalkVisitor {
+  end(trail: Trail): boolean;
+  /** `guard` is false. If there is an `emptySet`, it has nothing to choose from. */
+  blocked?(trail: Trail, guard: Term, emptySet: Term | undefined): boolean;
+}
+
+type Rest = (trail: Trail) => boolean;
+
+/** The most parts that one walk visits. */
+const MAX_VISITS = 50_000;
+/** The most cases of one quantifier that keep their code. */
+const MAX_KEPT_CASES = 1024;
+
+/** A term that keeps its parts and its code, so that the next walk does not compile them again. */
+export class Node {
+  readonly level: number;
+  readonly #parts = new Map<Expr | string, Node>();
+  #truth: (() => boolean) | undefined;
+  #value: (() => Value) | undefined;
+
+  constructor(
+    readonly evaluator: Evaluator,
+    readonly term: Term,
+  ) {
+    this.level = evaluator.level(term);
+  }
+
+  part(expr: Expr): Node {
+    return this.#kept(expr, partOf(this.term, expr));
+  }
+
+  inner(): Node | undefined {
+    const known = this.#parts.get("inner");
+    const term = known?.term ?? this.evaluator.unfold(this.term);
+    return term && term.expr.kind !== "native" ? this.#kept("inner", term) : undefined;
+  }
+
+  cases(): readonly { readonly node: Node; readonly bindings: readonly Binding[] }[] {
+    if (this.#parts.size > MAX_KEPT_CASES) this.#parts.clear();
+    return this.evaluator
+      .cases(this.term)
+      .map(({ term, bindings }) => ({ node: this.#kept(bindings.map(({ value }) => value).join(), term), bindings }));
+  }
+
+  truth(): boolean {
+    this.#truth ??= this.evaluator.truth(this.term);
+    return this.#truth();
+  }
+
+  value(): Value {
+    this.#value ??= this.evaluator.value(this.term);
+    return this.#value();
+  }
+
+  #kept(key: Expr | string, term: Term): Node {
+    const node = this.#parts.get(key) ?? new Node(this.evaluator, term);
+    this.#parts.set(key, node);
+    return node;
+  }
+}
+
+export class Walk {
+  /** The branch that was followed last. After an error, it is the one that ended in it. */
+  latest: Trail | undefined;
+  readonly #evaluator: Evaluator;
+  readonly #isInitial: boolean;
+  readonly #visitor: WalkVisitor;
+  /** The variables that it assigns. */
+  readonly #assigned: Int32Array;
+  #visits = 0;
+
+  constructor(evaluator: Evaluator, isInitial: boolean, visitor: WalkVisitor) {
+    this.#evaluator = evaluator;
+    this.#isInitial = isInitial;
+    this.#visitor = visitor;
+    this.#assigned = isInitial ? evaluator.now : evaluator.next;
+  }
+
+  /** Walks a conjunction. Returns false if an error ended the walk. */
+  run(nodes: readonly Node[], action: NamedAction): boolean {
+    this.#assigned.fill(UNSET);
+    const trail = { action, mayRename: action.path.length <= 1, isInConjunction: false, passed: 0 };
+    try {
+      this.#all(nodes, trail, (end) => this.#visitor.end(end), 0);
+      return true;
+    } catch (error) {
+      if (error instanceof EvaluationFault || error instanceof ValueError || error instanceof RangeError) return false;
+      throw error;
+    }
+  }
+
+  #all(nodes: readonly Node[], trail: Trail, rest: Rest, depth: number, from = 0): boolean {
+    const node = nodes[from];
+    if (node === undefined) return rest(trail);
+    const here = nodes.length > 1 ? { ...trail, mayRename: false, isInConjunction: true } : trail;
+    return this.#walk(node, here, (after) => this.#all(nodes, after, rest, depth, from + 1), depth + 1);
+  }
+
+  #walk(node: Node, trail: Trail, rest: Rest, depth: number): boolean {
+    this.latest = trail;
+    if (++this.#visits > MAX_VISITS || depth > MAX_DEPTH) return false;
+    const { expr } = node.term;
+    const walk = (inner: Expr, here = trail): boolean => this.#walk(node.part(inner), here, rest, depth + 1);
+    const chosen = { ...trail, mayRename: false };
+    if (expr.kind === "and") {
+      const items = expr.items.map((item) => node.part(item));
+      return this.#all(items, trail, rest, depth);
+    }
+    if (this.#isGuard(node)) return this.#test(node, trail, rest);
+    switch (expr.kind) {
+      case "or":
+        return expr.items.every((item) => walk(item, { ...trail, mayRename: !trail.isInConjunction }));
+      case "exists":
+        return this.#exists(node, expr, trail, rest, depth);
+      case "forall": {
+        const cases = node.cases().map((each) => each.node);
+        return this.#all(cases, chosen, rest, depth);
+      }
+      case "if":
+        return walk(node.part(expr.condition).truth() ? expr.then : expr.else, chosen);
+      case "case": {
+        const arm = expr.arms.find(({ guard }) => node.part(guard).truth())?.value ?? expr.other;
+        return arm === undefined ? this.#test(node, trail, rest) : walk(arm, chosen);
+      }
+      case "box":
+        return walk(expr.action) && this.#unchanged(node.part(expr.subscript), node, trail, rest);
+      case "angle":
+        return this.#walk(node.part(expr.action), trail, (after) => this.#test(node, after, rest), depth + 1);
+      case "unary":
+        if (expr.operator !== "unchanged") return this.#test(node, trail, rest);
+        return this.#unchanged(node.part(expr.operand), node, trail, rest);
+      case "binary":
+        if (expr.operator !== "implies") return this.#assign(node, expr, trail, rest);
+        return node.part(expr.left).truth() ? walk(expr.right, chosen) : rest(trail);
+      default: {
+        const inner = node.inner();
+        if (inner === undefined) return this.#test(node, trail, rest);
+        const isRenamed = trail.mayRename && calledDefinition(node.term) !== undefined;
+        const here = isRenamed ? { ...chosen, action: named({ ...trail.action, term: node.term }) } : trail;
+        return this.#walk(inner, here, rest, depth + 1);
+      }
+    }
+  }
+
+  /** True if a term assigns nothing. */
+  #isGuard({ level, term }: Node): boolean {
+    if (!this.#isInitial) return level <= Level.state;
+    return [...this.#evaluator.uses(term)].every((variable) => this.#assigned[this.#indexOf(variable)] !== UNSET);
+  }
+
+  #test(node: Node, trail: Trail, rest: Rest): boolean {
+    if (node.truth()) return rest({ ...trail, passed: trail.passed + 1 });
+    return this.#visitor.blocked?.(trail, node.term, undefined) ?? true;
+  }
+
+  #exists(node: Node, { binders }: ExprNode<"exists">, trail: Trail, rest: Rest, depth: number): boolean {
+    const cases = node.cases();
+    if (cases.length === 0) {
+      const isEmpty = (set: Expr | undefined) => set && forEach(this.#evaluator.heap, node.part(set).value(), () => false);
+      const set = binders.find((binder) => isEmpty(binder.set))?.set;
+      return this.#visitor.blocked?.(trail, node.term, set && partOf(node.term, set)) ?? true;
+    }
+    return cases.every(({ node: body, bindings }) => {
+      const action = { ...trail.action, bindings: [...trail.action.bindings, ...bindings] };
+      return this.#walk(body, { ...trail, action }, rest, depth + 1);
+    });
+  }
+
+  #assign(node: Node, { operator, left, right }: ExprNode<"binary">, trail: Trail, rest: Rest): boolean {
+    const index = ["equal", "in", "subsetEq"].includes(operator) ? this.#targetOf(partOf(node.term, left)) : -1;
+    if (this.#assigned[index] !== UNSET) return this.#test(node, trail, rest);
+    const { heap } = this.#evaluator;
+    let isEmpty = true;
+    const visit = (value: Value): boolean => {
+      isEmpty = false;
+      this.#assigned[index] = force(heap, value);
+      const goesOn = ++this.#visits <= MAX_VISITS && rest({ ...trail, passed: trail.passed + 1 });
+      this.#assigned[index] = UNSET;
+      return goesOn;
+    };
+    const value = node.part(right).value();
+    if (operator === "equal") return visit(value);
+    if (!forEach(heap, operator === "in" ? value : subsets(heap, value), visit)) return false;
+    return !isEmpty || (this.#visitor.blocked?.(trail, node.term, partOf(node.term, right)) ?? true);
+  }
+
+  /** Assigns the variables of a tuple that have no value yet, and then tests `whole`. */
+  #unchanged(operand: Node, whole: Node, trail: Trail, rest: Rest): boolean {
+    const { now, next } = this.#evaluator;
+    const unset = this.#variablesIn(operand.term).filter((index) => next[index] === UNSET);
+    for (const index of unset) next[index] = now[index] as Value;
+    const goesOn = this.#test(whole, trail, rest);
+    for (const index of unset) next[index] = UNSET;
+    return goesOn;
+  }
+
+  #variablesIn(term: Term): readonly number[] {
+    const inner = unfolded(this.#evaluator, term);
+    const { expr } = inner;
+    if (expr.kind === "tuple") return expr.items.flatMap((item) => this.#variablesIn(partOf(inner, item)));
+    return expr.kind === "call" && expr.target.kind === "variable" ? [this.#indexOf(expr.target)] : [];
+  }
+
+  /** Returns the index of the variable that a left side can assign, or -1. */
+  #targetOf(left: Term): number {
+    let term = unfolded(this.#evaluator, left);
+    if (!this.#isInitial) {
+      if (term.expr.kind !== "unary" || term.expr.operator !== "prime") return -1;
+      term = unfolded(this.#evaluator, partOf(term, term.expr.operand));
+    }
+    return term.expr.kind === "call" && term.expr.target.kind === "variable" ? this.#indexOf(term.expr.target) : -1;
+  }
+
+  #indexOf(variable: Declaration): number {
+    return this.#evaluator.spec.variables.indexOf(variable);
+  }
+}

@@ -1,0 +1,42 @@
+import type { ClaimOutline, Outline } from "../../engine/outline.js";
+import type { NamedValue } from "../../engine/result.js";
+import type { Spec } from "../core.js";
+import { datumOf } from "./explain/parts.js";
+import type { Machine } from "./machine.js";
+
+/** A TLA+ module with its configuration. Its assumptions are true. */
+export interface TlaModel extends Outline {
+  readonly spec: Spec;
+  /** That of the reference engine, on a heap of its own. Another thread needs `spec.input` and `machine.options`. */
+  readonly machine: Machine;
+  /** Those that have a finite value other than the model value of their own name. */
+  readonly constants: readonly NamedValue[];
+}
+
+export function modelOf(machine: Machine): TlaModel {
+  const { spec, behaviour, claims, checksDeadlock } = machine;
+  return {
+    name: spec.name,
+    source: spec.source,
+    spec,
+    machine,
+    chosen: undefined,
+    constants: constantsOf(machine),
+    claims: claims.map(({ kind, name, doc, span }): ClaimOutline => {
+      const definition = spec.names.get(name);
+      return { kind, name, doc, span, predicate: definition?.kind === "definition" ? definition.body : { span } };
+    }),
+    constraints: behaviour === undefined ? [] : spec.constraints,
+    sites: [],
+    isDeadlockAllowed: behaviour === undefined || !checksDeadlock,
+  };
+}
+
+function constantsOf({ spec, evaluator }: Machine): readonly NamedValue[] {
+  return spec.constants.flatMap((target) => {
+    const { name, arity, span } = target;
+    const value = arity > 0 ? undefined : datumOf(evaluator, evaluator.term({ kind: "call", target, args: [], span }));
+    const isOwnName = typeof value === "object" && value !== null && "variant" in value && value.variant === name;
+    return value === undefined || isOwnName ? [] : [{ name, value }];
+  });
+}

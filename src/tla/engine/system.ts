@@ -1,0 +1,109 @@
+import {
+  type Fault,
+  resultOrFault,
+  type StepVisitor,
+  type Transition,
+  type TransitionSystem,
+  type Truth,
+} from "../../engine/transition-system.js";
+import { present } from "../../values/value.js";
+import type { Machine, Predicate } from "./machine.js";
+import { hashValues, haveSameValues, load, type State, successorOf } from "./state.js";
+
+/** A branch out of a state. `instance` is an index into `Machine.instances`. */
+export type Ending = { readonly transition: number; readonly instance: number } & (
+  | { readonly next: State; readonly fault: undefined }
+  | { readonly next: undefined; readonly fault: Fault }
+);
+
+/** Lists the branches out of a state, up to a number of them. */
+export function endingsOf(machine: Machine, state: State, most = Number.POSITIVE_INFINITY): readonly Ending[] {
+  const endings: Ending[] = [];
+  load(machine, state);
+  machine.successors({
+    state: (transition) => {
+      const next = successorOf(machine, state);
+      return endings.push({ transition, instance: machine.instance, next, fault: undefined }) < most;
+    },
+    fault: (fault, transition) => endings.push({ transition, instance: machine.instance, next: undefined, fault }) < most,
+  });
+  return endings;
+}
+
+/** The states and steps of a machine, without symmetry, view and action constraints. */
+export class TlaSystem implements TransitionSystem<State> {
+  readonly transitions: readonly Transition[];
+  readonly invariants: number;
+  readonly reachables = 0;
+  readonly constraints: number;
+  readonly stepInvariants: number;
+  readonly #machine: Machine;
+  readonly #invariants: readonly Predicate[];
+  readonly #stepInvariants: readonly Predicate[];
+  readonly #constraints: readonly Predicate[];
+
+  /** Claims are indices into `Machine.claims`. */
+  constructor(machine: Machine, invariants: readonly number[], stepInvariants: readonly number[]) {
+    this.#machine = machine;
+    this.#invariants = invariants.map((claim) => machine.claim(claim));
+    this.#stepInvariants = stepInvariants.map((claim) => machine.claim(claim));
+    this.#constraints = machine.constraints();
+    this.transitions = machine.transitions;
+    this.invariants = invariants.length;
+    this.stepInvariants = stepInvariants.length;
+    this.constraints = this.#constraints.length;
+  }
+
+  initial(visitor: { state(state: State): boolean; fault(fault: Fault): boolean }): void {
+    const machine = this.#machine;
+    const { now, effects } = machine;
+    const visit = (): boolean => {
+      const values = now.slice();
+      effects.countInitial();
+      const goesOn = effects.aside(() => visitor.state({ values, level: 1 }));
+      now.set(values);
+      return goesOn;
+    };
+    effects.searching(() => machine.initial({ state: visit, fault: (fault) => visitor.fault(fault) }));
+  }
+
+  successors(state: State, visitor: StepVisitor<State>): void {
+    const machine = this.#machine;
+    for (const { next, fault, transition } of machine.effects.searching(() => endingsOf(machine, state))) {
+      if (!(next === undefined ? visitor.fault(fault, transition) : visitor.step(next, transition))) return;
+    }
+  }
+
+  hash({ values }: State): number {
+    return hashValues(values);
+  }
+
+  equals(left: State, right: State): boolean {
+    return haveSameValues(left.values, right.values);
+  }
+
+  invariant(index: number, state: State): Truth {
+    return this.#evaluate(this.#invariants[index], state);
+  }
+
+  reachable(): Truth {
+    return false;
+  }
+
+  constraint(index: number, state: State): Truth {
+    return this.#evaluate(this.#constraints[index], state);
+  }
+
+  stepInvariant(index: number, before: State, after: State): Truth {
+    return this.#evaluate(this.#stepInvariants[index], before, after);
+  }
+
+  mayTerminate(): Truth {
+    return !this.#machine.checksDeadlock;
+  }
+
+  #evaluate(predicate: Predicate | undefined, state: State, after?: State): Truth {
+    load(this.#machine, state, after);
+    return this.#machine.effects.searching(() => resultOrFault(present(predicate)));
+  }
+}
