@@ -238,7 +238,7 @@ export async function checkWith<S>(
   const result = buildResult(engine, searchResult, { ...about, seconds: totalSeconds() });
   const phases = { prepared, searched, claimsDecided, concluded: elapsed() };
   options.onProfile?.(profileOf(engine, search, { engine: used.name, ...phases }));
-  return result;
+  return engine.conclude?.(result) ?? result;
 }
 
 function cutOf(

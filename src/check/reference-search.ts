@@ -21,6 +21,7 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
   /** @param selected indices into `Outline.claims` */
   constructor(engine: Engine<S>, selected: readonly number[], options: BreadthOptions) {
     super(engine.system, options);
+    engine.watch?.(this.counters);
     this.#engine = engine;
     this.#options = options;
     this.#refinements = refinementChecks(engine, selected);

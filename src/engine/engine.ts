@@ -3,8 +3,9 @@ import type { Datum } from "../values/datum.js";
 import type { Permutation } from "../values/permute.js";
 import type { Language } from "./language.js";
 import type { Outline } from "./outline.js";
-import type { Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
+import type { CheckResult, Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
 import type { StepCode } from "./step-code.js";
+import type { SearchCounters } from "./search-counters.js";
 import type { TemporalSemantics } from "./temporal.js";
 import type { Fault, TransitionSystem } from "./transition-system.js";
 
@@ -24,7 +25,8 @@ export interface Engine<S> {
   values(state: S): readonly Datum[];
   /** The inverse of `values`. Throws a `RangeError` if they are not a state of this model. */
   stateOf(values: readonly Datum[]): S;
-  shows(state: S): TraceState["shows"];
+  /** `after`: the next state of a trace. */
+  shows(state: S, after?: S): TraceState["shows"];
   /** Describes a branch, by its index among those of `TransitionSystem.successors`, up to an error if it fails. */
   describeStep(state: S, branch: number): TraceStep;
   /** Describes all branches of `TransitionSystem.successors`, in the same order. */
@@ -52,6 +54,10 @@ export interface Engine<S> {
   readonly counters: Counters;
   /** Returns what identifies the spec in a checkpoint. Default: all texts of the source, and the constants. */
   identity?(): readonly unknown[];
+  /** Receives the counters of a search of `system` before it starts, if the spec can read them or end the search. */
+  watch?(counters: SearchCounters): void;
+  /** Completes the result of a check with what only the language evaluates. */
+  conclude?(result: CheckResult): CheckResult;
 }
 
 /** A branch out of a state. It ends either in a successor or in an error. */

@@ -1,5 +1,7 @@
-import { type Diagnostic, error } from "../../diagnostic.js";
-import type { Span } from "../../source.js";
+import { type Diagnostic, error, type Note } from "../../diagnostic.js";
+import type { Fault } from "../../engine/transition-system.js";
+import { isInside, type Span } from "../../source.js";
+import { notationOf } from "../../values/notation.js";
 import type { Named } from "../core.js";
 
 const LEVELS = ["a constant", "a state predicate", "an action", "a temporal formula"];
@@ -8,12 +10,12 @@ const FORM = "a specification has the form `Init /\\ [][Next]_vars /\\ Fairness`
 
 export function wrongLevel({ name, expr, span }: Named, section: string, found: number, most: number): Diagnostic {
   const temporal = section === "INIT" || section === "NEXT" ? "SPECIFICATION" : "PROPERTY";
-  const hint =
-    found === LEVELS.length - 1
-      ? `name it after \`${temporal}\``
-      : section === "CONSTRAINT"
-        ? "name it after `ACTION_CONSTRAINT`"
-        : `remove its primes${section === "INVARIANT" ? `, or check \`[][${name}]_vars\` as a \`PROPERTY\`` : ""}`;
+  const ofActions: Record<string, string> = {
+    CONSTRAINT: "name it after `ACTION_CONSTRAINT`",
+    INVARIANT: `remove its primes, or check \`[][${name}]_vars\` as a \`PROPERTY\``,
+    INIT: "remove its primes",
+  };
+  const hint = found === LEVELS.length - 1 ? `name it after \`${temporal}\`` : ofActions[section];
   return error("E1001", expr.span, `\`${section}\` needs ${LEVELS[most]}, but \`${name}\` is ${LEVELS[found]}`, {
     hint,
     notes: [{ message: `\`${name}\` is defined here`, span }],
@@ -46,4 +48,29 @@ export function invariantInSpecification(span: Span): Diagnostic {
 /** `what` is in backquotes. */
 export function unsupported(span: Span, what: string, hint?: string): Diagnostic {
   return error("E1003", span, `${what} is not supported`, { hint });
+}
+
+export function queryOfSteps(span: Span, level: number): Diagnostic {
+  return error("E1001", span, `an expression about one state is needed here, but this is ${LEVELS[level]}`);
+}
+
+/** `fault` has the false part and its values. */
+export function falseAssumption({ name, expr, span }: Named, fault: Fault): Diagnostic {
+  const isNamed = !isInside(span, expr.span);
+  const whole = isInside(fault.span, expr.span) ? [] : [{ message: "the assumption is here", span: expr.span }];
+  return error("E1004", fault.span, isNamed ? `the assumption \`${name}\` is false` : "an assumption is false", {
+    notes: [...valueNotes(fault), ...whole],
+  });
+}
+
+export function errorInAssumption(fault: Fault): Diagnostic {
+  const message = `an assumption cannot be evaluated: ${fault.message}`;
+  return error("E1005", fault.span, message, { notes: valueNotes(fault) });
+}
+
+const MAX_VALUE_LENGTH = 200;
+
+function valueNotes({ parts }: Fault): readonly Note[] {
+  const notation = notationOf("tla");
+  return parts.map(({ text, value }) => ({ message: `\`${text}\` is ${notation.text(value, MAX_VALUE_LENGTH)}` }));
 }

@@ -17,6 +17,8 @@ export interface MachineOptions {
   readonly checksDeadlock?: boolean | undefined;
   /** Seed of `RandomElement` and its relatives. Default 0. */
   readonly seed?: number | undefined;
+  /** The value of `TLCGet("config").mode`. Default `bfs`. */
+  readonly mode?: "bfs" | "simulate" | undefined;
 }
 
 /** Receives branches in their fixed order. Either function returns false to stop. */
@@ -53,6 +55,7 @@ export class Machine {
   instance = 0;
 
   #visitor: BranchVisitor | undefined;
+  #initialVisitor: BranchVisitor | undefined;
   #transition = -1;
   #initial: (() => boolean) | undefined;
   #actions: readonly (() => boolean)[] | undefined;
@@ -81,8 +84,9 @@ export class Machine {
   /** Enumerates the initial states, with repetitions. Returns false if the visitor stopped. */
   initial(visitor: BranchVisitor): boolean {
     if (this.behaviour === undefined) return true;
-    this.#initial ??= this.evaluator.initial(this.behaviour.initial, this.#emit);
-    this.#visitor = visitor;
+    const emit = (): boolean => (this.#initialVisitor as BranchVisitor).state(-1);
+    this.#initial ??= this.evaluator.initial(this.behaviour.initial, emit);
+    this.#initialVisitor = visitor;
     this.effects.beginInitial();
     return this.#run(this.#initial, -1, visitor);
   }

@@ -24,7 +24,8 @@ export function modelOf(machine: Machine): TlaModel {
     constants: constantsOf(machine),
     claims: claims.map(({ kind, name, doc, span }): ClaimOutline => {
       const definition = spec.names.get(name);
-      return { kind, name, doc, span, predicate: definition?.kind === "definition" ? definition.body : { span } };
+      const formula = definition?.kind === "definition" ? definition.body.span : span;
+      return { kind, name, doc, span, predicate: kind === "property" ? { span: formula } : undefined };
     }),
     constraints: behaviour === undefined ? [] : spec.constraints,
     sites: [],

@@ -1,0 +1,47 @@
+import { type Diagnostic, isError } from "../diagnostic.js";
+import type { Outline } from "../engine/outline.js";
+import type { Source } from "../source.js";
+import { locateDiagnostic } from "../sources/locate.js";
+import { checkAssumptions } from "./engine/conditions.js";
+import { Machine, type MachineOptions } from "./engine/machine.js";
+import { modelOf } from "./engine/model.js";
+import { Refusal } from "./engine/terms.js";
+import { tla } from "./language.js";
+import { type LoadOptions, loadSpec } from "./modules/index.js";
+import { Heap } from "./values/index.js";
+
+export interface CompileTlaOptions extends Omit<LoadOptions, "text">, MachineOptions {
+  /** Receives each line of `Print` and `PrintT`, from assumptions and from later checks of the model. */
+  readonly onPrint?: ((text: string) => void) | undefined;
+}
+
+export interface TlaCompilation {
+  /** Present exactly if no diagnostic is an error. */
+  readonly model: Outline | undefined;
+  /** Always empty: a configuration is one model. */
+  readonly models: readonly string[];
+  /** The errors or, if there are none, the warnings. */
+  readonly diagnostics: readonly Diagnostic[];
+  /** The file table: the module, its configuration and all other modules. */
+  readonly source: Source;
+}
+
+/** Compiles a TLA+ module with its configuration to a model, and checks its assumptions. */
+export function compileTla(text: string, options: CompileTlaOptions): TlaCompilation {
+  const { spec, diagnostics, source } = loadSpec({ ...options, text });
+  const refuse = (found: readonly Diagnostic[]): TlaCompilation => {
+    return { model: undefined, models: [], diagnostics: found.map((each) => locateDiagnostic(each, source)), source };
+  };
+  if (spec === undefined) return refuse(diagnostics.filter(isError));
+  try {
+    const { countsWitnesses, checksDeadlock, seed, mode } = options;
+    const machine = new Machine(spec, Heap.create(spec.order), { countsWitnesses, checksDeadlock, seed, mode });
+    machine.effects.onPrint = options.onPrint;
+    const wrong = checkAssumptions(machine);
+    if (wrong !== undefined) return refuse([wrong]);
+    return { ...refuse(diagnostics), model: { ...modelOf(machine), language: tla } };
+  } catch (error) {
+    if (error instanceof Refusal) return refuse([error.diagnostic]);
+    throw error;
+  }
+}

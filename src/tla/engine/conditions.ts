@@ -1,0 +1,52 @@
+import type { Diagnostic } from "../../diagnostic.js";
+import type { CheckResult, Explanation, FaultResult } from "../../engine/result.js";
+import { type Fault, type Part, resultOrFault } from "../../engine/transition-system.js";
+import type { Named } from "../core.js";
+import { Level } from "../evaluate/index.js";
+import { termAtMost } from "./behaviour.js";
+import * as errors from "./errors.js";
+import { explainConjuncts, falsePartOf } from "./explain/predicate.js";
+import type { Machine } from "./machine.js";
+
+/* Conditions on constants: assumptions before the search, and postconditions after it. */
+
+/** Evaluates the assumptions in order. Returns an error for the first one that is not true. */
+export function checkAssumptions(machine: Machine): Diagnostic | undefined {
+  for (const each of machine.spec.postconditions) termAtMost(machine.evaluator, each, Level.constant, "POSTCONDITION");
+  for (const assumption of machine.spec.assumptions) {
+    const found = refute(machine, assumption);
+    if (found === undefined) continue;
+    return found.isFalse ? errors.falseAssumption(assumption, found.fault) : errors.errorInAssumption(found.fault);
+  }
+  return undefined;
+}
+
+/** Evaluates the postconditions after a complete search. One that is false counts as a failed assertion. */
+export function checkPostconditions(machine: Machine, { counts }: CheckResult): readonly FaultResult[] {
+  const { postconditions } = machine.spec;
+  if (postconditions.length === 0) return [];
+  let initialBranches = 0;
+  machine.initial({ state: () => ++initialBranches > 0, fault: () => true });
+  const { states, initial, steps, depth } = counts;
+  machine.effects.conclude({ states, initial, steps, depth }, initialBranches);
+  return postconditions.flatMap((each): FaultResult[] => {
+    const fault = refute(machine, each)?.fault;
+    const trace = { language: "tla", states: [], variables: [] } as const;
+    return fault === undefined ? [] : [{ fault, during: `postcondition ${each.name}`, step: undefined, trace }];
+  });
+}
+
+/** Returns the error in evaluating a condition, or its false part; undefined if it is true. */
+function refute({ evaluator, effects }: Machine, { name, expr }: Named): { fault: Fault; isFalse: boolean } | undefined {
+  const term = evaluator.term(expr);
+  const truth = effects.live(() => resultOrFault(() => evaluator.truth(term)()));
+  if (truth === true) return undefined;
+  if (truth !== false) return { fault: truth, isFalse: false };
+  const parts = partsOf(explainConjuncts(evaluator, [{ term, bindings: [] }]));
+  const { span } = falsePartOf(evaluator, term).expr;
+  return { fault: { kind: "assert", message: `\`${name}\` is false`, span, parts }, isFalse: true };
+}
+
+function partsOf({ bindings, parts }: Explanation): readonly Part[] {
+  return [...bindings.map(({ name, value }) => ({ text: name, value })), ...parts];
+}

@@ -1,0 +1,240 @@
+import { SearchCounters } from "../../engine/search-counters.js";
+import type { Span } from "../../source.js";
+import type { Datum } from "../../values/datum.js";
+import type { NativeContext } from "../library/index.js";
+import {
+  brief,
+  fromDatum,
+  fromInteger,
+  fromString,
+  functionFrom,
+  kindOf,
+  show,
+  TRUE,
+  textOf,
+  toInteger,
+  tupleOf,
+  type Value,
+  ValueError,
+} from "../values/index.js";
+import type { Machine } from "./machine.js";
+import type { State } from "./state.js";
+
+/*
+ * Output, registers and random numbers. Only assumptions, the search and postconditions print and write registers.
+ * States are evaluated again to describe them: that prints nothing, and its writes last until the next state.
+ * Random numbers depend on the seed and the state alone, so a state always has the same successors.
+ */
+
+/** Keys of `TLCGet` that TLC has, and that describe its own data structures. */
+const UNSUPPORTED_KEYS = ["spec", "action", "revision"];
+const COUNTS = ["queue", "distinct", "initial", "generated", "diameter", "duration"] as const;
+
+export class Effects {
+  readonly hooks: Omit<NativeContext, "heap"> = {
+    print: (text) => {
+      if (this.#isLive) this.onPrint?.(text);
+    },
+    random: (bound) => this.#random(bound),
+    get: (key) => this.#get(key),
+    set: (key, value) => this.#set(key, value),
+  };
+  readonly onWarning = (span: Span, message: string): void => {
+    if (!this.warnings.has(span.start)) this.warnings.set(span.start, { span, message });
+  };
+  /** The first warning at each offset. */
+  readonly warnings = new Map<number, { readonly span: Span; readonly message: string }>();
+  onPrint: ((text: string) => void) | undefined;
+  /** The state in `Machine.now`; undefined for constants and the initial predicate. */
+  state: State | undefined;
+
+  readonly #machine: Machine;
+  #isLive = false;
+  #counters = new SearchCounters();
+  #initialBranches = 0;
+  #startTime = Date.now();
+  #registers = new Map<Value, Value>();
+  /** The registers before the first search. */
+  #assumed: ReadonlyMap<Value, Value> | undefined;
+  readonly #passing = new Map<Value, Value>();
+  /** The state of the random generator; undefined before the first number of an evaluation. */
+  #stream: number | undefined;
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+  }
+
+  /** Starts a search, which has these counters. */
+  watch(counters: SearchCounters): void {
+    this.#assumed ??= this.#registers;
+    this.#registers = new Map(this.#assumed);
+    this.#counters = counters;
+    this.#initialBranches = 0;
+    this.#startTime = Date.now();
+  }
+
+  countInitial(): void {
+    if (this.#counters.level === 0) this.#initialBranches += 1;
+  }
+
+  /** Sets the counts of a finished search, for postconditions. */
+  conclude(counts: Pick<SearchCounters, "states" | "initial" | "steps" | "depth">, initialBranches: number): void {
+    this.#counters = Object.assign(new SearchCounters(), counts, { expanded: counts.states, end: "exhausted" });
+    this.#initialBranches = initialBranches;
+    this.state = undefined;
+  }
+
+  /** Evaluates with effects. */
+  live<T>(evaluate: () => T): T {
+    return this.#with(true, evaluate);
+  }
+
+  /** Evaluates with effects, unless the search has ended. */
+  searching<T>(evaluate: () => T): T {
+    return this.#with(this.#counters.end === undefined, evaluate);
+  }
+
+  /** Interrupts an evaluation for others, which have no effects unless they request them. */
+  aside<T>(evaluate: () => T): T {
+    const [state, stream] = [this.state, this.#stream];
+    try {
+      return this.#with(false, evaluate);
+    } finally {
+      this.state = state;
+      this.#stream = stream;
+    }
+  }
+
+  beginInitial(): void {
+    this.state = undefined;
+    this.beginState();
+  }
+
+  beginState(): void {
+    this.#stream = undefined;
+    if (this.#passing.size > 0) this.#passing.clear();
+  }
+
+  /** Returns a predicate whose random numbers do not depend on what was evaluated before. */
+  isolate(predicate: () => boolean): () => boolean {
+    return () => {
+      const stream = this.#stream;
+      this.#stream = undefined;
+      try {
+        return predicate();
+      } finally {
+        this.#stream = stream;
+      }
+    };
+  }
+
+  #with<T>(isLive: boolean, evaluate: () => T): T {
+    const outer = this.#isLive;
+    this.#isLive = isLive;
+    try {
+      return evaluate();
+    } finally {
+      this.#isLive = outer;
+    }
+  }
+
+  /** A Weyl sequence with the finaliser of MurmurHash3. It starts from the text of the state, as ids vary. */
+  #random(bound: number): number {
+    if (this.#stream === undefined) {
+      const { heap, options } = this.#machine;
+      const text = Array.from(this.state?.values ?? [], (value) => show(heap, value)).join();
+      this.#stream = options.seed ?? 0;
+      for (let at = 0; at < text.length; at++) this.#stream = Math.imul(this.#stream ^ text.charCodeAt(at), 0x01000193);
+    }
+    this.#stream = (this.#stream + 0x9e3779b9) | 0;
+    let bits = Math.imul(this.#stream ^ (this.#stream >>> 16), 0x85ebca6b);
+    bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
+    return Math.floor((((bits ^ (bits >>> 16)) >>> 0) / 2 ** 32) * bound);
+  }
+
+  #get(key: Value): Value {
+    const { heap } = this.#machine;
+    const name = this.#nameOf("TLCGet", key);
+    if (name !== undefined) return this.#named(name);
+    const value = (this.#isLive ? undefined : this.#passing.get(key)) ?? this.#registers.get(key);
+    if (value !== undefined) return value;
+    const text = brief(heap, key);
+    throw new ValueError("key", `the register ${text} has no value`, `set it first, as in \`ASSUME TLCSet(${text}, 0)\``);
+  }
+
+  #set(key: Value, value: Value): void {
+    const name = this.#nameOf("TLCSet", key);
+    if (name === undefined) (this.#isLive ? this.#registers : this.#passing).set(key, value);
+    else if (name !== "exit") throw new ValueError("key", `\`TLCSet(${JSON.stringify(name)}, …)\` is not supported`);
+    else if (this.#isLive && value === TRUE) this.#counters.end ??= "stopped";
+  }
+
+  /** Returns undefined for the key of a register: a natural number, or a string that starts with `s:`. */
+  #nameOf(operator: string, key: Value): string | undefined {
+    const { heap } = this.#machine;
+    const kind = kindOf(heap, key);
+    if (kind === "string") return textOf(heap, key).startsWith("s:") ? undefined : textOf(heap, key);
+    if (kind === "integer" && toInteger(heap, key) >= 0) return undefined;
+    throw new ValueError("type", `\`${operator}\` needs a natural number or a string, not ${brief(heap, key)}`);
+  }
+
+  #named(name: string): Value {
+    const { heap, options, checksDeadlock } = this.#machine;
+    const record = (fields: Record<string, Datum>): Value => fromDatum(heap, { record: Object.entries(fields) });
+    const counts = this.#counts();
+    const count = COUNTS.find((each) => each === name);
+    if (count !== undefined) return fromInteger(heap, counts[count]);
+    switch (name) {
+      case "level":
+        return fromInteger(heap, this.state?.level ?? 0);
+      case "stats":
+        return record({ ...counts, worker: 0 });
+      case "config": {
+        const seed = { string: String(options.seed ?? 0) };
+        return record({ mode: { string: options.mode ?? "bfs" }, deadlock: checksDeadlock, worker: 1, seed });
+      }
+      case "all":
+      case "all:named":
+        return this.#all(name === "all" ? "integer" : "string");
+      case "trace":
+        return this.#trace();
+      // TLC needs this property to evaluate `\cdot`, so modules assume it.
+      case "-Dtlc2.tool.impl.Tool.cdot":
+        return fromString(heap, "true");
+      default: {
+        const isKnown = UNSUPPORTED_KEYS.includes(name) || name.startsWith("-D");
+        throw new ValueError("key", `\`TLCGet(${JSON.stringify(name)})\` is not ${isKnown ? "supported" : "defined"}`);
+      }
+    }
+  }
+
+  #counts(): Record<(typeof COUNTS)[number], number> {
+    const { states, initial, steps, depth, unexplored } = this.#counters;
+    return {
+      queue: unexplored,
+      distinct: states,
+      initial,
+      generated: this.#initialBranches + steps,
+      diameter: Math.max(1, depth),
+      duration: Math.floor((Date.now() - this.#startTime) / 1000),
+    };
+  }
+
+  /** Returns the function from each register to its values in all workers, of which there is one. */
+  #all(kind: "integer" | "string"): Value {
+    const { heap } = this.#machine;
+    const entries = [...this.#registers].filter(([key]) => kindOf(heap, key) === kind);
+    const keys = entries.map(([key]) => key);
+    const values = entries.map(([, value]) => tupleOf(heap, [value]));
+    return functionFrom(heap, keys, values);
+  }
+
+  /** Returns the path to the state, as a sequence of records. */
+  #trace(): Value {
+    const { heap, spec } = this.#machine;
+    const names = spec.variables.map(({ name }) => fromString(heap, name));
+    const records: Value[] = [];
+    for (let at = this.state; at !== undefined; at = at.before) records.push(functionFrom(heap, names, [...at.values]));
+    return tupleOf(heap, records.reverse());
+  }
+}

@@ -1,0 +1,83 @@
+import type { Engine } from "../../engine/engine.js";
+import type { CheckResult, Explanation } from "../../engine/result.js";
+import type { TemporalSemantics } from "../../engine/temporal.js";
+import type { Datum } from "../../values/datum.js";
+import { present } from "../../values/value.js";
+import { fromDatum, toDatum, ValueError } from "../values/index.js";
+import { checkPostconditions } from "./conditions.js";
+import { explainConjuncts } from "./explain/predicate.js";
+import { StepDescriber } from "./explain/steps.js";
+import { findingsOf } from "./findings.js";
+import type { Machine } from "./machine.js";
+import type { TlaModel } from "./model.js";
+import { type CompiledQuery, compileAlias, compileQuery } from "./query.js";
+import { load, type State } from "./state.js";
+import { TlaSystem } from "./system.js";
+
+/** Makes the reference engine, without symmetry, view and action constraints. */
+export function engineOf(
+  model: TlaModel,
+  claims: readonly number[],
+  temporal: () => TemporalSemantics<State>,
+): Engine<State> {
+  const { machine, spec } = model;
+  const ofKind = (kind: string) => claims.filter((claim) => present(machine.claims[claim]).kind === kind);
+  const [invariants, stepInvariants] = [ofKind("invariant"), ofKind("step invariant")];
+  const steps = new StepDescriber(machine);
+  const queries = new Map<string, CompiledQuery>();
+  return {
+    model,
+    system: new TlaSystem(machine, invariants, stepInvariants),
+    invariants,
+    reachables: [],
+    stepInvariants,
+    constants: model.constants.map(({ value }) => value),
+    variables: spec.variables.map(({ name }) => ({ name, role: "variable", process: undefined })),
+    values: ({ values }) => Array.from(values, (value) => toDatum(machine.heap, value)),
+    stateOf: (values) => stateOf(machine, values),
+    shows: compileAlias(machine),
+    describeStep: (state, branch) => steps.step(state, branch),
+    branches: (state) => steps.branches(state),
+    query: (text, kind) => {
+      const query = queries.get(`${kind} ${text}`) ?? compileQuery(machine, text, kind);
+      queries.set(`${kind} ${text}`, query);
+      return query;
+    },
+    explain: (claim, state) => explainClaim(machine, claim, state, undefined),
+    blocked: (state) => steps.blocked(state),
+    whyNoInitialState: () => steps.blockedAtStart(),
+    temporal,
+    symmetry: () => undefined,
+    counters: { tried: machine.transitions.map(() => 1), evaluated: [], witnessed: [] },
+    watch: (counters) => machine.effects.watch(counters),
+    conclude: (result) => conclude(machine, result),
+  };
+}
+
+/** Explains a claim that is no `liveness`, in a state or on a step. */
+export function explainClaim(machine: Machine, claim: number, state: State, after: State | undefined): Explanation {
+  load(machine, state, after);
+  return explainConjuncts(machine.evaluator, present(machine.claims[claim]).conjuncts);
+}
+
+function stateOf({ spec, heap }: Machine, data: readonly Datum[]): State {
+  const { length } = spec.variables;
+  if (data.length !== length) throw new RangeError(`a state of ${spec.name} has ${length} values, not ${data.length}`);
+  try {
+    return { values: Int32Array.from(data, (datum) => fromDatum(heap, datum)), level: 1 };
+  } catch (error) {
+    throw error instanceof ValueError || error instanceof TypeError ? new RangeError(error.message) : error;
+  }
+}
+
+function conclude(machine: Machine, result: CheckResult): CheckResult {
+  const faults = result.exact && result.status !== "fails" ? checkPostconditions(machine, result) : [];
+  const hasNoStates = machine.behaviour !== undefined && result.counts.states === 0 && result.status === "holds";
+  return {
+    ...result,
+    status: faults.length > 0 ? "fails" : hasNoStates ? "incomplete" : result.status,
+    faults: [...result.faults, ...faults],
+    findings: findingsOf(machine, result.findings),
+    noStart: machine.behaviour && result.noStart,
+  };
+}

@@ -1,0 +1,44 @@
+import type { Finding } from "../../engine/result.js";
+import type { Expr } from "../core.js";
+import { nativeOf } from "../library/index.js";
+import type { Machine } from "./machine.js";
+import { reachedFrom } from "./reach.js";
+
+/** Adapts the findings of a check to TLA+, and adds the warnings of the evaluator. */
+export function findingsOf(machine: Machine, found: readonly Finding[]): readonly Finding[] {
+  const adapted = found.flatMap((finding): Finding[] => {
+    if (finding.kind === "step changes nothing" && isMeantToStutter(machine, finding.name)) return [];
+    if (finding.kind !== "step never taken" && finding.kind !== "step changes nothing") return [finding];
+    const isPart = machine.instances.some(({ name, path }) => name !== finding.name && path.includes(finding.name));
+    return [isPart ? { ...finding, name: `an unnamed disjunct of ${finding.name}` } : finding];
+  });
+  const warnings = [...machine.effects.warnings.values()].sort((one, other) => one.span.start - other.span.start);
+  return [...adapted, ...warnings.map(({ span, message }): Finding => ({ kind: "update outside domain", message, span }))];
+}
+
+/** True for an action without a prime, like that by which a terminated algorithm avoids a deadlock. */
+function isMeantToStutter({ instances }: Machine, action: string): boolean {
+  const roots = instances.filter(({ name }) => name === action).map(({ term }) => term.expr);
+  return ![...reachedFrom(roots)].some((expr) => expr.kind === "unary" && expr.operator === "prime");
+}
+
+/**
+ * Returns an operator with an effect that a search evaluates; undefined if there is none. Threads have neither the
+ * registers nor the level of a state, and a batch may be evaluated twice. So only the reference search runs it.
+ */
+export function effectInSearch({ evaluator, behaviour, claims, spec }: Machine): Expr | undefined {
+  if (behaviour === undefined) return undefined;
+  const named = [...spec.constraints, ...spec.actionConstraints, ...(spec.view ? [spec.view] : [])];
+  const conjuncts = [...behaviour.temporal, ...claims.flatMap((claim) => claim.conjuncts)];
+  const terms = [
+    ...behaviour.initial,
+    behaviour.next.term,
+    ...conjuncts.map(({ term }) => term),
+    ...named.map(({ expr }) => evaluator.term(expr)),
+  ].filter((term) => evaluator.hasEffect(term));
+  const hasEffect = (expr: Expr): boolean => {
+    const body = expr.kind === "call" && expr.target.kind === "definition" ? expr.target.body : undefined;
+    return body?.kind === "native" && nativeOf(body.module, body.name)?.hasEffect === true;
+  };
+  return [...reachedFrom(terms.map(({ expr }) => expr))].find(hasEffect) ?? terms[0]?.expr;
+}

@@ -1,0 +1,25 @@
+import { Unsupported } from "../compiler/abi/unsupported.js";
+import type { Language } from "../engine/language.js";
+import { engineOf } from "./engine/engine.js";
+import { effectInSearch } from "./engine/findings.js";
+import type { TlaModel } from "./engine/model.js";
+import type { State } from "./engine/state.js";
+
+export const tla: Language<TlaModel, State> = {
+  name: "tla",
+  engine: (model, claims) =>
+    engineOf(model, claims, () => {
+      throw new RangeError("temporal formulas of TLA+ are not supported");
+    }),
+  compile: (model) => {
+    refuseEffects(model);
+    throw new Unsupported("TLA+", undefined);
+  },
+};
+
+function refuseEffects({ machine }: TlaModel): void {
+  const expr = effectInSearch(machine);
+  if (expr === undefined) return;
+  const name = expr.kind === "call" ? `\`${expr.target.name}\`` : "an operator with an effect";
+  throw new Unsupported(`${name} during the search`, expr.span);
+}
