@@ -4,8 +4,8 @@ import type { Permutation } from "../values/permute.js";
 import type { Language } from "./language.js";
 import type { Outline } from "./outline.js";
 import type { CheckResult, Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
-import type { StepCode } from "./step-code.js";
 import type { SearchCounters } from "./search-counters.js";
+import type { StepCode } from "./step-code.js";
 import type { TemporalSemantics } from "./temporal.js";
 import type { Fault, TransitionSystem } from "./transition-system.js";
 

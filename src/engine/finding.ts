@@ -35,4 +35,6 @@ export type UnplacedFinding =
   | { readonly kind: "equal values add once"; readonly name: string; readonly instead: string }
   /** No model of the spec names the claim; or the chosen model expects counts and names no claim. */
   | { readonly kind: "no model checks" | "model checks no claim"; readonly name: string }
+  /** An `EXCEPT` of TLA+ with a key outside the domain, which changes nothing. */
+  | { readonly kind: "update outside domain"; readonly message: string }
   | { readonly kind: "cut off by a constraint"; readonly name: string; readonly outside: Count };

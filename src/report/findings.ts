@@ -50,6 +50,8 @@ export function formatFinding(finding: Finding): string {
       return `no model checks ${sanitize(finding.name)}: add \`holds ${sanitize(finding.name)}\` to a model`;
     case "model checks no claim":
       return `model ${sanitize(finding.name)} names no claims, so it checks none: add \`holds\` and their names`;
+    case "update outside domain":
+      return sanitize(finding.message);
     case "cut off by a constraint":
       return `constraint ${sanitize(finding.name)} cut off ${formatCutOff(finding.outside)}`;
   }

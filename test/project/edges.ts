@@ -190,11 +190,14 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/values": { folders: ["values", "engine", ...compiled, "compiler/values"] },
   "tla/library": { folders: ["tla/values"] },
   "tla/evaluate": { folders: ["texts", "engine", "tla/core", "tla/values", "tla/library"] },
+  "tla/engine": {
+    folders: ["texts", "values", "engine", "tla/core", "tla/modules", "tla/values", "tla/library", "tla/evaluate"],
+  },
   /** tla/core.ts */
   "tla/core": { folders: ["texts"] },
   /** languages.ts */
   /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
-  tla: { folders: ["engine", "tla/modules"] },
+  tla: { folders: ["texts", "engine", "compiler/abi", "tla/modules", "tla/values", "tla/engine"] },
   languages: { folders: ["engine", "tla"] },
   /** compile.ts */
   compile: { folders: ["texts", "syntax", "model", "interpreter/semantics"] },

@@ -8,15 +8,20 @@ import { notationOf } from "../../values/notation.js";
 
 /** Describes a path for people. Each step is run again to record its events. */
 export function traceOf<S>(engine: Engine<S>, path: readonly PathState<S>[]): Trace {
-  const states = path.map((state, index) => traceStateOf(engine, state, path[index - 1]));
+  const states = path.map((state, index) => traceStateOf(engine, state, path[index - 1], path[index + 1]));
   return { ...languageMember(engine.model), states, variables: engine.variables };
 }
 
-export function traceStateOf<S>(engine: Engine<S>, { state, branch }: PathState<S>, before?: PathState<S>): TraceState {
+export function traceStateOf<S>(
+  engine: Engine<S>,
+  { state, branch }: PathState<S>,
+  before?: PathState<S>,
+  after?: PathState<S>,
+): TraceState {
   return {
     step: before === undefined ? undefined : engine.describeStep(before.state, branch),
     values: engine.values(state),
-    shows: engine.shows(state),
+    shows: engine.shows(state, after?.state),
   };
 }
 

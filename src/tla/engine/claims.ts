@@ -51,7 +51,9 @@ function splitProperty(evaluator: Evaluator, property: Named): readonly TlaClaim
   }
   const found = PARTS.filter((part) => parts[part].length > 0);
   // A property without conjuncts, like `\A i \in {} : F`, is true. It is still reported.
-  return (found.length > 0 ? found : ["always" as const]).map((part) => claimOf(property, "PROPERTY", part, parts[part]));
+  return (found.length > 0 ? found : ["always" as const]).map((part) =>
+    claimOf(property, "PROPERTY", part, parts[part]),
+  );
 }
 
 function claimOf(

@@ -37,7 +37,10 @@ export function checkPostconditions(machine: Machine, { counts }: CheckResult): 
 }
 
 /** Returns the error in evaluating a condition, or its false part; undefined if it is true. */
-function refute({ evaluator, effects }: Machine, { name, expr }: Named): { fault: Fault; isFalse: boolean } | undefined {
+function refute(
+  { evaluator, effects }: Machine,
+  { name, expr }: Named,
+): { fault: Fault; isFalse: boolean } | undefined {
   const term = evaluator.term(expr);
   const truth = effects.live(() => resultOrFault(() => evaluator.truth(term)()));
   if (truth === true) return undefined;

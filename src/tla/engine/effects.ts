@@ -159,7 +159,11 @@ export class Effects {
     const value = (this.#isLive ? undefined : this.#passing.get(key)) ?? this.#registers.get(key);
     if (value !== undefined) return value;
     const text = brief(heap, key);
-    throw new ValueError("key", `the register ${text} has no value`, `set it first, as in \`ASSUME TLCSet(${text}, 0)\``);
+    throw new ValueError(
+      "key",
+      `the register ${text} has no value`,
+      `set it first, as in \`ASSUME TLCSet(${text}, 0)\``,
+    );
   }
 
   #set(key: Value, value: Value): void {

@@ -13,7 +13,10 @@ export function findingsOf(machine: Machine, found: readonly Finding[]): readonl
     return [isPart ? { ...finding, name: `an unnamed disjunct of ${finding.name}` } : finding];
   });
   const warnings = [...machine.effects.warnings.values()].sort((one, other) => one.span.start - other.span.start);
-  return [...adapted, ...warnings.map(({ span, message }): Finding => ({ kind: "update outside domain", message, span }))];
+  return [
+    ...adapted,
+    ...warnings.map(({ span, message }): Finding => ({ kind: "update outside domain", message, span })),
+  ];
 }
 
 /** True for an action without a prime, like that by which a terminated algorithm avoids a deadlock. */

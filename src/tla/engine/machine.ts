@@ -70,7 +70,8 @@ export class Machine {
   ) {
     this.effects = new Effects(this);
     const { hooks, onWarning } = this.effects;
-    this.evaluator = new Evaluator(spec, heap, { hooks, onWarning, countsWitnesses: options.countsWitnesses ?? false });
+    const { countsWitnesses, seed } = options;
+    this.evaluator = new Evaluator(spec, heap, { hooks, onWarning, countsWitnesses, seed });
     this.now = this.evaluator.now;
     this.next = this.evaluator.next;
     this.behaviour = behaviourOf(this.evaluator);

@@ -18,7 +18,9 @@ export type CompiledQuery = Query<State> | { readonly diagnostics: readonly Diag
 export function compileQuery(machine: Machine, text: string, kind: "value" | "condition"): CompiledQuery {
   const { evaluator, spec } = machine;
   const { expr, diagnostics, source } = resolveQuery(spec, text);
-  const refuse = (found: readonly Diagnostic[]) => ({ diagnostics: found.map((each) => locateDiagnostic(each, source)) });
+  const refuse = (found: readonly Diagnostic[]) => ({
+    diagnostics: found.map((each) => locateDiagnostic(each, source)),
+  });
   if (expr === undefined) return refuse(diagnostics);
   const term = evaluator.term(expr);
   const level = evaluator.level(term);

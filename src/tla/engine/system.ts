@@ -25,7 +25,8 @@ export function endingsOf(machine: Machine, state: State, most = Number.POSITIVE
       const next = successorOf(machine, state);
       return endings.push({ transition, instance: machine.instance, next, fault: undefined }) < most;
     },
-    fault: (fault, transition) => endings.push({ transition, instance: machine.instance, next: undefined, fault }) < most,
+    fault: (fault, transition) =>
+      endings.push({ transition, instance: machine.instance, next: undefined, fault }) < most,
   });
   return endings;
 }

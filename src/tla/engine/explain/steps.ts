@@ -121,7 +121,9 @@ export class StepDescriber {
     const { expr } = guard;
     const key = `${name} ${expr.span.start}`;
     const isChoice = expr.kind === "exists" && emptySet !== undefined;
-    const span = isChoice ? { start: expr.span.start, end: expr.binders.at(-1)?.set?.span.end ?? expr.span.end } : expr.span;
+    const span = isChoice
+      ? { start: expr.span.start, end: expr.binders.at(-1)?.set?.span.end ?? expr.span.end }
+      : expr.span;
     const wait = waits.get(key) ?? {
       kind,
       name,

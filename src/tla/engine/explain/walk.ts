@@ -179,7 +179,8 @@ export class Walk {
   #exists(node: Node, { binders }: ExprNode<"exists">, trail: Trail, rest: Rest, depth: number): boolean {
     const cases = node.cases();
     if (cases.length === 0) {
-      const isEmpty = (set: Expr | undefined) => set && forEach(this.#evaluator.heap, node.part(set).value(), () => false);
+      const isEmpty = (set: Expr | undefined) =>
+        set && forEach(this.#evaluator.heap, node.part(set).value(), () => false);
       const set = binders.find((binder) => isEmpty(binder.set))?.set;
       return this.#visitor.blocked?.(trail, node.term, set && partOf(node.term, set)) ?? true;
     }
