@@ -9,7 +9,7 @@ export interface SpecInput {
   readonly text: string;
   /** The teacher's file, if the text is an answer to a lab. */
   readonly lab?: string | undefined;
-  /** Undefined means the first model of the spec. */
+  /** Undefined means the first model of the spec. For a TLA+ module, it is the name of a configuration in `files`. */
   readonly model: string | undefined;
   /** Constants that replace those of the model, as they were typed. */
   readonly constants: Readonly<Record<string, string>>;

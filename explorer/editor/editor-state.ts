@@ -5,16 +5,17 @@ import { lintGutter, lintKeymap } from "@codemirror/lint";
 import { EditorState } from "@codemirror/state";
 import { drawSelection, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import type { Session } from "../page/session.js";
+import { isTla } from "../spec-texts.js";
 import { expectationMarks } from "./expectation-marks.js";
 import { highlighting } from "./highlighting.js";
-import { indentation } from "./indentation.js";
+import { indentation, tlaIndentation } from "./indentation.js";
 import { formatText, languageFeatures } from "./language-features.js";
 import { stepMarkers } from "./step-markers.js";
 import { theme } from "./theme.js";
 import { walkMarkers } from "./walk-markers.js";
 
-/** Returns the state of an editor with this text and an empty undo history. */
-export function createEditorState(doc: string, session: Session): EditorState {
+/** Returns the state of an editor with this text of a file and an empty undo history. */
+export function createEditorState(doc: string, session: Session, file: string): EditorState {
   return EditorState.create({
     doc,
     extensions: [
@@ -25,12 +26,12 @@ export function createEditorState(doc: string, session: Session): EditorState {
       highlightSpecialChars(),
       bracketMatching(),
       closeBrackets(),
-      indentation,
+      isTla({ file }) ? tlaIndentation : [indentation, expectationMarks],
       EditorView.contentAttributes.of({ "aria-label": "Source of the spec", tabindex: "0", spellcheck: "false" }),
       keymap.of([
         { key: "Mod-Enter", run: (view) => checkText(view, session) },
         { key: "Mod-f", run: (view) => run(async () => (await import("./search.js")).openSearch(view)) },
-        { key: "Shift-Alt-f", run: (view) => run(() => formatText(view, session)) },
+        { key: "Shift-Alt-f", run: (view) => run(() => isTla({ file }) || formatText(view, session)) },
         ...closeBracketsKeymap,
         ...completionKeymap,
         ...lintKeymap,
@@ -38,12 +39,11 @@ export function createEditorState(doc: string, session: Session): EditorState {
         ...defaultKeymap,
       ]),
       EditorView.updateListener.of((update) => {
-        if (update.docChanged) session.edit(update.state.doc.toString());
+        if (update.docChanged) session.edit(file, update.state.doc.toString());
       }),
-      languageFeatures(session),
-      highlighting(session),
+      languageFeatures(session, file),
+      highlighting(session, file),
       walkMarkers,
-      expectationMarks,
       stepMarkers(session),
       theme,
     ],

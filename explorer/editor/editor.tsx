@@ -1,8 +1,10 @@
+import type { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { openTab } from "../page/layout.js";
 import { isSourceVisible } from "../page/panels.js";
 import type { Session } from "../page/session.js";
+import { editableFiles, isConfig, textOf } from "../spec-texts.js";
 import { createEditorState } from "./editor-state.js";
 import { markState } from "./walk-markers.js";
 
@@ -10,8 +12,12 @@ import { markState } from "./walk-markers.js";
 export function Editor({ session }: { readonly session: Session }) {
   const host = useRef<HTMLDivElement>(null);
   const [editor, setEditor] = useState<EditorView>();
-  const { text } = session.spec.value;
-  const ofShown = session.shownHint.value?.editorText ?? session.shown.value?.spec.text;
+  const file = session.edits.file.value;
+  const text = textOf(session.spec.value, file);
+  const { spec: shownSpec, view } = session.shown.value ?? {};
+  const ofShown = session.shownHint.value?.editorText ?? (shownSpec && textOf(shownSpec, file));
+  /** The file whose state the editor has, and the states of the others, with their undo histories. */
+  const open = useRef({ file: "", others: new Map<string, EditorState>() }).current;
   const shown = ofShown === text ? session.shown.value : undefined;
   const request = session.line.value;
   const isVisible = isSourceVisible.value;
@@ -19,22 +25,33 @@ export function Editor({ session }: { readonly session: Session }) {
   // The editor starts empty and gets its text in the next frame, which splits a long task in two.
   useEffect(() => {
     const root = host.current?.attachShadow({ mode: "open" });
-    const created = root && new EditorView({ root, parent: root, state: createEditorState("", session) });
+    const created = root && new EditorView({ root, parent: root, state: createEditorState("", session, "") });
     setEditor(created);
     return () => created?.destroy();
   }, [session]);
 
   useEffect(() => {
     // Effects are deferred, so the user may have typed since the render.
-    const latest = session.spec.peek().text;
-    if (editor === undefined || editor.state.doc.eq(editor.state.toText(latest))) return;
-    editor.setState(createEditorState(latest, session));
+    const latest = textOf(session.spec.peek(), file);
+    const isCurrent = (state: EditorState): boolean => state.doc.eq(state.toText(latest));
+    if (editor === undefined || (open.file === file && isCurrent(editor.state))) return;
+    open.others.set(open.file, editor.state);
+    open.file = file;
+    const earlier = open.others.get(file);
+    editor.setState(earlier && isCurrent(earlier) ? earlier : createEditorState(latest, session, file));
     editor.scrollDOM.scrollTop = 0;
-  }, [editor, text]);
+  }, [editor, file, text]);
+
+  // The editor follows a step to its module, unless the user is editing or reads the configuration.
+  useEffect(() => {
+    const target = view?.taken && (view.takenIn ?? session.spec.peek().file);
+    if (target === undefined || editor?.hasFocus || isConfig(file)) return;
+    if (editableFiles(session.spec.peek()).includes(target)) session.edits.showFile(target);
+  }, [view]);
 
   useEffect(() => {
-    if (editor !== undefined && isVisible) markState(editor, shown);
-  }, [editor, shown, isVisible]);
+    if (editor !== undefined && isVisible) markState(editor, shown, file);
+  }, [editor, shown, isVisible, file]);
 
   useEffect(() => {
     if (editor === undefined || request === undefined) return;

@@ -1,6 +1,8 @@
 import { RangeSetBuilder, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 import type { Session } from "../page/session.js";
+import { isConfig, isTla } from "../spec-texts.js";
+import { tlaTokens } from "../tla-tokens.js";
 import type { Token } from "../worker/language-service.js";
 
 /* Colours the semantic tokens of the language service. Until the worker replies, colours move along with the text. */
@@ -28,10 +30,20 @@ function decorations(tokens: readonly Token[], text: Text): DecorationSet {
   return builder.finish();
 }
 
+function tlaColours(text: Text, file: string): DecorationSet {
+  const tokens = tlaTokens(text.toString(), isConfig(file)).filter(
+    ({ start, end, type }) => start < end && type !== "variable",
+  );
+  return Decoration.set(
+    tokens.map(({ start, end, type }) => Decoration.mark({ class: `token-${type}` }).range(start, end)),
+  );
+}
+
 /** Milliseconds without a change after which the tokens are requested. */
 const DELAY_MS = 120;
 
-export function highlighting(session: Session) {
+export function highlighting(session: Session, file: string) {
+  if (isTla({ file })) return EditorView.decorations.compute(["doc"], ({ doc }) => tlaColours(doc, file));
   const plugin = ViewPlugin.define((view) => {
     const refresh = async (): Promise<void> => {
       const text = view.state.doc;

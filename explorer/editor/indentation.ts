@@ -36,3 +36,11 @@ export const indentation = [
   EditorView.lineWrapping,
   hangingIndent,
 ];
+
+/** A new line keeps the indentation of the one above it. A prime has no closing sign. */
+export const tlaIndentation = [
+  indentUnit.of(" ".repeat(UNIT)),
+  EditorState.languageData.of(() => [{ commentTokens: { line: "\\*" }, closeBrackets: { brackets: ["(", "[", "{"] } }]),
+  EditorView.lineWrapping,
+  hangingIndent,
+];

@@ -10,16 +10,19 @@ import { type EditorView, hoverTooltip } from "@codemirror/view";
 import type { CodeAction, CompletionItem, TextEdit } from "everystep";
 import { isSameDatum } from "../../src/report/plain-data.js";
 import type { Session } from "../page/session.js";
+import { isTla, withText } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { markdownNodes } from "./markdown.js";
 import { offsetOf, positionOf } from "./positions.js";
 
-/* Diagnostics with corrections, completion and hovers, from the language service in a worker. */
+/* Diagnostics with corrections, completion and hovers, from the language service in a worker. TLA+ has diagnostics only. */
 
-export function languageFeatures(session: Session) {
-  const specOf = (state: EditorState): SpecInput => ({ ...session.spec.peek(), text: state.doc.toString() });
+export function languageFeatures(session: Session, file: string) {
+  const specOf = (state: EditorState): SpecInput => withText(session.spec.peek(), file, state.doc.toString());
+  const diagnostics = linter((view) => findDiagnostics(view, session, specOf(view.state), file), { delay: 250 });
+  if (isTla({ file })) return diagnostics;
   return [
-    linter((view) => findDiagnostics(view, session, specOf(view.state)), { delay: 250 }),
+    diagnostics,
     autocompletion({
       icons: false,
       override: [(context: CompletionContext) => complete(context, session, specOf(context.state))],
@@ -48,10 +51,18 @@ export async function formatText(view: EditorView, session: Session): Promise<vo
   if (view.state.doc.eq(text)) apply(view, edits);
 }
 
-async function findDiagnostics(view: EditorView, session: Session, spec: SpecInput): Promise<Diagnostic[]> {
-  if (spec.text.trim() === "") return [];
+async function findDiagnostics(
+  view: EditorView,
+  session: Session,
+  spec: SpecInput,
+  file: string,
+): Promise<Diagnostic[]> {
   const text = view.state.doc;
-  const { diagnostics, fixes } = await session.workers.service.call("diagnose", spec);
+  if (text.toString().trim() === "") return [];
+  const { service } = session.workers;
+  const { diagnostics, fixes } = await (isTla(spec)
+    ? service.call("diagnoseTla", { spec, file })
+    : service.call("diagnose", spec));
   if (!view.state.doc.eq(text)) return [];
   return diagnostics.map(({ range, severity, message, code }) => {
     const from = offsetOf(text, range.start);

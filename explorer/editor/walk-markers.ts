@@ -3,6 +3,7 @@ import { Decoration, type DecorationSet, EditorView, GutterMarker, gutter } from
 import { Source, type Span } from "../../src/source.js";
 import { actorClass } from "../page/actors.js";
 import type { Shown } from "../page/session.js";
+import { isTla, textOf } from "../spec-texts.js";
 
 /* Shows a state in the source: each process in the gutter at its label, and the statements of the last step. */
 
@@ -64,15 +65,15 @@ export const walkMarkers = [
 ];
 
 /** Marks a state of the editor's text. Scrolls to the process that moved, unless the user is editing. */
-export function markState(editor: EditorView, shown: Shown | undefined): void {
-  if (shown === undefined) {
+export function markState(editor: EditorView, shown: Shown | undefined, file: string): void {
+  if (shown === undefined || (isTla(shown.spec) && (shown.view.takenIn ?? shown.spec.file) !== file)) {
     editor.dispatch({ effects: setMarks.of(noMarks) });
     return;
   }
   const { doc } = editor.state;
   const { markers, taken, executed, actors, processes } = shown.view;
   // Offsets differ if the file has CRLF line ends, but lines do not.
-  const source = new Source("", shown.spec.text);
+  const source = new Source("", textOf(shown.spec, isTla(shown.spec) ? file : shown.spec.file));
   const lineStart = (offset: number): number => doc.line(Math.min(source.position(offset).line, doc.lines)).from;
   const offsetIn = (offset: number): number =>
     Math.min(doc.length, lineStart(offset) + offset - source.lineStart(source.lineOf(offset)));

@@ -1,3 +1,4 @@
+import { changedFiles } from "../spec-texts.js";
 import { deleteDraft, formatTime, unstored } from "./drafts.js";
 import { isDisconnected } from "./live.js";
 import { download, nameOf } from "./local-files.js";
@@ -23,7 +24,7 @@ export function EditNotices({ session }: { readonly session: Session }) {
           <button type="button" onClick={() => revert(session)}>
             Show the file
           </button>
-          <button type="button" onClick={() => download(session.spec.value)}>
+          <button type="button" onClick={() => download(session.spec.value, session.edits.unsaved.value)}>
             Download my edits
           </button>
         </div>
@@ -55,7 +56,11 @@ export function EditNotices({ session }: { readonly session: Session }) {
         <div class="notice unstored" role="alert">
           <span>The storage of this browser is full or forbidden. Download your edits before you close the page.</span>
           {refused.map(({ spec, origin }) => (
-            <button key={origin.draftId} type="button" onClick={() => download(spec)}>
+            <button
+              key={origin.draftId}
+              type="button"
+              onClick={() => download(spec, changedFiles(spec, origin.original))}
+            >
               Download {nameOf(spec.file)}
             </button>
           ))}
@@ -78,9 +83,9 @@ export function UnsavedEdits({ session }: { readonly session: Session }) {
   return (
     <div class="unsaved">
       <span role="status">
-        <b>Unsaved edits.</b> The page never writes <code>{nameOf(session.spec.value.file)}</code>.
+        <b>Unsaved edits.</b> The page never writes <code>{session.edits.unsaved.value.map(nameOf).join(", ")}</code>.
       </span>
-      <button type="button" onClick={() => download(session.spec.value)}>
+      <button type="button" onClick={() => download(session.spec.value, session.edits.unsaved.value)}>
         Download
       </button>
       {session.edits.origin.value?.original.text !== "" && (

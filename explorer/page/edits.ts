@@ -1,5 +1,6 @@
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import { isSameDatum } from "../../src/report/plain-data.js";
+import { changedFiles, editableFiles, textOf, withText } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { type Draft, deleteDraft, type Origin, readDraft, readDrafts, saveDraft } from "./drafts.js";
 
@@ -9,21 +10,34 @@ export class Edits {
   readonly origin = signal<Origin | undefined>(undefined);
   /** An earlier draft of the same file, which the page offers to restore. */
   readonly offered = signal<Draft | undefined>(undefined);
-  readonly isUnsaved = computed(() => {
+  /** The names of the files with edits. */
+  readonly unsaved = computed(() => {
     const original = this.origin.value?.original;
-    return original !== undefined && !isSameText(original, this.spec.value);
+    return original === undefined ? [] : changedFiles(this.spec.value, original);
+  });
+  readonly isUnsaved = computed(() => this.unsaved.value.length > 0);
+
+  readonly #chosenFile = signal("");
+  /** The name of the file that the editor shows. */
+  readonly file = computed(() => {
+    const spec = this.spec.value;
+    return editableFiles(spec).includes(this.#chosenFile.value) ? this.#chosenFile.value : spec.file;
   });
 
-  /** The text of the draft when this page last wrote or opened it. */
-  #storedText: string | undefined;
+  /** The draft when this page last wrote or opened it. */
+  #stored: SpecInput | undefined;
 
   constructor(private readonly spec: ReadonlySignal<SpecInput>) {}
 
   /** Starts on a text. Its draft, if the origin names one, is expected to have this text. */
-  start(origin: Origin, { text }: SpecInput): void {
+  start(origin: Origin, spec: SpecInput): void {
     this.origin.value = origin;
     this.offered.value = undefined;
-    this.#storedText = text;
+    this.#stored = spec;
+  }
+
+  showFile(name: string): void {
+    this.#chosenFile.value = name;
   }
 
   update(change: Partial<Origin>): void {
@@ -47,16 +61,16 @@ export class Edits {
     const [origin, spec] = [this.origin.peek(), this.spec.peek()];
     if (origin === undefined) return;
     const stored = origin.draftId === undefined ? undefined : readDraft(origin.draftId);
-    const ownId = stored?.spec.text === this.#storedText ? stored?.origin.draftId : undefined;
+    const ownId = stored && this.#stored && isSameText(stored.spec, this.#stored) ? stored.origin.draftId : undefined;
     if (!this.isUnsaved.peek()) {
       if (ownId !== undefined) deleteDraft(ownId);
       if (origin.draftId !== undefined) this.update({ draftId: undefined, hasConflict: false });
       return;
     }
     const draftId = ownId ?? crypto.getRandomValues(new Uint32Array(2)).join("-");
-    const time = stored?.spec.text === spec.text ? stored.time : Date.now();
+    const time = stored && isSameText(stored.spec, spec) ? stored.time : Date.now();
     saveDraft({ spec, origin: { ...origin, draftId }, time });
-    this.#storedText = spec.text;
+    this.#stored = spec;
     if (draftId !== origin.draftId) this.update({ draftId });
   }
 }
@@ -72,17 +86,26 @@ export function mergeFile(
 ): { readonly spec: SpecInput; readonly hasConflict: boolean } {
   const isOtherCommand = original.model !== file.model || !isSameDatum(original.constants, file.constants);
   const { model, constants } = isOtherCommand ? file : page;
-  const isEdited = !isSameText(page, original) && !isSameText(page, file);
-  const text = isEdited ? page.text : file.text;
+  const [differing, saved] = [changedFiles(page, file), changedFiles(original, file)];
+  const edited = changedFiles(page, original).filter((name) => differing.includes(name));
   const lab = page.lab === file.lab ? {} : { lab: file.lab };
   const same = page.sameFiles === file.sameFiles ? {} : { sameFiles: file.sameFiles };
+  const followed: SpecInput = {
+    ...page,
+    ...lab,
+    ...same,
+    file: file.file,
+    text: file.text,
+    model,
+    constants,
+    files: file.files,
+  };
   return {
-    spec: { ...page, ...lab, ...same, file: file.file, text, model, constants, files: file.files },
-    hasConflict: isEdited && (hasConflict || !isSameText(original, file)),
+    spec: edited.reduce((spec, name) => withText(spec, name, textOf(page, name)), followed),
+    hasConflict: edited.some((name) => hasConflict || saved.includes(name)),
   };
 }
 
-/** The editor does not keep CRLF line ends. */
 function isSameText(one: SpecInput, other: SpecInput): boolean {
-  return one.text.replaceAll("\r\n", "\n") === other.text.replaceAll("\r\n", "\n");
+  return changedFiles(one, other).length === 0;
 }

@@ -73,7 +73,8 @@ export function followHost(session: Session): void {
       const [from, to] = [source.position(start), source.position(end)];
       return { line: from.line, column: from.column, endLine: to.line, endColumn: to.column };
     };
-    const { markers, taken, executed } = shown.view;
+    const { markers, executed, takenIn } = shown.view;
+    const taken = takenIn === undefined ? shown.view.taken : undefined;
     const positions = markers.map(({ process, ...range }) => ({ process, ...placed(range) }));
     send("positions", { positions, taken: taken && placed(taken), executed: taken && executed.map(placed) });
   });

@@ -1,3 +1,4 @@
+import { isTla } from "../spec-texts.js";
 import { openDialog } from "./dialog.jsx";
 import { isEmbedded } from "./embedded.js";
 import { HELP } from "./keys.js";
@@ -35,7 +36,7 @@ export function Header({ session }: { readonly session: Session }) {
       )}
       {models.length > 0 && (
         <label>
-          <span class="wide-only">Model </span>
+          <span class="wide-only">{isTla({ file }) ? "Configuration" : "Model"} </span>
           <select
             id="model"
             aria-label="Model"

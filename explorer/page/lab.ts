@@ -1,4 +1,5 @@
 import { isLab } from "../../src/lab/marks.js";
+import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { LabReport } from "../worker/lab.js";
 import type { Workers } from "../worker/workers.js";
@@ -13,13 +14,14 @@ const GRADE_SECONDS = 30;
 const GRACE_SECONDS = 2;
 
 /** Returns the lab that grades a text. Marks that are typed into the editor make the text its own lab. */
-export function labOf({ lab, text }: SpecInput): string | undefined {
+export function labOf({ file, lab, text }: SpecInput): string | undefined {
+  if (isTla({ file })) return undefined;
   return lab ?? (!isEmbedded && isLab(text) ? text : undefined);
 }
 
 /** Replaces the text of a teacher's file with its handout. Any other snapshot stays as it is. */
 export async function withHandout<Opened extends Snapshot>(opened: Opened, { search }: Workers): Promise<Opened> {
-  if (opened.spec.lab !== undefined || !isLab(opened.spec.text)) return opened;
+  if (opened.spec.lab !== undefined || isTla(opened.spec) || !isLab(opened.spec.text)) return opened;
   return { ...opened, spec: await search.call("openLab", opened.spec), walk: undefined };
 }
 

@@ -1,5 +1,6 @@
 import { resolvePath } from "../../src/sources/paths.js";
 import { otherFiles, withShortNames } from "../../src/syntax/spec-graph.js";
+import { isConfig, isTla, textOf } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { readDrafts } from "./drafts.js";
 import { MAX_TEXT } from "./link.js";
@@ -26,6 +27,10 @@ export function newSpec(): SpecInput {
 /** Reads a spec and its other files. The main file is the one that leads to the most others. */
 export async function readFiles(chosen: readonly File[]): Promise<SpecInput | undefined> {
   const texts = await readTexts(chosen);
+  const names = [...texts.keys()];
+  if (names.length > 0 && names.every((file) => isTla({ file })))
+    return (await import("./tla-files.js")).modelOfFiles(texts);
+  for (const file of names) if (isTla({ file })) texts.delete(file);
   const count = ([file, text]: readonly [string, string]): number => neededFiles(file, text, texts).length;
   const [main, ...others] = [...texts].sort((one, other) => count(other) - count(one));
   return main && { file: main[0], text: main[1], model: undefined, constants: {}, files: Object.fromEntries(others) };
@@ -34,17 +39,20 @@ export async function readFiles(chosen: readonly File[]): Promise<SpecInput | un
 /** Reads the specs in and below a folder, by their paths. Each has the files that it needs, and no others. */
 export async function readFolder(chosen: readonly File[]): Promise<ReadonlyMap<string, SpecInput>> {
   const isSpec = ({ webkitRelativePath: path }: File): boolean =>
-    path.endsWith(".steps") && !/\/(\.|node_modules\/)/.test(path);
+    /\.(steps|tla|cfg)$/.test(path) && !/\/(\.|node_modules\/)/.test(path);
   const texts = await readTexts(chosen.filter(isSpec));
-  if (texts.size === 0) throw new Error("This folder has no file that ends in .steps.");
-  const specs = [...texts].map(([path, text]): [string, SpecInput] => {
+  const own = [...texts].filter(([file]) => !isTla({ file }));
+  const modules = own.length === texts.size ? [] : (await import("./tla-files.js")).modelsOfFolder(texts);
+  const specs = own.map(([path, text]): [string, SpecInput] => {
     const others = neededFiles(path, text, texts);
     return [path, { ...withShortNames(path, others), text, model: undefined, constants: {} }];
   });
+  specs.push(...modules);
+  if (specs.length === 0) throw new Error("This folder has no file that ends in .steps or .tla.");
   return new Map(specs.sort(([one], [other]) => one.localeCompare(other)));
 }
 
-async function readTexts(chosen: readonly File[]): Promise<ReadonlyMap<string, string>> {
+async function readTexts(chosen: readonly File[]): Promise<Map<string, string>> {
   const large = chosen.find(({ size }) => size > MAX_TEXT);
   if (large !== undefined) throw new Error(`${large.name} is too large for a spec.`);
   const read = async (file: File) => [file.webkitRelativePath || file.name, await file.text()] as const;
@@ -60,9 +68,13 @@ function neededFiles(name: string, text: string, texts: ReadonlyMap<string, stri
   return otherFiles({ name, text }, { read });
 }
 
-export function download({ file, text }: SpecInput): void {
-  // The file name may come from a link, so its extension is not trusted.
-  downloadFile(`${stemOf(file)}.steps`, text);
+/** Saves files of a spec. Default: the main file. */
+export function download(spec: SpecInput, files: readonly string[] = [spec.file]): void {
+  for (const file of files) {
+    // The file name may come from a link, so its extension is not trusted.
+    const ending = !isTla(spec) ? "steps" : isConfig(file) ? "cfg" : "tla";
+    downloadFile(`${stemOf(file)}.${ending}`, textOf(spec, file));
+  }
 }
 
 /** Milliseconds that a browser has to start a download. */
@@ -83,5 +95,5 @@ export function nameOf(path: string): string {
 
 /** Returns `bakery` for `specs/bakery.steps`. */
 export function stemOf(path: string): string {
-  return nameOf(path).replace(/\.steps$/, "");
+  return nameOf(path).replace(/\.(steps|tla|cfg)$/, "");
 }

@@ -1,5 +1,6 @@
 import { effect } from "@preact/signals";
 import { isSameDatum } from "../../src/report/plain-data.js";
+import { withTextsOf } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { bundledText } from "../worker/spec-files.js";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
@@ -82,7 +83,7 @@ export function revert(session: Session): void {
   const origin = session.edits.origin.peek();
   if (origin === undefined) return;
   save(session);
-  const spec = { ...session.spec.peek(), text: origin.original.text };
+  const spec = withTextsOf(session.spec.peek(), origin.original);
   session.edits.start({ original: origin.original, fileId: origin.fileId }, spec);
   session.open(spec).catch(session.reportError);
   session.edits.offerDraft();

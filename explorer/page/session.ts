@@ -1,7 +1,10 @@
 import { batch, computed, signal } from "@preact/signals";
 import type { CheckResult, Progress, StepperState, StepperStep, Trace } from "everystep";
+import { languageOfFile } from "../../src/languages.js";
 import { isSameDatum } from "../../src/report/plain-data.js";
+import { useLanguage } from "../../src/report/values.js";
 import { stateFingerprint, stepFingerprint } from "../fingerprints.js";
+import { isTla, withText } from "../spec-texts.js";
 import type { SpecInput, Walk } from "../types.js";
 import type { CheckReport, Outcome } from "../worker/check.js";
 import type { Settings } from "../worker/compile.js";
@@ -110,6 +113,7 @@ export class Session {
 
   /** Opens a spec, checks it, and shows its first failure. */
   async open(spec: SpecInput, { walk, result, isUnchecked, verdict }: OpenOptions = {}): Promise<void> {
+    useLanguage(languageOfFile(spec.file));
     batch(() => {
       this.#switchTo(spec);
       if (verdict !== undefined) this.verdict.value = verdict;
@@ -139,9 +143,9 @@ export class Session {
     this.line.value = { line: 0 };
   }
 
-  /** Replaces the text. The result for the old text stays until the next check. */
-  edit(text: string): void {
-    this.spec.value = { ...this.spec.peek(), text };
+  /** Replaces the text of a file. The result for the old text stays until the next check. */
+  edit(file: string, text: string): void {
+    this.spec.value = withText(this.spec.peek(), file, text);
   }
 
   async configure(change: Partial<Pick<SpecInput, "model" | "constants" | "allClaims">>): Promise<void> {
@@ -267,7 +271,7 @@ export class Session {
   /** Stops the check, and the calls about any other spec. */
   #switchTo(spec: SpecInput): void {
     this.cancel();
-    const question = (of: SpecInput | undefined) => [of?.text, of?.model, of?.constants];
+    const question = (of: SpecInput | undefined) => [of?.text, of?.model, of?.constants, of && isTla(of) && of.files];
     if (this.verdict.peek() === "revealed" && !isSameDatum(question(spec), question(this.#checkedSpec)))
       this.verdict.value = "hidden";
     if (spec !== this.#checkedSpec) {

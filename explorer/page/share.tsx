@@ -88,11 +88,11 @@ function Share({ session }: { readonly session: Session }) {
         </p>
       )}
       <div class="row">
-        <button type="button" onClick={() => download(session.spec.value)}>
+        <button type="button" onClick={() => download(session.spec.value, [session.edits.file.value])}>
           Download spec
         </button>
         <p>
-          The text with your edits. The page never writes <code>{nameOf(session.spec.value.file)}</code> itself.
+          The text with your edits. The page never writes <code>{nameOf(session.edits.file.value)}</code> itself.
         </p>
       </div>
     </div>

@@ -92,7 +92,7 @@ function Specs({ session }: { readonly session: Session }) {
         <button type="button" onClick={() => picker.current?.click()}>
           Open file …
         </button>
-        <input ref={picker} type="file" accept=".steps" multiple hidden onChange={openFiles} />
+        <input ref={picker} type="file" accept=".steps,.tla,.cfg" multiple hidden onChange={openFiles} />
         <button type="button" onClick={() => folderPicker.current?.click()}>
           Open folder …
         </button>

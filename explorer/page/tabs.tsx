@@ -1,8 +1,10 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
+import { textOf } from "../spec-texts.js";
 import { Constants } from "./constants.jsx";
 import { UnsavedEdits } from "./edit-notices.jsx";
+import { FileTabs } from "./file-tabs.jsx";
 import { activeTab, isNarrow, isRunVisible, isTabVisible, openRun, openTab, TABS, type Tab } from "./layout.js";
 import { PanelMenu } from "./panel-menu.jsx";
 import type { Session } from "./session.js";
@@ -51,8 +53,9 @@ export function SourcePanel({ session }: TabProps) {
   return (
     <section class={session.verdict.value === "hidden" ? "source concealed" : "source"} aria-label="Spec">
       <Constants session={session} />
+      <FileTabs session={session} />
       <Lazy tab="Spec" session={session}>
-        <pre class="text">{session.spec.value.text}</pre>
+        <pre class="text">{textOf(session.spec.value, session.edits.file.value)}</pre>
       </Lazy>
       <UnsavedEdits session={session} />
     </section>

@@ -27,6 +27,7 @@ export const calls = {
   gradeLab: lazy(async () => (await import("./lab.js")).gradeLab),
   readSettings,
   diagnose,
+  diagnoseTla: lazy(async () => (await import("./tla.js")).diagnoseTla),
   complete,
   hover,
   format,

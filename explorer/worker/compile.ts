@@ -1,12 +1,16 @@
-import { type Compilation, compile, createStepper, type Diagnostic } from "everystep";
+import { compile, createStepper, type Diagnostic, type Compilation as StepsCompilation } from "everystep";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Stepper } from "../../src/explore/stepper.js";
-import { formatDatum } from "../../src/report/values.js";
+import { languageOfFile } from "../../src/languages.js";
+import { formatDatum, useLanguage } from "../../src/report/values.js";
 import type { Source } from "../../src/source.js";
 import { locateDiagnostic } from "../../src/sources/locate.js";
+import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { SpecError } from "./check.js";
 import { readerFor } from "./spec-files.js";
+
+export type Compilation = Omit<StepsCompilation, "model"> & { readonly model: Outline | undefined };
 
 /** Compilations of the latest specs: most calls are about the same one. */
 const cache = new Map<string, { readonly compilation: Compilation; stepper?: Stepper }>();
@@ -14,15 +18,17 @@ const CACHE_SIZE = 4;
 
 async function entryOf(spec: SpecInput): Promise<{ readonly compilation: Compilation; stepper?: Stepper }> {
   const key = JSON.stringify([spec.file, spec.text, spec.model, spec.constants, spec.files, spec.sameFiles]);
-  const found = cache.get(key);
-  if (found !== undefined) return found;
-  const { file: name, model, constants } = spec;
-  const read = await readerFor(spec);
-  const compilation = compile(spec.text, { name, model, constants, read });
-  const entry = { compilation };
+  const entry = cache.get(key) ?? { compilation: await compileAnew(spec) };
+  useLanguage(languageOfFile(spec.file));
   cache.set(key, entry);
   if (cache.size > CACHE_SIZE) for (const oldest of [...cache.keys()].slice(0, 1)) cache.delete(oldest);
   return entry;
+}
+
+async function compileAnew(spec: SpecInput): Promise<Compilation> {
+  if (isTla(spec)) return (await import("./tla.js")).compileModule(spec);
+  const { file: name, model, constants } = spec;
+  return compile(spec.text, { name, model, constants, read: await readerFor(spec) });
 }
 
 export async function compileSpec(spec: SpecInput): Promise<Compilation> {

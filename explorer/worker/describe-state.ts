@@ -20,6 +20,8 @@ export interface View {
   readonly markers: readonly Marker[];
   /** The statements of the step that led here. */
   readonly taken: Range | undefined;
+  /** The other TLA+ module that has that step. `taken` and `executed` then refer to its text. */
+  readonly takenIn: string | undefined;
   /** The label or the head of that step, and those of its statements that ran. */
   readonly executed: readonly Range[];
   /** Every process, in their order in the spec. */
@@ -61,9 +63,12 @@ export async function describeState({ spec, state, before, step }: StateRequest)
   const stepper = await stepperOf(spec);
   const processes = processNames(stepper);
   const positions = processPositions(stepper, state);
+  const { source } = stepper.model;
   const taken = step && statementsOf(stepper, step);
+  const file = source.fileAt(taken?.start ?? 0);
+  const inFile = (range: Range): Range => source.locate(range).span;
   // The statements of an imported macro are in another file.
-  const isInSpec = ({ end }: Range): boolean => end <= spec.text.length;
+  const isInFile = ({ start }: Range): boolean => source.fileAt(start).start === file.start;
   return {
     variables: stepper.variables.map(({ name, role, process }) => ({ name, role, process })),
     steps: stepper.steps(state),
@@ -71,8 +76,9 @@ export async function describeState({ spec, state, before, step }: StateRequest)
     ending: stepper.ending(state),
     claims: stepper.claims(state).map(describeClaim),
     markers: positions.map(({ process, label }) => ({ process, ...label.span })),
-    taken: taken && isInSpec(taken) ? taken : undefined,
-    executed: step && before ? executedText(stepper.model, before, step).filter(isInSpec) : [],
+    taken: taken && inFile(taken),
+    takenIn: file.start === 0 ? undefined : file.source.name,
+    executed: step && before ? executedText(stepper.model, before, step).filter(isInFile).map(inFile) : [],
     processes,
     actors: [...processes, ...new Set(actionsOf(stepper.model).map(({ name }) => name))],
   };

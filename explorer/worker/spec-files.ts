@@ -1,6 +1,7 @@
 import { resolvePath } from "../../src/sources/paths.js";
 import type { Read } from "../../src/sources/read-log.js";
 import { fetchTexts, type Texts } from "../../src/syntax/spec-graph.js";
+import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 
 /* The bundled specs are files of the site, under their paths in the repository. */
@@ -44,5 +45,5 @@ export async function readerFor(spec: SpecInput): Promise<Read> {
 
 /** Returns the texts of the files that a spec or its lab needs, by path. */
 export async function otherTexts({ file, text, lab, files }: SpecInput): Promise<Texts> {
-  return files ?? fetchTexts({ name: file, text: `${text}\n${lab ?? ""}` }, bundledText);
+  return files ?? (isTla({ file }) ? {} : fetchTexts({ name: file, text: `${text}\n${lab ?? ""}` }, bundledText));
 }

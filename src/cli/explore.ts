@@ -2,12 +2,13 @@ import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { realpathSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { languageOfFile } from "../languages.js";
 import { attempt } from "../node/attempt.js";
 import type { SpecOptions } from "../node/compile-file.js";
-import { CallError, errorCode, orCallError, portUnavailable } from "../node/errors.js";
+import { CallError, errorCode, portUnavailable } from "../node/errors.js";
 import { refuseMissingFolder } from "../node/files.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { type ExplorerSpec, FollowedSpec } from "./explorer-spec.js";
+import { type ExplorerSpec, FollowedModule, FollowedSpec } from "./explorer-spec.js";
 import { linkBaseOfEnvironment, ONE_FILE_PAGE } from "./format-html.js";
 import { type PageServer, servePage } from "./page-server.js";
 import { writeError, writeOut } from "./terminal.js";
@@ -35,8 +36,8 @@ const PORTS = { first: 20_000, count: 10_000 };
  */
 export async function runExplore(path: string, command: ExploreCommand): Promise<ExitStatus> {
   if (command.root !== undefined) refuseMissingFolder(command.root);
-  const followed = new FollowedSpec(path, command);
-  const first = followed.readIfChanged();
+  const followed = languageOfFile(path) === "tla" ? new FollowedModule(path, command) : new FollowedSpec(path, command);
+  const first = await followed.readIfChanged();
   const fileId = createHash("sha256")
     .update(attempt(() => realpathSync(path)) ?? path)
     .digest("hex")
@@ -46,10 +47,14 @@ export async function runExplore(path: string, command: ExploreCommand): Promise
   const send = (spec: ExplorerSpec | undefined): void =>
     server.send({ spec, fileId, linkBase, verdict: hideVerdict ? "hidden" : undefined });
   send(first);
-  const timer = setInterval(() => {
-    // An editor may be about to replace the file. If it cannot be read, the page keeps the last text.
-    const next = orCallError(() => followed.readIfChanged());
-    if (next !== undefined && !(next instanceof CallError)) send(next);
+  const timer = setInterval(async () => {
+    try {
+      const next = await followed.readIfChanged();
+      if (next !== undefined) send(next);
+    } catch (error) {
+      // An editor may be about to replace the file. If it cannot be read, the page keeps the last text.
+      if (!(error instanceof CallError)) throw error;
+    }
   }, INTERVAL);
   writeOut(`${server.address}\n`);
   if (command.open) openBrowser(server.address);

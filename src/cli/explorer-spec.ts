@@ -1,10 +1,18 @@
-import { dirname, relative, sep } from "node:path";
+import { readdirSync } from "node:fs";
+import { basename, dirname, relative, sep } from "node:path";
 import type { Outline } from "../engine/outline.js";
 import { attempt } from "../node/attempt.js";
-import { type FileCompilation, filesOf, type SpecOptions } from "../node/compile-file.js";
+import {
+  compileAnyFile,
+  type FileCompilation,
+  filesOf,
+  refuseTlaOptions,
+  type SpecOptions,
+} from "../node/compile-file.js";
 import { createFileReader, readSpec } from "../node/files.js";
 import { type Read, ReadLog, type StoredFile } from "../sources/read-log.js";
 import { type NamedFiles, otherFiles, withShortNames } from "../syntax/spec-graph.js";
+import type { SpecInput } from "../tla/core.js";
 
 /** A spec with the files that it imports or refines, as the explorer takes it. */
 export interface ExplorerSpec extends NamedFiles {
@@ -13,9 +21,17 @@ export interface ExplorerSpec extends NamedFiles {
   readonly constants: Readonly<Record<string, string>>;
 }
 
-/** `compilation` has no errors. */
+/** The compilation of a `.steps` spec has no errors. */
 export function explorerSpec(path: string, compilation: FileCompilation<Outline>, options: SpecOptions): ExplorerSpec {
+  if (compilation.input !== undefined) return moduleSpec(compilation.input);
   return withFiles(path, compilation.source.text, filesOf(compilation).files ?? [], options);
+}
+
+/** The files of a TLA+ model keep no folders. */
+function moduleSpec({ name, text, config, constants = {}, modules }: SpecInput): ExplorerSpec {
+  const others = modules.map((each) => [`${each.module}.tla`, each.text]);
+  const files = Object.fromEntries([[`${basename(config.name, ".cfg")}.cfg`, config.text], ...others]);
+  return { file: basename(name), text, files, model: undefined, constants };
 }
 
 function withFiles(
@@ -45,6 +61,7 @@ export class FollowedSpec {
   #others: ReadonlyMap<string, string | undefined> = new Map();
 
   constructor(path: string, options: SpecOptions) {
+    refuseTlaOptions(options);
     this.#path = path;
     this.#options = options;
     this.#read = createFileReader(path, options.root);
@@ -64,5 +81,37 @@ export class FollowedSpec {
     this.#text = text;
     this.#others = new Map(others.map((other) => [other.path, other.text]));
     return withFiles(this.#path, text, log.stored, this.#options);
+  }
+}
+
+/** The same for a TLA+ model. */
+export class FollowedModule {
+  readonly #texts = new Map<string, string | undefined>();
+  /** The names in the folder of the module, where a missing module may appear. */
+  #names: string | undefined;
+
+  constructor(
+    private readonly path: string,
+    private readonly options: SpecOptions,
+  ) {}
+
+  async readIfChanged(): Promise<ExplorerSpec | undefined> {
+    const names = String(attempt(() => readdirSync(dirname(this.path)).filter((name) => name.endsWith(".tla"))));
+    const isSame = [...this.#texts].every(([path, known]) => attempt(() => readSpec(path)) === known);
+    if (names === this.#names && isSame) return undefined;
+    this.#names = names;
+    for (const path of this.#texts.keys())
+      this.#texts.set(
+        path,
+        attempt(() => readSpec(path)),
+      );
+    const read = (path: string): string => {
+      // A file that cannot be read is followed, too.
+      this.#texts.set(path, undefined);
+      const text = readSpec(path);
+      this.#texts.set(path, text);
+      return text;
+    };
+    return explorerSpec(this.path, await compileAnyFile(this.path, this.options, read), this.options);
   }
 }

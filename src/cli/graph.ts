@@ -9,7 +9,7 @@ import { tooManyNodes } from "../node/errors.js";
 import { countCores } from "../node/free-memory.js";
 import { NodeThreads } from "../node/search-threads.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
-import { loadModel } from "./compile-file.js";
+import { loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { Interrupt } from "./interrupt.js";
 import type { GraphFormat } from "./options.js";
@@ -31,7 +31,7 @@ const MAX_NODES = { drawn: 300, data: 10_000 };
 export async function runGraph(path: string, command: GraphCommand): Promise<ExitStatus> {
   // The main thread has ended the computation, and there is nothing to report.
   if (termination() !== undefined) return status.incomplete;
-  const model = loadModel(path, command);
+  const { model } = await loadFile(path, command);
   if (model === undefined) return status.wrong;
   const { by = [], format } = command;
   if (command.labels === false && format !== "svg")

@@ -255,7 +255,7 @@ function newSpec(): Command {
 }
 
 function step(): Command {
-  return specCommand(
+  return anySpecCommand(
     "step",
     "Walk through a spec by hand: choose among the enabled steps, go back, evaluate expressions.",
   )
@@ -296,7 +296,7 @@ function compare(): Command {
 }
 
 function explore(): Command {
-  const command = specCommand(
+  const command = anySpecCommand(
     "explore",
     "Open a spec in the browser: check it, walk through it, see its diagrams. Saving the file updates the page.",
   );
@@ -306,7 +306,7 @@ function explore(): Command {
 }
 
 function graph(): Command {
-  return specCommand("graph", "Draw the reachable states and the steps between them, or groups of states.")
+  return anySpecCommand("graph", "Draw the reachable states and the steps between them, or groups of states.")
     .option("--by <expression>", "group states by this expression or process; can be repeated", collect)
     .addOption(new Option("-f, --format <format>", "write this format").choices(graphFormats).default("dot"))
     .option("--labels", "write the values into an svg (default: up to 20 states)")

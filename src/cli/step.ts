@@ -1,20 +1,20 @@
 import { createInterface } from "node:readline";
 import { firstRunOf } from "../explore/first-run.js";
 import { replay } from "../explore/replay.js";
+import { createStepper, type Stepper } from "../explore/stepper.js";
 import { describeReplay } from "../explore/two-runs.js";
 import { formatResultLines, formatTwoRuns } from "../explore/two-runs-text.js";
 import { Walk } from "../explore/walk.js";
 import { walkResult } from "../explore/walk-result.js";
 import type { Visit } from "../explore/walk-text.js";
-import { createStepper, type Model, type Stepper } from "../index.js";
-import type { SpecOptions } from "../node/compile-file.js";
+import { filesOf, type SpecOptions } from "../node/compile-file.js";
 import { noTrace, runOfOtherSpec } from "../node/errors.js";
 import { loadRun, saveRun } from "../node/saved-run.js";
 import type { Style } from "../report/style.js";
 import { formatHeadingLines } from "../report/text.js";
-import { loadModel } from "./compile-file.js";
+import { loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { compileSaved, wholeText } from "./saved-model.js";
+import { compileAnySaved, wholeText } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export interface StepCommand extends SpecOptions {
@@ -29,16 +29,14 @@ const PROMPT = "> ";
  * also printed, and a wrong one makes the exit status 2.
  */
 export async function runStep(path: string, command: StepCommand): Promise<ExitStatus> {
-  const model = loadModel(path, command);
+  const compilation = await loadFile(path, command);
+  const { model } = compilation;
   if (model === undefined) return status.wrong;
   const style = styleFor(process.stdout);
   const stepper = createStepper(model);
-  const loaded =
-    command.from === undefined
-      ? undefined
-      : loadWalk(command.from, stepper, style, (saved) => compileSaved(path, saved, command.root).compilation.model);
+  const loaded = command.from === undefined ? undefined : await loadWalk(command.from, stepper, style, command.root);
   const save = (file: string, visits: readonly Visit[]) =>
-    saveRun(file, { result: walkResult(visits, stepper), source: model.source, files: model.tree.files });
+    saveRun(file, { result: walkResult(visits, stepper), source: model.source, ...filesOf(compilation) });
   const walk = new Walk(stepper, { style, start: loaded?.visits, save });
   writeOut(`${formatHeadingLines(stepper.about, style).join("\n")}\n${loaded?.report ?? ""}${walk.show()}`);
   if (process.stdin.isTTY) writeOut(style.faint("\nType the number of a step. `help` lists the other commands.\n"));
@@ -83,17 +81,19 @@ async function runInteractively(walk: Walk): Promise<ExitStatus> {
  *
  * @throws CallError if there is no saved run or no trace in it, or if it has nothing in common with this spec
  */
-function loadWalk(
+async function loadWalk(
   path: string,
   stepper: Stepper,
   style: Style,
-  modelOf: (saved: ReturnType<typeof loadRun>) => Model | undefined,
-): { visits: readonly Visit[]; report: string } {
+  root: string | undefined,
+): Promise<{ visits: readonly Visit[]; report: string }> {
   const saved = loadRun(path);
   const { result, source } = saved;
   const run = firstRunOf(result);
   if (run === undefined) throw noTrace(path);
-  const replayed = replay(stepper, run.trace, { ...run, of: modelOf(saved) });
+  if (result.language !== stepper.about.language) throw runOfOtherSpec(path, stepper.about.file);
+  const { compilation } = await compileAnySaved(stepper.about.file, saved, root);
+  const replayed = replay(stepper, run.trace, { ...run, of: compilation.model });
   if (replayed === undefined) throw runOfOtherSpec(path, stepper.about.file);
   const after = replayed.steps.flatMap((step) => (step.state === undefined ? [] : [{ state: step.state, step }]));
   const visits = [{ state: replayed.start, step: undefined }, ...after];

@@ -3,7 +3,10 @@ import type { Trace, TraceStep } from "../engine/result.js";
 import { labelStep } from "../report/message-label.js";
 import type { Arrow } from "../report/space-time-diagram.js";
 import { formatChoices, formatStep } from "../report/step.js";
+import { inLanguage } from "../report/values.js";
+import { languageOf } from "../steps/language.js";
 import { withWaits } from "./deadlock-waits.js";
+import { engineOf } from "./engine-of.js";
 import { withLabels } from "./participant-labels.js";
 import { drawWithParticipants } from "./participants.js";
 import { findSharedAccesses } from "./shared-accesses.js";
@@ -83,6 +86,10 @@ export interface CausalityOptions {
  * @throws RangeError if the trace does not belong to this model
  */
 export function causality(trace: Trace, model: Outline, options: CausalityOptions = {}): Causality {
+  return inLanguage(languageOf(model).name, () => orderSteps(trace, model, options));
+}
+
+function orderSteps(trace: Trace, model: Outline, options: CausalityOptions): Causality {
   const { participants: columns, steps, inTransit, slots } = drawWithParticipants(trace, model, options.failing);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
@@ -127,5 +134,8 @@ export function causality(trace: Trace, model: Outline, options: CausalityOption
     return { state, column, ...texts, isLoss: actor === undefined, after };
   });
   const own = withWaits(withLabels({ order, columns, events, arrows: messages }, trace), trace, model);
-  return order === "messages" ? own : withVariables(own, findSharedAccesses(trace, model, options.failing));
+  if (order === "messages") return own;
+  if (engineOf(model).code !== undefined) return withVariables(own, findSharedAccesses(trace, model, options.failing));
+  // Without statements, it is not known what a step reads. Each step may depend on the one before it.
+  return { ...own, events: own.events.map((event, at) => ({ ...event, after: at === 0 ? [] : [at - 1] })) };
 }

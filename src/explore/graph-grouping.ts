@@ -5,9 +5,9 @@ import { formatOneLine } from "../report/explain-violation.js";
 import { groupBy, hasForm } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
-import { formatDatum } from "../report/values.js";
+import { formatDatum, inLanguage } from "../report/values.js";
 import { compileGrouping, labelsIn } from "../steps/grouping.js";
-import { isStepsModel } from "../steps/language.js";
+import { isStepsModel, languageOf } from "../steps/language.js";
 import type { Datum } from "../values/datum.js";
 import { engineOf } from "./engine-of.js";
 
@@ -31,7 +31,11 @@ export function groupingOf(
 }
 
 /** Returns the label of the node of a state. Different nodes have different labels. */
-export function nodeLabel({ model, by, queries }: Grouping, state: unknown): readonly string[] {
+export function nodeLabel(grouping: Grouping, state: unknown): readonly string[] {
+  return inLanguage(languageOf(grouping.model).name, () => formatNode(grouping, state));
+}
+
+function formatNode({ model, by, queries }: Grouping, state: unknown): readonly string[] {
   if (by.length === 0) {
     const engine = engineOf(model);
     const values = engine.values(state);

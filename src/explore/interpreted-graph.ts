@@ -1,6 +1,8 @@
 import { inTimeSlices } from "../engine/time-slices.js";
 import { formatChoices, formatStep } from "../report/step.js";
+import { inLanguage } from "../report/values.js";
 import { Traversal } from "../search/traversal.js";
+import { languageOf } from "../steps/language.js";
 import { present } from "../values/value.js";
 import { engineOf } from "./engine-of.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
@@ -43,7 +45,7 @@ export async function buildInterpretedGraph(
   const traversal: Traversal<unknown> = new Traversal(system, {
     discover: (state, id, isInitial) => nodeOf.push(builder.add(state, 1, { isInitial, ...endingOf(state, id) })),
     mayContinue: () => builder.size <= maxNodes && signal?.aborted !== true,
-    expand,
+    expand: (state, id) => inLanguage(languageOf(model).name, () => expand(state, id)),
   });
   system.initial({ state: (state) => traversal.add(state) >= 0, fault: () => true });
   await inTimeSlices(traversal, () => {});

@@ -14,7 +14,7 @@ import { buildInterpretedGraph } from "./interpreted-graph.js";
 import type { StepperState } from "./stepper.js";
 
 /** The reachable states and the steps between them, or a projection of them. */
-export interface StateGraph extends Pick<CheckResult, "spec" | "file" | "model" | "constants"> {
+export interface StateGraph extends Pick<CheckResult, "language" | "spec" | "file" | "model" | "constants"> {
   /** The expressions by which the states are grouped. Empty if each state is a node. */
   readonly by: readonly string[];
   /** In the order in which a breadth-first search finds them. */

@@ -3,7 +3,7 @@ import { forbiddenDeadlock, initialStates } from "../check/point-of-no-return.js
 import type { ClaimKind } from "../claims.js";
 import type { Diagnostic } from "../diagnostic.js";
 import type { Branch, Engine } from "../engine/engine.js";
-import type { Outline } from "../engine/outline.js";
+import { languageMember, type Outline } from "../engine/outline.js";
 import type {
   Avoidable,
   CheckResult,
@@ -22,8 +22,9 @@ import { sanitize } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
 import { describeChanges } from "../report/state-changes.js";
 import { formatChoices, formatMessageLines, formatMessages, formatSentence, formatStep } from "../report/step.js";
-import { formatArguments, formatDatum } from "../report/values.js";
+import { formatArguments, formatDatum, inLanguage } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
+import { languageOf } from "../steps/language.js";
 import type { Datum } from "../values/datum.js";
 import { present } from "../values/value.js";
 import { engineOf, plainState } from "./engine-of.js";
@@ -103,7 +104,7 @@ export type Ending = "done" | "deadlock" | { readonly fault: Fault } | { readonl
 export interface Stepper<M extends Outline = Outline> {
   readonly model: M;
   /** The names of the spec, its file and its model, and the values of its constants. */
-  readonly about: Pick<CheckResult, "spec" | "file" | "model" | "constants">;
+  readonly about: Pick<CheckResult, "language" | "spec" | "file" | "model" | "constants">;
   readonly variables: readonly TraceVariable[];
   /** The initial states in their fixed order, at most `limit` of them. */
   initialStates(limit?: number): readonly StepperState[];
@@ -165,7 +166,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const from = this.#stateOf(state);
     const distinct = new Map<string, StepperStep>();
     for (const branch of this.#engine.branches(from)) {
-      const step = this.#describeStep(state, from, branch);
+      const step = this.#format(() => this.#describeStep(state, from, branch));
       const key = JSON.stringify([step.description, step.changes, step.state?.values]);
       if (!distinct.has(key)) distinct.set(key, step);
     }
@@ -178,7 +179,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     return this.#engine
       .blocked(from)
       .filter((wait) => !enabled.has(actorKey({ ...wait, arguments: wait.ways[0]?.arguments ?? [] })))
-      .map((wait) => ({ ...wait, description: formatBlocked([wait]).join("; ") }));
+      .map((wait) => ({ ...wait, description: this.#format(() => formatBlocked([wait]).join("; ")) }));
   }
 
   ending(state: StepperState): Ending | undefined {
@@ -207,7 +208,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const result = query.valueIn(this.#stateOf(state));
     if ("fault" in result) return { kind: "fault", fault: result.fault };
     const { value } = result;
-    return { kind: "value", value, text: formatDatum(value) };
+    return { kind: "value", value, text: this.#format(() => formatDatum(value)) };
   }
 
   async find(from: StepperState, condition: string, options: FindOptions = {}): Promise<Found> {
@@ -219,7 +220,9 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     let state = from;
     const steps = found.path.slice(1).map(({ branch }) => {
       const before = this.#stateOf(state);
-      const step = this.#describeStep(state, before, present(this.#engine.branches(before)[branch]));
+      const step = this.#format(() =>
+        this.#describeStep(state, before, present(this.#engine.branches(before)[branch])),
+      );
       state = present(step.state);
       return step;
     });
@@ -240,12 +243,20 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
   }
 
   describe(state: StepperState, before = state): ReturnType<Stepper["describe"]> {
-    return formatStateLines(this.trace(state, []), state.values, before.values);
+    return this.#format(() => formatStateLines(this.trace(state, []), state.values, before.values));
   }
 
   trace(start: StepperState, steps: readonly StepperStep[]): Trace {
     const after = steps.flatMap(({ step, state }) => (state === undefined ? [] : [{ step, ...state }]));
-    return { variables: this.variables, states: [{ step: undefined, ...start }, ...after] };
+    return {
+      ...languageMember(this.model),
+      variables: this.variables,
+      states: [{ step: undefined, ...start }, ...after],
+    };
+  }
+
+  #format<Text>(format: () => Text): Text {
+    return inLanguage(languageOf(this.model).name, format);
   }
 
   #toPlain(state: S): StepperState {

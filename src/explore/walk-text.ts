@@ -6,7 +6,7 @@ import { padToWidth, sanitize, widthOf } from "../report/printable-text.js";
 import { formatFixedLines, partsOf } from "../report/state.js";
 import type { Style } from "../report/style.js";
 import { formatShowLines } from "../report/trace.js";
-import type { Span } from "../source.js";
+import { isInside, type Span } from "../source.js";
 import { present } from "../values/value.js";
 import { actionsOf } from "./engine-of.js";
 import type { Ending, Stepper, StepperState, StepperStep } from "./stepper.js";
@@ -158,15 +158,18 @@ export function formatCodeLines(stepper: Stepper, state: StepperState | undefine
   const spans = [...processes, ...actionsOf(stepper.model)]
     .map(({ span }) => span)
     .sort((one, other) => one.start - other.start);
-  return spans.flatMap((span) => ["", ...textOf(span)]);
+  // Several actions of TLA+ can have one definition.
+  const outermost = spans.filter((span, at) => !spans.slice(0, at).some((other) => isInside(span, other)));
+  return outermost.flatMap((span) => ["", ...textOf(span)]);
 
   function textOf({ start, end }: Span): string[] {
     const [first, last] = [source.position(start).line, source.position(Math.max(start, end - 1)).line];
-    const digits = String(source.lineCount).length;
+    const file = source.fileAt(start).source;
+    const digits = String(file.lineCount).length;
     return Array.from({ length: last - first + 1 }, (_, at) => {
       const number = first + at;
       const here = positions.filter(({ label }) => source.lineOf(label.span.start) === number);
-      const text = `${style.faint(String(number).padStart(digits))}  ${sanitize(source.line(number))}`;
+      const text = `${style.faint(String(number).padStart(digits))}  ${sanitize(file.line(number))}`;
       return here.length === 0
         ? text
         : `${text}   ${style.strong(`← ${here.map(({ process }) => process).join(", ")}`)}`;

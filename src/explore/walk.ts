@@ -225,7 +225,8 @@ export class Walk {
   }
 
   async #runUntil(condition: string, signal: Signal | undefined): Promise<string[]> {
-    if (condition === "") throw new CommandError("`until` needs a condition, like `until turn == 1`");
+    const example = this.#stepper.about.language === "tla" ? "turn = 1" : "turn == 1";
+    if (condition === "") throw new CommandError(`\`until\` needs a condition, like \`until ${example}\``);
     const found = await this.#stepper.find(this.#present.state, condition, { signal });
     switch (found.kind) {
       case "invalid":

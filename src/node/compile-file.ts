@@ -71,10 +71,15 @@ export function refuseTla(what: string, path: string, hint?: string): void {
  * @throws CallError if the file cannot be read, or if the folder of `--root` does not exist
  */
 export function compileFile(path: string, options: SpecOptions, readText = readSpec): FileCompilation {
-  if (options.config !== undefined) throw optionOfOtherLanguage("--config", "tla", "`--model NAME` chooses a model");
-  if (options.library?.length) throw optionOfOtherLanguage("--library", "tla");
+  refuseTlaOptions(options);
   if (options.root !== undefined) refuseMissingFolder(options.root);
   return createFileCompiler(path, readText(path), options.root, readText)(options);
+}
+
+/** @throws CallError if an option is only for TLA+ */
+export function refuseTlaOptions({ config, library }: SpecOptions): void {
+  if (config !== undefined) throw optionOfOtherLanguage("--config", "tla", "`--model NAME` chooses a model");
+  if (library?.length) throw optionOfOtherLanguage("--library", "tla");
 }
 
 /** Returns a function that compiles the text of a file with different options. `stored` precede the disk. */

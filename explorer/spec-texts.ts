@@ -1,0 +1,56 @@
+import { languageOfFile } from "../src/languages.js";
+import type { SpecInput } from "./types.js";
+
+/*
+ * The texts of a spec that the user can edit. A `.steps` spec has one. A TLA+ module has its configurations and the
+ * other modules in `files`, by their names without folders, and `model` names the chosen configuration.
+ */
+
+export function isTla({ file }: Pick<SpecInput, "file">): boolean {
+  return languageOfFile(file) === "tla";
+}
+
+export function isConfig(file: string): boolean {
+  return /\.cfg$/i.test(file);
+}
+
+/** Returns the configurations of a module. The default comes first. A module without any has an empty one. */
+export function configsOf({ file, files = {} }: SpecInput): readonly [string, ...string[]] {
+  const own = file.replace(/\.\w+$/, ".cfg");
+  const all = Object.keys(files).filter(isConfig).sort();
+  const first = all.includes(own) ? own : (all[0] ?? own);
+  return [first, ...all.filter((name) => name !== first)];
+}
+
+export function configOf(spec: SpecInput): string {
+  return spec.model ?? configsOf(spec)[0];
+}
+
+/** Returns the names of the files that the editor offers, the main file first. */
+export function editableFiles(spec: SpecInput): readonly string[] {
+  if (!isTla(spec)) return [spec.file];
+  return [...new Set([spec.file, configOf(spec), ...Object.keys(spec.files ?? {}).filter((name) => !isConfig(name))])];
+}
+
+export function textOf({ file, text, files = {} }: SpecInput, name: string): string {
+  return name === file ? text : Object.hasOwn(files, name) ? (files[name] ?? "") : "";
+}
+
+export function withText(spec: SpecInput, name: string, text: string): SpecInput {
+  return name === spec.file ? { ...spec, text } : { ...spec, files: { ...spec.files, [name]: text } };
+}
+
+/** Returns the names of the editable files whose texts differ. The editor does not keep CRLF line ends. */
+export function changedFiles(spec: SpecInput, other: SpecInput): readonly string[] {
+  const differ = (one: string, two: string): boolean => one.replaceAll("\r\n", "\n") !== two.replaceAll("\r\n", "\n");
+  const others = isTla(spec) ? Object.keys({ ...spec.files, ...other.files }) : [];
+  return [
+    ...(differ(spec.text, other.text) ? [spec.file] : []),
+    ...others.filter((name) => name !== spec.file && differ(textOf(spec, name), textOf(other, name))),
+  ];
+}
+
+/** Returns a spec with the editable texts of another one. */
+export function withTextsOf(spec: SpecInput, { text, files }: SpecInput): SpecInput {
+  return { ...spec, text, ...(isTla(spec) && { files }) };
+}
