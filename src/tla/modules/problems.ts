@@ -18,9 +18,12 @@ export const codes = {
   noEffect: "W0303",
 } as const;
 
+const CONFIG_SYNTAX = "E0853";
+
 /** The exit status of TLC for an error of `loadSpec`. */
 export function tlcStatusOf({ code }: Diagnostic): 76 | 150 | 151 | 255 {
   if (code === codes.invariant) return 76;
+  if (code === CONFIG_SYNTAX) return 255;
   return code === codes.noValue || code === codes.config ? 151 : 150;
 }
 
