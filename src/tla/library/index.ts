@@ -1,9 +1,59 @@
+import { Apalache, Variants } from "./apalache.js";
+import { Bags, BagsExt } from "./bags.js";
+import { CSV, GraphViz, IOUtils, Json, SVG } from "./formats.js";
+import { Graphs, Relation, UndirectedGraphs, VectorClocks } from "./graphs.js";
 import type { LibraryModule, Native } from "./native.js";
+import { Bitwise, Combinatorics, DyadicRationals, Integers, Naturals, Reals, RealTime, Statistics } from "./numbers.js";
+import { proofModules } from "./proofs.js";
+import { Sequences } from "./sequences.js";
+import { SequencesExt } from "./sequences-ext.js";
+import { FiniteSets, FiniteSetsExt, Folds, Functions, Quorum } from "./sets.js";
+import { Randomization, ShiViz, TLC, TLCExt, Toolbox } from "./tlc.js";
 
 export type { ArgumentKind, Deferred, Native, NativeContext, Operator } from "./native.js";
 
-const standard = new Map<string, LibraryModule>();
-const modules = new Map<string, LibraryModule>(standard);
+const standard = {
+  Bags,
+  FiniteSets,
+  Integers,
+  Json,
+  Naturals,
+  Randomization,
+  Reals,
+  RealTime,
+  Sequences,
+  TLC,
+  TLCExt,
+  Toolbox,
+};
+
+const community = {
+  Apalache,
+  BagsExt,
+  Bitwise,
+  Combinatorics,
+  CSV,
+  DyadicRationals,
+  FiniteSetsExt,
+  Folds,
+  Functions,
+  Graphs,
+  GraphViz,
+  IOUtils,
+  Quorum,
+  Relation,
+  SequencesExt,
+  ShiViz,
+  Statistics,
+  SVG,
+  UndirectedGraphs,
+  Variants,
+  VectorClocks,
+};
+
+const modules = new Map<string, LibraryModule>(Object.entries({ ...standard, ...community, ...proofModules }));
+
+export const libraryNames: readonly string[] = [...modules.keys()];
 
 /** Returns the TLA+ text of a built-in module. A definition whose body is the word `NATIVE` has a `Native`. */
 export function libraryModule(name: string): string | undefined {
@@ -13,7 +63,7 @@ export function libraryModule(name: string): string | undefined {
 
 /** True for the modules that come with TLC. */
 export function isStandardModule(name: string): boolean {
-  return standard.has(name);
+  return Object.hasOwn(standard, name);
 }
 
 export function nativeOf(module: string, name: string): Native | undefined {

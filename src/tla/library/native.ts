@@ -1,4 +1,4 @@
-import type { Heap, Value } from "../values/index.js";
+import { type Heap, type Value, ValueError } from "../values/index.js";
 
 /** What a native operator may use besides its arguments. */
 export interface NativeContext {
@@ -37,3 +37,36 @@ export interface LibraryModule {
   readonly body: string;
   readonly natives?: Readonly<Record<string, Native>>;
 }
+
+type ArgumentsOf<Kinds extends readonly ArgumentKind[]> = {
+  -readonly [I in keyof Kinds]: Kinds[I] extends "operator" ? Operator : Kinds[I] extends "deferred" ? Deferred : Value;
+};
+
+export function native<const Kinds extends readonly ArgumentKind[]>(
+  kinds: Kinds,
+  run: (context: NativeContext, ...args: ArgumentsOf<Kinds>) => Value,
+): Native {
+  return { arguments: kinds, run: run as unknown as Native["run"] };
+}
+
+export function withEffect(operator: Native): Native {
+  return { ...operator, hasEffect: true };
+}
+
+export function refusal(name: string, reason: string): ValueError {
+  return new ValueError("limit", `\`${name}\` is not supported: ${reason}`);
+}
+
+/** Returns operators that can be named in a spec, and are errors if they are evaluated. */
+export function refused(reason: string, signatures: Record<string, number | ArgumentKind[]>): Record<string, Native> {
+  const entries = Object.entries(signatures).map(([name, signature]) => {
+    const kinds = typeof signature === "number" ? new Array<ArgumentKind>(signature).fill("deferred") : signature;
+    const run = (): never => {
+      throw refusal(name, reason);
+    };
+    return [name, { arguments: kinds, run }];
+  });
+  return Object.fromEntries(entries);
+}
+
+export const NO_FILES = "a spec cannot read or write files";

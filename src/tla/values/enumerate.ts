@@ -213,6 +213,24 @@ function forEachFunction(h: Heap, domain: Value, factors: readonly Value[], visi
   }
 }
 
+/** Draws an element of a finite set without building the set. `random` returns a whole number below its argument. */
+export function randomElement(h: Heap, set: Value, random: (bound: number) => number): Value {
+  if (!isEnumerable(h, set)) throw notEnumerable(h, set);
+  const tag = h.header(set) & TAG;
+  if (tag === INTERVAL) return fromInteger(h, operand(h, set, 0) + random(count(h, set)));
+  if (tag === SUBSETS) {
+    const drawn = elementsOf(h, force(h, operand(h, set, 0))).filter(() => random(2) === 1);
+    return sortedSetOf(h, drawn);
+  }
+  if (tag === FUNCTIONS || tag === PRODUCT) {
+    const values = factorsOf(h, set).map((factor) => randomElement(h, factor, random));
+    return functionOf(h, operand(h, set, 0), values);
+  }
+  const elements = force(h, set);
+  if (elements === h.emptySet) throw new ValueError("empty", "cannot draw an element of the empty set");
+  return elementAt(h, elements, random(sizeOf(h, elements)));
+}
+
 /** Returns the number of elements of a finite set. It may exceed the 32-bit integers. */
 export function cardinality(h: Heap, set: Value): number {
   const header = h.header(set);

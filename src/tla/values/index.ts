@@ -1,5 +1,14 @@
 export { fromDatum, toDatum } from "./datum.js";
-export { cardinality, explicit, force, forEach, forEachCombination, isEnumerable, isInfinite } from "./enumerate.js";
+export {
+  cardinality,
+  explicit,
+  force,
+  forEach,
+  forEachCombination,
+  isEnumerable,
+  isInfinite,
+  randomElement,
+} from "./enumerate.js";
 export {
   apply,
   domainOf,
@@ -16,6 +25,7 @@ export {
 } from "./functions.js";
 export { Heap, type HeapSetup } from "./heap.js";
 export {
+  anything,
   filtered,
   functionSet,
   integers,

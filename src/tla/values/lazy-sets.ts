@@ -2,6 +2,7 @@ import { force, isEnumerable, requireSet } from "./enumerate.js";
 import { tupleDomain, tupleOf } from "./functions.js";
 import type { Heap } from "./heap.js";
 import {
+  ANYTHING,
   BODY,
   FILTERED,
   FUNCTIONS,
@@ -97,6 +98,10 @@ export function integers(h: Heap): Value {
 
 export function strings(h: Heap): Value {
   return lazyNode(h, STRINGS, false);
+}
+
+export function anything(h: Heap): Value {
+  return lazyNode(h, ANYTHING, false);
 }
 
 /** `{x \in base : test(x)}`. The result has a meaning in this thread only, and the heap keeps `test`. */

@@ -51,6 +51,8 @@ export const DIFFERENCE = 17;
 export const FILTERED = 18;
 /** A domain and an index into `Heap.mappings`. */
 export const LAZY_FUNCTION = 19;
+/** `Any` of the module TLC, which contains every value. */
+export const ANYTHING = 20;
 
 /** The value is a lazy node or contains one. */
 export const HAS_LAZY = 1 << 5;

@@ -3,6 +3,7 @@ import { domainOf, valueAt } from "./functions.js";
 import type { Heap } from "./heap.js";
 import { interval, lazyNode, operand } from "./lazy-sets.js";
 import {
+  ANYTHING,
   DIFFERENCE,
   FILTERED,
   FUNCTION,
@@ -74,6 +75,8 @@ export function contains(h: Heap, set: Value, item: Value): boolean {
       return contains(h, operand(h, set, 0), item) && !contains(h, operand(h, set, 1), item);
     case FILTERED:
       return contains(h, operand(h, set, 0), item) && h.tests[operand(h, set, 1)]?.(force(h, item)) === true;
+    case ANYTHING:
+      return true;
     default:
       throw expected(h, "a set", set);
   }

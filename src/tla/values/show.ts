@@ -2,6 +2,7 @@ import { domainOf, tupleLength, valueAt } from "./functions.js";
 import type { Heap } from "./heap.js";
 import { operand } from "./lazy-sets.js";
 import {
+  ANYTHING,
   BOOLEAN,
   DIFFERENCE,
   FILTERED,
@@ -103,6 +104,7 @@ class Writer {
     else if (tag === NATURALS) this.text += "Nat";
     else if (tag === INTEGERS) this.text += "Int";
     else if (tag === STRINGS) this.text += "STRING";
+    else if (tag === ANYTHING) this.text += "Any";
     else if (tag === SUBSETS) this.#mix("SUBSET ", first);
     else if (tag === SEQUENCES) this.#mix("Seq(", first, ")");
     else if (tag === FUNCTIONS) this.#mix("[", first, " -> ", second, "]");
