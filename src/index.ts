@@ -72,7 +72,7 @@ export {
 export type { Model } from "./model/ir.js";
 export type { WarningOptions } from "./option-warnings.js";
 export type { ReportFormat } from "./report/format-result.js";
-export { formatDatum as formatValue } from "./report/values.js";
+export { formatValue } from "./report/values.js";
 export type {
   Checkpoint,
   /** An alias of `Checkpoint`. */
@@ -94,5 +94,6 @@ export { type Position, Source, type Span } from "./source.js";
 export { type StateLayout, stateLayout, type VariableLayout } from "./steps/describe-layout.js";
 export { type Formatted, format } from "./syntax/print.js";
 export type { Datum } from "./values/datum.js";
+export type { Outline };
 
 export type Stepper<M extends Outline = Model> = AnyStepper<M>;

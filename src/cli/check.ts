@@ -14,7 +14,7 @@ import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { useLanguage } from "../report/values.js";
 import { formatVerdictLines } from "../report/verdict.js";
-import { printDiagnostics } from "./compile-file.js";
+import { onPrint, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec } from "./explorer-spec.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
@@ -50,7 +50,7 @@ const host: Host = {
 
 /** Runs `everystep check FILE`. Without a file, a checkpoint names it. */
 export async function runCheck(file: string | undefined, command: CheckCommand): Promise<ExitStatus> {
-  const check = await FileCheck.open(file, command, host);
+  const check = await FileCheck.open(file, { ...command, onPrint }, host);
   try {
     return await checkAndReport(check, { ...command, ...check.settings });
   } finally {

@@ -4,6 +4,7 @@ import type { Model } from "../index.js";
 import { languageOfFile } from "../languages.js";
 import { compileAnyFile, compileFile, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
 import { formatDiagnostics, formatDiagnosticsJson } from "../report/diagnostics.js";
+import { sanitize } from "../report/printable-text.js";
 import { useLanguage } from "../report/values.js";
 import { readSpec } from "./read-spec.js";
 import { termination } from "./supervisor-messages.js";
@@ -12,7 +13,7 @@ import { styleFor, writeError, writeOut } from "./terminal.js";
 /** Compiles a file of any language, and prints its diagnostics. The command then prints values in that language. */
 export async function loadFile(path: string, options: SpecOptions, format = "text"): Promise<FileCompilation<Outline>> {
   useLanguage(languageOfFile(path));
-  const compilation = await compileAnyFile(path, options, readSpec);
+  const compilation = await compileAnyFile(path, { ...options, onPrint }, readSpec);
   printDiagnostics(compilation, format);
   return compilation;
 }
@@ -22,6 +23,12 @@ export function loadModel(path: string, options: SpecOptions, format = "text"): 
   const compilation = compileFile(path, options, readSpec);
   printDiagnostics(compilation, format);
   return compilation.model;
+}
+
+/** Shows the output of `Print` on standard error, because standard output may be a document. */
+export function onPrint(text: string): void {
+  // A terminated thread has printed it.
+  if (termination() === undefined) writeError(`${sanitize(text)}\n`);
 }
 
 /** Prints diagnostics, for people on standard error, for programs on standard output. */

@@ -104,6 +104,7 @@ const CHECK_RULES: Readonly<Record<keyof CheckFileOptions, Rule>> = {
   onProgress: FUNCTION,
   onProfile: FUNCTION,
   onNotice: FUNCTION,
+  onPrint: FUNCTION,
 };
 
 function refuseInvalid(path: unknown, options: object, rules: Readonly<Record<string, Rule>>): void {

@@ -28,6 +28,8 @@ export interface SpecOptions {
   /** The configuration of a TLA+ module, and the folders with further modules. */
   readonly config?: string | undefined;
   readonly library?: readonly string[] | undefined;
+  /** Receives each line that `Print` of TLA+ writes. */
+  readonly onPrint?: ((text: string) => void) | undefined;
   /** The selected claims. In TLA+, they may be definitions that the configuration does not list. */
   readonly claims?: readonly string[] | undefined;
 }

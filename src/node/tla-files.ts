@@ -33,18 +33,19 @@ export async function compileTlaFile(
     return found === undefined ? undefined : { name: found, text: readText(found) };
   };
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
-  return compileModules({ name, text, config, constants: options.constants ?? {}, claims }, findModule, folders);
+  const { constants = {}, onPrint } = options;
+  return compileModules({ name, text, config, constants, claims }, findModule, { folders, onPrint });
 }
 
 /** Compiles the texts of a saved run. */
 export function compileTlaInput(input: SpecInput): Promise<FileCompilation<Outline>> {
-  return compileModules(input, (name) => input.modules.find(({ module }) => module === name), []);
+  return compileModules(input, (name) => input.modules.find(({ module }) => module === name));
 }
 
 async function compileModules(
   root: Omit<SpecInput, "modules">,
   find: (module: string) => SpecInput["config"] | undefined,
-  folders: readonly string[],
+  others: Pick<SpecOptions, "onPrint"> & { readonly folders?: readonly string[] } = {},
 ): Promise<FileCompilation<Outline>> {
   const { compileTla } = await loadTla();
   const { name, text, config, constants, claims } = root;
@@ -54,7 +55,7 @@ async function compileModules(
     if (file !== undefined) found.set(module, { module, name: file.name, text: file.text });
     return file;
   };
-  const { model, diagnostics, source } = compileTla(text, { name, config, constants, claims, findModule, folders });
+  const { model, diagnostics, source } = compileTla(text, { name, config, constants, claims, findModule, ...others });
   const input = { name, text, config, constants, claims, modules: [...found.values()] };
   const texts = [input, config, ...input.modules].map((each) => each.text);
   return { model, models: [], diagnostics, source, texts, input };

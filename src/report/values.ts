@@ -39,6 +39,11 @@ export function formatDatum(datum: Datum): string {
   return sanitize(currentNotation().text(datum));
 }
 
+/** Formats a value in the syntax of `.steps`, or of another language. */
+export function formatValue(datum: Datum, options?: { readonly language?: LanguageName | undefined }): string {
+  return inLanguage(options?.language, () => formatDatum(datum));
+}
+
 /** Formats a value in about `maxLength` characters: `{1, 2, … 4,094 more}`. */
 export function formatBrief(datum: Datum, maxLength: number): string {
   return sanitize(currentNotation().text(datum, maxLength));

@@ -10,7 +10,9 @@ import { tla } from "./language.js";
 import { type LoadOptions, loadSpec } from "./modules/index.js";
 import { Heap } from "./values/index.js";
 
-export interface CompileTlaOptions extends Omit<LoadOptions, "text">, MachineOptions {
+export interface CompileTlaOptions extends Omit<LoadOptions, "text" | "findModule">, MachineOptions {
+  /** Returns the file of a module that is not built in. Default: there is none. */
+  readonly findModule?: LoadOptions["findModule"] | undefined;
   /** Receives each line of `Print` and `PrintT`, from assumptions and from later checks of the model. */
   readonly onPrint?: ((text: string) => void) | undefined;
 }
@@ -28,7 +30,8 @@ export interface TlaCompilation {
 
 /** Compiles a TLA+ module with its configuration to a model, and checks its assumptions. */
 export function compileTla(text: string, options: CompileTlaOptions): TlaCompilation {
-  const { spec, diagnostics, source } = loadSpec({ ...options, text });
+  const { findModule = () => undefined } = options;
+  const { spec, diagnostics, source } = loadSpec({ ...options, text, findModule });
   const refuse = (found: readonly Diagnostic[]): TlaCompilation => {
     return { model: undefined, models: [], diagnostics: found.map((each) => locateDiagnostic(each, source)), source };
   };

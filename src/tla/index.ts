@@ -1,1 +1,9 @@
+/**
+ * TLA+ for the functions of `everystep`. Like that entry point, it uses no files.
+ *
+ * @example
+ * const { model } = compileTla(text, { name: "Clock.tla", config: { name: "Clock.cfg", text: config } });
+ * if (model !== undefined) console.log((await check(model)).status);
+ */
+
 export { type CompileTlaOptions, compileTla, type TlaCompilation } from "./compile.js";

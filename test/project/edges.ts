@@ -195,9 +195,9 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   /** tla/core.ts */
   "tla/core": { folders: ["texts"] },
-  /** languages.ts */
   /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
   tla: { folders: ["texts", "engine", "compiler/abi", "tla/modules", "tla/values", "tla/engine"] },
+  /** languages.ts */
   languages: { folders: ["engine", "tla"] },
   /** compile.ts */
   compile: { folders: ["texts", "syntax", "model", "interpreter/semantics"] },

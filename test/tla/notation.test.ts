@@ -49,7 +49,11 @@ it("writes ITF without types, for values of any form", () => {
   const values = [string("idle"), seq(1), record({ "#set": true })];
   const { "#meta": meta, states } = JSON.parse(formatTrace(traceOf("x", values), { format: "itf" }));
   expect(meta.varTypes).toBeUndefined();
-  expect(states.map(({ x }: { x: unknown }) => x)).toEqual(["idle", [{ "#bigint": "1" }], { "#map": [["#set", true]] }]);
+  expect(states.map(({ x }: { x: unknown }) => x)).toEqual([
+    "idle",
+    [{ "#bigint": "1" }],
+    { "#map": [["#set", true]] },
+  ]);
 });
 
 const ping = record({ type: string("ping"), from: 1, to: 2 });
