@@ -2,24 +2,22 @@ import { RangeSetBuilder, StateEffect, StateField, type Text } from "@codemirror
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 import type { Session } from "../page/session.js";
 import { isConfig, isTla } from "../spec-texts.js";
-import { tlaTokens } from "../tla-tokens.js";
-import type { Token } from "../worker/language-service.js";
 
-/* Colours the semantic tokens of the language service. Until the worker replies, colours move along with the text. */
+/* Colours the tokens of the language service, or those of TLA+. Until they arrive, colours move along with the text. */
 
-const setTokens = StateEffect.define<readonly Token[]>();
+const setColours = StateEffect.define<DecorationSet>();
 
 const field = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(colours, transaction) {
-    for (const effect of transaction.effects)
-      if (effect.is(setTokens)) return decorations(effect.value, transaction.state.doc);
+    for (const effect of transaction.effects) if (effect.is(setColours)) return effect.value;
     return colours.map(transaction.changes);
   },
   provide: (self) => EditorView.decorations.from(self),
 });
 
-function decorations(tokens: readonly Token[], text: Text): DecorationSet {
+async function stepsColours(text: Text, { workers, spec }: Session): Promise<DecorationSet> {
+  const tokens = await workers.service.call("tokens", { ...spec.peek(), text: text.toString() });
   const builder = new RangeSetBuilder<Decoration>();
   for (const { line, start, end, type } of tokens) {
     if (line >= text.lines) break;
@@ -30,25 +28,23 @@ function decorations(tokens: readonly Token[], text: Text): DecorationSet {
   return builder.finish();
 }
 
-function tlaColours(text: Text, file: string): DecorationSet {
-  const tokens = tlaTokens(text.toString(), isConfig(file)).filter(
-    ({ start, end, type }) => start < end && type !== "variable",
-  );
-  return Decoration.set(
-    tokens.map(({ start, end, type }) => Decoration.mark({ class: `token-${type}` }).range(start, end)),
-  );
+async function tlaColours(text: Text, file: string): Promise<DecorationSet> {
+  const { tlaTokens } = await import("../tla-tokens.js");
+  const builder = new RangeSetBuilder<Decoration>();
+  for (const { start, end, type } of tlaTokens(text.toString(), isConfig(file)))
+    if (start < end && type !== "variable") builder.add(start, end, Decoration.mark({ class: `token-${type}` }));
+  return builder.finish();
 }
 
 /** Milliseconds without a change after which the tokens are requested. */
 const DELAY_MS = 120;
 
 export function highlighting(session: Session, file: string) {
-  if (isTla({ file })) return EditorView.decorations.compute(["doc"], ({ doc }) => tlaColours(doc, file));
   const plugin = ViewPlugin.define((view) => {
     const refresh = async (): Promise<void> => {
       const text = view.state.doc;
-      const tokens = await session.workers.service.call("tokens", { ...session.spec.peek(), text: text.toString() });
-      if (view.state.doc.eq(text)) view.dispatch({ effects: setTokens.of(tokens) });
+      const colours = await (isTla({ file }) ? tlaColours(text, file) : stepsColours(text, session));
+      if (view.state.doc.eq(text)) view.dispatch({ effects: setColours.of(colours) });
     };
     let timer = setTimeout(refresh);
     return {

@@ -87,10 +87,10 @@ async function measureOpening(browser: Browser, address: string): Promise<void> 
     await page.context().close();
   }
   const total = (all: typeof sizes): string => `${Math.round(all.reduce((sum, [, size]) => sum + size, 0) / 1000)} kB`;
-  // The check does not wait for the editor.
+  // The check does not wait for the editor and its language service.
   print(
     "JavaScript that the first check needs, gzip",
-    total(sizes.filter(([url]) => !url.includes("/editor-"))),
+    total(sizes.filter(([url]) => !/\/(editor|language-service)-/.test(url))),
     "450 kB",
   );
   console.log(`the same with the editor${total(sizes).padStart(32)}`);

@@ -3,7 +3,6 @@ import { checkSpec } from "./check.js";
 import { readSettings } from "./compile.js";
 import { describeState } from "./describe-state.js";
 import { exampleWalk } from "./example-walk.js";
-import { complete, diagnose, format, hover, tokens } from "./language-service.js";
 import { avoidability, evaluate, find, listVariables } from "./queries.js";
 import { sampleStates } from "./sample-states.js";
 import { firstState, listInitialStates, replayLink, replayTrace } from "./walks.js";
@@ -26,12 +25,12 @@ export const calls = {
   openLab: lazy(async () => (await import("./lab.js")).openLab),
   gradeLab: lazy(async () => (await import("./lab.js")).gradeLab),
   readSettings,
-  diagnose,
+  diagnose: lazy(async () => (await import("./language-service.js")).diagnose),
   diagnoseTla: lazy(async () => (await import("./tla.js")).diagnoseTla),
-  complete,
-  hover,
-  format,
-  tokens,
+  complete: lazy(async () => (await import("./language-service.js")).complete),
+  hover: lazy(async () => (await import("./language-service.js")).hover),
+  format: lazy(async () => (await import("./language-service.js")).format),
+  tokens: lazy(async () => (await import("./language-service.js")).tokens),
   firstState,
   exampleWalk,
   listInitialStates,
