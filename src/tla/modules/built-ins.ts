@@ -33,6 +33,19 @@ const BINARY: Readonly<Record<string, BinaryOperator>> = {
   "~>": "leadsTo",
 };
 
+/** For a temporal operator that is not supported, a node with the same parts. Levels and selectors look into it. */
+export const insides = new WeakMap<Expr, Expr>();
+
+export function unsupported(operator: string, inside: Expr): Expr {
+  const expr: Expr = { kind: "unsupported", span: inside.span, what: `\`${operator}\``, isTemporal: true };
+  insides.set(expr, inside);
+  return expr;
+}
+
+function binary(operator: BinaryOperator): BuiltIn["make"] {
+  return (span, [left, right]) => ({ kind: "binary", span, operator, left: left as Expr, right: right as Expr });
+}
+
 export const builtIns: ReadonlyMap<string, BuiltIn> = new Map<string, BuiltIn>([
   ["TRUE", { arity: 0, make: (span) => ({ kind: "boolean", span, value: true }) }],
   ["FALSE", { arity: 0, make: (span) => ({ kind: "boolean", span, value: false }) }],
@@ -41,18 +54,12 @@ export const builtIns: ReadonlyMap<string, BuiltIn> = new Map<string, BuiltIn>([
   ["/\\", { arity: 2, make: (span, items) => ({ kind: "and", span, items }) }],
   ["\\/", { arity: 2, make: (span, items) => ({ kind: "or", span, items }) }],
   ["\\X", { arity: 2, make: (span, items) => ({ kind: "product", span, items }) }],
-  ["-+->", { arity: 2, make: (span) => ({ kind: "unsupported", span, what: "`-+->`", isTemporal: true }) }],
+  ["-+->", { arity: 2, make: (span, operands) => unsupported("-+->", binary("leadsTo")(span, operands)) }],
   ...Object.entries(UNARY).map(([name, operator]): [string, BuiltIn] => [
     name,
     { arity: 1, make: (span, [operand]) => ({ kind: "unary", span, operator, operand: operand as Expr }) },
   ]),
-  ...Object.entries(BINARY).map(([name, operator]): [string, BuiltIn] => [
-    name,
-    {
-      arity: 2,
-      make: (span, [left, right]) => ({ kind: "binary", span, operator, left: left as Expr, right: right as Expr }),
-    },
-  ]),
+  ...Object.entries(BINARY).map(([name, operator]): [string, BuiltIn] => [name, { arity: 2, make: binary(operator) }]),
 ]);
 
 export function isBuiltIn(name: string): boolean {

@@ -19,6 +19,8 @@ export interface Context {
   readonly defining: readonly ast.Definition[];
   /** The names bound since the innermost definition or label. A label must list them. */
   readonly bound: readonly Parameter[];
+  /** The labels since the innermost definition or label. */
+  readonly labels: Set<string>;
   readonly at: Parameter | undefined;
   /** True if the problems are not shown, so that they need no hints. */
   readonly isQuiet?: boolean;
@@ -28,7 +30,7 @@ export interface Context {
 
 export function contextOf(loader: Loader, module: Module, problems: Problems): Context {
   const units = [module.syntax.units];
-  return { loader, module, problems, unknown: new Set(), units, defining: [], bound: [], at: undefined };
+  return { loader, module, problems, unknown: new Set(), units, defining: [], bound: [], labels: new Set(), at: undefined };
 }
 
 /** Stands for an expression with an error. */

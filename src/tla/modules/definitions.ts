@@ -1,3 +1,4 @@
+import type { Span } from "../../source.js";
 import type { Definition, Expr, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { bindAll, type Context, checkFree, definitionOf, invalid, parameterOf, passOn } from "./context.js";
@@ -24,7 +25,7 @@ export class Definitions {
       for (const declaration of unit.declarations) this.#declare(declaration);
       return;
     }
-    const context = { ...this.context, defining: [...this.context.defining, unit], bound: [] };
+    const context = { ...this.context, defining: [...this.context.defining, unit], bound: [], labels: new Set<string>() };
     const declared = unit.kind === "namedInstance" ? undefined : this.#pending.get(unit.name.text);
     const isFree = declared !== undefined || checkFree(context, unit.name);
     if (unit.kind === "namedInstance") {
@@ -62,6 +63,15 @@ export class Definitions {
     if (isLocal && !this.isInLet) module.locals.add(entry.name);
   }
 
+  /** Reports a unit that stands between a `RECURSIVE` declaration and its definition. */
+  checkComplete(span: Span): void {
+    const [waiting] = this.#pending.values();
+    const isLater = (unit: ast.Unit): boolean => unit.kind === "operator" && unit.name.text === waiting?.name;
+    if (waiting === undefined || !this.context.module.syntax.units.some(isLater)) return;
+    const message = `only definitions can stand between \`RECURSIVE ${waiting.name}\` and its definition`;
+    this.context.problems.report(codes.misplaced, span, message, { hint: "move this above `RECURSIVE`" });
+  }
+
   /** Reports what is declared `RECURSIVE` and not defined. */
   finish(): void {
     for (const { name, span } of this.#pending.values()) {
@@ -76,6 +86,7 @@ export class Definitions {
     const definition = this.create(name, invalid(name.span));
     definition.parameters = Array.from({ length: arity }, () => parameterOf({ text: "_", span: name.span }));
     this.#pending.set(name.text, definition);
+    this.context.loader.recursive.add(definition);
     if (this.isInLet) this.context.module.bind(definition);
     else this.context.module.names.set(name.text, definition);
   }

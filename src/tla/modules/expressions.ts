@@ -2,7 +2,7 @@ import { joinCode } from "../../diagnostic.js";
 import type { Span } from "../../source.js";
 import type { Binder, Expr, Field, Name, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
-import { builtIns } from "./built-ins.js";
+import { builtIns, unsupported } from "./built-ins.js";
 import { bindAll, type Context, freshParameters, invalid, parameterOf, passOn } from "./context.js";
 import { resolveLet } from "./definitions.js";
 import { codes, countArguments, quote } from "./problems.js";
@@ -65,7 +65,7 @@ function resolveRare(context: Context, node: ast.Expression): Expr {
       const { binders, body } = resolveBinding(context, node.bounds, node.body);
       if (node.operator === "\\A") return { kind: "forall", span, binders, body };
       if (node.operator === "\\E") return { kind: "exists", span, binders, body };
-      return { kind: "unsupported", span, what: quote(node.operator), isTemporal: true };
+      return unsupported(node.operator, { kind: "exists", span, binders, body });
     }
     case "choose":
     case "filter": {
@@ -151,17 +151,21 @@ function resolveUnder(context: Context, parameters: readonly Parameter[], body: 
 
 function resolveLabel(context: Context, node: ast.ExpressionOf<"label">): Expr {
   const { bound, problems } = context;
-  const written = node.parameters.map(({ text }) => text);
-  const parameters = [...new Set(written)].flatMap((text) => bound.filter(({ name }) => name === text));
+  const { text, span } = node.name;
+  const written = node.parameters.map((each) => each.text);
+  const parameters = [...new Set(written)].flatMap((each) => bound.filter(({ name }) => name === each));
   if (parameters.length !== written.length || parameters.length !== bound.length) {
     const names = bound.map(({ name }) => name);
     const needed = names.length === 0 ? "no parameters" : `the parameters ${joinCode(names)}`;
-    problems.report(codes.misplaced, node.name.span, `the label \`${node.name.text}\` must have ${needed}`, {
+    problems.report(codes.misplaced, span, `the label \`${text}\` must have ${needed}`, {
       hint: "a label lists the names that are bound between it and the definition or label around it",
     });
   }
-  const body = resolve({ ...context, bound: [] }, node.body);
-  labels.set(body, [{ name: node.name.text, parameters }, ...(labels.get(body) ?? [])]);
+  if (context.at !== undefined) problems.report(codes.misplaced, span, "a label cannot stand inside `EXCEPT`");
+  if (context.labels.has(text)) problems.report(codes.twice, span, `there is already a label \`${text}\` here`);
+  context.labels.add(text);
+  const body = resolve({ ...context, bound: [], labels: new Set() }, node.body);
+  labels.set(body, [{ name: text, parameters }, ...(labels.get(body) ?? [])]);
   return body;
 }
 

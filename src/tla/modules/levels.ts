@@ -1,6 +1,6 @@
 import type { Span } from "../../source.js";
 import type { Binder, Definition, Expr, ExprNode, Instance, Name } from "../core.js";
-import { spellingOf } from "./built-ins.js";
+import { insides, spellingOf } from "./built-ins.js";
 import type { Loader } from "./loader.js";
 import { codes, type Problems, quote } from "./problems.js";
 import type { Module } from "./scope.js";
@@ -116,6 +116,10 @@ export class Levels {
     this.#open.add(definition);
     const summary = this.#summarise(definition.body);
     this.#open.delete(definition);
+    for (const each of this.loader.recursive.has(definition) ? definition.parameters : []) {
+      if (((summary.uses.get(each) ?? ANY) & MAX) >= Level.action) continue;
+      this.#report(each.span, `the recursive operator ${quote(definition.name)} primes its parameter ${quote(each.name)}`);
+    }
     this.#summaries.set(definition, summary);
     if (!definition.isInLet) this.#recent.push(definition);
     return summary;
@@ -200,8 +204,11 @@ export class Levels {
         this.#part(expr.subscript, use, Level.state | OPAQUE, `the subscript of ${form}`);
         return expr.kind === "fairness" ? Level.temporal : Level.action;
       }
-      default:
-        return expr.kind === "unsupported" && expr.isTemporal ? Level.temporal : Level.constant;
+      default: {
+        const inside = insides.get(expr);
+        if (inside !== undefined) this.#walk(inside, nest(use, Level.temporal | OPAQUE));
+        return inside === undefined ? Level.constant : Level.temporal;
+      }
     }
   }
 
@@ -290,7 +297,7 @@ export class Levels {
     if (operator === "leadsTo") {
       for (const side of [left, right]) {
         if (this.#walk(side, nest(use, Level.temporal | OPAQUE)) !== Level.action) continue;
-        this.#report(side.span, "`~>` cannot take an action", { hint: "use a condition on one state, without primes" });
+        this.#report(side.span, "`~>` and `-+->` cannot take an action", { hint: "use a condition on one state, without primes" });
       }
       return Level.temporal;
     }
@@ -358,6 +365,9 @@ export class Levels {
       let max: number = isConstant ? Level.temporal : kind === "variable" ? Level.state : Level.constant;
       for (const each of isConstant && level === Level.temporal ? this.#ownDefinitions(module) : []) {
         max = Math.min(max, (this.#summaryOf(each).uses.get(declaration) ?? ANY) & MAX);
+      }
+      if (level === Level.temporal && [...module.assumptions].some((each) => this.#summaryOfExpr(each.expr).uses.has(declaration))) {
+        max = Math.min(max, Level.action);
       }
       const what = `the ${kind} ${quote(name)} of \`${module.name}\``;
       if (level > max) {

@@ -41,6 +41,8 @@ export class Loader {
   readonly modules: Module[] = [];
   readonly instances = new Map<Instance, Module>();
   readonly assumed: { readonly expr: Expr; readonly module: Module }[] = [];
+  /** What is declared `RECURSIVE`. */
+  readonly recursive = new Set<Definition>();
   /** The bodies of named theorems. */
   readonly theorems = new Set<Expr>();
   /** If true, no more files are read. */

@@ -13,6 +13,7 @@ export const codes = {
   noValue: "E0910",
   config: "E0911",
   invariant: "E0912",
+  noNext: "E0913",
   moduleName: "W0301",
   ambiguous: "W0302",
   noEffect: "W0303",
@@ -20,11 +21,22 @@ export const codes = {
 
 const CONFIG_SYNTAX = "E0853";
 
-/** The exit status of TLC for an error of `loadSpec`. */
-export function tlcStatusOf({ code }: Diagnostic): 76 | 150 | 151 | 255 {
-  if (code === codes.invariant) return 76;
-  if (code === CONFIG_SYNTAX) return 255;
-  return code === codes.noValue || code === codes.config ? 151 : 150;
+const MODULE_ERROR = 150;
+
+/** The exit statuses of TLC by code, and in the order in which it looks for these errors. */
+const STATUSES: ReadonlyMap<string, number> = new Map([
+  [CONFIG_SYNTAX, 255],
+  [codes.module, MODULE_ERROR],
+  [codes.noValue, 151],
+  [codes.config, 151],
+  [codes.invariant, 76],
+  [codes.noNext, 75],
+]);
+
+/** Returns the exit status of TLC for the diagnostics of `loadSpec`. It is 0 if they have no error. */
+export function tlcStatusOf(diagnostics: readonly Diagnostic[]): number {
+  const found = new Set(diagnostics.filter(isError).map(({ code }) => STATUSES.get(code) ?? MODULE_ERROR));
+  return [...STATUSES.values()].find((status) => found.has(status)) ?? 0;
 }
 
 const MAX_PROBLEMS = 30;

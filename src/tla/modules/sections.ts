@@ -47,14 +47,10 @@ export function bindSections(
       context.problems.report(code, name.span, message, { hint, notes });
     }
     if (section === "SPECIFICATION" && level === Level.state) {
-      context.problems.report(
-        codes.config,
-        name.span,
-        `the specification ${quote(name.text)} has no next-state action`,
-        {
-          hint: REFUSED[section]?.[Level.action],
-        },
-      );
+      const isVariable = "body" in target && target.body.kind === "call" && target.body.target.kind === "variable";
+      const message = `the specification ${quote(name.text)} ${isVariable ? "is a variable" : "has no next-state action"}`;
+      const code = isVariable || hasClaims(config) ? codes.config : codes.noNext;
+      context.problems.report(code, name.span, message, { hint: REFUSED[section]?.[Level.action] });
     }
     return namedOf(target, name.span);
   };
@@ -84,6 +80,10 @@ export function bindSections(
   }
   checkBehaviour(context, config, sections.invariants.length + sections.properties.length > 0, configSpan);
   return sections;
+}
+
+function hasClaims({ invariants, properties }: ast.Config): boolean {
+  return invariants.length + properties.length > 0;
 }
 
 function namedOf(target: Definition | Declaration, span: Span): Named {
@@ -128,7 +128,7 @@ function hintFor({ module }: Context, text: string): string | undefined {
   return suggestionHint(text, [...names, ...KEYWORDS.split(" ")]);
 }
 
-function checkBehaviour({ module, problems, loader }: Context, config: ast.Config, hasClaims: boolean, start: Span) {
+function checkBehaviour({ module, problems, loader }: Context, config: ast.Config, isClaimed: boolean, start: Span) {
   const { specification, init, next } = config;
   const extra = init ?? next;
   if (specification !== undefined) {
@@ -139,13 +139,14 @@ function checkBehaviour({ module, problems, loader }: Context, config: ast.Confi
   } else if (extra === undefined) {
     const untranslated = loader.untranslatedIn(module);
     if (untranslated !== undefined) problems.add(untranslated);
-    else if (hasClaims || module.declarations.some(({ kind }) => kind === "variable")) {
+    else if (isClaimed || module.declarations.some(({ kind }) => kind === "variable")) {
       const lines = module.names.has("Spec") ? "`SPECIFICATION Spec`" : "`INIT Init` and `NEXT Next`";
       problems.report(codes.config, start, "the configuration names no behaviour to check", { hint: `add ${lines}` });
     }
   } else if (init === undefined || next === undefined) {
     const [has, lacks, name] = init === undefined ? ["NEXT", "INIT", "Init"] : ["INIT", "NEXT", "Next"];
-    problems.report(codes.config, extra.span, `the configuration has \`${has}\`, but no \`${lacks}\``, {
+    const code = init === undefined || isClaimed ? codes.config : codes.noNext;
+    problems.report(code, extra.span, `the configuration has \`${has}\`, but no \`${lacks}\``, {
       hint: `add \`${lacks} ${name}\``,
     });
   }

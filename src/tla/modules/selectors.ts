@@ -1,6 +1,7 @@
 import { cover, type Span } from "../../source.js";
 import type { Binder, Definition, Expr, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
+import { insides } from "./built-ins.js";
 import { type Context, invalid, passOn } from "./context.js";
 import { describeArity, operatorOf, resolveArgument, resolveArguments, skip } from "./expressions.js";
 import { codes } from "./problems.js";
@@ -110,7 +111,7 @@ function refuseSelector({ problems }: Context, { name, span: where }: Definition
 }
 
 function step(place: Place, selector: ast.Selector): Place | undefined {
-  const { expr } = place;
+  const expr = insides.get(place.expr) ?? place.expr;
   const enter = (part: Expr | undefined, names: readonly Parameter[] = []): Place | undefined => {
     const lets = expr.kind === "let" ? [...place.lets, expr.definitions] : place.lets;
     return part && { expr: part, parameters: [...place.parameters, ...names], lets, passed: 0 };
@@ -142,8 +143,9 @@ function step(place: Place, selector: ast.Selector): Place | undefined {
 }
 
 function findLabel(place: Place, name: string): Place | undefined {
-  const { expr, passed } = place;
-  const label = labels.get(expr)?.[passed];
+  const { passed } = place;
+  const expr = insides.get(place.expr) ?? place.expr;
+  const label = labels.get(place.expr)?.[passed];
   if (label !== undefined) {
     if (label.name !== name) return undefined;
     return { ...place, parameters: [...place.parameters, ...label.parameters], passed: passed + 1 };

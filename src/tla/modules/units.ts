@@ -8,12 +8,15 @@ import { copyDefinition, instantiate } from "./instances.js";
 import { codes, Problems, quote } from "./problems.js";
 import { arityOf, type Entry, isDeclaration, Module } from "./scope.js";
 
+const NOT_IN_RECURSION = new Set(["constants", "variables", "module", "assume", "theorem"]);
+
 /** Fills the module of the context from its syntax. */
 export function resolveUnits(context: Context): void {
   const { module, loader } = context;
   for (const name of module.syntax.extends) extend(context, name);
   const definitions = new Definitions(context, false);
   for (const unit of module.syntax.units) {
+    if (NOT_IN_RECURSION.has(unit.kind)) definitions.checkComplete(unit.span);
     switch (unit.kind) {
       case "constants":
         for (const { name, arity } of unit.declarations) declare(context, "constant", name, arity);
@@ -137,7 +140,7 @@ function addInner(context: Context, syntax: ast.Module): void {
 
 function assume(definitions: Definitions, { name, body, isAxiom }: ast.Unit & { kind: "assume" }): void {
   const { context } = definitions;
-  const expr = resolve(context, body);
+  const expr = resolve({ ...context, labels: new Set() }, body);
   const definition = name && definitions.create(name, expr);
   if (name !== undefined && definition !== undefined && checkFree(context, name)) definitions.enter(definition, false);
   context.loader.assumed.push({ expr, module: context.module });
@@ -149,7 +152,7 @@ function assume(definitions: Definitions, { name, body, isAxiom }: ast.Unit & { 
 function nameTheorem(definitions: Definitions, name: ast.Name, body: ast.Expression | undefined): void {
   const { context } = definitions;
   const problems = new Problems();
-  const expr = body && resolve({ ...context, problems, unknown: new Set(), isQuiet: true }, body);
+  const expr = body && resolve({ ...context, problems, unknown: new Set(), labels: new Set(), isQuiet: true }, body);
   const what = `the theorem \`${name.text}\`, which ${expr === undefined ? "is no formula" : "has an error"},`;
   const refused: Expr = { kind: "unsupported", span: name.span, what, isTemporal: false };
   const definition = definitions.create(name, expr === undefined || problems.hasError ? refused : expr);
