@@ -70,7 +70,7 @@ export class Constants {
   #findTarget(entry: ast.ConfigConstant): Target | undefined {
     const { loader, problems, module: root } = this.context;
     const { name, module: written } = entry;
-    const code = entry.kind === "override" ? codes.config : codes.noEffect;
+    const code = entry.kind === "override" ? codes.constant : codes.noEffect;
     const module = written === undefined ? root : loader.modules.find((each) => each.name === written.text);
     if (module === undefined) {
       const { text, span } = written as ast.Name;
@@ -92,7 +92,7 @@ export class Constants {
 
   #reportUnknown(code: string, { text, span }: ast.Name, owner: string, names: ReadonlyMap<string, Entry>): void {
     const { loader, problems, module } = this.context;
-    const untranslated = code === codes.config ? loader.untranslatedIn(module) : undefined;
+    const untranslated = code === codes.constant ? loader.untranslatedIn(module) : undefined;
     if (untranslated !== undefined) problems.add(untranslated);
     else {
       problems.report(code, span, `\`${owner}\` has no constant or definition ${quote(text)}`, () => {
@@ -112,11 +112,11 @@ export class Constants {
     const { module } = this.context;
     const { text, span } = entry.definition;
     const fail = (message: string, hint?: string): undefined => {
-      this.context.problems.report(codes.config, span, message, { hint });
+      this.context.problems.report(codes.constant, span, message, { hint });
     };
     const other = module.names.get(text);
     if (other === undefined) {
-      this.#reportUnknown(codes.config, entry.definition, module.name, module.names);
+      this.#reportUnknown(codes.constant, entry.definition, module.name, module.names);
       return undefined;
     }
     if (other.kind !== "definition" && other.kind !== "constant") {
@@ -151,7 +151,7 @@ export class Constants {
     const wrong = cases.find(({ operands }) => operands.length !== arities.length || arities.some(Boolean));
     if (wrong !== undefined) {
       const message = `${quote(target.name)} takes ${countArguments(arities.length)}, but is given ${wrong.operands.length}`;
-      this.context.problems.report(codes.config, wrong.name.span, message);
+      this.context.problems.report(codes.constant, wrong.name.span, message);
       return undefined;
     }
     return (parameters) => {
@@ -170,13 +170,13 @@ export class Constants {
     const target = module.names.get(name.text);
     this.#failed.add(name.text);
     if (target?.kind !== "constant" && target?.kind !== "definition") {
-      this.#reportUnknown(codes.config, name, module.name, module.names);
+      this.#reportUnknown(codes.constant, name, module.name, module.names);
     } else if (arityOf(target) > 0) {
-      problems.report(codes.config, name.span, `${quote(name.text)} is an operator, but \`--const\` gives a value`, {
+      problems.report(codes.constant, name.span, `${quote(name.text)} is an operator, but \`--const\` gives a value`, {
         hint: `replace it in the configuration: \`${name.text} <- Definition\``,
       });
     } else if (expr !== undefined && this.levels.ofExpr(expr) > Level.constant) {
-      problems.report(codes.config, expr.span, `the value of ${quote(name.text)} is not constant`);
+      problems.report(codes.constant, expr.span, `the value of ${quote(name.text)} is not constant`);
     } else if (expr !== undefined) {
       this.replaced.set(target, Level.constant);
       this.#inRoot.set(target, () => expr);
@@ -191,7 +191,7 @@ export class Constants {
     const unknown = new Map(this.#unknown.map((name) => [name.text, name]));
     const configName = missing.length === 0 ? "" : loader.files.source.fileAt(configSpan.start).source.name;
     for (const { name, arity, span } of missing) {
-      problems.report(codes.noValue, span, `the constant ${quote(name)} has no value`, () => {
+      problems.report(codes.constant, span, `the constant ${quote(name)} has no value`, () => {
         const similar = unknown.get(suggest(name, unknown.keys()) ?? "");
         if (similar !== undefined) {
           unknown.delete(similar.text);

@@ -30,7 +30,17 @@ export interface Context {
 
 export function contextOf(loader: Loader, module: Module, problems: Problems): Context {
   const units = [module.syntax.units];
-  return { loader, module, problems, unknown: new Set(), units, defining: [], bound: [], labels: new Set(), at: undefined };
+  return {
+    loader,
+    module,
+    problems,
+    unknown: new Set(),
+    units,
+    defining: [],
+    bound: [],
+    labels: new Set(),
+    at: undefined,
+  };
 }
 
 /** Stands for an expression with an error. */

@@ -25,7 +25,12 @@ export class Definitions {
       for (const declaration of unit.declarations) this.#declare(declaration);
       return;
     }
-    const context = { ...this.context, defining: [...this.context.defining, unit], bound: [], labels: new Set<string>() };
+    const context = {
+      ...this.context,
+      defining: [...this.context.defining, unit],
+      bound: [],
+      labels: new Set<string>(),
+    };
     const declared = unit.kind === "namedInstance" ? undefined : this.#pending.get(unit.name.text);
     const isFree = declared !== undefined || checkFree(context, unit.name);
     if (unit.kind === "namedInstance") {

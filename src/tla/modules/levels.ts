@@ -118,7 +118,10 @@ export class Levels {
     this.#open.delete(definition);
     for (const each of this.loader.recursive.has(definition) ? definition.parameters : []) {
       if (((summary.uses.get(each) ?? ANY) & MAX) >= Level.action) continue;
-      this.#report(each.span, `the recursive operator ${quote(definition.name)} primes its parameter ${quote(each.name)}`);
+      this.#report(
+        each.span,
+        `the recursive operator ${quote(definition.name)} primes its parameter ${quote(each.name)}`,
+      );
     }
     this.#summaries.set(definition, summary);
     if (!definition.isInLet) this.#recent.push(definition);
@@ -297,7 +300,9 @@ export class Levels {
     if (operator === "leadsTo") {
       for (const side of [left, right]) {
         if (this.#walk(side, nest(use, Level.temporal | OPAQUE)) !== Level.action) continue;
-        this.#report(side.span, "`~>` and `-+->` cannot take an action", { hint: "use a condition on one state, without primes" });
+        this.#report(side.span, "`~>` and `-+->` cannot take an action", {
+          hint: "use a condition on one state, without primes",
+        });
       }
       return Level.temporal;
     }
@@ -366,7 +371,10 @@ export class Levels {
       for (const each of isConstant && level === Level.temporal ? this.#ownDefinitions(module) : []) {
         max = Math.min(max, (this.#summaryOf(each).uses.get(declaration) ?? ANY) & MAX);
       }
-      if (level === Level.temporal && [...module.assumptions].some((each) => this.#summaryOfExpr(each.expr).uses.has(declaration))) {
+      if (
+        level === Level.temporal &&
+        [...module.assumptions].some((each) => this.#summaryOfExpr(each.expr).uses.has(declaration))
+      ) {
         max = Math.min(max, Level.action);
       }
       const what = `the ${kind} ${quote(name)} of \`${module.name}\``;

@@ -201,7 +201,12 @@ export class Loader {
     known.set(name, module);
     this.#parsed.set(module, parsed);
     this.#open.push(module);
-    resolveUnits(contextOf(this, module, this.problems));
+    // A user's file may take the place of a module that a built-in one extends, and lack some of its names.
+    const fallback: Context["fallback"] = ({ text }) =>
+      parsed.syntax.extends
+        .flatMap((base) => this.library(base.text)?.definitions ?? [])
+        .find((each) => each.name === text);
+    resolveUnits({ ...contextOf(this, module, this.problems), fallback: parsed.isBuiltIn ? fallback : undefined });
     this.#open.pop();
     return module;
   }

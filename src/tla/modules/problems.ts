@@ -10,7 +10,7 @@ export const codes = {
   instance: "E0906",
   misplaced: "E0907",
   size: "E0908",
-  noValue: "E0910",
+  constant: "E0910",
   config: "E0911",
   invariant: "E0912",
   noNext: "E0913",
@@ -21,22 +21,20 @@ export const codes = {
 
 const CONFIG_SYNTAX = "E0853";
 
-const MODULE_ERROR = 150;
-
-/** The exit statuses of TLC by code, and in the order in which it looks for these errors. */
+/** The exit statuses of TLC by code, and in the order in which it looks for them. Any other code counts as E0901. */
 const STATUSES: ReadonlyMap<string, number> = new Map([
   [CONFIG_SYNTAX, 255],
-  [codes.module, MODULE_ERROR],
-  [codes.noValue, 151],
-  [codes.config, 151],
+  [codes.module, 150],
+  [codes.constant, 151],
   [codes.invariant, 76],
+  [codes.config, 151],
   [codes.noNext, 75],
 ]);
 
 /** Returns the exit status of TLC for the diagnostics of `loadSpec`. It is 0 if they have no error. */
 export function tlcStatusOf(diagnostics: readonly Diagnostic[]): number {
-  const found = new Set(diagnostics.filter(isError).map(({ code }) => STATUSES.get(code) ?? MODULE_ERROR));
-  return [...STATUSES.values()].find((status) => found.has(status)) ?? 0;
+  const found = new Set(diagnostics.filter(isError).map(({ code }) => (STATUSES.has(code) ? code : codes.module)));
+  return [...STATUSES].find(([code]) => found.has(code))?.[1] ?? 0;
 }
 
 const MAX_PROBLEMS = 30;

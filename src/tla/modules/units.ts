@@ -131,7 +131,8 @@ function unwrap({ body }: Definition): Expr {
 function addInner(context: Context, syntax: ast.Module): void {
   const { module, problems } = context;
   const { text, span } = syntax.name;
-  if (module.findInner(text) !== undefined) problems.report(codes.twice, span, `there is already a module \`${text}\``);
+  if (module.findInner(text) !== undefined || module.extended.some(({ name }) => name === text))
+    problems.report(codes.twice, span, `there is already a module \`${text}\``);
   const inner = new Module(syntax, module.isBuiltIn, module);
   inner.isIncomplete = module.isIncomplete;
   resolveUnits({ ...context, module: inner, units: [...context.units, syntax.units] });
