@@ -8,6 +8,7 @@ import { modelOf } from "./engine/model.js";
 import { Refusal } from "./engine/terms.js";
 import { tla } from "./language.js";
 import { type LoadOptions, loadSpec } from "./modules/index.js";
+import { livenessOf } from "./temporal/liveness.js";
 import { Heap } from "./values/index.js";
 
 export interface CompileTlaOptions extends Omit<LoadOptions, "text" | "findModule">, MachineOptions {
@@ -37,11 +38,18 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
   };
   if (spec === undefined) return refuse(diagnostics.filter(isError));
   try {
-    const { countsWitnesses, checksDeadlock, seed, mode } = options;
-    const machine = new Machine(spec, Heap.create(spec.order), { countsWitnesses, checksDeadlock, seed, mode });
+    const { countsWitnesses, checksDeadlock, seed, mode, staysInConstraints } = options;
+    const machine = new Machine(spec, Heap.create(spec.order), {
+      countsWitnesses,
+      checksDeadlock,
+      seed,
+      mode,
+      staysInConstraints,
+    });
     machine.effects.onPrint = options.onPrint;
     const wrong = checkAssumptions(machine);
     if (wrong !== undefined) return refuse([wrong]);
+    livenessOf(machine);
     return { ...refuse(diagnostics), model: { ...modelOf(machine), language: tla } };
   } catch (error) {
     if (error instanceof Refusal) return refuse([error.diagnostic]);

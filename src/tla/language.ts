@@ -1,16 +1,18 @@
 import { Unsupported } from "../compiler/abi/unsupported.js";
+import type { Engine } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
 import { engineOf } from "./engine/engine.js";
 import { effectInSearch } from "./engine/findings.js";
 import type { TlaModel } from "./engine/model.js";
 import type { State } from "./engine/state.js";
+import { temporalSemantics } from "./temporal/semantics.js";
 
 export const tla: Language<TlaModel, State> = {
   name: "tla",
-  engine: (model, claims) =>
-    engineOf(model, claims, () => {
-      throw new RangeError("temporal formulas of TLA+ are not supported");
-    }),
+  engine: (model, claims) => {
+    const engine: Engine<State> = engineOf(model, claims, () => temporalSemantics(model.machine, engine.system));
+    return engine;
+  },
   compile: (model) => {
     refuseEffects(model);
     throw new Unsupported("TLA+", undefined);

@@ -15,6 +15,8 @@ export interface MachineOptions {
   readonly countsWitnesses?: boolean | undefined;
   /** Replaces `CHECK_DEADLOCK` of the configuration. */
   readonly checksDeadlock?: boolean | undefined;
+  /** Decides liveness on the behaviours that never leave a constraint, as TLC does. */
+  readonly staysInConstraints?: boolean | undefined;
   /** Seed of `RandomElement` and its relatives. Default 0. */
   readonly seed?: number | undefined;
   /** The value of `TLCGet("config").mode`. Default `bfs`. */

@@ -1,0 +1,67 @@
+import { EvaluationFault } from "../../engine/transition-system.js";
+import type { Machine, Predicate } from "../engine/machine.js";
+import type { Atoms } from "./atoms.js";
+
+/** A node of a trie. Its path is a list of marks: twice the index of an atom, plus one if its evaluation fails. */
+interface Node {
+  readonly marks: readonly number[];
+  readonly children: (Node | undefined)[];
+  actor: number;
+}
+
+/**
+ * Numbers the steps by the atoms that are true of them. A step of which none is true has the actor 0. Other numbers
+ * depend on the order of calls, but their marks are the same in every thread.
+ */
+export class Actors {
+  readonly #now: Int32Array;
+  readonly #next: Int32Array;
+  readonly #atoms: readonly { readonly mark: number; readonly code: Predicate }[];
+  readonly #root: Node = { marks: [], children: [], actor: 0 };
+  readonly #marks: (readonly number[])[] = [[]];
+
+  constructor({ now, next }: Machine, atoms: Atoms) {
+    this.#now = now;
+    this.#next = next;
+    this.#atoms = atoms.all.flatMap(({ index, isStep }) =>
+      isStep ? [{ mark: 2 * index, code: atoms.code(index) }] : [],
+    );
+  }
+
+  /** Returns the actor of the step from `now` to `next`. */
+  ofStep(): number {
+    if (this.#atoms.length === 0 || this.#isStuttering()) return 0;
+    let node = this.#root;
+    for (const { mark, code } of this.#atoms) {
+      try {
+        if (code()) node = childOf(node, mark);
+      } catch (error) {
+        if (!(error instanceof EvaluationFault)) throw error;
+        node = childOf(node, mark + 1);
+      }
+    }
+    if (node.actor < 0) node.actor = this.#marks.push(node.marks) - 1;
+    return node.actor;
+  }
+
+  marksOf(actor: number): readonly number[] {
+    return this.#marks[actor] ?? [];
+  }
+
+  /** Undefined if the evaluation of the atom fails. */
+  truth(atom: number, actor: number): boolean | undefined {
+    const marks = this.marksOf(actor);
+    return marks.includes(2 * atom) || (marks.includes(2 * atom + 1) ? undefined : false);
+  }
+
+  #isStuttering(): boolean {
+    const now = this.#now;
+    for (let at = 0; at < now.length; at++) if (now[at] !== this.#next[at]) return false;
+    return true;
+  }
+}
+
+function childOf(node: Node, mark: number): Node {
+  node.children[mark] ??= { marks: [...node.marks, mark], children: [], actor: -1 };
+  return node.children[mark];
+}

@@ -1,0 +1,47 @@
+import { oneLine, valueIn } from "../engine/explain/parts.js";
+import { type Conjunct, calledDefinition, isConstant, partOf } from "../engine/terms.js";
+import type { Evaluator, Term } from "../evaluate/index.js";
+import { brief } from "../values/index.js";
+
+/**
+ * Names the action of a conjunct `WF_v(A)` or `SF_v(A)`; undefined for any other. Examples: `Send(1)`, and
+ * `<<Send(1)>>_x` if the subscript leaves variables out.
+ */
+export function groupName(evaluator: Evaluator, { term, bindings }: Conjunct): string | undefined {
+  const { expr } = term;
+  if (expr.kind !== "fairness") return undefined;
+  const action = argumentOf(evaluator, partOf(term, expr.action));
+  const subscript = argumentOf(evaluator, partOf(term, expr.subscript));
+  const calls = callsText(evaluator, action);
+  const text = calls ?? oneLine(evaluator, action.expr);
+  const isWhole = evaluator.uses(subscript).size === evaluator.spec.variables.length;
+  const name = isWhole ? text : `<<${text}>>_${oneLine(evaluator, subscript.expr)}`;
+  const values = bindings.map((each) => `${each.name} = ${brief(evaluator.heap, each.value)}`);
+  return calls !== undefined || values.length === 0 ? name : `${name} with ${values.join(", ")}`;
+}
+
+/** Returns a disjunction of calls with the values of their arguments; undefined for any other action. */
+function callsText(evaluator: Evaluator, term: Term): string | undefined {
+  const { expr } = term;
+  if (expr.kind === "or") {
+    const texts = expr.items.map((item) => callsText(evaluator, partOf(term, item)));
+    return texts.includes(undefined) ? undefined : texts.join(" \\/ ");
+  }
+  const name = calledDefinition(term)?.name;
+  if (name === undefined || expr.kind !== "call") return undefined;
+  const args = expr.args.map((each) => {
+    const argument = partOf(term, each);
+    const value = each.kind !== "lambda" && isConstant(evaluator, argument) ? valueIn(evaluator, argument) : undefined;
+    return value === undefined ? undefined : brief(evaluator.heap, value);
+  });
+  if (args.includes(undefined)) return undefined;
+  return args.length === 0 ? name : `${name}(${args.join(", ")})`;
+}
+
+/** Replaces a parameter by its argument, whose text says more. */
+export function argumentOf(evaluator: Evaluator, term: Term): Term {
+  const { expr } = term;
+  const isParameter = expr.kind === "call" && expr.target.kind === "parameter" && expr.args.length === 0;
+  const argument = isParameter ? evaluator.unfold(term) : undefined;
+  return argument === undefined ? term : argumentOf(evaluator, argument);
+}

@@ -1,0 +1,65 @@
+import type { Formulas } from "../../engine/ltl.js";
+import type { Antecedent, Assumption, Conjunct } from "../../engine/temporal.js";
+import { namedValues } from "../engine/explain/parts.js";
+import type { Machine } from "../engine/machine.js";
+import type { Conjunct as Part } from "../engine/terms.js";
+import { Actors } from "./actors.js";
+import type { Atoms } from "./atoms.js";
+import { groupName } from "./group-names.js";
+import { Translator } from "./translate.js";
+
+export interface TranslatedProperty {
+  readonly conjuncts: readonly Conjunct[];
+  readonly antecedents: readonly Antecedent[];
+}
+
+/** The temporal conjuncts of a specification and its liveness claims, as formulas over one list of atoms. */
+export class Liveness {
+  readonly formulas: Formulas;
+  readonly atoms: Atoms;
+  /** By claim. */
+  readonly properties = new Map<number, TranslatedProperty>();
+  /** Empty if there is no property, because no other claim depends on them. */
+  readonly assumed: readonly (Assumption & Conjunct)[];
+  readonly #machine: Machine;
+  #actors: Actors | undefined;
+
+  /** @throws Refusal */
+  constructor(machine: Machine) {
+    const translator = new Translator(machine);
+    const translate = ({ term, bindings }: Part): Conjunct => {
+      const clause = translator.translate(term);
+      return { formula: clause.formula, bindings: namedValues(machine.evaluator, bindings), clause: () => clause };
+    };
+    for (const [claim, { part, conjuncts }] of machine.claims.entries()) {
+      if (part !== "liveness") continue;
+      this.properties.set(claim, {
+        conjuncts: conjuncts.map(translate),
+        antecedents: translator.antecedents.splice(0),
+      });
+    }
+    const temporal = this.properties.size === 0 ? [] : (machine.behaviour?.temporal ?? []);
+    this.assumed = temporal.map((each) => ({
+      ...translate(each),
+      span: each.term.expr.span,
+      name: groupName(machine.evaluator, each),
+    }));
+    this.formulas = translator.formulas;
+    this.atoms = translator.atoms;
+    this.#machine = machine;
+  }
+
+  get actors(): Actors {
+    this.#actors ??= new Actors(this.#machine, this.atoms);
+    return this.#actors;
+  }
+}
+
+const ofMachines = new WeakMap<Machine, Liveness>();
+
+/** Translates the temporal formulas of a machine, once. Throws `Refusal` if one cannot be checked. */
+export function livenessOf(machine: Machine): Liveness {
+  const liveness = ofMachines.get(machine) ?? new Liveness(machine);
+  ofMachines.set(machine, liveness);
+  return liveness;
+}

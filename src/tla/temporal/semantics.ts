@@ -1,0 +1,67 @@
+import type { Assumptions, Fairness, Property, TemporalSemantics } from "../../engine/temporal.js";
+import { resultOrFault, type TransitionSystem, type Truth } from "../../engine/transition-system.js";
+import { present } from "../../values/value.js";
+import { explainClaim } from "../engine/engine.js";
+import { decidingParts } from "../engine/explain/predicate.js";
+import type { Machine, Predicate } from "../engine/machine.js";
+import { load, type State } from "../engine/state.js";
+import type { Term } from "../evaluate/index.js";
+import { livenessOf } from "./liveness.js";
+
+/** The fairness of a TLA+ spec is in `Property.assumptions`. */
+const NO_GROUPS: Fairness = {
+  groups: [],
+  groupsOf: () => [],
+  conditions: [],
+  actorWhere: (actor) => actor,
+  permuteGroup: (group) => group,
+};
+
+export function temporalSemantics(machine: Machine, system: TransitionSystem<State>): TemporalSemantics<State> {
+  const liveness = livenessOf(machine);
+  const { formulas, atoms } = liveness;
+  const evaluate = (code: Predicate, before: State, after?: State): Truth => {
+    load(machine, before, after);
+    return resultOrFault(code);
+  };
+  const assumptions: Assumptions = {
+    name: machine.spec.specification?.name ?? machine.spec.name,
+    conjuncts: liveness.assumed,
+    truthOfActor: (atom, actor) => liveness.actors.truth(atom, actor),
+  };
+  return {
+    steps(state, visit) {
+      const { actors } = liveness;
+      let branch = 0;
+      system.successors(state, {
+        step: (next) => {
+          load(machine, state, next);
+          return visit(next, branch++, actors.ofStep());
+        },
+        fault: () => branch++ >= 0,
+      });
+    },
+    fairness: NO_GROUPS,
+    fairnessFault: undefined,
+    staysInConstraints: machine.options.staysInConstraints,
+    hasLoops: machine.spec.view !== undefined || machine.spec.symmetry !== undefined,
+    conditionIn: () => false,
+    stepInvariant: (claim, before, after) => evaluate(machine.claim(claim), before, after),
+    holdsIn: (claim, state) => evaluate(machine.claim(claim), state),
+    property: (claim): Property<State> => ({
+      ...present(liveness.properties.get(claim)),
+      formulas,
+      assumptions,
+      atoms: atoms.all,
+      isStep: (atom) => present(atoms.all[atom]).isStep,
+      truth: (atom, before, after) => evaluate(atoms.code(atom), before, after),
+      permuteAtom: () => undefined,
+    }),
+    finestFormula: () => undefined,
+    explain: (claim, before, after) => explainClaim(machine, claim, before, after),
+    decidingParts(part, before, after) {
+      load(machine, before, after);
+      return decidingParts(machine.evaluator, part as Term);
+    },
+  };
+}

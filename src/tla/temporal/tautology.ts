@@ -1,0 +1,62 @@
+import type { Formulas } from "../../engine/ltl.js";
+import type { Clause } from "../../engine/temporal.js";
+import type { Machine } from "../engine/machine.js";
+import { alwaysOperand, constantCases, MAX_DEPTH, partOf, unfolded } from "../engine/terms.js";
+import { Level, type Term } from "../evaluate/index.js";
+import { Translator } from "./translate.js";
+
+/**
+ * True if TLC refuses the properties as a tautology, with exit status 77. It does if a conjunct of a property is a `\A`
+ * over the empty set, or if constants outside all temporal operators leave no behaviour to search for.
+ */
+export function isTautologyForTlc(machine: Machine): boolean {
+  const { evaluator, spec, behaviour } = machine;
+  const liveness: Term[] = [];
+  let hasEmptySet = false;
+  const split = (given: Term, depth: number): void => {
+    const term = unfolded(evaluator, given);
+    const { expr } = term;
+    const cases = expr.kind === "forall" ? constantCases(evaluator, term)?.map((each) => each.term) : undefined;
+    const parts = expr.kind === "and" ? expr.items.map((item) => partOf(term, item)) : cases;
+    const operand = alwaysOperand(term);
+    const isSafety = operand !== undefined && evaluator.level(operand) < Level.temporal;
+    hasEmptySet ||= cases?.length === 0;
+    if (parts !== undefined && depth < MAX_DEPTH) for (const part of parts) split(part, depth + 1);
+    else if (evaluator.level(term) === Level.temporal && !isSafety) liveness.push(term);
+  };
+  if (behaviour === undefined) return false;
+  for (const { expr } of spec.properties) split(evaluator.term(expr), 0);
+  if (hasEmptySet || liveness.length === 0) return hasEmptySet;
+  const translator = new Translator(machine);
+  const valueOfTerm = (term: Term) => constantValue(translator.translate(term), translator.formulas);
+  return (
+    liveness.every((term) => valueOfTerm(term) === true) ||
+    behaviour.temporal.some(({ term }) => valueOfTerm(term) === false)
+  );
+}
+
+/** Returns the value that constants give a formula through its Boolean operators, if they do. */
+function constantValue(clause: Clause, formulas: Formulas): boolean | undefined {
+  const of = (part: Clause) => constantValue(part, formulas);
+  const not = (value: boolean | undefined) => (value === undefined ? undefined : !value);
+  const join = (decisive: boolean, values: readonly (boolean | undefined)[]) =>
+    values.includes(decisive) ? decisive : values.includes(undefined) ? undefined : !decisive;
+  switch (clause.kind) {
+    case "predicate":
+      return clause.formula === formulas.true || (clause.formula === formulas.false ? false : undefined);
+    case "not":
+      return not(of(clause.operand));
+    case "and":
+    case "or":
+      return join(clause.kind === "or", [of(clause.left), of(clause.right)]);
+    case "implies":
+      return join(true, [not(of(clause.left)), of(clause.right)]);
+    case "forall":
+    case "exists": {
+      const omitted = clause.omitted > 0 ? [undefined] : [];
+      return join(clause.kind === "exists", [...clause.cases.map((each) => of(each.clause)), ...omitted]);
+    }
+    default:
+      return undefined;
+  }
+}
