@@ -1,14 +1,5 @@
 import zlib from "node:zlib";
+import { computeCrc32 } from "../crc32.js";
 
 /** Continues the checksum `start` over more bytes. Node has this function from 20.15 and 22.2 on. */
 export const crc32: (bytes: Uint8Array, start: number) => number = zlib.crc32 ?? computeCrc32;
-
-/** The CRC-32 of RFC 1952, section 8, without its table. */
-export function computeCrc32(bytes: Uint8Array, start: number): number {
-  let crc = ~start;
-  for (const byte of bytes) {
-    crc ^= byte;
-    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (0xedb88320 & -(crc & 1));
-  }
-  return ~crc >>> 0;
-}

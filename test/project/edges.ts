@@ -265,7 +265,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
 };
 
-const TEXTS = ["source", "claims", "diagnostic", "limits", "suggest"];
+const TEXTS = ["source", "claims", "diagnostic", "limits", "suggest", "crc32"];
 
 /** One import: the file (`src/model/ir.ts`), and what it names (`../source.js`, `immutable`). */
 export interface Edge {

@@ -17,8 +17,8 @@ const SINGULAR: ReadonlyMap<string, string> = new Map([
   ["ACTION_CONSTRAINTS", "ACTION_CONSTRAINT"],
   ["POSTCONDITIONS", "POSTCONDITION"],
 ]);
-const SUPPORTED = [...SINGLE, ...SINGULAR.values(), ...SINGULAR.keys(), "CHECK_DEADLOCK"];
-const KEYWORDS = new Set([...SUPPORTED, "_PERIODIC", "_RL_REWARD", "_POSSIBLE"]);
+export const CONFIG_KEYWORDS = [...SINGLE, ...SINGULAR.values(), ...SINGULAR.keys(), "CHECK_DEADLOCK"];
+const KEYWORDS = new Set([...CONFIG_KEYWORDS, "_PERIODIC", "_RL_REWARD", "_POSSIBLE"]);
 
 /** Parses a `.cfg` file, or the CONFIG block of a `.tla` file. `start` is its offset in the file table. */
 export function parseConfig(text: string, start: number): ParsedConfig {
@@ -32,9 +32,8 @@ export function parseConfig(text: string, start: number): ParsedConfig {
   return { config: undefined, interned: { tokens: [], strings: [] }, diagnostics: [result.diagnostic] };
 }
 
-/** Returns the name of the keyword that a name in a list may be a misspelling of. */
-export function similarKeyword(name: string): string | undefined {
-  return suggest(name.toUpperCase(), SUPPORTED);
+function similarKeyword(name: string): string | undefined {
+  return suggest(name.toUpperCase(), CONFIG_KEYWORDS);
 }
 
 /** Finds the CONFIG block with the name of the first module, or else the first block. */
@@ -80,7 +79,7 @@ class ConfigParser {
   #section(): void {
     const { cursor } = this;
     const { token } = cursor;
-    if (!SUPPORTED.includes(token.text)) throw this.#unknownKeyword();
+    if (!CONFIG_KEYWORDS.includes(token.text)) throw this.#unknownKeyword();
     const keyword = SINGULAR.get(cursor.next().text) ?? token.text;
     const names = this.#names.get(keyword) ?? [];
     this.#names.set(keyword, names);
@@ -211,7 +210,7 @@ class ConfigParser {
 }
 
 function hintFor({ kind, text }: Token, previous: Token): string | undefined {
-  if (kind === "end" || KEYWORDS.has(text)) return undefined;
+  if (kind === "end" || kind === "name" || KEYWORDS.has(text)) return undefined;
   if (kind === "," && previous.kind !== ",") return "separate names and entries by white space, without commas";
   if (previous.kind === ",") return "remove the last comma";
   if (KEYWORDS.has(previous.text) && (kind === ":" || kind === "=" || kind === "==")) return `remove the \`${text}\``;

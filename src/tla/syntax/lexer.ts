@@ -174,8 +174,12 @@ class Lexer {
     if (word.charCodeAt(0) > 96 || /[a-zA-Z]/.test(word)) {
       return this.#take(SPELLINGS.get(word) ?? "name", word.length, word);
     }
+    if (word === "_") return this.#take(word, 1);
     const length = this.#match(DIGITS);
-    return length === 0 ? this.#take("_", 1) : this.#take(length > word.length ? "decimal" : "number", length);
+    if (length < word.length) {
+      throw this.#refuse(this.#at, word.length, "this is neither a number nor a name", "a name needs a letter");
+    }
+    return this.#take(length > word.length ? "decimal" : "number", length);
   }
 
   #string(): Token {

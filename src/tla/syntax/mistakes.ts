@@ -42,22 +42,24 @@ export function unexpected(cursor: Cursor, expected: string, opening?: Token): R
   const previous = cursor.peek(-1);
   const notes = opening === undefined ? [] : [note(opening, `it belongs to this \`${opening.text}\``)];
   if (bullet !== undefined && cursor.at("outside") && (expected === `\`${token.kind}\`` || isContinuation(cursor))) {
-    const message = `expected ${expected}, but ${describe(token)} ends the item of a bullet list`;
+    const message =
+      expected === `\`${token.kind}\``
+        ? `this ${expected} is not right of the bullet of its item`
+        : `expected ${expected}, but ${describe(token)} ends the item of a bullet list`;
     return syntaxError(token, message, { hint: ALIGN, notes: [...notes, note(bullet, "the item starts here")] });
   }
-  if (token.kind === "==") {
-    const first = startOfLine(cursor);
-    const before = cursor.tokens[first - 1];
-    if (before !== undefined && cursor.tokens[first]?.column === 1 && isDefinitionAt(cursor, first - cursor.index)) {
-      const isOwn = cursor.tokens.slice(first, cursor.index).some(({ kind }) => kind === "==");
-      if (!isOwn) return syntaxError(before, `expected ${EXPRESSION} after ${describe(before)}, found a definition`);
-    }
+  const unfinished = token.kind === "==" ? tokenBeforeDefinition(cursor) : undefined;
+  if (unfinished !== undefined) {
+    const hint = unfinished.kind === "," ? "remove the last comma" : undefined;
+    return syntaxError(unfinished, `something is missing between ${describe(unfinished)} and the next definition`, { hint });
   }
   const hint = hintFor(cursor, expected);
   const isMissing = token.isFirstInLine && cursor.index > 0 && (opening !== undefined || expected === EXPRESSION);
   const span = isMissing && hint === undefined ? { start: previous.end, end: previous.end } : token;
-  const found = opening !== undefined && isDefinitionAt(cursor, 0) ? "a definition" : describe(token);
-  return syntaxError(span, `expected ${expected}, found ${found}`, { hint: hint ?? missingHint(expected), notes });
+  const found = isMissing && isDefinitionAt(cursor, 0) ? "a definition" : describe(token);
+  const isStray = expected === UNIT && (!token.isFirstInLine || token.column > 1);
+  const message = isStray ? `${found} cannot follow ${describe(previous)} here` : `expected ${expected}, found ${found}`;
+  return syntaxError(span, message, { hint: hint ?? missingHint(expected), notes });
 }
 
 /** True if the next token seems meant as a part of the current definition. */
@@ -65,10 +67,12 @@ function isContinuation(cursor: Cursor): boolean {
   return cursor.token.column > 1 && !isDefinitionAt(cursor, 0);
 }
 
-function startOfLine({ tokens, index }: Cursor): number {
-  let first = index;
-  while (first > 0 && tokens[first]?.isFirstInLine === false) first--;
-  return first;
+/** If the next token is the `==` of a definition that starts its line, returns the token before that line. */
+function tokenBeforeDefinition(cursor: Cursor): Token | undefined {
+  let distance = -1;
+  while (!cursor.peek(distance).isFirstInLine && cursor.peek(distance).kind !== "==") distance--;
+  const isDefinition = cursor.peek(distance).column === 1 && isDefinitionAt(cursor, distance);
+  return isDefinition ? cursor.tokens[cursor.index + distance - 1] : undefined;
 }
 
 /** True if `Name ==`, `Name(…) ==`, `Name[…] ==` or `a + b ==` starts at this distance from the next token. */
@@ -102,6 +106,9 @@ function hintFor(cursor: Cursor, expected: string): string | undefined {
   if (kind === "!" && following.kind === "=") return "write `#` or `/=` for inequality";
   if (kind === "=" && previous.kind === "!") return "write `#` or `/=` for inequality";
   if (kind === "==") return "`==` starts a definition; compare with `=`";
+  if (expected === "`==`" && INFIX.has(kind) && previous.isFirstInLine && previous.column > 1) {
+    return "start the line with `/\\` or `\\/` to continue a formula, or write `==` for a definition";
+  }
   if (expected === "`==`" && (kind === "=" || kind === ":=")) return "a definition is written `Name == expression`";
   if (expected === "`=`" && (kind === "|->" || kind === ":=")) return "write `[f EXCEPT ![key] = value]`";
   if (expected === "`<-`") return "write `INSTANCE M WITH name <- expression`";
@@ -177,6 +184,6 @@ function conflictHint(left: Token, right: Token): string {
   }
   if (left.kind === "[]" || left.kind === "<>" || left.kind === "ENABLED") return `write \`${left.text}(…)\``;
   if (INFIX.get(left.kind)?.high === 5)
-    return "join two comparisons with `/\\` or `\\/`; `&&` and `||` are not Boolean";
+    return "join two comparisons with `/\\` for \"and\", or `\\/` for \"or\"";
   return "add parentheses around the part that comes first";
 }

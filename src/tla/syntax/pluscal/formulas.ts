@@ -1,0 +1,101 @@
+/* Substitution in expressions. The checksum includes the columns of `/\` and `\/`, so they move as in the translator. */
+import { type Formula, Unreadable, type Word } from "./tree.js";
+
+/** Substitution takes quadratic time. */
+const MAX_WORDS = 2000;
+
+/** Returns a copy without empty lines at its ends, whose leftmost token is in column 0. */
+export function normalized(formula: Formula): Formula {
+  const isFilled = (line: readonly Word[]): boolean => line.length > 0;
+  const lines = formula.slice(formula.findIndex(isFilled), formula.findLastIndex(isFilled) + 1);
+  const left = lines.reduce((least, [first]) => Math.min(least, first?.column ?? least), Number.POSITIVE_INFINITY);
+  return lines.map((line) => line.map(({ text, column }) => ({ text, column: column - left })));
+}
+
+/** Returns an expression with the given tokens on each line, for text without `/\` and `\/`. */
+export function formulaOf(...lines: readonly string[]): Formula {
+  return lines.map((line) => line.split(" ").map((text) => ({ text, column: 0 })));
+}
+
+/** A line moves with its anchor: the last token, of the nearest line above, that does not start right of it. */
+interface Line {
+  readonly words: Word[];
+  readonly anchor: Word | undefined;
+  anchorColumn: number;
+}
+
+function anchored(formula: Formula): Line[] {
+  const lines = normalized(formula);
+  return lines.map((words, index) => {
+    const isLeft = (word?: Word): boolean => word !== undefined && word.column <= (words[0]?.column ?? -1);
+    const anchor = lines.findLast(([first], above) => above < index && isLeft(first))?.findLast(isLeft);
+    return { words, anchor, anchorColumn: anchor?.column ?? 0 };
+  });
+}
+
+function shift(words: readonly Word[], distance: number): void {
+  for (const word of words) word.column += distance;
+}
+
+function endOf(words: readonly Word[]): number {
+  const last = words.at(-1);
+  return last === undefined ? 0 : last.column + last.text.length;
+}
+
+/** Returns the tokens that are not the names of fields. */
+function substitutable(words: readonly Word[]): Word[] {
+  return words.filter((_, index) => {
+    const before = words[index - 1]?.text;
+    const isField = (before === "[" || before === ",") && /^(:|\|->|↦)$/.test(words[index + 1]?.text ?? "");
+    return before !== "." && !isField;
+  });
+}
+
+/** Replaces names by expressions. One of several tokens gets parentheses, unless it replaces the whole expression. */
+export function substitute(formula: Formula, values: ReadonlyMap<string, Formula>): Formula {
+  const all = formula.flat();
+  if (!all.some(({ text }) => values.has(text))) return normalized(formula);
+  if (all.length === 1) return normalized(values.get(all[0]?.text ?? "") ?? formula);
+  const size = all.reduce((sum, { text }) => sum + (values.get(text)?.flat(2).length ?? 1), formula.length);
+  if (size > MAX_WORDS) throw new Unreadable();
+  const lines = anchored(formula);
+  for (const word of substitutable(lines.flatMap(({ words }) => words))) {
+    const value = values.get(word.text);
+    if (value !== undefined) replace(lines, word, value);
+  }
+  return lines.map(({ words }) => words);
+}
+
+function replace(lines: Line[], word: Word, value: Formula): void {
+  if (value.length > MAX_WORDS) throw new Unreadable();
+  const index = lines.findIndex(({ words }) => words.includes(word));
+  let words = lines[index]?.words ?? [];
+  const rest = words.splice(words.indexOf(word) + 1);
+  const oldEnd = endOf(words);
+  const [first, ...later] = anchored(value);
+  if (first === undefined) throw new Unreadable();
+  if (later.length === 0 && first.words.length === 1) word.text = first.words[0]?.text ?? "";
+  else {
+    word.text = "(";
+    shift(first.words, word.column + 1);
+    words.push(...first.words);
+    lines.splice(index + 1, 0, ...later);
+    words = later.at(-1)?.words ?? words;
+    words.push({ text: ")", column: endOf(words) });
+  }
+  shift(rest, endOf(words) - oldEnd);
+  words.push(...rest);
+  for (const line of lines) {
+    if (line.anchor === undefined) continue;
+    shift(line.words, line.anchor.column - line.anchorColumn);
+    line.anchorColumn = line.anchor.column;
+  }
+}
+
+/** Returns `second` appended to the last line of `first`. */
+export function concatenate(first: Formula, second: Formula): Formula {
+  const [head, [line = [], ...tail]] = [normalized(first), normalized(second)];
+  const last = head.pop() ?? [];
+  shift(line, endOf(last));
+  return normalized([...head, [...last, ...line], ...tail]);
+}

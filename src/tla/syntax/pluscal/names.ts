@@ -1,0 +1,137 @@
+/* The labels that the translator adds, and the names that it changes. */
+import { formulaOf, substitute } from "./formulas.js";
+import { allStatements, type Formula, type Program, type Routine, type Statement, Unreadable } from "./tree.js";
+
+/** Calls and renaming take quadratic time in the number of routines and their variables. */
+const MAX_NAMES = 200;
+
+/** Adds `Lbl_1`, `Lbl_2`, … wherever a step would assign a variable twice or continue after a jump. */
+export function addLabels({ procedures, threads }: Program): void {
+  const isSequential = threads[0]?.kind === "main";
+  const routines = isSequential ? [...procedures, ...threads] : [...threads, ...procedures];
+  const taken = new Set(routines.flatMap(({ body }) => allStatements(body).map(({ label }) => label)));
+  const locals = procedures.flatMap(({ parameters, variables }) => [...parameters, ...variables]);
+  if (routines.length > MAX_NAMES || locals.length > MAX_NAMES) throw new Unreadable();
+  let count = 0;
+  let procedure: string | undefined;
+
+  const assignedBy = ({ kind, name, assignments }: Statement): string[] => {
+    if (!/^(call|return)/.test(kind)) return assignments.map((each) => each.name);
+    return ["stack", ...(/return/i.test(kind) || name === procedure ? locals.map((each) => each.name) : [])];
+  };
+
+  /** `isOpen` is true if the statement after the block needs a label. */
+  const visit = (block: readonly Statement[], before: ReadonlySet<string>, isInWith: boolean, isBody = false) => {
+    let assigned = new Set(before);
+    let needsLabel = isBody;
+    let hasLabel = false;
+    const label = (each: Statement): void => {
+      while (each.label === "") if (!taken.has(`Lbl_${++count}`)) each.label = `Lbl_${count}`;
+      hasLabel = true;
+      assigned = new Set();
+    };
+    for (const each of block) {
+      const { kind, blocks } = each;
+      if (needsLabel || each.label !== "" || kind === "while") label(each);
+      const start = kind !== "with" ? assigned : isInWith ? before : new Set<string>();
+      const inner = blocks.map((branch) => visit(branch, start, isInWith || kind === "with"));
+      needsLabel = kind !== "while" && (/^(call|return|goto)/.test(kind) || inner.some(({ isOpen }) => isOpen));
+      if (kind === "while") continue;
+      if (blocks.length > 0) assigned = new Set(inner.flatMap((result) => [...result.assigned]));
+      if (kind === "with" && !isInWith && [...before].some((name) => assigned.has(name))) label(each);
+      const names = assignedBy(each);
+      if (names.some((name) => assigned.has(name))) label(each);
+      for (const name of names) assigned.add(name);
+    }
+    const result: { assigned: ReadonlySet<string>; isOpen: boolean } = { assigned, isOpen: hasLabel || needsLabel };
+    return result;
+  };
+
+  for (const { kind, name, body } of routines) {
+    if (kind === "procedure") procedure = name;
+    visit(body, new Set(), false, true);
+  }
+}
+
+/** Makes the names of labels, processes and local variables unique: `x`, then `x_`, `x_P`, `x_Pr` and so on. */
+export function renameClashes({ variables, procedures, threads }: Program): void {
+  const routines = [...procedures, ...threads];
+  const labelsOf = ({ body }: Routine): string[] => allStatements(body).flatMap(({ label }) => label || []);
+  const namesOf = (list: readonly { readonly name: string }[]): string[] => list.map(({ name }) => name);
+  const ofKind = (kind: Routine["kind"], names: (routine: Routine) => string[]) => (routine: Routine) =>
+    routine.kind === kind ? names(routine) : [];
+  // The kinds of names, in the order in which they give way.
+  const kinds = [
+    labelsOf,
+    ofKind("procedure", ({ name }) => [name]),
+    ofKind("process", ({ name }) => [name]),
+    ofKind("process", (routine) => namesOf(routine.variables)),
+    ofKind("procedure", (routine) => namesOf(routine.variables)),
+    ofKind("procedure", (routine) => namesOf(routine.parameters)),
+  ];
+  const uses = new Map<string, number>();
+  const use = (name: string, change: number): void => void uses.set(name, (uses.get(name) ?? 0) + change);
+  const globals = ["pc", ...(procedures.length > 0 ? ["stack"] : []), ...namesOf(variables)];
+  for (const name of [...globals, ...kinds.flatMap((names) => routines.flatMap(names))]) use(name, 1);
+
+  const plans = routines.map((routine) => ({ routine, labels: new Map(), values: new Map(), name: routine.name }));
+  for (const [index, names] of kinds.entries()) {
+    const isOwnName = index === 1 || index === 2;
+    for (const plan of plans) {
+      for (const name of names(plan.routine)) {
+        const suffix = `_${isOwnName ? "" : plan.routine.name}`;
+        let unique = name;
+        use(name, -1);
+        while (uses.get(unique)) unique += suffix[unique.length - name.length] ?? index + 1;
+        use(unique, 1);
+        if (unique === name) continue;
+        if (index === 1 || unique.length > name.length + MAX_NAMES) throw new Unreadable();
+        if (isOwnName) plan.name = unique;
+        else if (index === 0) plan.labels.set(name, unique);
+        else plan.values.set(name, formulaOf(unique));
+      }
+    }
+  }
+  for (const { routine, labels, values, name } of plans) {
+    rename(routine, labels, values);
+    routine.name = name;
+  }
+}
+
+function rename(routine: Routine, labels: ReadonlyMap<string, string>, values: ReadonlyMap<string, Formula>): void {
+  const label = (name: string): string => labels.get(name) ?? name;
+  const variable = (name: string): string => values.get(name)?.[0]?.[0]?.text ?? name;
+  const formula = (old: Formula): Formula => (values.size === 0 ? old : substitute(old, values));
+  for (const each of [...routine.parameters, ...routine.variables]) {
+    each.name = variable(each.name);
+    each.value = formula(each.value);
+  }
+  for (const list of [routine.mentions.plusLabels, routine.mentions.minusLabels]) {
+    for (const [index, name] of list.entries()) list[index] = label(name);
+  }
+  for (const each of allStatements(routine.body)) {
+    each.label = label(each.label);
+    if (each.kind === "goto") each.name = label(each.name);
+    each.formulas = each.formulas.map(formula);
+    each.assignments = each.assignments.map(({ name, path, value }) => ({
+      name: variable(name),
+      path: formula(path),
+      value: formula(value),
+    }));
+  }
+}
+
+/** Adds the procedures that are called indirectly. The translator does so only if there are processes. */
+export function closeCalls({ procedures, threads }: Program): void {
+  if (threads[0]?.kind === "main") return;
+  const direct = new Map(procedures.map(({ name, mentions }) => [name, mentions.calls]));
+  for (const { mentions } of procedures) {
+    const reached = new Set(mentions.calls);
+    for (const name of reached) for (const next of direct.get(name) ?? []) reached.add(next);
+    mentions.calls = [...direct.keys()].filter((name) => reached.has(name));
+  }
+  const closed = new Map(procedures.map(({ name, mentions }) => [name, mentions.calls]));
+  for (const { mentions } of threads) {
+    mentions.calls = [...new Set([...mentions.calls, ...mentions.calls.flatMap((name) => closed.get(name) ?? [])])];
+  }
+}

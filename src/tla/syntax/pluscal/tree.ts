@@ -1,0 +1,96 @@
+/*
+ * The tree of a PlusCal algorithm. It serves only `chksum(pcal)`, the CRC-32 of the translator's own tree as text.
+ * The translator prints that tree after it has changed it, so the files of this folder repeat those changes: macros
+ * are expanded, labels added, clashing names renamed, and jumps in nested statements turned into assignments.
+ */
+
+/** Thrown if the checksum of an algorithm cannot be computed. There is no warning then. */
+export class Unreadable extends Error {}
+
+export interface Word {
+  /** A string has its quotes. */
+  text: string;
+  column: number;
+}
+
+/** A TLA+ expression, as its tokens by line. The leftmost token is in column 0. */
+export type Formula = Word[][];
+
+export interface Assignment {
+  name: string;
+  path: Formula;
+  value: Formula;
+}
+
+export interface Statement {
+  /** The keyword, or `assignment`, `callReturn` or `callGoto`. `await` is `when`. */
+  readonly kind: string;
+  label: string;
+  /** The procedure that is called, the label of `goto`, or the name that `with` binds. */
+  name: string;
+  /** The label of `callGoto`, or the `=` or `\in` of `with`. */
+  readonly detail: string;
+  formulas: Formula[];
+  assignments: Assignment[];
+  /** The branches of `if` and `either`, or the body of `while` and `with`. */
+  blocks: Statement[][];
+  /** True for an `if` or `either` with a label at any depth. Set when the jumps are replaced. */
+  isSplit?: boolean;
+}
+
+export function statement(kind: string, fields: Partial<Statement> = {}): Statement {
+  return { kind, label: "", name: "", detail: "", formulas: [], assignments: [], blocks: [], ...fields };
+}
+
+export interface Variable {
+  name: string;
+  readonly relation: string;
+  value: Formula;
+}
+
+/** What the parser records while it reads a body. */
+export interface Mentions {
+  readonly minusLabels: string[];
+  readonly plusLabels: string[];
+  calls: string[];
+}
+
+/** A procedure, a process, or the body of an algorithm without processes. */
+export interface Routine {
+  readonly kind: "procedure" | "process" | "main";
+  name: string;
+  readonly parameters: readonly Variable[];
+  readonly variables: readonly Variable[];
+  readonly body: Statement[];
+  readonly mentions: Mentions;
+  readonly process?: { readonly fairness: string; readonly relation: string; readonly id: Formula };
+}
+
+export interface Program {
+  readonly name: string;
+  readonly variables: readonly Variable[];
+  readonly definitions: Formula;
+  readonly procedures: readonly Routine[];
+  /** The processes, or the one `main`. */
+  readonly threads: readonly Routine[];
+}
+
+/** Returns the statements with all that are nested in them, in the order of the text. */
+export function allStatements(statements: readonly Statement[]): Statement[] {
+  return statements.flatMap((each) => [each, ...allStatements(each.blocks.flat())]);
+}
+
+/** Splits statements into those before the first label, and a group for each label. */
+export function splitAtLabels(statements: readonly Statement[]): { head: Statement[]; groups: Statement[][] } {
+  const head: Statement[] = [];
+  const groups: Statement[][] = [];
+  for (const each of statements) {
+    if (each.label !== "") groups.push([]);
+    (groups.at(-1) ?? head).push(each);
+  }
+  return { head, groups };
+}
+
+export function hasInnerLabel({ blocks }: Statement): boolean {
+  return blocks.some((block) => block.some((each) => each.label !== "" || hasInnerLabel(each)));
+}
