@@ -24,13 +24,13 @@ export const limits = {
     name: "Nesting of brackets, blocks, quantifiers, types or patterns",
     value: 400,
     unit: "levels",
-    beyond: "The spec is refused with [E0105](errors/E0105.md).",
+    beyond: "The spec is refused with [E0105](errors/E0105.md), a TLA+ module with [E0854](errors/E0854.md).",
   },
   levels: {
     name: "Nesting, if each `-`, `*`, `=>`, `not`, `else if`, `let`, field or index in a chain also counts as a level",
     value: 2000,
     unit: "levels",
-    beyond: "The spec is refused with [E0105](errors/E0105.md).",
+    beyond: "The spec is refused with [E0105](errors/E0105.md), a TLA+ module with [E0854](errors/E0854.md).",
   },
   names: {
     name: "Names that one quantifier, comprehension, `pick`, `for` or action binds",

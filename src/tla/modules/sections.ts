@@ -2,6 +2,7 @@ import { suggestionHint } from "../../diagnostic.js";
 import type { Span } from "../../source.js";
 import type { Declaration, Definition, Named, Spec } from "../core.js";
 import type * as ast from "../syntax/ast.js";
+import { CONFIG_KEYWORDS } from "../syntax/config.js";
 import { type Context, describeEntry } from "./context.js";
 import { Level, levelNames } from "./levels.js";
 import { codes, countArguments, quote } from "./problems.js";
@@ -118,14 +119,12 @@ function findDefinition(context: Context, section: string, name: ast.Name): Defi
   return undefined;
 }
 
-const KEYWORDS = "CONSTANT CONSTANTS INVARIANT INVARIANTS PROPERTY PROPERTIES CONSTRAINT SPECIFICATION SYMMETRY";
-
 function hintFor({ module }: Context, text: string): string | undefined {
   if (text === "TRUE" || text === "FALSE") return "a configuration lists names of definitions, not expressions";
   const names = module.definitions.map(({ name }) => name);
   const member = names.find((name) => name.endsWith(`!${text}`));
   if (member !== undefined) return `give \`${member}\` a name of its own: \`${text} == ${member}\``;
-  return suggestionHint(text, [...names, ...KEYWORDS.split(" ")]);
+  return suggestionHint(text, [...names, ...CONFIG_KEYWORDS]);
 }
 
 function checkBehaviour({ module, problems, loader }: Context, config: ast.Config, isClaimed: boolean, start: Span) {

@@ -51,14 +51,18 @@ export function unexpected(cursor: Cursor, expected: string, opening?: Token): R
   const unfinished = token.kind === "==" ? tokenBeforeDefinition(cursor) : undefined;
   if (unfinished !== undefined) {
     const hint = unfinished.kind === "," ? "remove the last comma" : undefined;
-    return syntaxError(unfinished, `something is missing between ${describe(unfinished)} and the next definition`, { hint });
+    return syntaxError(unfinished, `something is missing between ${describe(unfinished)} and the next definition`, {
+      hint,
+    });
   }
   const hint = hintFor(cursor, expected);
   const isMissing = token.isFirstInLine && cursor.index > 0 && (opening !== undefined || expected === EXPRESSION);
   const span = isMissing && hint === undefined ? { start: previous.end, end: previous.end } : token;
   const found = isMissing && isDefinitionAt(cursor, 0) ? "a definition" : describe(token);
   const isStray = expected === UNIT && (!token.isFirstInLine || token.column > 1);
-  const message = isStray ? `${found} cannot follow ${describe(previous)} here` : `expected ${expected}, found ${found}`;
+  const message = isStray
+    ? `${found} cannot follow ${describe(previous)} here`
+    : `expected ${expected}, found ${found}`;
   return syntaxError(span, message, { hint: hint ?? missingHint(expected), notes });
 }
 
@@ -183,7 +187,6 @@ function conflictHint(left: Token, right: Token): string {
     return "write `(a /\\ b) \\/ c` or `a /\\ (b \\/ c)`, or use bullet lists";
   }
   if (left.kind === "[]" || left.kind === "<>" || left.kind === "ENABLED") return `write \`${left.text}(…)\``;
-  if (INFIX.get(left.kind)?.high === 5)
-    return "join two comparisons with `/\\` for \"and\", or `\\/` for \"or\"";
+  if (INFIX.get(left.kind)?.high === 5) return 'join two comparisons with `/\\` for "and", or `\\/` for "or"';
   return "add parentheses around the part that comes first";
 }

@@ -35,7 +35,8 @@ function generator(seed: number): (bound: number) => number {
 function check(text: string, isParsed: boolean, diagnostics: readonly Diagnostic[]): void {
   const errors = diagnostics.filter(({ severity }) => severity === "error");
   const isInText = diagnostics.every(
-    ({ span }) => span !== undefined && START <= span.start && span.start <= span.end && span.end <= START + text.length,
+    ({ span }) =>
+      span !== undefined && START <= span.start && span.start <= span.end && span.end <= START + text.length,
   );
   if (!isInText || errors.length !== (isParsed ? 0 : 1)) expect.fail(JSON.stringify({ text, diagnostics }));
 }
