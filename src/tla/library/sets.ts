@@ -4,6 +4,7 @@ import {
   cardinality,
   difference,
   elementAt,
+  expected,
   explicit,
   force,
   forEachCombination,
@@ -13,6 +14,7 @@ import {
   type Heap,
   isEnumerable,
   isInfinite,
+  kindOf,
   setOf,
   sizeOf,
   sortedSetOf,
@@ -92,9 +94,10 @@ SumFunction(fun) == FoldFunction(LAMBDA x, y : x + y, 0, fun)
       const values = rangeOf(h, f);
       return fromBoolean(cardinality(h, setOf(h, values)) === values.length);
     }),
-    FoldFunctionOnSet: native(["operator", "value", "value", "value"], ({ heap: h }, op, base, f, keys) =>
-      membersOf(h, keys).reduce((result, key) => force(h, op(apply(h, f, key), result)), base),
-    ),
+    FoldFunctionOnSet: native(["operator", "value", "value", "value"], ({ heap: h }, op, base, f, keys) => {
+      if (kindOf(h, f) !== "function") throw expected(h, "a function", f);
+      return membersOf(h, keys).reduce((result, key) => force(h, op(apply(h, f, key), result)), base);
+    }),
   },
 };
 

@@ -133,7 +133,7 @@ function hashOf(text: string): number {
   return hash;
 }
 
-const NO_TRACE = "an expression cannot read the trace";
+const NO_TRACE = "it needs the trace explorer of the Toolbox";
 
 export const TLCExt: LibraryModule = {
   body: String.raw`
@@ -143,9 +143,10 @@ AssertError(err, exp) == NATIVE
 TLCGetOrDefault(key, defaultVal) == NATIVE
 TLCGetAndSet(key, Op(_, _), val, defaultVal) ==
   CHOOSE before \in {TLCGetOrDefault(key, defaultVal)} : TLCSet(key, Op(before, val))
-Trace == NATIVE
-CounterExample == NATIVE
-ToTrace(CE) == NATIVE
+Trace == TLCGet("trace")
+\* Postconditions are evaluated only if the check found no violation.
+CounterExample == [state |-> {}, action |-> {}]
+ToTrace(CE) == [i \in {pair[1] : pair \in CE.state} |-> (CHOOSE pair \in CE.state : pair[1] = i)[2]]
 TLCModelValue(str) == NATIVE
 TLCDefer(expression) == NATIVE
 TLCNoOp(val) == val
@@ -183,7 +184,6 @@ TLCEvalDefinition(definitionName) == NATIVE
       throw refusal("PickSuccessor(FALSE)", "a check does not ask questions");
     }),
     TLCFP: native(["value"], ({ heap: h }, value) => fromInteger(h, hashOf(show(h, value)))),
-    ...refused(NO_TRACE, { Trace: 0, CounterExample: 0, ToTrace: 1 }),
     ...refused("an expression cannot be put off until a trace is printed", { TLCDefer: 1 }),
     ...refused("a string cannot name a definition", { TLCEvalDefinition: 1 }),
   },

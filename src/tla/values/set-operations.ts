@@ -156,7 +156,9 @@ export function union(h: Heap, a: Value, b: Value): Value {
   if (isExplicit(h, left) && isExplicit(h, right)) return merge(h, left, right);
   if (left === right || right === h.emptySet) return left;
   if (left === h.emptySet) return right;
-  return lazyNode(h, UNION, isEnumerable(h, left) && isEnumerable(h, right), left, right);
+  const isBounded = isEnumerable(h, left) && isEnumerable(h, right);
+  // TLC tests an explicit operand first, so `"none" \in Nat \cup {"none"}` is no error.
+  return isExplicit(h, right) ? lazyNode(h, UNION, isBounded, right, left) : lazyNode(h, UNION, isBounded, left, right);
 }
 
 /** `a \cap b` */
