@@ -37,10 +37,8 @@ export const indentation = [
   hangingIndent,
 ];
 
-/** A new line keeps the indentation of the one above it. A prime has no closing sign. */
+/** A new line keeps the indentation of the one above it. A prime has no closing sign. Lines do not wrap. */
 export const tlaIndentation = [
   indentUnit.of(" ".repeat(UNIT)),
   EditorState.languageData.of(() => [{ commentTokens: { line: "\\*" }, closeBrackets: { brackets: ["(", "[", "{"] } }]),
-  EditorView.lineWrapping,
-  hangingIndent,
 ];

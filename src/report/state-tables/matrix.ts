@@ -1,6 +1,6 @@
 import type { Datum } from "../../values/datum.js";
 import { hasForm, isSameDatum } from "../plain-data.js";
-import { formatKey } from "../values.js";
+import { currentLanguage, formatKey } from "../values.js";
 import { type Context, fitWidths, hasChange, PADDING, type Table, widest } from "./blocks.js";
 import { cellOf, compactWidthOf, formatCompact, legendOf, limit, MAX_COLUMNS, MAX_ROWS } from "./cell.js";
 import { splitIdle } from "./keyed.js";
@@ -32,7 +32,7 @@ export function nestedMatrix(part: Part, context: Context): Table {
 }
 
 export function hasPairsAsKeys({ keys }: Part): boolean {
-  return keys !== undefined && [...keys.values()].every(({ key }) => hasForm(key, "tuple") && key.tuple.length === 2);
+  return keys !== undefined && [...keys.values()].every(({ key }) => sidesOf(key).length === 2);
 }
 
 /** Returns the matrix of a function whose keys are pairs. */
@@ -57,7 +57,12 @@ export function pairMatrix(part: Part, context: Context): Table {
 }
 
 export function sideOf(pair: Datum, side: number): Datum {
-  return hasForm(pair, "tuple") ? (pair.tuple[side] ?? null) : null;
+  return sidesOf(pair)[side] ?? null;
+}
+
+/** In TLA+, a tuple is a sequence. */
+function sidesOf(key: Datum): readonly Datum[] {
+  return hasForm(key, "tuple") ? key.tuple : currentLanguage() === "tla" && hasForm(key, "seq") ? key.seq : [];
 }
 
 /** Returns a row of cells for each sequence of a function, with a column for each index. */

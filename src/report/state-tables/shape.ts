@@ -1,6 +1,6 @@
 import type { Datum } from "../../values/datum.js";
 import { hasForm } from "../plain-data.js";
-import { formatKey } from "../values.js";
+import { currentLanguage, formatDatum, formatKey } from "../values.js";
 
 /*
  * Describes the values that one place of a state has had. Tables take their rows, columns and widths from shapes and
@@ -25,6 +25,7 @@ export class Shape {
   width = 1;
   /** The largest number of elements. */
   length = 0;
+  leastLength = Number.POSITIVE_INFINITY;
   /** The fields of records and variants, and the positions of tuples. */
   readonly fields = new Map<string, Shape>();
   /** The keys of functions, by their text. */
@@ -56,6 +57,9 @@ export class Shape {
   #addParts(datum: Datum): number {
     if (datum === null) return "none".length;
     if (typeof datum !== "object") return String(datum).length;
+    if ("string" in datum) return formatDatum(datum).length;
+    // TLA+ writes ` :> ` and ` @@ ` for `: ` and `, `, and ` |-> ` in a record.
+    const [entrySigns, fieldSign] = currentLanguage() === "tla" ? [8, 5] : [4, 2];
     let width = 0;
     if ("function" in datum) {
       for (const [key, value] of datum.function) {
@@ -63,11 +67,12 @@ export class Shape {
         const known = this.keys.get(text) ?? { key, isUsed: false };
         known.isUsed ||= !isBlank(value);
         this.keys.set(text, known);
-        width += text.length + this.element.add(value) + 4;
+        width += text.length + this.element.add(value) + entrySigns;
       }
     } else if ("set" in datum || "seq" in datum) {
       const elements = elementsOf(datum);
       this.length = Math.max(this.length, elements.length);
+      this.leastLength = Math.min(this.leastLength, elements.length);
       for (const element of elements) width += this.element.add(element) + 2;
     } else {
       const fields = fieldsOf(datum);
@@ -76,7 +81,7 @@ export class Shape {
         const field = this.fields.get(name) ?? new Shape();
         this.fields.set(name, field);
         if (name === KIND && hasForm(value, "variant")) width += field.#addName(value.variant);
-        else width += field.add(value) + 2 + (hasNames ? name.length + 2 : 0);
+        else width += field.add(value) + 2 + (hasNames ? name.length + fieldSign : 0);
       }
       return width;
     }

@@ -2,7 +2,8 @@ import type { ShowLine, TraceState, TraceVariable } from "../../engine/result.js
 import type { Datum } from "../../values/datum.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
-import { fieldOf, type Key, KIND, Shape } from "./shape.js";
+import { currentLanguage } from "../values.js";
+import { elementsOf, fieldOf, type Key, KIND, Shape } from "./shape.js";
 
 export type State = Pick<TraceState, "values" | "shows">;
 
@@ -143,6 +144,8 @@ function datumOf({ value }: ShowLine): Datum {
 /** Splits a record into its fields. */
 function splitValue(source: Source): readonly Part[] {
   const { shape, read } = source;
+  if (currentLanguage() === "tla" && shape.is("seq") && shape.length > 1 && shape.leastLength === shape.length)
+    return splitEntries(asFunction(source));
   if (shape.is("function") && !shape.forms.has("none"))
     return splitEntries({ ...source, keys: shape.keys, shape: shape.element });
   if (!shape.is("record") || shape.forms.has("none")) return [{ ...source, keys: undefined }];
@@ -150,6 +153,18 @@ function splitValue(source: Source): readonly Part[] {
     const named = withField(source, field);
     return splitValue({ ...named, label: named.name, shape: inner, read: (state) => fieldOf(read(state), field) });
   });
+}
+
+/** In TLA+, a function on `1..n` is a sequence. One that always has the same length is shown by its keys. */
+function asFunction(source: Source): Part {
+  const keys = Array.from(
+    { length: source.shape.length },
+    (_, at) => [`${at + 1}`, { key: at + 1, isUsed: true }] as const,
+  );
+  const read = (state: State): Datum => ({
+    function: elementsOf(source.read(state)).map((each, at) => [at + 1, each]),
+  });
+  return { ...source, keys: new Map(keys), shape: source.shape.element, read };
 }
 
 /** Splits a function to records, or to long variants, into a function for each field. */

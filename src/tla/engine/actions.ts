@@ -1,5 +1,5 @@
 import type { Transition } from "../../engine/transition-system.js";
-import type { Span } from "../../source.js";
+import { cover, type Span } from "../../source.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
 import type { Behaviour } from "./behaviour.js";
 import { type Binding, calledDefinition, constantCases, isConstant, MAX_DEPTH, partOf } from "./terms.js";
@@ -14,6 +14,8 @@ export interface NamedAction {
   readonly term: Term;
   readonly name: string;
   readonly span: Span;
+  /** The body of the definition. It is elsewhere if the configuration has replaced it. */
+  readonly body?: Span;
   readonly doc: string | undefined;
   readonly arguments: readonly Term[];
   /** The names that `\E` has bound since the definition was entered. */
@@ -47,7 +49,9 @@ export function splitNext(
   const transitions: Transition[] = [];
   const numbers = new Map<string, number>();
   const instances = found.map((action) => {
-    const { name, span } = action;
+    const { name, span: head, body = head } = action;
+    const { source } = evaluator.spec;
+    const span = source.fileAt(head.start).start === source.fileAt(body.start).start ? cover(head, body) : head;
     const key = `${name} ${span.start}`;
     const transition = numbers.get(key) ?? transitions.push({ kind: "action", name, span }) - 1;
     numbers.set(key, transition);
@@ -85,8 +89,8 @@ export function named(action: NamedAction): NamedAction {
   const { term, prefix } = action;
   const definition = calledDefinition(term);
   if (definition === undefined || term.expr.kind !== "call") return action;
-  const { name, span, doc } = definition;
+  const { name, span, doc, body } = definition;
   const values = term.expr.args.filter(({ kind }) => kind !== "lambda").map((each) => partOf(term, each));
   const path = [...action.path, prefix + name];
-  return { term, name: prefix + name, span, doc, arguments: values, bindings: [], prefix, path };
+  return { term, name: prefix + name, span, body: body.span, doc, arguments: values, bindings: [], prefix, path };
 }
