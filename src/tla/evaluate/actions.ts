@@ -17,6 +17,7 @@ import {
 import { bodyAt, formulaOf } from "./functions.js";
 import { componentsOf, not, unchanged } from "./logic.js";
 import { conditional, expand } from "./names.js";
+import { limited } from "./recursion.js";
 import { is, type ModuleScope, part, type Term, type TermOf } from "./scope.js";
 import { Level } from "./summary.js";
 import { isRecursiveCall, placeOf, primed, resolve } from "./unfold.js";
@@ -76,7 +77,8 @@ export function action(term: Term, context: Context, goal: Goal, rest: Step): St
       return binary({ expr, scope }, context, goal, rest) ?? asGuard();
     case "apply": {
       const formula = isGuard ? undefined : formulaOf(part(term, expr.function), context);
-      return formula ? bodyAt(formula, value(part(term, expr.key), context), term, context, compile) : asGuard();
+      if (formula === undefined) return asGuard();
+      return limited(bodyAt(formula, value(part(term, expr.key), context), term, context, compile), term, context);
     }
     default:
       return (placeOf(term, context) ? undefined : expand(term, context, compile, goal.level)) ?? asGuard();

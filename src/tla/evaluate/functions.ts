@@ -27,8 +27,8 @@ import {
 import { keyPattern, type Pattern, unbounded } from "./binders.js";
 import { type Compile, lazy, value } from "./compile.js";
 import { type Code, type Context, deferred, fault, guarded, located } from "./context.js";
-import { expand, hasOwnCode } from "./names.js";
-import { keptApplication, limited } from "./recursion.js";
+import { conditional, expand, hasOwnCode } from "./names.js";
+import { keptApplication } from "./recursion.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
 import { Trait } from "./summary.js";
 import { definitionOf, homeOf, isRecursiveCall, resolve, unfold } from "./unfold.js";
@@ -101,7 +101,7 @@ export function functionValue(term: TermOf<"function">, context: Context): Code 
 }
 
 /** Returns a function that checks a key against the domain of a formula, and binds its names. */
-export function checkedKey(formula: TermOf<"function">, { cell, split }: Pattern, call: Term, context: Context) {
+function checkedKey(formula: TermOf<"function">, { cell, split }: Pattern, call: Term, context: Context) {
   const { run } = context;
   const keys = keysOf(formula, context);
   return (key: Value): void => {
@@ -134,44 +134,64 @@ export function formulaOf(given: Term, context: Context): TermOf<"function"> | u
 export function bodyAt<T>(formula: TermOf<"function">, key: Code, call: Term, context: Context, compile: Compile<T>) {
   const pattern = keyPattern(formula, context);
   const bind = checkedKey(formula, pattern, call, context);
-  const body = limited(
-    deferred(() => compile({ expr: formula.expr.body, scope: pattern.scope }, context)),
-    call,
-    context,
-  );
+  const body = deferred(() => compile({ expr: formula.expr.body, scope: pattern.scope }, context));
   return (): T => {
     bind(key());
     return body();
   };
 }
 
-/** Follows the names of `term` to its formula, so that arguments and `LET` definitions on the way keep their values. */
-function applied(term: Term, key: Code, call: Term, context: Context): Code {
+/** Compiles `formula[k][l]…`. */
+export function bodyFor(formula: TermOf<"function">, keys: readonly Code[], call: Term, context: Context): Code {
+  const [key, ...others] = keys;
+  const rest: Compile<Value> = (term, inner) => {
+    if (others.length === 0) return value(term, inner);
+    if (is(term, "if") || is(term, "case")) return conditional(term, inner, rest);
+    if (is(term, "let")) return expand(term, inner, rest) as Code;
+    return applied(term, others, call, inner);
+  };
+  return bodyAt(formula, key as Code, call, context, rest);
+}
+
+/** Compiles `term[k][l]…`. Follows the names of `term`, so that arguments and `LET` definitions keep their values. */
+function applied(term: Term, keys: readonly Code[], call: Term, context: Context): Code {
   const { run } = context;
-  if (is(term, "function") && !run.analysis.isFixed(term)) return bodyAt(term, key, call, context, value);
-  if (is(term, "function") || isRecursiveCall(term, run)) {
-    return keptApplication(formulaOf(term, context) as TermOf<"function">, key, call, context);
-  }
+  const formula = formulaOf(term, context);
+  if (formula === undefined) return keys.reduce((code, key) => lookUp(code, key, call, context), value(term, context));
+  if (is(term, "function") && !run.analysis.isFixed(term)) return bodyFor(term, keys, call, context);
+  if (is(term, "function") || isRecursiveCall(term, run)) return keptApplication(formula, keys, call, context);
   if (is(term, "call") && hasOwnCode(term, context))
-    return applied(unfold(term, run)?.term as Term, key, call, context);
-  return expand(term, context, (inner, deeper) => applied(inner, key, call, deeper)) as Code;
+    return applied(unfold(term, run)?.term as Term, keys, call, context);
+  return expand(term, context, (inner, deeper) => applied(inner, keys, call, deeper)) as Code;
+}
+
+/** True if the value of an expression can be given by a formula. */
+function yieldsFormula(expr: Expr): boolean {
+  if (expr.kind === "if") return yieldsFormula(expr.then) || yieldsFormula(expr.else);
+  if (expr.kind === "case") return expr.arms.some((arm) => yieldsFormula(arm.value));
+  return expr.kind === "let" ? yieldsFormula(expr.body) : expr.kind === "function";
 }
 
 export function application(term: TermOf<"apply">, context: Context): Code {
-  const { expr } = term;
-  const { run } = context;
+  const keys: Expr[] = [];
+  let head: Expr = term.expr;
+  for (; head.kind === "apply"; head = head.function) keys.unshift(head.key);
+  const formula = keys.length > 1 ? formulaOf(part(term, head), context) : undefined;
+  const isCurried = formula !== undefined && yieldsFormula(formula.expr.body);
+  const codes = (isCurried ? keys : [term.expr.key]).map((key) => value(part(term, key), context));
+  return applied(part(term, isCurried ? head : term.expr.function), codes, term, context);
+}
+
+function lookUp(code: Code, key: Code, { expr }: Term, { run }: Context): Code {
   const { heap } = run;
-  const key = value(part(term, expr.key), context);
-  const subject = part(term, expr.function);
-  if (formulaOf(subject, context) !== undefined) return applied(subject, key, term, context);
-  const code = value(subject, context);
+  const operands = expr.kind === "apply" ? [expr.function, expr.key] : [];
   return () => {
     const found = code();
     const argument = key();
     try {
       return apply(heap, found, argument);
     } catch (error) {
-      throw located(error, run, expr.span, [expr.function, expr.key], [found, argument]);
+      throw located(error, run, expr.span, operands, [found, argument]);
     }
   };
 }

@@ -1,4 +1,6 @@
-import { contains, forEach, isSubset, type Value } from "../values/index.js";
+import { catchFault } from "../../engine/transition-system.js";
+import type { Expr } from "../core.js";
+import { contains, forEach, isSubset, UNSET, type Value } from "../values/index.js";
 import { patternOf } from "./binders.js";
 import { lazy, truth, value } from "./compile.js";
 import { type Context, located, type Test } from "./context.js";
@@ -13,14 +15,27 @@ type Member = (element: Value) => boolean;
 /** Entries of the table in which a test against a constant set keeps its true results. */
 const KEPT_BITS = 12;
 
+/** False if a constant set cannot be built. A test can succeed all the same. */
+function hasValue(set: Term, context: Context): boolean {
+  return catchFault(
+    () => lazy(set, context)() !== UNSET,
+    () => false,
+  );
+}
+
 /** Undefined if the set is best tested by its value. */
 function byParts(given: Term, context: Context, isNamed: boolean): Member | undefined {
-  if (context.run.analysis.isFixed(given)) return undefined;
   const term = resolve(given, context);
-  const of = (each: typeof term.expr): Member => memberOf(part(term, each), context, isNamed || term !== given);
+  if (!is(term, "filter") && !is(term, "binary")) return undefined;
+  const of = (each: Expr): Member => memberOf(part(term, each), context, isNamed || term !== given);
   // A name keeps its value, which is cheaper unless the set is huge.
   const base = is(term, "filter") ? part(term, term.expr.binder.set ?? term.expr) : term;
-  if ((isNamed || term !== given) && !isLazy(base, context)) return undefined;
+  if (
+    context.run.analysis.isFixed(given)
+      ? hasValue(given, context)
+      : (isNamed || term !== given) && !isLazy(base, context)
+  )
+    return undefined;
   if (is(term, "filter") && term.expr.binder.set !== undefined) {
     const isInBase = of(term.expr.binder.set);
     const { cell, split, scope } = patternOf(term.expr.binder, term, context);
@@ -32,7 +47,7 @@ function byParts(given: Term, context: Context, isNamed: boolean): Member | unde
       return test();
     };
   }
-  if (!is(term, "binary")) return undefined;
+  if (is(term, "filter")) return undefined;
   const { operator } = term.expr;
   if (operator !== "union" && operator !== "intersection" && operator !== "difference") return undefined;
   const [left, right] = [of(term.expr.left), of(term.expr.right)];

@@ -1,10 +1,9 @@
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Definition, Expr } from "../core.js";
-import { UNSET, type Value } from "../values/index.js";
-import { keyPattern } from "./binders.js";
+import { tupleOf, UNSET, type Value, valueAt } from "../values/index.js";
 import { value } from "./compile.js";
 import { type Cell, type Code, type Context, deferred, Frame, fault, type Runtime } from "./context.js";
-import { checkedKey } from "./functions.js";
+import { bodyFor, valuesOf } from "./functions.js";
 import { type Binding, is, part, type Term, type TermOf } from "./scope.js";
 import { Level, Trait } from "./summary.js";
 import { bindingOf, definitionOf, homeOf } from "./unfold.js";
@@ -153,17 +152,20 @@ export function readArgument(cell: Cell, { run }: Context): Code {
  * Compiles the application of a function that is given by a formula, without building the function. A recursive one
  * keeps its values during the outermost application, and a constant one keeps them for ever.
  */
-export function keptApplication(formula: TermOf<"function">, key: Code, call: Term, context: Context): Code {
+export function keptApplication(
+  formula: TermOf<"function">,
+  keys: readonly Code[],
+  call: Term,
+  context: Context,
+): Code {
   const { run } = context;
-  const { expr, scope } = formula;
-  const procedure = procedureOf([expr, scope], 1, context, ([cell], inner) => {
-    const pattern = keyPattern(formula, inner);
-    const bind = checkedKey(formula, pattern, call, inner);
-    const body = value({ expr: expr.body, scope: pattern.scope }, inner);
-    return () => {
-      bind((cell as Cell).value);
-      return body();
-    };
+  const { heap } = run;
+  const all = valuesOf(keys);
+  const key = keys.length === 1 ? (keys[0] as Code) : () => tupleOf(heap, all(), keys.length);
+  const procedure = procedureOf([formula.expr, formula.scope, keys.length], 1, context, (cells, inner) => {
+    const cell = cells[0] as Cell;
+    const own = keys.length === 1 ? [() => cell.value] : keys.map((_, at) => () => valueAt(heap, cell.value, at));
+    return bodyFor(formula, own, call, inner);
   });
   const { level, traits, hasCells } = run.analysis.facts(formula);
   const hasEffect = (traits & (Trait.once | Trait.registers)) !== 0;
