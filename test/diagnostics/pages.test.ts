@@ -99,9 +99,10 @@ describe("the pages on errors", () => {
     const { code, examples, outputs } = page;
     if (withoutExample.includes(code)) return;
     const [wrong, right] = [outputs.length > 0 ? undefined : examples[0], examples.at(-1)];
-    if (outputs.length > 0) expect(outputs.join("\n")).toContain(`error ${code}: `);
+    if (outputs.length > 0)
+      expect(outputs.join("\n")).toContain(`${code.startsWith("W") ? "warning" : "error"} ${code}: `);
     if (wrong !== undefined) expect([...new Set(found(wrong, page))]).toEqual([code]);
-    expect(examples.length).toBeGreaterThanOrEqual(/^E0[78]/.test(code) ? 0 : outputs.length > 0 ? 1 : 2);
+    expect(examples.length).toBeGreaterThanOrEqual(/^(E0[7-9]|E1|W0[2-9])/.test(code) ? 0 : outputs.length > 0 ? 1 : 2);
     if (right !== undefined) expect(found(right, page)).toEqual([]);
     expect(wrong === undefined && outputs.length === 0).toBe(false);
   });
