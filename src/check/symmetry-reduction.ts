@@ -6,7 +6,7 @@ import type { SymmetryUsed } from "../engine/result.js";
 import type { RefinedSpec, TemporalSemantics } from "../engine/temporal.js";
 import { TooManyCases } from "../engine/temporal.js";
 import { EvaluationFault, type Fault, type TransitionSystem, type Truth } from "../engine/transition-system.js";
-import { findStep, OrbitSystem, unpermuted } from "../search/orbit-system.js";
+import { findStep, OrbitMismatch, OrbitSystem, unpermuted } from "../search/orbit-system.js";
 import type { Checkpoint, SymmetryNote } from "../search/packed/checkpoint.js";
 import { type PathState, stepTo } from "../search/path.js";
 import type { FoundFault, Verdicts } from "../search/verdicts.js";
@@ -73,7 +73,7 @@ export function reductionOf<S>(
   const eager = isOld && !isRestarted ? undefined : symmetry.eager;
   const searched = eager ?? engine;
   const verified = new WeakSet<SearchResult<S>>();
-  return {
+  const reduction: Reduction<S> = {
     engine: { ...searched, system: new OrbitSystem(searched.system, symmetry.representative), reducedBy: symmetry },
     isReduced: true,
     isRestarted,
@@ -95,6 +95,29 @@ export function reductionOf<S>(
       return undefined;
     },
     resultFor: (search) => new OrbitSearchResult(search, engine, symmetry, searched.counters, verified.has(search)),
+  };
+  const { asymmetryOf } = symmetry;
+  if (asymmetryOf === undefined) return reduction;
+  return {
+    ...reduction,
+    isDecidedByLevel: false,
+    retryAfter: ({ verdicts: { faults } }) => {
+      const [broken] = faults.flatMap(({ fault }) => asymmetryOf(fault) ?? []);
+      if (broken !== undefined) return all(`because ${broken}`);
+      const found = faults.find(({ during }) => during.kind === "step invariant");
+      return found && afterError(excerptOf(found.fault.span, engine.model));
+    },
+    // A state is verified after its successors are found, so a search can end at a successor that no real state has.
+    verify: (search) => {
+      verified.add(search);
+      try {
+        reduction.resultFor(search);
+        return undefined;
+      } catch (error) {
+        if (!(error instanceof OrbitMismatch)) throw error;
+        return all("because a trace up to symmetry is no trace of the spec, so the spec breaks its symmetry");
+      }
+    },
   };
 }
 
@@ -310,5 +333,5 @@ function requireFault(value: Truth): Fault {
 }
 
 function orbitMismatch(): Error {
-  return new Error("internal error: states that are alike up to symmetry differ in what is true of them");
+  return new OrbitMismatch("internal error: states that are alike up to symmetry differ in what is true of them");
 }

@@ -81,6 +81,11 @@ export interface Symmetry<S> {
   readonly obstacle: string | undefined;
   /** Searches orbits if errors may depend on the order of symmetric values. Counts only without an error. */
   readonly eager: Engine<S> | undefined;
+  /**
+   * Defined if `eager` verifies the symmetry in every state that it evaluates, and has an error where it is broken.
+   * Returns the reason as a clause for such an error, and undefined for any other.
+   */
+  asymmetryOf?(fault: Fault): string | undefined;
   /** True if checkpoints without `SearchHead.reduced` are of a search of orbits. */
   isReducedInFirstRelease(): boolean;
   /** True if such checkpoints have other representatives. */

@@ -1,6 +1,9 @@
 import type { StepVisitor, Transition, TransitionSystem, Truth } from "../engine/transition-system.js";
 import type { PathState } from "./path.js";
 
+/** Thrown if what a search of orbits has found is not so in the original system. */
+export class OrbitMismatch extends Error {}
+
 export type Representative<S> = (state: S) => S;
 
 /**
@@ -70,7 +73,7 @@ export class OrbitSystem<S> implements TransitionSystem<S> {
  * Returns a path of the original system through the orbits of a path of representatives. It takes the first branch that
  * leads to the next orbit. So every step is one of the original system, and no permutation is needed.
  *
- * @throws Error if there is none, which is a bug
+ * @throws OrbitMismatch if there is none
  */
 export function unpermuted<S>(
   system: TransitionSystem<S>,
@@ -80,7 +83,8 @@ export function unpermuted<S>(
   const behaviour: PathState<S>[] = [];
   for (const { state } of path) {
     const next = findStep(system, behaviour.at(-1)?.state, (reached) => system.equals(representative(reached), state));
-    if (next === undefined) throw new Error("internal error: a behaviour found up to symmetry is none of the spec");
+    if (next === undefined)
+      throw new OrbitMismatch("internal error: a behaviour found up to symmetry is none of the spec");
     behaviour.push(next);
   }
   return behaviour;
