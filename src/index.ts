@@ -84,7 +84,6 @@ export type {
   Snapshot,
 } from "./search/packed/checkpoint.js";
 export type { Threads } from "./search/runtime/team.js";
-export { serve, type ThreadSetup } from "./search/serve-thread.js";
 export { type Disk, DiskError, type DiskFile } from "./search/storage/disk.js";
 export type * from "./service/protocol.js";
 export type { Renaming } from "./service/rename.js";
@@ -93,6 +92,7 @@ export { createLanguageService, type LanguageService, type LanguageServiceOption
 export { type Position, Source, type Span } from "./source.js";
 export { type StateLayout, stateLayout, type VariableLayout } from "./steps/describe-layout.js";
 export { type Formatted, format } from "./syntax/print.js";
+export { loadEvaluator, serve, type ThreadSetup } from "./threads.js";
 export type { Datum } from "./values/datum.js";
 export type { Outline };
 

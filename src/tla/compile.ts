@@ -5,6 +5,7 @@ import { locateDiagnostic } from "../sources/locate.js";
 import { checkAssumptions } from "./engine/conditions.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";
 import { modelOf } from "./engine/model.js";
+import { checkSymmetry } from "./engine/symmetry.js";
 import { Refusal } from "./engine/terms.js";
 import { tla } from "./language.js";
 import { type LoadOptions, loadSpec } from "./modules/index.js";
@@ -38,16 +39,17 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
   };
   if (spec === undefined) return refuse(diagnostics.filter(isError));
   try {
-    const { countsWitnesses, checksDeadlock, seed, mode, staysInConstraints } = options;
+    const { countsWitnesses, checksDeadlock, seed, mode, staysInConstraints, symmetry } = options;
     const machine = new Machine(spec, Heap.create(spec.order), {
       countsWitnesses,
       checksDeadlock,
       seed,
       mode,
       staysInConstraints,
+      symmetry,
     });
     machine.effects.onPrint = options.onPrint;
-    const wrong = checkAssumptions(machine);
+    const wrong = checkAssumptions(machine) ?? checkSymmetry(machine);
     if (wrong !== undefined) return refuse([wrong]);
     livenessOf(machine);
     return { ...refuse(diagnostics), model: { ...modelOf(machine), language: tla } };

@@ -7,3 +7,4 @@
  */
 
 export { type CompileTlaOptions, compileTla, type TlaCompilation } from "./compile.js";
+export { createTlaEvaluator } from "./hosted.js";

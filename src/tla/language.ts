@@ -1,3 +1,4 @@
+import { provideEvaluator } from "../compiler/abi/hosted.js";
 import { Unsupported } from "../compiler/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
@@ -5,6 +6,8 @@ import { engineOf } from "./engine/engine.js";
 import { effectInSearch } from "./engine/findings.js";
 import type { TlaModel } from "./engine/model.js";
 import type { State } from "./engine/state.js";
+import { createTlaEvaluator } from "./hosted.js";
+import { compileSearch } from "./packed/search.js";
 import { temporalSemantics } from "./temporal/semantics.js";
 
 export const tla: Language<TlaModel, State> = {
@@ -13,9 +16,19 @@ export const tla: Language<TlaModel, State> = {
     const engine: Engine<State> = engineOf(model, claims, () => temporalSemantics(model.machine, engine.system));
     return engine;
   },
-  compile: (model) => {
+  compile: (model, claims, { isProfiled = false, isReduced } = {}) => {
     refuseEffects(model);
-    throw new Unsupported("TLA+", undefined);
+    provideEvaluator("tla", createTlaEvaluator);
+    const { spec, options, effects, transitions } = model.machine;
+    const ofKind = (kind: string) => claims.filter((claim) => model.claims[claim]?.kind === kind);
+    const parts = { invariants: ofKind("invariant"), stepInvariants: ofKind("step invariant") };
+    const packed = { spec, options, effects, isReduced };
+    return {
+      ...compileSearch(packed, { ...parts, transitions: transitions.length, isProfiled }),
+      statePredicates: () => {
+        throw new Unsupported("a temporal formula", undefined);
+      },
+    };
   },
 };
 

@@ -194,10 +194,34 @@ export const rows: Readonly<Record<string, Row>> = {
     folders: ["texts", "values", "engine", "tla/core", "tla/modules", "tla/values", "tla/library", "tla/evaluate"],
   },
   "tla/temporal": { folders: ["texts", "values", "engine", "tla/core", "tla/values", "tla/evaluate", "tla/engine"] },
+  "tla/packed": {
+    folders: [
+      "values",
+      "engine",
+      ...compiled,
+      "compiler/values",
+      "search/storage",
+      "tla/core",
+      "tla/modules",
+      "tla/values",
+      "tla/engine",
+    ],
+  },
   /** tla/core.ts */
   "tla/core": { folders: ["texts"] },
   /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
-  tla: { folders: ["texts", "engine", "compiler/abi", "tla/modules", "tla/values", "tla/engine", "tla/temporal"] },
+  tla: {
+    folders: [
+      "texts",
+      "engine",
+      "compiler/abi",
+      "tla/modules",
+      "tla/values",
+      "tla/engine",
+      "tla/packed",
+      "tla/temporal",
+    ],
+  },
   /** languages.ts */
   languages: { folders: ["engine", "tla"] },
   /** compile.ts */

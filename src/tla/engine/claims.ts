@@ -28,6 +28,7 @@ export function claimsOf(evaluator: Evaluator): readonly TlaClaim[] {
   const { invariants, properties, constraints, actionConstraints } = evaluator.spec;
   for (const each of constraints) termAtMost(evaluator, each, Level.state, "CONSTRAINT");
   for (const each of actionConstraints) termAtMost(evaluator, each, Level.action, "ACTION_CONSTRAINT");
+  if (evaluator.spec.view !== undefined) termAtMost(evaluator, evaluator.spec.view, Level.state, "VIEW");
   const ofStates = invariants.map((each) => {
     const term = termAtMost(evaluator, each, Level.state, "INVARIANT");
     return claimOf(each, "INVARIANT", "always", [{ term, bindings: [] }]);

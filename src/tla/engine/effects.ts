@@ -40,8 +40,11 @@ export class Effects {
     set: (key, value) => this.#set(key, value),
   };
   readonly onWarning = (span: Span, message: string): void => {
-    if (!this.warnings.has(span.start)) this.warnings.set(span.start, { span, message });
+    if (this.warnings.has(span.start)) return;
+    this.warnings.set(span.start, { span, message });
+    this.onFirstWarning?.(span, message);
   };
+  onFirstWarning: ((span: Span, message: string) => void) | undefined;
   /** The first warning at each offset. */
   readonly warnings = new Map<number, { readonly span: Span; readonly message: string }>();
   onPrint: ((text: string) => void) | undefined;

@@ -1,6 +1,7 @@
 import type { Engine } from "../../engine/engine.js";
 import type { CheckResult, Explanation } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
+import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Datum } from "../../values/datum.js";
 import { present } from "../../values/value.js";
 import { fromDatum, toDatum, ValueError } from "../values/index.js";
@@ -8,13 +9,16 @@ import { checkPostconditions } from "./conditions.js";
 import { explainConjuncts } from "./explain/predicate.js";
 import { StepDescriber } from "./explain/steps.js";
 import { findingsOf } from "./findings.js";
+import { fingerprintOf } from "./fingerprint.js";
+import { identified } from "./identity.js";
 import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
 import { type CompiledQuery, compileAlias, compileQuery } from "./query.js";
 import { load, type State } from "./state.js";
+import { symmetryOf } from "./symmetry.js";
 import { TlaSystem } from "./system.js";
 
-/** Makes the reference engine, without symmetry, view and action constraints. */
+/** Makes the reference engine. */
 export function engineOf(
   model: TlaModel,
   claims: readonly number[],
@@ -25,7 +29,7 @@ export function engineOf(
   const [invariants, stepInvariants] = [ofKind("invariant"), ofKind("step invariant")];
   const steps = new StepDescriber(machine);
   const queries = new Map<string, CompiledQuery>();
-  return {
+  const engine: Engine<State> = {
     model,
     system: new TlaSystem(machine, invariants, stepInvariants),
     invariants,
@@ -47,11 +51,18 @@ export function engineOf(
     blocked: (state) => steps.blocked(state),
     whyNoInitialState: () => steps.blockedAtStart(),
     temporal,
-    symmetry: () => undefined,
+    symmetry: (selected = claims) =>
+      symmetryOf(model, selected, (checked) => ({
+        ...engine,
+        model: { ...model, machine: checked } as TlaModel,
+        system: new TlaSystem(checked, invariants, stepInvariants),
+      })),
     counters: { tried: machine.transitions.map(() => 1), evaluated: [], witnessed: [] },
     watch: (counters) => machine.effects.watch(counters),
     conclude: (result) => conclude(machine, result),
+    identity: () => fingerprintOf(machine),
   };
+  return engine;
 }
 
 /** Explains a claim that is no `liveness`, in a state or on a step. */
@@ -60,13 +71,17 @@ export function explainClaim(machine: Machine, claim: number, state: State, afte
   return explainConjuncts(machine.evaluator, present(machine.claims[claim]).conjuncts);
 }
 
-function stateOf({ spec, heap }: Machine, data: readonly Datum[]): State {
+function stateOf(machine: Machine, data: readonly Datum[]): State {
+  const { spec, heap } = machine;
   const { length } = spec.variables;
   if (data.length !== length) throw new RangeError(`a state of ${spec.name} has ${length} values, not ${data.length}`);
   try {
-    return { values: Int32Array.from(data, (datum) => fromDatum(heap, datum)), level: 1 };
+    const state = { values: Int32Array.from(data, (datum) => fromDatum(heap, datum)), level: 1 };
+    load(machine, state);
+    return identified(machine, state, true);
   } catch (error) {
-    throw error instanceof ValueError || error instanceof TypeError ? new RangeError(error.message) : error;
+    const isOfData = error instanceof ValueError || error instanceof TypeError || error instanceof EvaluationFault;
+    throw isOfData ? new RangeError(error.message) : error;
   }
 }
 

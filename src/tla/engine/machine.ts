@@ -1,7 +1,7 @@
 import { EvaluationFault, type Fault, type Transition } from "../../engine/transition-system.js";
 import { present } from "../../values/value.js";
 import type { Spec } from "../core.js";
-import { Evaluator, type Term } from "../evaluate/index.js";
+import { type AsymmetryWatch, Evaluator, type Term } from "../evaluate/index.js";
 import type { Heap } from "../values/index.js";
 import { type ActionInstance, splitNext } from "./actions.js";
 import { type Behaviour, behaviourOf } from "./behaviour.js";
@@ -21,6 +21,11 @@ export interface MachineOptions {
   readonly seed?: number | undefined;
   /** The value of `TLCGet("config").mode`. Default `bfs`. */
   readonly mode?: "bfs" | "simulate" | undefined;
+  /**
+   * `trusted`: a search keeps the first state of each orbit, as TLC does, also for liveness and if the spec breaks its
+   * `SYMMETRY`. `verified`: see checked-machine.ts.
+   */
+  readonly symmetry?: "trusted" | "verified" | undefined;
 }
 
 /** Receives branches in their fixed order. Either function returns false to stop. */
@@ -29,6 +34,8 @@ export interface BranchVisitor {
   state(transition: number): boolean;
   /** An error is the last branch of `Init`, or of one instance of an action. */
   fault(fault: Fault, transition: number): boolean;
+  /** Called before each instance of an action runs. */
+  begin?(transition: number): void;
 }
 
 /** Evaluates a predicate in `now`, or on the step from `now` to `next`. Throws `EvaluationFault`. */
@@ -69,11 +76,12 @@ export class Machine {
     readonly spec: Spec,
     readonly heap: Heap,
     readonly options: MachineOptions = {},
+    watch: AsymmetryWatch | undefined = undefined,
   ) {
     this.effects = new Effects(this);
     const { hooks, onWarning } = this.effects;
     const { countsWitnesses, seed } = options;
-    this.evaluator = new Evaluator(spec, heap, { hooks, onWarning, countsWitnesses, seed });
+    this.evaluator = new Evaluator(spec, heap, { hooks, onWarning, countsWitnesses, seed, watch });
     this.now = this.evaluator.now;
     this.next = this.evaluator.next;
     this.behaviour = behaviourOf(this.evaluator);
@@ -103,6 +111,7 @@ export class Machine {
     for (let at = 0; at < actions.length; at++) {
       this.instance = at;
       const { transition } = this.instances[at] as ActionInstance;
+      visitor.begin?.(transition);
       if (!this.#run(actions[at] as () => boolean, transition, visitor)) return false;
     }
     return true;
@@ -115,8 +124,11 @@ export class Machine {
   claim(index: number): Predicate {
     let code = this.#claims.get(index);
     if (code === undefined) {
-      const { part, conjuncts } = present(this.claims[index]);
-      const all = this.predicate(conjuncts.map(({ term }) => term));
+      const { name, part, conjuncts } = present(this.claims[index]);
+      const all = this.predicate(
+        conjuncts.map(({ term }) => term),
+        name,
+      );
       code = part === "initial" ? initialClaimCode(this, all) : all;
       this.#claims.set(index, code);
     }
@@ -125,16 +137,16 @@ export class Machine {
 
   /** Compiles each of `Spec.constraints`. */
   constraints(): readonly Predicate[] {
-    return this.spec.constraints.map(({ expr }) => this.predicate([this.evaluator.term(expr)]));
+    return this.spec.constraints.map(({ name, expr }) => this.predicate([this.evaluator.term(expr)], name));
   }
 
   /** Compiles each of `Spec.actionConstraints`. */
   actionConstraints(): readonly Predicate[] {
-    return this.spec.actionConstraints.map(({ expr }) => this.predicate([this.evaluator.term(expr)]));
+    return this.spec.actionConstraints.map(({ name, expr }) => this.predicate([this.evaluator.term(expr)], name));
   }
 
   /** Compiles a conjunction. */
-  predicate(terms: readonly Term[]): Predicate {
+  predicate(terms: readonly Term[], _name?: string): Predicate {
     const codes = terms.map((term) => this.evaluator.truth(term));
     const all = (): boolean => {
       for (let at = 0; at < codes.length; at++) if (!(codes[at] as Predicate)()) return false;

@@ -27,7 +27,7 @@ export function modelOf(machine: Machine): TlaModel {
       const formula = definition?.kind === "definition" ? definition.body.span : span;
       return { kind, name, doc, span, predicate: kind === "property" ? { span: formula } : undefined };
     }),
-    constraints: behaviour === undefined ? [] : spec.constraints,
+    constraints: behaviour === undefined ? [] : [...spec.constraints, ...spec.actionConstraints],
     sites: [],
     isDeadlockAllowed: behaviour === undefined || !checksDeadlock,
   };

@@ -1,6 +1,7 @@
+import { type Identity, identified } from "./identity.js";
 import type { Machine } from "./machine.js";
 
-/** A state of the reference engine. Only `values` decides its identity. */
+/** A state of the reference engine. */
 export interface State {
   /** One value for each of `Spec.variables`. */
   readonly values: Int32Array;
@@ -8,6 +9,8 @@ export interface State {
   readonly level: number;
   /** The state before it on that path. */
   readonly before?: State | undefined;
+  /** Undefined if only `values` identifies it. */
+  readonly identity?: Readonly<Identity> | undefined;
 }
 
 /** Sets the state, or the step, in which the machine evaluates. */
@@ -19,7 +22,7 @@ export function load(machine: Machine, state: State, after?: State): void {
 
 /** Returns the successor that the machine is visiting. */
 export function successorOf(machine: Machine, before: State): State {
-  return { values: machine.next.slice(), level: before.level + 1, before };
+  return identified(machine, { values: machine.next.slice(), level: before.level + 1, before }, false);
 }
 
 export function hashValues(values: Int32Array): number {

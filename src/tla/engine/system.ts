@@ -7,6 +7,8 @@ import {
   type Truth,
 } from "../../engine/transition-system.js";
 import { present } from "../../values/value.js";
+import { UNSET } from "../values/index.js";
+import { identified } from "./identity.js";
 import type { Machine, Predicate } from "./machine.js";
 import { hashValues, haveSameValues, load, type State, successorOf } from "./state.js";
 
@@ -31,7 +33,7 @@ export function endingsOf(machine: Machine, state: State, most = Number.POSITIVE
   return endings;
 }
 
-/** The states and steps of a machine, without symmetry, view and action constraints. */
+/** The states and steps of a machine. Its action constraints follow its constraints. */
 export class TlaSystem implements TransitionSystem<State> {
   readonly transitions: readonly Transition[];
   readonly invariants: number;
@@ -52,7 +54,7 @@ export class TlaSystem implements TransitionSystem<State> {
     this.transitions = machine.transitions;
     this.invariants = invariants.length;
     this.stepInvariants = stepInvariants.length;
-    this.constraints = this.#constraints.length;
+    this.constraints = this.#constraints.length + machine.spec.actionConstraints.length;
   }
 
   initial(visitor: { state(state: State): boolean; fault(fault: Fault): boolean }): void {
@@ -61,7 +63,8 @@ export class TlaSystem implements TransitionSystem<State> {
     const visit = (): boolean => {
       const values = now.slice();
       effects.countInitial();
-      const goesOn = effects.aside(() => visitor.state({ values, level: 1 }));
+      const state = identified(machine, { values, level: 1 }, true);
+      const goesOn = effects.aside(() => visitor.state(state));
       now.set(values);
       return goesOn;
     };
@@ -75,12 +78,14 @@ export class TlaSystem implements TransitionSystem<State> {
     }
   }
 
-  hash({ values }: State): number {
-    return hashValues(values);
+  hash({ values, identity }: State): number {
+    return hashValues(identity === undefined || identity.key === UNSET ? values : Int32Array.of(identity.key));
   }
 
   equals(left: State, right: State): boolean {
-    return haveSameValues(left.values, right.values);
+    const [one, other] = [left.identity, right.identity];
+    if (one !== undefined && one.key !== UNSET) return one.key === other?.key && one.isOutside === other.isOutside;
+    return one?.dropped === other?.dropped && haveSameValues(left.values, right.values);
   }
 
   invariant(index: number, state: State): Truth {
@@ -92,6 +97,8 @@ export class TlaSystem implements TransitionSystem<State> {
   }
 
   constraint(index: number, state: State): Truth {
+    const { length } = this.#constraints;
+    if (index >= length) return state.identity?.dropped !== index - length + 1;
     return this.#evaluate(this.#constraints[index], state);
   }
 

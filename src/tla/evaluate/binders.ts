@@ -12,6 +12,7 @@ import {
   type Value,
   valueAt,
 } from "../values/index.js";
+import { mayHaveModelValues, watchedChoice } from "./asymmetry.js";
 import { folded, lazy, truth } from "./compile.js";
 import { type Cell, type Code, type Context, failing, fault, guarded, located, type Step } from "./context.js";
 import { type Binding, part, type Scope, type Term, type TermOf } from "./scope.js";
@@ -163,9 +164,23 @@ export function choose(term: TermOf<"choose">, context: Context): Code {
     term,
     context,
   );
+  const { cell } = pattern;
+  const eachCandidate = (visit: (found: Value) => boolean): Step =>
+    loop(
+      () => set.value,
+      pattern,
+      () => !test() || visit(cell.value),
+      term,
+      context,
+    );
+  const watchOthers = run.watch && watchedChoice(run.watch, eachCandidate);
   return () => {
     set.value = range();
-    if (!search()) return pattern.cell.value;
+    if (!search()) {
+      const found = cell.value;
+      if (watchOthers !== undefined && mayHaveModelValues(run.heap, set.value)) watchOthers();
+      return found;
+    }
     throw fault(
       "the",
       span,

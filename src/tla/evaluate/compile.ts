@@ -10,6 +10,7 @@ import {
   UNSET,
   type Value,
 } from "../values/index.js";
+import { watchedConstant } from "./asymmetry.js";
 import { choose } from "./binders.js";
 import { type Code, type Context, Frame, failing, guarded, located, type Test } from "./context.js";
 import { application, except, functionValue, record, tuple } from "./functions.js";
@@ -57,7 +58,7 @@ export function truth(term: Term, context: Context): Test {
 }
 
 /** Returns the value of a literal, or of a name that is bound to one; else `UNSET`. */
-export function literalOf({ expr, scope }: Term, { run: { heap } }: Context): Value {
+export function literalOf({ expr, scope }: Term, { run: { heap, watch } }: Context): Value {
   switch (expr.kind) {
     case "boolean":
       return expr.value ? TRUE : FALSE;
@@ -66,7 +67,7 @@ export function literalOf({ expr, scope }: Term, { run: { heap } }: Context): Va
     case "string":
       return fromString(heap, expr.value);
     case "modelValue":
-      return modelValue(heap, expr.name);
+      return watch === undefined ? modelValue(heap, expr.name) : UNSET;
     case "builtinSet":
       return expr.of === "string" ? strings(heap) : setOf(heap, [FALSE, TRUE], 2);
     case "call": {
@@ -84,9 +85,12 @@ function isFolded(term: Term, context: Context): boolean {
 
 /** Evaluates a term on its first use only. An error is thus reported only if the term is reached. */
 export function folded(term: Term, context: Context, compile: Compile<Value>): Code {
+  const { run } = context;
+  const evaluate = (): Value => compile(term, { ...context, frame: new Frame(), depth: 0 })();
+  if (run.watch !== undefined) return watchedConstant(term, evaluate, run, run.watch);
   let known = UNSET;
   return () => {
-    if (known === UNSET) known = compile(term, { ...context, frame: new Frame(), depth: 0 })();
+    if (known === UNSET) known = evaluate();
     return known;
   };
 }
@@ -136,9 +140,13 @@ export function computed(term: Term, context: Context): Code {
       return application({ expr, scope }, context);
     case "except":
       return except({ expr, scope }, context);
+    case "modelValue":
+      return () => {
+        if (run.watch !== undefined) run.watch.events += 1;
+        return modelValue(run.heap, expr.name);
+      };
     case "boolean":
     case "string":
-    case "modelValue":
     case "builtinSet":
       return value(term, context);
     case "lambda":

@@ -3,6 +3,7 @@ import type { Span } from "../../source.js";
 import type { Declaration, Expr, Spec } from "../core.js";
 import type { NativeContext } from "../library/index.js";
 import { type Heap, isExplicit, isStorable, toDatum, UNSET, type Value, ValueError } from "../values/index.js";
+import type { AsymmetryWatch } from "./asymmetry.js";
 import type { Analysis } from "./facts.js";
 import type { Procedure } from "./recursion.js";
 import type { ModuleScope } from "./scope.js";
@@ -76,6 +77,7 @@ export interface Runtime {
   readonly indices: ReadonlyMap<Declaration, number>;
   readonly countsWitnesses: boolean;
   readonly seed: number;
+  readonly watch: AsymmetryWatch | undefined;
   readonly warn: (span: Span, message: string) => void;
   /** Recursive calls in progress, and the errors in their arguments. */
   depth: number;

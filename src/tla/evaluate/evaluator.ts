@@ -5,6 +5,7 @@ import type { Declaration, Expr, Spec } from "../core.js";
 import type { NativeContext } from "../library/index.js";
 import { type Heap, UNSET, type Value } from "../values/index.js";
 import { action } from "./actions.js";
+import type { AsymmetryWatch } from "./asymmetry.js";
 import { loops } from "./binders.js";
 import { lazy, truth, value } from "./compile.js";
 import { type Context, deferred, Frame, fault, type Runtime, type StateCells, type Step } from "./context.js";
@@ -19,6 +20,7 @@ export interface EvaluatorOptions {
   readonly countsWitnesses?: boolean | undefined;
   /** Selects the random values of constant definitions. */
   readonly seed?: number | undefined;
+  readonly watch?: AsymmetryWatch | undefined;
   /** Called for an `EXCEPT` outside the domain. */
   readonly onWarning?: ((span: Span, message: string) => void) | undefined;
 }
@@ -45,7 +47,7 @@ export class Evaluator {
   constructor(
     readonly spec: Spec,
     readonly heap: Heap,
-    { hooks, countsWitnesses = false, seed = 0, onWarning = () => {} }: EvaluatorOptions,
+    { hooks, countsWitnesses = false, seed = 0, watch, onWarning = () => {} }: EvaluatorOptions,
   ) {
     this.now = new Int32Array(spec.variables.length);
     this.next = new Int32Array(spec.variables.length);
@@ -65,6 +67,7 @@ export class Evaluator {
       indices: new Map(spec.variables.map((variable, index) => [variable, index])),
       countsWitnesses,
       seed,
+      watch,
       warn: onWarning,
       depth: 0,
       failedArguments: [],

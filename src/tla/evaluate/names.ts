@@ -125,6 +125,8 @@ function cached(term: Term, cache: Cache): Code {
   const { cell } = cache;
   cache.code ??= deferred(() => value(term, cache.context));
   const { code } = cache;
+  const { watch, analysis } = cache.context.run;
+  if (watch !== undefined && analysis.isFixed(term)) return code;
   return () => {
     if (cell.value === UNSET) cell.value = code();
     return cell.value;

@@ -1,6 +1,7 @@
 import type { Expr } from "../core.js";
 import { type ArgumentKind, type Deferred, type Native, nativeOf, type Operator } from "../library/index.js";
 import { force, TRUE, type Value } from "../values/index.js";
+import { watchedNative } from "./asymmetry.js";
 import { lazy, value } from "./compile.js";
 import { type Cell, type Code, type Context, failing, located, type Test } from "./context.js";
 import { type Binding, is, part, type Term, type TermOf } from "./scope.js";
@@ -75,7 +76,7 @@ function sum(left: Code, right: Code, sign: 1 | -1, call: Slow): Code {
 
 export function native(term: TermOf<"native">, context: Context, isForced = false): Code {
   const { module, name, args, span } = term.expr;
-  const found = nativeOf(module, name);
+  const found = watchedNative(module, name, context.run);
   if (found === undefined) return failing("limit", span, `\`${name}\` of the module ${module} is not supported`);
   const { run } = context;
   const { heap, natives } = run;

@@ -1,0 +1,111 @@
+import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
+import { cached } from "../../values/value.js";
+import type { Named, Spec } from "../core.js";
+import { fromInteger, isStorable, tupleOf, UNSET, type Value } from "../values/index.js";
+import type { Machine, MachineOptions, Predicate } from "./machine.js";
+import { Orbits } from "./orbits.js";
+import type { State } from "./state.js";
+
+/*
+ * What tells the states of a search apart, besides their values.
+ *
+ * ACTION_CONSTRAINT. A step that violates one leads to a marked copy of its target, which is outside a constraint of the
+ * same name. So the claims about the step and its target are checked, the source is no deadlock, and nothing is
+ * expanded.
+ *
+ * VIEW. Only the key identifies a state, and a search keeps the first state with each key. That of a state inside the
+ * constraints is its view. A state outside must not hide one inside, so its key is the whole state.
+ */
+
+/** True if states are identified by keys. */
+export function hasKeys({ view, symmetry }: Spec, options: MachineOptions): boolean {
+  return view !== undefined || (symmetry !== undefined && options.symmetry === "trusted");
+}
+
+export interface Identity {
+  /** The index of the first action constraint that the step violates, plus one. 0 if there is none. */
+  dropped: number;
+  /** `UNSET` unless `hasKeys`. */
+  key: Value;
+  /** True if `key` is of a state outside the constraints. */
+  isOutside: boolean;
+}
+
+const identifiers = new WeakMap<Machine, Identifier>();
+
+/** Adds its identity to the initial state in `now`, or to the successor in `next`, if values do not suffice. */
+export function identified(machine: Machine, state: State, isInitial: boolean): State {
+  const { spec, options } = machine;
+  if (spec.actionConstraints.length === 0 && !hasKeys(spec, options)) return state;
+  const identifier = cached(identifiers, machine, () => new Identifier(machine));
+  return { ...state, identity: { ...identifier.identify(isInitial, state) } };
+}
+
+/** Computes the identity of the branch that a visitor of the machine receives. */
+export class Identifier {
+  readonly #identity: Identity = { dropped: 0, key: UNSET, isOutside: false };
+  readonly #machine: Machine;
+  readonly #actionConstraints: readonly Predicate[];
+  readonly #keyOf: (() => Value) | undefined;
+  readonly #saved: Int32Array;
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+    this.#actionConstraints = machine.actionConstraints();
+    this.#keyOf = hasKeys(machine.spec, machine.options) ? this.#compileKey() : undefined;
+    this.#saved = new Int32Array(machine.now.length);
+  }
+
+  /**
+   * Identifies the initial state in `now`, or the successor in `next`. The result is valid until the next call.
+   *
+   * @param state the same state, if `TLCGet` may need it
+   * @throws EvaluationFault, which ends the branch like an error in the action
+   */
+  identify(isInitial: boolean, state?: State): Readonly<Identity> {
+    const identity = this.#identity;
+    const constraints = this.#actionConstraints;
+    identity.dropped = 0;
+    for (let at = 0; at < constraints.length && !isInitial && identity.dropped === 0; at++)
+      if (!(constraints[at] as Predicate)()) identity.dropped = at + 1;
+    if (this.#keyOf === undefined) return identity;
+    const { now, next, effects } = this.#machine;
+    const before = effects.state;
+    this.#saved.set(now);
+    if (!isInitial) now.set(next);
+    effects.state = state;
+    try {
+      identity.key = this.#keyOf();
+    } finally {
+      now.set(this.#saved);
+      effects.state = before;
+    }
+    return identity;
+  }
+
+  #compileKey(): () => Value {
+    const machine = this.#machine;
+    const identity = this.#identity;
+    const { spec, heap, now, options } = machine;
+    const constraints = machine.constraints();
+    const view = spec.view === undefined ? () => tupleOf(heap, now) : compileView(machine, spec.view);
+    const orbits = options.symmetry === "trusted" ? Orbits.of(machine) : undefined;
+    const isInside = (): boolean => constraints.every((constraint) => constraint());
+    const onFault = (): boolean => false;
+    return () => {
+      identity.isOutside = identity.dropped > 0 || !catchFault(isInside, onFault);
+      const key = identity.isOutside ? tupleOf(heap, [...now, fromInteger(heap, identity.dropped)]) : view();
+      return orbits === undefined ? key : orbits.leastOf(key);
+    };
+  }
+}
+
+function compileView({ evaluator, heap }: Machine, { name, expr, span }: Named): () => Value {
+  const code = evaluator.value(evaluator.term(expr));
+  return () => {
+    const view = code();
+    if (isStorable(heap, view)) return view;
+    const message = `the view \`${name}\` has an infinite value, so it cannot identify a state`;
+    throw new EvaluationFault({ kind: "limit", span, message, parts: [] });
+  };
+}

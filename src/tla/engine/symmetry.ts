@@ -1,0 +1,72 @@
+import { type Diagnostic, error } from "../../diagnostic.js";
+import type { Engine, Symmetry } from "../../engine/engine.js";
+import { catchFault } from "../../engine/transition-system.js";
+import { present } from "../../values/value.js";
+import { Level } from "../evaluate/index.js";
+import { termAtMost } from "./behaviour.js";
+import { asymmetryOf, machineOf } from "./checked-machine.js";
+import { effectInSearch } from "./findings.js";
+import type { Machine } from "./machine.js";
+import type { TlaModel } from "./model.js";
+import { Orbits } from "./orbits.js";
+import type { State } from "./state.js";
+
+/**
+ * Returns the `SYMMETRY` of a model. Undefined if it has none, or if keys already stand for orbits (identity.ts).
+ *
+ * @param selected all claims that are checked
+ * @param engineWith makes an engine whose system runs on another machine
+ */
+export function symmetryOf(
+  { spec, machine }: TlaModel,
+  selected: readonly number[],
+  engineWith: (machine: Machine) => Engine<State>,
+): Symmetry<State> | undefined {
+  const orbits = machine.options.symmetry === "trusted" || !machine.behaviour ? undefined : Orbits.of(machine);
+  if (orbits === undefined || orbits.group.length === 1) return undefined;
+  const verifying = (): Machine => {
+    const checked = machineOf(spec, machine.heap, { ...machine.options, symmetry: "verified" });
+    checked.effects.onFirstWarning = machine.effects.onWarning;
+    return checked;
+  };
+  let eager: Engine<State> | undefined;
+  const refuse = (): never => {
+    throw new Error("internal error: liveness of TLA+ is checked without symmetry");
+  };
+  return {
+    types: [{ name: present(spec.symmetry).name, size: 1 }],
+    permutations: orbits.group.length,
+    obstacle: obstacleOf(machine, selected),
+    get eager() {
+      eager ??= engineWith(verifying());
+      return eager;
+    },
+    asymmetryOf: (fault) => asymmetryOf(spec, fault),
+    isReducedInFirstRelease: () => false,
+    orderDependentSites: new Set(),
+    representative: (state) =>
+      state.identity !== undefined && spec.view !== undefined
+        ? { ...state, identity: { ...state.identity, key: orbits.leastOf(state.identity.key) } }
+        : { ...state, values: orbits.least(state.values, state.values.slice()) },
+    toRepresentative: refuse,
+    permute: refuse,
+  };
+}
+
+/** Returns the error in the value of `SYMMETRY`, if there is one. */
+export function checkSymmetry(machine: Machine): Diagnostic | undefined {
+  const { spec, evaluator } = machine;
+  if (spec.symmetry === undefined) return undefined;
+  const { name } = spec.symmetry;
+  termAtMost(evaluator, spec.symmetry, Level.constant, "SYMMETRY");
+  return catchFault(
+    () => void Orbits.of(machine),
+    ({ span, message }) => error("E1201", span, `\`${name}\` cannot be the \`SYMMETRY\`: ${message}`),
+  );
+}
+
+function obstacleOf(machine: Machine, selected: readonly number[]): string | undefined {
+  const liveness = machine.claims.find(({ part }, claim) => part === "liveness" && selected.includes(claim));
+  if (liveness !== undefined) return `${liveness.name} is a liveness property`;
+  return effectInSearch(machine) && "the search prints, draws random values or uses registers";
+}

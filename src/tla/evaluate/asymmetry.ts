@@ -1,0 +1,82 @@
+import { catchFault } from "../../engine/transition-system.js";
+import { type Native, nativeOf } from "../library/index.js";
+import { type Heap, isStorable, UNSET, type Value } from "../values/index.js";
+import { INHERITED, INTERVAL, TAG } from "../values/nodes.js";
+import type { Code, Runtime } from "./context.js";
+import type { Term } from "./scope.js";
+
+/* Counts the events by which an evaluation may tell permuted model values apart: see engine/checked-machine.ts. */
+
+export interface AsymmetryWatch {
+  /** Uses of a permuted model value by its name, and results that depend on the order of such values. */
+  events: number;
+  /** True if some permutation changes the storable value. */
+  isMoved(value: Value): boolean;
+}
+
+export function mayHaveModelValues(heap: Heap, value: Value): boolean {
+  const header = heap.header(value);
+  return (header & INHERITED) !== 0 && (header & TAG) !== INTERVAL;
+}
+
+/** The native operators whose results do not depend on the order or the names of model values. */
+const SYMMETRIC_MODULES = new Set(["Naturals", "Integers", "Sequences", "FiniteSets", "Bags", "Relation"]);
+const SYMMETRIC_OPERATORS = new Set(
+  `:> @@ Permutations SortSeq Assert TLCEval Range IsInjective kSubset SetToSeqs SeqOf Contains IsPrefix FoldLeft
+   FoldRight LongestCommonPrefix SelectInSubSeq SelectLastInSubSeq ApaFoldSeqLeft`.split(/\s+/),
+);
+
+/** Like `nativeOf`. Any other operator counts an event if it receives or returns a model value. */
+export function watchedNative(module: string, name: string, { watch, heap }: Runtime): Native | undefined {
+  const found = nativeOf(module, name);
+  if (watch === undefined || found === undefined) return found;
+  if (SYMMETRIC_MODULES.has(module) || SYMMETRIC_OPERATORS.has(name)) return found;
+  const isSuspect = (value: unknown): boolean => typeof value === "number" && mayHaveModelValues(heap, value);
+  return {
+    ...found,
+    run: (context, ...args) => {
+      const result = found.run(context, ...args);
+      if (isSuspect(result) || args.some(isSuspect)) watch.events += 1;
+      return result;
+    },
+  };
+}
+
+/** Like `folded`. Each use repeats the events, unless no permutation changes the term or its value. */
+export function watchedConstant({ expr, scope }: Term, code: Code, run: Runtime, watch: AsymmetryWatch): Code {
+  let known = UNSET;
+  let events = 0;
+  return () => {
+    if (known === UNSET) {
+      const before = watch.events;
+      known = code();
+      const free = [...run.analysis.of(expr).free.keys()];
+      const isClosed = scope.module === scope.module.root && free.every(({ kind }) => kind !== "parameter");
+      const isHarmless = watch.events === before || (isClosed && isStorable(run.heap, known) && !watch.isMoved(known));
+      events = isHarmless ? 0 : 1;
+      watch.events = before;
+    }
+    watch.events += events;
+    return known;
+  };
+}
+
+/**
+ * Returns a function that counts an event if a `CHOOSE` has several candidates, and a permutation changes one of them.
+ *
+ * @param search visits each element of the set that satisfies the condition, until `visit` returns false
+ */
+export function watchedChoice(watch: AsymmetryWatch, search: (visit: (found: Value) => boolean) => () => boolean) {
+  let count = 0;
+  let isAnyMoved = false;
+  const isUnambiguous = search((found) => {
+    isAnyMoved ||= watch.isMoved(found);
+    return ++count < 2 || !isAnyMoved;
+  });
+  const onFault = (): boolean => false;
+  return (): void => {
+    count = 0;
+    isAnyMoved = false;
+    if (!catchFault(isUnambiguous, onFault)) watch.events += 1;
+  };
+}

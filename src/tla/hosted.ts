@@ -1,0 +1,14 @@
+import type { EvaluatorFactory } from "../compiler/abi/hosted.js";
+import { present } from "../values/value.js";
+import { evaluatorOf, type Program } from "./packed/host.js";
+import { searchProgram } from "./packed/search.js";
+import type { ProgramData } from "./packed/stubs.js";
+
+/** The programs of hosted code, by the name that `Stubs.finish` was given. */
+const programs: Readonly<Record<string, Program<never>>> = {
+  search: searchProgram,
+};
+
+/** Builds the evaluator of an instance, in any thread. */
+export const createTlaEvaluator: EvaluatorFactory = (data, instance) =>
+  evaluatorOf(present(programs[(data as ProgramData).program]), data as ProgramData, instance);

@@ -1,0 +1,144 @@
+import { FALSE, FAULT, TRUE } from "../../compiler/abi/abi.js";
+import { heap as cells } from "../../compiler/abi/heap-layout.js";
+import type { HostEvaluator, HostedInstance } from "../../compiler/abi/hosted.js";
+import { MemoryViews } from "../../compiler/wasm/memory.js";
+import { EvaluationFault, type Fault } from "../../engine/transition-system.js";
+import type { Datum } from "../../values/datum.js";
+import { cached } from "../../values/value.js";
+import type { Spec, SpecInput } from "../core.js";
+import { machineOf } from "../engine/checked-machine.js";
+import { Identifier, type Identity } from "../engine/identity.js";
+import type { BranchVisitor, Machine, Predicate } from "../engine/machine.js";
+import { Orbits } from "../engine/orbits.js";
+import { specOf } from "../modules/index.js";
+import { fromDatum, Heap, toDatum } from "../values/index.js";
+import { type Layout, layoutOf } from "./layout.js";
+import { type ProgramData, SCRATCH_BYTES, written } from "./stubs.js";
+
+/** What a function of `Stubs.define` does. */
+export type Operation = (first: number, second: number) => number;
+
+/** Returns the operations of a module, in the order in which their stubs are defined. */
+export type Program<P> = (host: Host, parameters: P) => readonly Operation[];
+
+/** The machine of one instance of hosted code, with access to the packed states in its memory. */
+export class Host {
+  readonly machine: Machine;
+  readonly layout: Layout;
+  /** The memory of the code. An array is valid until something is evaluated. */
+  readonly views: MemoryViews;
+  readonly verdict: (kind: number, index: number, truth: number, number: number) => void;
+  readonly #emit: (state: number, transition: number) => number;
+  readonly #fault: (transition: number, location: number) => number;
+  readonly #identifier: Identifier;
+  readonly #orbits: Orbits | undefined;
+  readonly #out: number;
+  readonly #representative: Int32Array;
+
+  constructor(spec: Spec, data: ProgramData, instance: HostedInstance) {
+    const { options, isReduced, out, scratch } = data;
+    const { memory } = instance;
+    const views = new MemoryViews(memory, { isPrefix: true });
+    const enlargeTable = instance.function("host.rehash");
+    const rehash = (): unknown => views.get(cells.isContended) === 0 && enlargeTable();
+    const intern = instance.function("host.intern");
+    const heap = Heap.attach({ memory, intern, rehash, scratch, scratchBytes: SCRATCH_BYTES, order: spec.order });
+    this.machine = machineOf(spec, heap, options);
+    this.layout = layoutOf(spec, options);
+    this.views = views;
+    this.verdict = instance.function("host.verdict");
+    this.#emit = instance.function("host.emit");
+    this.#fault = instance.function("host.fault");
+    this.#identifier = new Identifier(this.machine);
+    this.#orbits = isReduced ? Orbits.of(this.machine) : undefined;
+    this.#out = out;
+    this.#representative = new Int32Array(spec.variables.length);
+    // In another thread, any verdict makes the first worker repeat the batch, and find the warning there.
+    this.machine.effects.onFirstWarning = written.get(data)?.effects.onWarning ?? (() => this.verdict(0, 0, FALSE, 0));
+  }
+
+  /** Copies the values of a packed state to `now`, or to another array. */
+  load(state: number, into = this.machine.now): void {
+    const { words } = this.views;
+    const from = (state >>> 2) + this.layout.values;
+    for (let at = 0; at < into.length; at++) into[at] = words[from + at] as number;
+  }
+
+  /**
+   * Returns a visitor that emits each branch of the machine as the search knows it.
+   *
+   * @param onStep called for a successor in `next` just before it is emitted
+   */
+  visitor(onStep?: (transition: number) => void): BranchVisitor {
+    const { now, next } = this.machine;
+    return {
+      state: (transition) => {
+        const identity = this.#identifier.identify(transition < 0);
+        if (transition >= 0) onStep?.(transition);
+        this.#pack(transition < 0 ? now : next, identity);
+        return this.#emit(this.#out, transition) === 0;
+      },
+      fault: (fault, transition) => this.#fault(transition, this.#locationOf(fault)) === 0,
+    };
+  }
+
+  /** Evaluates a predicate to a truth of compiler/abi/abi.ts. */
+  truth(predicate: Predicate): number {
+    try {
+      return predicate() ? TRUE : FALSE;
+    } catch (error) {
+      if (!(error instanceof EvaluationFault)) throw error;
+      return FAULT + this.#locationOf(error.fault);
+    }
+  }
+
+  #pack(given: Int32Array, identity: Identity): void {
+    const { layout } = this;
+    const orbits = this.#orbits;
+    const key = orbits !== undefined && layout.isKeyed ? orbits.leastOf(identity.key) : identity.key;
+    const values = orbits === undefined || layout.isKeyed ? given : orbits.least(given, this.#representative);
+    const { words } = this.views;
+    const out = this.#out >>> 2;
+    if (layout.isKeyed) {
+      words[out] = key;
+      words[out + 1] = identity.isOutside ? 1 : 0;
+    }
+    for (let at = 0, to = out + layout.values; at < values.length; at++) words[to + at] = values[at] as number;
+    if (layout.dropped !== undefined) words[out + layout.dropped] = identity.dropped;
+  }
+
+  /** Is the same in every thread. Two spans with one start share a location only if their lengths differ by 509 n. */
+  #locationOf({ span: { start, end } }: Fault): number {
+    if (this.views.get(cells.full) !== 0) throw new RangeError("no memory for more values");
+    return (509 * start + ((end - start) % 509)) % 2 ** 30;
+  }
+}
+
+const resolved = new WeakMap<SpecInput, Spec>();
+
+/** Builds the host and its operations at their first use, when the heap is the one that the search works with. */
+export function evaluatorOf<P>(program: Program<P>, data: ProgramData, instance: HostedInstance): HostEvaluator {
+  const spec = written.get(data)?.spec ?? cached(resolved, data.input, specOf);
+  let host: Host | undefined;
+  let operations: readonly Operation[] | undefined;
+  const hostOf = (): Host => {
+    host ??= new Host(spec, data, instance);
+    return host;
+  };
+  return {
+    evaluate: (operation, first, second) => {
+      operations ??= program(hostOf(), data.parameters as P);
+      return (operations[operation] as Operation)(first, second);
+    },
+    detach: (state) => {
+      const { machine } = hostOf();
+      hostOf().load(state);
+      return Array.from(machine.now, (value) => toDatum(machine.heap, value));
+    },
+    attach: (copy, state) => {
+      const { machine, views, layout } = hostOf();
+      const values = (copy as readonly Datum[]).map((datum) => fromDatum(machine.heap, datum));
+      views.words.set(values, (state >>> 2) + layout.values);
+    },
+  };
+}

@@ -1,0 +1,155 @@
+import {
+  COST_ROW_BYTES,
+  type CompiledModel,
+  claimKinds,
+  type EmitTarget,
+  type EmittedFunctions,
+  FALSE,
+  STEP_INVARIANT,
+  TRUE,
+} from "../../compiler/abi/abi.js";
+import { checksumOf } from "../../search/storage/checksum.js";
+import { fingerprintOf } from "../engine/fingerprint.js";
+import type { Predicate } from "../engine/machine.js";
+import type { Host, Operation } from "./host.js";
+import { layoutOf, storageOf } from "./layout.js";
+import { profiled } from "./profile.js";
+import { type PackedSpec, Stubs } from "./stubs.js";
+
+/* `initial`, `expand`, `checkState` and `mayTerminate` of compiler/abi/abi.ts, as hosted code. */
+
+export interface SearchedParts {
+  readonly transitions: number;
+  /** Indices into `Machine.claims`. */
+  readonly invariants: readonly number[];
+  readonly stepInvariants: readonly number[];
+  readonly isProfiled: boolean;
+}
+
+type Addresses = Pick<EmittedFunctions, "tried" | "undecided" | "excluded" | "moved" | "profile">;
+
+/** Greater than any state number. */
+const NO_STATE = 0xffffffff;
+
+const INVARIANT = claimKinds.indexOf("invariant");
+const CONSTRAINT = claimKinds.indexOf("constraint");
+
+export function compileSearch(packed: PackedSpec, parts: SearchedParts): CompiledModel {
+  const { spec, options } = packed;
+  const layout = layoutOf(spec, options);
+  const storage = storageOf(spec, layout);
+  return {
+    isHosted: true,
+    words: layout.words,
+    keyWords64: layout.isKeyed ? 1 : undefined,
+    transitions: parts.transitions,
+    invariants: parts.invariants.length,
+    reachables: 0,
+    constraints: spec.constraints.length + spec.actionConstraints.length,
+    stepInvariants: parts.stepInvariants.length,
+    sites: 0,
+    isProfiled: parts.isProfiled,
+    storage: () => storage,
+    write: (target) => writeSearch(target, packed, parts),
+  };
+}
+
+function writeSearch(target: EmitTarget, packed: PackedSpec, parts: SearchedParts): EmittedFunctions {
+  const { module, host } = target;
+  const { transitions, invariants, stepInvariants } = parts;
+  const { spec, isReduced = false } = packed;
+  const stubs = new Stubs(target, packed);
+  const initialized = (bytes: Uint8Array): number => {
+    const address = stubs.allocate(bytes.length);
+    module.data(address, bytes);
+    return address;
+  };
+  const encoder = new TextEncoder();
+  // The fingerprint of a checkpoint is that of the code.
+  const identity = JSON.stringify([fingerprintOf(packed), invariants, stepInvariants, isReduced]);
+  initialized(encoder.encode(checksumOf(encoder.encode(identity))));
+  const counts = [...spec.constraints, ...spec.actionConstraints].flatMap(() => [0, NO_STATE]);
+  const rows = stubs.allocate((transitions + 1) * COST_ROW_BYTES);
+  const addresses: Addresses = {
+    tried: stubs.allocate(4 * transitions),
+    undecided: initialized(new Uint8Array(invariants.length + stepInvariants.length).fill(1)),
+    excluded: initialized(new Uint8Array(Uint32Array.from(counts).buffer)),
+    moved: isReduced ? stubs.allocate(transitions) : undefined,
+    profile: host.now && rows,
+  };
+  return {
+    initial: stubs.define(0, "none"),
+    expand: stubs.define(1, "none"),
+    checkState: stubs.define(2, "i32"),
+    mayTerminate: stubs.define(1, "i32"),
+    evaluated: 0,
+    witnessed: 0,
+    ...addresses,
+    ...stubs.finish("search", { ...parts, ...addresses }),
+  };
+}
+
+export function searchProgram(host: Host, parameters: SearchedParts & Addresses): readonly Operation[] {
+  const { machine } = host;
+  const visitor = host.visitor();
+  const initial = (): number => Number(machine.initial(visitor));
+  const mayTerminate = (): number => (machine.checksDeadlock ? FALSE : TRUE);
+  return [initial, expansion(host, parameters), stateCheck(host, parameters), mayTerminate];
+}
+
+function expansion(host: Host, parameters: SearchedParts & Addresses): Operation {
+  const { machine, views } = host;
+  const { transitions, invariants, stepInvariants, tried, moved, profile } = parameters;
+  const { now, next } = machine;
+  const claims = stepInvariants.map((claim) => machine.claim(claim));
+  const undecided = parameters.undecided + invariants.length;
+  const onStep = (transition: number): void => {
+    for (let index = 0; index < claims.length; index++) {
+      if (views.bytes[undecided + index] === 0) continue;
+      const truth = host.truth(claims[index] as Predicate);
+      if (truth !== TRUE) host.verdict(STEP_INVARIANT, index, truth, 0);
+    }
+    if (moved === undefined || views.bytes[moved + transition] !== 0) return;
+    for (let at = 0; at < now.length; at++) if (now[at] !== next[at]) views.bytes[moved + transition] = 1;
+  };
+  const visitor = host.visitor(claims.length > 0 || moved !== undefined ? onStep : undefined);
+  const run = profile === undefined ? () => machine.successors(visitor) : profiled(host, visitor, profile);
+  let isFirst = true;
+  return (state) => {
+    if (isFirst) views.words.fill(1, tried >>> 2, (tried >>> 2) + transitions);
+    isFirst = false;
+    host.load(state);
+    run();
+    return 0;
+  };
+}
+
+function stateCheck(host: Host, { invariants, undecided, excluded }: SearchedParts & Addresses): Operation {
+  const { machine, views, layout } = host;
+  const claims = invariants.map((claim) => machine.claim(claim));
+  const constraints = machine.constraints();
+  const exclude = (index: number, number: number): void => {
+    const count = excluded + 8 * index;
+    views.put(count, views.get(count) + 1);
+    views.put(count + 4, Math.min(views.get(count + 4) >>> 0, number >>> 0));
+  };
+  return (state, number) => {
+    host.load(state);
+    for (let index = 0; index < claims.length; index++) {
+      if (views.bytes[undecided + index] === 0) continue;
+      const truth = host.truth(claims[index] as Predicate);
+      if (truth !== TRUE) host.verdict(INVARIANT, index, truth, number);
+    }
+    let isInside = true;
+    for (let index = 0; index < constraints.length; index++) {
+      const truth = host.truth(constraints[index] as Predicate);
+      if (truth === TRUE) continue;
+      isInside = false;
+      exclude(index, number);
+      if (truth !== FALSE) host.verdict(CONSTRAINT, index, truth, number);
+    }
+    const dropped = layout.dropped === undefined ? 0 : views.get(state + 4 * layout.dropped);
+    if (dropped > 0) exclude(constraints.length + dropped - 1, number);
+    return isInside && dropped === 0 ? 1 : 0;
+  };
+}
