@@ -157,6 +157,14 @@ describe("sets", () => {
     }
   });
 
+  test("a union of many lazy sets needs no deep recursion", () => {
+    const rows = Array.from({ length: 20_000 }, (_, n) => v.product(h, [set(int(n)), set(v.TRUE)]));
+    const all = rows.reduce((a, b) => v.union(h, a, b));
+    expect([0, 19_999, -1].map((n) => v.contains(h, all, tuple(int(n), v.TRUE)))).toEqual([true, true, false]);
+    expect(v.cardinality(h, all)).toBe(20_000);
+    expect(v.brief(h, all)).toMatch(/^\(\(\{0\} \\X \{TRUE\}\) \\cup .{0,80}\.\.\.\)$/);
+  });
+
   test("a huge set answers questions without being built", () => {
     const huge = v.functionSet(h, v.interval(h, 1, 40), v.interval(h, 0, 9));
     expect(v.contains(h, huge, tuple(...Array(40).fill(int(9))))).toBe(true);

@@ -25,7 +25,7 @@ import {
 } from "./nodes.js";
 import { expected, fromInteger } from "./scalars.js";
 import { contains } from "./set-operations.js";
-import { elementAt, elementsOf, merge, sizeOf, sortedSetOf } from "./sets.js";
+import { elementAt, elementsOf, setOf, sizeOf, sortedSetOf } from "./sets.js";
 import { brief } from "./show.js";
 import { ValueError } from "./value-error.js";
 
@@ -64,7 +64,7 @@ export function isInfinite(h: Heap, set: Value): boolean {
     case PRODUCT:
       return factorsOf(h, set).every((factor) => isInhabited(h, factor));
     case UNION:
-      return isInfinite(h, first) || isInfinite(h, operand(h, set, 1));
+      return partsOfUnion(h, set).some((part) => isInfinite(h, part));
     case DIFFERENCE:
       return isInfinite(h, first) && isEnumerable(h, operand(h, set, 1));
     default:
@@ -96,7 +96,12 @@ function build(h: Heap, lazy: Value, tag: number): Value {
     const values = elementsOf(h, domain).map((key) => apply(h, lazy, key));
     result = functionOf(h, domain, values);
   } else if (tag === UNION) {
-    result = merge(h, force(h, operand(h, lazy, 0)), force(h, operand(h, lazy, 1)));
+    const items = new Set<Value>();
+    for (const part of partsOfUnion(h, lazy)) {
+      forEach(h, force(h, part), (element) => items.add(element).size <= MAX_SET_SIZE);
+      if (items.size > MAX_SET_SIZE) throw tooLarge(h, lazy);
+    }
+    result = setOf(h, [...items]);
   } else {
     const items: Value[] = [];
     const isTooLarge = tag <= PRODUCT && count(h, lazy) > MAX_SET_SIZE;
@@ -106,6 +111,20 @@ function build(h: Heap, lazy: Value, tag: number): Value {
   if (h.forced.size === MAX_FORCED) h.forced.clear();
   h.forced.set(lazy, result);
   return result;
+}
+
+/** Returns the distinct operands of nested unions, from the left. `UNION` may nest them deeper than the stack allows. */
+export function partsOfUnion(h: Heap, set: Value): Value[] {
+  const parts: Value[] = [];
+  const seen = new Set<Value>();
+  const pending = [set];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    if (seen.has(next)) continue;
+    seen.add(next);
+    if ((h.header(next) & TAG) === UNION) pending.push(operand(h, next, 1), operand(h, next, 0));
+    else parts.push(next);
+  }
+  return parts;
 }
 
 function tooLarge(h: Heap, set: Value): ValueError {

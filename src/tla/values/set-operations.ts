@@ -1,4 +1,4 @@
-import { explicit, force, forEach, isEnumerable, requireSet } from "./enumerate.js";
+import { explicit, force, forEach, isEnumerable, partsOfUnion, requireSet } from "./enumerate.js";
 import { domainOf, valueAt } from "./functions.js";
 import type { Heap } from "./heap.js";
 import { interval, lazyNode, operand } from "./lazy-sets.js";
@@ -36,6 +36,8 @@ import { ValueError } from "./value-error.js";
 
 /** An interval of up to this many elements is built when it is an operand of `\cup`, `\cap` or `\`. */
 const MAX_EAGER_INTERVAL = 1024;
+/** Unions nested up to this depth are tested by recursion, without allocation. */
+const MAX_UNION_DEPTH = 16;
 
 /** True for the header of an explicit set that contains nothing lazy. */
 function isPlain(header: number): boolean {
@@ -68,7 +70,7 @@ export function contains(h: Heap, set: Value, item: Value): boolean {
     case SUBSETS:
       return kindTag(itemHeader) === SET ? isSubset(h, item, operand(h, set, 0)) : otherKind(h, set, item);
     case UNION:
-      return contains(h, operand(h, set, 0), item) || contains(h, operand(h, set, 1), item);
+      return unionContains(h, set, item, 0);
     case INTERSECTION:
       return contains(h, operand(h, set, 0), item) && contains(h, operand(h, set, 1), item);
     case DIFFERENCE:
@@ -80,6 +82,16 @@ export function contains(h: Heap, set: Value, item: Value): boolean {
     default:
       throw expected(h, "a set", set);
   }
+}
+
+function unionContains(h: Heap, set: Value, item: Value, depth: number): boolean {
+  if ((h.header(set) & TAG) !== UNION) return contains(h, set, item);
+  if (depth === MAX_UNION_DEPTH) return someContains(h, partsOfUnion(h, set), item);
+  return unionContains(h, operand(h, set, 0), item, depth + 1) || unionContains(h, operand(h, set, 1), item, depth + 1);
+}
+
+function someContains(h: Heap, sets: readonly Value[], item: Value): boolean {
+  return sets.some((set) => contains(h, set, item));
 }
 
 function containsLazy(h: Heap, set: Value, item: Value): boolean {

@@ -1,3 +1,4 @@
+import { partsOfUnion } from "./enumerate.js";
 import { domainOf, tupleLength, valueAt } from "./functions.js";
 import type { Heap } from "./heap.js";
 import { operand } from "./lazy-sets.js";
@@ -108,7 +109,7 @@ class Writer {
     else if (tag === SUBSETS) this.#mix("SUBSET ", first);
     else if (tag === SEQUENCES) this.#mix("Seq(", first, ")");
     else if (tag === FUNCTIONS) this.#mix("[", first, " -> ", second, "]");
-    else if (tag === UNION) this.#mix("(", first, " \\cup ", second, ")");
+    else if (tag === UNION) this.#union(partsOfUnion(h, node));
     else if (tag === INTERSECTION) this.#mix("(", first, " \\cap ", second, ")");
     else if (tag === DIFFERENCE) this.#mix("(", first, " \\ ", second, ")");
     else if (tag === FILTERED) this.#mix("{x \\in ", first, " : ...}");
@@ -118,6 +119,10 @@ class Writer {
         this.#mix(textOf(h, elementAt(h, first, i)), ": ", operand(h, node, 1 + i)),
       );
     } else this.#list("(", " \\X ", ")", sizeOf(h, first), (i) => this.value(operand(h, node, 1 + i)));
+  }
+
+  #union(parts: readonly Value[]): void {
+    this.#list("(", " \\cup ", ")", parts.length, (i) => this.value(parts[i] as Value));
   }
 
   #mix(...parts: readonly (string | Value)[]): void {
