@@ -1,5 +1,7 @@
 import type { LanguageName } from "./engine/result.js";
 
+export type { CompileTlaOptions } from "./tla/index.js";
+
 /** Returns the language of a file by its ending. A configuration belongs to TLA+. */
 export function languageOfFile(path: string): LanguageName {
   return /\.(tla|cfg)$/i.test(path) ? "tla" : "steps";

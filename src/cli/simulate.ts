@@ -36,11 +36,11 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   }
   const { runs, steps, engine, claim: claims, time: seconds, format } = command;
   checkResources(engine, command);
-  const { model } = await loadFile(path, { ...command, claims }, format);
+  const seed = command.seed ?? Math.floor(Math.random() * 2 ** 32);
+  const { model } = await loadFile(path, { ...command, claims, simulationSeed: seed }, format);
   if (model === undefined || !acceptColumns(model, command)) return status.wrong;
   refuseUnknownClaims(model, claims ?? []);
   const interrupt = new Interrupt();
-  const seed = command.seed ?? Math.floor(Math.random() * 2 ** 32);
   const resources = { workers: affordableWorkers(command.workers), threads: new NodeThreads() };
   const options = { seed, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
   send({ kind: "begun", seconds, isResumed: false });

@@ -22,6 +22,8 @@ export interface Outline {
   readonly shows?: readonly { readonly name: string }[];
   /** True if deadlock is not checked. `TransitionSystem.mayTerminate` must then be true of every state. */
   readonly isDeadlockAllowed?: boolean;
+  /** True if the model names no behaviour, and so has neither states nor claims. */
+  readonly hasOnlyAssumptions?: boolean;
 }
 
 export interface ClaimOutline {

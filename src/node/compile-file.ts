@@ -30,6 +30,8 @@ export interface SpecOptions {
   readonly library?: readonly string[] | undefined;
   /** Receives each line that `Print` of TLA+ writes. */
   readonly onPrint?: ((text: string) => void) | undefined;
+  /** The seed, if the model is simulated. A TLA+ module can read the mode, and draw random values. */
+  readonly simulationSeed?: number | undefined;
   /** The selected claims. In TLA+, they may be definitions that the configuration does not list. */
   readonly claims?: readonly string[] | undefined;
 }

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join } from "node:path";
 import { didYouMean } from "../diagnostic.js";
 import type { Outline } from "../engine/outline.js";
-import { loadTla } from "../languages.js";
+import { type CompileTlaOptions, loadTla } from "../languages.js";
 import { suggest } from "../suggest.js";
 import type { SpecInput } from "../tla/core.js";
 import { attempt } from "./attempt.js";
@@ -33,8 +33,9 @@ export async function compileTlaFile(
     return found === undefined ? undefined : { name: found, text: readText(found) };
   };
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
-  const { constants = {}, onPrint } = options;
-  return compileModules({ name, text, config, constants, claims }, findModule, { folders, onPrint });
+  const { constants = {}, onPrint, simulationSeed: seed } = options;
+  const mode = seed === undefined ? "bfs" : "simulate";
+  return compileModules({ name, text, config, constants, claims }, findModule, { folders, onPrint, seed, mode });
 }
 
 /** Compiles the texts of a saved run. */
@@ -45,7 +46,7 @@ export function compileTlaInput(input: SpecInput): Promise<FileCompilation<Outli
 async function compileModules(
   root: Omit<SpecInput, "modules">,
   find: (module: string) => SpecInput["config"] | undefined,
-  others: Pick<SpecOptions, "onPrint"> & { readonly folders?: readonly string[] } = {},
+  others: Pick<CompileTlaOptions, "folders" | "onPrint" | "seed" | "mode"> = {},
 ): Promise<FileCompilation<Outline>> {
   const { compileTla } = await loadTla();
   const { name, text, config, constants, claims } = root;

@@ -13,7 +13,7 @@ import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatTraceLines, type SourceDisplay, type TraceOptions } from "./trace.js";
 import { formatBrief, inLanguage } from "./values.js";
-import { formatVerdictLines } from "./verdict.js";
+import { formatVerdictLines, hasOnlyAssumptions } from "./verdict.js";
 
 export interface ReportOptions extends ClaimSelection, SourceDisplay {
   /** True if the traces of `reachable` claims that hold are shown. */
@@ -33,7 +33,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       ...result.faults.map((fault) => formatFaultLines(fault, options)),
       ...result.claims.filter((claim) => isShown(claim, options)).map((claim) => formatClaimBlock(claim, options)),
       formatSection("Findings", formatFindingLines(result, options.source, style), style),
-      formatSection("Claims", formatClaimLines(result, options, style), style),
+      formatSection("Claims", hasOnlyAssumptions(result) ? [] : formatClaimLines(result, options, style), style),
       [
         ...formatVerdictLines(result, style),
         ...formatStrictLines(result, options),

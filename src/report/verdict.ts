@@ -9,6 +9,7 @@ import type { Style } from "./style.js";
 
 /** Returns the last lines of a report: the verdict and the counts. The verdict says if the search was cut off. */
 export function formatVerdictLines(result: CheckResult, style: Style): string[] {
+  if (hasOnlyAssumptions(result)) return [formatHeadline(result, style)];
   const lines = [
     formatHeadline(result, style),
     ...formatBlockedLines(result.noStart ?? [], style),
@@ -40,6 +41,11 @@ export function formatVerdictLines(result: CheckResult, style: Style): string[] 
   return lines;
 }
 
+/** True for a TLA+ model that names no behaviour. Any other result without a state is incomplete. */
+export function hasOnlyAssumptions({ status, counts }: CheckResult): boolean {
+  return status === "holds" && counts.states === 0;
+}
+
 function formatSymmetry({ types, permutations, unreduced }: SymmetryUsed): string {
   const names = joinWords(types.map(sanitize));
   if (unreduced !== undefined) {
@@ -53,7 +59,8 @@ export function formatHeadline(result: CheckResult, style: Style): string {
   const cut = formatCut(result);
   switch (result.status) {
     case "holds":
-      return formatHolding(result, style);
+      if (!hasOnlyAssumptions(result)) return formatHolding(result, style);
+      return `${style.good(style.strong("Holds"))}: every \`ASSUME\` is true. The configuration names no behaviour.`;
     case "fails": {
       const fails = `${style.bad("Fails")}: ${joinWords(listFailures(result))}.`;
       return cut === undefined ? fails : `${fails} The search was ${cut}.`;

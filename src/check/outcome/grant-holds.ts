@@ -67,7 +67,7 @@ export function coverageOf<S>(model: Outline, search: SearchResult<S>): Coverage
   return {
     of: "states",
     hasAllInitialStates: counters.hasAllInitialStates,
-    hasInitialState: counters.states > 0,
+    hasInitialState: counters.states > 0 || model.hasOnlyAssumptions === true,
     isComplete: counters.end === "exhausted" && counters.unexplored === 0,
     assumed: cuttingConstraints(model, search),
     reductions: symmetry === undefined ? [] : [{ name: "symmetry", isVerified }],

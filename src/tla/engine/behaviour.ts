@@ -25,7 +25,7 @@ export function behaviourOf(evaluator: Evaluator): Behaviour | undefined {
   };
 }
 
-/** Returns the term of a name in a section of the configuration. Refuses it if its level is too high for that. */
+/** Returns the term of a name in a section. Refuses it if its level is too high once all names are substituted. */
 export function termAtMost(evaluator: Evaluator, named: Named, level: number, section: string): Term {
   const term = evaluator.term(named.expr);
   const found = evaluator.level(term);
@@ -33,7 +33,7 @@ export function termAtMost(evaluator: Evaluator, named: Named, level: number, se
   return term;
 }
 
-function splitSpecification(evaluator: Evaluator, specification: Named): Behaviour {
+function splitSpecification(evaluator: Evaluator, specification: Named): Behaviour | undefined {
   const initial: Term[] = [];
   const actions: Term[] = [];
   const temporal: Conjunct[] = [];
@@ -53,6 +53,8 @@ function splitSpecification(evaluator: Evaluator, specification: Named): Behavio
   const [term, second] = actions;
   if (term === undefined) throw new Refusal(errors.missingInSpecification(specification, "next-state action"));
   if (second !== undefined) throw new Refusal(errors.secondNext(second.expr.span, term.expr.span));
+  const { variables, invariants, properties } = evaluator.spec;
+  if (initial.length + variables.length + invariants.length + properties.length === 0) return undefined;
   if (initial.length === 0) throw new Refusal(errors.missingInSpecification(specification, "initial predicate"));
   return { initial, next: { term, name: specification.name, span: term.expr.span }, temporal };
 }

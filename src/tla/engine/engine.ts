@@ -87,10 +87,9 @@ function stateOf(machine: Machine, data: readonly Datum[]): State {
 
 function conclude(machine: Machine, result: CheckResult): CheckResult {
   const faults = result.exact && result.status !== "fails" ? checkPostconditions(machine, result) : [];
-  const hasNoStates = machine.behaviour !== undefined && result.counts.states === 0 && result.status === "holds";
   return {
     ...result,
-    status: faults.length > 0 ? "fails" : hasNoStates ? "incomplete" : result.status,
+    status: faults.length > 0 ? "fails" : result.status,
     faults: [...result.faults, ...faults],
     findings: findingsOf(machine, result.findings),
     noStart: machine.behaviour && result.noStart,

@@ -9,15 +9,7 @@ const LEVELS = ["a constant", "a state predicate", "an action", "a temporal form
 const FORM = "a specification has the form `Init /\\ [][Next]_vars /\\ Fairness`";
 
 export function wrongLevel({ name, expr, span }: Named, section: string, found: number, most: number): Diagnostic {
-  const temporal = section === "INIT" || section === "NEXT" ? "SPECIFICATION" : "PROPERTY";
-  const ofActions: Record<string, string> = {
-    CONSTRAINT: "name it after `ACTION_CONSTRAINT`",
-    INVARIANT: `remove its primes, or check \`[][${name}]_vars\` as a \`PROPERTY\``,
-    INIT: "remove its primes",
-  };
-  const hint = found === LEVELS.length - 1 ? `name it after \`${temporal}\`` : ofActions[section];
   return error("E1001", expr.span, `\`${section}\` needs ${LEVELS[most]}, but \`${name}\` is ${LEVELS[found]}`, {
-    hint,
     notes: [{ message: `\`${name}\` is defined here`, span }],
   });
 }

@@ -30,6 +30,7 @@ export function modelOf(machine: Machine): TlaModel {
     constraints: behaviour === undefined ? [] : [...spec.constraints, ...spec.actionConstraints],
     sites: [],
     isDeadlockAllowed: behaviour === undefined || !checksDeadlock,
+    hasOnlyAssumptions: behaviour === undefined,
   };
 }
 
