@@ -60,6 +60,11 @@ export function splitNext(
   return { transitions, instances };
 }
 
+/** Returns the body of `\E m \in messages : Receive(m)`, for its name alone: its scope lacks the bound names. */
+function withoutExists(term: Term): Term {
+  return term.expr.kind === "exists" ? withoutExists(partOf(term, term.expr.body)) : term;
+}
+
 function disjunctsOf(evaluator: Evaluator, action: NamedAction, room: number): readonly NamedAction[] | undefined {
   const { term, bindings } = action;
   const { expr } = term;

@@ -205,9 +205,6 @@ export class Effects {
         return this.#all(name === "all" ? "integer" : "string");
       case "trace":
         return this.#trace();
-      // Postconditions are evaluated only after a search without a violation.
-      case "counterexample":
-        return record({ action: { set: [] }, state: { set: [] } });
       // TLC needs this property to evaluate `\cdot`, so modules assume it.
       case "-Dtlc2.tool.impl.Tool.cdot":
         return fromString(heap, "true");

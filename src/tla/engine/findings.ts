@@ -6,10 +6,13 @@ import { reachedFrom } from "./reach.js";
 
 /** Adapts the findings of a check to TLA+, and adds the warnings of the evaluator. */
 export function findingsOf(machine: Machine, found: readonly Finding[]): readonly Finding[] {
+  const { instances, transitions } = machine;
   const adapted = found.flatMap((finding): Finding[] => {
     if (finding.kind === "step changes nothing" && isMeantToStutter(machine, finding.name)) return [];
     if (finding.kind !== "step never taken" && finding.kind !== "step changes nothing") return [finding];
-    const isPart = machine.instances.some(({ name, path }) => name !== finding.name && path.includes(finding.name));
+    const isPart = instances.some(
+      ({ transition, path }) => transitions[transition]?.name !== finding.name && path.includes(finding.name),
+    );
     return [isPart ? { ...finding, name: `an unnamed disjunct of ${finding.name}` } : finding];
   });
   const warnings = [...machine.effects.warnings.values()].sort((one, other) => one.span.start - other.span.start);
@@ -20,8 +23,10 @@ export function findingsOf(machine: Machine, found: readonly Finding[]): readonl
 }
 
 /** True for an action without a prime, like that by which a terminated algorithm avoids a deadlock. */
-function isMeantToStutter({ instances }: Machine, action: string): boolean {
-  const roots = instances.filter(({ name }) => name === action).map(({ term }) => term.expr);
+function isMeantToStutter({ instances, transitions }: Machine, action: string): boolean {
+  const roots = instances
+    .filter(({ transition }) => transitions[transition]?.name === action)
+    .map(({ term }) => term.expr);
   return ![...reachedFrom(roots)].some((expr) => expr.kind === "unary" && expr.operator === "prime");
 }
 

@@ -15,7 +15,7 @@ import {
   valuesOf,
 } from "../../values/index.js";
 import { partOf, unfolded } from "../terms.js";
-import { attempt, oneLine, type Parts, truthOf, valueIn } from "./parts.js";
+import { attempt, type Parts, truthOf, valueIn } from "./parts.js";
 
 /* Finds the innermost part of a value that is outside a set like `[S -> [a : Seq(T)]]`, by the text of that set. */
 
@@ -31,7 +31,7 @@ export function explainMembership(parts: Parts, term: Term, { operator, left, ri
   const value = valueIn(evaluator, partOf(term, left));
   if (value === undefined) return false;
   const search = new Search(parts);
-  const [place, set] = [{ text: oneLine(evaluator, left), value }, partOf(term, right)];
+  const [place, set] = [{ text: parts.textOf(partOf(term, left)), value }, partOf(term, right)];
   return attempt(() => (operator === "in" ? search.inside(place, set) : search.amongElements(place, set))) ?? false;
 }
 
@@ -99,7 +99,7 @@ class Search {
   }
 
   #addTest({ text }: Place, set: Term): void {
-    this.parts.addValue(`${text} \\in ${oneLine(this.#evaluator, set.expr)}`, false);
+    this.parts.addValue(`${text} \\in ${this.parts.textOf(set)}`, false);
   }
 
   #addDomain({ text, value }: Place): void {

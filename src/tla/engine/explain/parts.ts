@@ -2,11 +2,13 @@ import type { NamedValue } from "../../../engine/result.js";
 import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
 import { isStackOverflow } from "../../../limits.js";
 import type { Datum } from "../../../values/datum.js";
-import type { Expr } from "../../core.js";
+import { notationOf } from "../../../values/notation.js";
+import type { Expr, Parameter } from "../../core.js";
 import { type Evaluator, Level, type Term } from "../../evaluate/index.js";
 import { toDatum, type Value, ValueError } from "../../values/index.js";
 import { childrenOf, setsOf } from "../reach.js";
 import { type Binding, partOf } from "../terms.js";
+import { withArguments } from "./text.js";
 
 /** The trace shows the whole state. */
 const MAX_PARTS = 12;
@@ -37,41 +39,41 @@ export function namedValues({ heap }: Evaluator, bindings: readonly Binding[]): 
   return bindings.flatMap(({ name, value }) => attempt(() => ({ name, value: toDatum(heap, value) })) ?? []);
 }
 
-/** Returns an expression as written, without comments. Its later lines keep their columns relative to the first. */
-export function textOf({ spec: { source } }: Evaluator, { span }: Expr): string {
-  const text = source
-    .slice(span)
-    .replace(/"(?:[^"\\\n]|\\.)*"|\\\*[^\n]*|\(\*[\s\S]*?\*\)/g, (found) =>
-      found.startsWith('"') ? found : found.replace(/[^\n]/g, " "),
-    );
-  const margin = source.position(span.start).column - 1;
-  const [first = "", ...rest] = text.split("\n").map((line) => line.trimEnd());
-  const lines = rest.filter((line) => line !== "");
-  const indent = Math.min(margin, ...lines.map((line) => line.length - line.trimStart().length));
-  return [first, ...lines.map((line) => line.slice(indent))].join("\n");
-}
-
-export function oneLine(evaluator: Evaluator, expr: Expr): string {
-  return textOf(evaluator, expr).replace(/\s+/g, " ");
-}
-
 /** Collects parts of expressions with their values, each text once. It skips those that cannot be evaluated. */
 export class Parts {
   readonly list: Part[] = [];
 
+  /** The parameters whose arguments are written in their place. */
+  readonly replaced = new Set<Parameter>();
+
   constructor(readonly evaluator: Evaluator) {}
+
+  textOf(term: Term): string {
+    return withArguments(this.evaluator, term, this.replaced);
+  }
 
   get isFull(): boolean {
     return this.list.length >= MAX_PARTS;
   }
 
   addValue(text: string, value: Datum | undefined): void {
-    if (value !== undefined && this.#isNew(text)) this.list.push({ text, value });
+    if (value === undefined || !this.#isNew(text) || notationOf("tla").text(value, text.length + 1) === text) return;
+    this.list.push({ text, value });
   }
 
   add(term: Term): void {
-    const text = oneLine(this.evaluator, term.expr);
+    const text = this.textOf(term);
     if (!isLiteral(term.expr) && this.#isNew(text)) this.addValue(text, datumOf(this.evaluator, term));
+  }
+
+  /** Adds a predicate, both sides of a comparison, and what is inside them. */
+  addWhole(term: Term): void {
+    this.add(term);
+    const { expr } = term;
+    const isEquation = expr.kind === "binary" && (expr.operator === "equal" || expr.operator === "unequal");
+    const isInfix = expr.kind === "call" && expr.args.length === 2 && !isWord(expr.target.name);
+    if (isEquation || isInfix) for (const side of childrenOf(expr)) this.add(partOf(term, side));
+    this.addWithin(term);
   }
 
   /** Adds the names, look-ups and calls inside a term. */
@@ -95,11 +97,15 @@ export class Parts {
     // A constant set in a test of membership may be too large to enumerate.
     const isType = around.kind === "binary" && around.right === expr && TESTS.includes(around.operator);
     if (isType && this.evaluator.level(term) === Level.constant) return false;
-    return /^[\p{L}\p{N}_]/u.test(expr.target.name);
+    return isWord(expr.target.name);
   }
 }
 
 const TESTS = ["in", "notIn", "subsetEq"];
+
+function isWord(name: string): boolean {
+  return /^[\p{L}\p{N}_]/u.test(name);
+}
 
 function isLiteral(expr: Expr): boolean {
   if (expr.kind === "set" || expr.kind === "tuple") return expr.items.every(isLiteral);

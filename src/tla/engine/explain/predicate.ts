@@ -4,7 +4,8 @@ import type { Expr, ExprNode } from "../../core.js";
 import type { Evaluator, Term } from "../../evaluate/index.js";
 import { type Binding, type Conjunct, calledDefinition, MAX_DEPTH, partOf, unfolded } from "../terms.js";
 import { explainMembership } from "./membership.js";
-import { attempt, datumOf, namedValues, oneLine, Parts, textOf, truthOf, valueIn } from "./parts.js";
+import { attempt, datumOf, namedValues, Parts, truthOf, valueIn } from "./parts.js";
+import { oneLine, textOf } from "./text.js";
 
 /*
  * Explains the value of a predicate in `now`, or on the step to `next`, by the parts that decide it. A false
@@ -19,7 +20,7 @@ export function explainConjuncts(evaluator: Evaluator, conjuncts: readonly Conju
   if (conjunct === undefined) return { text: "TRUE", value: true, bindings: [], parts: [] };
   const explainer = new Explainer(evaluator, conjunct.bindings);
   const term = found === undefined ? conjunct.term : explainer.narrow(conjunct.term);
-  explainer.explain(term, true);
+  explainer.explain(term);
   const text = textOf(evaluator, term.expr);
   const parts = withoutWhole(oneLine(evaluator, term.expr), explainer.list);
   return { text, value: found === undefined, bindings: namedValues(evaluator, explainer.bindings), parts };
@@ -33,7 +34,7 @@ export function falsePartOf(evaluator: Evaluator, term: Term): Term {
 /** Returns the witnesses and the deciding parts of a predicate in one list. */
 export function decidingParts(evaluator: Evaluator, term: Term): readonly Part[] {
   const explainer = new Explainer(evaluator, []);
-  explainer.explain(term, true);
+  explainer.explain(term);
   const witnesses = namedValues(evaluator, explainer.bindings).map(({ name, value }) => ({ text: name, value }));
   return [...witnesses, ...withoutWhole(oneLine(evaluator, term.expr), explainer.list)];
 }
@@ -75,96 +76,76 @@ class Explainer {
     return term;
   }
 
-  /** `isAlone`: this part decides by itself, so the names that it binds are unambiguous. */
-  explain(term: Term, isAlone: boolean): void {
+  explain(term: Term): void {
     const truth = this.#parts.isFull ? undefined : this.#truth(term);
     if (truth === undefined) return;
     this.#depth += 1;
-    if (this.#depth > MAX_DEPTH || !this.#divide(term, truth, isAlone)) {
-      this.#parts.add(term);
-      this.#parts.addWithin(term);
-    }
+    if (this.#depth > MAX_DEPTH || !this.#divide(term, truth)) this.#parts.addWhole(term);
     this.#depth -= 1;
   }
 
   /** Explains the parts of a term. Returns false if it has none that can be explained. */
-  #divide(term: Term, truth: boolean, isAlone: boolean): boolean {
+  #divide(term: Term, truth: boolean): boolean {
     const { expr } = term;
-    const explain = (inner: Expr | undefined, alone: boolean): boolean => {
-      if (inner !== undefined) this.explain(partOf(term, inner), alone);
+    const explain = (inner: Expr | undefined): boolean => {
+      if (inner !== undefined) this.explain(partOf(term, inner));
       return inner !== undefined;
     };
     const isTrue = (inner: Expr): boolean => this.#truth(partOf(term, inner)) === true;
     switch (expr.kind) {
       case "and":
       case "or": {
-        if (truth !== (expr.kind === "or")) return expr.items.every((item) => explain(item, expr.items.length === 1));
+        if (truth !== (expr.kind === "or")) return expr.items.every((item) => explain(item));
         const deciding = expr.items.find((item) => isTrue(item) === truth);
-        return explain(deciding, isAlone);
+        return explain(deciding);
       }
       case "unary":
         if (expr.operator === "unchanged") return !truth && this.#addChanges(partOf(term, expr.operand));
-        return expr.operator === "not" && explain(expr.operand, isAlone);
+        return expr.operator === "not" && explain(expr.operand);
       case "binary":
         if (expr.operator === "in" || expr.operator === "subsetEq")
           return !truth && explainMembership(this.#parts, term, expr);
-        if (expr.operator === "equivalent") return explain(expr.left, false) && explain(expr.right, false);
+        if (expr.operator === "equivalent") return explain(expr.left) && explain(expr.right);
         if (expr.operator !== "implies") return false;
-        if (truth) return explain(isTrue(expr.left) ? expr.right : expr.left, isAlone);
-        return explain(expr.left, false) && explain(expr.right, isAlone);
+        if (truth) return explain(isTrue(expr.left) ? expr.right : expr.left);
+        return explain(expr.left) && explain(expr.right);
       case "if":
-        return explain(expr.condition, false) && explain(isTrue(expr.condition) ? expr.then : expr.else, isAlone);
+        return explain(expr.condition) && explain(isTrue(expr.condition) ? expr.then : expr.else);
       case "case": {
         const arm = expr.arms.find(({ guard }) => isTrue(guard));
-        explain(arm?.guard, false);
-        return explain(arm?.value ?? expr.other, isAlone);
+        explain(arm?.guard);
+        return explain(arm?.value ?? expr.other);
       }
       case "box":
       case "angle":
         if (!this.#addChanges(partOf(term, expr.subscript))) this.#addUnchanged(term, expr);
-        else explain(expr.action, isAlone);
+        else explain(expr.action);
         return true;
       case "forall":
       case "exists":
-        return this.#explainQuantifier(term, truth, isAlone);
+        return this.#explainQuantifier(term, truth);
       default:
-        return this.#explainCall(term, isAlone);
+        return this.#explainCall(term);
     }
   }
 
-  #explainQuantifier(term: Term, truth: boolean, isAlone: boolean): boolean {
+  #explainQuantifier(term: Term, truth: boolean): boolean {
     const cases = attempt(() => this.evaluator.cases(term)) ?? [];
     const isDecidedByOne = truth === (term.expr.kind === "exists") || cases.length === 1;
     const found = isDecidedByOne ? cases.find((each) => this.#truth(each.term) === truth) : undefined;
     if (found === undefined || !this.#tryBind(found.bindings)) return false;
-    this.explain(found.term, isAlone);
+    this.explain(found.term);
     return true;
   }
 
-  #explainCall(term: Term, isAlone: boolean): boolean {
-    const { expr } = term;
+  #explainCall(term: Term): boolean {
     const inner = this.evaluator.unfold(term);
     if (inner === undefined || inner.expr.kind === "native") return false;
     const definition = calledDefinition(term);
-    if (definition !== undefined && expr.kind === "call") {
-      if (expr.args.length > 0 && !isAlone) return false;
-      const values = definition.parameters.flatMap(({ name, arity }, at) => {
-        const argument = partOf(term, expr.args[at] as Expr);
-        const value = arity === 0 && !this.#isType(argument) ? valueIn(this.evaluator, argument) : undefined;
-        return value === undefined ? [] : [{ name, value }];
-      });
-      if (!this.#tryBind(values)) return false;
-      this.#parts.add(term);
-    }
-    this.explain(inner, isAlone);
+    if (definition !== undefined) this.#parts.add(term);
+    for (const each of definition?.parameters ?? []) if (each.arity === 0) this.#parts.replaced.add(each);
+    this.explain(inner);
     return true;
-  }
-
-  /** True for a set that may be too large to enumerate. */
-  #isType(term: Term): boolean {
-    const { expr } = unfolded(this.evaluator, term);
-    if (expr.kind === "unary" || expr.kind === "binary") return ["subsets", "functionSet"].includes(expr.operator);
-    return expr.kind === "recordSet" || expr.kind === "product";
   }
 
   /** Lists the items of a tuple that the step changes, with both values. Returns false if there are none. */
@@ -176,7 +157,7 @@ class Explainer {
     const { expr } = term;
     const primed = partOf(term, { kind: "unary", operator: "prime", operand: expr, span: expr.span });
     if (valueIn(this.evaluator, term) === valueIn(this.evaluator, primed)) return false;
-    const text = oneLine(this.evaluator, expr);
+    const text = this.#parts.textOf(term);
     this.#parts.addValue(text, datumOf(this.evaluator, term));
     this.#parts.addValue(expr.kind === "call" ? `${text}'` : `(${text})'`, datumOf(this.evaluator, primed));
     return true;
@@ -184,7 +165,7 @@ class Explainer {
 
   #addUnchanged(term: Term, { subscript }: ExprNode<"box" | "angle">): void {
     if (valueIn(this.evaluator, partOf(term, subscript)) === undefined) return;
-    this.#parts.addValue(`UNCHANGED ${oneLine(this.evaluator, subscript)}`, true);
+    this.#parts.addValue(`UNCHANGED ${this.#parts.textOf(partOf(term, subscript))}`, true);
   }
 
   /** Records the values of names. Returns false and records nothing if one of them already has another value. */

@@ -7,8 +7,9 @@ import type { NamedAction } from "../actions.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
 import { type Ending, endingsOf } from "../system.js";
-import { datumOf, namedValues, oneLine, Parts } from "./parts.js";
+import { datumOf, namedValues, Parts } from "./parts.js";
 import { decidingParts } from "./predicate.js";
+import { oneLine } from "./text.js";
 import { Node, type Trail, Walk } from "./walk.js";
 
 const MAX_BLOCKED_BRANCHES = 3;
