@@ -49,7 +49,8 @@ export function splitNext(
   const transitions: Transition[] = [];
   const numbers = new Map<string, number>();
   const instances = found.map((action) => {
-    const { name, span: head, body = head } = action;
+    const owner = action.path.length > 1 ? action : named({ ...action, term: withoutExists(action.term) });
+    const { name, span: head, body = head } = owner;
     const { source } = evaluator.spec;
     const span = source.fileAt(head.start).start === source.fileAt(body.start).start ? cover(head, body) : head;
     const key = `${name} ${span.start}`;

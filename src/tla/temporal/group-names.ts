@@ -1,4 +1,5 @@
-import { oneLine, valueIn } from "../engine/explain/parts.js";
+import { valueIn } from "../engine/explain/parts.js";
+import { oneLine } from "../engine/explain/text.js";
 import { type Conjunct, calledDefinition, isConstant, partOf } from "../engine/terms.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
 import { brief } from "../values/index.js";
