@@ -4,6 +4,7 @@ import { useMemo } from "preact/hooks";
 import type { RunCell, RunTitle, TwoRuns } from "../../src/explore/two-runs.js";
 import { type Compared, openRun } from "../page/earlier-run.js";
 import type { Session } from "../page/session.js";
+import { isTla } from "../spec-texts.js";
 import type { SpecRun } from "../worker/two-runs.js";
 import { WalkDiagram } from "./space-time-walk.jsx";
 
@@ -17,6 +18,7 @@ interface Props {
 /** Two runs in two columns: their steps in aligned rows, or their space-time diagrams. */
 export function SideBySide({ session, compared: { runs, first, second } }: Props) {
   const sides = second === undefined ? [first] : [first, second];
+  const hasDiagrams = !sides.some(({ spec }) => isTla(spec));
   // A step by hand does not render the rows again.
   const rows = useMemo(() => <Rows runs={runs} columns={sides.length} />, [runs, sides.length]);
   const titles = sides.map((run, side) => (
@@ -24,15 +26,17 @@ export function SideBySide({ session, compared: { runs, first, second } }: Props
   ));
   return (
     <>
-      <label class="as-diagrams">
-        <input
-          type="checkbox"
-          checked={isDiagrams.value}
-          onChange={({ currentTarget }) => (isDiagrams.value = currentTarget.checked)}
-        />{" "}
-        As space-time diagrams
-      </label>
-      {isDiagrams.value ? (
+      {hasDiagrams && (
+        <label class="as-diagrams">
+          <input
+            type="checkbox"
+            checked={isDiagrams.value}
+            onChange={({ currentTarget }) => (isDiagrams.value = currentTarget.checked)}
+          />{" "}
+          As space-time diagrams
+        </label>
+      )}
+      {hasDiagrams && isDiagrams.value ? (
         <div class="two-diagrams">
           {sides.map(({ spec, walk, failure }, side) => (
             <div key={side}>

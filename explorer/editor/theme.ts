@@ -60,7 +60,7 @@ export const theme = EditorView.theme({
     boxShadow: "0 0 0 2px var(--accent-soft)",
     borderBottom: "1px solid var(--accent)",
   },
-  ".cm-line": { paddingLeft: "calc(6px + var(--hanging))", textIndent: "calc(-1 * var(--hanging))" },
+  ".cm-line": { paddingLeft: "calc(6px + var(--hanging, 0px))", textIndent: "calc(-1 * var(--hanging, 0px))" },
   ".cm-gutter-lint": { width: "1.1em" },
   ".cm-lineNumbers .cm-gutterElement": { paddingLeft: "0" },
   ".processes": { width: "calc(var(--marker-width) * 1ch)", textAlign: "end", whiteSpace: "nowrap" },

@@ -54,7 +54,7 @@ function Stage({ session }: { readonly session: Session }) {
   const result = (isVisible("Result") || isGradeAbove) && <Result session={session} />;
   return (
     <div class="stage">
-      <TabBar />
+      <TabBar session={session} />
       <div class="panes">
         <div class="pane source-pane" hidden={!hasSource} style={sizeOf("source")}>
           {!hasSteps && !hasView && result}

@@ -112,6 +112,7 @@ function Done({ session, spec, report }: DoneProps) {
   const tone = labOf(spec) !== undefined ? "expected" : status === "incomplete" ? "warn" : tones[status];
   const selected = outcomes.filter((outcome) => outcome.status !== "not selected");
   const omitted = outcomes.filter((outcome) => outcome.status === "not selected").map(({ name }) => name);
+  const hasOmitted = omitted.some((name) => name !== "no deadlock");
   const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");
   return (
     <>
@@ -147,7 +148,7 @@ function Done({ session, spec, report }: DoneProps) {
       <div class="footnotes" hidden={!hasDetails.value}>
         <p class="basis">{basis}</p>
         {omitted.length > 0 && <p class="omitted">Not checked in this model: {omitted.join(", ")}.</p>}
-        {(spec.allClaims || omitted.length > 0 || isStoppedEarly) && (
+        {(spec.allClaims || hasOmitted || isStoppedEarly) && (
           <button type="button" class="link" onClick={() => session.configure({ allClaims: !spec.allClaims })}>
             {spec.allClaims ? "Return to the default check" : "Check all claims"}
           </button>

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
-import { textOf } from "../spec-texts.js";
+import { isTla, textOf } from "../spec-texts.js";
 import { Constants } from "./constants.jsx";
 import { UnsavedEdits } from "./edit-notices.jsx";
 import { FileTabs } from "./file-tabs.jsx";
@@ -24,7 +24,12 @@ const loaders: Readonly<Record<Tab, () => Promise<ComponentType<TabProps>>>> = {
 /** The tabs that would give a hidden verdict away. */
 const SPOILERS: readonly Tab[] = ["State graph"];
 
-export function TabBar() {
+function isAvailable(tab: Tab, session: Session): boolean {
+  return tab !== "Space-time" || !isTla(session.spec.value);
+}
+
+export function TabBar({ session }: TabProps) {
+  const tabs = TABS.filter((tab) => tab === activeTab.value || isAvailable(tab, session));
   return (
     <nav class="tabs" aria-label="Views">
       {isNarrow.value && (
@@ -32,7 +37,7 @@ export function TabBar() {
           Run
         </button>
       )}
-      {TABS.map((tab) => (
+      {tabs.map((tab) => (
         <button
           key={tab}
           type="button"
@@ -67,7 +72,9 @@ export function TabPanel({ session }: TabProps) {
   const tab = activeTab.value;
   return (
     <section class="tab-panel" aria-label={tab}>
-      {session.verdict.value === "hidden" && SPOILERS.includes(tab) ? (
+      {!isAvailable(tab, session) ? (
+        <p class="withheld">This diagram is for .steps specs, whose steps say what they read and receive.</p>
+      ) : session.verdict.value === "hidden" && SPOILERS.includes(tab) ? (
         <p class="withheld">This view shows failures. It appears when you reveal the verdict.</p>
       ) : (
         <Lazy key={tab} tab={tab} session={session} />

@@ -3,7 +3,7 @@ import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Failure } from "../../src/explore/picture/failure.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
-import { formatClaimName, formatOutcome } from "../../src/report/claims.js";
+import { formatClaimName, formatOutcome, wholeClaims } from "../../src/report/claims.js";
 import { findSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
 import { formatFailing, quote } from "../../src/report/explain-violation.js";
 import { formatFinding } from "../../src/report/findings.js";
@@ -11,7 +11,7 @@ import { formatFairnessLines } from "../../src/report/loop-fairness.js";
 import { formatAfterSteps, joinWords } from "../../src/report/phrases.js";
 import { formatFaultTitle } from "../../src/report/runtime-errors.js";
 import { plain } from "../../src/report/style.js";
-import { formatBindings, formatDatum } from "../../src/report/values.js";
+import { formatBindings, formatDatum, useLanguage } from "../../src/report/values.js";
 import { formatBasis, formatHeadline } from "../../src/report/verdict.js";
 import type { Source, Span } from "../../src/source.js";
 import type { SpecInput } from "../types.js";
@@ -85,9 +85,11 @@ export async function checkSpec(
   if (model === undefined) return { errors: diagnostics.map((each) => specError(each, source, spec)) };
   const all = spec.allClaims ? { claims: model.claims.map(({ name }) => name), continue: true } : {};
   const result = saved ?? (await check(model, { ...all, signal, seconds, memory: MEMORY, onProgress: progress }));
+  // A call about another spec may have run meanwhile.
+  useLanguage(result.language);
   const expected = expectedFailures(model);
   const rank = ({ name, status }: ClaimResult): number => (status !== "fails" ? 2 : expected.has(name) ? 1 : 0);
-  const claims = result.claims.toSorted((one, other) => rank(one) - rank(other));
+  const claims = wholeClaims(result).toSorted((one, other) => rank(one) - rank(other));
   const verdict = describeVerdict(result, model, spec);
   // If all is as expected, the headline says so.
   const named = verdict.surprises?.length === 0 && result.status === "fails" ? new Set<string>() : expected;

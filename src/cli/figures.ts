@@ -1,6 +1,7 @@
 import type { Outline } from "../engine/outline.js";
 import { formatFigure } from "../explore/figures.js";
 import { ColumnError, refuseWrongColumns } from "../explore/tabulate.js";
+import { refuseTla } from "../node/compile-file.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import type { FigureFormat } from "../report/format-result.js";
 import type { Figure } from "../report/titled-traces.js";
@@ -10,8 +11,17 @@ export interface ColumnOptions {
   readonly column?: readonly string[] | undefined;
 }
 
+/** @throws CallError for a space-time diagram of TLA+, whose steps do not say what they read and receive */
+export function refusePicture(format: string, path: string): void {
+  if (format === "svg") refuseTla("--format svg", path, "`--format markdown` writes the trace as a table");
+}
+
 /** Prints the errors in `--column`, so that no search runs in vain. Returns true if there are none. */
-export function acceptColumns(model: Outline, { column = [] }: ColumnOptions): boolean {
+export function acceptColumns(
+  model: Outline,
+  { column = [], format }: ColumnOptions & { readonly format: string },
+): boolean {
+  refusePicture(format, model.source.name);
   return reportColumnError(() => refuseWrongColumns(model, column));
 }
 

@@ -9,7 +9,7 @@ import { useLanguage } from "../report/values.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec } from "./explorer-spec.js";
-import { type ColumnOptions, printFigure } from "./figures.js";
+import { type ColumnOptions, printFigure, refusePicture } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import type { Format } from "./options.js";
 import { compileAnySaved } from "./saved-model.js";
@@ -28,6 +28,7 @@ export async function runTrace(path: string, { format, ...display }: TraceComman
   const run = loadRun(path);
   const { result, source } = run;
   useLanguage(result.language);
+  refusePicture(format, source.name);
   if (format === "html") return printPage(run);
   if (isFigureFormat(format)) return printRunFigure(path, run, format, display);
   const options = {

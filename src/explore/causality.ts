@@ -3,8 +3,6 @@ import type { Trace, TraceStep } from "../engine/result.js";
 import { labelStep } from "../report/message-label.js";
 import type { Arrow } from "../report/space-time-diagram.js";
 import { formatChoices, formatStep } from "../report/step.js";
-import { inLanguage } from "../report/values.js";
-import { languageOf } from "../steps/language.js";
 import { withWaits } from "./deadlock-waits.js";
 import { engineOf } from "./engine-of.js";
 import { withLabels } from "./participant-labels.js";
@@ -83,13 +81,10 @@ export interface CausalityOptions {
 /**
  * Returns the causal order of the steps of a trace.
  *
- * @throws RangeError if the trace does not belong to this model
+ * @throws RangeError if the trace does not belong to this model, or if that is TLA+
  */
 export function causality(trace: Trace, model: Outline, options: CausalityOptions = {}): Causality {
-  return inLanguage(languageOf(model).name, () => orderSteps(trace, model, options));
-}
-
-function orderSteps(trace: Trace, model: Outline, options: CausalityOptions): Causality {
+  if (engineOf(model).code === undefined) throw new RangeError("the causal order is known only for .steps specs");
   const { participants: columns, steps, inTransit, slots } = drawWithParticipants(trace, model, options.failing);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
@@ -134,8 +129,5 @@ function orderSteps(trace: Trace, model: Outline, options: CausalityOptions): Ca
     return { state, column, ...texts, isLoss: actor === undefined, after };
   });
   const own = withWaits(withLabels({ order, columns, events, arrows: messages }, trace), trace, model);
-  if (order === "messages") return own;
-  if (engineOf(model).code !== undefined) return withVariables(own, findSharedAccesses(trace, model, options.failing));
-  // Without statements, it is not known what a step reads. Each step may depend on the one before it.
-  return { ...own, events: own.events.map((event, at) => ({ ...event, after: at === 0 ? [] : [at - 1] })) };
+  return order === "messages" ? own : withVariables(own, findSharedAccesses(trace, model, options.failing));
 }

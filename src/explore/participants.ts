@@ -8,7 +8,6 @@ import {
   type SpaceTimeDiagram,
   SYSTEM,
 } from "../report/space-time-diagram.js";
-import { engineOf } from "./engine-of.js";
 import { findSharedAccesses } from "./shared-accesses.js";
 
 /*
@@ -19,7 +18,6 @@ import { findSharedAccesses } from "./shared-accesses.js";
 /** Returns the space-time diagram of a trace, with a column for each such group of actions. */
 export function drawWithParticipants(trace: Trace, model: Outline, failing: TraceStep | undefined): SpaceTimeDiagram {
   const diagram = drawSpaceTime(trace, failing);
-  if (engineOf(model).code === undefined) return mergeMailboxes(diagram);
   const groups = groupActions(diagram, trace, () => findSharedAccesses(trace, model, failing));
   const names = groups.flatMap(({ actions }) =>
     [...actions].map((action) => [action, [...actions].sort().join(", ")] as const),

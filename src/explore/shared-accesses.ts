@@ -5,6 +5,7 @@ import { hasForm, isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatArguments, formatDatum, formatKey } from "../report/values.js";
 import type { Datum } from "../values/datum.js";
+import { present } from "../values/value.js";
 import { engineOf, valuesOf } from "./engine-of.js";
 
 /** A variable, one element of it, or the label of a process, which a step of a trace reads or writes. */
@@ -26,7 +27,7 @@ export interface SharedAccess {
  * Returns what each step of a trace reads and writes: one list for each state after the first, then one for the step
  * after the last state. The steps are taken again by the reference interpreter.
  *
- * @throws RangeError if the trace does not belong to this model, or if its language has no statements
+ * @throws RangeError if the trace does not belong to this model
  */
 export function findSharedAccesses(
   trace: Trace,
@@ -34,8 +35,7 @@ export function findSharedAccesses(
   failing: TraceStep | undefined,
 ): readonly (readonly SharedAccess[])[] {
   const engine = engineOf(model);
-  const { code, variables } = engine;
-  if (code === undefined) throw new RangeError("the order of steps is known only for .steps specs");
+  const [code, { variables }] = [present(engine.code), engine];
   const after = trace.loop?.back ?? failing;
   const steps = [...trace.states.slice(1).map(({ step }) => step), ...(after === undefined ? [] : [after])];
   let state: unknown;

@@ -196,10 +196,13 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
   claims(state: StepperState): readonly ClaimValue[] {
     const { system, invariants, reachables } = this.#engine;
     const from = this.#stateOf(state);
-    return [
+    const isPart = ({ name }: ClaimValue): boolean => this.model.claims.filter((each) => each.name === name).length > 1;
+    const values = [
       ...invariants.map((claim, index) => this.#describeClaim(claim, from, system.invariant(index, from))),
       ...reachables.map((claim, index) => this.#describeClaim(claim, from, system.reachable(index, from))),
     ];
+    // A true part of a property says nothing about the whole.
+    return values.filter((claim) => claim.value !== true || !isPart(claim));
   }
 
   evaluate(state: StepperState, expression: string): Evaluation {

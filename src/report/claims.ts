@@ -21,7 +21,7 @@ export function formatClaimName(claim: ClaimResult): string {
 
 /** Returns one line with name and status for each claim. If some were selected, the others are only counted. */
 export function formatClaimLines(result: CheckResult, selection: ClaimSelection, style: Style): string[] {
-  const claims = [...groupBy(result.claims, ({ kind, name }) => `${kind === "deadlock"} ${name}`).values()].map(worst);
+  const claims = wholeClaims(result);
   const selected = selection.isSelectedByName
     ? claims.filter((claim) => claim.status !== "not selected" || isAllowedDeadlock(claim))
     : claims;
@@ -32,6 +32,11 @@ export function formatClaimLines(result: CheckResult, selection: ClaimSelection,
   });
   const others = claims.length - selected.length;
   return others === 0 ? lines : [...lines, style.faint(`  – ${pluralize(others, "claim")} not selected`)];
+}
+
+/** Returns one result for each name. */
+export function wholeClaims({ claims }: CheckResult): readonly ClaimResult[] {
+  return [...groupBy(claims, ({ kind, name }) => `${kind === "deadlock"} ${name}`).values()].map(worst);
 }
 
 const WORST_FIRST: readonly ClaimResult["status"][] = ["fails", "not checked yet", "undecided", "holds within"];
