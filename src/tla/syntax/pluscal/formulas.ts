@@ -1,4 +1,4 @@
-/* Substitution in expressions. The checksum includes the columns of `/\` and `\/`, so they move as in the translator. */
+/* Substitution in expressions. The checksum has the columns of `/\` and `\/`, so they move as in the translator. */
 import { type Formula, Unreadable, type Word } from "./tree.js";
 
 /** Substitution takes quadratic time. */
