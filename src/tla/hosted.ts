@@ -1,5 +1,6 @@
 import type { EvaluatorFactory } from "../compiler/abi/hosted.js";
 import { present } from "../values/value.js";
+import { graphProgram } from "./packed/graph.js";
 import { evaluatorOf, type Program } from "./packed/host.js";
 import { searchProgram } from "./packed/search.js";
 import type { ProgramData } from "./packed/stubs.js";
@@ -7,6 +8,7 @@ import type { ProgramData } from "./packed/stubs.js";
 /** The programs of hosted code, by the name that `Stubs.finish` was given. */
 const programs: Readonly<Record<string, Program<never>>> = {
   search: searchProgram,
+  graph: graphProgram,
 };
 
 /** Builds the evaluator of an instance, in any thread. */

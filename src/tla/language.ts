@@ -7,6 +7,7 @@ import { effectInSearch } from "./engine/findings.js";
 import type { TlaModel } from "./engine/model.js";
 import type { State } from "./engine/state.js";
 import { createTlaEvaluator } from "./hosted.js";
+import { statePredicates } from "./packed/graph.js";
 import { compileSearch } from "./packed/search.js";
 import { temporalSemantics } from "./temporal/semantics.js";
 
@@ -25,9 +26,7 @@ export const tla: Language<TlaModel, State> = {
     const packed = { spec, options, effects, isReduced };
     return {
       ...compileSearch(packed, { ...parts, transitions: transitions.length, isProfiled }),
-      statePredicates: () => {
-        throw new Unsupported("a temporal formula", undefined);
-      },
+      statePredicates: (atoms) => statePredicates(packed, atoms),
     };
   },
 };

@@ -205,6 +205,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "tla/modules",
       "tla/values",
       "tla/engine",
+      "tla/temporal",
     ],
   },
   /** tla/core.ts */

@@ -187,6 +187,10 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     return this.#source.labels;
   }
 
+  get hasLoops(): boolean | undefined {
+    return this.#semantics.hasLoops;
+  }
+
   get unexplored(): number {
     return this.#stepTable?.left ?? this.#builder?.left ?? this.states;
   }
@@ -257,7 +261,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     const wanted = this.actors.at(step);
     const steps: EachStep<S> = (state, visit) =>
       this.#semantics.steps(state, (next, branch, actor) =>
-        visit(next, branch, groupsOf(actor) === groupsOf(wanted) ? wanted : actor),
+        visit(next, branch, !this.hasLoops && groupsOf(actor) === groupsOf(wanted) ? wanted : actor),
       );
     return branchOfStep(system, steps, this.state(from), to, wanted);
   }

@@ -160,7 +160,7 @@ export function graphCode(
   const hasSparseActors = actors === 0;
   const knownWords = hasSparseActors ? LOG_WORDS : actors;
   const steps = module.function({ parameters: ["i32", "i32"], results: ["i32"] }, "steps");
-  writeSteps(steps.code, hasSparseActors ? undefined : known, plan);
+  writeSteps(steps.code, hasSparseActors ? undefined : known, plan, model.hasLoops);
   truths.forEach((truth, at) => {
     const { code } = module.function({ parameters: ["i32"], results: [] }, `truth${at}`);
     writeTruth(code, truth, truthAddress(at, plan), plan);
@@ -293,7 +293,7 @@ function writeBranches(code: Code, count: Local, plan: BlockPlan): void {
  * One loop runs over all branches, since the end of a loop for each state is unpredictable. A step can only repeat an
  * earlier one if this state was the last to have a step to a target of the same class.
  */
-function writeSteps(code: Code<["i32", "i32"]>, known: number | undefined, plan: BlockPlan): void {
+function writeSteps(code: Code<["i32", "i32"]>, known: number | undefined, plan: BlockPlan, hasLoops = false): void {
   const { out, ends, numbers, stepsBefore, stepTargets, stepActors } = plan;
   const [count, first] = code.parameters;
   const [at, end, step, source, target, actor] = code.locals("i32", "i32", "i32", "i32", "i32", "i32");
@@ -322,12 +322,10 @@ function writeSteps(code: Code<["i32", "i32"]>, known: number | undefined, plan:
     code.get(at).elementAddress(plan.state + 8, plan.records);
     code.memory("i32.load", plan.state + 4).set(source);
     code.get(other).memory("i32.load", out);
-    item(numbers - 4)
-      .tee(target)
-      .get(first)
-      .get(source)
-      .op("i32.add", "i32.ne")
-      .set(isKept);
+    item(numbers - 4).tee(target);
+    code.get(first).get(source).op("i32.add", "i32.ne");
+    if (hasLoops) code.get(actor).i32(0).op("i32.ne", "i32.or");
+    code.set(isKept);
     word(step).get(target).memory("i32.store", stepTargets);
     word(step).get(actor).memory("i32.store", stepActors);
     code.get(step).get(actor).memory("i32.store8", plan.stepBytes);

@@ -3,6 +3,7 @@ import { resultOrFault, type TransitionSystem, type Truth } from "../../engine/t
 import { present } from "../../values/value.js";
 import { explainClaim } from "../engine/engine.js";
 import { decidingParts } from "../engine/explain/predicate.js";
+import { hasKeys } from "../engine/identity.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import { load, type State } from "../engine/state.js";
 import type { Term } from "../evaluate/index.js";
@@ -44,7 +45,7 @@ export function temporalSemantics(machine: Machine, system: TransitionSystem<Sta
     fairness: NO_GROUPS,
     fairnessFault: undefined,
     staysInConstraints: machine.options.staysInConstraints,
-    hasLoops: machine.spec.view !== undefined || machine.spec.symmetry !== undefined,
+    hasLoops: hasKeys(machine.spec, machine.options),
     conditionIn: () => false,
     stepInvariant: (claim, before, after) => evaluate(machine.claim(claim), before, after),
     holdsIn: (claim, state) => evaluate(machine.claim(claim), state),
