@@ -6,7 +6,7 @@ import type { Arm, Bound, Expression, Name, Selector } from "./ast.js";
 import { parseBraces, parseBrackets, parseKey, parseTuple } from "./brackets.js";
 import { type Cursor, nameOf } from "./cursor.js";
 import { parseLetDefinitions } from "./definitions.js";
-import { syntaxError } from "./errors.js";
+import { precedenceError, syntaxError } from "./errors.js";
 import { numberValue, stringValue, type Token } from "./lexer.js";
 import { conflict, EXPRESSION, isDefinitionAt, unexpected } from "./mistakes.js";
 import { INFIX, isOperator, type Operator, POSTFIX, PREFIX } from "./operators.js";
@@ -92,16 +92,20 @@ function parseOperand(cursor: Cursor, pending: Pending | undefined): Expression 
     case "CHOOSE":
       return parseChoose(cursor);
     default:
-      return parseOperatorFirst(cursor);
+      return parseOperatorFirst(cursor, pending);
   }
 }
 
 /** Reads an operand that starts with an operator: a bullet list, a prefix form, or a call such as `+(1, 2)`. */
-function parseOperatorFirst(cursor: Cursor): Expression {
+function parseOperatorFirst(cursor: Cursor, pending: Pending | undefined): Expression {
   const { kind, token } = cursor;
   if ((kind === "/\\" || kind === "\\/") && token.text.length <= 2) return parseList(cursor, kind);
   const operator = kind === "-." ? undefined : PREFIX.get(kind === "-" ? "-." : kind);
   if (operator !== undefined) {
+    if (kind === "-" && pending !== undefined && pending.operator.low > operator.high) {
+      const before = `\`${pending.token.text}\``;
+      throw precedenceError(token, `a minus sign after ${before} needs parentheses`, { hint: "write `(-x)`" });
+    }
     cursor.next();
     const operands = [parseExpression(cursor, { operator, token })];
     return { kind: "apply", name: { ...nameOf(token), text: operator.name }, operands, span: cursor.from(token) };

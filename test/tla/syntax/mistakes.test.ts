@@ -15,6 +15,7 @@ const bodies = [
   "A == a /\\ b \\/ c",
   "A == x = 1 = 2",
   "A == []x = 1",
+  "A == 6 \\div -2 * 3",
   "A == x = 1 && y = 2",
   "A == /\\ a\n      \\/ b\n      /\\ c",
   "A == /\\ IF a\n     THEN b ELSE c",
