@@ -50,7 +50,7 @@ ASSUME DOMAIN [n \in 1..2 |-> n] = {1, 2}
 ASSUME \A k \in 1..3 : <<k>> \in [{1} -> {n \in Nat : n >= k}] /\ <<k - 1>> \notin [{1} -> {n \in Nat : n >= k}]
 ASSUME [i \in 1..30 |-> i] \in {f \in [1..30 -> 1..30] : f[2] = 2}
 ASSUME <<1, 2>> \in UNION {[1..n -> 1..100] : n \in 0..2}
-ASSUME <<1, 2>> \in {s \in {<<>>, <<1, 2>>} : s[2] = 2}
+ASSUME <<1, 2>> \in {s \in UNION {[1..n -> 1..2] : n \in 0..2} : s[2] = 2}
 ASSUME {1, 40} \in SUBSET (1..40) \ {{}}
 ASSUME [a |-> <<1>>] \in [a : Seq(Nat \ {0})] \cup [b : Int]
 ASSUME \A k \in 1..2 : {k, k + 5} \subseteq {n \in Nat : n >= k}
