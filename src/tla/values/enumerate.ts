@@ -113,7 +113,7 @@ function build(h: Heap, lazy: Value, tag: number): Value {
   return result;
 }
 
-/** Returns the distinct operands of nested unions, from the left. `UNION` may nest them deeper than the stack allows. */
+/** Returns the distinct operands of nested unions, from the left. They may nest deeper than the stack allows. */
 export function partsOfUnion(h: Heap, set: Value): Value[] {
   const parts: Value[] = [];
   const seen = new Set<Value>();
