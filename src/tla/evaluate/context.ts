@@ -135,7 +135,7 @@ export function located(
     if (!isShown || LITERALS.has(operand.kind)) return [];
     return [{ text: spec.source.slice(operand.span).replace(/\s+/g, " "), value: toDatum(heap, value) }];
   });
-  return fault(error.kind, span, error.hint === undefined ? error.message : `${error.message}. ${error.hint}`, parts);
+  return fault(error.kind, span, error.hint === undefined ? error.message : `${error.message}; ${error.hint}`, parts);
 }
 
 /** Returns code that gives the errors of operations in `code` a place. */

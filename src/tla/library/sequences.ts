@@ -67,7 +67,7 @@ export function subSequence(h: Heap, s: Value, from: number, to: number): Value 
 }
 
 function ofEmpty(operator: string): ValueError {
-  const hint = "Test `s # <<>>` first.";
+  const hint = "test `s # <<>>` first";
   return new ValueError("empty", `\`${operator}\` is applied to the empty sequence`, hint);
 }
 

@@ -131,7 +131,7 @@ function tooLarge(h: Heap, set: Value): ValueError {
   return new ValueError(
     "limit",
     `the set ${brief(h, set)} has more than ${MAX_SET_SIZE.toLocaleString("en-US")} elements, too many to build`,
-    "Check the spec with smaller constants.",
+    "check the spec with smaller constants",
   );
 }
 
@@ -139,7 +139,7 @@ function notEnumerable(h: Heap, set: Value): ValueError {
   return new ValueError(
     "limit",
     `cannot enumerate ${brief(h, set)}, which ${isInfinite(h, set) ? "is" : "is built from"} an infinite set`,
-    "Use a finite set here, or replace the infinite one in the .cfg file, as in `CONSTANT Nat <- SmallNat`.",
+    "use a finite set here, or replace the infinite one in the .cfg file, as in `CONSTANT Nat <- SmallNat`",
   );
 }
 

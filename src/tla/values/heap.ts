@@ -170,5 +170,5 @@ export class Heap {
 }
 
 function noRoom(): ValueError {
-  return new ValueError("limit", "there is no memory for more values", "Check the spec with smaller constants.");
+  return new ValueError("limit", "there is no memory for more values", "check the spec with smaller constants");
 }

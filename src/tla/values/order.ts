@@ -122,8 +122,8 @@ function clash(h: Heap, a: Value, b: Value): ValueError {
     "type",
     `cannot compare ${describe(h, left)} with ${describe(h, right)}${inside}`,
     isTyped
-      ? "A model value named like `P_1` has the type `P`. It can be compared only with model values of no other type."
-      : 'TLA+ does not say whether values of different kinds are equal. For "no value", use a model value.',
+      ? "a model value named like `P_1` can be compared only with those named `P_…` and those without such a prefix"
+      : 'use values of one kind, and a model value for "none"',
   );
 }
 

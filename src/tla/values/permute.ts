@@ -94,7 +94,7 @@ export function symmetryGroup(h: Heap, set: Value): Permutation[] {
       elementsOf(h, explicit(h, domainOf(h, f))).every((key) => kindOf(h, key) === "model") &&
       setOf(h, valuesOf(h, f)) === domainOf(h, f);
     if (!isPermutation) {
-      const hint = "Write `Permutations(S)` for a set `S` of model values, or a union of such sets.";
+      const hint = "write `Permutations(S)` for a set `S` of model values, or a union of such sets";
       throw new ValueError("type", `${brief(h, f)} is not a permutation of model values`, hint);
     }
   }

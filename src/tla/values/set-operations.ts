@@ -129,7 +129,7 @@ function otherKind(h: Heap, set: Value, item: Value): false {
   throw new ValueError(
     "type",
     `cannot decide whether ${describe(h, item)} is in ${brief(h, set)}, whose elements are of another kind`,
-    'TLA+ does not say whether values of different kinds are equal. For "no value", use a model value.',
+    'use values of one kind, and a model value for "none"',
   );
 }
 
