@@ -6,7 +6,8 @@ import { addressOf, fieldsOf, kindOf } from "./message-fields.js";
 import { hasForm, isEqual, isSameDatum } from "./plain-data.js";
 import { withSameKeys } from "./sparse-maps.js";
 import { elementsOf } from "./state-tables/shape.js";
-import { formatDatum } from "./values.js";
+import { entriesOf } from "./untyped-values.js";
+import { currentLanguage, formatDatum } from "./values.js";
 
 /*
  * Finds the variables that hold messages, and what each step adds to them and removes. Such a variable is a set, a
@@ -27,6 +28,8 @@ export interface Move {
 export interface Change {
   /** The keys that lead to the box: none for `msgs`, two for `net[p][q]` and `net[p, q]`. */
   readonly keys: readonly Datum[];
+  /** The same keys, one for each pair of brackets. */
+  readonly path: readonly Datum[];
   readonly message: Datum;
   readonly text: string;
   /** Negative if copies were removed. */
@@ -58,8 +61,8 @@ export function findMessageVariables(trace: Trace, moves: readonly Move[]): read
     const isTyped = hasMessageType(type);
     const form = formOf(first, isTyped);
     if (form === undefined || !(isNamed || isTyped || mayHaveFields(type))) return [];
-    const initial = findChanges(null, first, []);
-    const changes = moves.map(({ before, after }) => findChanges(valueIn(before), valueIn(after), []));
+    const initial = findChanges(null, first, WHOLE);
+    const changes = moves.map(({ before, after }) => findChanges(valueIn(before), valueIn(after), WHOLE));
     const variable = { slot, name, initial, changes };
     return holdsMessages(variable, form, isTyped, moves) ? [{ variable, isNamed }] : [];
   });
@@ -67,13 +70,6 @@ export function findMessageVariables(trace: Trace, moves: readonly Move[]): read
   for (const { variable } of candidates.sort((left, right) => Number(right.isNamed) - Number(left.isNamed)))
     if (!isRecordOfOthers(variable, found, moves)) found.push(variable);
   return found;
-}
-
-/** Returns the entries of a function. In TLA+, sequences and records are functions, too. */
-function entriesOf(value: Datum): readonly (readonly [Datum, Datum])[] {
-  if (hasForm(value, "seq")) return value.seq.map((item, at) => [at + 1, item]);
-  if (hasForm(value, "record")) return value.record.map(([name, item]) => [{ string: name }, item]);
-  return hasForm(value, "function") ? value.function : [];
 }
 
 /** Counts the outer levels at which the values of a TLA+ variable have fixed keys, each with a collection. */
@@ -185,17 +181,26 @@ function asBags(before: Datum, after: Datum): readonly [Datum, Datum] {
   ];
 }
 
+type Box = Pick<Change, "keys" | "path">;
+
+const WHOLE: Box = { keys: [], path: [] };
+
+function innerBox({ keys, path }: Box, key: Datum): Box {
+  const isPair = hasForm(key, "tuple") || (hasForm(key, "seq") && currentLanguage() === "tla");
+  return { keys: keys.concat(isPair ? entriesOf(key).map(([, item]) => item) : key), path: [...path, key] };
+}
+
 /** Compares two values of a variable. `before` is null for a variable without messages. */
-function findChanges(earlier: Datum, later: Datum, keys: readonly Datum[]): Change[] {
+function findChanges(earlier: Datum, later: Datum, box: Box): Change[] {
   const [before, after] = withSameKeys(...asBags(earlier, later));
-  if (!hasForm(after, "function")) return findElementChanges(elementsOf(before), elementsOf(after), keys);
+  if (!hasForm(after, "function")) return findElementChanges(elementsOf(before), elementsOf(after), box);
   const old = hasForm(before, "function") ? before.function : [];
   const changes: Change[] = [];
   after.function.forEach(([key, value], at) => {
     const was = old[at]?.[1] ?? null;
-    if (!isCount(value)) changes.push(...findChanges(was, value, keys.concat(hasForm(key, "tuple") ? key.tuple : key)));
+    if (!isCount(value)) changes.push(...findChanges(was, value, innerBox(box, key)));
     else if (isCount(was) && Number(value) !== Number(was))
-      changes.push({ keys, message: key, text: formatDatum(key), count: Number(value) - Number(was) });
+      changes.push({ ...box, message: key, text: formatDatum(key), count: Number(value) - Number(was) });
   });
   return changes;
 }
@@ -204,12 +209,12 @@ function findChanges(earlier: Datum, later: Datum, keys: readonly Datum[]): Chan
 const LOOKAHEAD = 32;
 
 /** Skips the elements that both lists have in the same order, and counts the others by their text. */
-function findElementChanges(before: readonly Datum[], after: readonly Datum[], keys: readonly Datum[]): Change[] {
+function findElementChanges(before: readonly Datum[], after: readonly Datum[], box: Box): Change[] {
   const changes = new Map<string, Change>();
   const add = (messages: readonly Datum[], count: number): void => {
     for (const message of messages) {
       const text = formatDatum(message);
-      changes.set(text, { keys, message, text, count: count + (changes.get(text)?.count ?? 0) });
+      changes.set(text, { ...box, message, text, count: count + (changes.get(text)?.count ?? 0) });
     }
   };
   let [old, next] = [0, 0];

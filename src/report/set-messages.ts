@@ -6,7 +6,7 @@ import { type Change, findMessageVariables, hasFields, type MessageVariable, typ
 import { hasForm, isEqual } from "./plain-data.js";
 import { withSameKeys } from "./sparse-maps.js";
 import { formatActor, formatMailbox } from "./step.js";
-import { formatDatum } from "./values.js";
+import { currentLanguage, formatDatum } from "./values.js";
 
 /*
  * Reads the steps of a spec that keeps its messages in variables as sends, receives and losses, and finds the
@@ -254,8 +254,9 @@ class StepReader {
     return values.flatMap((value) => this.#letters.get(formatDatum(value)) ?? []).filter(({ count }) => count > 0);
   }
 
-  #letterOf(channel: string, { keys, message, text }: Change, receiverAt: number | undefined): Letter {
-    const key = keys.length > 1 ? { tuple: keys } : keys[0];
+  #letterOf(channel: string, { keys, path, message, text }: Change, receiverAt: number | undefined): Letter {
+    const written = currentLanguage() === "tla" ? path : keys;
+    const key = written.length > 1 ? { tuple: written } : written[0];
     const equal = this.#letters.get(text) ?? [];
     const known = equal.find((other) => formatMailbox(other.channel, other.key) === formatMailbox(channel, key));
     if (known !== undefined) return known;

@@ -6,7 +6,8 @@ import { withSameKeys } from "./sparse-maps.js";
 import { partsOf, type StatePart } from "./state.js";
 import { formatStep, isShownByMessages } from "./step.js";
 import { plain } from "./style.js";
-import { currentNotation, formatDatum, formatField, formatKey } from "./values.js";
+import { isCompound } from "./untyped-values.js";
+import { currentLanguage, currentNotation, formatDatum, formatField, formatKey } from "./values.js";
 
 type Before = Pick<TraceState, "values">;
 type After = Pick<TraceState, "values" | "step">;
@@ -84,12 +85,14 @@ function zip<Key>(
 }
 
 function findElementChange(path: string, before: readonly Datum[], after: readonly Datum[]): Change[] | undefined {
-  if (before.length !== after.length || before.length < 2) return undefined;
+  // In TLA+, a function of 1..n is a sequence, too.
+  const isNested = currentLanguage() === "tla" && before.some(isCompound);
+  if (before.length !== after.length || (before.length < 2 && !isNested)) return undefined;
   const differing = before.flatMap((element, at) => {
     const other = after[at] ?? null;
     return isSameDatum(element, other) ? [] : [{ path: `${path}[${at + 1}]`, before: element, after: other }];
   });
-  return differing.length === 1 ? differing : undefined;
+  return differing.length === 1 || isNested ? differing : undefined;
 }
 
 /**

@@ -3,7 +3,8 @@ import type { Datum } from "../values/datum.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize, widthOf } from "./printable-text.js";
 import { isSparseMap, withSameKeys } from "./sparse-maps.js";
-import { currentLanguage, currentNotation, formatDatum, formatKey } from "./values.js";
+import { entriesOf, isCompound } from "./untyped-values.js";
+import { currentLanguage, currentNotation, formatDatum, formatField, formatKey } from "./values.js";
 
 /*
  * A state in the terms of the language: `P(1), P(2) at Li0`, `P(1).unchecked = {2}`, `road[John] = [Plan(1)]`, `k = 1`.
@@ -115,19 +116,13 @@ const MAX_FUNCTION_WIDTH = 90;
 
 /**
  * Formats a value as an expression: `k = [1: true, 2: false]`. A long function has its most frequent value last, as in
- * `k = [3: true, _: false]`, and lists only the keys that have another value or have changed. TLA+ has no `_`.
+ * `k = [3: true, _: false]`, and lists only the keys that have another value or have changed.
  */
 export function formatValueLines(name: string, value: Datum, old = value): StateLine[] {
   const whole = { text: `${name} = ${formatDatum(value)}`, changed: !isSameDatum(value, old) };
+  if (currentLanguage() === "tla")
+    return widthOf(whole.text) <= MAX_FUNCTION_WIDTH ? [whole] : (formatLongTlaLines(name, value, old) ?? [whole]);
   if (!hasForm(value, "function") || isSparseMap(value) || widthOf(whole.text) <= MAX_FUNCTION_WIDTH) return [whole];
-  if (currentLanguage() === "tla") {
-    const before = new Map(hasForm(old, "function") ? old.function.map(([key, each]) => [formatKey(key), each]) : []);
-    const lineOf = ([key, each]: readonly [Datum, Datum]): StateLine => ({
-      text: formatEntry(key, each),
-      changed: !isSameDatum(each, before.get(formatKey(key))),
-    });
-    return formatEntryLines(name, value.function.map(lineOf));
-  }
   const equal = [...groupBy(value.function, ([, each]) => formatDatum(each))];
   const [usual] = equal.reduce((best, each) => (each[1].length > best[1].length ? each : best));
   const earlier = withSameKeys(value, old)[1];
@@ -139,6 +134,22 @@ export function formatValueLines(name: string, value: Datum, old = value): State
   // `_` stands for at least two keys.
   if (value.function.length - shown.length < 2) return [whole];
   return formatEntryLines(name, [...shown, { text: `_: ${usual}`, changed: false }]);
+}
+
+/** Gives each key of a nested value a line, and breaks a flat function between entries. Undefined for other values. */
+function formatLongTlaLines(name: string, value: Datum, old: Datum): StateLine[] | undefined {
+  const before = new Map(entriesOf(old).map(([key, each]) => [formatKey(key), each]));
+  const entries = entriesOf(value).map(([key, each]) => ({ key, each, was: before.get(formatKey(key)) ?? null }));
+  if (entries.some(({ each }) => isCompound(each)) || hasForm(value, "record")) {
+    const pathOf = (key: Datum) => name + (hasForm(key, "string") ? formatField(key.string) : `[${formatKey(key)}]`);
+    return entries.flatMap(({ key, each, was }) => formatValueLines(pathOf(key), each, was));
+  }
+  if (!hasForm(value, "function")) return undefined;
+  const lines = entries.map(({ key, each, was }) => ({
+    text: formatEntry(key, each),
+    changed: !isSameDatum(each, was),
+  }));
+  return formatEntryLines(name, lines);
 }
 
 function formatEntry(key: Datum, value: Datum): string {

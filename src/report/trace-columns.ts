@@ -1,7 +1,8 @@
 import type { Shown, Trace, TraceVariable } from "../engine/result.js";
+import type { Datum } from "../values/datum.js";
 import { groupBy, hasForm, isEqual } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
-import { formatDatum, formatKey } from "./values.js";
+import { currentLanguage, formatDatum, formatField, formatKey } from "./values.js";
 
 /*
  * The columns that a table of a trace can have. They are derived from the values alone. The page lists them again
@@ -122,13 +123,11 @@ function splitColumn({ name, key, values }: Column): Column[] | undefined {
     (own) => own.length === entries.length && own.every((entry, at) => isEqual(entry[0], entries[at]?.[0])),
   );
   if (!hasSameKeys) return undefined;
-  const suffixes = hasForm(first, "function")
-    ? first.function.map(([each]) => `[${formatKey(each)}]`)
-    : entries.map(([field]) => `.${sanitize(String(field))}`);
+  const suffixes = entries.map(([each]) => (typeof each === "string" ? formatField(each) : `[${formatKey(each)}]`));
   return suffixes.map((suffix, at) => createColumn(name + suffix, key + suffix, partAt(all, at)));
 }
 
-type Entries = readonly (readonly [unknown, Shown])[];
+type Entries = readonly (readonly [Datum | string, Shown])[];
 
 function partAt(all: readonly Entries[], at: number): Shown[] {
   return all.map((entries) => entries[at]?.[1] ?? null);
@@ -136,5 +135,6 @@ function partAt(all: readonly Entries[], at: number): Shown[] {
 
 function entriesOf(value: Shown | undefined): Entries {
   if (hasForm(value, "function")) return value.function;
+  if (hasForm(value, "seq") && currentLanguage() === "tla") return value.seq.map((item, at) => [at + 1, item]);
   return hasForm(value, "record") ? value.record : [];
 }
