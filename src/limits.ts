@@ -56,6 +56,12 @@ export const limits = {
     unit: "uses",
     beyond: "The spec is refused with [E0225](errors/E0225.md).",
   },
+  tlaDefinitions: {
+    name: "Definitions of TLA+ modules, with a copy for each instance",
+    value: 200_000,
+    unit: "definitions",
+    beyond: "The spec is refused with [E0908](errors/E0908.md).",
+  },
   number: {
     name: "A number in a spec, and the result of arithmetic",
     value: Number.MAX_SAFE_INTEGER,

@@ -23,9 +23,12 @@ export function instantiateNamed(
   if (found === undefined) return entries;
   for (const entry of found.module.exported) {
     const member = `${name}!${entry.name}`;
-    if (entry.kind === "instance") entries.push({ ...entry, name: member, arity: arity + entry.arity });
-    if (entry.kind !== "definition") continue;
-    entries.push(copyDefinition(context, entry, found.instance, { name: member, parameters, isInLet }));
+    if (entry.kind === "instance") {
+      context.loader.count(1, span);
+      entries.push({ ...entry, name: member, arity: arity + entry.arity });
+    } else if (entry.kind === "definition") {
+      entries.push(copyDefinition(context, entry, found.instance, { name: member, parameters, isInLet }));
+    }
   }
   return entries;
 }

@@ -1,5 +1,6 @@
 import { type Diagnostic, isError, joinCode, suggestionHint } from "../../diagnostic.js";
-import { isInside } from "../../source.js";
+import { limits } from "../../limits.js";
+import { isInside, type Span } from "../../source.js";
 import { MAX_FILES } from "../../sources/import-graph.js";
 import type { Definition, Expr, Instance, SpecInput } from "../core.js";
 import { isStandardModule, libraryModule } from "../library/index.js";
@@ -10,9 +11,6 @@ import { FileTable, type TextFile } from "./files.js";
 import { codes, Problems, TooLarge } from "./problems.js";
 import { Module } from "./scope.js";
 import { resolveUnits } from "./units.js";
-
-/** Instances of instances multiply definitions. */
-export const MAX_DEFINITIONS = 200_000;
 
 const STANDARD_NAMES = "Naturals Integers Sequences FiniteSets TLC Bags SequencesExt FiniteSetsExt".split(" ");
 
@@ -57,6 +55,7 @@ export class Loader {
   /** The modules that follow the first one in a file. */
   readonly #spare = new Map<string, Parsed>();
   readonly #unparsed = new Map<string, Diagnostic>();
+  #count = 0;
   readonly #open: Module[] = [];
 
   constructor(
@@ -101,11 +100,16 @@ export class Loader {
 
   /** Records a definition that the configuration may replace. */
   register<D extends Definition>(definition: D, home: Module): D {
-    if (this.#homes.size >= MAX_DEFINITIONS) {
-      throw new TooLarge(definition.span, `the modules and their instances have over ${MAX_DEFINITIONS} definitions`);
-    }
+    this.count(1, definition.span);
     this.#homes.set(definition, home);
     return definition;
+  }
+
+  /** Counts definitions towards their limit, since instances of instances multiply them. */
+  count(more: number, span: Span): void {
+    const { value } = limits.tlaDefinitions;
+    this.#count += more;
+    if (this.#count > value) throw new TooLarge(span, `the modules and their instances have over ${value} definitions`);
   }
 
   get definitions(): Iterable<Definition> {
