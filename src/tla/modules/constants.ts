@@ -4,10 +4,11 @@ import { suggest } from "../../suggest.js";
 import type { Declaration, Definition, Expr, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { type Context, definitionOf, describeEntry, freshParameters, passOn } from "./context.js";
-import { integerOf } from "./expressions.js";
-import { Level, type Levels, levelNames } from "./levels.js";
+import { describeArity, integerOf } from "./expressions.js";
+import type { Levels } from "./levels.js";
 import { codes, countArguments, quote } from "./problems.js";
 import { arityOf, type Entry } from "./scope.js";
+import { Level, levelNames } from "./uses.js";
 
 type Target = Declaration | Definition;
 /** Returns the new body for the parameters of what is replaced. */
@@ -150,7 +151,7 @@ export class Constants {
     const arities = aritiesOf(target);
     const wrong = cases.find(({ operands }) => operands.length !== arities.length || arities.some(Boolean));
     if (wrong !== undefined) {
-      const message = `${quote(target.name)} takes ${countArguments(arities.length)}, but is given ${wrong.operands.length}`;
+      const message = describeArity(target.name, arities.length, wrong.operands.length);
       this.context.problems.report(codes.constant, wrong.name.span, message);
       return undefined;
     }
@@ -201,7 +202,7 @@ export class Constants {
         const values = `\`CONSTANT ${name} = …\` to ${configName}, with a value like \`3\` or \`{a, b}\``;
         if (arity === 0) return { hint: `add ${values}, or pass \`--const ${name}=…\`` };
         return {
-          hint: `define an operator with ${countArguments(arity)}, and add \`CONSTANT ${name} <- Operator\` to ${configName}`,
+          hint: `define an operator for it, and add \`CONSTANT ${name} <- Operator\` to ${configName}`,
         };
       });
     }

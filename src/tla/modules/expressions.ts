@@ -172,6 +172,7 @@ function resolveLabel(context: Context, node: ast.ExpressionOf<"label">): Expr {
 function resolveApplication(context: Context, node: ast.ExpressionOf<"apply">): Expr {
   const { name, operands, span } = node;
   if ((name.text === "/\\" || name.text === "\\/") && operands.length === 2) return resolveChain(context, node);
+  if (isInfix(node)) return resolveInfix(context, node);
   const builtIn = builtIns.get(name.text);
   if (builtIn === undefined) {
     const target = findName(context, name, operands.length);
@@ -184,6 +185,27 @@ function resolveApplication(context: Context, node: ast.ExpressionOf<"apply">): 
   }
   context.problems.report(codes.arity, name.span, describeArity(name.text, builtIn.arity, operands.length));
   return invalid(span);
+}
+
+function isInfix(node: ast.Expression): boolean {
+  if (node.kind !== "apply" || node.operands.length !== 2) return false;
+  const { text, span } = node.name;
+  return text !== "/\\" && text !== "\\/" && (node.operands[0] as ast.Expression).span.start < span.start;
+}
+
+/** Resolves `a + b - c` and so on in a loop, since such a chain can be long. */
+function resolveInfix(context: Context, node: ast.Expression): Expr {
+  const chain: ast.ExpressionOf<"apply">[] = [];
+  let rest = node;
+  for (; rest.kind === "apply" && isInfix(rest); rest = rest.operands[0] as ast.Expression) chain.push(rest);
+  let left = resolve(context, rest);
+  for (const { name, operands, span } of chain.reverse()) {
+    const builtIn = builtIns.get(name.text);
+    const target = builtIn === undefined ? findName(context, name, 2) : undefined;
+    const args = [left, resolve(context, operands[1] as ast.Expression)];
+    left = builtIn?.make(span, args) ?? (target === undefined ? invalid(span) : { kind: "call", span, target, args });
+  }
+  return left;
 }
 
 function resolveChain(context: Context, node: ast.ExpressionOf<"apply">): Expr {

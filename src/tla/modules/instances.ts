@@ -120,7 +120,7 @@ function reportMissing({ problems }: Context, unit: ast.Instance, missing: reado
   const list = `${unit.substitutions.length === 0 ? "WITH" : ","} ${names.map((name) => `${name} <- …`).join(", ")}`;
   const message = `this instance of \`${unit.module.text}\` gives no value to ${joinCode(names)}`;
   problems.report(codes.instance, unit.module.span, message, {
-    hint: `add \`${list}\`, or declare or define ${names.length === 1 ? "this name" : "these names"} above the instance`,
+    hint: `add \`${list}\`, or declare or define ${names.length === 1 ? "it" : "them"} above the instance`,
     notes: missing.slice(0, 1).map(({ name, span }) => ({ message: `${quote(name)} is declared here`, span })),
   });
 }

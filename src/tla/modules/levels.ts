@@ -4,49 +4,25 @@ import { insides, spellingOf } from "./built-ins.js";
 import type { Loader } from "./loader.js";
 import { codes, type Problems, quote } from "./problems.js";
 import type { Module } from "./scope.js";
+import {
+  ANY,
+  COUNTS,
+  IGNORED,
+  join,
+  Level,
+  levelNames,
+  MAX,
+  milestonesOf,
+  nest,
+  OPAQUE,
+  type Summary,
+  VALUE,
+} from "./uses.js";
 
 /*
  * The levels of expressions, and SANY's rules for them (Lamport, "Specifying Systems", section 17.2).
  * A definition is summarised once: its level, and for each parameter, constant and variable how the body uses it.
  */
-
-export const Level = { constant: 0, state: 1, action: 2, temporal: 3 } as const;
-export const levelNames = ["a constant", "a state expression", "an action", "a temporal formula"] as const;
-
-/* A use is the highest level that is allowed at a place, with these flags. */
-const MAX = 3;
-/** The level at the place counts for the level of the whole. */
-const COUNTS = 4;
-/** The whole depends on more than the value at the place, as under a prime: it is not Leibniz. */
-const OPAQUE = 8;
-const ANY = Level.temporal | COUNTS;
-const VALUE = Level.action | COUNTS;
-
-/** The use of a place that has the use `inner` in an expression that has the use `outer`. */
-function nest(outer: number, inner: number): number {
-  const max = inner & COUNTS ? Math.min(outer & MAX, inner & MAX) : inner & MAX;
-  return max | (outer & inner & COUNTS) | ((outer | inner) & OPAQUE);
-}
-
-function join(one: number, other: number): number {
-  return Math.min(one & MAX, other & MAX) | ((one | other) & ~MAX);
-}
-
-interface Summary {
-  readonly level: number;
-  readonly uses: ReadonlyMap<Name, number>;
-}
-
-/** The arguments of native operators that TLC's definitions ignore, so that they have no level. */
-const IGNORED: ReadonlyMap<string, readonly number[]> = new Map([
-  ["Print", [0]],
-  ["PrintT", [0]],
-  ["Assert", [1]],
-  ["TLCGet", [0]],
-  ["TLCSet", [0, 1]],
-  ["ToString", [0]],
-  ["TLCDefer", [0]],
-]);
 
 export class Levels {
   readonly #summaries = new Map<Definition | Expr, Summary>();
@@ -135,6 +111,12 @@ export class Levels {
 
   /** Returns the level of `expr`, and records the uses of its names. */
   #walk(expr: Expr, use: number): number {
+    const known = this.#summaries.get(expr);
+    if (known !== undefined) {
+      for (const [name, inner] of known.uses) this.#use(name, nest(use, inner));
+      return known.level;
+    }
+    for (const left of milestonesOf(expr, this.#summaries)) this.#summaryOfExpr(left);
     switch (expr.kind) {
       case "call":
         return this.#call(expr, use);
@@ -386,10 +368,7 @@ export class Levels {
       if (expr.kind !== "lambda") continue;
       const { uses } = this.#summarise(expr.body);
       if (expr.parameters.some((each) => (uses.get(each) ?? 0) & OPAQUE)) {
-        this.#report(
-          expr.span,
-          `an operator that primes its argument, or applies a temporal operator or \`ENABLED\` to it, cannot replace ${what}`,
-        );
+        this.#report(expr.span, `an operator that takes its argument to other states cannot replace ${what}`);
       }
     }
   }

@@ -15,8 +15,8 @@ interface Unit extends ast.Interned {
 }
 
 const OPERATORS =
-  "STRING FALSE TRUE BOOLEAN = /= . ' => SUBSET UNION DOMAIN \\ ~> [] <> ENABLED UNCHANGED [ ^ / * - + < > ... .. | || " +
-  "&& & $$ $ ?? %% % ## ++ -- ** // ^^ @@ !! |- |= -| =| <: :> := ::= ~ /\\ \\/ <=> # <= =< >= @";
+  "STRING FALSE TRUE BOOLEAN = /= . ' => SUBSET UNION DOMAIN \\ ~> [] <> ENABLED UNCHANGED [ ^ / * - + < > ... " +
+  ".. | || && & $$ $ ?? %% % ## ++ -- ** // ^^ @@ !! |- |= -| =| <: :> := ::= ~ /\\ \\/ <=> # <= =< >= @";
 
 /** For the standard modules: what they extend, what they instantiate, and the tokens that TLC meets in them. */
 const STANDARD: ReadonlyMap<string, readonly [string, string, string]> = new Map([
@@ -33,8 +33,8 @@ const STANDARD: ReadonlyMap<string, readonly [string, string, string]> = new Map
     [
       "",
       "Naturals Sequences FiniteSets",
-      "Print ( out , val ) PrintT Assert v : JavaTime n Nat TLCGet i TLCSet d e x { } ] f g Permutations S w SortSeq s " +
-        "Op _ Perm p 1 Len j RandomElement Any ToString a b TLCEval",
+      "Print ( out , val ) PrintT Assert v : JavaTime n Nat TLCGet i TLCSet d e x { } ] f g Permutations S w " +
+        "SortSeq s Op _ Perm p 1 Len j RandomElement Any ToString a b TLCEval",
     ],
   ],
   [

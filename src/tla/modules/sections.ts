@@ -4,9 +4,9 @@ import type { Declaration, Definition, Named, Spec } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { CONFIG_KEYWORDS } from "../syntax/config.js";
 import { type Context, describeEntry } from "./context.js";
-import { Level, levelNames } from "./levels.js";
 import { codes, countArguments, quote } from "./problems.js";
 import { arityOf } from "./scope.js";
+import { Level, levelNames } from "./uses.js";
 
 type Lists = "invariants" | "properties" | "constraints" | "actionConstraints" | "postconditions";
 type Single = "specification" | "init" | "next" | "view" | "symmetry" | "alias";
@@ -49,7 +49,8 @@ export function bindSections(
     }
     if (section === "SPECIFICATION" && level === Level.state) {
       const isVariable = "body" in target && target.body.kind === "call" && target.body.target.kind === "variable";
-      const message = `the specification ${quote(name.text)} ${isVariable ? "is a variable" : "has no next-state action"}`;
+      const problem = isVariable ? "is a variable" : "has no next-state action";
+      const message = `the specification ${quote(name.text)} ${problem}`;
       const code = isVariable || hasClaims(config) ? codes.config : codes.noNext;
       context.problems.report(code, name.span, message, { hint: REFUSED[section]?.[Level.action] });
     }

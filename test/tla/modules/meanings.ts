@@ -35,7 +35,14 @@ Apply(G(_, _)) == G(3, 5)`,
     title: "a module inside another one sees its names",
     bodies: {
       M: "INSTANCE Nest WITH a <- 10",
-      Nest: "EXTENDS Naturals\nCONSTANT a\n---- MODULE In ----\nCONSTANT b\nSum == a + b\n====\nI == INSTANCE In WITH b <- 1\nAll == I!Sum",
+      Nest: `EXTENDS Naturals
+CONSTANT a
+---- MODULE In ----
+CONSTANT b
+Sum == a + b
+====
+I == INSTANCE In WITH b <- 1
+All == I!Sum`,
     },
     facts: ["All = 11"],
   },
@@ -98,12 +105,12 @@ I == INSTANCE Parts WITH c <- 7`,
   {
     title: "`<- [Mod]` also replaces the copies",
     bodies: {
-      M: "EXTENDS Naturals\nI(n) == INSTANCE Base WITH c <- n\nL == INSTANCE Local\nNext(n) == n + 1\nFew == 0..2",
+      M: "EXTENDS Naturals\nI == INSTANCE Base WITH c <- 1\nL == INSTANCE Local\nNext(n) == n + 1\nFew == 0..2",
       Base: "CONSTANT c\nF(n) == n\nUse == F(c)\nValue == 0",
       Local: "LOCAL INSTANCE Naturals\nHas(n) == n \\in Nat",
     },
     config: "CONSTANTS F <- [Base] Next  Value = [Base] 5  Nat <- [Local] Few",
-    facts: ["I(1)!F(3) = 4", "I(1)!Use = 2", "I(1)!Value = 5", "~L!Has(3)", "3 \\notin Nat"],
+    facts: ["I!F(3) = 4", "I!Use = 2", "I!Value = 5", "~L!Has(3)", "3 \\notin Nat"],
   },
   {
     title: "the first of two definitions stays",

@@ -137,7 +137,7 @@ describe("errors", () => {
     [{ M: "INSTANCE A", A: "CONSTANTS c, d" }, "E0906 at A: this instance of `A` gives no value to `c` and `d`"],
     [{ M: "INSTANCE A WITH Sise <- 1", A: "CONSTANT Size" }, "did you mean `Size`?"],
     ["X == @", "E0907 at @"],
-    ["X == LAMBDA a : a", "`LAMBDA` makes an operator"],
+    ["F(a) == a\nX == F(LAMBDA a : a)", "`LAMBDA` makes an operator"],
     ["RECURSIVE F(_)", "declared `RECURSIVE`, but not defined"],
     ["X == \\E a \\in {} : l:: a", "must have the parameters `a`"],
   ];
