@@ -137,9 +137,10 @@ function checkBehaviour({ module, problems, loader }: Context, config: ast.Confi
       hint: "keep only `SPECIFICATION`, which contains both",
     });
   } else if (extra === undefined) {
-    const untranslated = loader.untranslatedIn(module);
+    const isNeeded = isClaimed || module.declarations.some(({ kind }) => kind === "variable");
+    const untranslated = isNeeded || module.assumptions.size === 0 ? loader.untranslatedIn(module) : undefined;
     if (untranslated !== undefined) problems.add(untranslated);
-    else if (isClaimed || module.declarations.some(({ kind }) => kind === "variable")) {
+    else if (isNeeded) {
       const lines = module.names.has("Spec") ? "`SPECIFICATION Spec`" : "`INIT Init` and `NEXT Next`";
       problems.report(codes.config, start, "the configuration names no behaviour to check", { hint: `add ${lines}` });
     }
