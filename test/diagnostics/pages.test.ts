@@ -30,6 +30,7 @@ const withoutExample = [
   "E0762",
   "E0763",
   "E0764",
+  "E0908",
 ];
 
 interface Page {
