@@ -31,7 +31,7 @@ const built = [
   "test/compat/**/*.test.ts",
   "test/project/**/*.test.ts",
   "test/diagnostics/golden.test.ts",
-  "test/search/**/workers.test.ts",
+  "test/{search,tla}/**/workers.test.ts",
 ];
 
 /** Starts the files that take minutes first, so that no core is idle at the end. */

@@ -1,4 +1,5 @@
 import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine.js";
+import { BROKEN_SYMMETRY } from "../engine/finding.js";
 import type { ClaimOutline } from "../engine/outline.js";
 import { excerptOf } from "../engine/outline.js";
 import { Permutations } from "../engine/permutations.js";
@@ -103,7 +104,7 @@ export function reductionOf<S>(
     isDecidedByLevel: false,
     retryAfter: ({ verdicts: { faults } }) => {
       const [broken] = faults.flatMap(({ fault }) => asymmetryOf(fault) ?? []);
-      if (broken !== undefined) return all(`because ${broken}`);
+      if (broken !== undefined) return all(`because ${broken}${BROKEN_SYMMETRY}`);
       const found = faults.find(({ during }) => during.kind === "step invariant");
       return found && afterError(excerptOf(found.fault.span, engine.model));
     },
@@ -115,7 +116,7 @@ export function reductionOf<S>(
         return undefined;
       } catch (error) {
         if (!(error instanceof OrbitMismatch)) throw error;
-        return all("because a trace up to symmetry is no trace of the spec, so the spec breaks its symmetry");
+        return all(`because a trace up to symmetry is no trace of the spec${BROKEN_SYMMETRY}`);
       }
     },
   };

@@ -1,6 +1,9 @@
 import type { Span } from "../source.js";
 import type { Count } from "../values/datum.js";
 
+/** Ends `SymmetryUsed.unreduced` if a search has shown that the spec is not symmetric. */
+export const BROKEN_SYMMETRY = ", which breaks the symmetry";
+
 export type Finding = UnplacedFinding & { readonly span: Span };
 
 export type UnplacedFinding =
@@ -37,4 +40,6 @@ export type UnplacedFinding =
   | { readonly kind: "no model checks" | "model checks no claim"; readonly name: string }
   /** An `EXCEPT` of TLA+ with a key outside the domain, which changes nothing. */
   | { readonly kind: "update outside domain"; readonly message: string }
+  /** A TLA+ spec tells apart values that its `SYMMETRY` permutes; or its `VIEW` decided which states were the same. */
+  | { readonly kind: "symmetry broken" | "view assumed"; readonly name: string }
   | { readonly kind: "cut off by a constraint"; readonly name: string; readonly outside: Count };

@@ -52,6 +52,10 @@ export function formatFinding(finding: Finding): string {
       return `model ${sanitize(finding.name)} names no claims, so it checks none: add \`holds\` and their names`;
     case "update outside domain":
       return sanitize(finding.message);
+    case "symmetry broken":
+      return `the spec breaks the symmetry ${sanitize(finding.name)}, so TLC may miss states: remove \`SYMMETRY\``;
+    case "view assumed":
+      return `only the first state with each value of the view ${sanitize(finding.name)} was checked and expanded`;
     case "cut off by a constraint":
       return `constraint ${sanitize(finding.name)} cut off ${formatCutOff(finding.outside)}`;
   }

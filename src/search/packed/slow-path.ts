@@ -90,6 +90,7 @@ export class SlowPath {
   #search(number: number, at: number, state: number, call: () => void, isExpanded = false): number {
     const { workers, batch, counters } = this.#context;
     const { worker, area } = workers;
+    const { evaluator } = worker.instance;
     let branches = 0;
     for (let isFull = true; isFull && counters.end === undefined; ) {
       batch.resetOutput(true);
@@ -100,24 +101,33 @@ export class SlowPath {
       views.put(area.start + own.isOnSlowPath, 1);
       const stepVerdicts: StepVerdict[] = [];
       this.#stepVerdicts = stepVerdicts;
+      /** Searches the records so far, and empties the buffer. Returns false if the search has ended. */
+      const searchRecords = (): boolean => {
+        const end = views.get(area.start + own.outBuffers) >>> 0;
+        isFull = views.get(area.start + own.isFull) !== 0;
+        for (let record = area.out; record < end && counters.end === undefined; record += workers.plan.record) {
+          this.#reportSteps(number, record, stepVerdicts);
+          if (!isExpanded) this.#searchRecord(number, record);
+        }
+        views.put(area.start + own.outBuffers, area.out);
+        views.put(area.start + own.isFull, 0);
+        // One state can have so many branches that the user stops the search between them.
+        if (isFull && counters.end === undefined && this.#context.stop()) {
+          counters.end = "stopped";
+          counters.hasPartialExpansion = true;
+        }
+        return counters.end === undefined;
+      };
+      if (evaluator !== undefined) evaluator.makeRoom = searchRecords;
       try {
         call();
       } finally {
+        if (evaluator !== undefined) evaluator.makeRoom = undefined;
         views.put(area.start + own.isOnSlowPath, 0);
         this.#stepVerdicts = undefined;
       }
-      isFull = views.get(area.start + own.isFull) !== 0;
       branches = views.get(area.start + own.key);
-      const end = views.get(area.start + own.outBuffers) >>> 0;
-      for (let record = area.out; record < end && counters.end === undefined; record += workers.plan.record) {
-        this.#reportSteps(number, record, stepVerdicts);
-        if (!isExpanded) this.#searchRecord(number, record);
-      }
-      // One state can have so many branches that the user stops the search between them.
-      if (isFull && counters.end === undefined && this.#context.stop()) {
-        counters.end = "stopped";
-        counters.hasPartialExpansion = true;
-      }
+      searchRecords();
     }
     return branches;
   }

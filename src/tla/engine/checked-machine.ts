@@ -116,7 +116,7 @@ class CheckedMachine extends Machine {
   }
 
   #asymmetry(name: string): Fault {
-    const message = `\`${name}\` tells the values apart, so the spec breaks its \`SYMMETRY\``;
+    const message = `\`${name}\` tells the values apart`;
     return { kind: "assert", span: present(this.spec.symmetry).expr.span, message, parts: [] };
   }
 }

@@ -15,7 +15,7 @@ import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
 import { type CompiledQuery, compileAlias, compileQuery } from "./query.js";
 import { load, type State } from "./state.js";
-import { symmetryOf } from "./symmetry.js";
+import { reductionFindings, symmetryOf } from "./symmetry.js";
 import { TlaSystem } from "./system.js";
 
 /** Makes the reference engine. */
@@ -91,7 +91,7 @@ function conclude(machine: Machine, result: CheckResult): CheckResult {
     ...result,
     status: faults.length > 0 ? "fails" : result.status,
     faults: [...result.faults, ...faults],
-    findings: findingsOf(machine, result.findings),
+    findings: [...findingsOf(machine, result.findings), ...reductionFindings(machine.spec, result)],
     noStart: machine.behaviour && result.noStart,
   };
 }

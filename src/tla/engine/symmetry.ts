@@ -1,7 +1,10 @@
 import { type Diagnostic, error } from "../../diagnostic.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
+import { BROKEN_SYMMETRY, type Finding } from "../../engine/finding.js";
+import type { CheckResult } from "../../engine/result.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { present } from "../../values/value.js";
+import type { Named, Spec } from "../core.js";
 import { Level } from "../evaluate/index.js";
 import { termAtMost } from "./behaviour.js";
 import { asymmetryOf, machineOf } from "./checked-machine.js";
@@ -63,6 +66,15 @@ export function checkSymmetry(machine: Machine): Diagnostic | undefined {
     () => void Orbits.of(machine),
     ({ span, message }) => error("E1201", span, `\`${name}\` cannot be the \`SYMMETRY\`: ${message}`),
   );
+}
+
+export function reductionFindings({ symmetry, view }: Spec, result: CheckResult): readonly Finding[] {
+  const at = ({ name, expr }: Named) => ({ name, span: expr.span });
+  const isBroken = symmetry !== undefined && result.symmetry?.unreduced?.endsWith(BROKEN_SYMMETRY);
+  return [
+    ...(isBroken ? [{ kind: "symmetry broken", ...at(symmetry) } as const] : []),
+    ...(view !== undefined && result.status !== "fails" ? [{ kind: "view assumed", ...at(view) } as const] : []),
+  ];
 }
 
 function obstacleOf(machine: Machine, selected: readonly number[]): string | undefined {

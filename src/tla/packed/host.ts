@@ -32,10 +32,11 @@ export class Host {
   readonly #fault: (transition: number, location: number) => number;
   readonly #identifier: Identifier;
   readonly #orbits: Orbits | undefined;
+  readonly #evaluator: HostEvaluator;
   readonly #out: number;
   readonly #representative: Int32Array;
 
-  constructor(spec: Spec, data: ProgramData, instance: HostedInstance) {
+  constructor(spec: Spec, data: ProgramData, instance: HostedInstance, evaluator: HostEvaluator) {
     const { options, isReduced, out, scratch } = data;
     const { memory } = instance;
     const views = new MemoryViews(memory, { isPrefix: true });
@@ -51,6 +52,7 @@ export class Host {
     this.#fault = instance.function("host.fault");
     this.#identifier = new Identifier(this.machine);
     this.#orbits = isReduced ? Orbits.of(this.machine) : undefined;
+    this.#evaluator = evaluator;
     this.#out = out;
     this.#representative = new Int32Array(spec.variables.length);
     // In another thread, any verdict makes the first worker repeat the batch, and find the warning there.
@@ -76,9 +78,13 @@ export class Host {
         const identity = this.#identifier.identify(transition < 0);
         if (transition >= 0) onStep?.(transition);
         this.#pack(transition < 0 ? now : next, identity);
-        return this.#emit(this.#out, transition) === 0;
+        while (this.#emit(this.#out, transition) !== 0) if (!this.#makeRoom()) return false;
+        return true;
       },
-      fault: (fault, transition) => this.#fault(transition, this.#locationOf(fault)) === 0,
+      fault: (fault, transition) => {
+        while (this.#fault(transition, this.#locationOf(fault)) !== 0) if (!this.#makeRoom()) return false;
+        return true;
+      },
     };
   }
 
@@ -90,6 +96,14 @@ export class Host {
       if (!(error instanceof EvaluationFault)) throw error;
       return FAULT + this.#locationOf(error.fault);
     }
+  }
+
+  #makeRoom(): boolean {
+    const { now } = this.machine;
+    const saved = now.slice();
+    const hasRoom = this.#evaluator.makeRoom?.() ?? false;
+    now.set(saved);
+    return hasRoom;
   }
 
   #pack(given: Int32Array, identity: Identity): void {
@@ -122,10 +136,10 @@ export function evaluatorOf<P>(program: Program<P>, data: ProgramData, instance:
   let host: Host | undefined;
   let operations: readonly Operation[] | undefined;
   const hostOf = (): Host => {
-    host ??= new Host(spec, data, instance);
+    host ??= new Host(spec, data, instance, evaluator);
     return host;
   };
-  return {
+  const evaluator: HostEvaluator = {
     evaluate: (operation, first, second) => {
       operations ??= program(hostOf(), data.parameters as P);
       return (operations[operation] as Operation)(first, second);
@@ -141,4 +155,5 @@ export function evaluatorOf<P>(program: Program<P>, data: ProgramData, instance:
       views.words.set(values, (state >>> 2) + layout.values);
     },
   };
+  return evaluator;
 }

@@ -1,0 +1,49 @@
+import { expect } from "vitest";
+import { type CheckOptions, check } from "../../../src/check/check.js";
+import type { Outline } from "../../../src/engine/outline.js";
+import type { CheckResult } from "../../../src/engine/result.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/tla/index.js";
+
+export function compiled(body: string, config: string, options: Partial<CompileTlaOptions> = {}) {
+  return compileTla(`---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n${body}\n====\n`, {
+    name: "M.tla",
+    config: { name: "M.cfg", text: `INIT Init NEXT Next ${config}` },
+    findModule: () => undefined,
+    ...options,
+  });
+}
+
+export function modelOf(body: string, config: string, options: Partial<CompileTlaOptions> = {}): Outline {
+  const { model, diagnostics } = compiled(body, config, options);
+  if (model === undefined) throw new Error(diagnostics.map(({ message }) => message).join("\n"));
+  return model;
+}
+
+/** A result without what depends on the engine or the machine. */
+export function comparable(result: CheckResult): unknown {
+  return { ...result, seconds: 0, engine: undefined, spilled: undefined };
+}
+
+/** Checks a model with both searches, and returns their common result. */
+export async function checkBoth(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
+  const packed = await check(model, { ...options, engine: "generated" });
+  expect(packed.engine.name).toBe("generated");
+  expect(comparable(packed)).toEqual(comparable(await check(model, { ...options, engine: "reference" })));
+  return packed;
+}
+
+export function statuses({ claims }: CheckResult): Record<string, string> {
+  return Object.fromEntries(claims.map(({ name, status }) => [name, status]));
+}
+
+/** Eleven words in a state, sets that grow, and a `history` that the view `Seen` hides. */
+export const LAMPS = `
+CONSTANT N
+VARIABLES on, history, a, b, c, d, e, f, g, h, i
+rest == <<a, b, c, d, e, f, g, h, i>>
+Init == on = {} /\\ history = <<>> /\\ a = 0 /\\ b = "b" /\\ c = {} /\\ d = 0 /\\ e = 0 /\\ f = 0 /\\ g = 0 /\\ h = 0
+        /\\ i = 2000000000
+Next == \\E k \\in 1..N : on' = on \\cup {k} /\\ history' = <<on \\ {k}>> /\\ UNCHANGED rest
+Seen == on
+Few == Cardinality(on) <= N
+NotAll == on # 1..N`;

@@ -1,0 +1,164 @@
+import { describe, expect, test } from "vitest";
+import { type CheckOptions, check, checkWith } from "../../../src/check/check.js";
+import { CompiledSearch } from "../../../src/check/compiled-search.js";
+import type { Profile } from "../../../src/check/outcome/profile.js";
+import { simulate } from "../../../src/check/simulate.js";
+import type { EmitTarget } from "../../../src/compiler/abi/abi.js";
+import { heap } from "../../../src/compiler/abi/heap-layout.js";
+import type { Outline } from "../../../src/engine/outline.js";
+import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
+import type { PackedOptions } from "../../../src/search/packed/options.js";
+import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
+import { walkCode } from "../../../src/search/walk/walk-code.js";
+import { present } from "../../../src/values/value.js";
+import { restored, type Saved } from "../../support/checkpoints.js";
+import { Shelf } from "../../support/shelf.js";
+import { checkBoth, comparable, LAMPS, modelOf, statuses } from "./modules.js";
+
+/** Checks with options that only the packed search has. */
+function checkPacked(model: Outline, packed: PackedOptions, options: CheckOptions = {}) {
+  const language = present(model.language);
+  return checkWith(language.engine, model, options, (engine, limits, claims) => {
+    const compiled = language.compile(model, claims);
+    const search = new CompiledSearch(engine, compiled, { ...limits, ...packed, from: limits.from });
+    return { search, engine: { name: "generated", refused: undefined } };
+  });
+}
+
+async function savedAfter(batches: number, model: Outline): Promise<Saved> {
+  let saved: Saved | undefined;
+  let left = batches;
+  const keep = ({ head, pieces }: Snapshot): void => {
+    saved = { head: structuredClone(head), bytes: Buffer.concat([...pieces()]) };
+  };
+  const { cut } = await checkPacked(model, { stop: () => left-- <= 0 }, { keeper: { due: () => false, keep } });
+  expect(cut).toEqual({ kind: "interrupted" });
+  return present(saved);
+}
+
+const COUNTER = `
+VARIABLES x, y
+Init == x \\in 0..1 /\\ y = <<1, 2>>
+Up == x < 6 /\\ x' = x + 1 /\\ UNCHANGED y
+Jump == x' = x + 2 /\\ x < 5 /\\ y' = [y EXCEPT ![3] = 0]
+Fail == x = 3 /\\ x' = y[x] /\\ UNCHANGED y
+Next == Up \\/ Jump \\/ Fail
+Small == x < 5
+Wrong == x = 4 => y[x] = 0
+Slow == [][x' = x + 1]_x
+Near == x < 4`;
+
+describe("the packed search of a TLA+ model", () => {
+  test.each([false, true])("reports what the reference search does; continue: %s", async (goesOn) => {
+    const result = await checkBoth(modelOf(COUNTER, "INVARIANT Small Wrong PROPERTY Slow"), { continue: goesOn });
+    expect(statuses(result).Slow).toBe("fails");
+    expect(result.faults).toHaveLength(goesOn ? 2 : 0);
+    expect(result.findings.map(({ kind }) => kind)).toContain("update outside domain");
+  });
+
+  test("checks a state outside a constraint, and does not expand it", async () => {
+    const result = await checkBoth(modelOf(COUNTER, "INVARIANT Small CONSTRAINT Near"), { continue: true });
+    expect(result.counts.states).toBe(4);
+    expect(statuses(result).Small).toBe("fails");
+  });
+
+  test("streams more initial states and successors than a batch holds", async () => {
+    const body = `VARIABLES x, y
+      Init == x \\in 1..50 /\\ y \\in {{n} : n \\in 1..6}
+      Next == x = 7 /\\ y = {2} /\\ x' \\in 40..400 /\\ y' = {x', 100 \\div (x' - 390)}
+      Small == x < 380 /\\ Cardinality(y) > 0`;
+    const model = modelOf(body, "INVARIANT Small CHECK_DEADLOCK FALSE");
+    const result = await checkPacked(model, { sizes: { wave: 8, records: 32 } }, { continue: true });
+    expect(result.counts).toMatchObject({ initial: 300, states: 650 });
+    expect(comparable(result)).toEqual(comparable(await check(model, { continue: true, engine: "reference" })));
+  });
+
+  describe.each([
+    ["without a view", "", 193],
+    ["with a view", "VIEW Seen", 64],
+  ])("%s", (_, view, states) => {
+    const config = `CONSTANT N = 6 INVARIANT Few NotAll ${view}`;
+    const options = { continue: true };
+
+    test("gives the same result if the visited set is on disk", async () => {
+      const model = modelOf(LAMPS, config);
+      const expected = await checkBoth(model, options);
+      expect(expected.counts.states).toBe(states);
+      const disk = new Shelf();
+      let batches = 0;
+      const spillNow = (): boolean => batches++ % 5 === 4;
+      const packed = { disk, spillNow, shards: 2, sizes: { wave: 4, records: 64 } };
+      const result = await checkPacked(model, packed, options);
+      expect(result.spilled).toBeGreaterThan(0);
+      expect(comparable(result)).toEqual(comparable(expected));
+    });
+
+    test("resumes a checkpoint, also with code for other claims", async () => {
+      const saved = await savedAfter(3, modelOf(LAMPS, config));
+      for (const claims of [undefined, ["NotAll"]]) {
+        const resumed = await check(modelOf(LAMPS, config), { ...options, claims, from: restored(saved) });
+        expect(comparable(resumed)).toEqual(comparable(await check(modelOf(LAMPS, config), { ...options, claims })));
+      }
+    });
+  });
+
+  test("refuses a checkpoint of another module, configuration or constant", async () => {
+    const config = "CONSTANT N = 6 INVARIANT Few";
+    const saved = await savedAfter(2, modelOf(LAMPS, config));
+    const others = [
+      modelOf(LAMPS.replace("<= N", "<= N + 1"), config),
+      modelOf(LAMPS, config.replace("6", "7")),
+      modelOf(LAMPS, config, { constants: { N: "5" } }),
+    ];
+    for (const other of others) await expect(check(other, { from: restored(saved) })).rejects.toThrow("another text");
+    const moved = await check(modelOf(LAMPS, config, { name: "elsewhere/M.tla" }), { from: restored(saved) });
+    expect(moved.status).toBe("holds");
+  });
+
+  test("ends with a cut if the heap is full", async () => {
+    const model = modelOf(LAMPS, "CONSTANT N = 6 INVARIANT Few");
+    const language = present(model.language);
+    const result = await checkWith(language.engine, model, {}, (engine, limits, claims) => {
+      const compiled = language.compile(model, claims);
+      const write = (target: EmitTarget) => {
+        target.module.data(heap.next, new Uint8Array(Uint32Array.of(0xf000_0000).buffer));
+        return compiled.write(target);
+      };
+      return {
+        search: new CompiledSearch(engine, { ...compiled, write }, limits),
+        engine: { name: "generated", refused: undefined },
+      };
+    });
+    expect([result.status, result.cut?.kind]).toEqual(["incomplete", "memory"]);
+  });
+
+  test("counts the tries and steps of each action for a profile", async () => {
+    let profile: Profile | undefined;
+    const onProfile = (measured: Profile): void => {
+      profile = measured;
+    };
+    const { counts } = await check(modelOf(LAMPS, "CONSTANT N = 6"), { onProfile });
+    expect(profile?.steps).toMatchObject([{ name: "Next", tried: counts.steps, taken: counts.steps }]);
+  });
+});
+
+describe("a simulation", () => {
+  test("takes the same runs with both engines", async () => {
+    const model = modelOf(LAMPS, "CONSTANT N = 6 INVARIANT NotAll");
+    const result = await simulate(model, { engine: "generated", runs: 20, steps: 12 });
+    expect(result.status).toBe("fails");
+    expect(result).toEqual(await simulate(model, { engine: "reference", runs: 20, steps: 12 }));
+  });
+
+  test("keeps its state when the heap is cleared", () => {
+    const model = modelOf(LAMPS, "CONSTANT N = 3 INVARIANT NotAll");
+    const walker = new CompiledWalker(walkCode(present(model.language).compile(model, [0])));
+    const violations = [0, 0, 1, 2].map((branch) => {
+      walker.expand();
+      walker.take(branch);
+      walker.collectGarbage();
+      return walker.violations.length;
+    });
+    expect(violations).toEqual([0, 0, 0, 1]);
+  });
+});

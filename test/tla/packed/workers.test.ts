@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import { check } from "../../../src/check/check.js";
+import { simulate } from "../../../src/check/simulate.js";
+import { ReadyThreads } from "../../support/threads.js";
+import { comparable, LAMPS, modelOf } from "./modules.js";
+
+async function withThreads<T>(run: (options: { workers: number; threads: ReadyThreads }) => Promise<T>): Promise<T> {
+  const threads = new ReadyThreads();
+  const result = await run({ workers: 2, threads }).finally(() => threads.end());
+  expect(threads.started).toBeGreaterThan(0);
+  return result;
+}
+
+const GRAPHS = `CONSTANT P VARIABLE edges
+  Perms == Permutations(P)
+  Init == edges = {}
+  Next == \\E p, q \\in P : edges' = edges \\cup {<<p, q>>}
+  Sparse == Cardinality(edges) < 12`;
+
+test.each([
+  ["wide states", LAMPS, "CONSTANT N = 10 INVARIANT NotAll"],
+  ["a view", LAMPS, "CONSTANT N = 12 INVARIANT NotAll VIEW Seen"],
+  ["symmetry", GRAPHS, "CONSTANT P = {a, b, c, d} INVARIANT Sparse SYMMETRY Perms"],
+])("two workers give the result of one with %s", async (_, body, config) => {
+  const model = modelOf(body, config);
+  const result = await withThreads((workers) => check(model, { ...workers, continue: true }));
+  expect(result.status).toBe("fails");
+  expect(comparable(result)).toEqual(comparable(await check(model, { continue: true })));
+});
+
+test("two workers take the random runs of one", async () => {
+  const model = modelOf(LAMPS, "CONSTANT N = 6 INVARIANT NotAll");
+  const options = { runs: 8000, steps: 8 };
+  expect(await withThreads((workers) => simulate(model, { ...workers, ...options }))).toEqual(
+    await simulate(model, options),
+  );
+});
