@@ -52,7 +52,7 @@ export interface Instance {
   readonly substitutions: readonly { readonly declaration: Declaration; readonly expr: Expr }[];
 }
 
-/** `x \in S`, or `<<x, y>> \in S`. `x, y \in S` is two binders. The set is outside the scope of all binders of a list. */
+/** `x \in S`, or `<<x, y>> \in S`. `x, y \in S` is two binders. No set is in the scope of a binder of its list. */
 export interface Binder {
   readonly names: readonly Parameter[];
   readonly isTuple: boolean;
