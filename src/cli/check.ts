@@ -14,7 +14,7 @@ import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { useLanguage } from "../report/values.js";
 import { formatVerdictLines } from "../report/verdict.js";
-import { onPrint, printDiagnostics } from "./compile-file.js";
+import { limitAssumptions, onPrint, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec } from "./explorer-spec.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
@@ -63,6 +63,7 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   if (isProgressShown(command)) showPhase(`reading ${sanitize(check.file)}`);
   const start = process.uptime();
   useLanguage(languageOfFile(check.file));
+  limitAssumptions(check.file, command.time);
   const compilation = await check.compile();
   const compile = process.uptime() - start;
   printDiagnostics(compilation, command.format);

@@ -7,7 +7,7 @@ import { formatDiagnostics, formatDiagnosticsJson } from "../report/diagnostics.
 import { sanitize } from "../report/printable-text.js";
 import { useLanguage } from "../report/values.js";
 import { readSpec } from "./read-spec.js";
-import { termination } from "./supervisor-messages.js";
+import { send, termination } from "./supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
 /** Compiles a file of any language, and prints its diagnostics. The command then prints values in that language. */
@@ -23,6 +23,12 @@ export function loadModel(path: string, options: SpecOptions, format = "text"): 
   const compilation = compileFile(path, options, readSpec);
   printDiagnostics(compilation, format);
   return compilation.model;
+}
+
+/** Applies `--time` to the compilation of a TLA+ model, whose assumptions can take as long as a search. */
+export function limitAssumptions(path: string, seconds: number | undefined): void {
+  if (seconds !== undefined && languageOfFile(path) === "tla" && termination() === undefined)
+    send({ kind: "assuming", seconds });
 }
 
 /** Shows the output of `Print` on standard error, because standard output may be a document. */

@@ -7,7 +7,7 @@ import { formatSimulationJson } from "../report/json.js";
 import { formatSimulation, formatVerdict, hasNoInitialState } from "../report/simulation.js";
 import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
-import { loadFile } from "./compile-file.js";
+import { limitAssumptions, loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import { Interrupt } from "./interrupt.js";
@@ -37,6 +37,7 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   const { runs, steps, engine, claim: claims, time: seconds, format } = command;
   checkResources(engine, command);
   const seed = command.seed ?? Math.floor(Math.random() * 2 ** 32);
+  limitAssumptions(path, seconds);
   const { model } = await loadFile(path, { ...command, claims, simulationSeed: seed }, format);
   if (model === undefined || !acceptColumns(model, command)) return status.wrong;
   refuseUnknownClaims(model, claims ?? []);

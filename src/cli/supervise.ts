@@ -122,6 +122,9 @@ class Supervisor {
         this.#clearTimeLimit();
         if (message.seconds !== undefined) this.#setTimeLimit(message.seconds);
         return;
+      case "assuming":
+        this.#setTimeLimit(message.seconds);
+        return;
       case "restored":
         this.#isRestoring = false;
         return;
@@ -203,7 +206,8 @@ class Supervisor {
     this.#worker = undefined;
     this.#line.set(undefined, false);
     if (this.#startTime === undefined) {
-      process.stderr.write("Interrupted before the search began, so there is no result.\n");
+      const what = cut === "time" ? "The time limit was reached" : "Interrupted";
+      process.stderr.write(`${what} before the search began, so there is no result.\n`);
       process.exit(status.incomplete);
     }
     const seconds = (performance.now() - this.#startTime) / 1000;

@@ -15,6 +15,8 @@ export type CommandMessage =
    * `restored`.
    */
   | { readonly kind: "begun"; readonly seconds: number | undefined; readonly isResumed: boolean }
+  /** The assumptions of a TLA+ model are evaluated, which has the same time limit as the check. */
+  | { readonly kind: "assuming"; readonly seconds: number }
   | { readonly kind: "restored" }
   | { readonly kind: "progress"; readonly progress: Progress }
   /** The progress line. `isImmediate`: shown at once, not only after a while without other output. */

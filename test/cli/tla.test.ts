@@ -86,6 +86,12 @@ describe("a TLA+ module", () => {
   });
 });
 
+it("ends a slow assumption at the time limit", () => {
+  const slow = "---- MODULE A ----\nEXTENDS Naturals\nASSUME \\A a, b, c \\in 1..99999 : a + b + c > 0\n====";
+  const { status, stderr } = inFolder(folderWith({ "A.tla": slow, "A.cfg": "" }))("check A.tla --time 1ms");
+  expect([status, stderr]).toEqual([3, expect.stringContaining("The time limit was reached")]);
+});
+
 it("finds modules in --library before TLA_LIBRARY", () => {
   const { "Limit.tla": _, ...own } = files;
   const command = inFolder(folderWith({ ...own, "low/Limit.tla": limit(0), "high/Limit.tla": limit(9) }));

@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
-import { formatTrace, formatValue, type Trace } from "../../src/index.js";
+import { check, formatReport, formatTrace, formatValue, type Trace } from "../../src/index.js";
+import { compileTla } from "../../src/tla/index.js";
 import type { Datum } from "../../src/values/datum.js";
 import { notationOf } from "../../src/values/notation.js";
+import { present } from "../../src/values/value.js";
 import { step } from "../support/results.js";
 
 const string = (text: string): Datum => ({ string: text });
@@ -66,3 +68,20 @@ it.each<[string, Datum, Datum]>([
   const diagram = formatTrace(traceOf("network", [empty, full, empty], [1, 2]), { format: "mermaid" });
   expect(diagram).toContain("p1->>p2: [type |-#62; #34;ping#34;");
 });
+
+it.each([String.raw`[type |-> "ping"] \in msgs`, String.raw`\E m \in msgs : m.type = "ping"`])(
+  "shows a message as received if the guard %s finds it",
+  async (guard) => {
+    const text = String.raw`---- MODULE Ping ----
+VARIABLES msgs, seen
+Send(p) == msgs' = {[type |-> "ping"]} /\ UNCHANGED seen
+HasMail == ${guard}
+Notice(p) == HasMail /\ seen' = TRUE /\ UNCHANGED msgs
+Spec == msgs = {} /\ seen = FALSE /\ [][Send(1) \/ Notice(2)]_<<msgs, seen>>
+Unseen == ~seen
+====`;
+    const config = { name: "Ping.cfg", text: "SPECIFICATION Spec INVARIANT Unseen" };
+    const model = present(compileTla(text, { name: "Ping.tla", config }).model);
+    expect(formatReport(await check(model))).toContain('receives [type |-> "ping"] from msgs');
+  },
+);

@@ -2,7 +2,7 @@ import type { Branch } from "../../../engine/engine.js";
 import type { TraceStep, Wait } from "../../../engine/result.js";
 import { lineAt } from "../../../sources/locate.js";
 import { present } from "../../../values/value.js";
-import type { Term } from "../../evaluate/index.js";
+import { Level, type Term } from "../../evaluate/index.js";
 import type { NamedAction } from "../actions.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
@@ -11,6 +11,7 @@ import { datumOf, namedValues, Parts } from "./parts.js";
 import { decidingParts } from "./predicate.js";
 import { oneLine } from "./text.js";
 import { Node, type Trail, Walk } from "./walk.js";
+import { witnessesOf } from "./witnesses.js";
 
 const MAX_BLOCKED_BRANCHES = 3;
 
@@ -82,21 +83,23 @@ export class StepDescriber {
   #stepsOf(state: State, instance: number, endings: readonly Ending[]): readonly TraceStep[] {
     const { evaluator, instances, next, effects } = this.#machine;
     const action = present(instances[instance]);
-    const found = new Map(endings.map((each): [string, NamedAction[]] => [each.next?.values.join() ?? "fault", []]));
+    const found = new Map(endings.map((each): [string, Trail[]] => [each.next?.values.join() ?? "fault", []]));
     const wanted = endings.at(-1)?.fault === undefined ? endings.length : Number.POSITIVE_INFINITY;
     let count = 0;
     const end = (trail: Trail): boolean => {
-      if (found.get(next.join())?.push(trail.action) !== undefined) count += 1;
+      if (found.get(next.join())?.push(trail) !== undefined) count += 1;
       return count < wanted || [...found.values()].some(({ length }) => length === 0);
     };
     load(this.#machine, state);
     effects.beginState();
     const walk = new Walk(evaluator, false, { end });
-    if (!walk.run([this.#nodeOf(instance)], action) && walk.latest) found.get("fault")?.push(walk.latest.action);
+    if (!walk.run([this.#nodeOf(instance)], action) && walk.latest) found.get("fault")?.push(walk.latest);
     return endings.map((ending) => {
-      const actions = found.get(ending.next?.values.join() ?? "fault") ?? [];
+      const trails = found.get(ending.next?.values.join() ?? "fault") ?? [];
       load(this.#machine, state, ending.next);
-      return this.#describe((actions.length > 1 ? actions.shift() : actions[0]) ?? action);
+      const trail = trails.length > 1 ? trails.shift() : trails[0];
+      const witnesses = witnessesOf(trail?.guards.filter(({ level }) => level === Level.state) ?? []);
+      return { ...this.#describe(trail?.action ?? action), ...(witnesses.length > 0 && { witnesses }) };
     });
   }
 

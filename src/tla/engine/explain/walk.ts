@@ -18,6 +18,7 @@ export interface Trail {
   readonly isInConjunction: boolean;
   /** The number of guards and assignments that it has passed. */
   readonly passed: number;
+  readonly guards: readonly Node[];
 }
 
 /** Each function returns false to stop. */
@@ -102,7 +103,7 @@ export class Walk {
   /** Walks a conjunction. Returns false if an error ended the walk. */
   run(nodes: readonly Node[], action: NamedAction): boolean {
     this.#assigned.fill(UNSET);
-    const trail = { action, mayRename: action.path.length <= 1, isInConjunction: false, passed: 0 };
+    const trail = { action, mayRename: action.path.length <= 1, isInConjunction: false, passed: 0, guards: [] };
     try {
       this.#all(nodes, trail, (end) => this.#visitor.end(end), 0);
       return true;
@@ -172,7 +173,7 @@ export class Walk {
   }
 
   #test(node: Node, trail: Trail, rest: Rest): boolean {
-    if (node.truth()) return rest({ ...trail, passed: trail.passed + 1 });
+    if (node.truth()) return rest({ ...trail, passed: trail.passed + 1, guards: [...trail.guards, node] });
     return this.#visitor.blocked?.(trail, node.term, undefined) ?? true;
   }
 

@@ -1,0 +1,40 @@
+import type { NamedValue } from "../../../engine/result.js";
+import type { Expr } from "../../core.js";
+import { Level } from "../../evaluate/index.js";
+import { attempt, namedValues } from "./parts.js";
+import { oneLine } from "./text.js";
+import type { Node } from "./walk.js";
+
+/** Definitions and conjunctions of a guard are followed down to this depth. */
+const MAX_DEPTH = 8;
+
+/** Returns the records that true guards have found in sets, by `\in` or `\E`. A diagram shows them as received. */
+export function witnessesOf(guards: readonly Node[]): readonly NamedValue[] {
+  const found = guards.flatMap((guard) => attempt(() => foundBy(guard, 0)) ?? []);
+  return found.filter(({ value }) => typeof value === "object" && value !== null && "record" in value);
+}
+
+function foundBy(guard: Node, depth: number): readonly NamedValue[] {
+  if (depth > MAX_DEPTH || guard.level === Level.constant) return [];
+  const { evaluator, term } = guard;
+  const { expr } = term;
+  const within = (inner: Node | undefined) => (inner === undefined ? [] : foundBy(inner, depth + 1));
+  const isOfState = (set: Expr | undefined): set is Expr => set !== undefined && guard.part(set).level === Level.state;
+  switch (expr.kind) {
+    case "and":
+      return expr.items.flatMap((item) => within(guard.part(item)));
+    case "or":
+      return within(expr.items.map((item) => guard.part(item)).find((item) => item.truth()));
+    case "exists": {
+      const first = guard.cases().find(({ node }) => node.truth());
+      const set = expr.binders.map((binder) => binder.set).find(isOfState);
+      const own = set && first?.bindings.map(({ value }) => ({ name: oneLine(evaluator, set), value }));
+      return [...namedValues(evaluator, own ?? []), ...within(first?.node)];
+    }
+    case "binary":
+      if (expr.operator !== "in" || !isOfState(expr.right)) return [];
+      return namedValues(evaluator, [{ name: oneLine(evaluator, expr.right), value: guard.part(expr.left).value() }]);
+    default:
+      return within(guard.inner());
+  }
+}
