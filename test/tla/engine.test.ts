@@ -187,6 +187,15 @@ describe("the explanation", () => {
     expect(partsOf((await whyFalse(invariant)).parts)).toContain(part);
   });
 
+  test("of a step that is none of an abstract action has the closest case", async () => {
+    const units = String.raw`${MAIL}
+Forge == sent[2] = "no" /\ box' = box \cup {[from |-> 2, path |-> <<2, 7>>]} /\ sent' = [sent EXCEPT ![2] = "maybe"]
+Abstract == [][Next]_<<box, sent>>`;
+    const { why } = failed(await run(units, "INIT Init NEXT Forge PROPERTY Abstract"));
+    const expected = ["p, in the closest case, is 2", "hop, in the closest case, is 7", "Send(p, hop) is FALSE"];
+    expect(partsOf(present(why).parts)).toEqual(expect.arrayContaining(expected));
+  });
+
   test("of a deadlock has the first false guard of each action", async () => {
     const { waits = [], trace } = failed(await run(MAIL, "INIT Init NEXT Next"));
     expect(stepsOf(trace).slice(1, 3)).toEqual(["Send(2, 1)", "Read([from |-> 1, path |-> <<1, 1>>])"]);

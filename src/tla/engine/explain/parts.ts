@@ -11,7 +11,7 @@ import { type Binding, partOf } from "../terms.js";
 import { withArguments } from "./text.js";
 
 /** The trace shows the whole state. */
-const MAX_PARTS = 12;
+const MAX_PARTS = 14;
 
 /** Returns undefined if the evaluation ends in an error. */
 export function attempt<T>(evaluate: () => T): T | undefined {
@@ -43,6 +43,8 @@ export function namedValues({ heap }: Evaluator, bindings: readonly Binding[]): 
 export class Parts {
   readonly list: Part[] = [];
 
+  /** The texts whose values are listed. */
+  readonly known = new Set<string>();
   /** The parameters whose arguments are written in their place. */
   readonly replaced = new Set<Parameter>();
 
@@ -58,6 +60,7 @@ export class Parts {
 
   addValue(text: string, value: Datum | undefined): void {
     if (value === undefined || !this.#isNew(text) || notationOf("tla").text(value, text.length + 1) === text) return;
+    this.known.add(text);
     this.list.push({ text, value });
   }
 
@@ -86,7 +89,7 @@ export class Parts {
   }
 
   #isNew(text: string): boolean {
-    return text !== "" && !this.isFull && !this.list.some((part) => part.text === text);
+    return text !== "" && !this.isFull && !this.known.has(text);
   }
 
   #isInformative(term: Term, around: Expr): boolean {

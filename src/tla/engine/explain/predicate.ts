@@ -1,8 +1,9 @@
 import type { Explanation } from "../../../engine/result.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Expr, ExprNode } from "../../core.js";
-import type { Evaluator, Term } from "../../evaluate/index.js";
+import { type Evaluator, Level, type Term } from "../../evaluate/index.js";
 import { type Binding, type Conjunct, calledDefinition, MAX_DEPTH, partOf, unfolded } from "../terms.js";
+import { closestFirst } from "./closest.js";
 import { explainMembership } from "./membership.js";
 import { attempt, datumOf, namedValues, Parts, truthOf, valueIn } from "./parts.js";
 import { oneLine, textOf } from "./text.js";
@@ -48,6 +49,8 @@ class Explainer {
   readonly bindings: Binding[];
   readonly #parts: Parts;
   #depth = 0;
+  /** True once the closest case of an action is listed. The names of another case would be ambiguous. */
+  #hasClosestCase = false;
 
   constructor(
     readonly evaluator: Evaluator,
@@ -70,7 +73,7 @@ class Explainer {
       if (expr.kind === "call" && expr.args.length > 0) break;
       const inner = items?.find((item) => this.#truth(item) === false) ?? this.evaluator.unfold(term);
       if (inner === undefined || inner.expr.kind === "native") break;
-      if (depth > 0 && calledDefinition(term) !== undefined) this.#parts.add(term);
+      if (depth > 0) this.#addCall(term);
       term = inner;
     }
     return term;
@@ -95,6 +98,10 @@ class Explainer {
     switch (expr.kind) {
       case "and":
       case "or": {
+        if (expr.kind === "or" && !truth && this.evaluator.level(term) === Level.action) {
+          const items = expr.items.map((item) => ({ term: partOf(term, item) }));
+          return closestFirst(this.evaluator, items).every((item) => explain(item.term.expr));
+        }
         if (truth !== (expr.kind === "or")) return expr.items.every((item) => explain(item));
         const deciding = expr.items.find((item) => isTrue(item) === truth);
         return explain(deciding);
@@ -132,17 +139,38 @@ class Explainer {
   #explainQuantifier(term: Term, truth: boolean): boolean {
     const cases = attempt(() => this.evaluator.cases(term)) ?? [];
     const isDecidedByOne = truth === (term.expr.kind === "exists") || cases.length === 1;
+    if (!isDecidedByOne && !truth && this.evaluator.level(term) === Level.action) return this.#explainClosest(cases);
     const found = isDecidedByOne ? cases.find((each) => this.#truth(each.term) === truth) : undefined;
     if (found === undefined || !this.#tryBind(found.bindings)) return false;
     this.explain(found.term);
     return true;
   }
 
+  /** Explains a false `\E` of actions by the case that comes closest to the step. */
+  #explainClosest(cases: readonly Conjunct[]): boolean {
+    const [closest] = this.#hasClosestCase ? [] : closestFirst(this.evaluator, cases);
+    if (closest === undefined || closest.bindings.some(({ name }) => this.bindings.some((each) => each.name === name)))
+      return false;
+    for (const { name, value } of namedValues(this.evaluator, closest.bindings)) {
+      this.#parts.addValue(`${name}, in the closest case,`, value);
+      this.#parts.known.add(name);
+    }
+    this.explain(closest.term);
+    this.#hasClosestCase = true;
+    return true;
+  }
+
+  /** Lists a call. That inside the definition of an instance has the text of another expression. */
+  #addCall(term: Term): void {
+    const name = calledDefinition(term)?.name.split("!").at(-1);
+    if (name !== undefined && oneLine(this.evaluator, term.expr).includes(name)) this.#parts.add(term);
+  }
+
   #explainCall(term: Term): boolean {
     const inner = this.evaluator.unfold(term);
     if (inner === undefined || inner.expr.kind === "native") return false;
     const definition = calledDefinition(term);
-    if (definition !== undefined) this.#parts.add(term);
+    this.#addCall(term);
     for (const each of definition?.parameters ?? []) if (each.arity === 0) this.#parts.replaced.add(each);
     this.explain(inner);
     return true;
@@ -171,7 +199,7 @@ class Explainer {
   /** Records the values of names. Returns false and records nothing if one of them already has another value. */
   #tryBind(bindings: readonly Binding[]): boolean {
     const shown = (name: string) => this.bindings.find((each) => each.name === name)?.value;
-    const isListed = (name: string): boolean => this.#parts.list.some(({ text }) => text === name);
+    const isListed = (name: string): boolean => this.#parts.known.has(name);
     if (bindings.some(({ name, value }) => (shown(name) === undefined ? isListed(name) : shown(name) !== value)))
       return false;
     this.bindings.push(...bindings.filter(({ name }) => shown(name) === undefined));
