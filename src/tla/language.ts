@@ -3,7 +3,7 @@ import { Unsupported } from "../compiler/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
 import { engineOf } from "./engine/engine.js";
-import { effectInSearch } from "./engine/findings.js";
+import { effectsInSearch } from "./engine/findings.js";
 import type { TlaModel } from "./engine/model.js";
 import type { State } from "./engine/state.js";
 import { createTlaEvaluator } from "./hosted.js";
@@ -32,8 +32,6 @@ export const tla: Language<TlaModel, State> = {
 };
 
 function refuseEffects({ machine }: TlaModel): void {
-  const expr = effectInSearch(machine);
-  if (expr === undefined) return;
-  const name = expr.kind === "call" ? `\`${expr.target.name}\`` : "an operator with an effect";
-  throw new Unsupported(`${name} during the search`, expr.span);
+  const [call] = effectsInSearch(machine);
+  if (call !== undefined) throw new Unsupported(`\`${call.target.name}\` during the search`, call.span);
 }

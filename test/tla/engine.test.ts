@@ -258,6 +258,19 @@ describe("effects", () => {
     expect(result.engine).toEqual({ name: "reference", refused: "`PrintT` during the search" });
   });
 
+  test("Print leaves the reduction by symmetry on, and its verification prints nothing", async () => {
+    const lines: string[] = [];
+    const units = String.raw`CONSTANT P
+VARIABLE s
+Init == s = {}
+Next == PrintT(Cardinality(s)) /\ (CHOOSE p \in P : TRUE) \in P /\ \E p \in P : s' = s \cup {p}
+Sym == Permutations(P)`;
+    const config = `${INIT_NEXT} CONSTANT P = {a, b, c} SYMMETRY Sym`;
+    const result = await check(modelOf(units, config, { onPrint: (line) => lines.push(line) }));
+    expect(result).toMatchObject({ status: "holds", counts: { states: 4 } });
+    expect(lines).toEqual(["0", "1", "2", "3"]);
+  });
+
   test("a constraint reads the level, and an invariant the trace", async () => {
     const units = counting("x' = x + 1", 'Short == TLCGet("level") <= 4\nInv == Len(Trace) = x + 1');
     const result = await check(modelOf(units, `${INIT_NEXT} CONSTRAINT Short INVARIANT Inv`));

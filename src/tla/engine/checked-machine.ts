@@ -47,7 +47,7 @@ class CheckedMachine extends Machine {
     watch.events = 0;
     if (!super.successors(visitor)) return false;
     if (watch.events === 0 && !this.#isAlwaysSuspect) return true;
-    const own = this.#branches();
+    const own = this.effects.aside(() => this.#branches());
     const transition = this.#findInImages([this.now], () => {
       const other = this.#branches();
       return firstMissing(own, other) ?? firstMissing(other, own);
@@ -81,7 +81,7 @@ class CheckedMachine extends Machine {
       for (let permutation = 1; permutation < orbits.group.length; permutation++) {
         for (const [at, original] of originals.entries())
           states[at]?.set(original.map((value) => orbits.image(value, permutation)));
-        const found = seen.size < seen.add(states.join()).size ? find() : undefined;
+        const found = seen.size < seen.add(states.join()).size ? this.effects.aside(find) : undefined;
         if (found !== undefined) return found;
       }
       return undefined;

@@ -56,6 +56,9 @@ export function engineOf(
         ...engine,
         model: { ...model, machine: checked } as TlaModel,
         system: new TlaSystem(checked, invariants, stepInvariants),
+        watch: (counters) => {
+          for (const { effects } of [machine, checked]) effects.watch(counters);
+        },
       })),
     counters: { tried: machine.transitions.map(() => 1), evaluated: [], witnessed: [] },
     watch: (counters) => machine.effects.watch(counters),

@@ -1,8 +1,8 @@
 import type { Finding } from "../../engine/result.js";
-import type { Expr } from "../core.js";
+import type { ExprNode } from "../core.js";
 import { nativeOf } from "../library/index.js";
 import type { Machine } from "./machine.js";
-import { reachedFrom } from "./reach.js";
+import { bodyOf, reachedFrom } from "./reach.js";
 
 /** Adapts the findings of a check to TLA+, and adds the warnings of the evaluator. */
 export function findingsOf(machine: Machine, found: readonly Finding[]): readonly Finding[] {
@@ -31,22 +31,16 @@ function isMeantToStutter({ instances, transitions }: Machine, action: string): 
 }
 
 /**
- * Returns an operator with an effect that a search evaluates; undefined if there is none. Threads have neither the
- * registers nor the level of a state, and a batch may be evaluated twice. So only the reference search runs it.
+ * Returns the calls of operators with an effect that a search can evaluate. Threads have neither the registers nor the
+ * level of a state, and a batch may be evaluated twice. So only the reference search runs them.
  */
-export function effectInSearch({ evaluator, behaviour, claims, spec }: Machine): Expr | undefined {
-  if (behaviour === undefined) return undefined;
-  const named = [...spec.constraints, ...spec.actionConstraints, ...(spec.view ? [spec.view] : [])];
-  const conjuncts = [...behaviour.temporal, ...claims.flatMap((claim) => claim.conjuncts)];
-  const terms = [
-    ...behaviour.initial,
-    behaviour.next.term,
-    ...conjuncts.map(({ term }) => term),
-    ...named.map(({ expr }) => evaluator.term(expr)),
-  ].filter((term) => evaluator.hasEffect(term));
-  const hasEffect = (expr: Expr): boolean => {
-    const body = expr.kind === "call" && expr.target.kind === "definition" ? expr.target.body : undefined;
+export function effectsInSearch({ behaviour, spec, evaluator }: Machine): readonly ExprNode<"call">[] {
+  if (behaviour === undefined) return [];
+  const { specification, init, next, view, invariants, properties, constraints, actionConstraints } = spec;
+  const named = [specification, init, next, view, ...invariants, ...properties, ...constraints, ...actionConstraints];
+  const roots = named.flatMap((each) => each?.expr ?? []).filter((expr) => evaluator.hasEffect(evaluator.term(expr)));
+  return [...reachedFrom(roots)].filter((expr): expr is ExprNode<"call"> => {
+    const body = bodyOf(expr);
     return body?.kind === "native" && nativeOf(body.module, body.name)?.hasEffect === true;
-  };
-  return [...reachedFrom(terms.map(({ expr }) => expr))].find(hasEffect) ?? terms[0]?.expr;
+  });
 }

@@ -53,14 +53,19 @@ export function setsOf(binders: readonly Binder[]): readonly Expr[] {
   return binders.flatMap(({ set }) => set ?? []);
 }
 
+/** Returns the body of the definition that a call names, directly or through a constant of the root module. */
+export function bodyOf(expr: Expr): Expr | undefined {
+  if (expr.kind !== "call" || expr.target.kind === "parameter") return undefined;
+  return (expr.target.kind === "definition" ? expr.target : expr.target.definition)?.body;
+}
+
 /** Returns all expressions inside the given ones and inside the definitions that they reach. */
 export function reachedFrom(roots: readonly Expr[]): ReadonlySet<Expr> {
   const reached = new Set(roots);
   for (const expr of reached) {
     for (const child of childrenOf(expr)) reached.add(child);
-    if (expr.kind !== "call" || expr.target.kind === "parameter") continue;
-    const definition = expr.target.kind === "definition" ? expr.target : expr.target.definition;
-    if (definition !== undefined) reached.add(definition.body);
+    const body = bodyOf(expr);
+    if (body !== undefined) reached.add(body);
   }
   return reached;
 }

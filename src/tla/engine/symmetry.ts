@@ -8,7 +8,7 @@ import type { Named, Spec } from "../core.js";
 import { Level } from "../evaluate/index.js";
 import { termAtMost } from "./behaviour.js";
 import { asymmetryOf, machineOf } from "./checked-machine.js";
-import { effectInSearch } from "./findings.js";
+import { effectsInSearch } from "./findings.js";
 import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
 import { Orbits } from "./orbits.js";
@@ -30,6 +30,7 @@ export function symmetryOf(
   const verifying = (): Machine => {
     const checked = machineOf(spec, machine.heap, { ...machine.options, symmetry: "verified" });
     checked.effects.onFirstWarning = machine.effects.onWarning;
+    checked.effects.onPrint = machine.effects.onPrint;
     return checked;
   };
   let eager: Engine<State> | undefined;
@@ -80,5 +81,6 @@ export function reductionFindings({ symmetry, view }: Spec, result: CheckResult)
 function obstacleOf(machine: Machine, selected: readonly number[]): string | undefined {
   const liveness = machine.claims.find(({ part }, claim) => part === "liveness" && selected.includes(claim));
   if (liveness !== undefined) return `${liveness.name} is a liveness property`;
-  return effectInSearch(machine) && "the search prints, draws random values or uses registers";
+  const call = effectsInSearch(machine).find(({ target }) => !/(^|!)PrintT?$/.test(target.name));
+  return call && `the search evaluates \`${call.target.name}\``;
 }
