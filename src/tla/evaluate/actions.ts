@@ -122,7 +122,7 @@ function binary(term: TermOf<"binary">, context: Context, goal: Goal, rest: Step
   }
   const index =
     operator === "equal" || operator === "in" || operator === "subsetEq" ? targetOf(left, context, goal) : undefined;
-  if (index === undefined) return undefined;
+  if (index === undefined) return operator === "equal" ? partAssignment(term, context, goal, rest) : undefined;
   if (operator === "equal") return assignment(index, value(right, context), term, context, goal, rest);
   const cell = context.frame.add();
   const set = operator === "in" ? right : part(term, { kind: "unary", operator: "subsets", operand: right.expr, span });
@@ -131,6 +131,29 @@ function binary(term: TermOf<"binary">, context: Context, goal: Goal, rest: Step
   const test = deferred(() => guard(truth(term, context), rest));
   const { values } = goal.state;
   return () => (values[index] === UNSET ? choices() : test());
+}
+
+/** `f[k]' = e` and `f'[k] = e` look like assignments. If `f'` has no value, the error says what to write. */
+function partAssignment(term: TermOf<"binary">, context: Context, goal: Goal, rest: Step): Step | undefined {
+  let head = term.expr.left;
+  let isPart = false;
+  while (head.kind === "apply" || (head.kind === "unary" && head.operator === "prime")) {
+    isPart ||= head.kind === "apply";
+    head = head.kind === "apply" ? head.function : head.operand;
+  }
+  const after = primed(context);
+  const isPrimed = isPart && context.run.analysis.of(term.expr.left).level === Level.action;
+  const index = isPrimed && after !== undefined ? targetOf(part(term, head), after, goal) : undefined;
+  if (index === undefined) return undefined;
+  const name = context.run.spec.source.slice(head.span);
+  const message = `\`${name}'\` has no value yet, and only a whole variable can get one`;
+  const refuse = failing(
+    "unassigned",
+    term.expr.left.span,
+    `${message}; write \`${name}' = [${name} EXCEPT ![k] = …]\``,
+  );
+  const test = guard(truth(term, context), rest);
+  return () => (goal.state.values[index] === UNSET ? refuse() : test());
 }
 
 function assignment(index: number, code: Code, { expr }: Term, { run }: Context, goal: Goal, rest: Step): Step {

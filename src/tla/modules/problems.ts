@@ -17,6 +17,7 @@ export const codes = {
   moduleName: "W0301",
   ambiguous: "W0302",
   noEffect: "W0303",
+  initialOnly: "W0304",
 } as const;
 
 const CONFIG_SYNTAX = "E0853";

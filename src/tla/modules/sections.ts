@@ -47,6 +47,10 @@ export function bindSections(
       const notes = [{ message: `${quote(name.text)} is defined here`, span: target.span }];
       context.problems.report(code, name.span, message, { hint, notes });
     }
+    if (section === "PROPERTY" && level === Level.state) {
+      const message = `${quote(name.text)} is a state predicate, so as a \`PROPERTY\` it is about initial states only`;
+      context.problems.report(codes.initialOnly, name.span, message, { hint: "list it under `INVARIANT`" });
+    }
     if (section === "SPECIFICATION" && level === Level.state) {
       const isVariable = "body" in target && target.body.kind === "call" && target.body.target.kind === "variable";
       const problem = isVariable ? "is a variable" : "has no next-state action";

@@ -1,3 +1,4 @@
+import type { Diagnostic } from "../../diagnostic.js";
 import { limits } from "../../limits.js";
 import type { Span } from "../../source.js";
 import type { Name } from "./ast.js";
@@ -13,6 +14,9 @@ export class Cursor {
   bullet: Token | undefined;
   /** The values of the string literals so far, in the order in which TLC interns them. */
   readonly strings: string[] = [];
+  readonly warnings: Diagnostic[] = [];
+  /** The last bullet of the list that ended last. */
+  lastBullet: Token | undefined;
   /** True inside a proof, where step numbers and bare operators are expressions. */
   isInProof = false;
   #depth = 0;

@@ -8,7 +8,7 @@ import { type Cursor, nameOf } from "./cursor.js";
 import { parseLetDefinitions } from "./definitions.js";
 import { precedenceError, syntaxError } from "./errors.js";
 import { numberValue, stringValue, type Token } from "./lexer.js";
-import { conflict, EXPRESSION, isDefinitionAt, unexpected } from "./mistakes.js";
+import { checkAlignment, conflict, EXPRESSION, isDefinitionAt, unexpected } from "./mistakes.js";
 import { INFIX, isOperator, type Operator, POSTFIX, PREFIX } from "./operators.js";
 
 /** The operator whose right operand is being read. */
@@ -32,6 +32,7 @@ export function parseExpression(cursor: Cursor, pending?: Pending): Expression {
       const infix = INFIX.get(kind);
       const operator = infix ?? POSTFIX.get(kind);
       if (operator === undefined || (pending !== undefined && takesOperand(pending, operator, token))) break;
+      if (token.isFirstInLine) checkAlignment(cursor, left.kind === "list");
       cursor.next();
       const operands: Expression[] = kind === "\\X" && factors !== undefined ? factors : [left];
       if (infix !== undefined) operands.push(parseExpression(cursor, { operator, token }));
@@ -122,6 +123,7 @@ function parseList(cursor: Cursor, operator: "/\\" | "\\/"): Expression {
     cursor.bullet = cursor.next();
     items.push(parseExpression(cursor));
   } while (cursor.token.kind === operator && cursor.token.column === first.column && cursor.token.text.length <= 2);
+  cursor.lastBullet = cursor.bullet;
   cursor.bullet = outer;
   return { kind: "list", operator, items, span: cursor.from(first) };
 }

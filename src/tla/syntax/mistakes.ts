@@ -1,5 +1,5 @@
 /* Messages for a token that the grammar does not allow, with a hint for each typical mistake. */
-import { didYouMean, type Note } from "../../diagnostic.js";
+import { didYouMean, type Note, warning } from "../../diagnostic.js";
 import type { Span } from "../../source.js";
 import { suggest } from "../../suggest.js";
 import type { Cursor } from "./cursor.js";
@@ -189,4 +189,15 @@ function conflictHint(left: Token, right: Token): string {
   if (left.kind === "[]" || left.kind === "<>" || left.kind === "ENABLED") return `write \`${left.text}(…)\``;
   if (INFIX.get(left.kind)?.high === 5) return 'join two comparisons with `/\\` for "and", or `\\/` for "or"';
   return "add parentheses around the part that comes first";
+}
+
+/** Warns if the next token, an infix operator at the start of a line, misses the column of a bullet by little. */
+export function checkAlignment(cursor: Cursor, isAfterList: boolean): void {
+  const { token } = cursor;
+  const bullet = isAfterList ? cursor.lastBullet : cursor.bullet;
+  if (cursor.isInProof || bullet?.kind !== token.kind || Math.abs(token.column - bullet.column) > 2) return;
+  const meaning = isAfterList ? "ends the list and joins it as an infix operator" : "continues the item above";
+  const message = `this \`${token.text}\` is not in the column of its list, so it ${meaning}`;
+  const notes = [note(bullet, "the bullet of the list")];
+  cursor.warnings.push(warning("W0202", { start: token.start, end: token.end }, message, { hint: ALIGN, notes }));
 }

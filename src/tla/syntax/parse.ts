@@ -1,3 +1,4 @@
+import type { Diagnostic } from "../../diagnostic.js";
 import type { Interned, Module, ParsedExpression, ParsedModules, UnparsedModule } from "./ast.js";
 import { Cursor } from "./cursor.js";
 import { attempt, checkSize, Refusal, syntaxError } from "./errors.js";
@@ -15,10 +16,12 @@ export function parseModules(text: string, start: number): ParsedModules {
   const modules: Module[] = [];
   const internedByModule: Interned[] = [];
   const unparsed: UnparsedModule[] = [];
+  const warnings: Diagnostic[] = [];
   const read = (from: number): void => {
     const cursor = new Cursor(tokenize(text, start, from));
     const module = parseModule(cursor);
     modules.push(module);
+    warnings.push(...cursor.warnings.slice(0, MAX_WARNINGS));
     internedByModule.push(internedBy(cursor));
     headers.lastIndex = module.span.end - start;
   };
@@ -48,11 +51,14 @@ export function parseModules(text: string, start: number): ParsedModules {
     const later = attempt(() => read(index));
     if (later instanceof Refusal) unparsed.push({ name, error: later.diagnostic });
   }
-  return { modules, unparsed, interned: internedByModule[0] ?? NOTHING, internedByModule, algorithm, diagnostics };
+  const interned = internedByModule[0] ?? NOTHING;
+  return { modules, unparsed, interned, internedByModule, algorithm, diagnostics: [...diagnostics, ...warnings] };
 }
 
 /** Each module with an error may be read to the end of the file, so their number is bounded. */
 const MAX_UNPARSED = 8;
+
+const MAX_WARNINGS = 3;
 
 function missingHeader(text: string, start: number): Refusal {
   const { index = 0, 0: word = "" } = /\bMODULE\b/i.exec(text) ?? {};

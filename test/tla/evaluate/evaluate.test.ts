@@ -64,6 +64,7 @@ ByTwo == [][Inc \cdot Inc]_x`;
 test.each([
   ["x' = 1", "unassigned", "gives `y'` no value; add `UNCHANGED y`"],
   ["y' = x' /\\ x' = 1", "unassigned", "`x'` is read before it has a value"],
+  ["x[1]' = 1", "unassigned", "write `x' = [x EXCEPT ![k] = …]`"],
   ["x' = Nat /\\ y' = y", "limit", "cannot hold Nat"],
   ["x' = (CHOOSE n \\in 1..2 : n > 2) /\\ y' = y", "the", "finds no element"],
   ["x' = (CASE x = 1 -> 2) /\\ y' = y", "match", "no guard"],
