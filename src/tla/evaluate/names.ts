@@ -138,7 +138,7 @@ function shared(call: TermOf<"call">, definition: Definition, context: Context, 
   const { run, now, next } = context;
   const term = { expr: definition.body, scope: homeOf(call) };
   const { level, traits } = run.analysis.facts(term);
-  const isConstant = level === Level.constant && (traits & Trait.registers) === 0;
+  const isConstant = level === Level.constant && ((traits & Trait.registers) === 0 || isMarkedAsCached(definition));
   const key = isConstant
     ? `${isLazyUse && traits === 0}`
     : `${isLazyUse} ${now.id} ${level >= Level.action && next?.id}`;
@@ -152,6 +152,11 @@ function shared(call: TermOf<"call">, definition: Definition, context: Context, 
   else code = folded(term, own, () => withOwnRandomness(definition, value(term, own), own));
   codes.set(key, code);
   return code;
+}
+
+function isMarkedAsCached({ body }: Definition): boolean {
+  const target = body.kind === "call" ? body.target : undefined;
+  return target?.kind === "definition" && target.module === "TLCExt" && target.name === "TLCCache";
 }
 
 /** Makes random values depend on the definition alone, so that all threads agree on them. */
