@@ -1,9 +1,26 @@
-import type { Formulas } from "../../engine/ltl.js";
+import type { Formula, Formulas } from "../../engine/ltl.js";
 import type { Clause } from "../../engine/temporal.js";
 import type { Machine } from "../engine/machine.js";
 import { alwaysOperand, constantCases, MAX_DEPTH, partOf, unfolded } from "../engine/terms.js";
 import { Level, type Term } from "../evaluate/index.js";
+import { livenessOf } from "./liveness.js";
 import { Translator } from "./translate.js";
+
+/* The exit statuses of TLC that depend on the form of temporal formulas. */
+
+/** TLC's exit status for a model that is refused with one of these codes. */
+export const TLC_STATUS_OF_REFUSALS: Readonly<Record<string, number>> = { E1101: 255, E1102: 255, E1103: 255 };
+
+/** Returns TLC's exit status if a `liveness` claim fails: 12 for a safety property of a spec without fairness, else 13. */
+export function tlcStatusOfViolation(machine: Machine, claim: number): 12 | 13 {
+  const { formulas, properties, assumed } = livenessOf(machine);
+  const isSafety = (formula: Formula): boolean => {
+    const node = formulas.node(formula);
+    if (node.kind === "until" || (node.kind === "literal" && node.about === "step")) return false;
+    return !("left" in node) || (isSafety(node.left) && isSafety(node.right));
+  };
+  return assumed.length === 0 && properties.get(claim)?.conjuncts.every(({ formula }) => isSafety(formula)) ? 12 : 13;
+}
 
 /**
  * True if TLC refuses the properties as a tautology, with exit status 77. It does if a conjunct of a property is a `\A`
