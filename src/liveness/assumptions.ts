@@ -16,7 +16,7 @@ import type { Graph } from "./state-graph.js";
  */
 
 /** Some seconds. */
-const MAX_EFFORT = 1 << 21;
+const MAX_EFFORT = 1 << 19;
 
 /** The first step of an actor between states that are not open. */
 interface Example {
@@ -96,6 +96,10 @@ export class AssumedBehaviours {
 
   isEverEnabled(group: number): boolean {
     return ((this.#everEnabled[group >> 5] ?? 0) & (1 << group)) !== 0;
+  }
+
+  isEverTaken(group: number): boolean {
+    return this.#groupsOfActors.some((groups) => groups.includes(group));
   }
 
   /** True if some behaviour satisfies the assumptions without an open state. */

@@ -1,15 +1,12 @@
 import { oneOf, type Random, seeded } from "../support/mutations.js";
 
 /*
- * Small random modules with fairness and temporal properties, all of which TLC can check. TLC's recorded verdicts in
- * temporal-random.test.ts depend on the order in which random numbers are drawn.
+ * Small random modules with fairness and temporal properties. TLC can check all but some that pass a temporal formula
+ * to `Both`. Its recorded verdicts in temporal-random.test.ts depend on the order in which random numbers are drawn.
  */
 
-export interface RandomModel {
-  /** The texts of M.tla, M.cfg and Abs.tla, by file name. */
-  readonly files: Readonly<Record<string, string>>;
-  readonly hasConstraint: boolean;
-}
+/** The texts of M.tla, M.cfg and Abs.tla, by file name. */
+export type RandomModel = Readonly<Record<string, string>>;
 
 export function randomTemporalModel(seed: number): RandomModel {
   return new Generator(seed).model();
@@ -85,10 +82,7 @@ class Generator {
       ...(actionConstraint ? ["ACTION_CONSTRAINT StepBound"] : []),
     ];
     const text = (lines: readonly string[]): string => `${lines.join("\n")}\n`;
-    return {
-      files: { "M.tla": text(root), "M.cfg": text(config), "Abs.tla": text(abstract) },
-      hasConstraint: constraint !== undefined || actionConstraint !== undefined,
-    };
+    return { "M.tla": text(root), "M.cfg": text(config), "Abs.tla": text(abstract) };
   }
 
   #of<T>(...items: readonly T[]): T {

@@ -51,9 +51,10 @@ export function* findFairnessProblems(graph: Graph, hasAllBehaviours: boolean, s
   const findings = [...idle.values()].map(
     (span): Finding => ({ kind: "fair to nothing", name: source.slice(span), span }),
   );
+  const suspect = spans.find((_, group) => behaviours.isEverEnabled(group) && !behaviours.isEverTaken(group));
   try {
     if (hasAllBehaviours && !(yield* behaviours.exist()))
-      findings.push({ kind: "no fair behaviour", name: behaviours.assumptions.name, span: first.span });
+      findings.push({ kind: "no fair behaviour", name: behaviours.assumptions.name, span: suspect ?? first.span });
   } catch (error) {
     // No verdict depends on this search.
     if (!(error instanceof FaultAt || error instanceof AutomatonTooLarge)) throw error;

@@ -17,8 +17,8 @@ export function changingSet(span: Span): Diagnostic {
   });
 }
 
-export function endlessSet(span: Span, reason: string): Diagnostic {
-  return error("E1102", span, `a quantifier around a temporal formula needs a finite set: ${reason}`);
+export function endlessSet(span: Span, hint: string): Diagnostic {
+  return error("E1102", span, "a quantifier around a temporal formula needs a set that can be enumerated", { hint });
 }
 
 /** `what` names the construct. */

@@ -5,7 +5,7 @@ import type { Machine } from "../engine/machine.js";
 import type { Conjunct as Part } from "../engine/terms.js";
 import { Actors } from "./actors.js";
 import type { Atoms } from "./atoms.js";
-import { groupName } from "./group-names.js";
+import { groupName, parametersOf } from "./group-names.js";
 import { Translator } from "./translate.js";
 
 export interface TranslatedProperty {
@@ -26,10 +26,15 @@ export class Liveness {
 
   /** @throws Refusal */
   constructor(machine: Machine) {
+    const { evaluator } = machine;
     const translator = new Translator(machine);
     const translate = ({ term, bindings }: Part): Conjunct => {
       const clause = translator.translate(term);
-      return { formula: clause.formula, bindings: namedValues(machine.evaluator, bindings), clause: () => clause };
+      const parameters = parametersOf(evaluator, term).filter(
+        ({ name }) => !bindings.some((each) => each.name === name),
+      );
+      const named = namedValues(evaluator, [...bindings, ...parameters]);
+      return { formula: clause.formula, bindings: named, clause: () => clause };
     };
     for (const [claim, { part, conjuncts }] of machine.claims.entries()) {
       if (part !== "liveness") continue;
@@ -42,7 +47,7 @@ export class Liveness {
     this.assumed = temporal.map((each) => ({
       ...translate(each),
       span: each.term.expr.span,
-      name: groupName(machine.evaluator, each),
+      name: groupName(evaluator, each),
     }));
     this.formulas = translator.formulas;
     this.atoms = translator.atoms;

@@ -178,7 +178,7 @@ export class Translator {
     allowed: Allowed,
   ): Clause | undefined {
     for (const { set } of binders) {
-      if (set === undefined) throw new Refusal(errors.endlessSet(span, "it has none"));
+      if (set === undefined) throw new Refusal(errors.endlessSet(span, "write `\\in` and a finite set after the name"));
       if (isConstant(this.#evaluator, partOf(term, set))) continue;
       if (this.#evaluator.level(term) === Level.action) return undefined;
       throw new Refusal(errors.changingSet(set.span));
