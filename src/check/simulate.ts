@@ -29,6 +29,8 @@ export interface SimulateOptions {
   /** As for `check`. Any number of workers produces the same runs. */
   readonly workers?: number | undefined;
   readonly threads?: Threads | undefined;
+  /** Ends at the first run with a violation, also if `runs` is given. */
+  readonly isEndedByViolation?: boolean | undefined;
   /** Limits the time for the runs. */
   readonly seconds?: number | undefined;
   /** Aborting stops the simulation and keeps what is known by then. */
@@ -84,7 +86,7 @@ export async function simulateWith<S>(
     length: steps,
     runs,
     helpers,
-    isEndedByViolation: options.runs === undefined && runs === Infinity,
+    isEndedByViolation: options.isEndedByViolation ?? (options.runs === undefined && runs === Infinity),
   };
   const simulation = new Simulation(new InterpretedWalker(engine.system), makeWalker(checked), settings);
   const stopped = await runWithinLimits(simulation, options);

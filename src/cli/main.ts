@@ -10,7 +10,7 @@ import { POOL_PROCESS } from "./pool-protocol.js";
 import { supervise } from "./supervise.js";
 
 /** Commands with long computations. The others start faster without a second thread. */
-const SUPERVISED = ["check", "test", "simulate", "induct", "graph", "compare", "mutate", EDITOR_CHECK];
+const SUPERVISED = ["check", "test", "simulate", "induct", "graph", "compare", "mutate", "tlc", EDITOR_CHECK];
 
 watchStreams();
 const isForEditor = process.argv[2] === EDITOR_CHECK;

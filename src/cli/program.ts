@@ -31,6 +31,7 @@ import {
   simulationFormats,
 } from "./options.js";
 import { POOL_PROCESS } from "./pool-protocol.js";
+import { tlc } from "./tlc/command.js";
 
 /* The commands and their options. The code of a command is imported when it runs, so that help appears at once. */
 
@@ -69,6 +70,7 @@ export function createProgram(): Command {
     explain,
     trace,
     newSpec,
+    tlc,
     lsp,
   ];
   for (const create of commands) everystep.addCommand(create().copyInheritedSettings(everystep));

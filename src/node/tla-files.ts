@@ -127,7 +127,7 @@ function configOf(module: string, { model, config }: SpecOptions): string {
 }
 
 /** An empty configuration is allowed: the check then covers the assumptions. */
-function readConfig(path: string, readText: (path: string) => string): string {
+export function readConfig(path: string, readText: (path: string) => string): string {
   const text = orCallError(() => readText(path));
   if (typeof text === "string") return text;
   if (text.diagnostic.code === "E0706") return "";

@@ -8,3 +8,9 @@
 
 export { type CompileTlaOptions, compileTla, type TlaCompilation } from "./compile.js";
 export { createTlaEvaluator } from "./hosted.js";
+/** @internal */
+export type { TlcAction } from "./tlc/actions.js";
+/** @internal */
+export { statusOfRefusal } from "./tlc/status.js";
+/** @internal */
+export { type GraphVisitor, type TlcState, type TlcTrace, TlcView } from "./tlc/view.js";

@@ -208,6 +208,10 @@ export const rows: Readonly<Record<string, Row>> = {
       "tla/temporal",
     ],
   },
+  /** What `everystep tlc` needs to know of a model. */
+  "tla/tlc": {
+    folders: ["texts", "values", "engine", "search", "tla/core", "tla/modules", "tla/values", "tla/engine", "tla/temporal"],
+  },
   /** tla/core.ts */
   "tla/core": { folders: ["texts"] },
   /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
@@ -220,6 +224,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "tla/values",
       "tla/engine",
       "tla/packed",
+      "tla/tlc",
       "tla/temporal",
     ],
   },

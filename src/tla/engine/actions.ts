@@ -1,5 +1,6 @@
 import type { Transition } from "../../engine/transition-system.js";
 import { cover, type Span } from "../../source.js";
+import type { Definition } from "../core.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
 import type { Behaviour } from "./behaviour.js";
 import { type Binding, calledDefinition, constantCases, isConstant, MAX_DEPTH, partOf } from "./terms.js";
@@ -16,6 +17,7 @@ export interface NamedAction {
   readonly span: Span;
   /** The body of the definition. It is elsewhere if the configuration has replaced it. */
   readonly body?: Span;
+  readonly definition?: Definition;
   readonly doc: string | undefined;
   readonly arguments: readonly Term[];
   /** The names that `\E` has bound since the definition was entered. */
@@ -98,5 +100,5 @@ export function named(action: NamedAction): NamedAction {
   const { name, span, doc, body } = definition;
   const values = term.expr.args.filter(({ kind }) => kind !== "lambda").map((each) => partOf(term, each));
   const path = [...action.path, prefix + name];
-  return { term, name: prefix + name, span, body: body.span, doc, arguments: values, bindings: [], prefix, path };
+  return { term, name: prefix + name, span, body: body.span, definition, doc, arguments: values, bindings: [], prefix, path };
 }

@@ -22,7 +22,7 @@ export function checkAssumptions(machine: Machine): Diagnostic | undefined {
 }
 
 /** Evaluates the postconditions after a complete search. One that is false counts as a failed assertion. */
-export function checkPostconditions(machine: Machine, { counts }: CheckResult): readonly FaultResult[] {
+export function checkPostconditions(machine: Machine, { counts }: Pick<CheckResult, "counts">): readonly FaultResult[] {
   const { postconditions } = machine.spec;
   if (postconditions.length === 0) return [];
   let initialBranches = 0;

@@ -61,7 +61,7 @@ export function compileAlias(machine: Machine): (state: State, after?: State) =>
   };
 }
 
-function datumCode({ evaluator, heap }: Machine, term: Term): () => Datum {
+export function datumCode({ evaluator, heap }: Machine, term: Term): () => Datum {
   const code = evaluator.value(term);
   return () => {
     try {

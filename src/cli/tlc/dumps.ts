@@ -1,0 +1,156 @@
+import { basename, extname } from "node:path";
+import type { CheckResult, NamedValue } from "../../engine/result.js";
+import type { GraphVisitor, TlcAction, TlcTrace } from "../../languages.js";
+import { replaceFile, writeFully } from "../../node/atomic-write.js";
+import { writeOutput } from "../../node/files.js";
+import { sanitize } from "../../report/printable-text.js";
+import type { Datum } from "../../values/datum.js";
+import { cached } from "../../values/value.js";
+import type { Job } from "./load.js";
+import { codes, formatLocation, formatNow, locationOf } from "./messages.js";
+import { formatAction, formatState, formatValue } from "./traces.js";
+
+/* `-dump`, `-coverage` and `-dumpTrace`. The first two visit the states of the check again, in one thread. */
+
+/** VS Code always asks for coverage, so it must not slow down a large check. */
+const MAX_COVERED_STATES = 200_000;
+const CHUNK_LENGTH = 2 ** 16;
+const COLOURS = 12;
+
+function visit({ view, out }: Job, { exact, counts }: CheckResult, visitor: GraphVisitor): void {
+  const count = view.visitGraph(visitor, exact ? counts.states + 1 : counts.states);
+  if (count !== counts.states)
+    out.caution("The dump and the coverage are wrong, because the steps depend on registers or on the search.");
+}
+
+export function writeDump(job: Job, result: CheckResult): void {
+  const { dump } = job.flags;
+  if (dump === undefined) return;
+  replaceFile(dump.file, (file) => {
+    let chunk = "";
+    const flush = (): void => {
+      writeFully(file, Buffer.from(chunk));
+      chunk = "";
+    };
+    const write = (text: string): void => {
+      chunk += text;
+      if (chunk.length > CHUNK_LENGTH) flush();
+    };
+    const state: GraphVisitor["state"] = (number, shown) => write(`State ${number + 1}:\n${formatState(job, shown)}\n\n`);
+    if (dump.dot === undefined) visit(job, result, { state, step: () => {} });
+    else writeGraph(job, result, dump.dot, write);
+    flush();
+  });
+}
+
+function quoteForDot(text: string): string {
+  const lines = text.replace(/["\\]/g, "\\$&").split("\n");
+  return `"${lines.map(sanitize).join("\\n")}"`;
+}
+
+function writeGraph(job: Job, result: CheckResult, options: readonly string[], write: (text: string) => void): void {
+  const isColoured = options.includes("colorize");
+  const colours = new Map<string, number>();
+  const levels: number[][] = [];
+  write(`strict digraph DiskGraph {\nnode [shape=box,style=rounded]\n`);
+  write(`${isColoured ? `edge [colorscheme="paired12"]\n` : ""}nodesep=0.35;\n`);
+  write(`subgraph cluster_graph {\ncolor="white";\n`);
+  visit(job, result, {
+    state: (number, state, depth) => {
+      const label = quoteForDot(formatState(job, state));
+      write(`${number + 1} [label=${label},${depth === 1 ? "style = filled]" : `tooltip=${label}];`}\n`);
+      if (levels[depth - 1]?.push(number + 1) === undefined) levels.push([number + 1]);
+    },
+    step: (from, to, action) => {
+      if (from === undefined || to === undefined) return;
+      const label = quoteForDot(options.includes("actionlabels") ? formatAction(action) : "");
+      const colour = isColoured ? cached(colours, action.name, () => ((colours.size + 1) % COLOURS) + 1) : "black";
+      write(`${from + 1} -> ${to + 1} [label=${label},color="${colour}",fontcolor="${colour}"];\n`);
+    },
+  });
+  for (const level of levels) write(`{rank = same; ${level.join(";")};}\n`);
+  write("}\n");
+  if (colours.size > 0) {
+    write(`subgraph cluster_legend {graph[style=bold];label = "Next State Actions" style="solid"\n`);
+    write(`node [ labeljust="l",colorscheme="paired12",style=filled,shape=record ]\n`);
+    for (const [name, colour] of colours) write(`${quoteForDot(name)} [label=${quoteForDot(name)},fillcolor=${colour}]\n`);
+    write("}\n");
+  }
+  write("}\n");
+}
+
+/** Prints for each action how many states it has found first, and how many it has generated. */
+export function printCoverage(job: Job, result: CheckResult): void {
+  const { flags, out, view, model } = job;
+  if (!flags.switches.has("-coverage") || model.hasOnlyAssumptions) return;
+  if (result.counts.states > MAX_COVERED_STATES) {
+    out.caution(`Coverage is left out above ${MAX_COVERED_STATES} states. \`everystep check --profile\` counts steps.`);
+    return;
+  }
+  const rows = new Map<string, { readonly action: TlcAction; distinct: number; generated: number }>();
+  const rowOf = (action: TlcAction) =>
+    cached(rows, `${action.name} ${action.head.start}`, () => ({ action, distinct: 0, generated: 0 }));
+  view.actions().forEach(rowOf);
+  visit(job, result, {
+    step: (_from, _to, action, isNew) => {
+      const row = rowOf(action);
+      row.generated += 1;
+      row.distinct += Number(isNew);
+    },
+  });
+  out.note(codes.coverageStart, `The coverage statistics at ${formatNow()}`);
+  for (const [at, { action, distinct, generated }] of [...rows.values()].entries()) {
+    const text = `<${action.name} ${formatLocation(model.source, action.head)}>: ${distinct}:${generated}`;
+    out.note(at === 0 ? codes.initialCoverage : codes.actionCoverage, text);
+  }
+  out.note(codes.coverageEnd, "End of statistics.");
+}
+
+export function writeTraceFiles(job: Job, trace: TlcTrace): void {
+  for (const { format, file } of job.flags.traceFiles) {
+    if (format === "json") writeOutput(file, formatJson(job, trace));
+    else writeOutput(file, format === "dot" ? formatDot(job, trace) : formatModule(file, trace));
+    job.out.line(JSON.stringify(`CounterExample written: ${file}`));
+  }
+}
+
+/** Returns the steps of a trace, with the indices of their states. */
+function stepsOf({ states, loop }: TlcTrace) {
+  const steps = states.flatMap(({ action }, to) => (action === undefined ? [] : [{ from: to - 1, action, to }]));
+  return loop?.action ? [...steps, { from: states.length - 1, action: loop.action, to: loop.start }] : steps;
+}
+
+function formatJson({ model, view }: Job, trace: TlcTrace): string {
+  const objectOf = (values: readonly NamedValue[]) =>
+    Object.fromEntries(values.map(({ name, value }) => [name, jsonOf(value)]));
+  const state = trace.states.map(({ values }, at) => [at + 1, objectOf(values)]);
+  const action = stepsOf(trace).map(({ from, action: { name, span, parameters }, to }) => {
+    const bound = { context: objectOf(parameters), parameters: parameters.map((each) => each.name) };
+    const about = { name, location: locationOf(model.source, span), ...(parameters.length > 0 && bound) };
+    return [state[from], about, state[to]];
+  });
+  return JSON.stringify({ counterexample: { action, state }, vars: view.spec.variables.map(({ name }) => name) });
+}
+
+function jsonOf(value: Datum): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  if ("string" in value) return value.string;
+  if ("variant" in value) return value.variant;
+  if ("record" in value) return Object.fromEntries(value.record.map(([name, field]) => [name, jsonOf(field)]));
+  if (!("function" in value)) return ("set" in value ? value.set : "seq" in value ? value.seq : value.tuple).map(jsonOf);
+  const keyOf = (key: Datum) => (typeof jsonOf(key) === "string" ? jsonOf(key) : formatValue(key));
+  return Object.fromEntries(value.function.map(([key, item]) => [keyOf(key), jsonOf(item)]));
+}
+
+function formatDot(job: Job, trace: TlcTrace): string {
+  const nodes = trace.states.map((state, at) => `${at + 1} [label=${quoteForDot(formatState(job, state))}];\n`);
+  const edges = stepsOf(trace).map(
+    ({ from, action, to }) => `${from + 1} -> ${to + 1} [label=${quoteForDot(formatAction(action))}];\n`,
+  );
+  return `digraph CounterExample {\n${nodes.join("")}${edges.join("")}}\n`;
+}
+
+function formatModule(file: string, { states }: TlcTrace): string {
+  const records = states.map(({ values }) => formatValue({ record: values.map(({ name, value }) => [name, value]) })).join(",\n");
+  return `---- MODULE ${basename(file, extname(file))} ----\nEXTENDS TLC\n\nTrace == <<\n${records}\n>>\n====\n`;
+}

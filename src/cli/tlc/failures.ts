@@ -1,0 +1,141 @@
+import { error } from "../../diagnostic.js";
+import type { CheckResult, ClaimResult, FaultResult, Trace } from "../../engine/result.js";
+import type { TlcTrace } from "../../languages.js";
+import { writeTraceFiles } from "./dumps.js";
+import { describe, type Job } from "./load.js";
+import { codes, formatLocation } from "./messages.js";
+import { formatState, formatValue, printTrace } from "./traces.js";
+
+/** A violation or an error, as TLC reports it. */
+export interface Failure {
+  readonly status: number;
+  readonly code: number;
+  readonly text: string;
+  readonly trace: Trace | undefined;
+  /** Of two failures with traces of equal length, TLC finds that with the lower rank. */
+  readonly rank: number;
+  /** True if `-continue` lets TLC go on, and end with status 0. */
+  readonly isPassable?: boolean;
+  /** True if it is in an initial state, or in the initial predicate. */
+  readonly isInitial?: boolean;
+}
+
+const RANKS = { invariant: 0, step: 1e6, fault: 2e6, deadlock: 3e6, liveness: 4e6 } as const;
+const POSTCONDITION = "postcondition ";
+
+/** Returns the failures of the search, in the order in which TLC finds them. */
+export function failuresOf(job: Job, { claims, faults }: Pick<CheckResult, "claims" | "faults">): readonly Failure[] {
+  const failed = claims.filter(({ status }) => status === "fails");
+  const ofSafety = [
+    ...failed.filter(({ kind }) => kind !== "property").map((claim) => safetyFailure(job, claim)),
+    ...faults.filter((fault) => !isOfPostcondition(fault)).map((fault) => errorFailure(job, fault)),
+  ];
+  const lengthOf = ({ trace }: Failure): number => trace?.states.length ?? 0;
+  ofSafety.sort((one, other) => lengthOf(one) - lengthOf(other) || one.rank - other.rank);
+  return [
+    ...ofSafety,
+    ...livenessFailure(
+      job,
+      failed.filter(({ kind }) => kind === "property"),
+    ),
+  ];
+}
+
+export function isOfPostcondition({ during }: FaultResult): boolean {
+  return during.startsWith(POSTCONDITION);
+}
+
+function safetyFailure({ model, view }: Job, { kind, name, trace }: ClaimResult): Failure {
+  if (kind === "deadlock")
+    return { status: 11, code: codes.deadlock, text: "Deadlock reached.", trace, rank: RANKS.deadlock };
+  const index = model.claims.findIndex((claim) => claim.name === name && claim.kind === kind);
+  const about = { trace, rank: RANKS.invariant + index, isPassable: true };
+  if (kind === "step invariant") {
+    const text = `Action property ${name} is violated.`;
+    return { ...about, status: 13, code: codes.actionProperty, text, rank: RANKS.step + index };
+  }
+  if (trace?.states.length !== 1)
+    return { ...about, status: 12, code: codes.invariant, text: `Invariant ${name} is violated.` };
+  const text = `${name} is violated by the initial state:`;
+  return view.claims[index]?.part === "initial"
+    ? { ...about, status: 13, code: codes.initialProperty, text: `Property ${text}`, isInitial: true }
+    : { ...about, status: 12, code: codes.initialInvariant, text: `Invariant ${text}`, isInitial: true };
+}
+
+/** Many scripts look for the wording of earlier versions of TLC, which names no property. So both are printed. */
+function livenessFailure({ view, out }: Job, failed: readonly ClaimResult[]): readonly Failure[] {
+  const [first] = failed;
+  if (first === undefined) return [];
+  const names = failed.filter(({ trace }) => isSameTrace(trace, first.trace)).map(({ name }) => name);
+  const listed = names.length > 2 ? `${names.slice(0, -1).join(", ")}, and ${names.at(-1)}` : names.join(" and ");
+  const named = names.length === 1 ? `property ${listed} was` : `properties ${listed} were`;
+  const text = `Temporal ${named} violated.\n${out.isFramed ? "" : "Error: "}Temporal properties were violated.\n`;
+  const index = view.claims.findIndex(({ name, part }) => name === first.name && part === "liveness");
+  const status = view.statusOfLiveness(index);
+  return [{ status, code: codes.temporalProperty, text, trace: first.trace, rank: RANKS.liveness }];
+}
+
+function isSameTrace(one: Trace | undefined, other: Trace | undefined): boolean {
+  const keyOf = (trace?: Trace) => JSON.stringify([trace?.states.map(({ values }) => values), trace?.loop?.start]);
+  return keyOf(one) === keyOf(other);
+}
+
+function errorFailure(job: Job, found: FaultResult): Failure {
+  const { fault, during, trace, step } = found;
+  const details = describeFault(job, found);
+  const [, kind, name] = /^(invariant|step invariant) (.*)/.exec(during) ?? [];
+  const isInitial = step === undefined && kind !== "step invariant" && trace.states.length <= 1;
+  const failure = (status: number, code: number, text: string, rank: number = RANKS.fault): Failure => {
+    return { status, code, text: `${text}\n${details}`, trace, rank, isInitial };
+  };
+  const index = job.model.claims.findIndex((claim) => claim.name === name && claim.kind === kind);
+  if (kind === "invariant")
+    return failure(isInitial ? 75 : 76, codes.invariantError, `Evaluating invariant ${name} failed.`, index);
+  if (kind !== undefined)
+    return failure(13, codes.actionPropertyError, `Evaluating action property ${name} failed.`, RANKS.step + index);
+  if (fault.kind === "assert")
+    return failure(isInitial ? 75 : 14, codes.assertion, "The first argument of Assert evaluated to FALSE.");
+  const isOfLibrary = step !== undefined && ["overflow", "division", "empty"].includes(fault.kind);
+  return failure(isOfLibrary ? 255 : 75, codes.general, `Evaluating ${during} failed.`);
+}
+
+function describeFault({ model: { source } }: Job, { fault: { message, span, parts } }: FaultResult): string {
+  const notes = parts.map(({ text, value }) => ({ message: `\`${text}\` is ${formatValue(value)}` }));
+  const excerpt = describe([error("", span, message, { notes })], source).replace(/^error\S* /, "");
+  return `${excerpt}\n${formatLocation(source, span)}`;
+}
+
+export function printFailure(job: Job, { code, text, trace, isInitial }: Failure): TlcTrace | undefined {
+  const { out, view } = job;
+  const shown = trace === undefined || trace.states.length === 0 ? undefined : view.trace(trace);
+  const initial = isInitial ? shown?.states[0] : undefined;
+  out.error(code, initial === undefined ? text : `${text}\n${formatState(job, initial)}\n`);
+  if (shown === undefined || initial !== undefined) return shown;
+  if (trace?.omitted) out.caution(`The first ${trace.omitted} steps of the trace are left out.`);
+  if (shown.loop === undefined) out.error(codes.behaviour, "The behavior up to this point is:");
+  else out.error(codes.counterexample, "The following behavior constitutes a counter-example:\n");
+  printTrace(job, shown);
+  return shown;
+}
+
+/** Prints the failures up to the one at which TLC stops, and returns that one. */
+export function printFailures(job: Job, failures: readonly Failure[]): Failure | undefined {
+  const goesOn = job.flags.switches.has("-continue") && job.flags.simulation === undefined;
+  const last = failures.find(({ isPassable }) => !(goesOn && isPassable));
+  const printed = last === undefined ? failures : failures.slice(0, failures.indexOf(last) + 1);
+  const trace = printed.map((failure) => printFailure(job, failure)).at(-1);
+  if (trace !== undefined) writeTraceFiles(job, trace);
+  return last;
+}
+
+/** Returns true if one fails. */
+export function printPostconditions(job: Job, faults: readonly FaultResult[]): boolean {
+  for (const found of faults) {
+    const name = found.during.slice(POSTCONDITION.length);
+    const place = formatLocation(job.model.source, job.view.postconditionSpan(name) ?? found.fault.span);
+    const isFalse = found.fault.message === `\`${name}\` is false`;
+    const head = isFalse ? `Postcondition ${name} at ${place} is false.` : `Evaluating postcondition ${name} failed.`;
+    job.out.error(isFalse ? codes.postconditionFalse : codes.postconditionError, `${head}\n${describeFault(job, found)}`);
+  }
+  return faults.length > 0;
+}

@@ -1,0 +1,59 @@
+import { CallError } from "../../node/errors.js";
+import { writeOutput } from "../../node/files.js";
+import { readVersion } from "../../node/version.js";
+import { useLanguage } from "../../report/values.js";
+import { reportFailure } from "../report-failure.js";
+import { termination } from "../supervisor-messages.js";
+import { writeOut } from "../terminal.js";
+import { FlagError, parseFlags, type TlcFlags } from "./flags.js";
+import { describe, loadJob } from "./load.js";
+import { codes, formatElapsed, formatNow, Messages } from "./messages.js";
+import { runSearch, runSimulation } from "./search.js";
+
+/** Runs `everystep tlc`, and returns TLC's exit status. */
+export async function runTlc(args: readonly string[], write: (text: string) => void = writeOut): Promise<number> {
+  const start = performance.now();
+  let out = new Messages(write, { switches: new Set(args.includes("-tool") ? ["-tool"] : []), suppressed: new Set() });
+  let status = 255;
+  try {
+    const flags = parseFlags(args);
+    out = new Messages(write, flags);
+    const ended = termination();
+    if (ended === undefined) status = await run(flags, out);
+    else {
+      const reason = ended.cut === "memory" ? "ran out of memory" : "was stopped in the middle of an evaluation";
+      out.error(codes.general, `The search ${reason}, so there is no verdict.`);
+    }
+  } catch (error) {
+    if (error instanceof FlagError) {
+      out.error(codes.general, `${error.message}\n\`everystep tlc --help\` lists the flags.`);
+      return 1;
+    }
+    if (error instanceof CallError) out.error(codes.general, describe([error.diagnostic], undefined));
+    else {
+      out.error(codes.general, "The check failed, so there is no verdict.");
+      reportFailure(error, []);
+    }
+  }
+  const elapsed = Math.round(performance.now() - start);
+  out.note(codes.finished, `Finished in ${out.isFramed ? `${elapsed}ms` : formatElapsed(elapsed)} at (${formatNow()})`);
+  return status;
+}
+
+async function run(flags: TlcFlags, out: Messages): Promise<number> {
+  const { simulation, workers, userFile } = flags;
+  const threads = `${workers} worker${workers === 1 ? "" : "s"}`;
+  useLanguage("tla");
+  out.note(codes.version, `Everystep ${readVersion()}, in place of TLC2`);
+  if (simulation === undefined) out.note(codes.searchMode, `Running breadth-first search Model-Checking with ${threads}.`);
+  else {
+    flags.seed ??= Math.floor(Math.random() * 2 ** 32);
+    out.note(codes.simulationMode, `Running Random Simulation with seed ${flags.seed} with ${threads}.`);
+  }
+  for (const warning of flags.warnings) out.warning(warning);
+  const printed: string[] = [];
+  const job = await loadJob(flags, out, (text) => (userFile === undefined ? out.line(text) : printed.push(`${text}\n`)));
+  const status = typeof job === "number" ? job : await (simulation === undefined ? runSearch : runSimulation)(job);
+  if (userFile !== undefined && (typeof job !== "number" || printed.length > 0)) writeOutput(userFile, printed.join(""));
+  return status;
+}

@@ -1,0 +1,162 @@
+import type { Progress } from "../../check/check.js";
+import { simulate } from "../../check/simulate.js";
+import type { CheckResult } from "../../engine/result.js";
+import { affordableWorkers } from "../../node/resource-limits.js";
+import { NodeThreads } from "../../node/search-threads.js";
+import { formatFinding } from "../../report/findings.js";
+import { Interrupt } from "../interrupt.js";
+import { checkSupervised } from "../supervised-check.js";
+import { send } from "../supervisor-messages.js";
+import { printCoverage, writeDump } from "./dumps.js";
+import { failuresOf, isOfPostcondition, printFailures, printPostconditions } from "./failures.js";
+import { FlagError } from "./flags.js";
+import type { Job } from "./load.js";
+import { codes, formatLocation, formatNow } from "./messages.js";
+
+const FIRST_PROGRESS_SECONDS = 3;
+const PROGRESS_SECONDS = 60;
+
+/** Checks the model, prints the result, and returns the exit status. */
+export async function runSearch(job: Job): Promise<number> {
+  const { out, view, model } = job;
+  if (view.isTautology()) {
+    out.error(codes.tautology, "Temporal formula is a tautology (its negation is unsatisfiable).");
+    return 77;
+  }
+  const hasLiveness = view.claims.some(({ part }) => part === "liveness");
+  if (hasLiveness && view.spec.symmetry !== undefined)
+    out.caution("With SYMMETRY, the verdict on liveness can be wrong. `everystep check` visits every state for it.");
+  out.note(codes.computingInitial, "Computing initial states...");
+  const { result, isInterrupted } = await search(job);
+  const { counts, cut } = result;
+  const failures = failuresOf(job, result);
+  const hasEndedAtStart = counts.steps === 0 && !result.exact && (failures[0]?.isInitial ?? true);
+  const initial = hasEndedAtStart || cut !== undefined ? counts.initial : view.countInitial();
+  const now = { ...counts, steps: initial + counts.steps, queue: result.unexplored, seconds: result.seconds };
+  if (!hasEndedAtStart) printInitial(job, initial, counts.initial);
+  if (hasLiveness && result.exact) {
+    printProgress(job, now);
+    const text = `for the complete state space with ${counts.states} total distinct states at (${formatNow()})`;
+    out.note(codes.checkingTemporal, `Checking temporal properties ${text}`);
+  }
+  for (const finding of result.findings) {
+    const text = `${formatFinding(finding)}\n${formatLocation(model.source, finding.span)}`;
+    if (finding.kind === "update outside domain" || finding.kind === "no fair behaviour") out.warning(text);
+  }
+  const last = printFailures(job, failures);
+  const isStopRequested = !isInterrupted && (cut?.kind === "time" || cut?.kind === "interrupted");
+  const isConcluded = result.exact && (result.status !== "fails" || result.faults.some(isOfPostcondition));
+  const isLost = hasEndedAtStart || (cut !== undefined && !isStopRequested);
+  const faults = isConcluded || isLost ? result.faults.filter(isOfPostcondition) : view.checkPostconditions(counts);
+  const isFalse = printPostconditions(job, faults);
+  const status = last?.status ?? (isFalse ? 10 : printVerdict(job, result, failures.length > 0, isStopRequested));
+  if (cut === undefined || isStopRequested) {
+    writeDump(job, result);
+    if (!hasEndedAtStart) printCoverage(job, result);
+  } else if (job.flags.dump !== undefined) out.caution(`${job.flags.dump.file} is not written.`);
+  if (hasEndedAtStart && last !== undefined) return status;
+  if (out.isFramed) printProgress(job, now);
+  out.note(codes.counts, formatCounts(now, String));
+  out.note(codes.depth, `The depth of the complete state graph search is ${counts.depth}.`);
+  return status;
+}
+
+async function search(job: Job): Promise<{ readonly result: CheckResult; readonly isInterrupted: boolean }> {
+  const { workers, memory, seconds, switches } = job.flags;
+  const interrupt = new Interrupt();
+  let due = FIRST_PROGRESS_SECONDS;
+  const onProgress = (now: Progress): void => {
+    if (now.seconds < due) return;
+    due = now.seconds + PROGRESS_SECONDS;
+    printProgress(job, { ...now, steps: Math.max(now.steps, now.states) });
+  };
+  try {
+    const options = { continue: switches.has("-continue"), seconds, signal: interrupt.signal, onProgress };
+    const result = await checkSupervised(job.model, options, { workers, memory });
+    return { result, isInterrupted: interrupt.signal.aborted };
+  } finally {
+    interrupt.release();
+  }
+}
+
+/** Prints the verdict of a search that no failure has ended, and returns the exit status. */
+function printVerdict({ out, view }: Job, result: CheckResult, hasFailed: boolean, isStopRequested: boolean): number {
+  const { cut, counts, claims, constraints, exact } = result;
+  if (isStopRequested) {
+    out.caution("The search was stopped on request before it was complete, so there is no verdict.");
+    return 0;
+  }
+  const open = counts.states === 0 ? undefined : claims.find(({ status }) => /undecided|not checked/.test(status));
+  if (cut !== undefined || !exact) {
+    const reasons: Record<string, string> = { memory: "ran out of memory", disk: "could not write to the disk" };
+    out.error(codes.general, `The search ${reasons[cut?.kind ?? ""] ?? "was interrupted"}, so there is no verdict.`);
+    return 255;
+  }
+  if (open !== undefined) {
+    out.error(codes.general, `${open.name} is undecided: ${open.reason ?? "the check is incomplete"}.`);
+    return 255;
+  }
+  if (hasFailed) out.caution("A claim is violated. With -continue, the next line and the status are still TLC's.");
+  if (counts.states === 0 && view.actions().length > 0)
+    out.caution("There is no initial state, so nothing was checked. `everystep check` shows why.");
+  if (constraints.length > 0 && view.claims.some(({ part }) => part === "liveness")) {
+    const names = constraints.map(({ name }) => name).join(" and ");
+    out.caution(`As in TLC, liveness was checked only on the behaviours that never leave the constraint ${names}.`);
+  }
+  out.note(codes.success, "Model checking completed. No error has been found.");
+  return 0;
+}
+
+function printInitial({ out }: Job, generated: number, distinct: number): void {
+  const states = generated === 1 ? "state" : "states";
+  const [code, text] =
+    generated === distinct
+      ? [codes.initial, `${distinct} distinct ${states} generated`]
+      : [codes.initialWithRepetitions, `${generated} ${states} generated, with ${distinct} of them distinct`];
+  out.note(code, `Finished computing initial states: ${text} at ${formatNow()}.`);
+}
+
+/** `steps` includes the initial states. */
+function formatCounts({ steps, states, queue }: Progress, format: (count: number) => string): string {
+  const found = `${format(steps)} states generated, ${format(states)} distinct states found`;
+  return `${found}, ${format(queue)} states left on queue.`;
+}
+
+function printProgress({ out }: Job, now: Progress): void {
+  const counts = formatCounts(now, (count) => count.toLocaleString("en-US"));
+  out.note(codes.progress, `Progress(${now.depth}) at ${formatNow()}: ${counts}`);
+}
+
+/**
+ * Simulates the model, prints the result, and returns the exit status.
+ *
+ * @throws FlagError if the model has a liveness property
+ */
+export async function runSimulation(job: Job): Promise<number> {
+  const { flags, out, model, view } = job;
+  const liveness = view.claims.find(({ part }) => part === "liveness");
+  if (liveness !== undefined)
+    throw new FlagError(`\`-simulate\` cannot check the liveness property ${liveness.name}: remove it from the .cfg`);
+  const { seed, depth, simulation, seconds = Number.POSITIVE_INFINITY } = flags;
+  const interrupt = new Interrupt();
+  send({ kind: "begun", seconds: flags.seconds, isResumed: false });
+  const result = await simulate(model, {
+    seed,
+    runs: simulation?.runs && simulation.runs * flags.workers,
+    steps: depth < 0 ? 2 ** 31 - 1 : depth - 1,
+    seconds,
+    isEndedByViolation: true,
+    signal: interrupt.signal,
+    workers: affordableWorkers(flags.workers),
+    threads: new NodeThreads(),
+  }).finally(() => interrupt.release());
+  send({ kind: "begun", seconds: undefined, isResumed: false });
+  const last = printFailures(job, failuresOf(job, result));
+  const { runs, steps } = result;
+  const isFalse = printPostconditions(job, view.checkPostconditions({ states: 0, initial: runs, steps, depth, outside: 0 }));
+  if (last === undefined && !result.sample?.states.length)
+    out.caution("There is no initial state, so nothing was checked. `everystep check` shows why.");
+  if (flags.switches.has("-coverage")) out.caution("A simulation has no coverage.");
+  out.note(codes.simulationCounts, `The number of states generated: ${runs + steps}\nSimulation using seed ${seed}`);
+  return last?.status ?? (isFalse ? 10 : result.stopped === "interrupted" ? 255 : 0);
+}

@@ -1,0 +1,21 @@
+import { type Diagnostic, isError } from "../../diagnostic.js";
+import { tlcStatusOf } from "../modules/index.js";
+import { TLC_STATUS_OF_REFUSALS } from "../temporal/tlc-status.js";
+
+/** For the errors that are found after the modules are loaded. */
+const STATUSES: Readonly<Record<string, number>> = {
+  ...TLC_STATUS_OF_REFUSALS,
+  E1001: 151,
+  E1002: 151,
+  E1003: 255,
+  E1004: 10,
+  E1005: 10,
+  E1201: 255,
+};
+
+/** Returns TLC's exit status for the diagnostics of a compilation without a model. */
+export function statusOfRefusal(diagnostics: readonly Diagnostic[]): number {
+  const first = diagnostics.find(isError);
+  if (first?.code === "E1001" && first.message.startsWith("`INVARIANT`")) return 76;
+  return STATUSES[first?.code ?? ""] ?? tlcStatusOf(diagnostics);
+}

@@ -1,0 +1,187 @@
+import type { Outline } from "../../engine/outline.js";
+import type { Counts, FaultResult, NamedValue, Trace } from "../../engine/result.js";
+import { catchFault } from "../../engine/transition-system.js";
+import { Traversal } from "../../search/traversal.js";
+import type { Span } from "../../source.js";
+import type { Datum } from "../../values/datum.js";
+import { cached, present } from "../../values/value.js";
+import type { Named, Spec } from "../core.js";
+import type { TlaClaim } from "../engine/claims.js";
+import { checkPostconditions } from "../engine/conditions.js";
+import type { Machine } from "../engine/machine.js";
+import type { TlaModel } from "../engine/model.js";
+import { datumCode } from "../engine/query.js";
+import { haveSameValues, load, type State } from "../engine/state.js";
+import { endingsOf, TlaSystem } from "../engine/system.js";
+import { unfolded } from "../engine/terms.js";
+import { isTautologyForTlc, tlcStatusOfViolation } from "../temporal/tlc-status.js";
+import { fromDatum, toDatum } from "../values/index.js";
+import { actionOf, initialActionOf, type TlcAction } from "./actions.js";
+
+export interface TlcState {
+  /** The action of the step to it; undefined for an initial state. */
+  readonly action: TlcAction | undefined;
+  /** The variables, or the fields of `ALIAS`. */
+  readonly values: readonly NamedValue[];
+  /** The value of `VIEW`, if there is one. */
+  readonly view: Datum | undefined;
+}
+
+export interface TlcTrace {
+  readonly states: readonly TlcState[];
+  /** `action` is undefined if the behaviour stays in the last state. */
+  readonly loop: { readonly start: number; readonly action: TlcAction | undefined } | undefined;
+}
+
+/** Receives the states inside the constraints, numbered from 0 in breadth-first order, and the steps between them. */
+export interface GraphVisitor {
+  state?(number: number, state: Omit<TlcState, "action">, depth: number): void;
+  /** `from` is undefined for an initial state, and `to` outside the constraints. */
+  step(from: number | undefined, to: number | undefined, action: TlcAction, isNew: boolean): void;
+}
+
+/** Describes a model and its results in the terms of TLC's output. */
+export class TlcView {
+  readonly spec: Pick<Spec, "symmetry" | "variables">;
+  /** In the order of `Outline.claims`. */
+  readonly claims: readonly Pick<TlaClaim, "name" | "part">[];
+  readonly #machine: Machine;
+  readonly #actions = new Map<number, TlcAction>();
+  readonly #codes = new Map<Named, () => Datum>();
+
+  constructor(model: Outline) {
+    this.#machine = (model as TlaModel).machine;
+    this.spec = this.#machine.spec;
+    this.claims = this.#machine.claims;
+  }
+
+  isTautology(): boolean {
+    return isTautologyForTlc(this.#machine);
+  }
+
+  statusOfLiveness(claim: number): number {
+    return tlcStatusOfViolation(this.#machine, claim);
+  }
+
+  /** The initial predicate, then the disjuncts of the next-state action. */
+  actions(): readonly TlcAction[] {
+    const initial = initialActionOf(this.#machine);
+    return initial === undefined ? [] : [initial, ...this.#machine.instances.map((_, at) => this.#action(at))];
+  }
+
+  /** Counts the initial states with their repetitions. */
+  countInitial(): number {
+    let count = 0;
+    this.#machine.initial({ state: () => ++count > 0, fault: () => false });
+    return count;
+  }
+
+  /** Evaluates the postconditions, if the check has not. */
+  checkPostconditions(counts: Counts): readonly FaultResult[] {
+    return checkPostconditions(this.#machine, { counts });
+  }
+
+  /** Returns the body of a postcondition. */
+  postconditionSpan(name: string): Span | undefined {
+    const { spec, evaluator } = this.#machine;
+    const found = spec.postconditions.find((each) => each.name === name);
+    return found && unfolded(evaluator, evaluator.term(found.expr)).expr.span;
+  }
+
+  trace({ states: described, loop, omitted = 0 }: Trace): TlcTrace {
+    const { heap, spec } = this.#machine;
+    const states: State[] = [];
+    for (const { values } of described) {
+      const ids = Int32Array.from(values, (datum) => fromDatum(heap, datum));
+      states.push({ values: ids, level: omitted + states.length + 1, before: states.at(-1) });
+    }
+    const last = states.at(-1);
+    const start = loop && states[loop.start];
+    return {
+      states: states.map((state, at) => ({
+        action: state.before && this.#actionBetween(state.before, state, described[at]?.step?.name),
+        values: this.#alias(state, states[at + 1] ?? start ?? state) ?? this.#variables(state),
+        view: this.#evaluate(spec.view, state),
+      })),
+      loop: loop && {
+        start: loop.start,
+        action: loop.back && this.#actionBetween(present(last), present(start), loop.back.name),
+      },
+    };
+  }
+
+  /** Visits the graph of a finished check again. If the check ended early, `most` is the number of its states. */
+  visitGraph(visitor: GraphVisitor, most = Number.POSITIVE_INFINITY): number {
+    const machine = this.#machine;
+    const initial = initialActionOf(machine);
+    if (initial === undefined) return 0;
+    const system = new TlaSystem(machine, [], []);
+    /** By the numbers of the traversal, which include states outside the constraints. */
+    const numbers: (number | undefined)[] = [];
+    let count = 0;
+    const add = (state: State, from: number | undefined, action: TlcAction): boolean => {
+      if (count >= most) return false;
+      const id = traversal.add(state);
+      const isNew = id === numbers.length && !traversal.isOutside(id);
+      if (id === numbers.length) numbers.push(isNew ? count++ : undefined);
+      visitor.step(from, numbers[id], action, isNew);
+      if (isNew && visitor.state !== undefined) {
+        const shown = { values: this.#variables(state), view: this.#evaluate(machine.spec.view, state) };
+        visitor.state(count - 1, shown, state.level);
+      }
+      return true;
+    };
+    const traversal: Traversal<State> = new Traversal(system, {
+      mayContinue: () => count < most,
+      expand: (state, id) => {
+        for (const { next, instance } of endingsOf(machine, state))
+          if (next !== undefined) add(next, numbers[id], this.#action(instance));
+      },
+    });
+    system.initial({ state: (state) => add(state, undefined, initial), fault: () => false });
+    while (traversal.advance(1024));
+    return count;
+  }
+
+  #action(instance: number): TlcAction {
+    return cached(this.#actions, instance, () => actionOf(this.#machine, instance));
+  }
+
+  /** An action that reads registers may have other successors now than during the search. Then its name decides. */
+  #actionBetween(before: State, after: State, name: string | undefined): TlcAction {
+    const machine = this.#machine;
+    const ending = endingsOf(machine, before).find(({ next }) => next && haveSameValues(next.values, after.values));
+    return this.#action(
+      ending?.instance ??
+        Math.max(
+          0,
+          machine.instances.findIndex((each) => each.name === name),
+        ),
+    );
+  }
+
+  #variables({ values }: State): readonly NamedValue[] {
+    const { spec, heap } = this.#machine;
+    return spec.variables.map(({ name }, at) => ({ name, value: toDatum(heap, present(values[at])) }));
+  }
+
+  /** Returns the fields in the written order; undefined if the alias is no record or has an error. */
+  #alias(state: State, after: State): readonly NamedValue[] | undefined {
+    const { spec, evaluator } = this.#machine;
+    const value = this.#evaluate(spec.alias, state, after);
+    if (typeof value !== "object" || value === null || !("record" in value)) return undefined;
+    const { expr } = unfolded(evaluator, evaluator.term(present(spec.alias).expr));
+    const order = expr.kind === "record" ? expr.fields.map(({ name }) => name) : [];
+    const fields = value.record.map(([name, field]) => ({ name, value: field }));
+    return fields.sort((one, other) => order.indexOf(one.name) - order.indexOf(other.name));
+  }
+
+  #evaluate(named: Named | undefined, state: State, after?: State): Datum | undefined {
+    if (named === undefined) return undefined;
+    const machine = this.#machine;
+    const code = cached(this.#codes, named, () => datumCode(machine, machine.evaluator.term(named.expr)));
+    load(machine, state, after);
+    machine.effects.beginState();
+    return catchFault(code, () => undefined);
+  }
+}
