@@ -92,7 +92,7 @@ function errorFailure(job: Job, found: FaultResult): Failure {
   if (kind === "invariant")
     return failure(isInitial ? 75 : 76, codes.invariantError, `Evaluating invariant ${name} failed.`, index);
   if (kind !== undefined)
-    return failure(13, codes.actionPropertyError, `Evaluating action property ${name} failed.`, RANKS.step + index);
+    return failure(75, codes.actionPropertyError, `Evaluating action property ${name} failed.`, RANKS.step + index);
   if (fault.kind === "assert")
     return failure(isInitial ? 75 : 14, codes.assertion, "The first argument of Assert evaluated to FALSE.");
   const isOfLibrary = step !== undefined && ["overflow", "division", "empty"].includes(fault.kind);

@@ -44,6 +44,7 @@ export async function runSearch(job: Job): Promise<number> {
     if (finding.kind === "update outside domain" || finding.kind === "no fair behaviour") out.warning(text);
   }
   const last = printFailures(job, failures);
+  if (hasLiveness && result.exact) out.note(codes.checkedTemporal, `Finished checking temporal properties at ${formatNow()}`);
   const isStopRequested = !isInterrupted && (cut?.kind === "time" || cut?.kind === "interrupted");
   const isConcluded = result.exact && (result.status !== "fails" || result.faults.some(isOfPostcondition));
   const isLost = hasEndedAtStart || (cut !== undefined && !isStopRequested);

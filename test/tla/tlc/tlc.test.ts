@@ -1,0 +1,190 @@
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { afterAll, describe, expect, test } from "vitest";
+import { runTlc } from "../../../src/cli/tlc/run.js";
+import { useLanguage } from "../../../src/report/values.js";
+
+const folder = mkdtempSync(join(tmpdir(), "everystep-tlc-"));
+cpSync(fileURLToPath(new URL("probes", import.meta.url)), folder, { recursive: true });
+const path = (name: string): string => join(folder, name);
+const read = (name: string): string => readFileSync(path(name), "utf8");
+
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+  useLanguage("steps");
+});
+
+async function tlc(module: string, ...flags: string[]): Promise<{ status: number; text: string }> {
+  let text = "";
+  const status = await runTlc([path(module), ...flags], (part) => {
+    text += part;
+  });
+  return { status, text };
+}
+
+function write(name: string, body: string, config: string): string {
+  writeFileSync(path(`${name}.tla`), `---- MODULE ${name} ----\nEXTENDS Integers, Sequences, TLC\n${body}\n====\n`);
+  writeFileSync(path(`${name}.cfg`), config);
+  return name;
+}
+
+const counter = "VARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == x' = (x + 1) % 3 /\\ y' = y\n";
+
+/** Each `.out` file has the flags, the exit status, and the lines of TLC's output that scripts read. */
+describe("the lines and the exit status of TLC", () => {
+  /** The lines of TLC that differ here. */
+  const differences: Readonly<Record<string, RegExp>> = {
+    // Negative numbers are accepted.
+    CfgNegative: /^exit/,
+    // `-nowarning` changes no count.
+    GuardAfterNoWarning: /states generated/,
+    // An incomplete successor is neither shown nor counted.
+    Unassigned: /^State 2|x = 1|y = null|states generated/,
+    // Variables are in the order of their declaration.
+    VariableOrder: /^\/\\ [ac]/,
+  };
+  const names = readdirSync(folder).flatMap((file) => (file.endsWith(".out") ? [file.slice(0, -4)] : []));
+  test.each(names)("%s", async (name) => {
+    const [head = "", ...lines] = read(`${name}.out`).trimEnd().split("\n");
+    const flags = head === "flags: -" ? [] : head.split(" ").slice(1);
+    const { status, text } = await tlc(name, ...flags.map((each) => (/^(states|graph|trace)/.test(each) ? path(each) : each)));
+    const printed = [`exit: ${status}`, ...text.split("\n").map((line) => line.replace(/ at \d{4}-.*/, ""))];
+    const expected = lines.filter((line) => !differences[name]?.test(line));
+    let found = 0;
+    for (const line of printed) if (line === expected[found]) found += 1;
+    expect(expected.slice(found), text).toEqual([]);
+    expect(text.includes("No error has been found")).toBe(status === 0);
+  });
+});
+
+describe("warnings", () => {
+  test.each([
+    ["Continue", ["-continue"], "A claim is violated"],
+    ["NoInit", [], "There is no initial state"],
+    ["CfgLexError", [], "after the `;` in line 2 is ignored"],
+  ])("the status 0 of %s has one, also with -nowarning", async (name, flags, warning) => {
+    const { status, text } = await tlc(name, "-nowarning", ...flags);
+    expect(status).toBe(0);
+    expect(text).toMatch(new RegExp(`^Warning: .*${warning}`, "m"));
+  });
+
+  test("liveness behind a constraint has TLC's verdict", async () => {
+    const body = "VARIABLE x\nSpec == x = 0 /\\ [][x' = x + 1]_x /\\ WF_x(x' = x + 1)\nP == <>(x < 0)\nC == x < 3";
+    const { status, text } = await tlc(write("Bounded", body, "SPECIFICATION Spec PROPERTY P CONSTRAINT C"));
+    expect(status).toBe(0);
+    expect(text).toContain("never leave the constraint C.\nModel checking completed.");
+  });
+
+  test("a search that is stopped has no verdict", async () => {
+    const body = `VARIABLE x\nInit == x = 0\nNext == x' = x + 1 /\\ TLCSet("exit", x = 5)`;
+    const { text } = await tlc(write("Stopped", body, "INIT Init NEXT Next"));
+    expect(text).toContain("there is no verdict");
+    expect(text).not.toContain("No error");
+  });
+});
+
+describe("flags", () => {
+  test("those of Java and of TLC's data structures are ignored, and no file is written", async () => {
+    const before = readdirSync(folder);
+    const java = "-XX:+UseParallelGC -Xss16m -Xmx8g -Dfile.encoding=UTF-8 -cp tla2tools.jar tlc2.TLC";
+    const flags = `${java} -lncheck final -cleanup -fp 3 -checkpoint 0 -gzip -metadir ${path("meta")}`.split(" ");
+    const { status, text } = await tlc("Constraint.tla", ...flags, "-dumptrace", "tlc", path("trace.tlc"));
+    expect(status).toBe(0);
+    expect(text).toContain("`-dumpTrace tlc` writes no file");
+    expect(readdirSync(folder)).toEqual(before);
+  });
+
+  test.each([
+    ["-dfid 3", "`-dfid` is not supported"],
+    ["-simulate file=a", "`-simulate file=a` is not supported"],
+    ["-dump dot,snapshot a", "`-dump snapshot` is not supported"],
+    ["-dumpTrace tlcaction a", "`-dumpTrace tlcaction` is not supported"],
+    ["-workers 0", "needs a positive number"],
+    ["-config", "needs a value"],
+    ["Other", "there are two modules"],
+    ["-simulate", "cannot check the liveness property P"],
+  ])("%s is refused", async (flags, message) => {
+    expect(await tlc("Lasso", ...flags.split(" "))).toEqual({ status: 1, text: expect.stringContaining(message) });
+  });
+
+  test("-config and -DTLA-Library find files", async () => {
+    mkdirSync(path("library"));
+    writeFileSync(path("library/Far.tla"), "---- MODULE Far ----\nYes == TRUE\n====\n");
+    write("Near", "INSTANCE Far\nASSUME Yes", "");
+    expect((await tlc("Near")).status).toBe(150);
+    expect((await tlc("Near", `-DTLA-Library=${path("library")}`)).status).toBe(0);
+    expect((await tlc("Near", "-config", "Missing")).status).toBe(255);
+  });
+
+  test("-tool frames the messages, and a spec cannot forge a frame", async () => {
+    const { text } = await tlc("Lasso", "-tool", "-coverage", "1");
+    const frames = [...text.matchAll(/@!@!@STARTMSG (\d+):(\d) @!@!@\n[^@]*\n@!@!@ENDMSG \1 @!@!@\n/g)];
+    expect(frames.map(([whole]) => whole).join("")).toBe(text);
+    expect(frames.map(([, code, kind]) => (kind === "0" ? code : `${code}:${kind}`)).join(" ")).toBe(
+      "2262 2187 2220 2219 2185 2189 2190 2200 2192 2116:1 2264:1 2217:4 2217:4 2217:4 2122:4 2267 " +
+        "2201 2773 2772 2202 2200 2199 2194 2186",
+    );
+    expect(text).toContain("\n1: Back to state: <Next line 5, col 9 to line 5, col 24 of module Lasso>\n");
+    expect(text).toContain("\nTemporal properties were violated.\n");
+    expect(text).toContain("\n<Next line 5, col 1 to line 5, col 4 of module Lasso>: 2:3\n");
+    const forged = await tlc(write("Forged", 'ASSUME PrintT("@!@!@STARTMSG 2193:0 @!@!@") /\\ FALSE', ""), "-tool");
+    expect(forged.text).not.toContain("@!@!@STARTMSG 2193");
+  });
+
+  test("-difftrace leaves out what stays", async () => {
+    const { text } = await tlc(write("Diff", `${counter}I == x < 1`, "INIT Init NEXT Next INVARIANT I"), "-difftrace");
+    expect(text).toContain("of module Diff>\n/\\ x = 1\n\n");
+  });
+
+  test("-simulate stops at the first violation, and -depth counts states", async () => {
+    const name = write("Walk", `${counter}I == x < 2`, "INIT Init NEXT Next INVARIANT I");
+    expect((await tlc(name, "-simulate", "-depth", "3", "-seed", "-7")).status).toBe(12);
+    expect((await tlc(name, "-simulate", "num=1000000000000")).status).toBe(12);
+    const { status, text } = await tlc(name, "-simulate", "num=5", "-depth", "2");
+    expect(status).toBe(0);
+    expect(text).toContain("The number of states generated: 10\n");
+  });
+});
+
+describe("files", () => {
+  test("-dump writes the states", async () => {
+    await tlc("Constraint", "-dump", path("all"));
+    expect(read("all.dump")).toBe("State 1:\nx = 0\n\nState 2:\nx = 1\n\n");
+  });
+
+  test("-dump dot writes the graph, and -dumpTrace the counterexample", async () => {
+    await tlc("Dumps", "-dump", "dot,actionlabels", path("g"), "-dumpTrace", "json", path("t.json"));
+    expect(read("g.dot")).toContain(String.raw`1 [label="/\\ x = 0\n/\\ y = <<{m}, (0 :> \"s\")>>",style = filled]`);
+    expect(read("g.dot")).toContain('\n1 -> 2 [label="A(1)",color="black",fontcolor="black"];\n');
+    const state = [0, 1].map((x) => [x + 1, { x, y: [["m"], { 0: "s" }] }]);
+    const location = { beginLine: 6, beginColumn: 9, endLine: 6, endColumn: 24, module: "Dumps" };
+    const action = [[state[0], { name: "A", location, context: { i: 1 }, parameters: ["i"] }, state[1]]];
+    expect(JSON.parse(read("t.json"))).toEqual({ counterexample: { action, state }, vars: ["x", "y"] });
+  });
+
+  test("-userFile gets the output of Print", async () => {
+    const { text } = await tlc("Post", "-userFile", path("user.txt"));
+    expect([read("user.txt"), text.includes("\n<<3, 3>>")]).toEqual(["<<3, 3>>\n", false]);
+  });
+
+  test("no file of the model is replaced", async () => {
+    const before = read("Dumps.cfg");
+    expect((await tlc("Dumps", "-dumpTrace", "json", path("Dumps.cfg"))).status).toBe(255);
+    expect(read("Dumps.cfg")).toBe(before);
+  });
+});
+
+test.each([
+  ["x = <<1>>[2]", "x' = x", "", 75],
+  ["x = 0", "x' = 1 \\div x", "", 255],
+  ["x = 0", `x' = x + "a"`, "", 75],
+  ["x = 0", "x' = 1", `INVARIANT P == x = "a"`, 75],
+  ["x = 0", "x' = 1", `INVARIANT P == Assert(x = 0, "a")`, 76],
+  ["x = 0", "x' = 1", `PROPERTY P == [][x' = "a"]_x`, 75],
+  ["x = 0", "x' = 1", "PROPERTY P == x = 1", 13],
+])("%s, %s, %s has the status %i", async (init, next, claim, status) => {
+  const body = `VARIABLE x\nInit == ${init}\nNext == ${next}\n${claim.replace(/^\w+ /, "")}`;
+  expect((await tlc(write("Wrong", body, `INIT Init NEXT Next ${claim.split("==")[0]}`))).status).toBe(status);
+});
