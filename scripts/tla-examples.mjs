@@ -109,7 +109,13 @@ function run(model, { root, workers, library, timeout }) {
   const [, head = "", cause = ""] = /^Error: (.*)\n(.*)/m.exec(stdout ?? "") ?? [];
   // An operator that is refused ends an assumption with the status of a false one.
   const verdict = /^Error: Evaluating/m.test(stdout ?? "") ? undefined : VERDICTS.get(status);
-  return { verdict, distinct, generated, reason: ended ?? `${head} ${cause}`, seconds: (performance.now() - start) / 1000 };
+  return {
+    verdict,
+    distinct,
+    generated,
+    reason: ended ?? `${head} ${cause}`,
+    seconds: (performance.now() - start) / 1000,
+  };
 }
 
 /** The counts of a search that stops at a violation depend on its order, so only those of a success are compared. */

@@ -1,6 +1,14 @@
 import type { LanguageName } from "./engine/result.js";
 
-export type { CompileTlaOptions, GraphVisitor, TlcAction, TlcState, TlcTrace, TlcView } from "./tla/index.js";
+export type {
+  CompileTlaOptions,
+  GraphVisitor,
+  TlaCompilation,
+  TlcAction,
+  TlcState,
+  TlcTrace,
+  TlcView,
+} from "./tla/index.js";
 
 /** Returns the language of a file by its ending. A configuration belongs to TLA+. */
 export function languageOfFile(path: string): LanguageName {

@@ -1,6 +1,6 @@
 import { type Diagnostic, isError } from "../diagnostic.js";
 import type { Outline } from "../engine/outline.js";
-import type { Source } from "../source.js";
+import type { Source, Span } from "../source.js";
 import { locateDiagnostic } from "../sources/locate.js";
 import { checkAssumptions } from "./engine/conditions.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";
@@ -28,6 +28,8 @@ export interface TlaCompilation {
   readonly diagnostics: readonly Diagnostic[];
   /** The file table: the module, its configuration and all other modules. */
   readonly source: Source;
+  /** The assumption that is false or cannot be evaluated, if that is the error. */
+  readonly assumption?: Span;
 }
 
 /** Compiles a TLA+ module with its configuration to a model, and checks its assumptions. */
@@ -49,7 +51,9 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
       symmetry,
     });
     machine.effects.onPrint = options.onPrint;
-    const wrong = checkAssumptions(machine) ?? checkSymmetry(machine);
+    const assumption = checkAssumptions(machine);
+    if (assumption !== undefined) return { ...refuse([assumption.error]), assumption: assumption.span };
+    const wrong = checkSymmetry(machine);
     if (wrong !== undefined) return refuse([wrong]);
     livenessOf(machine);
     return { ...refuse(diagnostics), model: { ...modelOf(machine), language: tla } };

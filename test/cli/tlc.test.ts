@@ -27,7 +27,9 @@ test("tlc takes the command line of Java, and writes no file", () => {
 test("the script for tlaplus/Examples compares the recorded results", () => {
   const module = (name: string, recorded: object) => ({
     path: `specifications/Probes/${name}.tla`,
-    models: [{ path: `specifications/Probes/${name}.cfg`, mode: "exhaustive search", runtime: "00:00:01", ...recorded }],
+    models: [
+      { path: `specifications/Probes/${name}.cfg`, mode: "exhaustive search", runtime: "00:00:01", ...recorded },
+    ],
   });
   const modules = [
     module("Constraint", { result: "success", distinctStates: 2, totalStates: 3 }),

@@ -210,7 +210,17 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   /** What `everystep tlc` needs to know of a model. */
   "tla/tlc": {
-    folders: ["texts", "values", "engine", "search", "tla/core", "tla/modules", "tla/values", "tla/engine", "tla/temporal"],
+    folders: [
+      "texts",
+      "values",
+      "engine",
+      "search",
+      "tla/core",
+      "tla/modules",
+      "tla/values",
+      "tla/engine",
+      "tla/temporal",
+    ],
   },
   /** tla/core.ts */
   "tla/core": { folders: ["texts"] },

@@ -32,10 +32,7 @@ export function tlc(): Command {
     .description("Check a TLA+ module with the flags, output and exit statuses of TLC, for existing scripts.")
     .argument("[arguments...]", "the module and the flags, as after `java tlc2.TLC`")
     .allowUnknownOption()
-    .addHelpText(
-      "after",
-      FLAGS + formatExamples("everystep tlc -workers auto -config Small.cfg Paxos.tla") + STATUSES,
-    )
+    .addHelpText("after", FLAGS + formatExamples("everystep tlc -workers auto -config Small.cfg Paxos.tla") + STATUSES)
     .action(async (args: readonly string[], _: unknown, command: Command) => {
       if (args.includes("-help")) command.help();
       process.exitCode = await (await import("./run.js")).runTlc(args);

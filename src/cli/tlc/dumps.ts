@@ -36,7 +36,8 @@ export function writeDump(job: Job, result: CheckResult): void {
       chunk += text;
       if (chunk.length > CHUNK_LENGTH) flush();
     };
-    const state: GraphVisitor["state"] = (number, shown) => write(`State ${number + 1}:\n${formatState(job, shown)}\n\n`);
+    const state: GraphVisitor["state"] = (number, shown) =>
+      write(`State ${number + 1}:\n${formatState(job, shown)}\n\n`);
     if (dump.dot === undefined) visit(job, result, { state, step: () => {} });
     else writeGraph(job, result, dump.dot, write);
     flush();
@@ -73,7 +74,8 @@ function writeGraph(job: Job, result: CheckResult, options: readonly string[], w
   if (colours.size > 0) {
     write(`subgraph cluster_legend {graph[style=bold];label = "Next State Actions" style="solid"\n`);
     write(`node [ labeljust="l",colorscheme="paired12",style=filled,shape=record ]\n`);
-    for (const [name, colour] of colours) write(`${quoteForDot(name)} [label=${quoteForDot(name)},fillcolor=${colour}]\n`);
+    for (const [name, colour] of colours)
+      write(`${quoteForDot(name)} [label=${quoteForDot(name)},fillcolor=${colour}]\n`);
     write("}\n");
   }
   write("}\n");
@@ -137,7 +139,8 @@ function jsonOf(value: Datum): unknown {
   if ("string" in value) return value.string;
   if ("variant" in value) return value.variant;
   if ("record" in value) return Object.fromEntries(value.record.map(([name, field]) => [name, jsonOf(field)]));
-  if (!("function" in value)) return ("set" in value ? value.set : "seq" in value ? value.seq : value.tuple).map(jsonOf);
+  if (!("function" in value))
+    return ("set" in value ? value.set : "seq" in value ? value.seq : value.tuple).map(jsonOf);
   const keyOf = (key: Datum) => (typeof jsonOf(key) === "string" ? jsonOf(key) : formatValue(key));
   return Object.fromEntries(value.function.map(([key, item]) => [keyOf(key), jsonOf(item)]));
 }
@@ -151,6 +154,8 @@ function formatDot(job: Job, trace: TlcTrace): string {
 }
 
 function formatModule(file: string, { states }: TlcTrace): string {
-  const records = states.map(({ values }) => formatValue({ record: values.map(({ name, value }) => [name, value]) })).join(",\n");
-  return `---- MODULE ${basename(file, extname(file))} ----\nEXTENDS TLC\n\nTrace == <<\n${records}\n>>\n====\n`;
+  const records = states
+    .map(({ values }) => formatValue({ record: values.map(({ name, value }) => [name, value]) }))
+    .join(",\n");
+  return `---- MODULE ${basename(file, extname(file))} ----\nLOCAL INSTANCE TLC\n\nTrace == <<\n${records}\n>>\n====\n`;
 }

@@ -18,6 +18,8 @@ export interface Failure {
   readonly isPassable?: boolean;
   /** True if it is in an initial state, or in the initial predicate. */
   readonly isInitial?: boolean;
+  /** The unexplored states that are not on the queue of TLC: the one being expanded, and one that is wrong. */
+  readonly unqueued?: number;
 }
 
 const RANKS = { invariant: 0, step: 1e6, fault: 2e6, deadlock: 3e6, liveness: 4e6 } as const;
@@ -49,7 +51,7 @@ function safetyFailure({ model, view }: Job, { kind, name, trace }: ClaimResult)
   if (kind === "deadlock")
     return { status: 11, code: codes.deadlock, text: "Deadlock reached.", trace, rank: RANKS.deadlock };
   const index = model.claims.findIndex((claim) => claim.name === name && claim.kind === kind);
-  const about = { trace, rank: RANKS.invariant + index, isPassable: true };
+  const about = { trace, rank: RANKS.invariant + index, isPassable: true, unqueued: 2 };
   if (kind === "step invariant") {
     const text = `Action property ${name} is violated.`;
     return { ...about, status: 13, code: codes.actionProperty, text, rank: RANKS.step + index };
@@ -86,7 +88,7 @@ function errorFailure(job: Job, found: FaultResult): Failure {
   const [, kind, name] = /^(invariant|step invariant) (.*)/.exec(during) ?? [];
   const isInitial = step === undefined && kind !== "step invariant" && trace.states.length <= 1;
   const failure = (status: number, code: number, text: string, rank: number = RANKS.fault): Failure => {
-    return { status, code, text: `${text}\n${details}`, trace, rank, isInitial };
+    return { status, code, text: `${text}\n${details}`, trace, rank, isInitial, unqueued: kind === undefined ? 1 : 2 };
   };
   const index = job.model.claims.findIndex((claim) => claim.name === name && claim.kind === kind);
   if (kind === "invariant")
@@ -101,7 +103,7 @@ function errorFailure(job: Job, found: FaultResult): Failure {
 
 function describeFault({ model: { source } }: Job, { fault: { message, span, parts } }: FaultResult): string {
   const notes = parts.map(({ text, value }) => ({ message: `\`${text}\` is ${formatValue(value)}` }));
-  const excerpt = describe([error("", span, message, { notes })], source).replace(/^error\S* /, "");
+  const excerpt = describe([error("", span, message, { notes })], source).replace(/^error : /, "");
   return `${excerpt}\n${formatLocation(source, span)}`;
 }
 
@@ -135,7 +137,10 @@ export function printPostconditions(job: Job, faults: readonly FaultResult[]): b
     const place = formatLocation(job.model.source, job.view.postconditionSpan(name) ?? found.fault.span);
     const isFalse = found.fault.message === `\`${name}\` is false`;
     const head = isFalse ? `Postcondition ${name} at ${place} is false.` : `Evaluating postcondition ${name} failed.`;
-    job.out.error(isFalse ? codes.postconditionFalse : codes.postconditionError, `${head}\n${describeFault(job, found)}`);
+    job.out.error(
+      isFalse ? codes.postconditionFalse : codes.postconditionError,
+      `${head}\n${describeFault(job, found)}`,
+    );
   }
   return faults.length > 0;
 }

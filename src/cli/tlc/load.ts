@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
-import { type Diagnostic, isError } from "../../diagnostic.js";
+import type { Diagnostic } from "../../diagnostic.js";
 import type { Outline } from "../../engine/outline.js";
-import { loadTla, type TlcView } from "../../languages.js";
+import { loadTla, type TlaCompilation, type TlcView } from "../../languages.js";
 import { cannotWrite, orCallError } from "../../node/errors.js";
 import { isSameFile, refuseUnwritable } from "../../node/files.js";
 import { readConfig } from "../../node/tla-files.js";
-import { formatDiagnostics } from "../../report/diagnostics.js";
+import { formatDiagnostic } from "../../report/diagnostics.js";
 import { plain } from "../../report/style.js";
 import type { Source } from "../../source.js";
 import { readSpec } from "../read-spec.js";
@@ -21,6 +21,8 @@ export interface Job {
   readonly view: TlcView;
 }
 
+type Refused = Pick<TlaCompilation, "diagnostics"> & Partial<TlaCompilation>;
+
 /**
  * Compiles the model and checks its assumptions. Returns the exit status if there is nothing to search.
  *
@@ -30,7 +32,9 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
   const { compileTla, statusOfRefusal, TlcView } = await loadTla();
   const name = flags.module.endsWith(".tla") ? flags.module : `${flags.module}.tla`;
   const near = isAbsolute(name) ? [dirname(name)] : [".", dirname(name)];
-  const folders = [...new Set([...near, ...flags.library, ...flags.classPath.filter((each) => !/\.jar$|\*$/.test(each))])];
+  const folders = [
+    ...new Set([...near, ...flags.library, ...flags.classPath.filter((each) => !/\.jar$|\*$/.test(each))]),
+  ];
   const read = (path: string): string => {
     refuseOverwriting(path, flags);
     return readSpec(path);
@@ -43,7 +47,7 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
   const configName = configOf(name, flags.config);
   const config = readConfig(configName, read);
   const text = orCallError(() => read(name));
-  if (typeof text !== "string") return refuse([text.diagnostic], undefined, 150, out);
+  if (typeof text !== "string") return refuse({ diagnostics: [text.diagnostic] }, 150, out);
   const compile = (configText: string) =>
     compileTla(text, {
       name,
@@ -62,15 +66,20 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
   if (out.isFramed) out.note(codes.parsed, "Finished reading the modules.");
   out.note(codes.starting, `Starting... (${formatNow()})`);
   let compilation = compile(config);
-  const end = endOfConfig(compilation.diagnostics, config);
-  if (end !== undefined) {
-    const line = config.slice(0, end).split("\n").length;
-    out.caution(`As in TLC, all of ${configName} after the \`${config[end]}\` in line ${line} is ignored. Remove it.`);
-    compilation = compile(config.slice(0, end));
+  let wrong = syntaxErrorOf(compilation.diagnostics, config);
+  // TLC stops reading at a character that is no token.
+  if (wrong !== undefined && /[;?`]/.test(wrong.sign)) {
+    const before = config.slice(0, wrong.offset);
+    const line = before.split("\n").length;
+    out.caution(`As in TLC, all of ${configName} after the \`${wrong.sign}\` in line ${line} is ignored. Remove it.`);
+    compilation = compile(before);
+    wrong = syntaxErrorOf(compilation.diagnostics, before);
   }
   const { model, diagnostics, source } = compilation;
-  if (model === undefined) return refuse(diagnostics, source, statusOfRefusal(diagnostics), out);
-  for (const each of diagnostics) out.warning(describe([each], source).replace(/^warning\S* /, ""));
+  // TLC takes a comma for a name.
+  if (wrong !== undefined) return refuse(compilation, wrong.sign === "," ? 151 : 255, out);
+  if (model === undefined) return refuse(compilation, statusOfRefusal(diagnostics), out);
+  for (const each of diagnostics) out.warning(describe([each], source).replace(/^warning /, ""));
   return { flags, out, model, view: new TlcView(model) };
 }
 
@@ -90,25 +99,21 @@ function configOf(module: string, given: string | undefined): string {
   return isAbsolute(name) || !existsSync(beside) || (!isAbsolute(module) && existsSync(name)) ? name : beside;
 }
 
-/** Returns the offset of a character that is no token, at which TLC stops reading a configuration. */
-function endOfConfig([first]: readonly Diagnostic[], config: string): number | undefined {
-  const place = first?.span && first.source?.locate(first.span);
-  if (first === undefined || !isError(first) || place?.source.text !== config) return undefined;
-  return first.code === "E0853" && /[;?`]/.test(config[place.span.start] ?? "") ? place.span.start : undefined;
+/** Returns the character of the configuration at which its syntax is wrong. */
+function syntaxErrorOf([first]: readonly Diagnostic[], config: string): { offset: number; sign: string } | undefined {
+  if (first?.span === undefined || first.source?.text !== config || !/^E085[13]/.test(first.code)) return undefined;
+  return { offset: first.span.start, sign: config[first.span.start] ?? "" };
 }
 
 export function describe(diagnostics: readonly Diagnostic[], source: Source | undefined): string {
-  return formatDiagnostics(diagnostics, source, plain).trimEnd();
+  return diagnostics.map((each) => formatDiagnostic(each, source, plain)).join("\n\n");
 }
 
-function refuse(diagnostics: readonly Diagnostic[], source: Source | undefined, status: number, out: Messages): number {
-  const [first] = diagnostics;
+function refuse({ diagnostics, source, assumption }: Refused, status: number, out: Messages): number {
   const text = describe(diagnostics, source);
-  const own = first?.source ?? source;
-  const span = first?.notes?.find(({ message }) => message === "the assumption is here")?.span ?? first?.span;
-  const place = own && span && formatLocation(own, span);
-  if (first?.code === "E1004") out.error(codes.assumptionFalse, `Assumption ${place} is false.\n${text}`);
-  else if (status === 10) out.error(codes.assumptionError, `Evaluating assumption ${place} failed.\n${text}`);
+  const place = source && assumption && formatLocation(source, assumption);
+  if (diagnostics[0]?.code === "E1004") out.error(codes.assumptionFalse, `Assumption ${place} is false.\n${text}`);
+  else if (place !== undefined) out.error(codes.assumptionError, `Evaluating assumption ${place} failed.\n${text}`);
   else if (status === 150) out.error(codes.parsingFailed, `Parsing or semantic analysis failed.\n${text}`);
   else out.error(codes.general, `The model cannot be checked.\n${text}`);
   return status;

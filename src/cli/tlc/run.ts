@@ -45,15 +45,19 @@ async function run(flags: TlcFlags, out: Messages): Promise<number> {
   const threads = `${workers} worker${workers === 1 ? "" : "s"}`;
   useLanguage("tla");
   out.note(codes.version, `Everystep ${readVersion()}, in place of TLC2`);
-  if (simulation === undefined) out.note(codes.searchMode, `Running breadth-first search Model-Checking with ${threads}.`);
+  if (simulation === undefined)
+    out.note(codes.searchMode, `Running breadth-first search Model-Checking with ${threads}.`);
   else {
     flags.seed ??= Math.floor(Math.random() * 2 ** 32);
     out.note(codes.simulationMode, `Running Random Simulation with seed ${flags.seed} with ${threads}.`);
   }
   for (const warning of flags.warnings) out.warning(warning);
   const printed: string[] = [];
-  const job = await loadJob(flags, out, (text) => (userFile === undefined ? out.line(text) : printed.push(`${text}\n`)));
+  const job = await loadJob(flags, out, (text) =>
+    userFile === undefined ? out.line(text) : printed.push(`${text}\n`),
+  );
   const status = typeof job === "number" ? job : await (simulation === undefined ? runSearch : runSimulation)(job);
-  if (userFile !== undefined && (typeof job !== "number" || printed.length > 0)) writeOutput(userFile, printed.join(""));
+  if (userFile !== undefined && (typeof job !== "number" || printed.length > 0))
+    writeOutput(userFile, printed.join(""));
   return status;
 }

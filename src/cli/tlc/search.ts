@@ -30,9 +30,10 @@ export async function runSearch(job: Job): Promise<number> {
   const { result, isInterrupted } = await search(job);
   const { counts, cut } = result;
   const failures = failuresOf(job, result);
-  const hasEndedAtStart = counts.steps === 0 && !result.exact && (failures[0]?.isInitial ?? true);
+  const hasEndedAtStart = counts.steps === 0 && !result.exact && failures.every(({ isInitial }) => isInitial);
   const initial = hasEndedAtStart || cut !== undefined ? counts.initial : view.countInitial();
-  const now = { ...counts, steps: initial + counts.steps, queue: result.unexplored, seconds: result.seconds };
+  const queue = Math.max(0, result.unexplored - (failures[0]?.unqueued ?? 0));
+  const now = { ...counts, steps: initial + counts.steps, queue, seconds: result.seconds };
   if (!hasEndedAtStart) printInitial(job, initial, counts.initial);
   if (hasLiveness && result.exact) {
     printProgress(job, now);
@@ -44,7 +45,8 @@ export async function runSearch(job: Job): Promise<number> {
     if (finding.kind === "update outside domain" || finding.kind === "no fair behaviour") out.warning(text);
   }
   const last = printFailures(job, failures);
-  if (hasLiveness && result.exact) out.note(codes.checkedTemporal, `Finished checking temporal properties at ${formatNow()}`);
+  if (hasLiveness && result.exact)
+    out.note(codes.checkedTemporal, `Finished checking temporal properties at ${formatNow()}`);
   const isStopRequested = !isInterrupted && (cut?.kind === "time" || cut?.kind === "interrupted");
   const isConcluded = result.exact && (result.status !== "fails" || result.faults.some(isOfPostcondition));
   const isLost = hasEndedAtStart || (cut !== undefined && !isStopRequested);
@@ -154,7 +156,10 @@ export async function runSimulation(job: Job): Promise<number> {
   send({ kind: "begun", seconds: undefined, isResumed: false });
   const last = printFailures(job, failuresOf(job, result));
   const { runs, steps } = result;
-  const isFalse = printPostconditions(job, view.checkPostconditions({ states: 0, initial: runs, steps, depth, outside: 0 }));
+  const isFalse = printPostconditions(
+    job,
+    view.checkPostconditions({ states: 0, initial: runs, steps, depth, outside: 0 }),
+  );
   if (last === undefined && !result.sample?.states.length)
     out.caution("There is no initial state, so nothing was checked. `everystep check` shows why.");
   if (flags.switches.has("-coverage")) out.caution("A simulation has no coverage.");

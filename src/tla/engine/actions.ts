@@ -100,5 +100,16 @@ export function named(action: NamedAction): NamedAction {
   const { name, span, doc, body } = definition;
   const values = term.expr.args.filter(({ kind }) => kind !== "lambda").map((each) => partOf(term, each));
   const path = [...action.path, prefix + name];
-  return { term, name: prefix + name, span, body: body.span, definition, doc, arguments: values, bindings: [], prefix, path };
+  return {
+    term,
+    name: prefix + name,
+    span,
+    body: body.span,
+    definition,
+    doc,
+    arguments: values,
+    bindings: [],
+    prefix,
+    path,
+  };
 }

@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../../diagnostic.js";
 import type { CheckResult, Explanation, FaultResult } from "../../engine/result.js";
 import { type Fault, type Part, resultOrFault } from "../../engine/transition-system.js";
+import type { Span } from "../../source.js";
 import type { Named } from "../core.js";
 import { Level } from "../evaluate/index.js";
 import { termAtMost } from "./behaviour.js";
@@ -10,13 +11,15 @@ import type { Machine } from "./machine.js";
 
 /* Conditions on constants: assumptions before the search, and postconditions after it. */
 
-/** Evaluates the assumptions in order. Returns an error for the first one that is not true. */
-export function checkAssumptions(machine: Machine): Diagnostic | undefined {
+/** Evaluates the assumptions in order. Returns the first one that is not true, with an error. */
+export function checkAssumptions(machine: Machine): { span: Span; error: Diagnostic } | undefined {
   for (const each of machine.spec.postconditions) termAtMost(machine.evaluator, each, Level.constant, "POSTCONDITION");
   for (const assumption of machine.spec.assumptions) {
     const found = refute(machine, assumption);
     if (found === undefined) continue;
-    return found.isFalse ? errors.falseAssumption(assumption, found.fault) : errors.errorInAssumption(found.fault);
+    const { isFalse, fault } = found;
+    const error = isFalse ? errors.falseAssumption(assumption, fault) : errors.errorInAssumption(fault);
+    return { span: assumption.expr.span, error };
   }
   return undefined;
 }

@@ -43,13 +43,16 @@ describe("the lines and the exit status of TLC", () => {
     // An incomplete successor is neither shown nor counted.
     Unassigned: /^State 2|x = 1|y = null|states generated/,
     // Variables are in the order of their declaration.
-    VariableOrder: /^\/\\ [ac]/,
+    VariableOrder: /^\/\\ a/,
   };
   const names = readdirSync(folder).flatMap((file) => (file.endsWith(".out") ? [file.slice(0, -4)] : []));
   test.each(names)("%s", async (name) => {
     const [head = "", ...lines] = read(`${name}.out`).trimEnd().split("\n");
     const flags = head === "flags: -" ? [] : head.split(" ").slice(1);
-    const { status, text } = await tlc(name, ...flags.map((each) => (/^(states|graph|trace)/.test(each) ? path(each) : each)));
+    const { status, text } = await tlc(
+      name,
+      ...flags.map((each) => (/^(states|graph|trace)/.test(each) ? path(each) : each)),
+    );
     const printed = [`exit: ${status}`, ...text.split("\n").map((line) => line.replace(/ at \d{4}-.*/, ""))];
     const expected = lines.filter((line) => !differences[name]?.test(line));
     let found = 0;
