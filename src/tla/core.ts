@@ -194,6 +194,8 @@ export interface Spec {
   readonly constraints: readonly Named[];
   readonly actionConstraints: readonly Named[];
   readonly postconditions: readonly Named[];
+  /** Those of `_POSSIBLE`. */
+  readonly possible: readonly Named[];
   readonly view: Named | undefined;
   readonly symmetry: Named | undefined;
   readonly alias: Named | undefined;

@@ -32,6 +32,8 @@ export const tla: Language<TlaModel, State> = {
 };
 
 function refuseEffects({ machine }: TlaModel): void {
+  const [possible] = machine.spec.possible;
+  if (possible !== undefined) throw new Unsupported("`_POSSIBLE`", possible.expr.span);
   const [call] = effectsInSearch(machine);
   if (call !== undefined) throw new Unsupported(`\`${call.target.name}\` during the search`, call.span);
 }

@@ -8,12 +8,15 @@ import { termAtMost } from "./behaviour.js";
 import * as errors from "./errors.js";
 import { explainConjuncts, falsePartOf } from "./explain/predicate.js";
 import type { Machine } from "./machine.js";
+import { neverTrue, prepareCounts } from "./possible.js";
 
 /* Conditions on constants: assumptions before the search, and postconditions after it. */
 
 /** Evaluates the assumptions in order. Returns the first one that is not true, with an error. */
 export function checkAssumptions(machine: Machine): { span: Span; error: Diagnostic } | undefined {
   for (const each of machine.spec.postconditions) termAtMost(machine.evaluator, each, Level.constant, "POSTCONDITION");
+  for (const each of machine.spec.possible) termAtMost(machine.evaluator, each, Level.action, "_POSSIBLE");
+  prepareCounts(machine);
   for (const assumption of machine.spec.assumptions) {
     const found = refute(machine, assumption);
     if (found === undefined) continue;
@@ -27,16 +30,26 @@ export function checkAssumptions(machine: Machine): { span: Span; error: Diagnos
 /** Evaluates the postconditions after a complete search. One that is false counts as a failed assertion. */
 export function checkPostconditions(machine: Machine, { counts }: Pick<CheckResult, "counts">): readonly FaultResult[] {
   const { postconditions } = machine.spec;
-  if (postconditions.length === 0) return [];
+  const failure = (fault: Fault, name: string): FaultResult => {
+    const trace = { language: "tla", states: [], variables: [] } as const;
+    return { fault, during: `postcondition ${name}`, step: undefined, trace };
+  };
+  const missed = neverTrue(machine).map(({ name, expr: { span } }) =>
+    failure(
+      { kind: "assert", message: `\`${name}\` is listed under \`_POSSIBLE\`, but is never true`, span, parts: [] },
+      name,
+    ),
+  );
+  if (postconditions.length === 0) return missed;
   let initialBranches = 0;
   machine.initial({ state: () => ++initialBranches > 0, fault: () => true });
   const { states, initial, steps, depth } = counts;
   machine.effects.conclude({ states, initial, steps, depth }, initialBranches);
-  return postconditions.flatMap((each): FaultResult[] => {
+  const refuted = postconditions.flatMap((each) => {
     const fault = refute(machine, each)?.fault;
-    const trace = { language: "tla", states: [], variables: [] } as const;
-    return fault === undefined ? [] : [{ fault, during: `postcondition ${each.name}`, step: undefined, trace }];
+    return fault === undefined ? [] : [failure(fault, each.name)];
   });
+  return [...refuted, ...missed];
 }
 
 /** Returns the error in evaluating a condition, or its false part; undefined if it is true. */

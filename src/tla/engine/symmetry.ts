@@ -81,6 +81,7 @@ export function reductionFindings({ symmetry, view }: Spec, result: CheckResult)
 function obstacleOf(machine: Machine, selected: readonly number[]): string | undefined {
   const liveness = machine.claims.find(({ part }, claim) => part === "liveness" && selected.includes(claim));
   if (liveness !== undefined) return `${liveness.name} is a liveness property`;
+  if (machine.spec.possible.length > 0) return "the configuration has `_POSSIBLE`";
   const call = effectsInSearch(machine).find(({ target }) => !/(^|!)PrintT?$/.test(target.name));
   return call && `the search evaluates \`${call.target.name}\``;
 }

@@ -10,6 +10,7 @@ import { present } from "../../values/value.js";
 import { UNSET } from "../values/index.js";
 import { identified } from "./identity.js";
 import type { Machine, Predicate } from "./machine.js";
+import { type CountPossible, compilePossible } from "./possible.js";
 import { hashValues, haveSameValues, load, type State, successorOf } from "./state.js";
 
 /** A branch out of a state. `instance` is an index into `Machine.instances`. */
@@ -44,6 +45,7 @@ export class TlaSystem implements TransitionSystem<State> {
   readonly #invariants: readonly Predicate[];
   readonly #stepInvariants: readonly Predicate[];
   readonly #constraints: readonly Predicate[];
+  readonly #countPossible: CountPossible | undefined;
 
   /** Claims are indices into `Machine.claims`. */
   constructor(machine: Machine, invariants: readonly number[], stepInvariants: readonly number[]) {
@@ -51,6 +53,7 @@ export class TlaSystem implements TransitionSystem<State> {
     this.#invariants = invariants.map((claim) => machine.claim(claim));
     this.#stepInvariants = stepInvariants.map((claim) => machine.claim(claim));
     this.#constraints = machine.constraints();
+    this.#countPossible = compilePossible(machine);
     this.transitions = machine.transitions;
     this.invariants = invariants.length;
     this.stepInvariants = stepInvariants.length;
@@ -64,7 +67,10 @@ export class TlaSystem implements TransitionSystem<State> {
       const values = now.slice();
       effects.countInitial();
       const state = identified(machine, { values, level: 1 }, true);
-      const goesOn = effects.aside(() => visitor.state(state));
+      const goesOn = effects.aside(() => {
+        const fault = this.#countPossible?.(state);
+        return fault === undefined ? visitor.state(state) : visitor.fault(fault);
+      });
       now.set(values);
       return goesOn;
     };
@@ -74,7 +80,8 @@ export class TlaSystem implements TransitionSystem<State> {
   successors(state: State, visitor: StepVisitor<State>): void {
     const machine = this.#machine;
     for (const { next, fault, transition } of machine.effects.searching(() => endingsOf(machine, state))) {
-      if (!(next === undefined ? visitor.fault(fault, transition) : visitor.step(next, transition))) return;
+      const wrong = next === undefined ? fault : this.#countPossible?.(next);
+      if (!(wrong === undefined ? visitor.step(present(next), transition) : visitor.fault(wrong, transition))) return;
     }
   }
 

@@ -8,7 +8,7 @@ import { codes, countArguments, quote } from "./problems.js";
 import { arityOf } from "./scope.js";
 import { Level, levelNames } from "./uses.js";
 
-type Lists = "invariants" | "properties" | "constraints" | "actionConstraints" | "postconditions";
+type Lists = "invariants" | "properties" | "constraints" | "actionConstraints" | "postconditions" | "possible";
 type Single = "specification" | "init" | "next" | "view" | "symmetry" | "alias";
 
 /** For each section, what the user can do about a definition of a level that it does not take. */
@@ -25,6 +25,7 @@ const REFUSED: Readonly<Record<string, readonly (string | undefined)[]>> = {
   PROPERTY: [undefined, undefined, "to check an action `A` on every step, write `[][A]_vars`"],
   CONSTRAINT: [undefined, undefined, "list it under `ACTION_CONSTRAINT`", "a constraint is a condition on one state"],
   ACTION_CONSTRAINT: [undefined, undefined, undefined, "an action constraint is a condition on one step"],
+  _POSSIBLE: [undefined, undefined, undefined, "it takes conditions on one state or step"],
   VIEW: [undefined, undefined, "a view is a value of one state", "a view is a value of one state"],
 };
 
@@ -71,6 +72,7 @@ export function bindSections(
     constraints: all("CONSTRAINT", config.constraints),
     actionConstraints: all("ACTION_CONSTRAINT", config.actionConstraints),
     postconditions: all("POSTCONDITION", config.postconditions),
+    possible: all("_POSSIBLE", config.possible),
     view: one("VIEW", config.view),
     symmetry: one("SYMMETRY", config.symmetry),
     alias: one("ALIAS", config.alias),

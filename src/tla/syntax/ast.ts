@@ -215,6 +215,7 @@ export interface Config {
   readonly constraints: readonly Name[];
   readonly actionConstraints: readonly Name[];
   readonly postconditions: readonly Name[];
+  readonly possible: readonly Name[];
 }
 
 export interface ParsedConfig {

@@ -17,8 +17,8 @@ const SINGULAR: ReadonlyMap<string, string> = new Map([
   ["ACTION_CONSTRAINTS", "ACTION_CONSTRAINT"],
   ["POSTCONDITIONS", "POSTCONDITION"],
 ]);
-export const CONFIG_KEYWORDS = [...SINGLE, ...SINGULAR.values(), ...SINGULAR.keys(), "CHECK_DEADLOCK"];
-const KEYWORDS = new Set([...CONFIG_KEYWORDS, "_PERIODIC", "_RL_REWARD", "_POSSIBLE"]);
+export const CONFIG_KEYWORDS = [...SINGLE, ...SINGULAR.values(), ...SINGULAR.keys(), "CHECK_DEADLOCK", "_POSSIBLE"];
+const KEYWORDS = new Set([...CONFIG_KEYWORDS, "_PERIODIC", "_RL_REWARD"]);
 
 /** Parses a `.cfg` file, or the CONFIG block of a `.tla` file. `start` is its offset in the file table. */
 export function parseConfig(text: string, start: number): ParsedConfig {
@@ -73,6 +73,7 @@ class ConfigParser {
       constraints: names("CONSTRAINT"),
       actionConstraints: names("ACTION_CONSTRAINT"),
       postconditions: names("POSTCONDITION"),
+      possible: names("_POSSIBLE"),
     };
   }
 

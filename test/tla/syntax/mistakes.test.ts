@@ -80,7 +80,7 @@ const configurations = [
   "SPECIFICATON Spec",
   "invariant A",
   "TYPE A",
-  "_POSSIBLE A",
+  "_PERIODIC A",
   "SPECIFICATION: Spec",
   "INIT NEXT Next",
   "INIT A INIT B",

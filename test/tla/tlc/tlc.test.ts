@@ -151,6 +151,18 @@ describe("flags", () => {
   });
 });
 
+test.each([
+  ["x = 2", "", 0],
+  ["x = 2 /\\ x' = 0", "", 0],
+  ["x = 3", "", 10],
+  ["x' = x + 2", "", 10],
+  ["x = 2", "CONSTRAINT Small", 10],
+  ["x = 1 /\\ x' = 2", "ACTION_CONSTRAINT First", 10],
+])("_POSSIBLE %s %s has the status %i", async (predicate, section, status) => {
+  const body = `${counter}P == ${predicate}\nSmall == x < 2\nFirst == x = 0`;
+  expect((await tlc(write("Possible", body, `INIT Init NEXT Next _POSSIBLE P ${section}`))).status).toBe(status);
+});
+
 describe("files", () => {
   test("-dump writes the states", async () => {
     await tlc("Constraint", "-dump", path("all"));
