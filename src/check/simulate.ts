@@ -29,12 +29,15 @@ export interface SimulateOptions {
   /** As for `check`. Any number of workers produces the same runs. */
   readonly workers?: number | undefined;
   readonly threads?: Threads | undefined;
-  /** Ends at the first run with a violation, also if `runs` is given. */
-  readonly isEndedByViolation?: boolean | undefined;
   /** Limits the time for the runs. */
   readonly seconds?: number | undefined;
   /** Aborting stops the simulation and keeps what is known by then. */
   readonly signal?: Signal | undefined;
+}
+
+interface InternalOptions extends SimulateOptions {
+  /** Ends at the first run with a violation, also if `runs` is given. */
+  readonly isEndedByViolation?: boolean;
 }
 
 const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "step invariant"]);
@@ -45,7 +48,7 @@ const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invar
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
-export function simulate(model: Outline, options: SimulateOptions = {}): Promise<SimulationResult> {
+export function simulate(model: Outline, options: InternalOptions = {}): Promise<SimulationResult> {
   return simulateWith(languageOf(model).engine, model, options, (claims) => compileWalker(model, claims, options));
 }
 
@@ -72,7 +75,7 @@ function compileWalker(
 export async function simulateWith<S>(
   make: EngineFactory<S>,
   model: Outline,
-  options: SimulateOptions,
+  options: InternalOptions,
   makeWalker: (claims: readonly number[]) => CompiledWalker | undefined = () => undefined,
 ): Promise<SimulationResult> {
   const { seed = 1, steps = 100, seconds, runs = seconds === undefined ? 100 : Infinity } = options;

@@ -57,7 +57,7 @@ export async function runSearch(job: Job): Promise<number> {
     writeDump(job, result);
     if (!hasEndedAtStart) printCoverage(job, result);
   } else if (job.flags.dump !== undefined) out.caution(`${job.flags.dump.file} is not written.`);
-  if (hasEndedAtStart && last !== undefined) return status;
+  if (hasEndedAtStart && last?.isPassable) return status;
   if (out.isFramed) printProgress(job, now);
   out.note(codes.counts, formatCounts(now, String));
   out.note(codes.depth, `The depth of the complete state graph search is ${counts.depth}.`);
