@@ -7,8 +7,8 @@ export { graphClaims } from "./temporal/graph-claims.js";
 const SEARCHED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "reachable", "step invariant"]);
 
 /**
- * Selects the claims to check, as indices into `Outline.claims`: those that the caller names; else those that the chosen
- * model names; else all. Deadlock is always checked and may be named.
+ * Selects the claims to check, as indices into `Outline.claims`: those that the caller names; else those that the
+ * chosen model names; else all. Deadlock is always checked and may be named.
  *
  * @throws RangeError if the caller names a claim that the spec does not have
  */

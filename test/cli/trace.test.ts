@@ -91,7 +91,7 @@ describe("a saved run", () => {
     const bytes = readFileSync(path);
     bytes[14] = 9;
     writeFileSync(path, bytes);
-    expect(() => loadRun(path)).toThrow("has format 9, but this everystep reads only formats up to 3");
+    expect(() => loadRun(path)).toThrow("has format 9, but this everystep reads only formats up to 4");
   });
 
   it("is shown when a later release has added members", () => {
