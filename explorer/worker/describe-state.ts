@@ -2,11 +2,12 @@ import type { ClaimValue, Ending, StepperState, StepperStep } from "everystep";
 import type { TraceVariable } from "../../src/engine/result.js";
 import { actionsOf } from "../../src/explore/engine-of.js";
 import { executedText } from "../../src/explore/executed-text.js";
-import type { Stepper } from "../../src/explore/stepper.js";
+import { findStep, type Stepper } from "../../src/explore/stepper.js";
 import { processPositions } from "../../src/explore/walk-text.js";
 import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { formatBindings, formatBrief } from "../../src/report/values.js";
+import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { stepperOf } from "./compile.js";
 
@@ -63,6 +64,8 @@ export async function describeState({ spec, state, before, step }: StateRequest)
   const stepper = await stepperOf(spec);
   const processes = processNames(stepper);
   const positions = processPositions(stepper, state);
+  // The values of a state do not say if the step to it has violated an action constraint.
+  const arrived = isTla(spec) && before && step ? findStep(stepper, before, { ...state, step: step.step })?.state : undefined;
   const { source } = stepper.model;
   const taken = step && statementsOf(stepper, step);
   const file = source.fileAt(taken?.start ?? 0);
@@ -73,7 +76,7 @@ export async function describeState({ spec, state, before, step }: StateRequest)
     variables: stepper.variables.map(({ name, role, process }) => ({ name, role, process })),
     steps: stepper.steps(state),
     blocked: groupBlocked(stepper.blocked(state)),
-    ending: stepper.ending(state),
+    ending: stepper.ending(arrived ?? state),
     claims: stepper.claims(state).map(describeClaim),
     markers: positions.map(({ process, label }) => ({ process, ...label.span })),
     taken: taken && inFile(taken),

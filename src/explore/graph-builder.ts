@@ -29,12 +29,13 @@ export class GraphBuilder {
   /** Adds `states` states that have the label of this one. Returns the index of their node. */
   add(state: unknown, states: number, marks: Marks): number {
     const label = nodeLabel(this.#grouping, state);
-    const key = JSON.stringify(this.#grouping.by.length === 0 ? this.#engine.values(state) : label);
     const { system, invariants, model } = this.#engine;
     const claims = invariants.map((claim) => model.claims[claim]?.name ?? "");
     const breaks = claims.filter((_, index) => system.invariant(index, state) === false);
     const constraints = model.constraints.map(({ name }) => name);
     const outside = constraints.filter((_, index) => system.constraint(index, state) === false);
+    // An action constraint of TLA+ puts a copy of a state outside.
+    const key = JSON.stringify(this.#grouping.by.length === 0 ? [this.#engine.values(state), outside] : label);
     const found = this.#nodes.get(key);
     if (found === undefined) {
       const index = this.#nodes.size;

@@ -30,7 +30,7 @@ export function groupingOf(
     : { model, by, queries: compiled.filter((each) => "valueIn" in each) };
 }
 
-/** Returns the label of the node of a state. Different nodes have different labels. */
+/** Returns the label of the node of a state. */
 export function nodeLabel(grouping: Grouping, state: unknown): readonly string[] {
   return inLanguage(languageOf(grouping.model).name, () => formatNode(grouping, state));
 }

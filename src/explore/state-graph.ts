@@ -112,7 +112,9 @@ export function graphPlaces(model: Outline, graph: Pick<StateGraph, "nodes" | "b
   if ("diagnostics" in grouping) throw new RangeError("the graph does not belong to this model");
   const engine = engineOf(model);
   const labelOf = (state: unknown) => nodeLabel(grouping, state);
-  const nodes = new Map(graph.nodes.map(({ label }, node) => [JSON.stringify(label), node]));
+  const nodes = new Map<string, number>();
+  for (const [node, { label, outside }] of graph.nodes.entries())
+    if (outside.length === 0 || !nodes.has(JSON.stringify(label))) nodes.set(JSON.stringify(label), node);
   return {
     nodeOf: ({ values }) => nodes.get(JSON.stringify(labelOf(engine.stateOf(values)))) ?? -1,
     pathTo: async (node, signal) => {
