@@ -65,9 +65,11 @@ export async function describeState({ spec, state, before, step }: StateRequest)
   const processes = processNames(stepper);
   const positions = processPositions(stepper, state);
   // The values of a state do not say if the step to it has violated an action constraint.
-  const arrived = isTla(spec) && before && step ? findStep(stepper, before, { ...state, step: step.step })?.state : undefined;
+  const arrived =
+    isTla(spec) && before && step ? findStep(stepper, before, { ...state, step: step.step })?.state : undefined;
   const { source } = stepper.model;
-  const taken = step && statementsOf(stepper, step);
+  const executed = step && before ? executedText(stepper.model, before, step) : [];
+  const taken = isTla(spec) ? executed[0] : step && statementsOf(stepper, step);
   const file = source.fileAt(taken?.start ?? 0);
   const inFile = (range: Range): Range => source.locate(range).span;
   // The statements of an imported macro are in another file.
@@ -81,7 +83,7 @@ export async function describeState({ spec, state, before, step }: StateRequest)
     markers: positions.map(({ process, label }) => ({ process, ...label.span })),
     taken: taken && inFile(taken),
     takenIn: file.start === 0 ? undefined : file.source.name,
-    executed: step && before ? executedText(stepper.model, before, step).filter(isInFile).map(inFile) : [],
+    executed: executed.filter(isInFile).map(inFile),
     processes,
     actors: [...processes, ...new Set(actionsOf(stepper.model).map(({ name }) => name))],
   };

@@ -1,4 +1,5 @@
 import type { Diagnostic } from "../diagnostic.js";
+import type { Span } from "../source.js";
 import type { Datum } from "../values/datum.js";
 import type { Permutation } from "../values/permute.js";
 import type { Language } from "./language.js";
@@ -65,6 +66,8 @@ export interface Branch<S> {
   readonly step: TraceStep;
   readonly next: S | undefined;
   readonly fault: Fault | undefined;
+  /** In a language without statements, the definition that names the step. */
+  readonly span?: Span;
 }
 
 /** An expression about a state that the spec does not contain, for example one that the user types. */

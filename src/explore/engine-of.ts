@@ -1,6 +1,6 @@
 import type { Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
-import type { TraceState } from "../engine/result.js";
+import type { TraceState, TraceStep, Wait } from "../engine/result.js";
 import type { Transition } from "../engine/transition-system.js";
 import { languageOf } from "../steps/language.js";
 import { cached } from "../values/value.js";
@@ -28,4 +28,21 @@ export function actionsOf(model: Outline): readonly Transition[] {
 /** Returns the values of the successor of a branch; undefined if it has none. */
 export function valuesOf<S>(engine: Engine<S>, next: S | undefined): TraceState["values"] | undefined {
   return next === undefined ? undefined : engine.values(next);
+}
+
+/** Returns the conditions that block some branches. `isWanted` gets the step up to the point at which it is blocked. */
+export function waitsOf<S>(engine: Engine<S>, state: S, isWanted: (step: TraceStep) => boolean): readonly Wait[] {
+  if (engine.code !== undefined) return engine.code.waits(state, isWanted);
+  const blank = {
+    kind: "action",
+    from: undefined,
+    to: undefined,
+    says: undefined,
+    doc: undefined,
+    messages: [],
+  } as const;
+  return engine.blocked(state).flatMap((wait) => {
+    const ways = wait.ways.filter((way) => isWanted({ ...blank, ...way, name: wait.name }));
+    return ways.length === 0 ? [] : [{ ...wait, ways, untold: 0 }];
+  });
 }

@@ -1,7 +1,8 @@
+import type { Branch } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import { isSameDatum } from "../report/plain-data.js";
 import type { Span } from "../source.js";
-import { actionsOf, engineOf, valuesOf } from "./engine-of.js";
+import { engineOf, valuesOf } from "./engine-of.js";
 import type { StepperState, StepperStep } from "./stepper.js";
 
 /**
@@ -10,10 +11,10 @@ import type { StepperState, StepperStep } from "./stepper.js";
  */
 export function executedText(model: Outline, before: StepperState, { step, state }: StepperStep): readonly Span[] {
   const engine = engineOf(model);
-  if (engine.code === undefined)
-    return actionsOf(model).flatMap(({ name, span }) => (name === step.name ? [span] : []));
-  const branch = engine.code
-    .branches(engine.stateOf(before.values), step)
-    .find(({ step: own, next }) => isSameDatum(own, step) && isSameDatum(valuesOf(engine, next), state?.values));
-  return branch?.executed() ?? [];
+  const from = engine.stateOf(before.values);
+  const isTaken = ({ step: own, next }: Branch<unknown>): boolean =>
+    isSameDatum(own, step) && isSameDatum(valuesOf(engine, next), state?.values);
+  if (engine.code !== undefined) return engine.code.branches(from, step).find(isTaken)?.executed() ?? [];
+  const span = engine.branches(from).find(isTaken)?.span;
+  return span === undefined ? [] : [span];
 }

@@ -7,7 +7,7 @@ import { sanitize } from "../report/printable-text.js";
 import { formatActor, formatStep } from "../report/step.js";
 import { formatBrief, formatKey } from "../report/values.js";
 import type { Datum } from "../values/datum.js";
-import { actionsOf, engineOf } from "./engine-of.js";
+import { actionsOf, engineOf, waitsOf } from "./engine-of.js";
 import { LabelMapping } from "./label-mapping.js";
 import { countWaits, OtherBranches, type RecordedStep, waitsBeyond } from "./other-branches.js";
 import { differencesOf, namedParts, type Parts, valueKey } from "./state-differences.js";
@@ -168,6 +168,8 @@ export class StepMatcher {
   }
 
   #isDeclared(step: TraceStep, state: StepperState): boolean {
+    // In TLA+, any definition can name a step.
+    if (this.#engine.code === undefined) return true;
     const { model, variables } = this.#stepper;
     if (step.kind === "label") return this.labelOf(step, state) !== undefined;
     const declared = step.kind === "action" ? actionsOf(model) : variables.filter(({ role }) => role === "channel");
@@ -226,7 +228,7 @@ export class StepMatcher {
   }
 
   #waits(state: StepperState, isWanted: (step: TraceStep) => boolean): readonly Wait[] {
-    return this.#engine.code?.waits(this.#engine.stateOf(state.values), isWanted) ?? [];
+    return waitsOf(this.#engine, this.#engine.stateOf(state.values), isWanted);
   }
 
   #parts(state: StepperState): Parts {

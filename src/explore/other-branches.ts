@@ -1,7 +1,7 @@
 import type { Outline } from "../engine/outline.js";
 import type { TraceState, TraceStep, Wait } from "../engine/result.js";
 import { isSameDatum } from "../report/plain-data.js";
-import { engineOf, valuesOf } from "./engine-of.js";
+import { engineOf, valuesOf, waitsOf } from "./engine-of.js";
 import { ChoiceComparison, isSameActor } from "./step-choices.js";
 
 /** A step of a trace. It has no state after it if it ends in an error. */
@@ -29,7 +29,7 @@ export class OtherBranches {
         const values = isRival(step) ? valuesOf(engine, next) : undefined;
         return values === undefined || isSameDatum(values, after?.values) ? [] : [{ step, before, after: { values } }];
       });
-      return { enabled, waits: engine.code?.waits(state, isRival) ?? [] };
+      return { enabled, waits: waitsOf(engine, state, isRival) };
     } catch (error) {
       if (error instanceof RangeError) return undefined;
       throw error;

@@ -52,9 +52,7 @@ export function splitNext(
   const numbers = new Map<string, number>();
   const instances = found.map((action) => {
     const owner = action.path.length > 1 ? action : named({ ...action, term: withoutExists(action.term) });
-    const { name, span: head, body = head } = owner;
-    const { source } = evaluator.spec;
-    const span = source.fileAt(head.start).start === source.fileAt(body.start).start ? cover(head, body) : head;
+    const [{ name }, span] = [owner, wholeSpan(owner, evaluator)];
     const key = `${name} ${span.start}`;
     const transition = numbers.get(key) ?? transitions.push({ kind: "action", name, span }) - 1;
     numbers.set(key, transition);
@@ -66,6 +64,11 @@ export function splitNext(
 /** Returns the body of `\E m \in messages : Receive(m)`, for its name alone: its scope lacks the bound names. */
 function withoutExists(term: Term): Term {
   return term.expr.kind === "exists" ? withoutExists(partOf(term, term.expr.body)) : term;
+}
+
+/** Returns the text of the definition that names an action. */
+export function wholeSpan({ span, body = span }: NamedAction, { spec: { source } }: Evaluator): Span {
+  return source.fileAt(span.start).start === source.fileAt(body.start).start ? cover(span, body) : span;
 }
 
 function disjunctsOf(evaluator: Evaluator, action: NamedAction, room: number): readonly NamedAction[] | undefined {

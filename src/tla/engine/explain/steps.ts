@@ -3,7 +3,7 @@ import type { TraceStep, Wait } from "../../../engine/result.js";
 import { lineAt } from "../../../sources/locate.js";
 import { present } from "../../../values/value.js";
 import { Level, type Term } from "../../evaluate/index.js";
-import type { NamedAction } from "../actions.js";
+import { type NamedAction, wholeSpan } from "../actions.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
 import { type Ending, endingsOf } from "../system.js";
@@ -30,7 +30,7 @@ export class StepDescriber {
     // An action that reads registers may have other branches now than during the search.
     if (instance === undefined) return this.#describe(this.#whole());
     const own = endings.filter((each) => each.instance === instance);
-    return present(this.#stepsOf(state, instance, own).at(-1));
+    return present(this.#stepsOf(state, instance, own).at(-1)).step;
   }
 
   branches(state: State): readonly Branch<State>[] {
@@ -40,7 +40,7 @@ export class StepDescriber {
     }
     return [...byInstance].flatMap(([instance, endings]) => {
       const steps = this.#stepsOf(state, instance, endings);
-      return endings.map(({ next, fault }, at) => ({ step: present(steps[at]), next, fault }));
+      return endings.map(({ next, fault }, at) => ({ ...present(steps[at]), next, fault }));
     });
   }
 
@@ -80,7 +80,11 @@ export class StepDescriber {
   }
 
   /** Describes branches of one instance. Each gets the choices of a walk that ends in the same successor. */
-  #stepsOf(state: State, instance: number, endings: readonly Ending[]): readonly TraceStep[] {
+  #stepsOf(
+    state: State,
+    instance: number,
+    endings: readonly Ending[],
+  ): readonly Pick<Branch<State>, "step" | "span">[] {
     const { evaluator, instances, next, effects } = this.#machine;
     const action = present(instances[instance]);
     const found = new Map(endings.map((each): [string, Trail[]] => [each.next?.values.join() ?? "fault", []]));
@@ -99,7 +103,9 @@ export class StepDescriber {
       load(this.#machine, state, ending.next);
       const trail = trails.length > 1 ? trails.shift() : trails[0];
       const witnesses = witnessesOf(trail?.guards.filter(({ level }) => level === Level.state) ?? []);
-      return { ...this.#describe(trail?.action ?? action), ...(witnesses.length > 0 && { witnesses }) };
+      const named = trail?.action ?? action;
+      const step = { ...this.#describe(named), ...(witnesses.length > 0 && { witnesses }) };
+      return { step, span: wholeSpan(named, evaluator) };
     });
   }
 

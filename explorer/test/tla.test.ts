@@ -1,0 +1,87 @@
+import type { Page } from "playwright-core";
+import { describe, expect, it } from "vitest";
+import { mergeFile } from "../page/edits.js";
+import { modelOfFiles, modelsOfFolder } from "../page/tla-files.js";
+import { withText } from "../spec-texts.js";
+import { tlaTokens } from "../tla-tokens.js";
+import { chromium, expectState, expectText, expectVerdict, openBrowser, poll } from "./open-browser.js";
+
+const FILES = {
+  "Lamp.tla": `---- MODULE Lamp ----
+EXTENDS Naturals
+CONSTANT Most
+VARIABLES lit, presses
+Init == lit = FALSE /\\ presses = 0
+Press == presses < Most /\\ lit' = ~lit /\\ presses' = presses + 1
+====`,
+  "Room.tla": "---- MODULE Room ----\nEXTENDS Lamp \\* not Garden\nFew == presses < 3\n====",
+  "Room.cfg": "INIT Init\nNEXT Press\nINVARIANT Few\nCHECK_DEADLOCK FALSE\nCONSTANT Most = 3",
+};
+
+describe("the files of TLA+ models", () => {
+  it("gives each module of a folder the modules and configurations that belong to it", () => {
+    const all = { ...FILES, "Garden.tla": "", "RoomLarge.cfg": "", "Lamp.cfg": "" };
+    const models = modelsOfFolder(new Map(Object.entries(all).map(([name, text]) => [`home/${name}`, text])));
+    expect(Object.keys(models.get("home/Room.tla")?.files ?? {})).toEqual(["Room.cfg", "RoomLarge.cfg", "Lamp.tla"]);
+    expect(() => modelOfFiles(new Map([["Room.cfg", ""]]))).toThrow("needs its module");
+  });
+
+  it("keeps an edited configuration when a module is saved", () => {
+    const original = modelOfFiles(new Map(Object.entries(FILES)));
+    const page = withText(original, "Room.cfg", "edited");
+    const { spec, hasConflict } = mergeFile(page, { original }, withText(original, "Lamp.tla", "saved"));
+    expect([spec.files, hasConflict]).toEqual([{ "Room.cfg": "edited", "Lamp.tla": "saved" }, false]);
+    expect(mergeFile(page, { original }, withText(original, "Room.cfg", "saved")).hasConflict).toBe(true);
+  });
+
+  it("colours nested comments, and the text around a module", () => {
+    const text = 'IF\n---- MODULE M ----\nF(x) == (* a (* b *) IF *) x \\in {"IF"}\n====\nIF';
+    const of = (wanted: string) =>
+      tlaTokens(text, false).flatMap(({ start, end, type }) => (type === wanted ? [text.slice(start, end)] : []));
+    expect([of("keyword"), of("function"), of("string")]).toEqual([["MODULE", "\\in"], ["F"], ['"IF"']]);
+  });
+});
+
+describe.skipIf(chromium === undefined)("TLA+ in the explorer", { timeout: 120_000 }, () => {
+  const opened = openBrowser("/");
+  const fileTab = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last();
+
+  it("opens a model from the disk, follows its trace, edits its configuration and links to it", async () => {
+    const page = await opened.open();
+    await page.waitForSelector(".token-keyword");
+    const scripts = () => page.evaluate<string>("performance.getEntriesByType('resource').map((e) => e.name).join()");
+    expect(await scripts()).not.toContain("/tla");
+    await page.keyboard.press("o");
+    const files = Object.entries(FILES).map(([name, text]) => ({ name, mimeType: "", buffer: Buffer.from(text) }));
+    await page.locator("input[accept]").setInputFiles(files);
+    await expectVerdict(page).toBe("Fails: Few.");
+    await expectState(page).toContain("State 4");
+    await expectText(page, ".values .scalars").toContain("TRUE");
+    await expectText(page, ".cm-line.taken").toContain("Press == presses < Most");
+    expect(await page.getByRole("button", { name: "Space-time" }).count()).toBe(0);
+
+    await fileTab(page, "Room.cfg").click();
+    await page.locator(".cm-line", { hasText: "CONSTANT" }).click();
+    await page.keyboard.press("Control+End");
+    await page.keyboard.press("Backspace");
+    await page.keyboard.type("2 INVARIANT Fev");
+    await expectText(page, ".cm-lintRange-error").toBe("Fev");
+    await page.keyboard.press("Control+Enter");
+    await expectText(page, ".errors").toContain("Room.cfg, line 5");
+    await expectText(page, ".unsaved").toContain("Room.cfg");
+    await fileTab(page, "Room.tla").click();
+    await page.locator(".errors button").click();
+    await page.locator(".cm-editor.cm-focused", { hasText: "CONSTANT" }).waitFor();
+    await page.keyboard.press("Control+End");
+    for (const _ of " INVARIANT Fev") await page.keyboard.press("Backspace");
+    await page.keyboard.press("Control+Enter");
+    await expectVerdict(page).toContain("Holds");
+
+    await page.getByRole("button", { name: "Copy link" }).first().click();
+    await poll(() => page.url()).toContain("#1.");
+    const linked = await opened.open(new URL(page.url()).hash);
+    await expectVerdict(linked).toContain("Holds");
+    await linked.keyboard.press("g");
+    await expectText(linked, ".tab-panel").toContain("lit = TRUE");
+  });
+});
