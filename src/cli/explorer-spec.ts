@@ -12,7 +12,6 @@ import {
 import { createFileReader, readSpec } from "../node/files.js";
 import { type Read, ReadLog, type StoredFile } from "../sources/read-log.js";
 import { type NamedFiles, otherFiles, withShortNames } from "../syntax/spec-graph.js";
-import type { SpecInput } from "../tla/core.js";
 
 /** A spec with the files that it imports or refines, as the explorer takes it. */
 export interface ExplorerSpec extends NamedFiles {
@@ -28,7 +27,13 @@ export function explorerSpec(path: string, compilation: FileCompilation<Outline>
 }
 
 /** The files of a TLA+ model keep no folders. */
-function moduleSpec({ name, text, config, constants = {}, modules }: SpecInput): ExplorerSpec {
+function moduleSpec({
+  name,
+  text,
+  config,
+  constants = {},
+  modules,
+}: NonNullable<FileCompilation["input"]>): ExplorerSpec {
   const others = modules.map((each) => [`${each.module}.tla`, each.text]);
   const files = Object.fromEntries([[`${basename(config.name, ".cfg")}.cfg`, config.text], ...others]);
   return { file: basename(name), text, files, model: undefined, constants };
