@@ -33,7 +33,7 @@ describe("TLA+ in the commands that explore", () => {
   });
 
   it("refuses a space-time diagram", () => {
-    expectrun("check", "--format", "svg").toMatchObject({ status: 2, stdout: "" });
+    expect(run("check", "--format", "svg")).toMatchObject({ status: 2, stdout: "" });
   });
 
   it("follows the configuration, and a module that appears", async () => {
