@@ -32,10 +32,10 @@ export interface HostedInstance {
 export interface HostEvaluator {
   readonly evaluate: (operation: number, first: number, second: number) => number;
   /**
-   * If set, it is called when `emit` or `fault` stops for lack of room, and may run `checkState`. If it returns true, the
-   * evaluator passes the same branch again and goes on. So it need not enumerate the earlier branches once more.
+   * If set, the evaluator calls it after each branch, and stops if it returns false. It may run `checkState`. So a search
+   * can take any number of branches from one enumeration.
    */
-  makeRoom?: (() => boolean) | undefined;
+  afterBranch?: (() => boolean) | undefined;
   /** Copies the packed state at an address, with its interned values. The copy stays valid if the heap is cleared. */
   detach(address: number): unknown;
   /** Packs a copy that `detach` has made, also one of another instance. */

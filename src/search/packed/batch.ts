@@ -37,11 +37,10 @@ export class BatchSearch {
   /** The most states in a batch. It is smaller if states have many successors or take long. */
   #size: number;
 
-  /** @param relieveMemory called repeatedly in long work; moves data to disk if memory is short */
-  constructor(context: SearchContext, slowPath: SlowPath, relieveMemory: () => void) {
+  constructor(context: SearchContext, slowPath: SlowPath) {
     this.#context = context;
     this.#slowPath = slowPath;
-    this.#resolver = new DuplicateResolver(context, slowPath, relieveMemory);
+    this.#resolver = new DuplicateResolver(context, slowPath, context.relieveMemory);
     this.#narrow = new NarrowLevels(context, slowPath);
     const { batch, isHosted } = context.workers.plan;
     this.#size = isHosted ? Math.min(batch, FIRST_HOSTED_BATCH) : batch;
@@ -143,7 +142,8 @@ export class BatchSearch {
   findInitial(): void {
     const { workers, batch } = this.#context;
     this.#endIfExhausted(() => {
-      if (batch.expandInitial() && this.#findObstacle() === undefined) {
+      // Hosted code can take minutes, and only the slow path observes the limits meanwhile.
+      if (!workers.plan.isHosted && batch.expandInitial() && this.#findObstacle() === undefined) {
         this.#accept(NOWHERE, batch.lookUp());
       } else {
         workers.clearRecentStates();

@@ -99,9 +99,10 @@ export class PackedSearch {
       listener,
       maxStates: options.maxStates ?? Number.POSITIVE_INFINITY,
       stop: () => options.stop?.() ?? false,
+      relieveMemory: () => this.#relieveMemory(),
     };
     const slowPath = new SlowPath(context);
-    this.#batches = new BatchSearch(context, slowPath, () => this.#relieveMemory());
+    this.#batches = new BatchSearch(context, slowPath);
     this.#setMemoryLimits();
     if (options.from !== undefined) this.#restore(options.from.head.search, options.from);
   }

@@ -20,7 +20,12 @@ export interface SearchContext {
   readonly maxStates: number;
   /** Returns true to end the search. */
   readonly stop: () => boolean;
+  /** Called repeatedly in long work. Moves data to disk if memory is short, or ends the search. */
+  readonly relieveMemory: () => void;
 }
+
+/** Branches of hosted code between two checks of the limits. */
+const HOSTED_PIECE = 1 << 12;
 
 /**
  * Searches a batch in this thread alone, one state and one branch after another, and reports every event. A batch takes
@@ -101,35 +106,45 @@ export class SlowPath {
       views.put(area.start + own.isOnSlowPath, 1);
       const stepVerdicts: StepVerdict[] = [];
       this.#stepVerdicts = stepVerdicts;
-      /** Searches the records so far, and empties the buffer. Returns false if the search has ended. */
-      const searchRecords = (): boolean => {
+      const searchRecords = (hasMore: boolean): boolean => {
         const end = views.get(area.start + own.outBuffers) >>> 0;
-        isFull = views.get(area.start + own.isFull) !== 0;
         for (let record = area.out; record < end && counters.end === undefined; record += workers.plan.record) {
           this.#reportSteps(number, record, stepVerdicts);
           if (!isExpanded) this.#searchRecord(number, record);
         }
         views.put(area.start + own.outBuffers, area.out);
-        views.put(area.start + own.isFull, 0);
         // One state can have so many branches that the user stops the search between them.
-        if (isFull && counters.end === undefined && this.#context.stop()) {
+        if (hasMore && counters.end === undefined && this.#context.stop()) {
           counters.end = "stopped";
           counters.hasPartialExpansion = true;
         }
         return counters.end === undefined;
       };
-      if (evaluator !== undefined) evaluator.makeRoom = searchRecords;
+      if (evaluator !== undefined) evaluator.afterBranch = this.#inPieces(() => searchRecords(true));
       try {
         call();
       } finally {
-        if (evaluator !== undefined) evaluator.makeRoom = undefined;
+        if (evaluator !== undefined) evaluator.afterBranch = undefined;
         views.put(area.start + own.isOnSlowPath, 0);
         this.#stepVerdicts = undefined;
       }
       branches = views.get(area.start + own.key);
-      searchRecords();
+      isFull = views.get(area.start + own.isFull) !== 0;
+      searchRecords(isFull);
     }
     return branches;
+  }
+
+  /** Returns a function that counts the branches of hosted code, and has them searched before the buffer is full. */
+  #inPieces(searchRecords: () => boolean): () => boolean {
+    const { workers, relieveMemory } = this.#context;
+    const size = Math.min(HOSTED_PIECE, workers.area.shardRecords);
+    let branches = 0;
+    return () => {
+      if (++branches % size > 0) return true;
+      relieveMemory();
+      return searchRecords();
+    };
   }
 
   #reportSteps(from: number, record: number, verdicts: readonly StepVerdict[]): void {

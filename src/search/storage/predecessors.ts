@@ -19,6 +19,8 @@ export class Predecessors {
   readonly rows: Rows;
   readonly #wide: Rows;
   readonly #row = new Uint8Array(STEP);
+  readonly #words = new Uint32Array(2);
+  readonly #bytes = new Uint8Array(this.#words.buffer);
 
   constructor(chunks: Chunks) {
     this.rows = new Rows(STEP, { chunks, name: "predecessors" });
@@ -40,12 +42,14 @@ export class Predecessors {
 
   /** Adds the branch index of a state whose row ends in WIDE. */
   wide(state: number, branch: number): void {
-    this.#wide.append(new Uint8Array(Uint32Array.of(state, branch).buffer));
+    this.#words[0] = state;
+    this.#words[1] = branch;
+    this.#wide.append(this.#bytes);
   }
 
   push(predecessor: number, branch: number): void {
-    const row = new Uint8Array(STEP);
-    new DataView(row.buffer).setUint32(0, predecessor, true);
+    const row = this.#row;
+    for (let at = 0; at < 4; at++) row[at] = predecessor >>> (8 * at);
     row[4] = Math.min(branch, WIDE);
     if (branch >= WIDE) this.wide(this.length, branch);
     this.append(row);

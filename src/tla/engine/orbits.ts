@@ -44,8 +44,7 @@ export class Orbits {
       });
     } catch (error) {
       if (!(error instanceof ValueError)) throw error;
-      const message = error.hint === undefined ? error.message : `${error.message}; ${error.hint}`;
-      throw new EvaluationFault({ kind: error.kind, span: expr.span, message, parts: [] });
+      throw new EvaluationFault({ kind: error.kind, span: expr.span, message: error.message, parts: [] });
     }
   }
 

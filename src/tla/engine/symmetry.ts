@@ -62,10 +62,11 @@ export function checkSymmetry(machine: Machine): Diagnostic | undefined {
   const { spec, evaluator } = machine;
   if (spec.symmetry === undefined) return undefined;
   const { name } = spec.symmetry;
+  const hint = "write `Permutations(S)` for a set `S` of model values, or a union of such sets";
   termAtMost(evaluator, spec.symmetry, Level.constant, "SYMMETRY");
   return catchFault(
     () => void Orbits.of(machine),
-    ({ span, message }) => error("E1201", span, `\`${name}\` cannot be the \`SYMMETRY\`: ${message}`),
+    ({ span, message }) => error("E1201", span, `\`${name}\` cannot be the \`SYMMETRY\`: ${message}`, { hint }),
   );
 }
 

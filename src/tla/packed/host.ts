@@ -35,6 +35,7 @@ export class Host {
   readonly #evaluator: HostEvaluator;
   readonly #out: number;
   readonly #representative: Int32Array;
+  readonly #saved: Int32Array;
 
   constructor(spec: Spec, data: ProgramData, instance: HostedInstance, evaluator: HostEvaluator) {
     const { options, isReduced, out, scratch } = data;
@@ -54,6 +55,7 @@ export class Host {
     this.#orbits = isReduced ? Orbits.of(this.machine) : undefined;
     this.#evaluator = evaluator;
     this.#out = out;
+    this.#saved = new Int32Array(spec.variables.length);
     this.#representative = new Int32Array(spec.variables.length);
     // In another thread, any verdict makes the first worker repeat the batch, and find the warning there.
     this.machine.effects.onFirstWarning = written.get(data)?.effects.onWarning ?? (() => this.verdict(0, 0, FALSE, 0));
@@ -78,13 +80,9 @@ export class Host {
         const identity = this.#identifier.identify(transition < 0);
         if (transition >= 0) onStep?.(transition);
         this.#pack(transition < 0 ? now : next, identity);
-        while (this.#emit(this.#out, transition) !== 0) if (!this.#makeRoom()) return false;
-        return true;
+        return this.#emit(this.#out, transition) === 0 && this.#goesOn();
       },
-      fault: (fault, transition) => {
-        while (this.#fault(transition, this.#locationOf(fault)) !== 0) if (!this.#makeRoom()) return false;
-        return true;
-      },
+      fault: (fault, transition) => this.#fault(transition, this.#locationOf(fault)) === 0 && this.#goesOn(),
     };
   }
 
@@ -98,12 +96,14 @@ export class Host {
     }
   }
 
-  #makeRoom(): boolean {
+  #goesOn(): boolean {
+    const { afterBranch } = this.#evaluator;
+    if (afterBranch === undefined) return true;
     const { now } = this.machine;
-    const saved = now.slice();
-    const hasRoom = this.#evaluator.makeRoom?.() ?? false;
-    now.set(saved);
-    return hasRoom;
+    this.#saved.set(now);
+    const goesOn = afterBranch();
+    now.set(this.#saved);
+    return goesOn;
   }
 
   #pack(given: Int32Array, identity: Identity): void {
