@@ -228,6 +228,7 @@ export const rows: Readonly<Record<string, Row>> = {
   tla: {
     folders: [
       "texts",
+      "values",
       "engine",
       "compiler/abi",
       "tla/modules",
@@ -245,6 +246,7 @@ export const rows: Readonly<Record<string, Row>> = {
   /** index.ts, library.ts and threads.ts: what the package exports. */
   api: {
     folders: [
+      "languages",
       "steps",
       "syntax",
       ...contract,

@@ -32,8 +32,8 @@ export interface HostedInstance {
 export interface HostEvaluator {
   readonly evaluate: (operation: number, first: number, second: number) => number;
   /**
-   * If set, the evaluator calls it after each branch, and stops if it returns false. It may run `checkState`. So a search
-   * can take any number of branches from one enumeration.
+   * If set, the evaluator calls it after each branch, and stops if it returns false. It may run `checkState`. So a
+   * search can take any number of branches from one enumeration.
    */
   afterBranch?: (() => boolean) | undefined;
   /** Copies the packed state at an address, with its interned values. The copy stays valid if the heap is cleared. */

@@ -9,8 +9,8 @@ import type { State } from "./state.js";
 /*
  * What tells the states of a search apart, besides their values.
  *
- * ACTION_CONSTRAINT. A step that violates one leads to a marked copy of its target, which is outside a constraint of the
- * same name. So the claims about the step and its target are checked, the source is no deadlock, and nothing is
+ * ACTION_CONSTRAINT. A step that violates one leads to a marked copy of its target, which is outside a constraint of
+ * the same name. So the claims about the step and its target are checked, the source is no deadlock, and nothing is
  * expanded.
  *
  * VIEW. Only the key identifies a state, and a search keeps the first state with each key. That of a state inside the

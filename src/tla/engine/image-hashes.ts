@@ -3,8 +3,8 @@ import { FUNCTION, HAS_MODEL, HEADER, LENGTH, MODEL, SET, TAG, TRUE } from "../v
 
 /*
  * Hashes of the images of a value under all permutations of a group. The hash of a set is a sum over its elements, and
- * that of a function a sum over its pairs. So it needs no sorting, and follows from the hashes of the parts. The rows of
- * recent values are in a direct-mapped cache.
+ * that of a function a sum over its pairs. So it needs no sorting, and follows from the hashes of the parts. The rows
+ * of recent values are in a direct-mapped cache.
  */
 
 const TABLE_WORDS = 1 << 22;

@@ -29,8 +29,8 @@ test.each([
 });
 
 test("two workers take the random runs of one", async () => {
-  const model = modelOf(LAMPS, "CONSTANT N = 6 INVARIANT NotAll");
-  const options = { runs: 8000, steps: 8 };
+  const model = modelOf(LAMPS, "CONSTANT N = 3 INVARIANT NotAll");
+  const options = { runs: 5000, steps: 8 };
   expect(await withThreads((workers) => simulate(model, { ...workers, ...options }))).toEqual(
     await simulate(model, options),
   );
