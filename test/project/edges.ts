@@ -286,6 +286,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   cli: {
     folders: [
+      "tla/core",
       "languages",
       "node",
       "texts",
