@@ -92,7 +92,9 @@ export function markState(editor: EditorView, shown: Shown | undefined, file: st
   const actor = shown.walk.steps[shown.position - 1]?.actor;
   const target = editor.hasFocus ? undefined : (markers.find(({ process }) => process === actor) ?? taken);
   const yMargin = editor.scrollDOM.clientHeight / 4;
-  const scroll = target ? [EditorView.scrollIntoView(lineStart(target.start), { yMargin })] : [];
+  // An action of TLA+ has many lines.
+  const y = isTla(shown.spec) ? "start" : "nearest";
+  const scroll = target ? [EditorView.scrollIntoView(lineStart(target.start), { y, yMargin })] : [];
   // A gutter of another width wraps the lines anew, which can move the cursor out of sight.
   if (editor.hasFocus && effect.value.width !== editor.state.field(marks).width)
     scroll.push(EditorView.scrollIntoView(editor.state.selection.main.head, { y: "center" }));

@@ -91,6 +91,13 @@ describe("the stepper on TLA+", () => {
     ]);
   });
 
+  it("shows records with the same fields in one table", () => {
+    const variables = ["pc", "count"].map((name) => ({ name, role: "variable", process: undefined }) as const);
+    const state = { values: [1, 2].map((value) => ({ record: [["a", value] as const] })), shows: [] };
+    const [table] = inLanguage("tla", () => new StateTables(variables).layOut(state, state, { room: 44 })).blocks;
+    expect(table).toMatchObject({ rows: [{ text: '"a"', cells: [{ text: "1" }, { text: "2" }] }] });
+  });
+
   it("refuses to say which steps are concurrent", () => {
     expect(() => causality(stepper.trace(start, [first]), model)).toThrow("only for .steps specs");
   });

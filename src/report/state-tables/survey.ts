@@ -3,7 +3,7 @@ import type { Datum } from "../../values/datum.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { currentLanguage } from "../values.js";
-import { elementsOf, fieldOf, type Key, KIND, Shape } from "./shape.js";
+import { elementsOf, fieldOf, fieldsOf, type Key, KIND, Shape } from "./shape.js";
 
 export type State = Pick<TraceState, "values" | "shows">;
 
@@ -57,7 +57,7 @@ export class Survey {
   add(state: State): void {
     if (this.#seen.has(state)) return;
     this.#seen.add(state);
-    this.#states.push(state);
+    if (this.#states.push(state) === 1 && currentLanguage() === "tla") this.#findFunctionsOnStrings(state);
     for (const name of showsOf(state).keys()) {
       const source = this.#sources.get(`show ${name}`) ?? showSource(name, state);
       this.#sources.set(source.id, source);
@@ -65,6 +65,21 @@ export class Survey {
     let width = 1;
     for (const { shape, read } of this.#sources.values()) width += shape.add(read(state) ?? null);
     this.#stateWidth = width;
+  }
+
+  /** In TLA+, a function on strings is a record. Variables with the same fields are shown by their keys. */
+  #findFunctionsOnStrings(first: State): void {
+    const records = [...this.#sources.values()].filter(({ read }) => hasForm(read(first), "record"));
+    const byFields = groupBy(records, ({ read }) => JSON.stringify(fieldsOf(read(first)).map(([name]) => name)));
+    for (const source of [...byFields.values()].filter(({ length }) => length > 1).flat()) {
+      const read = (state: State): Datum | undefined => {
+        const value = source.read(state);
+        return hasForm(value, "record")
+          ? { function: value.record.map(([string, each]) => [{ string }, each]) }
+          : value;
+      };
+      this.#sources.set(source.id, { ...source, read });
+    }
   }
 
   /** Adds all states of a short run, and evenly spaced states of a long one. */
