@@ -44,8 +44,13 @@ export function splitNext(
   const split = (action: NamedAction, copies: number, depth: number): void => {
     const parts = depth < MAX_DEPTH ? disjunctsOf(evaluator, action, MAX_INSTANCES / copies) : undefined;
     const factor = action.term.expr.kind === "exists" ? (parts?.length ?? 1) : 1;
+    const before = found.length;
     if (parts === undefined) found.push(named(action));
     else for (const part of parts) split(part, copies * factor, depth + 1);
+    // A `LET` keeps the values of its definitions only in code that includes it.
+    const only = found.length === before + 1 ? found[before] : undefined;
+    const isSame = only?.path === action.path && only.bindings.length === action.bindings.length;
+    if (isSame && action.term.expr.kind === "let") found[before] = action;
   };
   if (next !== undefined) split({ ...next, doc: undefined, arguments: [], bindings: [], prefix: "", path: [] }, 1, 0);
   const transitions: Transition[] = [];
@@ -63,7 +68,8 @@ export function splitNext(
 
 /** Returns the body of `\E m \in messages : Receive(m)`, for its name alone: its scope lacks the bound names. */
 function withoutExists(term: Term): Term {
-  return term.expr.kind === "exists" ? withoutExists(partOf(term, term.expr.body)) : term;
+  const { expr } = term;
+  return expr.kind === "exists" || expr.kind === "let" ? withoutExists(partOf(term, expr.body)) : term;
 }
 
 /** Returns the text of the definition that names an action. */

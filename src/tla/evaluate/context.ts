@@ -23,6 +23,10 @@ export class Cell {
 /** The cells of code that can be entered again before it has returned. */
 export class Frame {
   readonly cells: Cell[] = [];
+  /** The number of runs of its code in progress. */
+  active = 0;
+  /** For a recursive function: its values so far. */
+  results: Map<Value, Value> | undefined;
 
   constructor(readonly outer?: Frame) {}
 
@@ -47,13 +51,18 @@ export class Frame {
   /** Returns a function that runs `evaluate` with the present values of this frame and all outer ones. */
   capture<T>(evaluate: (argument: Value) => T): (argument: Value) => T {
     const inner = this.outer?.capture(evaluate) ?? evaluate;
-    const captured = this.save();
+    const [captured, capturedResults] = [this.save(), this.results];
     return (argument) => {
       const saved = this.save();
+      const { results } = this;
       this.restore(captured);
+      this.results = capturedResults;
+      this.active += 1;
       try {
         return inner(argument);
       } finally {
+        this.active -= 1;
+        this.results = results;
         this.restore(saved);
       }
     };

@@ -37,6 +37,13 @@ export class Analysis extends Summaries {
     return level === Level.constant && !hasCells && (traits & (Trait.once | Trait.registers)) === 0;
   }
 
+  /** True if a term, or an operator that it gets from outside, has a prime or an `ENABLED`. */
+  mayPrime({ expr, scope }: Term): boolean {
+    const { traits, free } = this.of(expr);
+    const operators = [...free.keys()].filter(({ arity }) => arity > 0);
+    return (operators.reduce((all, name) => all | this.#ofName(name, scope).traits, traits) & Trait.primes) !== 0;
+  }
+
   /** Adds the variables of the root module that a term reaches. */
   addVariables({ expr, scope }: Term, variables: Set<Declaration>, seen = new Set<TermBinding>()): void {
     for (const name of this.of(expr).free.keys()) {

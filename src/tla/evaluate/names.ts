@@ -4,7 +4,7 @@ import { type Compile, computed, computedLazily, folded, lazy, truth, value } fr
 import { Cell, type Code, type Context, deferred, Frame, failing, fault } from "./context.js";
 import { isCalledByValue, limited, readArgument, recursiveCall } from "./recursion.js";
 import { type Cache, is, part, type Term, type TermBinding, type TermOf } from "./scope.js";
-import { isLazy } from "./sets.js";
+import { forced, isLazy } from "./sets.js";
 import { Level, Trait } from "./summary.js";
 import { bindingOf, definitionOf, homeOf, isRecursiveCall, type Place, placeOf, primed, unfold } from "./unfold.js";
 
@@ -100,10 +100,8 @@ export function named(term: TermOf<"call">, context: Context, compile: Compile<n
   }
   const cache = cacheOf(term, context);
   if (binding !== undefined && cache !== undefined) {
-    // A lazy set is cheap to make again, and the cache is for its elements.
-    return compile === lazy && isLazy(binding.term, context)
-      ? lazy(binding.term, context)
-      : cached(binding.term, cache);
+    const code = cached(binding.term, cache);
+    return compile === lazy || !isLazy(binding.term, context) ? code : forced(code, term, context);
   }
   const definition = sharedOf(term, context);
   if (definition !== undefined) return shared(term, definition, context, compile === lazy);
@@ -123,7 +121,7 @@ function variable({ expr }: TermOf<"call">, { state: { values }, index }: Place,
 
 function cached(term: Term, cache: Cache): Code {
   const { cell } = cache;
-  cache.code ??= deferred(() => value(term, cache.context));
+  cache.code ??= deferred(() => lazy(term, cache.context));
   const { code } = cache;
   const { watch, analysis } = cache.context.run;
   if (watch !== undefined && analysis.isFixed(term)) return code;

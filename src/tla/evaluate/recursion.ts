@@ -4,14 +4,15 @@ import { tupleOf, UNSET, type Value, valueAt } from "../values/index.js";
 import { value } from "./compile.js";
 import { type Cell, type Code, type Context, deferred, Frame, fault, type Runtime } from "./context.js";
 import { bodyFor, valuesOf } from "./functions.js";
-import { type Binding, is, part, type Term, type TermOf } from "./scope.js";
+import { type Binding, is, meaningOf, part, type Term, type TermOf } from "./scope.js";
 import { Level, Trait } from "./summary.js";
-import { bindingOf, definitionOf, homeOf } from "./unfold.js";
+import { bindingOf, definitionOf, homeOf, isRecursiveCall, resolve } from "./unfold.js";
 
 /*
  * A recursive definition is compiled once for each call from outside. Its calls pass values in cells, and save the
  * cells of the caller. TLA+ passes arguments by name, so an error in an argument waits until the argument is used. A
- * definition that primes anything could prime a parameter: names.ts expands it by name, one level at a time.
+ * definition with a prime or an `ENABLED` could read a parameter in another state: names.ts expands it by name, one
+ * level at a time.
  */
 
 /** The most recursive calls in progress. */
@@ -26,20 +27,22 @@ export interface Procedure {
   readonly frame: Frame;
   readonly parameters: readonly Cell[];
   readonly body: Code;
-  /** The number of its calls in progress. */
-  active: number;
-  /** For a function: its values so far. */
-  results: Map<Value, Value>;
 }
 
-export function isCalledByValue(term: TermOf<"call">, { run: { analysis } }: Context): boolean {
-  const { body } = definitionOf(term) as Definition;
-  const operators = term.expr.args.filter(({ kind }) => kind === "lambda");
-  const traits = operators.reduce(
-    (all, expr) => all | analysis.facts(part(term, expr)).traits,
-    analysis.of(body).traits,
-  );
-  return (traits & Trait.primes) === 0;
+export function isCalledByValue(term: TermOf<"call">, context: Context): boolean {
+  const { analysis } = context.run;
+  const meaning = { expr: meaningOf(definitionOf(term) as Definition), scope: homeOf(term) };
+  const needsName = (argument: Term): boolean =>
+    is(argument, "lambda")
+      ? (analysis.facts(argument).traits & Trait.primes) !== 0
+      : isBeingDefined(resolve(argument, context), context);
+  return !analysis.mayPrime(meaning) && !term.expr.args.some((argument) => needsName(part(term, argument)));
+}
+
+/** True for `f` inside `f[x \in S] == …`, where it has no value as a whole. */
+function isBeingDefined(term: Term, { run }: Context): boolean {
+  const body = isRecursiveCall(term, run) ? definitionOf(term)?.body : undefined;
+  return body?.kind === "function" && body.span.start <= term.expr.span.start && term.expr.span.end <= body.span.end;
 }
 
 function tooDeep(term: Term): EvaluationFault {
@@ -84,22 +87,22 @@ function procedureOf(
   const body = deferred(() =>
     compile(parameters, { ...context, frame, depth: 0, procedures: [...context.procedures, procedure] }),
   );
-  const procedure: Procedure = { identity: whole, frame, parameters, body, active: 0, results: new Map() };
+  const procedure: Procedure = { identity: whole, frame, parameters, body };
   return procedure;
 }
 
 function invoke(procedure: Procedure, values: readonly Value[], term: Term, run: Runtime): Value {
   if (run.depth >= MAX_RECURSION) throw tooDeep(term);
   const { frame, parameters } = procedure;
-  const saved = procedure.active > 0 ? frame.save() : undefined;
+  const saved = frame.active > 0 ? frame.save() : undefined;
   for (let at = 0; at < values.length; at++) (parameters[at] as Cell).value = values[at] as Value;
-  procedure.active += 1;
+  frame.active += 1;
   run.depth += 1;
   try {
     return procedure.body();
   } finally {
     run.depth -= 1;
-    procedure.active -= 1;
+    frame.active -= 1;
     if (saved !== undefined) frame.restore(saved);
   }
 }
@@ -170,22 +173,25 @@ export function keptApplication(
   const { level, traits, hasCells } = run.analysis.facts(formula);
   const hasEffect = (traits & (Trait.once | Trait.registers)) !== 0;
   const isKept = context.procedures.includes(procedure) || (level === Level.constant && !hasCells);
+  const { frame } = procedure;
   const lookUp = (argument: Value): Value => {
-    let result = procedure.results.get(argument) ?? UNSET;
+    frame.results ??= new Map();
+    const { results } = frame;
+    let result = results.get(argument) ?? UNSET;
     if (result !== UNSET) return result;
     result = invoke(procedure, [argument], call, run);
-    if (!hasEffect && procedure.results.size < MAX_RESULTS) procedure.results.set(argument, result);
+    if (!hasEffect && results.size < MAX_RESULTS) results.set(argument, result);
     return result;
   };
   if (isKept) return () => lookUp(key());
   return () => {
     const argument = key();
-    const { results } = procedure;
-    procedure.results = new Map();
+    const { results } = frame;
+    frame.results = undefined;
     try {
       return lookUp(argument);
     } finally {
-      procedure.results = results;
+      frame.results = results;
     }
   };
 }

@@ -16,7 +16,7 @@ export interface Term<E extends Expr = Expr> {
 
 export type TermOf<K extends Expr["kind"]> = Term<ExprNode<K>>;
 
-/** Keeps the value of a term from its first use until its name is bound again. */
+/** Keeps the value of a term from its first use until its name is bound again. A set may be lazy. */
 export interface Cache {
   readonly cell: Cell;
   readonly context: Context;

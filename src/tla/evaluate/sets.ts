@@ -62,6 +62,8 @@ export function isLazy(given: Term, context: Context, budget = { left: MAX_VISIT
       return context.run.analysis.isFixed(term) && some(expr.binder.set);
     case "if":
       return some(expr.then, expr.else);
+    case "case":
+      return some(...expr.arms.map((arm) => arm.value), expr.other);
     default:
       return false;
   }

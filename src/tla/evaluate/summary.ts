@@ -6,7 +6,7 @@ import { nativeOf } from "../library/index.js";
 export const Level = { constant: 0, state: 1, action: 2, temporal: 3 } as const;
 export type Level = (typeof Level)[keyof typeof Level];
 
-/** Bits. `once`: prints or draws a random value. `registers`: any other effect. `primes`: also under `ENABLED`. */
+/** Bits. `once`: prints or draws a random value. `registers`: any other effect. `primes`: or has `ENABLED`. */
 export const Trait = { once: 1, registers: 2, primes: 4 } as const;
 
 export type FreeName = Parameter | Declaration;
@@ -123,7 +123,8 @@ export class Summaries {
     const inner = this.of(operand);
     if (operator === "prime" || operator === "unchanged") return join([inner, PRIME]);
     if (operator === "always" || operator === "eventually") return join([inner, TEMPORAL]);
-    return operator === "enabled" ? { ...capped(inner, Level.state), level: Level.state } : inner;
+    if (operator !== "enabled") return inner;
+    return { ...capped(inner, Level.state), level: Level.state, traits: inner.traits | Trait.primes };
   }
 
   #compute(expr: Expr): Summary {

@@ -81,3 +81,70 @@ test.each([
   expect(status).toBe("fails");
   expect(faults[0]?.fault).toMatchObject({ kind, message: expect.stringContaining(message) });
 });
+
+const COUNT = "x' = (x + 1) % 3";
+
+/** `LET a0 == first  a1 == … IN`, where each definition uses the one before it twice. */
+function chain(first: string, step: (before: string) => string): string {
+  return `LET a0 == ${first} ${Array.from({ length: 40 }, (_, at) => `a${at + 1} == ${step(`a${at}`)}`).join(" ")} IN`;
+}
+
+test.each([
+  {
+    name: "a recursive operator applies ENABLED to its argument",
+    body: String.raw`RECURSIVE Can(_, _)
+Can(n, A) == IF n = 0 THEN ENABLED A ELSE Can(n - 1, A)`,
+    next: String.raw`${COUNT} /\ y' = IF Can(1, x' = 7) THEN x' ELSE 9`,
+  },
+  {
+    name: "a recursive operator uses an outer operator that primes",
+    body: "With(Op(_)) == LET RECURSIVE F(_, _) F(n, v) == IF n = 0 THEN Op(v) ELSE F(n - 1, v) IN F(1, x)",
+    next: String.raw`${COUNT} /\ y' = With(LAMBDA v : v')`,
+  },
+  {
+    name: "a recursive operator uses a constant operator that primes",
+    body: `CONSTANT After(_)
+Primed(v) == v'
+RECURSIVE F(_, _)
+F(n, v) == IF n = 0 THEN After(v) ELSE F(n - 1, v)`,
+    next: String.raw`${COUNT} /\ y' = F(1, x)`,
+    config: "CONSTANT After <- Primed",
+  },
+  {
+    name: "an infinite set calls the operator that returned it",
+    body: String.raw`RECURSIVE F(_)
+F(n) == IF n = 0 THEN Nat ELSE {m \in Nat : m \in F(n - 1) /\ m # n}`,
+    claim: String.raw`x + 1 \notin F(x + 1) /\ 9 \in F(x + 1)`,
+  },
+  {
+    name: "an infinite set applies the function that returned it",
+    body: String.raw`f[n \in 0..1] == IF n = 0 THEN {x} ELSE {m \in Nat : m \in f[n - 1]}`,
+    claim: String.raw`x \in f[1]`,
+  },
+  {
+    name: "a function passes itself to a recursive operator",
+    body: String.raw`RECURSIVE Sum(_, _)
+Sum(g, n) == IF n < 0 THEN 0 ELSE g[n] + Sum(g, n - 1)
+f[n \in 0..4] == IF n = 0 THEN x ELSE Sum(f, n - 1)`,
+    claim: "f[4] = 8 * x",
+  },
+  {
+    name: "a CASE selects a huge set",
+    claim: String.raw`{x} \in CASE x = 0 -> SUBSET (0..40) [] OTHER -> SUBSET (1..40)`,
+  },
+  {
+    name: "a LET around an action evaluates each definition once",
+    next: String.raw`${chain("(x + 1) % 3", (a) => `(2 * ${a} + 2 * ${a}) % 3`)} x' = a40 /\ y' = a40`,
+  },
+  {
+    name: "a LET evaluates a UNION once",
+    claim: String.raw`${chain("{x}", (a) => `UNION {${a}, ${a}}`)} x \in a40`,
+  },
+])("$name", async ({ body = "", next = String.raw`${COUNT} /\ y' = x'`, claim = "x = y", config = "" }) => {
+  const text = String.raw`${body}
+Init == x = 0 /\ y = 0
+Next == ${next}
+Claim == ${claim}`;
+  const { status, counts } = await run(text, `${STEPS} INVARIANT Claim ${config}`);
+  expect([status, counts.states]).toEqual(["holds", 3]);
+});
