@@ -13,10 +13,11 @@ import {
 import { watchedConstant } from "./asymmetry.js";
 import { choose } from "./binders.js";
 import { type Code, type Context, Frame, failing, guarded, located, type Test } from "./context.js";
-import { application, except, functionValue, record, tuple } from "./functions.js";
+import { application, except, functionValue, record, tuple, unbuilt } from "./functions.js";
 import { isLogical, logical } from "./logic.js";
 import { conditional, expand, named, underPrime } from "./names.js";
 import { native } from "./natives.js";
+import { isBeingDefined } from "./recursion.js";
 import { is, type Term } from "./scope.js";
 import { forced, isLazy, setValue } from "./sets.js";
 import { placeOf } from "./unfold.js";
@@ -25,7 +26,7 @@ import { placeOf } from "./unfold.js";
 
 export type Compile<T> = (term: Term, context: Context) => () => T;
 
-/** The value is canonical, unless it is infinite. */
+/** The value is canonical, unless it is infinite, or a function inside its own definition. */
 export function value(term: Term, context: Context): Code {
   const literal = literalOf(term, context);
   if (literal !== UNSET) return () => literal;
@@ -117,6 +118,7 @@ function booleanOf(test: Test): Code {
 
 export function computed(term: Term, context: Context): Code {
   if (isLogical(term)) return booleanOf(logical(term, context));
+  if (isBeingDefined(term, context)) return unbuilt(term, context);
   const inner = placeOf(term, context) === undefined ? through(term, context, value) : undefined;
   if (inner !== undefined) return inner;
   const { expr, scope } = term;

@@ -100,6 +100,20 @@ export function functionValue(term: TermOf<"function">, context: Context): Code 
   });
 }
 
+/** Compiles the `f` inside `f[x \in S] == …`. Building it would never end, so it is evaluated key by key. */
+export function unbuilt(term: Term, context: Context): Code {
+  const { run, frame } = context;
+  const formula = formulaOf(term, context) as TermOf<"function">;
+  const keys = keysOf(formula, context);
+  const cell = frame.add();
+  const code = keptApplication(formula, [() => cell.value], term, context);
+  const at = (key: Value): Value => {
+    cell.value = key;
+    return code();
+  };
+  return guarded(run, term.expr.span, () => lazyFunction(run.heap, keys(), frame.capture(at)));
+}
+
 /** Returns a function that checks a key against the domain of a formula, and binds its names. */
 function checkedKey(formula: TermOf<"function">, { cell, split }: Pattern, call: Term, context: Context) {
   const { run } = context;

@@ -96,7 +96,7 @@ export function named(term: TermOf<"call">, context: Context, compile: Compile<n
   if (binding?.kind === "value") return () => binding.value;
   if (binding?.kind === "cell") {
     const { cell } = binding;
-    return binding.mayFail ? readArgument(cell, context) : () => cell.value;
+    return binding.mayFail ? readArgument(cell, term, context) : () => cell.value;
   }
   const cache = cacheOf(term, context);
   if (binding !== undefined && cache !== undefined) {

@@ -35,13 +35,14 @@ export function isCalledByValue(term: TermOf<"call">, context: Context): boolean
   const needsName = (argument: Term): boolean =>
     is(argument, "lambda")
       ? (analysis.facts(argument).traits & Trait.primes) !== 0
-      : isBeingDefined(resolve(argument, context), context);
+      : (analysis.facts(argument).traits & Trait.registers) !== 0 ||
+        isBeingDefined(resolve(argument, context), context);
   return !analysis.mayPrime(meaning) && !term.expr.args.some((argument) => needsName(part(term, argument)));
 }
 
 /** True for `f` inside `f[x \in S] == …`, where it has no value as a whole. */
-function isBeingDefined(term: Term, { run }: Context): boolean {
-  const body = isRecursiveCall(term, run) ? definitionOf(term)?.body : undefined;
+export function isBeingDefined(term: Term, { run }: Context): boolean {
+  const body = isRecursiveCall(term, run) && term.expr.args.length === 0 ? definitionOf(term)?.body : undefined;
   return body?.kind === "function" && body.span.start <= term.expr.span.start && term.expr.span.end <= body.span.end;
 }
 
@@ -143,11 +144,12 @@ export function recursiveCall(term: TermOf<"call">, context: Context): Code {
 }
 
 /** A negative even number is no value. It counts from 1 into `Runtime.failedArguments`. */
-export function readArgument(cell: Cell, { run }: Context): Code {
+export function readArgument(cell: Cell, { expr }: TermOf<"call">, { run }: Context): Code {
   return () => {
     const found = cell.value;
     if (found > 0 || (found & 1) === 1) return found;
-    throw run.failedArguments[-found / 2 - 1];
+    // An infinite set or function can outlive its call.
+    throw run.failedArguments[-found / 2 - 1] ?? fault("type", expr.span, "the argument for this name has an error");
   };
 }
 

@@ -75,6 +75,11 @@ test.each([
     "key",
     "outside",
   ],
+  [
+    "LET RECURSIVE F(_, _) F(n, e) == IF n = 0 THEN [m \\in Nat |-> e] ELSE F(n - 1, e) IN x' = F(1, <<>>[x])[1]",
+    "type",
+    "argument for this name has an error",
+  ],
   ["x' = 2147483647 + x + 1 /\\ y' = y", "overflow", "32-bit"],
 ])("%s is an error", async (next, kind, message) => {
   const { faults, status } = await run(`Init == x = 0 /\\ y = 0\nNext == ${next}`);
@@ -92,7 +97,7 @@ function chain(first: string, step: (before: string) => string): string {
 test.each([
   {
     name: "a recursive operator applies ENABLED to its argument",
-    body: String.raw`RECURSIVE Can(_, _)
+    body: `RECURSIVE Can(_, _)
 Can(n, A) == IF n = 0 THEN ENABLED A ELSE Can(n - 1, A)`,
     next: String.raw`${COUNT} /\ y' = IF Can(1, x' = 7) THEN x' ELSE 9`,
   },
@@ -127,6 +132,19 @@ F(n) == IF n = 0 THEN Nat ELSE {m \in Nat : m \in F(n - 1) /\ m # n}`,
 Sum(g, n) == IF n < 0 THEN 0 ELSE g[n] + Sum(g, n - 1)
 f[n \in 0..4] == IF n = 0 THEN x ELSE Sum(f, n - 1)`,
     claim: "f[4] = 8 * x",
+  },
+  {
+    name: "a function uses itself as a value",
+    body: String.raw`f[n \in 0..4] == IF n = 0 THEN x ELSE (IF n > 2 THEN f ELSE [f EXCEPT ![0] = x + 7])[n - 1] + 1`,
+    claim: "f[4] = x + 11 /\\ f = [n \\in 0..4 |-> IF n = 0 THEN x ELSE x + 7 + n]",
+  },
+  {
+    name: "an unused argument of a recursive operator writes no register",
+    body: `INSTANCE TLC
+RECURSIVE F(_, _)
+F(n, e) == n = 0 \\/ F(n - 1, e)
+ASSUME TLCSet(1, 0)`,
+    claim: String.raw`F(1, TLCSet(1, 5)) /\ TLCGet(1) = 0`,
   },
   {
     name: "a CASE selects a huge set",
