@@ -121,10 +121,15 @@ interface FinishedSearch<S> extends StartedSearch<S> {
   readonly searched: number;
 }
 
+interface InternalOptions extends CheckOptions {
+  /** Looks for no violation of a temporal claim during the search. */
+  readonly isTemporalAtEnd?: boolean | undefined;
+}
+
 export async function checkWith<S>(
   make: EngineFactory<S>,
   model: Outline,
-  options: CheckOptions,
+  options: InternalOptions,
   begin: StartSearch<S> = startReference,
 ): Promise<CheckResult> {
   const start = performance.now();
@@ -169,7 +174,7 @@ export async function checkWith<S>(
     search = started.search;
     const { pausable } = search;
     const early =
-      options.continue || pausable === undefined || toRefute.length === 0
+      options.continue || options.isTemporalAtEnd || pausable === undefined || toRefute.length === 0
         ? undefined
         : new EarlyRefutation(engine, pausable, toRefute, stop);
     const prepared = elapsed();

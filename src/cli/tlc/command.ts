@@ -9,6 +9,7 @@ Flags of TLC, before or after the module:
   -continue               go on after a violated invariant or action property
   -difftrace              show only the variables that change
   -view                   show the VIEW of each state
+  -lncheck final          check temporal properties only after the search
   -nowarning              show only the warnings about the verdict
   -tool                   frame each message with its code
   -suppressMessages N,N   leave out the messages with these codes

@@ -12,6 +12,8 @@ export interface TlcFlags {
   /** Bytes. */
   memory?: number;
   seconds?: number;
+  /** True if temporal properties are checked only after the search. */
+  isTemporalAtEnd?: boolean;
   /** Folders with modules. */
   readonly library: string[];
   readonly classPath: string[];
@@ -38,7 +40,7 @@ type Switch = (typeof SWITCHES)[number] | "-coverage";
 /** These change no result. */
 const IGNORED = /^(-modelcheck|-cleanup|-gzip|-terse|-debug|-noGenerateSpecTE(Bin)?|-noTE(Bin)?|tlc2\.TLC)$/i;
 const IGNORED_OF_JAVA = /^(-X.+|-(ea|da)(:.*)?|-server|-client|-verbose:.+|--add-(opens|exports|modules)=.+)$/;
-const IGNORED_WITH_TEXT = ["-metadir", "-teSpecOutDir", "-lncheck", "-jar", "--add-opens", "--add-exports"];
+const IGNORED_WITH_TEXT = ["-metadir", "-teSpecOutDir", "-jar", "--add-opens", "--add-exports"];
 const IGNORED_WITH_NUMBER = ["-fp", "-fpbits", "-fpmem", "-checkpoint", "-aril", "-maxSetSize"];
 
 /** The flags of TLC that are refused, each with what to do instead. */
@@ -111,6 +113,7 @@ function readWord(word: string, rest: string[], flags: TlcFlags): void {
   } else if (word === "-suppressMessages") {
     for (const code of matching(/^\d+(,\d+)*$/, "codes").split(",")) flags.suppressed.add(Number(code));
   } else if (word === "-userFile") flags.userFile = text();
+  else if (word === "-lncheck") flags.isTemporalAtEnd = /final/i.test(text());
   else if (word === "-depth") flags.depth = Number(matching(/^([1-9]\d*|-1)$/, "a positive number"));
   else if (word === "-seed") flags.seed = Number(BigInt.asUintN(32, BigInt(matching(/^-?\d+$/, "an integer"))));
   else if (word === "-simulate") flags.simulation = simulationOf(/^\w+=/.test(rest[0] ?? "") ? text() : "");

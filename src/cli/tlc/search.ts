@@ -1,6 +1,6 @@
 import type { Progress } from "../../check/check.js";
 import { simulate } from "../../check/simulate.js";
-import type { CheckResult } from "../../engine/result.js";
+import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
 import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
 import { formatFinding } from "../../report/findings.js";
@@ -8,7 +8,7 @@ import { Interrupt } from "../interrupt.js";
 import { checkSupervised } from "../supervised-check.js";
 import { send } from "../supervisor-messages.js";
 import { printCoverage, writeDump } from "./dumps.js";
-import { failuresOf, isOfPostcondition, printFailures, printPostconditions } from "./failures.js";
+import { type Failure, failuresOf, isOfPostcondition, printFailures, printPostconditions } from "./failures.js";
 import { FlagError } from "./flags.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
@@ -50,7 +50,7 @@ export async function runSearch(job: Job): Promise<number> {
   const isStopRequested = !isInterrupted && (cut?.kind === "time" || cut?.kind === "interrupted");
   const isConcluded = result.exact && (result.status !== "fails" || result.faults.some(isOfPostcondition));
   const isLost = hasEndedAtStart || (cut !== undefined && !isStopRequested);
-  const faults = isConcluded || isLost ? result.faults.filter(isOfPostcondition) : view.checkPostconditions(counts);
+  const faults = isConcluded || isLost ? result.faults.filter(isOfPostcondition) : conclude(job, counts, failures);
   const isFalse = printPostconditions(job, faults);
   const status = last?.status ?? (isFalse ? 10 : printVerdict(job, result, failures.length > 0, isStopRequested));
   if (cut === undefined || isStopRequested) {
@@ -64,8 +64,15 @@ export async function runSearch(job: Job): Promise<number> {
   return status;
 }
 
+/** Evaluates the postconditions where a check does not. */
+function conclude({ view, out }: Job, counts: Counts, failures: readonly Failure[]): readonly FaultResult[] {
+  if (failures.length === 0 || !view.readsCounterExample()) return view.checkPostconditions(counts);
+  out.caution("The postconditions are not evaluated, because `CounterExample` is not supported after a violation.");
+  return [];
+}
+
 async function search(job: Job): Promise<{ readonly result: CheckResult; readonly isInterrupted: boolean }> {
-  const { workers, memory, seconds, switches } = job.flags;
+  const { workers, memory, seconds, switches, isTemporalAtEnd } = job.flags;
   const interrupt = new Interrupt();
   let due = FIRST_PROGRESS_SECONDS;
   const onProgress = (now: Progress): void => {
@@ -74,7 +81,13 @@ async function search(job: Job): Promise<{ readonly result: CheckResult; readonl
     printProgress(job, { ...now, steps: Math.max(now.steps, now.states) });
   };
   try {
-    const options = { continue: switches.has("-continue"), seconds, signal: interrupt.signal, onProgress };
+    const options = {
+      continue: switches.has("-continue"),
+      seconds,
+      signal: interrupt.signal,
+      onProgress,
+      isTemporalAtEnd,
+    };
     const result = await checkSupervised(job.model, options, { workers, memory });
     return { result, isInterrupted: interrupt.signal.aborted };
   } finally {
@@ -154,11 +167,12 @@ export async function runSimulation(job: Job): Promise<number> {
     threads: new NodeThreads(),
   }).finally(() => interrupt.release());
   send({ kind: "begun", seconds: undefined, isResumed: false });
-  const last = printFailures(job, failuresOf(job, result));
+  const failures = failuresOf(job, result);
+  const last = printFailures(job, failures);
   const { runs, steps } = result;
   const isFalse = printPostconditions(
     job,
-    view.checkPostconditions({ states: 0, initial: runs, steps, depth, outside: 0 }),
+    conclude(job, { states: 0, initial: runs, steps, depth, outside: 0 }, failures),
   );
   if (last === undefined && !result.sample?.states.length)
     out.caution("There is no initial state, so nothing was checked. `everystep check` shows why.");

@@ -1,6 +1,6 @@
 import type { Expr } from "../core.js";
 import { type ArgumentKind, type Deferred, type Native, nativeOf, type Operator } from "../library/index.js";
-import { force, TRUE, type Value } from "../values/index.js";
+import { force, fromInteger, fromString, TRUE, toInteger, type Value } from "../values/index.js";
 import { watchedNative } from "./asymmetry.js";
 import { lazy, value } from "./compile.js";
 import { type Cell, type Code, type Context, failing, located, type Test } from "./context.js";
@@ -74,9 +74,20 @@ function sum(left: Code, right: Code, sign: 1 | -1, call: Slow): Code {
   };
 }
 
+/** Under a prime, `TLCGet("level")` is the level of the successor. */
+function inNextState(get: Native): Native {
+  const run: Native["run"] = (natives, key) => {
+    const { heap } = natives;
+    const found = get.run(natives, key);
+    return key === fromString(heap, "level") ? fromInteger(heap, toInteger(heap, found) + 1) : found;
+  };
+  return { ...get, run };
+}
+
 export function native(term: TermOf<"native">, context: Context, isForced = false): Code {
   const { module, name, args, span } = term.expr;
-  const found = watchedNative(module, name, context.run);
+  const own = watchedNative(module, name, context.run);
+  const found = own && context.isPrimed && name === "TLCGet" ? inNextState(own) : own;
   if (found === undefined) return failing("limit", span, `\`${name}\` of the module ${module} is not supported`);
   const { run } = context;
   const { heap, natives } = run;

@@ -8,11 +8,12 @@ import { proofModules } from "./proofs.js";
 import { Sequences } from "./sequences.js";
 import { SequencesExt } from "./sequences-ext.js";
 import { FiniteSets, FiniteSetsExt, Folds, Functions, Quorum } from "./sets.js";
-import { Randomization, ShiViz, TLC, TLCExt, Toolbox } from "./tlc.js";
+import { _Possible, Randomization, ShiViz, TLC, TLCExt, Toolbox } from "./tlc.js";
 
 export type { ArgumentKind, Deferred, Native, NativeContext, Operator } from "./native.js";
 
 const standard = {
+  _Possible,
   Bags,
   FiniteSets,
   Integers,

@@ -189,6 +189,13 @@ TLCEvalDefinition(definitionName) == NATIVE
   },
 };
 
+export const _Possible: LibraryModule = {
+  body: `
+LOCAL INSTANCE TLC
+_Counts == TLCGet("all:named")["s:_possible"][1]
+`,
+};
+
 export const Toolbox: LibraryModule = {
   body: `
 _TETrace == NATIVE

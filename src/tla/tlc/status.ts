@@ -17,5 +17,6 @@ const STATUSES: Readonly<Record<string, number>> = {
 export function statusOfRefusal(diagnostics: readonly Diagnostic[]): number {
   const first = diagnostics.find(isError);
   if (first?.code === "E1001" && first.message.startsWith("`INVARIANT`")) return 76;
+  if (first?.code === "E1002" && first.message.includes("`[]P`")) return 255;
   return STATUSES[first?.code ?? ""] ?? tlcStatusOf(diagnostics);
 }

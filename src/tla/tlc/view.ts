@@ -11,6 +11,7 @@ import { checkPostconditions } from "../engine/conditions.js";
 import type { Machine } from "../engine/machine.js";
 import type { TlaModel } from "../engine/model.js";
 import { datumCode } from "../engine/query.js";
+import { reachedFrom } from "../engine/reach.js";
 import { haveSameValues, load, type State } from "../engine/state.js";
 import { endingsOf, TlaSystem } from "../engine/system.js";
 import { unfolded } from "../engine/terms.js";
@@ -79,6 +80,12 @@ export class TlcView {
   /** Evaluates the postconditions, if the check has not. */
   checkPostconditions(counts: Counts): readonly FaultResult[] {
     return checkPostconditions(this.#machine, { counts });
+  }
+
+  /** True if a postcondition reads `CounterExample`, which is always empty. */
+  readsCounterExample(): boolean {
+    const reached = [...reachedFrom(this.#machine.spec.postconditions.map(({ expr }) => expr))];
+    return reached.some((expr) => expr.kind === "call" && expr.target.name === "CounterExample");
   }
 
   /** Returns the body of a postcondition. */

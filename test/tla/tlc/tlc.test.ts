@@ -163,6 +163,13 @@ test.each([
   expect((await tlc(write("Possible", body, `INIT Init NEXT Next _POSSIBLE P ${section}`))).status).toBe(status);
 });
 
+test("a primed level is that of the successor", async () => {
+  const next = `Next == x < 3 /\\ x' = TLCGet("level")'`;
+  const body = `VARIABLE x\nInit == x = 1\n${next}\nI == x = TLCGet("level")`;
+  const { status, text } = await tlc(write("Level", body, "INIT Init NEXT Next INVARIANT I"), "-deadlock");
+  expect([status, /\d+ distinct states found/.exec(text)?.[0]]).toEqual([0, "3 distinct states found"]);
+});
+
 describe("files", () => {
   test("-dump writes the states", async () => {
     await tlc("Constraint", "-dump", path("all"));
