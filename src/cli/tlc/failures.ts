@@ -122,7 +122,7 @@ export function printFailure(job: Job, { code, text, trace, isInitial }: Failure
 
 /** Prints the failures up to the one at which TLC stops, and returns that one. */
 export function printFailures(job: Job, failures: readonly Failure[]): Failure | undefined {
-  const goesOn = job.flags.switches.has("-continue") && job.flags.simulation === undefined;
+  const goesOn = job.flags.switches.has("-continue");
   const last = failures.find(({ isPassable }) => !(goesOn && isPassable));
   const printed = last === undefined ? failures : failures.slice(0, failures.indexOf(last) + 1);
   const trace = printed.map((failure) => printFailure(job, failure)).at(-1);

@@ -81,6 +81,7 @@ export function parseFlags(args: readonly string[]): TlcFlags {
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) readWord(word, rest, flags);
   if (flags.module === "") throw new FlagError("the module is missing");
   if (flags.simulation !== undefined && flags.dump !== undefined) throw unsupported("-dump with -simulate");
+  if (flags.simulation !== undefined && flags.switches.has("-continue")) throw unsupported("-continue with -simulate");
   return flags;
 }
 

@@ -104,6 +104,7 @@ describe("flags", () => {
     ["-simulate file=a", "`-simulate file=a` is not supported"],
     ["-dump dot,snapshot a", "`-dump snapshot` is not supported"],
     ["-dumpTrace tlcaction a", "`-dumpTrace tlcaction` is not supported"],
+    ["-simulate -continue", "`-continue with -simulate` is not supported"],
     ["-workers 0", "needs a positive number"],
     ["-config", "needs a value"],
     ["Other", "there are two modules"],
