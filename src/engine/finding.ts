@@ -39,7 +39,7 @@ export type UnplacedFinding =
   /** No model of the spec names the claim; or the chosen model expects counts and names no claim. */
   | { readonly kind: "no model checks" | "model checks no claim"; readonly name: string }
   /** An `EXCEPT` of TLA+ with a key outside the domain, which changes nothing. */
-  | { readonly kind: "update outside domain"; readonly message: string }
+  | { readonly kind: "update outside domain"; readonly name: string; readonly message: string }
   /** A TLA+ spec tells apart values that its `SYMMETRY` permutes; or its `VIEW` decided which states were the same. */
   | { readonly kind: "symmetry broken" | "view assumed"; readonly name: string }
   | { readonly kind: "cut off by a constraint"; readonly name: string; readonly outside: Count };

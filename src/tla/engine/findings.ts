@@ -18,7 +18,7 @@ export function findingsOf(machine: Machine, found: readonly Finding[]): readonl
   const warnings = [...machine.effects.warnings.values()].sort((one, other) => one.span.start - other.span.start);
   return [
     ...adapted,
-    ...warnings.map(({ span, message }): Finding => ({ kind: "update outside domain", message, span })),
+    ...warnings.map(({ span, message }): Finding => ({ kind: "update outside domain", name: "EXCEPT", message, span })),
   ];
 }
 
