@@ -27,6 +27,8 @@ export interface Procedure {
   readonly frame: Frame;
   readonly parameters: readonly Cell[];
   readonly body: Code;
+  /** True if one of its kept results came with an event of `Runtime.watch`. */
+  hasEvents?: boolean;
 }
 
 export function isCalledByValue(term: TermOf<"call">, context: Context): boolean {
@@ -180,8 +182,12 @@ export function keptApplication(
     frame.results ??= new Map();
     const { results } = frame;
     let result = results.get(argument) ?? UNSET;
+    const { watch } = run;
+    if (watch !== undefined && procedure.hasEvents) watch.events += 1;
     if (result !== UNSET) return result;
+    const events = watch?.events;
     result = invoke(procedure, [argument], call, run);
+    if (watch?.events !== events) procedure.hasEvents = true;
     if (!hasEffect && results.size < MAX_RESULTS) results.set(argument, result);
     return result;
   };
