@@ -5,7 +5,7 @@ import type { Graph } from "./state-graph.js";
 export interface FairGroups {
   readonly groups: readonly { readonly strength: "weak" | "strong" }[];
   groupsOf(actor: number): readonly number[];
-  /** Returns a word of the groups that are enabled in a state. If it is missing, they are those of the state's steps. */
+  /** Returns a word of the groups that are enabled in a state. Default: the groups of its steps. */
   readonly enabledIn?: ((state: number, word: number) => number) | undefined;
 }
 

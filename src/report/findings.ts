@@ -41,7 +41,7 @@ export function formatFinding(finding: Finding): string {
     case "fair to nothing":
       return `${quote(finding.name)} has no effect: none of these steps ever changes anything`;
     case "no fair behaviour":
-      return `no behaviour satisfies the fairness of ${sanitize(finding.name)}, so its liveness properties hold trivially`;
+      return `no behaviour satisfies the fairness of ${sanitize(finding.name)}, so liveness holds trivially`;
     case "fair branch only stutters":
       return formatStutteringBranch(finding.name, finding.instead);
     case "equal values add once":

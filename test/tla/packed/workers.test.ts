@@ -28,6 +28,21 @@ test.each([
   expect(comparable(result)).toEqual(comparable(await check(model, { continue: true })));
 });
 
+const WHEELS = `VARIABLE c
+  Init == c = [i \\in 1..5 |-> 0]
+  Turn(i) == c' = [c EXCEPT ![i] = (@ + 1) % 7]
+  Next == \\E i \\in 1..5 : Turn(i)
+  Fair == Init /\\ [][Next]_c /\\ \\A i \\in 1..5 : WF_c(Turn(i))
+  Passes == \\A i \\in 1..5 : SF_c(c[i] = 6 /\\ Turn(i))
+  Meet == <>(c[1] = 6 /\\ c[2] = 6)`;
+
+test("two workers agree on the actors of steps, and find the lasso of one", async () => {
+  const model = modelOf(WHEELS, "", { config: { name: "M.cfg", text: "SPECIFICATION Fair PROPERTY Passes Meet" } });
+  const result = await withThreads((workers) => check(model, workers));
+  expect(result.claims.map(({ status }) => status)).toEqual(["holds", "holds", "fails"]);
+  expect(comparable(result)).toEqual(comparable(await check(model)));
+});
+
 test("two workers take the random runs of one", async () => {
   const model = modelOf(LAMPS, "CONSTANT N = 3 INVARIANT NotAll");
   const options = { runs: 5000, steps: 8 };
