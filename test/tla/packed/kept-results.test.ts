@@ -1,0 +1,45 @@
+import { expect, test } from "vitest";
+import { check } from "../../../src/check/check.js";
+import { modelOf } from "./modules.js";
+
+/*
+ * The evaluator keeps results of constant formulas. Each `Is` tells the values apart, but that has no effect until its
+ * result is known from earlier states.
+ */
+
+const WITH = "S == {s \\in SUBSET P : Z \\in s}";
+
+const FORMS: Record<string, string> = {
+  "a constant function": "T == [q \\in P |-> q = Z] Is(p) == T[p]",
+  "a recursive function": "T[k \\in Nat] == IF k = 0 THEN Z ELSE T[k - 1] Is(p) == p = T[n]",
+  "an infinite function as an argument": `RECURSIVE At(_, _) At(f, k) == IF k > 0 THEN At(f, k - 1) ELSE f[0]
+    Is(p) == p = At([k \\in Nat |-> Z], n)`,
+  "a set of functions": "Is(p) == <<p>> \\in [{1} -> {Z}]",
+  "a set of sequences": "Is(p) == <<p>> \\in Seq({Z})",
+  "a subset": "Is(p) == {p} \\subseteq {Z}",
+  "an element of a filter": `${WITH} Is(p) == {p} \\in S`,
+  "a subset of a filter": `${WITH} Is(p) == {{p}} \\subseteq S`,
+  "a comparison with a filter": `${WITH} Is(p) == S = {s \\in SUBSET P : p \\in s}`,
+  "a union with a filter": `${WITH} Is(p) == Cardinality(S \\cup {{p}}) = 2`,
+  "a filter that a state selects": `${WITH} Is(p) == (IF n < 9 THEN S ELSE {}) = {s \\in SUBSET P : p \\in s}`,
+  "the subsets of a filter": `${WITH} Is(p) == \\E t \\in SUBSET (IF n < 9 THEN S ELSE {}) : {p} \\in t`,
+  "a loop over a filter": `${WITH} Is(p) == \\E s \\in S \\cup {{}, {p} \\ {p}} : s = {p}`,
+};
+
+const CONFIG = "CONSTANTS a = a b = b SYMMETRY Perms CHECK_DEADLOCK FALSE INVARIANT Inv";
+
+test.each(Object.entries(FORMS))("SYMMETRY does not hide a violation behind %s", async (_, form) => {
+  for (const name of ["a", "b"]) {
+    for (const guard of ["Is(x)", "~Is(x)"]) {
+      const body = `CONSTANTS a, b VARIABLES x, n
+        P == {a, b}
+        Perms == Permutations(P)
+        ${form.replaceAll("Z", name)}
+        Init == x \\in P /\\ n = 0
+        Next == n < 3 /\\ n' = n + 1 /\\ x' = x
+        Inv == ${guard} => n < 3`;
+      const { claims } = await check(modelOf(body, CONFIG), { engine: "reference" });
+      expect(claims.at(-1)?.status, `${guard} for ${name}`).toBe("fails");
+    }
+  }
+});
