@@ -3,6 +3,7 @@ import type { Outline } from "../engine/outline.js";
 import type { Source, Span } from "../source.js";
 import { locateDiagnostic } from "../sources/locate.js";
 import { checkAssumptions } from "./engine/conditions.js";
+import { unknownClaim } from "./engine/errors.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";
 import { modelOf } from "./engine/model.js";
 import { checkSymmetry } from "./engine/symmetry.js";
@@ -50,6 +51,9 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
       staysInConstraints,
       symmetry,
     });
+    const known = ["deadlock", ...machine.claims.map(({ name }) => name)];
+    const unknown = spec.input.claims.filter((name) => !known.includes(name));
+    if (unknown.length > 0) return refuse(unknown.map((name) => unknownClaim(name, spec)));
     machine.effects.onPrint = options.onPrint;
     const assumption = checkAssumptions(machine);
     if (assumption !== undefined) return { ...refuse([assumption.error]), assumption: assumption.span };

@@ -319,3 +319,17 @@ test("a query has a value, an error of evaluation, or diagnostics", () => {
   expect([answer("box'"), answer("boxes")]).toEqual([["box'"], ["boxes"]]);
   expect(() => engine.stateOf([1])).toThrow(RangeError);
 });
+
+test("an added claim that is no definition is an error", () => {
+  const config = { name: "Counter.cfg", text: "SPECIFICATION Spec CONSTANT Top = 2" };
+  const { model, diagnostics } = compileTla(COUNTER, {
+    name: "Counter.tla",
+    config,
+    claims: ["Spce", "deadlock", "n"],
+  });
+  expect(model).toBeUndefined();
+  expect(diagnostics).toMatchObject([
+    { code: "E0732", message: "the spec has no claim `Spce`", hint: "did you mean `Spec`?" },
+    { code: "E0732", message: "the spec has no claim `n`" },
+  ]);
+});

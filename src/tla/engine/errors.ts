@@ -1,8 +1,8 @@
-import { type Diagnostic, error, type Note } from "../../diagnostic.js";
+import { type Diagnostic, error, type Note, suggestionHint } from "../../diagnostic.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { isInside, type Span } from "../../source.js";
 import { notationOf } from "../../values/notation.js";
-import type { Named } from "../core.js";
+import type { Named, Spec } from "../core.js";
 
 const LEVELS = ["a constant", "a state predicate", "an action", "a temporal formula"];
 
@@ -12,6 +12,12 @@ export function wrongLevel({ name, expr, span }: Named, section: string, found: 
   return error("E1001", expr.span, `\`${section}\` needs ${LEVELS[most]}, but \`${name}\` is ${LEVELS[found]}`, {
     notes: [{ message: `\`${name}\` is defined here`, span }],
   });
+}
+
+export function unknownClaim(name: string, { names }: Spec): Diagnostic {
+  const definitions = [...names].flatMap(([each, { kind }]) => (kind === "definition" ? [each] : []));
+  const hint = suggestionHint(name, [...definitions, "deadlock"]) ?? "name a definition of the module, or `deadlock`";
+  return { code: "E0732", severity: "error", message: `the spec has no claim \`${name}\``, notes: [], hint };
 }
 
 export function actionAsConjunct(span: Span, name: string): Diagnostic {

@@ -80,7 +80,7 @@ export function bindSections(
   const listed = new Set([...config.invariants, ...config.properties].map(({ text }) => text));
   for (const text of new Set(claims)) {
     const entry = context.module.names.get(text);
-    // The check reports a name that is no claim, with the claims that there are.
+    // `compileTla` reports a name that is no claim.
     if (listed.has(text) || entry?.kind !== "definition") continue;
     const isInvariant = levelOf(entry) <= Level.state;
     const named = all(isInvariant ? "INVARIANT" : "PROPERTY", [{ text, span: entry.span }]);
