@@ -191,7 +191,10 @@ function filter(term: TermOf<"filter">, context: Context): Code {
   return guarded(run, span, () => {
     set.value = base();
     const isBuilt = isExplicit(heap, set.value) || (!isFixed && isEnumerable(heap, set.value));
-    return isBuilt ? build() : filtered(heap, set.value, frame.capture(admits));
+    if (isBuilt) return build();
+    // The heap keeps such a set once it is built, and its test then has no more events.
+    if (run.watch !== undefined && isEnumerable(heap, set.value)) run.watch.events += 1;
+    return filtered(heap, set.value, frame.capture(admits));
   });
 }
 

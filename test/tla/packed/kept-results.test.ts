@@ -28,18 +28,24 @@ const FORMS: Record<string, string> = {
 
 const CONFIG = "CONSTANTS a = a b = b SYMMETRY Perms CHECK_DEADLOCK FALSE INVARIANT Inv";
 
+async function statusOf(definition: string, guard: string): Promise<string | undefined> {
+  const body = `CONSTANTS a, b VARIABLES x, n
+    P == {a, b}
+    Perms == Permutations(P)
+    ${definition}
+    Init == x \\in P /\\ n = 0
+    Next == n < 3 /\\ n' = n + 1 /\\ x' = x
+    Inv == ${guard} => n < 3`;
+  return (await check(modelOf(body, CONFIG), { engine: "reference" })).claims.at(-1)?.status;
+}
+
 test.each(Object.entries(FORMS))("SYMMETRY does not hide a violation behind %s", async (_, form) => {
-  for (const name of ["a", "b"]) {
-    for (const guard of ["Is(x)", "~Is(x)"]) {
-      const body = `CONSTANTS a, b VARIABLES x, n
-        P == {a, b}
-        Perms == Permutations(P)
-        ${form.replaceAll("Z", name)}
-        Init == x \\in P /\\ n = 0
-        Next == n < 3 /\\ n' = n + 1 /\\ x' = x
-        Inv == ${guard} => n < 3`;
-      const { claims } = await check(modelOf(body, CONFIG), { engine: "reference" });
-      expect(claims.at(-1)?.status, `${guard} for ${name}`).toBe("fails");
-    }
-  }
+  for (const name of ["a", "b"])
+    for (const guard of ["Is(x)", "~Is(x)"])
+      expect(await statusOf(form.replaceAll("Z", name), guard), `${guard} for ${name}`).toBe("fails");
+});
+
+test.each(["a", "b"])("SYMMETRY does not hide a violation behind a filter of a large set for %s", async (name) => {
+  const filter = `S == {s \\in (1..33000) \\X P : s = <<1, ${name}>>}`;
+  expect(await statusOf(filter, "(\\E f \\in [{n} -> S] : f[n] = <<1, x>>)")).toBe("fails");
 });
