@@ -75,8 +75,13 @@ export function watchedChoice(watch: AsymmetryWatch, search: (visit: (found: Val
   });
   const onFault = (): boolean => false;
   return (): void => {
+    // The condition may call this `CHOOSE` again.
+    const outerCount = count;
+    const wasAnyMoved = isAnyMoved;
     count = 0;
     isAnyMoved = false;
     if (!catchFault(isUnambiguous, onFault)) watch.events += 1;
+    count = outerCount;
+    isAnyMoved = wasAnyMoved;
   };
 }

@@ -49,3 +49,17 @@ test.each(["a", "b"])("SYMMETRY does not hide a violation behind a filter of a l
   const filter = `S == {s \\in (1..33000) \\X P : s = <<1, ${name}>>}`;
   expect(await statusOf(filter, "(\\E f \\in [{n} -> S] : f[n] = <<1, x>>)")).toBe("fails");
 });
+
+// The names decide which state is the representative.
+test.each(["ab", "dc", "gh"])("SYMMETRY is broken by a CHOOSE that calls itself, for %s", async ([first, last]) => {
+  const body = `CONSTANTS All, P VARIABLE x
+    Perms == Permutations(P)
+    Other == All \\ P
+    RECURSIVE Pick(_)
+    Pick(T) == CHOOSE v \\in T : v \\in P \\/ T = Other \\/ Pick(T \\ P) = v
+    Init == x \\in P
+    Next == x' = x
+    Inv == Pick({x} \\cup Other) = x`;
+  const config = `CONSTANTS All = {${first}, m, ${last}} P = {${first}, ${last}} SYMMETRY Perms INVARIANT Inv`;
+  expect((await check(modelOf(body, config), { engine: "reference" })).status).toBe("fails");
+});
