@@ -42,6 +42,8 @@ export interface FileCompilation<M extends Outline = Model> extends Omit<Compila
   readonly input?: SpecInput;
   /** The text of the spec, then those of the files it refers to. */
   readonly texts: readonly string[];
+  /** The path of each text. */
+  readonly paths: readonly string[];
 }
 
 /**
@@ -95,17 +97,19 @@ export function createFileCompiler(
   stored?: readonly StoredFile[],
 ): (options: Omit<SpecOptions, "root">) => FileCompilation {
   const texts = [text];
+  const paths = [path];
   const disk = createFileReader(path, root, readText);
   const reader = stored === undefined ? disk : storedReader(stored, disk);
   const read = (name: string): string => {
     const found = reader(name);
     texts.push(found);
+    paths.push(name);
     return found;
   };
   const compile = createCompiler(text, { name: path, read: Object.assign(read, { identify: reader.identify }) });
   return ({ model, constants, warn }) => {
     const compilation = compile({ model, constants, atomicity: warn?.includes("atomicity") ?? false });
-    return { ...compilation, texts };
+    return { ...compilation, texts, paths };
   };
 }
 

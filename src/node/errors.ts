@@ -27,12 +27,13 @@ export function fileNotFound(path: string, likely: string | undefined): CallErro
   return callError("E0701", `there is no file \`${path}\``, didYouMean(likely));
 }
 
-export function folderGiven(path: string): CallError {
-  return callError(
-    "E0702",
-    `\`${path}\` is a folder, not a file`,
-    `to check all specs in it, run \`everystep test ${path}\``,
-  );
+/** `module`: a TLA+ file in the folder, if it has no `.steps` spec. */
+export function folderGiven(path: string, module?: string): CallError {
+  const hint =
+    module === undefined
+      ? `to check all specs in it, run \`everystep test ${path}\``
+      : `name one of its TLA+ modules, as in \`everystep check ${module}\``;
+  return callError("E0702", `\`${path}\` is a folder, not a file`, hint);
 }
 
 /** `reason`: the system's error code, such as `EACCES`. */

@@ -48,7 +48,7 @@ export class FileCheck {
   async compile(): Promise<FileCompilation<Outline>> {
     checkResources(this.settings.engine, this.settings);
     const compilation = await compileAnyFile(this.file, this.settings, this.#host.readSpec);
-    this.saved?.begin(compilation.texts);
+    this.saved?.begin(compilation.texts, compilation.paths);
     return compilation;
   }
 

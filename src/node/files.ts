@@ -66,7 +66,7 @@ export function readBytes(path: string, limit: number): Buffer {
   try {
     file = openSync(path, "r");
     const stat = fstatSync(file);
-    if (stat.isDirectory()) throw folderGiven(path);
+    if (stat.isDirectory()) throw folderGiven(path, findLikelyModule(path));
     if (!stat.isFile() && !stat.isFIFO()) throw unreadable(path, "not a regular file");
     if (stat.size > limit) throw tooLarge(path, stat.size, limit);
     const bytes = readUpTo(file, limit + 1, stat.size);
@@ -97,7 +97,7 @@ export function readError(path: string, error: unknown): unknown {
   const code = errorCode(error);
   if (code === undefined) return error;
   if (code === "ENOENT" || code === "ENOTDIR") return fileNotFound(path, findLikelyFile(path));
-  return code === "EISDIR" ? folderGiven(path) : unreadable(path, code);
+  return code === "EISDIR" ? folderGiven(path, findLikelyModule(path)) : unreadable(path, code);
 }
 
 /** Returns a spec in the same folder with a name similar to that of the missing file. */
@@ -106,6 +106,15 @@ function findLikelyFile(path: string): string | undefined {
   const names = (attempt(() => readdirSync(folder)) ?? []).filter((name) => /\.(steps|tla)$/.test(name));
   const name = basename(path);
   const likely = [`${name}.steps`, `${name}.tla`].find((each) => names.includes(each)) ?? suggest(name, names);
+  return likely === undefined ? undefined : join(folder, likely);
+}
+
+/** Returns a TLA+ module of a folder without `.steps` specs, preferably one that has a configuration. */
+function findLikelyModule(folder: string): string | undefined {
+  const names = (attempt(() => readdirSync(folder)) ?? []).sort();
+  if (names.some((name) => name.endsWith(".steps"))) return undefined;
+  const modules = names.filter((name) => name.endsWith(".tla"));
+  const likely = modules.find((name) => names.includes(name.replace(/tla$/, "cfg"))) ?? modules[0];
   return likely === undefined ? undefined : join(folder, likely);
 }
 

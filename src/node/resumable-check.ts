@@ -50,7 +50,7 @@ export interface ResumableCheck {
    *
    * @throws CallError E0763
    */
-  begin(texts: readonly string[]): void;
+  begin(texts: readonly string[], paths: readonly string[]): void;
   /** Removes the checkpoint if the check is complete. */
   finish(result: CheckResult): void;
   close(): void;
@@ -99,13 +99,15 @@ export function openResumableCheck(
     get writer() {
       return writer;
     },
-    begin(texts) {
-      const digest = createHash("sha256").update(JSON.stringify(texts)).digest("hex");
-      const settings = settingsOf(spec, digest, flags);
+    begin(texts, paths) {
+      const digest = digestOf(JSON.stringify(texts));
+      const digests = texts.map(digestOf);
+      const settings = { ...settingsOf(spec, digest, flags), digests };
       if (from !== undefined && from.fileHead.asked.digest !== digest) {
         const saved = from.fileHead.asked;
         const isSameSpec = saved.path === settings.path || saved.file === settings.file;
-        throw isSameSpec ? changedSpec(from.path, spec) : otherSpec(from.path, saved.path, spec);
+        const changed = paths.find((_, index) => saved.digests?.[index] !== digests[index]) ?? spec;
+        throw isSameSpec ? changedSpec(from.path, changed) : otherSpec(from.path, saved.path, spec);
       }
       if (from !== undefined && from !== resumed) {
         refuseDifferentOptions(from, settings);
@@ -124,6 +126,10 @@ export function openResumableCheck(
     },
     close,
   };
+}
+
+function digestOf(text: string): string {
+  return createHash("sha256").update(text).digest("hex");
 }
 
 /** The next checkpoint waits this many times as long as the last one took. */

@@ -38,6 +38,8 @@ export interface CheckSettings {
   readonly path: string;
   /** A hash of the spec and of the files it refers to. */
   readonly digest: string;
+  /** A hash of each of these files, to name the one that has changed. Checkpoints of 0.2.0 have none. */
+  readonly digests?: readonly string[] | undefined;
   readonly root: string | undefined;
   readonly model: string | undefined;
   readonly config?: string | undefined;

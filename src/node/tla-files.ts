@@ -58,8 +58,9 @@ async function compileModules(
   };
   const { model, diagnostics, source } = compileTla(text, { name, config, constants, claims, findModule, ...others });
   const input = { name, text, config, constants, claims, modules: [...found.values()] };
-  const texts = [input, config, ...input.modules].map((each) => each.text);
-  return { model, models: [], diagnostics, source, texts, input };
+  const files = [input, config, ...input.modules];
+  const [texts, paths] = [files.map((each) => each.text), files.map((each) => each.name)];
+  return { model, models: [], diagnostics, source, texts, paths, input };
 }
 
 function refuseOptionsOfSteps({ root, warn = [], model, config }: SpecOptions): void {

@@ -41,7 +41,7 @@ test("a checkpoint is refused if an imported file has changed", () => {
   const options = ["--const", "S.N=900000000", "--checkpoint", "a.saved", "--time", "1ms", "--workers", "2"];
   expect(run("check", "main.steps", ...options).stdout).toContain("Incomplete");
   write("lib/sizes.steps", `${LIBRARY}// changed\n`);
-  expect(run("check", "--resume", "a.saved").stderr).toContain("E0763");
+  expect(run("check", "--resume", "a.saved").stderr).toContain("E0763: `lib/sizes.steps` has changed");
 });
 
 test("`test` skips a library only if a spec with models imports it", () => {

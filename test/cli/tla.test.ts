@@ -113,6 +113,20 @@ it("shows and replays a saved run without its files", () => {
   expect([table.stderr, table.stdout]).toEqual(["", expect.stringContaining("4,Step,TRUE,Small fails")]);
 });
 
+it("names the file that has changed since a checkpoint", () => {
+  const long = files["Count.tla"].replace(/^ASSUME.*\n/m, "");
+  const cwd = folderWith({ "Count.tla": long, "Count.cfg": config(2e9), "Limit.tla": limit(2e9) });
+  const command = inFolder(cwd);
+  expect(command("check Count.tla --checkpoint a.saved --time 1ms --workers 1").stdout).toContain("Incomplete");
+  writeFileSync(join(cwd, "Limit.tla"), limit(9));
+  expect(command("check --resume a.saved").stderr).toContain("E0763: `Limit.tla` has changed");
+});
+
+it("suggests a module with a configuration in place of its folder", () => {
+  const command = inFolder(folderWith({ "m/Base.tla": "", "m/Count.tla": "", "m/Count.cfg": "" }));
+  expect(command("check m").stderr).toContain(`as in \`everystep check ${join("m", "Count.tla")}\``);
+});
+
 it("checks a module with checkFile, which gives saveRun all that a run needs", async () => {
   const { checkFile, saveRun, loadRun }: typeof ForNode = await import(
     new URL("../node/index.js", pathToFileURL(builtCommand())).href
