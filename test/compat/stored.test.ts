@@ -8,7 +8,8 @@ import { missingFacts } from "./facts.js";
 /* Opens what each release has stored, with today's command and library: README.md says what a release's folder holds. */
 
 const here = join(root, "test/compat");
-const releases = readdirSync(here, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+const folders = readdirSync(here, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? entry.name : []));
+const releases = folders.filter((name) => name !== "tla");
 
 /** The files of a release with this ending, without it. */
 function stored(folder: string, ending: string): string[] {
@@ -19,7 +20,7 @@ function stored(folder: string, ending: string): string[] {
 const read = (path: string) => JSON.parse(readFileSync(path, "utf8"));
 
 it("there is a release to compare with", () => {
-  expect(releases.map(({ name }) => name)).toEqual(expect.arrayContaining(["c39dd7a", "a5797dd"]));
+  expect(releases).toEqual(expect.arrayContaining(["c39dd7a", "a5797dd"]));
 });
 
 it("a sentence may change, and the message of a channel may not", () => {
@@ -32,8 +33,8 @@ it("`step` opens a walk that a5797dd saved", () => {
   expect(everystep(["step", "post.steps", "--from", "../runs/walk.run"], options).stdout).toContain("4711");
 });
 
-describe.each(releases.map(({ name }) => name))("what %s stored", (release) => {
-  const folder = join(here, release);
+describe.each(folders)("what is stored in %s", (name) => {
+  const folder = join(here, name);
   const specs = join(folder, "specs");
 
   describe.each(stored(join(folder, "runs"), ".run"))("the run %s", (name) => {
@@ -89,6 +90,10 @@ describe.each(releases.map(({ name }) => name))("what %s stored", (release) => {
     expect(status).toBe(0);
     expect(missingFacts(graph, JSON.parse(stdout))).toEqual([]);
   });
+});
+
+describe.each(releases)("the release %s", (release) => {
+  const folder = join(here, release);
 
   it("a program for its library compiles and prints the same", { timeout: 240_000 }, () => {
     const place = temporaryFolder();
