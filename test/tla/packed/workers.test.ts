@@ -45,7 +45,8 @@ test("two workers agree on the actors of steps, and find the lasso of one", asyn
 
 test("two workers take the random runs of one", async () => {
   const model = modelOf(LAMPS, "CONSTANT N = 3 INVARIANT NotAll");
-  const options = { runs: 5000, steps: 8 };
+  // Threads start after 2^15 draws, which about 5,000 of these runs take.
+  const options = { runs: 20_000, steps: 8 };
   expect(await withThreads((workers) => simulate(model, { ...workers, ...options }))).toEqual(
     await simulate(model, options),
   );
