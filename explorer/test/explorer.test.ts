@@ -1,6 +1,7 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
-import type { Page } from "playwright-core";
+import type { Page, Route } from "playwright-core";
 import { describe, expect, it } from "vitest";
+import { EDITOR_SCRIPTS } from "./measure.js";
 import {
   axeViolations,
   chromium,
@@ -47,6 +48,25 @@ if (chromium === undefined) console.log("The tests of the explorer are skipped: 
 
 describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () => {
   const { open } = openBrowser("/any/path/");
+
+  it("gives the first verdict without the scripts that its measured size leaves out", async () => {
+    const page = await open();
+    const address = page.url().replace(/#.*/, "");
+    await page.goto("about:blank");
+    const held: Route[] = [];
+    await page.context().route(EDITOR_SCRIPTS, (route) => void held.push(route));
+    await page.goto(`${address}#specs/bakery.steps`);
+    await page.waitForSelector(".verdict.good");
+    const released: string[] = [];
+    await poll(async () => {
+      for (const route of held.splice(0)) {
+        released.push(route.request().url());
+        await route.continue();
+      }
+      return page.locator(".token-keyword").count();
+    }).toBeGreaterThan(0);
+    expect(released.join()).toContain("/language-service-");
+  });
 
   /** Types a spec in place of the one that is open. */
   async function write(page: Page, text: string): Promise<void> {

@@ -10,6 +10,9 @@ import { serve } from "./serve.js";
 
 /* Measures the size of the page and its waiting times. Run it on an idle machine. */
 
+/** The editor and its language service, for which the first check does not wait. */
+export const EDITOR_SCRIPTS = /\/(editor|language-service)-/;
+
 const TIMES = 5;
 /** 10^6 states. */
 const large = `spec Large
@@ -87,10 +90,9 @@ async function measureOpening(browser: Browser, address: string): Promise<void> 
     await page.context().close();
   }
   const total = (all: typeof sizes): string => `${Math.round(all.reduce((sum, [, size]) => sum + size, 0) / 1000)} kB`;
-  // The check does not wait for the editor and its language service.
   print(
     "JavaScript that the first check needs, gzip",
-    total(sizes.filter(([url]) => !/\/(editor|language-service)-/.test(url))),
+    total(sizes.filter(([url]) => !EDITOR_SCRIPTS.test(url))),
     "450 kB",
   );
   console.log(`the same with the editor${total(sizes).padStart(32)}`);
