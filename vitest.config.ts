@@ -14,7 +14,7 @@ const random = [
   "test/symmetry/{errors,random,temporal}.test.ts",
 ];
 
-/** Slow tests of random, long and deeply nested texts. */
+/** Slow tests of random, long and deeply nested texts, and of TLA+ modules against their twins. */
 const texts = [
   "test/diagnostics/{advice,fuzz}.test.ts",
   "test/lab/labs.test.ts",
@@ -23,6 +23,7 @@ const texts = [
   "test/report/long.test.ts",
   "test/service/{editing,typing}.test.ts",
   "test/syntax/{nesting,print}.test.ts",
+  "test/tla/{temporal-random,twins}.test.ts",
 ];
 
 /** What needs `dist/`: the command, its threads, the package, and the files of earlier releases. */
