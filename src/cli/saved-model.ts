@@ -1,6 +1,6 @@
 import type { Outline } from "../engine/outline.js";
 import { createFileCompiler, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
-import { callError } from "../node/errors.js";
+import { runWithoutModules } from "../node/errors.js";
 import type { Run } from "../node/saved-run.js";
 import type { Source } from "../source.js";
 import { splitConstants } from "./explorer-spec.js";
@@ -12,7 +12,7 @@ export async function compileAnySaved(
   root?: string,
 ): Promise<{ readonly compilation: FileCompilation<Outline>; readonly options: SpecOptions }> {
   if (run.result.language !== "tla") return compileSaved(path, run, root);
-  if (run.input === undefined) throw callError("E0722", "the run was saved without its TLA+ modules");
+  if (run.input === undefined) throw runWithoutModules();
   const { compileTlaInput } = await import("../node/tla-files.js");
   return { compilation: await compileTlaInput(run.input), options: { constants: run.input.constants } };
 }

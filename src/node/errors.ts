@@ -117,6 +117,10 @@ export function damagedRun(path: string, what: string): CallError {
   return callError("E0722", `the saved run \`${path}\` is damaged: ${what}`);
 }
 
+export function runWithoutModules(): CallError {
+  return callError("E0722", "the run was saved without its TLA+ modules");
+}
+
 export function noTrace(path: string): CallError {
   const hint = "only failed claims and reached `reachable` claims have traces; to see the verdict, use `--format text`";
   return callError("E0723", `the run \`${path}\` has no trace to show`, hint);

@@ -31,6 +31,8 @@ export interface TlaCompilation {
   readonly source: Source;
   /** The assumption that is false or cannot be evaluated, if that is the error. */
   readonly assumption?: Span;
+  /** True if that assumption is false. */
+  readonly isAssumptionFalse?: boolean;
 }
 
 /** Compiles a TLA+ module with its configuration to a model, and checks its assumptions. */
@@ -56,7 +58,8 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
     if (unknown.length > 0) return refuse(unknown.map((name) => unknownClaim(name, spec)));
     machine.effects.onPrint = options.onPrint;
     const assumption = checkAssumptions(machine);
-    if (assumption !== undefined) return { ...refuse([assumption.error]), assumption: assumption.span };
+    if (assumption !== undefined)
+      return { ...refuse([assumption.error]), assumption: assumption.span, isAssumptionFalse: assumption.isFalse };
     const wrong = checkSymmetry(machine);
     if (wrong !== undefined) return refuse([wrong]);
     livenessOf(machine);

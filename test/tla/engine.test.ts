@@ -329,7 +329,7 @@ test("an added claim that is no definition is an error", () => {
   });
   expect(model).toBeUndefined();
   expect(diagnostics).toMatchObject([
-    { code: "E0732", message: "the spec has no claim `Spce`", hint: "did you mean `Spec`?" },
-    { code: "E0732", message: "the spec has no claim `n`" },
+    { code: "E1006", message: "the spec has no claim `Spce`", hint: "did you mean `Spec`?" },
+    { code: "E1006", message: "the spec has no claim `n`" },
   ]);
 });

@@ -109,10 +109,14 @@ export function describe(diagnostics: readonly Diagnostic[], source: Source | un
   return diagnostics.map((each) => formatDiagnostic(each, source, plain)).join("\n\n");
 }
 
-function refuse({ diagnostics, source, assumption }: Refused, status: number, out: Messages): number {
+function refuse(
+  { diagnostics, source, assumption, isAssumptionFalse }: Refused,
+  status: number,
+  out: Messages,
+): number {
   const text = describe(diagnostics, source);
   const place = source && assumption && formatLocation(source, assumption);
-  if (diagnostics[0]?.code === "E1004") out.error(codes.assumptionFalse, `Assumption ${place} is false.\n${text}`);
+  if (isAssumptionFalse) out.error(codes.assumptionFalse, `Assumption ${place} is false.\n${text}`);
   else if (place !== undefined) out.error(codes.assumptionError, `Evaluating assumption ${place} failed.\n${text}`);
   else if (status === 150) out.error(codes.parsingFailed, `Parsing or semantic analysis failed.\n${text}`);
   else out.error(codes.general, `The model cannot be checked.\n${text}`);

@@ -13,7 +13,7 @@ import { neverTrue, prepareCounts } from "./possible.js";
 /* Conditions on constants: assumptions before the search, and postconditions after it. */
 
 /** Evaluates the assumptions in order. Returns the first one that is not true, with an error. */
-export function checkAssumptions(machine: Machine): { span: Span; error: Diagnostic } | undefined {
+export function checkAssumptions(machine: Machine): { span: Span; error: Diagnostic; isFalse: boolean } | undefined {
   for (const each of machine.spec.postconditions) termAtMost(machine.evaluator, each, Level.constant, "POSTCONDITION");
   for (const each of machine.spec.possible) termAtMost(machine.evaluator, each, Level.action, "_POSSIBLE");
   prepareCounts(machine);
@@ -22,7 +22,7 @@ export function checkAssumptions(machine: Machine): { span: Span; error: Diagnos
     if (found === undefined) continue;
     const { isFalse, fault } = found;
     const error = isFalse ? errors.falseAssumption(assumption, fault) : errors.errorInAssumption(fault);
-    return { span: assumption.expr.span, error };
+    return { span: assumption.expr.span, error, isFalse };
   }
   return undefined;
 }

@@ -17,7 +17,7 @@ export function wrongLevel({ name, expr, span }: Named, section: string, found: 
 export function unknownClaim(name: string, { names }: Spec): Diagnostic {
   const definitions = [...names].flatMap(([each, { kind }]) => (kind === "definition" ? [each] : []));
   const hint = suggestionHint(name, [...definitions, "deadlock"]) ?? "name a definition of the module, or `deadlock`";
-  return { code: "E0732", severity: "error", message: `the spec has no claim \`${name}\``, notes: [], hint };
+  return { code: "E1006", severity: "error", message: `the spec has no claim \`${name}\``, notes: [], hint };
 }
 
 export function actionAsConjunct(span: Span, name: string): Diagnostic {
