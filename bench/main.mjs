@@ -5,13 +5,14 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { examples, inPairs, missingFile, pairsTable } from "./examples.mjs";
 import { models } from "./models.mjs";
 import { largestModule } from "./modules.mjs";
 import { ours } from "./ours.mjs";
 import { clear, isInstalled, peers } from "./peers.mjs";
 import { inTurns } from "./rounds.mjs";
 import { about, machine, moduleLine, numbers, table } from "./table.mjs";
-import { tlc } from "./tlc.mjs";
+import { oursOnModule, tlc } from "./tlc.mjs";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 const report = (text) => process.stderr.write(`${text}\n`);
@@ -21,6 +22,10 @@ npm run bench -- --only "dij N = 4"        models with this in their name; may b
 npm run bench -- --runs 1 --peers none     one round of our own runs; --peers spin: and those of SPIN
 npm run bench -- --long                    also what takes minutes, and most of 20 GiB
 npm run bench -- --tlc tla2tools.jar       TLC too, on the models with a TLA+ version; needs Java
+npm run bench -- --tla                     Everystep on these TLA+ versions too
+npm run bench -- --tlc tla2tools.jar --examples FOLDER --community MODULES
+                                           instead: twelve models of a clone of tlaplus/Examples, under both;
+                                           MODULES is the jar of tlaplus/CommunityModules, or its folder modules/
 npm run bench -- --json bench.json         the figures for programs as well
 npm run bench -- --write docs/performance.md   puts the tables between the two marks in this file`;
 
@@ -34,42 +39,64 @@ const options = {
   long: { type: "boolean", default: false },
   peers: { type: "string", default: "" },
   tlc: { type: "string" },
+  tla: { type: "boolean", default: false },
+  examples: { type: "string" },
+  community: { type: "string" },
   json: { type: "string" },
   write: { type: "string" },
 };
 
-async function main({ help, only, runs, long, peers: wanted, tlc: jar, json, write }) {
+async function main(given) {
+  const { help, only, runs, long, tlc: jar, examples: clone, community, json, write } = given;
   if (help) {
     console.log(usage);
     return;
   }
   const rounds = Number(runs);
   if (!Number.isInteger(rounds) || rounds < 1) throw new UsageError("--runs takes a number from 1 on");
-  const chosen = models.filter((model) => (long || !model.long) && isNamed(model, only));
-  if (chosen.length === 0)
-    throw new UsageError(`no such model; there are ${models.map(({ name }) => name).join("; ")}`);
-  if (jar !== undefined && !existsSync(jar)) throw new UsageError(`there is no file ${jar}`);
+  const known = clone === undefined ? models : examples;
+  const chosen = known.filter((model) => (long || !model.long) && isNamed(model, only));
+  if (chosen.length === 0) throw new UsageError(`no such model; there are ${known.map(({ name }) => name).join("; ")}`);
+  if (clone !== undefined && jar === undefined) throw new UsageError("--examples needs --tlc");
+  if (clone === undefined && community !== undefined) throw new UsageError("--community needs --examples");
+  if (clone !== undefined && write !== undefined) throw new UsageError("--write cannot be used with --examples");
+  const absent = [jar, community].find((path) => path !== undefined && !existsSync(path));
+  const missing = absent ?? (clone === undefined ? undefined : missingFile(clone, chosen));
+  if (missing !== undefined) throw new UsageError(`there is no file ${missing}`);
   if (jar !== undefined && !isInstalled("java")) throw new UsageError("--tlc needs java on the PATH");
   const around = write && aroundMarks(write);
+  const { parts, ...figures } = await (clone === undefined ? measureModels : measureExamples)(chosen, rounds, given);
+  const args = process.argv.slice(2);
+  const command = ["npm run bench", ...(args.length > 0 ? ["--", ...args.map(quoted)] : [])];
+  const text = [about(machine(), command.join(" "), rounds), ...parts].join("\n\n");
+  console.log(text);
+  if (write !== undefined) writeFileSync(write, around.join(`\n${text}\n`));
+  if (json !== undefined)
+    writeFileSync(json, `${JSON.stringify({ machine: machine(), rounds, ...figures }, undefined, 2)}\n`);
+}
+
+async function measureModels(chosen, rounds, { only, peers: wanted, tla, tlc: jar }) {
   const results = [];
   for (const model of chosen) {
     const contenders = [
       ...ours(root, model),
       ...peers(root, model, wanted),
+      ...(tla ? oursOnModule(root, model) : []),
       ...(jar ? tlc(root, model, resolve(jar)) : []),
     ];
     results.push({ model, outcomes: await inTurns(model, contenders, rounds, report) });
     clear();
   }
   const module = only.length === 0 ? await largestModule(root, "specs") : undefined;
-  const args = process.argv.slice(2);
-  const command = ["npm run bench", ...(args.length > 0 ? ["--", ...args.map(quoted)] : [])];
-  const parts = [about(machine(), command.join(" "), rounds), table(results), numbers(results)];
-  const text = [...parts, ...(module === undefined ? [] : [moduleLine(module)])].join("\n\n");
-  console.log(text);
-  if (write !== undefined) writeFileSync(write, around.join(`\n${text}\n`));
-  if (json !== undefined)
-    writeFileSync(json, `${JSON.stringify({ machine: machine(), rounds, results, module }, undefined, 2)}\n`);
+  const parts = [table(results), numbers(results), ...(module === undefined ? [] : [moduleLine(module)])];
+  return { parts, results, module };
+}
+
+async function measureExamples(chosen, rounds, { examples: clone, tlc: jar, community }) {
+  const paths = { root, clone: resolve(clone), jar: resolve(jar), community: community && resolve(community) };
+  const results = [];
+  for (const model of chosen) results.push({ model, outcomes: await inPairs(model, paths, rounds, report) });
+  return { parts: [pairsTable(results)], results };
 }
 
 const marks = ["<!-- what the benchmark printed -->\n", "\n<!-- until here -->"];

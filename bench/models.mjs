@@ -48,7 +48,7 @@ export const models = [
     steps: 282_807,
     depth: 54,
     workers: [1],
-    peers: ["spin-dfs", "spin-bfs", "rumur"],
+    peers: ["spin-dfs", "spin-bfs", "spin-reduced", "rumur"],
     reference: true,
   },
   {
@@ -59,7 +59,7 @@ export const models = [
     steps: 146_157_712,
     depth: 89,
     workers: [1, 2],
-    peers: ["spin-dfs", "spin-bfs", "rumur", "rumur-2"],
+    peers: ["spin-dfs", "spin-bfs", "spin-reduced", "rumur", "rumur-2"],
   },
   {
     ...wide,

@@ -11,12 +11,10 @@ import { measured } from "./processes.mjs";
  * @returns {readonly import("./rounds.mjs").Contender[]}
  */
 export function ours(root, model) {
-  const command = join(root, "dist/cli/main.js");
-  if (!existsSync(command)) throw new Error("there is no dist/: npm run build");
   const { spec, constants, invariant, claims = {}, isInductive } = model;
   const values = Object.entries(constants).flatMap(([constant, value]) => ["--const", `${constant}=${value}`]);
   const action = isInductive ? ["induct"] : ["check", "--no-symmetry"];
-  const args = [command, ...action, spec, ...values, "--format", "json", "--claim", invariant];
+  const args = [builtCommand(root), ...action, spec, ...values, "--format", "json", "--claim", invariant];
   const contender = (name, ...options) => ({
     name,
     run: async () => readRun(await measured(process.execPath, [...args, ...options], { cwd: root }), model),
@@ -27,6 +25,35 @@ export function ours(root, model) {
     return [contender(nameOfRun(workers), ...options), ...Object.entries(claims).map(withClaim)];
   });
   return model.reference ? [...compiled, contender("reference interpreter", "--engine", "reference")] : compiled;
+}
+
+/**
+ * @typedef {object} Job
+ * @property {string} module the name of the file, without `.tla`
+ * @property {string} config the name of the file, without `.cfg`
+ * @property {number} workers
+ * @property {number} seconds the time limit
+ */
+
+/**
+ * Checks a TLA+ module in the folder `cwd`. Of the counts only the states are kept, as for TLC.
+ *
+ * @param {Job} job
+ * @returns {Promise<import("./rounds.mjs").Run>}
+ */
+export async function checkModule(root, cwd, { module, config, workers, seconds }) {
+  const options = ["--config", `${config}.cfg`, "--workers", String(workers), "--format", "json"];
+  const args = [builtCommand(root), "check", `${module}.tla`, ...options];
+  const result = await measured(process.execPath, args, { cwd, seconds });
+  if (result.seconds >= seconds) return { refused: `not finished after ${seconds} s` };
+  const run = readRun(result, {});
+  return run.refused === undefined ? { ...run, counts: { states: run.counts.states } } : run;
+}
+
+function builtCommand(root) {
+  const command = join(root, "dist/cli/main.js");
+  if (!existsSync(command)) throw new Error("there is no dist/: npm run build");
+  return command;
 }
 
 /** @param {string} [kind] of a further claim */

@@ -14,8 +14,9 @@ export function clear() {
 
 /** Makes the run of a peer for a model of `models.mjs`; each throws an `Error` when the model does not compile. */
 const makers = {
-  "spin-dfs": (root, model) => spin(root, model, []),
-  "spin-bfs": (root, model) => spin(root, model, ["-DBFS"]),
+  "spin-dfs": (root, model) => spin(root, model, ["-DNOREDUCE"]),
+  "spin-bfs": (root, model) => spin(root, model, ["-DNOREDUCE", "-DBFS"]),
+  "spin-reduced": (root, model) => spin(root, model, []),
   rumur: (root, model) => rumur(root, model, 1),
   "rumur-2": (root, model) => rumur(root, model, 2),
 };
@@ -23,6 +24,7 @@ const makers = {
 const titles = {
   "spin-dfs": "SPIN, depth first",
   "spin-bfs": "SPIN, breadth first",
+  "spin-reduced": "SPIN, partial-order reduction",
   rumur: "Rumur, 1 thread",
   "rumur-2": "Rumur, 2 threads",
 };
@@ -63,23 +65,25 @@ function build(cwd, ...commands) {
   }
 }
 
-/** Turns off partial order reduction, which would visit fewer states. Hash table and stack never have to grow. */
+/**
+ * With partial-order reduction, SPIN gets a version with a process each, and its states are not compared with ours.
+ * Hash table and stack never have to grow.
+ */
 function spin(root, { spec, constants, states }, search) {
   const folder = createBuildFolder();
-  const source = join(root, "bench/peers", `${basename(spec, ".steps")}.pml`);
+  const isReduced = !search.includes("-DNOREDUCE");
+  const source = join(root, "bench/peers", `${basename(spec, ".steps")}${isReduced ? "_processes" : ""}.pml`);
   const defined = Object.entries(constants).map(([name, value]) => `-D${name}=${value}`);
-  build(
-    folder,
-    ["spin", ...defined, "-a", source],
-    ["gcc", "-O3", "-DSAFETY", "-DNOREDUCE", ...search, "-o", "pan", "pan.c"],
-  );
-  const args = [`-w${Math.ceil(Math.log2(states * 2))}`, `-m${Math.min(states, 2_000_000)}`];
+  build(folder, ["spin", ...defined, "-a", source], ["gcc", "-O3", "-DSAFETY", ...search, "-o", "pan", "pan.c"]);
+  const slots = isReduced ? states / 2 : states * 2;
+  const args = [`-w${Math.ceil(Math.log2(slots))}`, `-m${Math.min(states, 2_000_000)}`];
   return async () => {
-    const { stdout, ...used } = await measured(join(folder, "pan"), args);
-    // It counts one more: the state before the first value of a variable is chosen.
-    const stored = Number(/^\s*(\d+) states, stored/m.exec(stdout)?.[1]) - 1;
+    const { stdout, ...used } = await measured(join(folder, "pan"), args, { cwd: folder });
+    const stored = Number(/^\s*(\d+) states, stored/m.exec(stdout)?.[1]);
     if (!stdout.includes("errors: 0") || stdout.includes("max search depth too small")) return { refused: stdout };
-    return { counts: { states: stored }, ...used };
+    if (isReduced) return { counts: {}, reduced: stored, ...used };
+    // It counts one more: the state before the first value of a variable is chosen.
+    return { counts: { states: stored - 1 }, ...used };
   };
 }
 

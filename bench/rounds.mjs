@@ -9,6 +9,7 @@
  * @property {number} [processor] seconds that its threads ran
  * @property {number} [memory] most bytes resident
  * @property {number} [spilled] bytes written to disk
+ * @property {number} [reduced] states that a search with partial-order reduction stored
  * @property {string} [refused] why the run has no result
  *
  * @typedef {object} Contender
@@ -21,7 +22,9 @@
  * @property {string} [skipped] why there are no figures
  * @property {readonly number[]} [all] the seconds of each round
  * @property {number} [seconds] their median
- * @property {number} [processor] the median
+ * @property {readonly number[]} [allProcessor] the processor seconds of each round
+ * @property {number} [processor] their median
+ * @property {number} [reduced] states that a search with partial-order reduction stored
  * @property {number} [memory] the largest of the peaks
  * @property {number} [spilled] the most that was written to disk
  */
@@ -65,7 +68,9 @@ function figures(name, runs) {
     name,
     all,
     seconds: median(all),
+    allProcessor: known("processor").length > 0 ? known("processor") : undefined,
     processor: median(known("processor")),
+    reduced: largest("reduced"),
     memory: largest("memory"),
     spilled: largest("spilled"),
   };

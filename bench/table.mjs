@@ -34,28 +34,39 @@ export function table(results) {
     "bytes a state",
   ];
   const rows = results.flatMap(({ model, outcomes }) => outcomes.map((outcome) => row(model, outcomes, outcome)));
-  const align = head.map((_, column) => (column < 2 ? "---" : "---:"));
+  return markdown(head, rows, 2);
+}
+
+/** @param {number} texts how many columns are aligned to the left */
+export function markdown(head, rows, texts) {
+  const align = head.map((_, column) => (column < texts ? "---" : "---:"));
   return [head, align, ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }
 
 function row(model, outcomes, outcome) {
-  const { name, skipped, seconds, processor, memory } = outcome;
+  const { name, skipped, seconds, processor, memory, reduced } = outcome;
   const title = outcome === outcomes[0] ? model.name : "";
   if (skipped !== undefined) return [title, name, skipped.split("\n")[0], "", "", "", "", "", ""];
-  // A run of TLC is compared with ours with the same workers and claims.
-  const compared = name.startsWith("TLC, ") ? name.slice("TLC, ".length) : nameOfRun(model.workers[0]);
-  const ours = outcomes.find((each) => each.name === compared);
+  const ours = baseline(model, outcomes, name);
+  const states = reduced ?? model.states;
   return [
     title,
-    name,
+    reduced === undefined ? name : `${name}: ${grouped(reduced)} states`,
     seconds.toFixed(2),
     ours?.all === undefined ? "" : ratio(outcome, ours).toFixed(2),
     processor?.toFixed(2) ?? "",
-    grouped(model.states / seconds),
-    grouped(model.steps / seconds),
+    grouped(states / seconds),
+    reduced === undefined ? grouped(model.steps / seconds) : "",
     memory === undefined ? "" : grouped(memory / 1e6),
-    memory === undefined || model.states < 1e6 ? "" : (memory / model.states).toFixed(1),
+    memory === undefined || states < 1e6 ? "" : (memory / states).toFixed(1),
   ];
+}
+
+/** A run on TLA+ is compared with ours with the same workers and claims; TLC with ours on the same file, if any. */
+function baseline(model, outcomes, name) {
+  const named = (wanted) => outcomes.find((each) => each.name === wanted);
+  const [, checker, run = nameOfRun(model.workers[0])] = /^(TLC|TLA\+), (.*)/.exec(name) ?? [];
+  return (checker === "TLC" ? named(`TLA+, ${run}`) : undefined) ?? named(run);
 }
 
 /** Returns the table of the expected counts and their sources. */
@@ -81,6 +92,6 @@ export function moduleLine({ name, lines, bytes, model, ready }) {
   );
 }
 
-function grouped(number) {
+export function grouped(number) {
   return number === undefined ? "" : Math.round(number).toLocaleString("en");
 }

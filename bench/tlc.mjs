@@ -1,8 +1,8 @@
-// TLC, on the TLA+ versions of the models in peers/.
+// TLC and Everystep, on the TLA+ versions of the models in peers/.
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
-import { nameOfRun } from "./ours.mjs";
+import { basename, delimiter, join } from "node:path";
+import { checkModule, nameOfRun } from "./ours.mjs";
 import { measured } from "./processes.mjs";
 
 /** The kinds of claims that TLC checks as a PROPERTY. It has nothing for `reachable` and `always possible`. */
@@ -22,41 +22,68 @@ const MAX_SECONDS = 600;
  * @returns {readonly import("./rounds.mjs").Contender[]}
  */
 export function tlc(root, model, jar) {
-  const [modules, module] = [join(root, "bench/peers"), basename(model.spec, ".steps")];
+  return onModule(root, model, "TLC", (cwd, job) => runTlc({ jar }, cwd, job));
+}
+
+/** Returns the runs of `tlc`, made by Everystep. */
+export function oursOnModule(root, model) {
+  return onModule(root, model, "TLA+", (cwd, job) => checkModule(root, cwd, job));
+}
+
+function onModule(root, model, title, check) {
   if (model.long) return [];
+  const module = basename(model.spec, ".steps");
   const claims = Object.entries(model.claims ?? {}).filter(([kind]) => PROPERTIES.includes(kind));
-  const run = async (workers, property) => {
-    const cwd = mkdtempSync(join(tmpdir(), "everystep-bench-"));
-    try {
-      cpSync(modules, cwd, { recursive: true });
+  const run = (workers, property) =>
+    inCopyOf(join(root, "bench/peers"), (cwd) => {
       writeFileSync(join(cwd, `${module}.cfg`), configuration(model, property));
-      // `-deadlock` turns the check for deadlock off: TLC has no `done when`.
-      const options = ["-workers", String(workers), "-deadlock", "-checkpoint", "0"];
-      const args = [...JAVA_OPTIONS, "-cp", jar, "tlc2.TLC", ...options, module];
-      return readRun(await measured("java", args, { cwd, seconds: MAX_SECONDS }));
-    } finally {
-      rmSync(cwd, { recursive: true, force: true });
-    }
-  };
+      return check(cwd, { module, config: module, workers, seconds: MAX_SECONDS });
+    });
   return model.workers.flatMap((workers) =>
     [[], ...claims].map(([kind, claim]) => ({
-      name: `TLC, ${nameOfRun(workers, kind)}`,
+      name: `${title}, ${nameOfRun(workers, kind)}`,
       run: () => run(workers, claim),
     })),
   );
 }
 
+/** Calls `use` with a temporary copy of a folder, because TLC writes beside the module. */
+export async function inCopyOf(folder, use) {
+  const copy = mkdtempSync(join(tmpdir(), "everystep-bench-"));
+  try {
+    cpSync(folder, copy, { recursive: true, dereference: true });
+    return await use(copy);
+  } finally {
+    rmSync(copy, { recursive: true, force: true });
+  }
+}
+
+/**
+ * @param {{ jar: string, community?: string }} paths `community`: a folder or a jar with further modules
+ * @param {string} cwd
+ * @param {import("./ours.mjs").Job} job
+ */
+export async function runTlc({ jar, community }, cwd, { module, config, workers, seconds }) {
+  const classes = community === undefined ? jar : jar + delimiter + community;
+  const options = ["-workers", String(workers), "-checkpoint", "0", "-config", `${config}.cfg`];
+  const args = [...JAVA_OPTIONS, `-Djava.io.tmpdir=${cwd}`, "-cp", classes, "tlc2.TLC", ...options, module];
+  return readRun(await measured("java", args, { cwd, seconds }), seconds);
+}
+
+/** Deadlock is not checked, because TLA+ has no `done when`. */
 function configuration({ constants, invariant, constraint }, property) {
   const values = Object.entries(constants).map(([name, value]) => ["CONSTANT", `${name} = ${value}`]);
   const names = { SPECIFICATION: "Spec", INVARIANT: invariant, CONSTRAINT: constraint, PROPERTY: property };
-  const lines = [...values, ...Object.entries(names)].filter(([, value]) => value !== undefined);
+  const lines = [...values, ...Object.entries(names), ["CHECK_DEADLOCK", "FALSE"]].filter(
+    ([, value]) => value !== undefined,
+  );
   return lines.map((line) => `${line.join(" ")}\n`).join("");
 }
 
 /** @returns {import("./rounds.mjs").Run} */
-function readRun({ stdout, stderr, status, ...used }) {
+function readRun({ stdout, stderr, status, ...used }, seconds) {
   const states = /^[\d,]+ states generated, ([\d,]+) distinct states found, 0 states left/m.exec(stdout)?.[1];
   if (status === 0 && states !== undefined) return { counts: { states: Number(states.replaceAll(",", "")) }, ...used };
-  if (used.seconds >= MAX_SECONDS) return { refused: `not finished after ${MAX_SECONDS} s` };
+  if (used.seconds >= seconds) return { refused: `not finished after ${seconds} s` };
   return { refused: /^Error: .*/m.exec(`${stdout}\n${stderr}`)?.[0] ?? `no result, exit status ${status ?? "none"}` };
 }

@@ -95,6 +95,21 @@ describe("the benchmark", () => {
     );
   });
 
+  it("gives the ratios of the pairs, and the geometric mean of those that finished", async () => {
+    const { pairsTable }: { pairsTable: (results: object[]) => string } = await import(
+      new URL("../../bench/examples.mjs", import.meta.url).href
+    );
+    const used = (processor: number, memory: number) => ({ processor, allProcessor: [processor], memory });
+    const pair = (name: string, tlc: object) => ({
+      model: { name, group: "safety", states: 1000 },
+      outcomes: [used(2, 1e8), tlc],
+    });
+    const text = pairsTable([pair("a", used(4, 5e8)), pair("b", used(16, 1e9)), pair("c", { skipped: "no result" })]);
+    expect(text).toContain("| a | 1,000 | 2.00 | 4.00 | 2.0 | 100 | 500 | 5.0 |");
+    expect(text).toContain("| c | 1,000 | 2.00 | no result |  | 100 |  |  |");
+    expect(text).toContain("Geometric mean of 2 of 9 safety models: 4.0 ×. The lowest is 2.0 ×.");
+  });
+
   it("has a TLA+ version of every model", async () => {
     const { models }: { models: { spec: string }[] } = await import(
       new URL("../../bench/models.mjs", import.meta.url).href
