@@ -13,7 +13,7 @@ import { type LoadOptions, loadSpec } from "./modules/index.js";
 import { livenessOf } from "./temporal/liveness.js";
 import { Heap } from "./values/index.js";
 
-export interface CompileTlaOptions extends Omit<LoadOptions, "text" | "findModule">, MachineOptions {
+export interface CompileTlaOptions extends Omit<LoadOptions, "text" | "findModule">, Omit<MachineOptions, "memoises"> {
   /** Returns the file of a module that is not built in. Default: there is none. */
   readonly findModule?: LoadOptions["findModule"] | undefined;
   /** Receives each line of `Print` and `PrintT`, from assumptions and from later checks of the model. */

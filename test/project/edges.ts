@@ -189,7 +189,8 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   "tla/values": { folders: ["values", "engine", ...compiled, "compiler/values"] },
   "tla/library": { folders: ["engine", "tla/values"] },
-  "tla/evaluate": { folders: ["texts", "engine", "tla/core", "tla/values", "tla/library"] },
+  "tla/memo": { folders: ["engine", "tla/values", "tla/library"] },
+  "tla/evaluate": { folders: ["texts", "engine", "tla/core", "tla/values", "tla/library", "tla/memo"] },
   "tla/engine": {
     folders: ["texts", "values", "engine", "tla/core", "tla/modules", "tla/values", "tla/library", "tla/evaluate"],
   },

@@ -13,6 +13,8 @@ import { initialClaimCode } from "./initial-claims.js";
 export interface MachineOptions {
   /** Counts a successor once for each witness of a guard, as TLC does. */
   readonly countsWitnesses?: boolean | undefined;
+  /** Keeps results between states. Only the compiled engine sets it. */
+  readonly memoises?: boolean | undefined;
   /** Replaces `CHECK_DEADLOCK` of the configuration. */
   readonly checksDeadlock?: boolean | undefined;
   /** Decides liveness on the behaviours that never leave a constraint, as TLC does. */
@@ -80,8 +82,8 @@ export class Machine {
   ) {
     this.effects = new Effects(this);
     const { hooks, onWarning } = this.effects;
-    const { countsWitnesses, seed } = options;
-    this.evaluator = new Evaluator(spec, heap, { hooks, onWarning, countsWitnesses, seed, watch });
+    const { countsWitnesses, seed, memoises } = options;
+    this.evaluator = new Evaluator(spec, heap, { hooks, onWarning, countsWitnesses, seed, memoises, watch });
     this.now = this.evaluator.now;
     this.next = this.evaluator.next;
     this.behaviour = behaviourOf(this.evaluator);

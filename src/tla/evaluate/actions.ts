@@ -1,26 +1,17 @@
 import type { Declaration } from "../core.js";
-import { brief, equal, isStorable, UNSET, type Value } from "../values/index.js";
+import { Site } from "../memo/index.js";
+import { UNSET, type Value } from "../values/index.js";
+import { assignment, equation, guard, keep, partAssignment, targetOf } from "./assignments.js";
 import { enumerated, loop, loops } from "./binders.js";
 import { type Compile, truth, value } from "./compile.js";
-import {
-  type Code,
-  type Context,
-  deferred,
-  Frame,
-  failing,
-  fault,
-  located,
-  type StateCells,
-  type Step,
-  type Test,
-} from "./context.js";
+import { type Cell, type Context, deferred, Frame, failing, type StateCells, type Step, type Test } from "./context.js";
 import { bodyAt, formulaOf } from "./functions.js";
 import { componentsOf, not, unchanged } from "./logic.js";
 import { conditional, expand } from "./names.js";
 import { limited } from "./recursion.js";
-import { is, type ModuleScope, part, type Term, type TermOf } from "./scope.js";
+import { type ModuleScope, part, type Term, type TermOf } from "./scope.js";
 import { Level } from "./summary.js";
-import { isRecursiveCall, placeOf, primed, resolve } from "./unfold.js";
+import { isRecursiveCall, placeOf, primed } from "./unfold.js";
 
 /*
  * Compiles an initial predicate or an action to a search for the values of its variables, as TLC does it (Lamport,
@@ -35,13 +26,19 @@ export interface Goal {
   readonly level: Level;
   /** True if guards branch, too. */
   readonly countsWitnesses: boolean;
+  /** Defined where an action can be a site: no variable has a value yet, and the rest is the same on each call. */
+  readonly fresh?: Fresh | undefined;
+}
+
+export interface Fresh {
+  /** The names that are bound around the action and its rest. */
+  readonly inputs: readonly Cell[];
+  readonly outer: Site | undefined;
+  /** Receives a successor from a site. */
+  readonly emit: Step;
 }
 
 const STOP: Step = () => false;
-
-function guard(test: Test, rest: Step): Step {
-  return () => !test() || rest();
-}
 
 export function action(term: Term, context: Context, goal: Goal, rest: Step): Step {
   const { expr, scope } = term;
@@ -52,16 +49,17 @@ export function action(term: Term, context: Context, goal: Goal, rest: Step): St
   const compile: Compile<boolean> = (inner, deeper) => action(inner, deeper, goal, rest);
   const branching = (branches: Step): Step => unlessSolved(branches, deferred(asGuard), goal);
   switch (expr.kind) {
-    case "and":
-      return expr.items.reduceRight((later, item) => action(part(term, item), context, goal, later), rest);
+    case "and": {
+      const first = expr.items.findIndex((item) => run.analysis.facts(part(term, item)).level >= goal.level);
+      const goalAt = (at: number): Goal => (first < 0 || at <= first ? goal : { ...goal, fresh: undefined });
+      return expr.items.reduceRight((later, item, at) => action(part(term, item), context, goalAt(at), later), rest);
+    }
     case "or":
-      return branching(each(expr.items.map((item) => compile(part(term, item), context))));
+      return branching(each(expr.items.map((item) => keptAction(part(term, item), context, goal, rest))));
     case "exists":
-      return branching(
-        loops(expr.binders, term, context, (inner) => compile({ expr: expr.body, scope: inner }, context)),
-      );
+      return branching(exists({ expr, scope }, context, goal, rest));
     case "forall":
-      return branching(forall({ expr, scope }, context, goal, rest));
+      return branching(forall({ expr, scope }, context, { ...goal, fresh: undefined }, rest));
     case "if":
     case "case":
       return conditional({ expr, scope } as TermOf<"if">, context, compile);
@@ -78,11 +76,38 @@ export function action(term: Term, context: Context, goal: Goal, rest: Step): St
     case "apply": {
       const formula = isGuard ? undefined : formulaOf(part(term, expr.function), context);
       if (formula === undefined) return asGuard();
-      return limited(bodyAt(formula, value(part(term, expr.key), context), term, context, compile), term, context);
+      const body: Compile<boolean> = (inner, own) => action(inner, own, { ...goal, fresh: undefined }, rest);
+      return limited(bodyAt(formula, value(part(term, expr.key), context), term, context, body), term, context);
     }
     default:
       return (placeOf(term, context) ? undefined : expand(term, context, compile, goal.level)) ?? asGuard();
   }
+}
+
+/** A miss costs this many hits: more if the sites inside can stand in. */
+const MISS_COST = { inner: 1, outer: 4 };
+
+/** Like `action`. If it can be a site, its successors are kept. */
+export function keptAction(term: Term, context: Context, goal: Goal, rest: Step): Step {
+  const { fresh } = goal;
+  if (fresh === undefined || context.memo === undefined || context.run.analysis.facts(term).level < goal.level) {
+    return action(term, context, goal, rest);
+  }
+  const { memo, branches } = context.memo;
+  const site = memo.register(new Site(fresh.inputs, MISS_COST.inner));
+  if (fresh.outer !== undefined) fresh.outer.missCost = MISS_COST.outer;
+  const code = action(term, context, { ...goal, fresh: { ...fresh, outer: site } }, rest);
+  return () => branches.run(site, code, fresh.emit);
+}
+
+function exists(term: TermOf<"exists">, context: Context, goal: Goal, rest: Step): Step {
+  const { binders, body } = term.expr;
+  return loops(binders, term, context, (scope) => {
+    const bound = binders.flatMap(({ names }) => names.map((name) => scope.get(name)));
+    const cells = bound.flatMap((binding) => (binding.kind === "cell" ? [binding.cell] : []));
+    const fresh = goal.fresh && { ...goal.fresh, inputs: [...goal.fresh.inputs, ...cells] };
+    return keptAction({ expr: body, scope }, context, { ...goal, fresh }, rest);
+  });
 }
 
 function each(branches: readonly Step[]): Step {
@@ -100,21 +125,10 @@ function unlessSolved(branches: Step, test: Step, { state: { values } }: Goal): 
   };
 }
 
-/** Returns the index of the variable that a term can assign. */
-function targetOf(given: Term, context: Context, goal: Goal): number | undefined {
-  const term = resolve(given, context);
-  if (is(term, "unary") && term.expr.operator === "prime") {
-    const inner = primed(context);
-    return inner && targetOf(part(term, term.expr.operand), inner, goal);
-  }
-  const place = placeOf(term, context);
-  return place?.state === goal.state ? place.index : undefined;
-}
-
 function binary(term: TermOf<"binary">, context: Context, goal: Goal, rest: Step): Step | undefined {
   const { operator, span } = term.expr;
   const [left, right] = [part(term, term.expr.left), part(term, term.expr.right)];
-  if (operator === "compose") return composition(term, context, goal, rest);
+  if (operator === "compose") return composition(term, context, { ...goal, fresh: undefined }, rest);
   if (operator === "implies") {
     const condition = truth(left, context);
     const consequence = action(right, context, goal, rest);
@@ -123,7 +137,7 @@ function binary(term: TermOf<"binary">, context: Context, goal: Goal, rest: Step
   const index =
     operator === "equal" || operator === "in" || operator === "subsetEq" ? targetOf(left, context, goal) : undefined;
   if (index === undefined) return operator === "equal" ? partAssignment(term, context, goal, rest) : undefined;
-  if (operator === "equal") return assignment(index, value(right, context), term, context, goal, rest);
+  if (operator === "equal") return equation(index, right, term, context, goal, rest);
   const cell = context.frame.add();
   const set = operator === "in" ? right : part(term, { kind: "unary", operator: "subsets", operand: right.expr, span });
   const assign = assignment(index, () => cell.value, term, context, goal, rest);
@@ -131,103 +145,6 @@ function binary(term: TermOf<"binary">, context: Context, goal: Goal, rest: Step
   const test = deferred(() => guard(truth(term, context), rest));
   const { values } = goal.state;
   return () => (values[index] === UNSET ? choices() : test());
-}
-
-/** `f[k]' = e` and `f'[k] = e` look like assignments. If `f'` has no value, the error says what to write. */
-function partAssignment(term: TermOf<"binary">, context: Context, goal: Goal, rest: Step): Step | undefined {
-  let head = term.expr.left;
-  let isPart = false;
-  while (head.kind === "apply" || (head.kind === "unary" && head.operator === "prime")) {
-    isPart ||= head.kind === "apply";
-    head = head.kind === "apply" ? head.function : head.operand;
-  }
-  const after = primed(context);
-  const isPrimed = isPart && context.run.analysis.of(term.expr.left).level === Level.action;
-  const index = isPrimed && after !== undefined ? targetOf(part(term, head), after, goal) : undefined;
-  if (index === undefined) return undefined;
-  const name = context.run.spec.source.slice(head.span);
-  const message = `\`${name}'\` has no value yet, and only a whole variable can get one`;
-  const refuse = failing(
-    "unassigned",
-    term.expr.left.span,
-    `${message}; write \`${name}' = [${name} EXCEPT ![k] = …]\``,
-  );
-  const test = guard(truth(term, context), rest);
-  return () => (goal.state.values[index] === UNSET ? refuse() : test());
-}
-
-function assignment(index: number, code: Code, { expr }: Term, { run }: Context, goal: Goal, rest: Step): Step {
-  const { values } = goal.state;
-  const { heap } = run;
-  const isSame = (one: Value, other: Value): boolean => {
-    try {
-      return equal(heap, one, other);
-    } catch (error) {
-      throw located(error, run, expr.span);
-    }
-  };
-  return () => {
-    const wanted = code();
-    const present = values[index] as Value;
-    if (present !== UNSET) return !isSame(present, wanted) || rest();
-    if ((wanted & 1) === 0 && !isStorable(heap, wanted)) {
-      throw fault("limit", expr.span, `a variable cannot hold ${brief(heap, wanted)}, which has an infinite part`);
-    }
-    values[index] = wanted;
-    const goesOn = rest();
-    values[index] = UNSET;
-    return goesOn;
-  };
-}
-
-/** The most variables that one closure copies: one bit each. */
-const MAX_COPIED = 30;
-
-/** `UNCHANGED term` */
-function keep(term: Term, context: Context, goal: Goal, rest: Step): Step {
-  const after = primed(context);
-  const pieces: (number[] | ((later: Step) => Step))[] = [];
-  for (const component of componentsOf(term, context)) {
-    const index = after && targetOf(component, after, goal);
-    const last = pieces.at(-1);
-    if (index === undefined) pieces.push((later) => guard(unchanged(component, context), later));
-    else if (index >= context.run.indices.size) {
-      pieces.push((later) => assignment(index, value(component, context), component, context, goal, later));
-    } else if (Array.isArray(last) && last.length < MAX_COPIED) last.push(index);
-    else pieces.push([index]);
-  }
-  return pieces.reduceRight<Step>(
-    (later, piece) => (Array.isArray(piece) ? copy(piece, term, context, goal, later) : piece(later)),
-    rest,
-  );
-}
-
-function copy(indices: readonly number[], term: Term, context: Context, { state }: Goal, rest: Step): Step {
-  const [from, to] = [context.now.values, state.values];
-  const isUnchanged = (index: number): boolean => {
-    const name = context.run.spec.variables[index]?.name;
-    if (from[index] === UNSET) throw fault("unassigned", term.expr.span, `\`${name}\` is read before it has a value`);
-    try {
-      return equal(context.run.heap, to[index] as Value, from[index] as Value);
-    } catch (error) {
-      throw located(error, context.run, term.expr.span);
-    }
-  };
-  return () => {
-    let copied = 0;
-    let isPossible = true;
-    for (let at = 0; at < indices.length && isPossible; at++) {
-      const index = indices[at] as number;
-      if (to[index] !== UNSET || from[index] === UNSET) isPossible = isUnchanged(index);
-      else {
-        to[index] = from[index] as Value;
-        copied |= 1 << at;
-      }
-    }
-    const goesOn = !isPossible || rest();
-    for (let at = 0; copied !== 0; at++, copied >>= 1) if ((copied & 1) === 1) to[indices[at] as number] = UNSET;
-    return goesOn;
-  };
 }
 
 /** The subscript of `<<A>>_v`. At the end of an `ENABLED`, a variable without a value can always change. */
@@ -305,7 +222,8 @@ export function enabled(term: Term, context: Context): Test {
     const variables = [...module.substitutions.keys()].filter(({ kind }) => kind === "variable");
     solved.set(module, new Map(variables.map((variable) => [variable, size++])));
   }
-  const state = newState(context, size, solved);
+  const patched = context.now.probes && { base: context.now, patches: new Int32Array(size) };
+  const state = { ...newState(context, size, solved), ...patched };
   const inner = { ...context, next: state, isPrimed: false };
   const goal = { state, level: Level.action, countsWitnesses: false };
   return not(

@@ -13,9 +13,10 @@ import {
   valueAt,
 } from "../values/index.js";
 import { mayHaveModelValues, watchedChoice } from "./asymmetry.js";
-import { folded, lazy, truth } from "./compile.js";
+import { folded, keptTruth, lazy } from "./compile.js";
 import { type Cell, type Code, type Context, failing, fault, guarded, located, type Step } from "./context.js";
 import { type Binding, part, type Scope, type Term, type TermOf } from "./scope.js";
+import { selected } from "./selections.js";
 
 /* Loops over the values of binders. As in TLC, the first binder varies fastest. */
 
@@ -101,7 +102,8 @@ function isSmall(set: Value, { run: { heap } }: Context): boolean {
 }
 
 export function rangeOf(binder: Binder, term: Term, context: Context): Code {
-  return binder.set === undefined ? unbounded(binder, term) : enumerated(part(term, binder.set), context);
+  if (binder.set === undefined) return unbounded(binder, term);
+  return selected(binder, term, context) ?? enumerated(part(term, binder.set), context);
 }
 
 /** Returns code that runs `body` for each element of a set, until it returns false. */
@@ -154,7 +156,7 @@ export function choose(term: TermOf<"choose">, context: Context): Code {
   const { binder, body, span } = term.expr;
   const { run } = context;
   const pattern = patternOf(binder, term, context);
-  const test = truth({ expr: body, scope: pattern.scope }, context);
+  const test = keptTruth({ expr: body, scope: pattern.scope }, context);
   const range = rangeOf(binder, term, context);
   const set = context.frame.add();
   const search = loop(

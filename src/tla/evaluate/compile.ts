@@ -17,10 +17,12 @@ import { application, except, functionValue, record, tuple, unbuilt } from "./fu
 import { isLogical, logical } from "./logic.js";
 import { conditional, expand, named, underPrime } from "./names.js";
 import { native } from "./natives.js";
+import { logged } from "./reads.js";
 import { isBeingDefined } from "./recursion.js";
 import { is, type Term } from "./scope.js";
 import { forced, isLazy, setValue } from "./sets.js";
-import { placeOf } from "./unfold.js";
+import { isSite, needsSite, site } from "./sites.js";
+import { placeOf, projected } from "./unfold.js";
 
 /* Compiles a term for its value, for its value as a set that need not be built, or for its truth. */
 
@@ -30,17 +32,30 @@ export type Compile<T> = (term: Term, context: Context) => () => T;
 export function value(term: Term, context: Context): Code {
   const literal = literalOf(term, context);
   if (literal !== UNSET) return () => literal;
-  return isFolded(term, context) ? folded(term, context, computed) : computed(term, context);
+  if (isFolded(term, context)) return folded(term, context, computed);
+  return isSite(term, context) ? site(term, context, computed) : computed(term, context);
+}
+
+/** Like `value` and `truth`, for a term that is evaluated often. If it is costly, its results are kept. */
+export function keptValue(term: Term, context: Context, compile = value): Code {
+  return needsSite(term, context) ? site(term, context, compile) : compile(term, context);
+}
+
+export function keptTruth(term: Term, context: Context): Test {
+  if (!needsSite(term, context)) return truth(term, context);
+  const code = site(term, context, (inner, own) => booleanOf(truth(inner, own)));
+  return () => code() === TRUE;
 }
 
 /** The value may be a finite lazy set. */
 export function lazy(term: Term, context: Context): Code {
   if (!isLazy(term, context)) return value(term, context);
-  return isFolded(term, context) ? folded(term, context, computedLazily) : computedLazily(term, context);
+  if (isFolded(term, context)) return folded(term, context, computedLazily);
+  return isSite(term, context) ? site(term, context, computedLazily) : computedLazily(term, context);
 }
 
 export function truth(term: Term, context: Context): Test {
-  if (!isFolded(term, context) && placeOf(term, context) === undefined) {
+  if (!isFolded(term, context) && placeOf(term, context) === undefined && !isSite(term, context)) {
     const test = isLogical(term) ? logical(term, context) : through(term, context, truth);
     if (test !== undefined) return test;
   }
@@ -100,7 +115,8 @@ export function folded(term: Term, context: Context, compile: Compile<Value>): C
 function through<T>(term: Term, context: Context, compile: Compile<T>): (() => T) | undefined {
   if (is(term, "if") || is(term, "case")) return conditional(term, context, compile);
   if (is(term, "unary") && term.expr.operator === "prime") return underPrime(term, term.expr.operand, context, compile);
-  return expand(term, context, compile);
+  const component = projected(term, context);
+  return component === undefined ? expand(term, context, compile) : compile(component, context);
 }
 
 export function computedLazily(term: Term, context: Context): Code {
@@ -126,8 +142,12 @@ export function computed(term: Term, context: Context): Code {
   switch (expr.kind) {
     case "call":
       return named({ expr, scope }, context, value);
-    case "native":
-      return native({ expr, scope }, context, true);
+    case "native": {
+      const code = native({ expr, scope }, context, true);
+      const [first] = expr.args;
+      const isLength = first !== undefined && expr.module === "Sequences" && expr.name === "Len";
+      return isLength ? logged({ expr: first, scope }, { kind: "length" }, context, code, Number) : code;
+    }
     case "integer":
       return guarded(run, expr.span, () => fromInteger(run.heap, expr.value));
     case "choose":
@@ -139,7 +159,7 @@ export function computed(term: Term, context: Context): Code {
     case "record":
       return record({ expr, scope }, context);
     case "apply":
-      return application({ expr, scope }, context);
+      return logged(term, { kind: "value" }, context, application({ expr, scope }, context), Number);
     case "except":
       return except({ expr, scope }, context);
     case "modelValue":

@@ -2,6 +2,7 @@ import { EvaluationFault, type FaultKind, type Part } from "../../engine/transit
 import type { Span } from "../../source.js";
 import type { Declaration, Expr, Spec } from "../core.js";
 import type { NativeContext } from "../library/index.js";
+import type { Branches, Memo, Patches, Probe } from "../memo/index.js";
 import { type Heap, isExplicit, isStorable, toDatum, UNSET, type Value, ValueError } from "../values/index.js";
 import type { AsymmetryWatch } from "./asymmetry.js";
 import type { Analysis } from "./facts.js";
@@ -73,6 +74,11 @@ export class Frame {
 export interface StateCells {
   readonly id: number;
   readonly values: Int32Array;
+  /** One for each variable, if the state is given and its reads are logged. */
+  readonly probes?: readonly Probe[];
+  /** If the state is being solved for: the patch by which each variable differs from `base`, or `UNSET`. */
+  readonly patches?: Int32Array;
+  readonly base?: StateCells;
   /** In an `ENABLED`: the indices of the variables of the instances around it. */
   readonly solved?: ReadonlyMap<ModuleScope, ReadonlyMap<Declaration, number>>;
 }
@@ -95,7 +101,17 @@ export interface Runtime {
   states: number;
 }
 
+export interface Memoising {
+  readonly memo: Memo;
+  readonly patcher: Patches;
+  readonly branches: Branches;
+}
+
 export interface Context {
+  /** Undefined if the code keeps no results between states. */
+  readonly memo?: Memoising | undefined;
+  /** Identifies the innermost site of an expression. */
+  readonly site?: Frame | undefined;
   readonly run: Runtime;
   readonly now: StateCells;
   /** Undefined under a prime. */

@@ -1,13 +1,15 @@
 import { joinCode } from "../../diagnostic.js";
+import { EvaluationFault } from "../../engine/transition-system.js";
 import { isStackOverflow } from "../../limits.js";
 import type { Span } from "../../source.js";
 import type { Declaration, Expr, Spec } from "../core.js";
 import type { NativeContext } from "../library/index.js";
+import { Branches, Memo, Patches } from "../memo/index.js";
 import { type Heap, UNSET, type Value } from "../values/index.js";
-import { action } from "./actions.js";
+import { action, keptAction } from "./actions.js";
 import type { AsymmetryWatch } from "./asymmetry.js";
 import { loops } from "./binders.js";
-import { lazy, truth, value } from "./compile.js";
+import { type Compile, keptTruth, lazy, value } from "./compile.js";
 import { type Context, deferred, Frame, fault, type Runtime, type StateCells, type Step } from "./context.js";
 import { Analysis } from "./facts.js";
 import { is, ModuleScope, type Term } from "./scope.js";
@@ -20,6 +22,8 @@ export interface EvaluatorOptions {
   readonly countsWitnesses?: boolean | undefined;
   /** Selects the random values of constant definitions. */
   readonly seed?: number | undefined;
+  /** True to keep results between states: see memo/memo.ts. The results are the same. */
+  readonly memoises?: boolean | undefined;
   readonly watch?: AsymmetryWatch | undefined;
   /** Called for an `EXCEPT` outside the domain. */
   readonly onWarning?: ((span: Span, message: string) => void) | undefined;
@@ -29,6 +33,12 @@ export interface EvaluatorOptions {
 export interface Case {
   readonly term: Term;
   readonly bindings: readonly { readonly name: string; readonly value: Value }[];
+}
+
+type Start = Pick<Context, "run" | "memo" | "now" | "next">;
+
+function contextOf(start: Start): Context {
+  return { ...start, isPrimed: false, frame: new Frame(), procedures: [], depth: 0 };
 }
 
 /**
@@ -43,11 +53,15 @@ export class Evaluator {
   readonly #run: Runtime;
   readonly #now: StateCells;
   readonly #next: StateCells;
+  /** Where code starts that keeps no results, and code that does. The latter finds successors in `#solved`. */
+  readonly #plain: Start;
+  readonly #kept: Start | undefined;
+  readonly #solved: StateCells | undefined;
 
   constructor(
     readonly spec: Spec,
     readonly heap: Heap,
-    { hooks, countsWitnesses = false, seed = 0, watch, onWarning = () => {} }: EvaluatorOptions,
+    { hooks, countsWitnesses = false, seed = 0, memoises, watch, onWarning = () => {} }: EvaluatorOptions,
   ) {
     this.now = new Int32Array(spec.variables.length);
     this.next = new Int32Array(spec.variables.length);
@@ -71,8 +85,17 @@ export class Evaluator {
       warn: onWarning,
       depth: 0,
       failedArguments: [],
-      states: 1,
+      states: 4,
     };
+    this.#plain = { run: this.#run, now: this.#now, next: this.#next };
+    if (!memoises) return;
+    const memo = new Memo(heap, watch);
+    const patcher = new Patches(this.#run.natives);
+    const branches = new Branches(memo, patcher, this.now, this.next);
+    const now = { id: 2, values: this.now, probes: memo.variablesOf(this.now) };
+    const given = { id: 3, values: this.next, probes: memo.variablesOf(this.next) };
+    this.#kept = { run: this.#run, memo: { memo, patcher, branches }, now, next: given };
+    this.#solved = { id: 4, values: this.next, base: now, patches: branches.patches };
   }
 
   /** Returns an expression of the root module as a term. */
@@ -92,7 +115,7 @@ export class Evaluator {
   /** Returns the variables of the root module that a term reaches. */
   uses(term: Term): ReadonlySet<Declaration> {
     const variables = new Set<Declaration>();
-    this.#run.analysis.addVariables(term, variables);
+    this.#run.analysis.addFree(term, variables);
     return variables;
   }
 
@@ -123,7 +146,7 @@ export class Evaluator {
   }
 
   value(term: Term): () => Value {
-    return this.#compiled(term, (context) => value(term, context));
+    return this.#memoised(term, value);
   }
 
   /** Like `value`, but a set need not be built. */
@@ -133,7 +156,7 @@ export class Evaluator {
 
   /** Evaluates a predicate in `now`, or on the step from there to `next`. */
   truth(term: Term): () => boolean {
-    return this.#compiled(term, (context) => truth(term, context));
+    return this.#memoised(term, keptTruth);
   }
 
   /** Calls `emit` with each solution of a conjunction in `now`, until it returns false. Returns false if it did. */
@@ -143,7 +166,54 @@ export class Evaluator {
 
   /** Calls `emit` with each successor of `now` in `next`, until it returns false. Returns false if it did. */
   action(term: Term, emit: Step): Step {
-    return this.#solver([term], this.#next, Level.action, emit);
+    const [kept, state] = [this.#kept, this.#solved];
+    if (kept?.memo === undefined || state === undefined || this.hasEffect(term) || this.level(term) < Level.action) {
+      return this.#solver([term], this.#next, Level.action, emit);
+    }
+    const { memo, branches } = kept.memo;
+    const { next } = this;
+    let emitted = 0;
+    const count = (): boolean => {
+      const goesOn = emit();
+      emitted += 1;
+      return goesOn;
+    };
+    const complete = (): boolean => {
+      for (let at = 0; at < next.length; at++) if (next[at] === UNSET) throw this.#unassigned(term, state);
+      if (!memo.isOn) return count();
+      branches.collect();
+      return true;
+    };
+    const fresh = { inputs: [], outer: undefined, emit: count };
+    const goal = { state, level: Level.action, countsWitnesses: this.#run.countsWitnesses, fresh };
+    const code = deferred(() => keptAction(term, contextOf({ ...kept, next: state }), goal, complete));
+    // After an error, the plain code finds it at its place among the successors.
+    const again = this.#solver([term], this.#next, Level.action, () => emitted-- > 0 || emit());
+    return () => {
+      emitted = 0;
+      try {
+        return code();
+      } catch (error) {
+        if (!(error instanceof EvaluationFault || isStackOverflow(error))) throw error;
+        return again();
+      }
+    };
+  }
+
+  /** Code that keeps results can meet errors in another order, so the plain code decides after an error. */
+  #memoised<T>(term: Term, compile: Compile<T>): () => T {
+    const plain = this.#compiled(term, (context) => compile(term, context));
+    const kept = this.#kept;
+    if (kept === undefined || this.level(term) === Level.constant || this.hasEffect(term)) return plain;
+    const code = deferred(() => compile(term, contextOf(kept)));
+    return () => {
+      try {
+        return code();
+      } catch (error) {
+        if (!(error instanceof EvaluationFault || isStackOverflow(error))) throw error;
+        return plain();
+      }
+    };
   }
 
   #solver(terms: readonly Term[], state: StateCells, level: Level, emit: Step): Step {
@@ -176,16 +246,7 @@ export class Evaluator {
 
   #compiled<T>({ expr }: Term, compile: (context: Context) => () => T): () => T {
     const run = this.#run;
-    const context = {
-      run,
-      now: this.#now,
-      next: this.#next,
-      isPrimed: false,
-      frame: new Frame(),
-      procedures: [],
-      depth: 0,
-    };
-    const code = deferred(() => compile(context));
+    const code = deferred(() => compile(contextOf(this.#plain)));
     return () => {
       try {
         return code();

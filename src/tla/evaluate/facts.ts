@@ -1,6 +1,7 @@
 import type { Declaration, Definition } from "../core.js";
+import type { Cell } from "./context.js";
 import { meaningOf, type Scope, type Term, type TermBinding } from "./scope.js";
-import { type FreeName, higher, Level, lower, Summaries, Trait } from "./summary.js";
+import { COSTLY, type FreeName, higher, Level, lower, Summaries, Trait } from "./summary.js";
 
 /** What a term depends on. */
 export interface Facts {
@@ -9,9 +10,11 @@ export interface Facts {
   readonly traits: number;
   /** True if it uses a name whose value is in a cell. */
   readonly hasCells: boolean;
+  /** As `Summary.size`, with the cheap terms that its names stand for. */
+  readonly size: number;
 }
 
-const FIXED: Facts = { level: Level.constant, traits: 0, hasCells: false };
+const FIXED: Facts = { level: Level.constant, traits: 0, hasCells: false, size: 0 };
 const IN_CELL: Facts = { ...FIXED, hasCells: true };
 const VARIABLE: Facts = { ...FIXED, level: Level.state };
 
@@ -20,15 +23,16 @@ export class Analysis extends Summaries {
 
   facts({ expr, scope }: Term): Facts {
     const summary = this.of(expr);
-    let { level, traits } = summary;
+    let { level, traits, size } = summary;
     let hasCells = false;
     for (const [name, cap] of summary.free) {
       const facts = this.#ofName(name, scope);
       level = higher(level, lower(facts.level, cap));
       traits |= facts.traits;
       hasCells ||= facts.hasCells;
+      if (facts.size < COSTLY && (facts.hasCells || facts.level > Level.constant)) size += Math.max(0, facts.size - 1);
     }
-    return { level, traits, hasCells };
+    return { level, traits, hasCells, size };
   }
 
   /** True if the term has one value during the whole check, and no effect. */
@@ -44,14 +48,15 @@ export class Analysis extends Summaries {
     return (operators.reduce((all, name) => all | this.#ofName(name, scope).traits, traits) & Trait.primes) !== 0;
   }
 
-  /** Adds the variables of the root module that a term reaches. */
-  addVariables({ expr, scope }: Term, variables: Set<Declaration>, seen = new Set<TermBinding>()): void {
+  /** Adds the variables of the root module that a term reaches, and the cells. */
+  addFree({ expr, scope }: Term, variables: Set<Declaration>, cells?: Set<Cell>, seen = new Set<TermBinding>()): void {
     for (const name of this.of(expr).free.keys()) {
       const binding = this.#bindingOf(name, scope);
       if (binding === undefined && name.kind === "variable") variables.add(name);
+      if (binding?.kind === "cell") cells?.add(binding.cell);
       if (binding?.kind !== "term" || seen.has(binding)) continue;
       seen.add(binding);
-      this.addVariables(binding.term, variables, seen);
+      this.addFree(binding.term, variables, cells, seen);
     }
   }
 

@@ -25,7 +25,7 @@ import {
   valueAt,
 } from "../values/index.js";
 import { keyPattern, type Pattern, unbounded } from "./binders.js";
-import { type Compile, lazy, value } from "./compile.js";
+import { type Compile, keptValue, lazy, value } from "./compile.js";
 import { type Code, type Context, deferred, fault, guarded, located } from "./context.js";
 import { conditional, expand, hasOwnCode } from "./names.js";
 import { keptApplication } from "./recursion.js";
@@ -82,7 +82,7 @@ export function functionValue(term: TermOf<"function">, context: Context): Code 
   const { heap } = run;
   const keys = keysOf(term, context);
   const { cell, split, scope } = keyPattern(term, context);
-  const body = value({ expr: term.expr.body, scope }, context);
+  const body = keptValue({ expr: term.expr.body, scope }, context);
   const at = (key: Value): Value => {
     cell.value = key;
     split?.();

@@ -1,14 +1,15 @@
 import type { BinaryOperator, Expr, UnaryOperator } from "../core.js";
-import { equal } from "../values/index.js";
+import { equal, UNSET } from "../values/index.js";
 import { composes, enabled } from "./actions.js";
 import { loops } from "./binders.js";
-import { truth, value } from "./compile.js";
+import { keptTruth, truth, value } from "./compile.js";
 import { type Code, type Context, failing, located, type Test } from "./context.js";
 import { inclusion, membership } from "./membership.js";
 import { underPrime } from "./names.js";
 import { comparison, isComparison } from "./natives.js";
+import { logged } from "./reads.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
-import { primed, resolve } from "./unfold.js";
+import { placeOf, primed, resolve } from "./unfold.js";
 
 /* The operators whose value is a Boolean. */
 
@@ -35,9 +36,11 @@ export function logical(term: Term, context: Context): Test {
     case "or":
       return any(expr.items.map(of));
     case "forall":
-      return loops(expr.binders, term, context, (inner) => truth({ expr: expr.body, scope: inner }, context));
+      return loops(expr.binders, term, context, (inner) => keptTruth({ expr: expr.body, scope: inner }, context));
     case "exists":
-      return not(loops(expr.binders, term, context, (inner) => not(truth({ expr: expr.body, scope: inner }, context))));
+      return not(
+        loops(expr.binders, term, context, (inner) => not(keptTruth({ expr: expr.body, scope: inner }, context))),
+      );
     case "box": {
       const isUnchanged = unchanged(part(term, expr.subscript), context);
       return any([isUnchanged, of(expr.action)]);
@@ -97,7 +100,13 @@ function binary(term: TermOf<"binary">, context: Context): Test {
       ]);
     case "in":
     case "notIn": {
-      const test = membership(left, right, term, context);
+      const test = logged(
+        right,
+        { kind: "member", element: left },
+        context,
+        membership(left, right, term, context),
+        Boolean,
+      );
       return operator === "in" ? test : not(test);
     }
     case "subsetEq":
@@ -141,7 +150,24 @@ export function componentsOf(term: Term, context: Context): Term[] {
 export function unchanged(term: Term, context: Context): Test {
   const tests = componentsOf(term, context).map((each) => {
     const after = underPrime(each, each.expr, context, value);
-    return equality(after, value(each, context), true, each, context);
+    return byPatch(each, context, equality(after, value(each, context), true, each, context));
   });
   return all(tests);
+}
+
+/** Whether a patch changes a variable depends only on the parts that it touches. */
+function byPatch(component: Term, context: Context, plain: Test): Test {
+  const after = primed(context);
+  const place = after && placeOf(resolve(component, after), after);
+  const probe = place?.state.base === context.now ? context.now.probes?.[place?.index ?? -1] : undefined;
+  if (context.memo === undefined || place?.state.patches === undefined || probe === undefined) return plain;
+  const { memo, patcher } = context.memo;
+  const { index, state } = place;
+  const { values, patches } = state;
+  return () => {
+    const patch = patches?.[index] ?? UNSET;
+    if (!memo.isOn || patch === UNSET || values[index] === UNSET) return plain();
+    patcher.noteTouched(patch, probe, memo);
+    return memo.unlogged(plain);
+  };
 }

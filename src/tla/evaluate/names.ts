@@ -1,10 +1,12 @@
 import type { Definition, Expr } from "../core.js";
 import { UNSET } from "../values/index.js";
-import { type Compile, computed, computedLazily, folded, lazy, truth, value } from "./compile.js";
+import { type Compile, computed, computedLazily, folded, keptValue, lazy, truth, value } from "./compile.js";
 import { Cell, type Code, type Context, deferred, Frame, failing, fault } from "./context.js";
+import { noteVariable } from "./reads.js";
 import { isCalledByValue, limited, readArgument, recursiveCall } from "./recursion.js";
 import { type Cache, is, part, type Term, type TermBinding, type TermOf } from "./scope.js";
 import { forced, isLazy } from "./sets.js";
+import { isCostly } from "./sites.js";
 import { Level, Trait } from "./summary.js";
 import { bindingOf, definitionOf, homeOf, isRecursiveCall, type Place, placeOf, primed, unfold } from "./unfold.js";
 
@@ -47,11 +49,13 @@ function addCache(binding: TermBinding, context: Context, below: Level): Cell | 
   const isAlias = isName && (expr.target.kind !== "definition" || expr.target.isInLet);
   if (expr.kind === "lambda" || isAlias || analysis.facts(term).level >= below) return undefined;
   if (analysis.isFixed(term)) {
-    binding.cache = { cell: new Cell(), context };
+    binding.cache = { cell: new Cell(), context, isSite: false };
     return undefined;
   }
-  binding.cache = { cell: context.frame.add(), context };
-  return binding.cache.cell;
+  // The sites of an action cover the conjuncts after them, so these would use the value without reading anything.
+  const cell = context.memo !== undefined && below < Level.temporal ? undefined : context.frame.add();
+  binding.cache = { cell, context, isSite: isCostly(term, context) };
+  return cell;
 }
 
 function clearing<T>(cells: readonly Cell[], body: () => T): () => T {
@@ -76,7 +80,12 @@ export function cacheOf(term: TermOf<"call">, context: Context): Cache | undefin
   const { now, next } = binding.cache.context;
   const { level } = context.run.analysis.facts(binding.term);
   const isValid = (level < Level.state || now === context.now) && (level < Level.action || next === context.next);
-  return isValid ? binding.cache : undefined;
+  const isUsable = binding.cache.isSite || cellOf(binding.cache, binding.term, context) !== undefined;
+  return isValid && isUsable ? binding.cache : undefined;
+}
+
+function cellOf({ cell, context }: Cache, term: Term, user: Context): Cell | undefined {
+  return context.site === user.site || context.run.analysis.isFixed(term) ? cell : undefined;
 }
 
 /** Returns the definition of a call if all calls share its code. */
@@ -100,7 +109,7 @@ export function named(term: TermOf<"call">, context: Context, compile: Compile<n
   }
   const cache = cacheOf(term, context);
   if (binding !== undefined && cache !== undefined) {
-    const code = cached(binding.term, cache);
+    const code = cached(binding.term, cache, context);
     return compile === lazy || !isLazy(binding.term, context) ? code : forced(code, term, context);
   }
   const definition = sharedOf(term, context);
@@ -109,9 +118,12 @@ export function named(term: TermOf<"call">, context: Context, compile: Compile<n
   return failing("type", span, `the constant \`${target.name}\` has no value`);
 }
 
-function variable({ expr }: TermOf<"call">, { state: { values }, index }: Place, { isPrimed }: Context): Code {
-  const name = `${expr.target.name}${isPrimed ? "'" : ""}`;
+function variable({ expr }: TermOf<"call">, { state, index }: Place, context: Context): Code {
+  const name = `${expr.target.name}${context.isPrimed ? "'" : ""}`;
+  const { values } = state;
+  const memo = context.memo?.memo;
   return () => {
+    if (memo?.isOn === true) noteVariable(state, index, memo);
     const found = values[index] as number;
     if (found !== UNSET) return found;
     const hint = `conjuncts run from first to last, so put \`${name} = …\` or \`${name} \\in …\` before this one`;
@@ -119,10 +131,11 @@ function variable({ expr }: TermOf<"call">, { state: { values }, index }: Place,
   };
 }
 
-function cached(term: Term, cache: Cache): Code {
-  const { cell } = cache;
-  cache.code ??= deferred(() => lazy(term, cache.context));
+function cached(term: Term, cache: Cache, context: Context): Code {
+  const cell = cellOf(cache, term, context);
+  cache.code ??= deferred(() => keptValue(term, cache.context, lazy));
   const { code } = cache;
+  if (cell === undefined) return code;
   const { watch, analysis } = cache.context.run;
   if (watch !== undefined && analysis.isFixed(term)) return code;
   return () => {
@@ -145,7 +158,7 @@ function shared(call: TermOf<"call">, definition: Definition, context: Context, 
   let code = codes.get(key);
   if (code !== undefined) return code;
   const own = { ...context, frame: new Frame(), procedures: [], depth: 0 };
-  if (!isConstant) code = deferred(() => (isLazyUse ? lazy : value)(term, own));
+  if (!isConstant) code = deferred(() => keptValue(term, own, isLazyUse ? lazy : value));
   else if (traits === 0) code = folded(term, own, isLazyUse ? computedLazily : computed);
   else code = folded(term, own, () => withOwnRandomness(definition, value(term, own), own));
   codes.set(key, code);

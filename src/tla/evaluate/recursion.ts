@@ -3,10 +3,11 @@ import type { Definition, Expr } from "../core.js";
 import { tupleOf, UNSET, type Value, valueAt } from "../values/index.js";
 import { value } from "./compile.js";
 import { type Cell, type Code, type Context, deferred, Frame, fault, type Runtime } from "./context.js";
-import { bodyFor, valuesOf } from "./functions.js";
+import { bodyFor, formulaOf, valuesOf } from "./functions.js";
+import { componentsOf } from "./logic.js";
 import { type Binding, is, meaningOf, part, type Term, type TermOf } from "./scope.js";
 import { Level, Trait } from "./summary.js";
-import { bindingOf, definitionOf, homeOf, isRecursiveCall, resolve } from "./unfold.js";
+import { bindingOf, definitionOf, homeOf, isRecursiveCall, placeOf, resolve } from "./unfold.js";
 
 /*
  * A recursive definition is compiled once for each call from outside. Its calls pass values in cells, and save the
@@ -76,6 +77,24 @@ function operatorOf(term: Term): Term {
   return binding?.kind === "term" ? operatorOf(binding.term) : term;
 }
 
+/**
+ * Returns the variable, or the definition of a function of the state, that an argument names. Passed by name, it is read
+ * only at the keys that the recursion needs.
+ */
+function stateFunctionOf(argument: Term, context: Context): Term | undefined {
+  let term = argument;
+  for (let binding: Binding | undefined; is(term, "call") && term.expr.args.length === 0; term = binding.term) {
+    binding = term.expr.target.kind === "parameter" ? bindingOf(term) : undefined;
+    if (binding?.kind !== "term") break;
+  }
+  const { level, hasCells } = context.run.analysis.facts(term);
+  if (!is(term, "call") || term.expr.args.length > 0 || level !== Level.state || hasCells) return undefined;
+  // A name in the body itself has a new scope in each copy of the body, so the copies would never end.
+  if (context.procedures.length > 0 && term === argument) return undefined;
+  const isStored = context.memo !== undefined && componentsOf(term, context).every((each) => placeOf(resolve(each, context), context));
+  return isStored || formulaOf(term, context) ? term : undefined;
+}
+
 function procedureOf(
   identity: readonly unknown[],
   cells: number,
@@ -114,17 +133,17 @@ export function recursiveCall(term: TermOf<"call">, context: Context): Code {
   const { run } = context;
   const definition = definitionOf(term) as Definition;
   const home = homeOf(term);
-  const args = term.expr.args.map((argument) => operatorOf(part(term, argument)));
-  const operators = args.filter((argument) => is(argument, "lambda"));
-  const codes = args.flatMap((argument) => (is(argument, "lambda") ? [] : [value(argument, context)]));
-  const identity = [definition, home, ...operators.flatMap(({ expr, scope }) => [expr, scope])];
+  const given = term.expr.args.map((argument) => operatorOf(part(term, argument)));
+  const named = given.map((argument) => (is(argument, "lambda") ? argument : stateFunctionOf(argument, context)));
+  const codes = given.flatMap((argument, at) => (named[at] === undefined ? [value(argument, context)] : []));
+  const identity = [definition, home, ...named.flatMap((each) => [each?.expr, each?.scope])];
   const procedure = procedureOf(identity, codes.length, context, (cells, inner) => {
     const left = [...cells];
-    const bind = (argument: Term): Binding =>
-      is(argument, "lambda")
+    const bind = (argument: Term | undefined): Binding =>
+      argument !== undefined
         ? { kind: "term", term: argument }
         : { kind: "cell", cell: left.shift() as Cell, mayFail: true };
-    const scope = home.with(definition.parameters.map((parameter, at) => [parameter, bind(args[at] as Term)]));
+    const scope = home.with(definition.parameters.map((parameter, at) => [parameter, bind(named[at])]));
     return value({ expr: definition.body, scope }, inner);
   });
   const failed = run.failedArguments;

@@ -18,8 +18,11 @@ export type TermOf<K extends Expr["kind"]> = Term<ExprNode<K>>;
 
 /** Keeps the value of a term from its first use until its name is bound again. A set may be lazy. */
 export interface Cache {
-  readonly cell: Cell;
+  /** Undefined if a kept value would hide its reads from a site. */
+  readonly cell: Cell | undefined;
   readonly context: Context;
+  /** True if `code` is a site, which any other site may call. */
+  readonly isSite: boolean;
   code?: () => Value;
 }
 

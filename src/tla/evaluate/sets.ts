@@ -22,10 +22,11 @@ import {
   type Value,
   ValueError,
 } from "../values/index.js";
-import { enumerated, loop, loops, patternOf, unbounded } from "./binders.js";
-import { lazy, truth, value } from "./compile.js";
+import { loop, loops, patternOf, rangeOf, unbounded } from "./binders.js";
+import { keptTruth, keptValue, lazy, value } from "./compile.js";
 import { type Code, type Context, fault, guarded, located, type Step } from "./context.js";
 import { fieldsOf, formulaOf, keysOf, valuesOf } from "./functions.js";
+import { logged } from "./reads.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
 import { resolve } from "./unfold.js";
 
@@ -124,7 +125,7 @@ export function setValue(term: Term, context: Context): Code {
       return filter({ expr, scope }, context);
     case "image":
       return collected(term, context, (add) =>
-        loops(expr.binders, term, context, (inner) => add(value({ expr: expr.body, scope: inner }, context))),
+        loops(expr.binders, term, context, (inner) => add(keptValue({ expr: expr.body, scope: inner }, context))),
       )(setOf);
     case "binary":
       return operation(term, [expr.left, expr.right], context, BINARY[expr.operator] ?? union);
@@ -133,7 +134,8 @@ export function setValue(term: Term, context: Context): Code {
       if (expr.operator === "unionAll") return bigUnion(term, operand, context);
       if (expr.operator === "subsets") return operation(term, [expr.operand], context, subsets);
       const formula = formulaOf(operand, context);
-      return formula ? keysOf(formula, context) : operation(term, [expr.operand], context, domainOf);
+      if (formula !== undefined) return keysOf(formula, context);
+      return logged(operand, { kind: "domain" }, context, operation(term, [expr.operand], context, domainOf), Number);
     }
     default:
       throw new Error(`internal error: ${expr.kind} is no set`);
@@ -169,8 +171,8 @@ function filter(term: TermOf<"filter">, context: Context): Code {
   const { run, frame } = context;
   const { heap } = run;
   const pattern = patternOf(binder, term, context);
-  const test = truth({ expr: body, scope: pattern.scope }, context);
-  const base = enumerated(part(term, binder.set), context);
+  const test = keptTruth({ expr: body, scope: pattern.scope }, context);
+  const base = rangeOf(binder, term, context);
   const set = frame.add();
   const build = collected(term, context, (add) => {
     const keep = add(() => pattern.cell.value);
@@ -204,7 +206,7 @@ function bigUnion(whole: Term, operand: Term, context: Context): Code {
   if (is(term, "image")) {
     const { binders, body } = term.expr;
     return collected(whole, context, (add) =>
-      loops(binders, term, context, (scope) => add(lazy({ expr: body, scope }, context))),
+      loops(binders, term, context, (scope) => add(keptValue({ expr: body, scope }, context, lazy))),
     )(unionOf);
   }
   if (!is(term, "set")) return operation(whole, [operand.expr], context, unionAll);

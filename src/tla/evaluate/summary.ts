@@ -15,13 +15,23 @@ export interface Summary {
   /** The level if all free names are constant. */
   readonly level: Level;
   readonly traits: number;
+  /** The number of its nodes, with those of the definitions that it calls, up to `MAX_SIZE`. */
+  readonly size: number;
   /** Each free name, with the highest level that it can give the expression. */
   readonly free: ReadonlyMap<FreeName, Level>;
 }
 
-const NOTHING: Summary = { level: Level.constant, traits: 0, free: new Map() };
+const MAX_SIZE = 1000;
+
+/** From this size on, the value of a name or of the body of a loop is worth keeping: see sites.ts. */
+export const COSTLY = 16;
+
+const NOTHING: Summary = { level: Level.constant, traits: 0, size: 0, free: new Map() };
 const PRIME: Summary = { ...NOTHING, level: Level.action, traits: Trait.primes };
 const TEMPORAL: Summary = { ...NOTHING, level: Level.temporal };
+/** The nodes that bind names. Each counts as `LOOP_SIZE` nodes. */
+export const LOOPS: ReadonlySet<Expr["kind"]> = new Set(["forall", "exists", "choose", "filter", "image", "function"]);
+const LOOP_SIZE = 16;
 const ONCE = /^(Print|Random)/;
 
 export class Summaries {
@@ -48,7 +58,8 @@ export class Summaries {
   of(expr: Expr): Summary {
     const known = this.#known.get(expr);
     if (known !== undefined) return known;
-    const summary = this.#compute(expr);
+    const parts = this.#compute(expr);
+    const summary = { ...parts, size: Math.min(MAX_SIZE, parts.size + (LOOPS.has(expr.kind) ? LOOP_SIZE : 1)) };
     if (this.#lowest === Number.POSITIVE_INFINITY) this.#known.set(expr, summary);
     return summary;
   }
@@ -143,7 +154,11 @@ export class Summaries {
         return without(this.of(expr.body), expr.parameters);
       case "native": {
         const effect = ONCE.test(expr.name) ? Trait.once : Trait.registers;
-        return this.#all(expr.args, { ...NOTHING, traits: nativeOf(expr.module, expr.name)?.hasEffect ? effect : 0 });
+        return this.#all(expr.args, {
+          ...NOTHING,
+          size: -1 - expr.args.length,
+          traits: nativeOf(expr.module, expr.name)?.hasEffect ? effect : 0,
+        });
       }
       case "let":
         return this.of(expr.body);
@@ -204,11 +219,12 @@ export function lower(one: Level, other: Level): Level {
 }
 
 function join(summaries: readonly Summary[]): Summary {
-  let { level, traits, free } = NOTHING;
+  let { level, traits, size, free } = NOTHING;
   let own: Map<FreeName, Level> | undefined;
   for (const summary of summaries) {
     level = higher(level, summary.level);
     traits |= summary.traits;
+    size += summary.size;
     if (free.size === 0) free = summary.free;
     if (free === summary.free) continue;
     for (const [name, cap] of summary.free) {
@@ -217,7 +233,7 @@ function join(summaries: readonly Summary[]): Summary {
       free = own.set(name, cap);
     }
   }
-  return { level, traits, free };
+  return { level, traits, size, free };
 }
 
 function without(summary: Summary, names: readonly FreeName[]): Summary {

@@ -100,11 +100,19 @@ export function resolve(term: Term, context: Context): Term {
   let current = term;
   for (let steps = 0; steps < MAX_STEPS; steps++) {
     if (placeOf(current, context) !== undefined || isRecursiveCall(current, context.run)) break;
-    const inner = unfold(current, context.run);
+    const inner = unfold(current, context.run)?.term ?? projected(current, context);
     if (inner === undefined) break;
-    current = inner.term;
+    current = inner;
   }
   return current;
+}
+
+/** Returns the `y` of `<<x, y>>[2]`, if all components are variables and reads are logged. It then reads no `x`. */
+export function projected(term: Term, context: Context): Term | undefined {
+  if (context.now.probes === undefined || !is(term, "apply") || term.expr.key.kind !== "integer") return undefined;
+  const tuple = resolve(part(term, term.expr.function), context);
+  const items = is(tuple, "tuple") ? tuple.expr.items.map((item) => part(tuple, item)) : [];
+  return items.every((item) => placeOf(resolve(item, context), context)) ? items[term.expr.key.value - 1] : undefined;
 }
 
 /** Returns the context of an expression under a prime; undefined if there is one already. */

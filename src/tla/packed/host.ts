@@ -45,7 +45,7 @@ export class Host {
     const rehash = (): unknown => views.get(cells.isContended) === 0 && enlargeTable();
     const intern = instance.function("host.intern");
     const heap = Heap.attach({ memory, intern, rehash, scratch, scratchBytes: SCRATCH_BYTES, order: spec.order });
-    this.machine = machineOf(spec, heap, options);
+    this.machine = machineOf(spec, heap, { ...options, memoises: true });
     this.layout = layoutOf(spec, options);
     this.views = views;
     this.verdict = instance.function("host.verdict");

@@ -45,6 +45,8 @@ export class Heap {
   readonly forced = new Map<Value, Value>();
   /** `1..n` at index n, or `UNSET`. */
   readonly tupleDomains = new Int32Array(1024);
+  /** A direct-mapped table of pairs: a lazy set, and a value that is in it. */
+  readonly members = new Int32Array(1 << 16);
   /** The closures of filtered sets and of lazy functions. */
   readonly tests: ((element: Value) => boolean)[] = [];
   readonly mappings: ((key: Value) => Value)[] = [];

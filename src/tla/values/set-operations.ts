@@ -65,12 +65,14 @@ export function contains(h: Heap, set: Value, item: Value): boolean {
     case FUNCTIONS:
     case PRODUCT:
     case SEQUENCES:
-      if ((itemHeader & TAG) === FUNCTION) return containsFunction(h, set, header & TAG, item);
+      if ((itemHeader & TAG) === FUNCTION)
+        return isKnownMember(h, set, item) || learnMember(h, set, item, containsFunction(h, set, header & TAG, item));
       return kindTag(itemHeader) === FUNCTION ? containsLazyFunction(h, set, item) : otherKind(h, set, item);
     case SUBSETS:
-      return kindTag(itemHeader) === SET ? isSubset(h, item, operand(h, set, 0)) : otherKind(h, set, item);
+      if (kindTag(itemHeader) !== SET) return otherKind(h, set, item);
+      return isKnownMember(h, set, item) || learnMember(h, set, item, isSubset(h, item, operand(h, set, 0)));
     case UNION:
-      return unionContains(h, set, item, 0);
+      return isKnownMember(h, set, item) || learnMember(h, set, item, unionContains(h, set, item, 0));
     case INTERSECTION:
       return contains(h, operand(h, set, 0), item) && contains(h, operand(h, set, 1), item);
     case DIFFERENCE:
@@ -92,6 +94,25 @@ function unionContains(h: Heap, set: Value, item: Value, depth: number): boolean
 
 function someContains(h: Heap, sets: readonly Value[], item: Value): boolean {
   return sets.some((set) => contains(h, set, item));
+}
+
+function pairAt({ members }: Heap, set: Value, item: Value): number {
+  return (Math.imul(Math.imul(set, 0x85eb_ca6b) + item, 0x9e37_79b1) >>> 8) & (members.length - 2);
+}
+
+/** The parts of a new value are mostly old, so a test of a type invariant finds them here. */
+function isKnownMember(h: Heap, set: Value, item: Value): boolean {
+  const at = pairAt(h, set, item);
+  return h.members[at] === set && h.members[at + 1] === item;
+}
+
+function learnMember(h: Heap, set: Value, item: Value, isMember: boolean): boolean {
+  // The test of a filter can read the state.
+  if (!isMember || h.tests.length > 0 || !isStorable(h, item)) return isMember;
+  const at = pairAt(h, set, item);
+  h.members[at] = set;
+  h.members[at + 1] = item;
+  return true;
 }
 
 function containsLazy(h: Heap, set: Value, item: Value): boolean {

@@ -36,7 +36,13 @@ async function statusOf(definition: string, guard: string): Promise<string | und
     Init == x \\in P /\\ n = 0
     Next == n < 3 /\\ n' = n + 1 /\\ x' = x
     Inv == ${guard} => n < 3`;
-  return (await check(modelOf(body, CONFIG), { engine: "reference" })).claims.at(-1)?.status;
+  const model = modelOf(body, CONFIG);
+  const [reference, compiled] = [
+    await check(model, { engine: "reference" }),
+    await check(model, { engine: "generated" }),
+  ];
+  expect(compiled.status).toBe(reference.status);
+  return reference.claims.at(-1)?.status;
 }
 
 test.each(Object.entries(FORMS))("SYMMETRY does not hide a violation behind %s", async (_, form) => {

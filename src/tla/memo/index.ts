@@ -1,0 +1,6 @@
+export { Branches } from "./branches.js";
+export { Memo } from "./memo.js";
+export { NATIVE_OPERATIONS, NO_CHANGE, noPatch, Operation, type Patch, Patches } from "./patches.js";
+export { type Probe, ProbeKind } from "./probes.js";
+export { Selection } from "./selection.js";
+export { Site, ValueSite } from "./site.js";

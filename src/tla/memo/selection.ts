@@ -1,0 +1,161 @@
+import {
+  elementAt,
+  elementsOf,
+  explicit,
+  type Heap,
+  isStorable,
+  kindOf,
+  sizeOf,
+  sortedSetOf,
+  UNSET,
+  type Value,
+} from "../values/index.js";
+import { Edges, TARGET } from "./edges.js";
+import type { Input } from "./site.js";
+
+/*
+ * Selects the elements of a set that satisfy a condition on the element alone, as in `{m \in msgs : m.type = "1a"}`. A
+ * variable can have millions of values that are made of a few hundred elements. Each element gets a number, so its set
+ * is a mask of bits, and so is the condition. The bits that they share identify the result.
+ */
+
+const MAX_WORDS = 32;
+const MAX_ELEMENTS = 32 * MAX_WORDS;
+const MAX_CONDITIONS = 1 << 12;
+
+/** The elements that have occurred in the values of one variable. */
+export class Elements {
+  readonly list: Value[] = [];
+  /** The bits of the set that was loaded last, and the number of words in use. */
+  readonly mask = new Int32Array(MAX_WORDS);
+  words = 0;
+  /** The greatest element of that set; `UNSET` if it is empty. */
+  last: Value = UNSET;
+  readonly #heap: Heap;
+  readonly #numbers = new Edges();
+  #loaded: Value = UNSET;
+  #isFull = false;
+
+  constructor(heap: Heap) {
+    this.#heap = heap;
+  }
+
+  /** True if the set that was loaded last has an element. */
+  has(element: Value): boolean {
+    const at = this.#numbers.find(1, element);
+    const number = at < 0 ? -1 : (this.#numbers.table[at + TARGET] as number);
+    return number >= 0 && ((this.mask[number >> 5] as number) & (1 << (number & 31))) !== 0;
+  }
+
+  /** Returns false if the value is no set, or there are too many elements. */
+  load(set: Value): boolean {
+    if (set === this.#loaded) return set !== UNSET;
+    const { mask, list } = this;
+    const heap = this.#heap;
+    const numbers = this.#numbers;
+    if (this.#isFull || set === UNSET || kindOf(heap, set) !== "set") return false;
+    this.#loaded = UNSET;
+    this.last = UNSET;
+    for (let at = 0; at < this.words; at++) mask[at] = 0;
+    for (let index = 0, size = sizeOf(heap, set); index < size; index++) {
+      const element = elementAt(heap, set, index);
+      this.last = element;
+      const at = numbers.find(1, element);
+      const number = at < 0 ? list.length : (numbers.table[at + TARGET] as number);
+      if (at < 0) {
+        this.#isFull = number === MAX_ELEMENTS;
+        if (this.#isFull) return false;
+        numbers.add(1, element, number, 0);
+        this.words = (list.push(element) + 31) >> 5;
+      }
+      mask[number >> 5] = (mask[number >> 5] as number) | (1 << (number & 31));
+    }
+    this.#loaded = set;
+    return true;
+  }
+}
+
+/** The condition for some values of its inputs. */
+class Condition {
+  /** Pairs of words: the elements that were tested, and those that passed. */
+  readonly bits: number[] = [];
+  hasEvents = false;
+  readonly inner = new Map<Value, Condition>();
+}
+
+export class Selection {
+  readonly #root = new Condition();
+  readonly #results = new Edges();
+  #conditions = 0;
+  #nodes = 1;
+
+  constructor(
+    readonly heap: Heap,
+    readonly elements: Elements,
+    readonly inputs: readonly Input[],
+    readonly test: (element: Value) => boolean,
+    readonly watch: { events: number } | undefined,
+  ) {}
+
+  of(set: Value): Value {
+    const condition = this.elements.load(set) ? this.#condition() : undefined;
+    if (condition === undefined) return this.#build(set);
+    const { mask, words } = this.elements;
+    const { bits } = condition;
+    const results = this.#results;
+    if (results.isFull) results.clear();
+    while (bits.length < 2 * words) bits.push(0);
+    if (condition.hasEvents && this.watch !== undefined) this.watch.events += 1;
+    let node = 1;
+    for (let word = 0; word < words; word++) {
+      const present = mask[word] as number;
+      if ((present & ~(bits[2 * word] as number)) !== 0) this.#learn(condition, word, present);
+      const selected = present & (bits[2 * word + 1] as number);
+      if (selected !== 0) node = this.#step(this.#step(node, word), selected);
+    }
+    if (node === 1) return this.heap.emptySet;
+    const at = results.find(node, -1);
+    if (at >= 0) return results.table[at + TARGET] as Value;
+    const result = this.#build(set);
+    results.add(node, -1, result, 0);
+    return result;
+  }
+
+  #step(node: number, key: number): number {
+    const results = this.#results;
+    const at = results.find(node, key);
+    if (at >= 0) return results.table[at + TARGET] as number;
+    results.add(node, key, ++this.#nodes, 0);
+    return this.#nodes;
+  }
+
+  #condition(): Condition | undefined {
+    let condition = this.#root;
+    for (const { value } of this.inputs) {
+      let inner = condition.inner.get(value);
+      if (inner === undefined) {
+        if (this.#conditions++ >= MAX_CONDITIONS || !isStorable(this.heap, value)) return undefined;
+        inner = new Condition();
+        condition.inner.set(value, inner);
+      }
+      condition = inner;
+    }
+    return condition;
+  }
+
+  #learn(condition: Condition, word: number, present: number): void {
+    const { bits } = condition;
+    const events = this.watch?.events;
+    for (let bit = 0; bit < 32; bit++) {
+      if ((present & ~(bits[2 * word] as number) & (1 << bit)) === 0) continue;
+      const passes = this.test(this.elements.list[32 * word + bit] as Value);
+      condition.hasEvents ||= this.watch?.events !== events;
+      bits[2 * word] = (bits[2 * word] as number) | (1 << bit);
+      if (passes) bits[2 * word + 1] = (bits[2 * word + 1] as number) | (1 << bit);
+    }
+  }
+
+  #build(set: Value): Value {
+    return sortedSetOf(this.heap, elementsOf(this.heap, explicit(this.heap, set)).filter(this.test));
+  }
+}

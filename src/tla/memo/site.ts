@@ -1,0 +1,66 @@
+import type { Value } from "../values/index.js";
+import type { Probe } from "./probes.js";
+import { MAX_KEY } from "./recent.js";
+
+/** Holds the value of a bound name. */
+export interface Input {
+  value: Value;
+}
+
+/** A site starts with this much credit. A hit earns one, and a miss costs `Site.missCost`. */
+const START_CREDIT = 3000;
+const MAX_CREDIT = 60_000;
+const FIRST_REST = 4096;
+const MAX_REST = 1 << 22;
+
+/** A piece of code whose results are kept in a decision tree. If its credit runs out, it rests: it only runs the code. */
+export class Site {
+  /** The root of its tree, and the probe there: -1 if the tree is empty, 0 if the root is a leaf. */
+  node = 0;
+  probe = -1;
+  /** The number of calls until it stops resting. */
+  resting = 0;
+  credit = START_CREDIT;
+  #rest = FIRST_REST;
+
+  constructor(
+    readonly inputs: readonly Input[],
+    public missCost: number,
+  ) {}
+
+  hit(): void {
+    if (this.credit < MAX_CREDIT) this.credit += 1;
+  }
+
+  miss(): void {
+    this.credit -= this.missCost;
+    if (this.credit > 0) return;
+    this.resting = this.#rest;
+    this.#rest = Math.min(2 * this.#rest, MAX_REST);
+    this.credit = START_CREDIT;
+  }
+}
+
+/** The site of an expression. */
+export class ValueSite extends Site {
+  /** Its probes, by the values of its inputs. */
+  readonly instances = new Map<number | string, Probe>();
+  readonly keyLength: number;
+  /** Its recent value, if its key is too long for the table of all sites, or would seldom recur. */
+  readonly entry: Int32Array | undefined;
+
+  constructor(
+    /** Distinct for each site, and not 0. */
+    readonly number: number,
+    inputs: readonly Input[],
+    /** The variables that it reaches. */
+    readonly variables: readonly Probe[],
+    readonly code: () => Value,
+    /** True if its code is quick and logs nothing. Then it keeps no results, and only stands for one read. */
+    readonly isDirect = false,
+  ) {
+    super(inputs, 1);
+    this.keyLength = inputs.length + variables.length;
+    this.entry = this.keyLength > MAX_KEY || variables.length > 2 ? new Int32Array(2 + this.keyLength) : undefined;
+  }
+}

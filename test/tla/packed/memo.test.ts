@@ -1,0 +1,84 @@
+import { expect, test } from "vitest";
+import { resultOrFault } from "../../../src/engine/transition-system.js";
+import { Machine } from "../../../src/tla/engine/machine.js";
+import { loadSpec } from "../../../src/tla/modules/index.js";
+import { Heap } from "../../../src/tla/values/index.js";
+import { RANDOM_CONFIG, randomUpdates } from "./random-updates.js";
+
+/* A machine that keeps results is compared with one that does not, in each state: all branches in order, and all claims. */
+
+const SEEDS = Number(process.env.MEMO_SEEDS ?? 25);
+const MAX_STATES = 300;
+
+/** Returns the number of states that were compared. */
+function compare(body: string, config: string, countsWitnesses = false): number {
+  const text = `---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n${body}\n====`;
+  const files = { name: "M.tla", text, config: { name: "M.cfg", text: `INIT Init NEXT Next ${config}` } };
+  const { spec, diagnostics } = loadSpec({ ...files, findModule: () => undefined });
+  if (spec === undefined) throw new Error(`${diagnostics[0]?.message}\n${text}`);
+  const heap = Heap.create(spec.order);
+  const [plain, kept] = [false, true].map((memoises) => new Machine(spec, heap, { memoises, countsWitnesses })) as [
+    Machine,
+    Machine,
+  ];
+  const states = new Map<string, Int32Array>();
+  const add = (state: Int32Array) => states.size >= MAX_STATES || states.set(state.join(), state.slice()).size > 0;
+  const describe = (machine: Machine, state: Int32Array): unknown[] => {
+    const truths = (part: string) =>
+      machine.claims.flatMap((claim, at) => (claim.part === part ? [resultOrFault(machine.claim(at))] : []));
+    machine.now.set(state);
+    const lines: unknown[] = truths("always");
+    machine.successors({
+      state: (transition) => lines.push(transition, machine.next.join(), ...truths("step")) > 0 && add(machine.next),
+      fault: (fault) => lines.push(fault) > 0,
+    });
+    return [...lines, ...machine.effects.warnings.keys()];
+  };
+  plain.initial({ state: () => add(plain.now), fault: () => false });
+  for (const state of states.values()) {
+    const [wanted, found] = [describe(plain, state), describe(kept, state)];
+    if (JSON.stringify(found) !== JSON.stringify(wanted)) expect(found, text).toEqual(wanted);
+  }
+  return states.size;
+}
+
+test("random modules have the same branches and claims", { timeout: 600_000 }, () => {
+  const sizes = Array.from({ length: SEEDS }, (_, seed) => compare(randomUpdates(seed), RANDOM_CONFIG, seed % 4 === 0));
+  expect(sizes.filter((size) => size === MAX_STATES).length).toBeGreaterThan(SEEDS / 3);
+});
+
+/** Each action reads x in a way that is easy to miss. y makes the same values of x recur, and other values of y too. */
+test.each([
+  ["a LET around branches", "LET d == x[1] IN (d = 0 \\/ d = 1) /\\ (y' = 0 \\/ y' = d + 1) /\\ Flip"],
+  ["a LET that a later conjunct uses", "LET d == x[2] IN d < 2 /\\ (y' = 0 \\/ y' = 1) /\\ x' = [x EXCEPT ![1] = d]"],
+  ["a changed part", "Flip /\\ y' = x'[1] + x'[2]"],
+  ["a changed whole", "Flip /\\ y' = IF x' = <<1, 1>> THEN 1 ELSE 0"],
+  ["a second assignment", "Flip /\\ y' = 1 /\\ x' = <<1, 0>>"],
+  ["UNCHANGED after a change", "x' = [x EXCEPT ![1] = 1] /\\ y' = 1 /\\ UNCHANGED x"],
+  [
+    "an infinite function",
+    "Flip /\\ \\E g \\in {[k \\in Nat |-> x[1]]} : y' = IF \\E k \\in 0..1 : g[k] = 1 THEN 1 ELSE 0",
+  ],
+  [
+    "a recursive function",
+    "Flip /\\ LET g[k \\in 0..3] == IF k = 0 THEN x[1] ELSE IF \\E j \\in 0..k - 1 : g[j] = 1 THEN 1 ELSE x[2] IN y' = g[3]",
+  ],
+  ["ENABLED", "Flip /\\ y' = IF ENABLED <<x' = [x EXCEPT ![2] = 1]>>_x THEN 1 ELSE 0"],
+  ["ENABLED after a change", "Flip /\\ y' = IF (ENABLED (UNCHANGED x /\\ x' = <<0, 1>>))' THEN 1 ELSE 0"],
+  ["composed actions", "(Flip /\\ y' = x[1]) \\cdot (UNCHANGED x /\\ y' = y + x[2])"],
+  ["a key that only some values have", "y' = 0 /\\ (x' = [x EXCEPT ![3] = 1] \\/ (Len(x) = 2 /\\ x' = Append(x, 0)))"],
+  ["a change that fails in a dead branch", "(y' = 0 /\\ x' = {}) \\/ (x' = Append(x, 0) /\\ y' = 0 /\\ y = 7)"],
+])("%s is read again", (_, action) => {
+  const body = `VARIABLES x, y
+Init == x \\in {0, 1} \\X {0, 1} /\\ y \\in 0..2
+Flip == \\E i \\in 1..2 : x' = [x EXCEPT ![i] = 1 - @]
+Next == ${action}`;
+  expect(compare(body, "")).toBeGreaterThanOrEqual(12);
+});
+
+test("a selection by an infinite set reads its variable", () => {
+  const body = `VARIABLES s, y
+Init == s \\in SUBSET (0..3) /\\ y = 0
+Next == UNCHANGED s /\\ \\E T \\in {Nat \\ {0}} : \\E m \\in s : m \\in T /\\ y' = m`;
+  expect(compare(body, "")).toBeGreaterThan(16);
+});
