@@ -24,6 +24,7 @@ const texts = [
   "test/service/{editing,typing}.test.ts",
   "test/syntax/{nesting,print}.test.ts",
   "test/tla/{temporal-random,twins}.test.ts",
+  "test/tla/packed/memo.test.ts",
 ];
 
 /** What needs `dist/`: the command, its threads, the package, and the files of earlier releases. */

@@ -5,7 +5,9 @@ import { type Code, type Context, deferred, located, type StateCells } from "./c
 import { is, part, type Term } from "./scope.js";
 import { type Place, placeOf, primed, resolve } from "./unfold.js";
 
-/* Logs the reads of the state while a site records. `x[k].f`, `e \in x[k]` and `DOMAIN x` read only that much of `x`. */
+/*
+ * Logs the reads of the state while a site records. `x[k].f`, `e \in x[k]` and `DOMAIN x` read only that much of `x`.
+ */
 
 /** Returns the probe whose answer decides the value of a variable. Undefined if reads that are logged decide it. */
 export function probeOf(state: StateCells, index: number): Probe | undefined {
@@ -42,8 +44,8 @@ export type Read =
   | { readonly kind: "member"; readonly element: Term };
 
 /**
- * Returns code that runs `plain` if no site is recording. Otherwise it logs the read of `subject`, if that is a part of a
- * variable, and returns the same value. A test of membership returns `TRUE` or `FALSE`.
+ * Returns code that runs `plain` if no site is recording. Otherwise it logs the read of `subject`, if that is a part of
+ * a variable, and returns the same value. A test of membership returns `TRUE` or `FALSE`.
  */
 export function logged<T>(
   subject: Term,

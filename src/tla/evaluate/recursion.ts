@@ -78,8 +78,8 @@ function operatorOf(term: Term): Term {
 }
 
 /**
- * Returns the variable, or the definition of a function of the state, that an argument names. Passed by name, it is read
- * only at the keys that the recursion needs.
+ * Returns the variable, or the definition of a function of the state, that an argument names. Passed by name, it is
+ * read only at the keys that the recursion needs.
  */
 function stateFunctionOf(argument: Term, context: Context): Term | undefined {
   let term = argument;
@@ -91,7 +91,8 @@ function stateFunctionOf(argument: Term, context: Context): Term | undefined {
   if (!is(term, "call") || term.expr.args.length > 0 || level !== Level.state || hasCells) return undefined;
   // A name in the body itself has a new scope in each copy of the body, so the copies would never end.
   if (context.procedures.length > 0 && term === argument) return undefined;
-  const isStored = context.memo !== undefined && componentsOf(term, context).every((each) => placeOf(resolve(each, context), context));
+  const isStored =
+    context.memo !== undefined && componentsOf(term, context).every((each) => placeOf(resolve(each, context), context));
   return isStored || formulaOf(term, context) ? term : undefined;
 }
 

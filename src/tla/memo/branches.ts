@@ -4,9 +4,9 @@ import { NO_CHANGE, type Patch, type Patches } from "./patches.js";
 import type { Site } from "./site.js";
 
 /*
- * The sites of actions. A result is a list of branches. A branch is its number of changes, and two words for each: twice
- * the index of a variable and its value, or twice the index plus one and a patch. The number `DEAD` starts one change that
- * led to no successor. It is applied all the same, because it can fail.
+ * The sites of actions. A result is a list of branches. A branch is its number of changes, and two words for each:
+ * twice the index of a variable and its value, or twice the index plus one and a patch. The number `DEAD` starts one
+ * change that led to no successor. It is applied all the same, because it can fail.
  *
  * While a site records, successors are only collected. An inner site of the same action adds its reads and its branches
  * to those of the outer one.
@@ -62,7 +62,9 @@ export class Branches {
     this.#collected.push(DEAD, 2 * index + 1, patch);
   }
 
-  /** Runs an action in which no variable has a value yet. `emit` receives the successors, unless a site is recording. */
+  /**
+   * Runs an action in which no variable has a value yet. `emit` receives the successors, unless a site is recording.
+   */
   run(site: Site, code: Step, emit: Step): boolean {
     const memo = this.#memo;
     if (site.resting > 0) {

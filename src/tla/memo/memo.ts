@@ -110,7 +110,9 @@ export class Memo {
     if (answer === UNSET && probe.parent !== undefined) this.note(probe.parent);
   }
 
-  /** Follows the tree of a site. Returns true if it reaches a leaf. `isLogged`: the site that is recording reads along. */
+  /**
+   * Follows the tree of a site. Returns true if it reaches a leaf. `isLogged`: the site that is recording reads along.
+   */
   find(site: Site, isLogged: boolean): boolean {
     const edges = this.#edges;
     const { inputs } = site;

@@ -25,8 +25,8 @@ import { type Probe, ProbeKind } from "./probes.js";
 
 /*
  * A patch says how an action changes a variable, without reading the rest of it. It is `NO_CHANGE`, or the tuple of an
- * earlier patch, an operation, its operand and, for `replace`, a path. Any part of a patched value follows from the patch
- * and the same part of the old value, if the old value has that part.
+ * earlier patch, an operation, its operand and, for `replace`, a path. Any part of a patched value follows from the
+ * patch and the same part of the old value, if the old value has that part.
  */
 
 export type Patch = Value;

@@ -13,7 +13,9 @@ const MAX_CREDIT = 60_000;
 const FIRST_REST = 4096;
 const MAX_REST = 1 << 22;
 
-/** A piece of code whose results are kept in a decision tree. If its credit runs out, it rests: it only runs the code. */
+/**
+ * A piece of code whose results are kept in a decision tree. If its credit runs out, it rests: it only runs the code.
+ */
 export class Site {
   /** The root of its tree, and the probe there: -1 if the tree is empty, 0 if the root is a leaf. */
   node = 0;

@@ -5,7 +5,10 @@ import { loadSpec } from "../../../src/tla/modules/index.js";
 import { Heap } from "../../../src/tla/values/index.js";
 import { RANDOM_CONFIG, randomUpdates } from "./random-updates.js";
 
-/* A machine that keeps results is compared with one that does not, in each state: all branches in order, and all claims. */
+/*
+ * A machine that keeps results is compared with one that does not, in each state: all branches in order, and all
+ * claims.
+ */
 
 const SEEDS = Number(process.env.MEMO_SEEDS ?? 25);
 const MAX_STATES = 300;
@@ -61,7 +64,7 @@ test.each([
   ],
   [
     "a recursive function",
-    "Flip /\\ LET g[k \\in 0..3] == IF k = 0 THEN x[1] ELSE IF \\E j \\in 0..k - 1 : g[j] = 1 THEN 1 ELSE x[2] IN y' = g[3]",
+    "Flip /\\ LET g[k \\in 0..3] == IF k = 0 THEN x[1] ELSE Cardinality({j \\in 0..k - 1 : g[j] = 1}) IN y' = g[3]",
   ],
   ["ENABLED", "Flip /\\ y' = IF ENABLED <<x' = [x EXCEPT ![2] = 1]>>_x THEN 1 ELSE 0"],
   ["ENABLED after a change", "Flip /\\ y' = IF (ENABLED (UNCHANGED x /\\ x' = <<0, 1>>))' THEN 1 ELSE 0"],
