@@ -2,6 +2,7 @@
 // reading some four hundred modules takes half of the time of `everystep check` on a small spec. The library (dist/index.js
 // and what it imports) stays as it is.
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { dirname, join, resolve, sep } from "node:path";
 import { rolldown } from "rolldown";
 import { licences } from "./licences.mjs";
@@ -25,17 +26,15 @@ export async function bundleCommand(cli, workshop) {
       { dir: output, chunkFileNames: "search-thread-[name].js" },
       workshop,
     )),
-    ...(await bundle(tla.entry, { file: join(output, "tla.cjs"), format: "cjs" }, workshop, [tla.leaveOutShared])),
-    // One script of CommonJS, for which src/cli/bytecode-cache.ts keeps bytecode.
-    ...(await bundle(
-      join(cli, "command.js"),
-      { file: join(output, "command.cjs"), format: "cjs", codeSplitting: false },
-      workshop,
-      [tla.loadOnDemand],
-    )),
+    ...(await bundle(tla.entry, { file: join(output, "tla.cjs") }, workshop, [tla.leaveOutShared])),
+    // One script, for which src/cli/bytecode-cache.ts keeps bytecode.
+    ...(await bundle(join(cli, "command.js"), { file: join(output, "command.cjs"), codeSplitting: false }, workshop, [
+      tla.loadOnDemand,
+      ohmKernel,
+    ])),
     ...(await bundle(
       join(cli, "lsp/main.js"),
-      { file: join(output, "language-server.cjs"), format: "cjs", codeSplitting: false },
+      { file: join(output, "language-server.cjs"), codeSplitting: false },
       workshop,
       [tla.loadOnDemand],
     )),
@@ -45,9 +44,23 @@ export async function bundleCommand(cli, workshop) {
     writeFileSync(path, escaped(readFileSync(path, "utf8")));
   }
   writeFileSync(join(output, "LICENSES.txt"), licences(modules));
+  // Node's loader of ES modules would have to start in each thread.
+  writeFileSync(join(output, "package.json"), '{ "type": "commonjs" }\n');
   rmSync(cli, { recursive: true });
   renameSync(output, cli);
 }
+
+/** Leaves out the part of Ohm that reads the text of a grammar. It would build Ohm's own grammar at each start. */
+const ohmKernel = {
+  name: "ohm-kernel",
+  resolveId: (name) => (name === "ohm-js" ? "\0ohm-kernel" : null),
+  load(path) {
+    if (path !== "\0ohm-kernel") return null;
+    const ohm = join(dirname(createRequire(import.meta.url).resolve("ohm-js")), "../src");
+    const [kernel, semantics] = ["main-kernel.js", "semanticsDeferredInit.js"].map((name) => join(ohm, name));
+    return `export { makeRecipe } from ${JSON.stringify(kernel)}; import ${JSON.stringify(semantics)};`;
+  },
+};
 
 /**
  * Returns the plugins that keep TLA+ in a script of its own. That script takes all other modules from the one that loads
@@ -98,7 +111,7 @@ function escaped(script) {
 /** Bundles a module with all that it imports; returns the paths of the modules in the bundle. */
 async function bundle(input, output, cwd, plugins = []) {
   const made = await rolldown({ input, cwd, platform: "node", external, plugins, onLog: refuse });
-  const { output: chunks } = await made.write({ format: "esm", ...output });
+  const { output: chunks } = await made.write({ format: "cjs", strict: true, comments: false, ...output });
   await made.close();
   return chunks.flatMap((chunk) => Object.keys(chunk.modules ?? {}));
 }

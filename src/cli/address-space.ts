@@ -1,4 +1,4 @@
-import { type Serializable, spawn } from "node:child_process";
+import type { Serializable } from "node:child_process";
 import { constants } from "node:os";
 import { readAddressLimit } from "../node/free-memory.js";
 
@@ -30,7 +30,8 @@ export function isRestartNeeded(): boolean {
  * Runs the same command in a new process, which reserves fewer addresses, and exits with its status. The new process
  * has its own session. Otherwise it would receive Ctrl-C twice, and the second one kills it.
  */
-export function restartWithFewerAddresses(): void {
+export async function restartWithFewerAddresses(): Promise<void> {
+  const { spawn } = await import("node:child_process");
   const args = [...process.execArgv, FLAG, ...process.argv.slice(1)];
   const child = spawn(process.execPath, args, { stdio: ["inherit", "inherit", "inherit", "ipc"], detached: true });
   const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;

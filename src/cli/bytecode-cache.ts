@@ -14,6 +14,9 @@ import { isMainThread } from "node:worker_threads";
 /** Seconds after which V8 may have dropped the bytecode of functions that ran only at the start. */
 const BYTECODE_LIFETIME = 10;
 
+/** Modules of Node that a plain check does not need. Import their exports by name: a stand-in cannot list them. */
+const RARELY_USED = ["node:child_process", "node:crypto", "node:http", "node:readline"];
+
 /**
  * Runs a CommonJS script in ASCII. Keeps its bytecode for the next run if this one is a short check: other commands
  * compile few functions. Flags change what V8 accepts.
@@ -24,7 +27,9 @@ const BYTECODE_LIFETIME = 10;
 export function launch(url: URL, modules: Readonly<Record<string, object>> = {}): object {
   const filename = fileURLToPath(url);
   const { version, versions, platform, arch } = process;
-  const cachePath = `${filename}.${version}-${versions.v8}-${platform}-${arch}.cache`;
+  // The bytecode has only the functions that ran, and those of the two languages differ.
+  const language = process.argv.slice(2).some((arg) => /^tlc$|\.(tla|cfg)$/.test(arg)) ? "tla" : "steps";
+  const cachePath = `${filename}.${language}.${version}-${versions.v8}-${platform}-${arch}.cache`;
   const text = `(function (require, __filename, exports) {${readFileSync(filename, "latin1")}\n})`;
   const script = new Script(text, { filename, cachedData: readIfPresent(cachePath) });
   const hasFlags = process.execArgv.length > 0 || process.env.NODE_OPTIONS !== undefined;
@@ -35,8 +40,15 @@ export function launch(url: URL, modules: Readonly<Record<string, object>> = {})
   }
   const require = createRequire(url);
   const exports = {};
-  script.runInThisContext()((name: string) => modules[name] ?? require(name), filename, exports);
+  const load = (name: string): object =>
+    modules[name] ?? (RARELY_USED.includes(name) ? onFirstUse(() => require(name)) : require(name));
+  script.runInThisContext()(load, filename, exports);
   return exports;
+}
+
+/** Returns a stand-in for a module, which loads it when one of its exports is read. */
+function onFirstUse(load: () => object): object {
+  return new Proxy({}, { get: (_, name) => Reflect.get(load(), name) });
 }
 
 function readIfPresent(path: string): Buffer | undefined {

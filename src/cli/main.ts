@@ -24,7 +24,7 @@ if (isNodeTooOld()) {
   process.stderr.write("error: the address space is limited (`ulimit -v`) to less than the 3 GB that a search needs\n");
   process.exitCode = status.incomplete;
 } else if (isRestartNeeded()) {
-  restartWithFewerAddresses();
+  void restartWithFewerAddresses();
 } else if (isInPool) {
   runPoolProcess(new URL("./command-thread.js", import.meta.url));
 } else {

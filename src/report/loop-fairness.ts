@@ -87,7 +87,8 @@ function formatInterruptedLines(fairness: readonly LoopFairness[]): string[] {
 /** Maximum number of groups of one process or action that are listed in full. */
 const MAX_NAMED = 4;
 /** Sorts `P(2)` before `P(10)`. */
-const byNumbers = new Intl.Collator("en", { numeric: true });
+/** Created on first use, because that takes 10 ms. */
+let byNumbers: Intl.Collator | undefined;
 const MAX_LISTED = 12;
 
 /**
@@ -96,6 +97,7 @@ const MAX_LISTED = 12;
  */
 function shortenNames(names: readonly string[], all: readonly LoopFairness[]): string[] {
   const texts = [...groupBy(names, stemOf)].flatMap(([stem, unordered]) => {
+    byNumbers ??= new Intl.Collator("en", { numeric: true });
     const members = unordered.toSorted(byNumbers.compare);
     if (members.length <= MAX_NAMED) return members;
     const total = all.filter(({ name }) => stemOf(sanitize(name)) === stem).length;
