@@ -42,6 +42,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     exact: search.counters.end === "exhausted",
     counts: { states, initial, steps, depth, outside },
     cut: context.cut,
+    ...(isCutAmongInitial(search) && { isCutAmongInitial: true }),
     unexplored,
     seconds: context.seconds,
     noStart: hasNoInitialState(search) ? engine.whyNoInitialState() : undefined,
@@ -63,6 +64,10 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     spilled: search.spilled ?? 0,
     symmetry: context.symmetry,
   };
+}
+
+function isCutAmongInitial<S>({ counters: { end, states, hasAllInitialStates } }: SearchResult<S>): boolean {
+  return (end === "stopped" || end === "memory") && states > 0 && !hasAllInitialStates;
 }
 
 function hasNoInitialState<S>({ counters: { end, states, outside }, verdicts }: SearchResult<S>): boolean {

@@ -71,7 +71,12 @@ export interface Progress {
   readonly depth: number;
   readonly queue: number;
   readonly seconds: number;
+  /** True while the initial states are being listed. */
+  readonly isAmongInitial?: boolean | undefined;
 }
+
+/** Seconds between two reports of progress among the initial states. */
+const PROGRESS_INTERVAL = 0.05;
 
 /**
  * Visits every reachable state of a model in breadth-first order, and decides its claims.
@@ -150,6 +155,13 @@ export async function checkWith<S>(
   };
   const reportProgress = ({ counters: { states, steps, depth } }: SearchResult<S>, queue: number): void =>
     options.onProgress?.({ states, steps, depth, queue, seconds: totalSeconds() });
+  let nextReport = PROGRESS_INTERVAL;
+  /** The initial states are listed in one time slice, during which the search only calls `stop`. */
+  const reportInitial = ({ level, states, steps, depth }: SearchCounters): void => {
+    if (level > 0 || elapsed() < nextReport) return;
+    nextReport = elapsed() + PROGRESS_INTERVAL;
+    options.onProgress?.({ states, steps, depth, queue: states, seconds: totalSeconds(), isAmongInitial: true });
+  };
   const initialStates = new MappedInitialStates(engine);
   const toRefute = refutable(model, selected);
   let startSearch = begin;
@@ -166,7 +178,10 @@ export async function checkWith<S>(
         isDecidedByLevel: reduction.isDecidedByLevel,
         symmetryNote: reduction.symmetryNote,
         from: reduction.isRestarted ? undefined : from,
-        stop: () => stop() || isDiscarded(),
+        stop: () => {
+          if (search !== undefined) reportInitial(search.counters);
+          return stop() || isDiscarded();
+        },
       },
       claims,
       reduction.isReduced,

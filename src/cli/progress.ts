@@ -40,12 +40,9 @@ export class ProgressLine extends ThrottledLine {
 /** `12,345 states, 41,000 a second, queue 1,234, depth 17` */
 function formatProgress(now: Progress, before: Progress | undefined): string {
   const rate = (now.states - (before?.states ?? 0)) / Math.max(0.001, now.seconds - (before?.seconds ?? 0));
-  return [
-    pluralize(now.states, "state"),
-    `${groupDigits(Math.round(rate))} a second`,
-    `queue ${groupDigits(now.queue)}`,
-    `depth ${groupDigits(now.depth)}`,
-  ].join(", ");
+  const speed = `${groupDigits(Math.round(rate))} a second`;
+  if (now.isAmongInitial) return `finding the initial states, ${groupDigits(now.states)} so far, ${speed}`;
+  return `${pluralize(now.states, "state")}, ${speed}, queue ${groupDigits(now.queue)}, depth ${groupDigits(now.depth)}`;
 }
 
 /** Shows the number of type-correct states before an inductive step begins, and then its progress. */

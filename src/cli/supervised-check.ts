@@ -38,7 +38,7 @@ function undecidedResult(
   const selected = selectClaims(model, claims);
   const open = { within: [], reason: undefined, trace: undefined, why: undefined };
   const deadlock = { ...open, kind: "deadlock", name: "deadlock", doc: undefined, span: undefined } as const;
-  const { states = 0, steps = 0, depth = 0, queue = 0 } = progress ?? {};
+  const { states = 0, steps = 0, depth = 0, queue = 0, isAmongInitial = false } = progress ?? {};
   return {
     ...languageMember(model),
     spec: model.name,
@@ -47,8 +47,9 @@ function undecidedResult(
     constants: [],
     status: "incomplete",
     exact: false,
-    counts: { states, initial: 0, steps, depth, outside: 0 },
+    counts: { states, initial: isAmongInitial ? states : 0, steps, depth, outside: 0 },
     cut: cut === "time" ? { kind: cut, seconds: seconds ?? 0 } : { kind: cut },
+    ...(isAmongInitial && { isCutAmongInitial: true }),
     unexplored: queue,
     seconds: taken,
     claims: [

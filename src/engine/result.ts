@@ -62,6 +62,8 @@ export interface CheckResult {
   readonly exact: boolean;
   readonly counts: Counts;
   readonly cut: Cut | undefined;
+  /** True if time, memory or an interrupt ended the search while it was listing the initial states. */
+  readonly isCutAmongInitial?: boolean | undefined;
   readonly unexplored: Count;
   readonly seconds: number;
   /** The conditions that rule out every initial state, if there is none. */

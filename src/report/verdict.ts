@@ -120,8 +120,10 @@ function formatNoInitialState({ counts, cut, constraints }: CheckResult): string
   return [`there is no initial state${names.length === 0 ? "" : ` inside ${joinWords(names)}`}`];
 }
 
-function formatCut({ cut, unexplored, exact }: CheckResult): string | undefined {
+function formatCut({ cut, unexplored, exact, isCutAmongInitial }: CheckResult): string | undefined {
   if (cut === undefined) return undefined;
+  if (isCutAmongInitial)
+    return `${formatCutReason(cut)} while listing the initial states, with ${groupDigits(unexplored)} found so far`;
   const then = exact ? "after every state was found" : `with ${pluralize(unexplored, "state")} found but not explored`;
   return `${formatCutReason(cut)}, ${then}`;
 }

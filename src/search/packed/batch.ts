@@ -3,6 +3,7 @@ import { isStackOverflow } from "../../limits.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";
 import type { FoundStates } from "./found-states.js";
+import type { InitialSearch } from "./initial-search.js";
 import { type Frontier, MAX_NARROW, NarrowLevels } from "./narrow-levels.js";
 import { DuplicateResolver } from "./resolve-duplicates.js";
 import type { SearchContext, SlowPath } from "./slow-path.js";
@@ -139,17 +140,8 @@ export class BatchSearch {
     return true;
   }
 
-  findInitial(): void {
-    const { workers, batch } = this.#context;
-    this.#endIfExhausted(() => {
-      // Hosted code can take minutes, and only the slow path observes the limits meanwhile.
-      if (!workers.plan.isHosted && batch.expandInitial() && this.#findObstacle() === undefined) {
-        this.#accept(NOWHERE, batch.lookUp());
-      } else {
-        workers.clearRecentStates();
-        this.#slowPath.findInitial();
-      }
-    });
+  findInitial(search: InitialSearch): void {
+    this.#endIfExhausted(() => search.run());
   }
 
   /**
@@ -246,13 +238,6 @@ export class Batch {
     this.#workers.run("expand", () => this.#foundStates.flush());
   }
 
-  /** Writes a record for each initial state. Returns false if there is an event to report, or no room. */
-  expandInitial(): boolean {
-    this.load(NOWHERE, 1);
-    this.resetOutput();
-    return this.#workers.worker.expandInitial();
-  }
-
   /** Returns the number of records for each shard. */
   countRecords(): readonly number[] {
     const { shards, worker } = this.#workers;
@@ -292,9 +277,13 @@ export class Batch {
     return false;
   }
 
-  /** Adds the `count` accepted states to those found. Returns how many satisfy all constraints. */
-  append(count: number): number {
-    this.#foundStates.append(this.#workers, count, this.#sum(own.hasWideBranch) > 0);
+  /**
+   * Adds the `count` accepted states to those found. Returns how many satisfy all constraints.
+   *
+   * @param firstBranch is added to each branch index
+   */
+  append(count: number, firstBranch = 0): number {
+    this.#foundStates.append(this.#workers, count, this.#sum(own.hasWideBranch) > 0, firstBranch);
     return this.#workers.plan.constraints === 0 ? count : this.#sum(own.inside);
   }
 

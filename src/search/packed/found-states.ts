@@ -34,6 +34,8 @@ export class FoundStates {
   readonly #retainStates: boolean;
   readonly #chunks: Chunks;
   #pending: PendingStates | undefined;
+  /** A buffer for `Predecessors.appendWide`. */
+  #pairs = new Uint32Array(0);
 
   /** @param state bytes of a packed state */
   constructor(state: number, { hasConstraints, hasSleepSets, retainStates }: FoundStatesOptions, chunks: Chunks) {
@@ -50,11 +52,13 @@ export class FoundStates {
    * makes it, and must be called before they accept other states.
    *
    * @param hasWideBranch true if a branch index does not fit its row of predecessors
+   * @param firstBranch is added to each branch index
    */
-  append(workers: Workers, count: number, hasWideBranch: boolean): void {
+  append(workers: Workers, count: number, hasWideBranch: boolean, firstBranch = 0): void {
     this.flush();
-    if (workers.isParallel) this.#pending = { count, copy: () => this.#copy(workers, count, hasWideBranch) };
-    else this.#copy(workers, count, hasWideBranch);
+    const copy = (): void => this.#copy(workers, count, hasWideBranch, firstBranch);
+    if (workers.isParallel) this.#pending = { count, copy };
+    else copy();
   }
 
   /** Copies pending states into the lists. */
@@ -64,18 +68,33 @@ export class FoundStates {
     pending?.copy();
   }
 
-  #copy({ plan, worker }: Workers, count: number, hasWideBranch: boolean): void {
-    const { bytes, words } = worker.views;
-    const first = this.length;
+  #copy(workers: Workers, count: number, hasWideBranch: boolean, firstBranch: number): void {
+    const { plan, worker } = workers;
+    const { bytes } = worker.views;
+    if (hasWideBranch || firstBranch > 0) this.#addWideBranches(workers, count, firstBranch);
     this.#states.append(bytes.subarray(plan.newStates, plan.newStates + count * plan.state));
     this.#excluded?.append(bytes.subarray(plan.newExcluded, plan.newExcluded + count));
     this.#sleepSets?.append(bytes.subarray(plan.newSleepSets, plan.newSleepSets + count));
     this.#predecessors.append(bytes.subarray(plan.predecessors, plan.predecessors + count * STEP));
-    if (!hasWideBranch) return;
-    for (let at = 0; at < count; at++) {
-      if (bytes[plan.predecessors + at * STEP + STEP - 1] !== WIDE) continue;
-      this.#predecessors.wide(first + at, words[(plan.branchIndices >>> 2) + at] ?? 0);
+  }
+
+  /** Adds `firstBranch` to the branch indices of the accepted states, and stores those that do not fit their rows. */
+  #addWideBranches({ plan, worker }: Workers, count: number, firstBranch: number): void {
+    const { bytes, words } = worker.views;
+    const first = this.length;
+    if (this.#pairs.length < 2 * count) this.#pairs = new Uint32Array(2 * count);
+    const pairs = this.#pairs;
+    const indices = plan.branchIndices >>> 2;
+    let length = 0;
+    for (let at = 0, last = plan.predecessors + STEP - 1; at < count; at++, last += STEP) {
+      const narrow = bytes[last] as number;
+      const branch = firstBranch + (narrow === WIDE ? (words[indices + at] as number) : narrow);
+      bytes[last] = Math.min(branch, WIDE);
+      if (branch < WIDE) continue;
+      pairs[length++] = first + at;
+      pairs[length++] = branch;
     }
+    this.#predecessors.appendWide(new Uint8Array(pairs.buffer, 0, 4 * length));
   }
 
   get states(): Rows {

@@ -19,6 +19,7 @@ import {
 } from "./checkpoint.js";
 import { DelayedDuplicates } from "./delayed-duplicates.js";
 import { FoundStates } from "./found-states.js";
+import { InitialSearch } from "./initial-search.js";
 import { HeapNodes } from "./interned-nodes.js";
 import type { Frontier } from "./narrow-levels.js";
 import { type PackedOptions, SHARD_BYTES, shardsFor } from "./options.js";
@@ -49,6 +50,7 @@ export class PackedSearch {
   readonly #foundStates: FoundStates;
   readonly #delayed: DelayedDuplicates;
   readonly #batches: BatchSearch;
+  readonly #initial: InitialSearch;
   readonly #budget: MemoryBudget;
   readonly #frontier: Frontier = { next: 0, levelEnd: 0 };
   /** A resumed search whose checkpoint has no step invariants checks those of the states from here up to `end`. */
@@ -103,6 +105,7 @@ export class PackedSearch {
     };
     const slowPath = new SlowPath(context);
     this.#batches = new BatchSearch(context, slowPath);
+    this.#initial = new InitialSearch(model, context, slowPath, () => this.#observeLimits());
     this.#setMemoryLimits();
     if (options.from !== undefined) this.#restore(options.from.head.search, options.from);
   }
@@ -249,15 +252,20 @@ export class PackedSearch {
           frontier.next = this.#batches.expand(next, Math.min(frontier.levelEnd, this.pauseAt));
         this.#foundStates.dropBefore(this.#delayed.batches[0]?.first ?? frontier.next);
       });
-      if (counters.end === undefined) this.#workers.rehash();
-      if (this.#workers.heapIsFull) counters.end ??= "memory";
-      this.#relieveMemory();
-      this.#setMemoryLimits();
-      this.#checkNumbers();
+      this.#observeLimits();
       if (counters.end === undefined && this.#options.stop?.()) this.end("stopped");
     }
     if (counters.end !== undefined) this.#release();
     return counters.end === undefined;
+  }
+
+  /** Ends the search between two batches if it has no room for the next one. */
+  #observeLimits(): void {
+    if (this.counters.end === undefined) this.#workers.rehash();
+    if (this.#workers.heapIsFull) this.counters.end ??= "memory";
+    this.#relieveMemory();
+    this.#setMemoryLimits();
+    this.#checkNumbers();
   }
 
   get #parts(): SearchParts {
@@ -333,7 +341,7 @@ export class PackedSearch {
 
   #findInitial(): void {
     const counters = this.counters;
-    this.#endIfDiskFails(() => this.#batches.findInitial());
+    this.#endIfDiskFails(() => this.#batches.findInitial(this.#initial));
     this.#listener.onLevelEnd();
     counters.enterFirstLevel();
     this.#frontier.levelEnd = this.found;

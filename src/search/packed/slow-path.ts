@@ -59,6 +59,17 @@ export class SlowPath {
     this.#search(NOWHERE, 0, workers.plan.states, () => workers.worker.call.initial());
   }
 
+  /** Searches the states of records as initial ones. `first` is the branch index of the first. */
+  searchInitial(records: Int32Array, first: number): void {
+    const { workers, counters } = this.#context;
+    const { plan, worker, area } = workers;
+    const width = plan.record >>> 2;
+    for (let at = 0; at * width < records.length && counters.end === undefined; at++) {
+      worker.views.words.set(records.subarray(at * width, (at + 1) * width), area.out >>> 2);
+      if (this.#addIfNew(area.out)) this.#accept(area.out, NOWHERE, first + at);
+    }
+  }
+
   /** Searches the batch that is loaded. `first` is the number of its first state. */
   expand(first: number): void {
     const { workers, counters, listener } = this.#context;
@@ -210,13 +221,16 @@ export class SlowPath {
   /**
    * Accepts the new states of a batch that the fast path has expanded and looked up, in the order of their keys. If a
    * shard had no memory for its records, they are looked up here.
+   *
+   * @param firstBranch is added to each branch index
    */
-  accept(first: number): void {
+  accept(first: number, firstBranch = 0): void {
     const { batch, counters } = this.#context;
     batch.clearPositions();
     const before = { steps: counters.steps, expanded: counters.expanded };
     for (const { address, isNew, at, branch } of this.#newRecords()) {
-      if (isNew || this.#addIfNew(address)) this.#accept(address, first === NOWHERE ? NOWHERE : first + at, branch);
+      const predecessor = first === NOWHERE ? NOWHERE : first + at;
+      if (isNew || this.#addIfNew(address)) this.#accept(address, predecessor, firstBranch + branch);
       if (counters.end === undefined) continue;
       counters.steps = before.steps + (first === NOWHERE ? 0 : batch.countBranches(at) + branch + 1);
       counters.expanded = before.expanded + (first === NOWHERE ? 0 : batch.countInside(at));

@@ -13,6 +13,8 @@ export type ExportedFunction = (...numbers: number[]) => number;
 export interface HostImports {
   readonly verdict?: (kind: number, index: number, truth: number, number: number) => void;
   readonly fault?: (transition: number, location: number) => number;
+  /** See search/packed/initial-code.ts. */
+  readonly drain?: () => number;
   /** The data of the evaluator behind `evaluate`. */
   readonly hosted?: HostedCode | undefined;
 }

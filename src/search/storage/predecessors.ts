@@ -35,7 +35,7 @@ export class Predecessors {
     return this.rows.length;
   }
 
-  /** Adds rows for the next states. `wide` must be called for each of them that ends in WIDE, in order. */
+  /** Adds rows for the next states. Each of them that ends in WIDE needs `wide` or `appendWide`, in order. */
   append(rows: Uint8Array): void {
     this.rows.append(rows);
   }
@@ -45,6 +45,11 @@ export class Predecessors {
     this.#words[0] = state;
     this.#words[1] = branch;
     this.#wide.append(this.#bytes);
+  }
+
+  /** Like `wide`, for pairs of 32-bit numbers. */
+  appendWide(pairs: Uint8Array): void {
+    this.#wide.append(pairs);
   }
 
   push(predecessor: number, branch: number): void {

@@ -3,7 +3,7 @@ import { MemoryViews } from "../../../compiler/wasm/memory.js";
 import { Instance, PAGE } from "../../runtime/instance.js";
 import type { RunPhase, TaggedSetup } from "../../runtime/team.js";
 import { Shard, type ShardPlan } from "../../visited/shard.js";
-import { block, cell, own, type Plan, RANGE_WORDS } from "./memory-map.js";
+import { block, cell, own, type Plan, RANGE_WORDS, SLEEP_SET_BITS, STAGE_BYTES } from "./memory-map.js";
 import type { WorkerCode } from "./worker-code.js";
 
 /** The data that a worker is created from. It can be sent to a thread. */
@@ -94,18 +94,31 @@ export class SearchWorker {
     });
   }
 
-  /** Writes the initial states as the successors of one block. Returns false if there is an event, or no room. */
-  expandInitial(): boolean {
+  /** Makes the states of records the successors of one block, with branch indices from 0 on. They must have room. */
+  routeInitial(records: Int32Array): void {
     const { plan, code } = this.#setup;
     const { views } = this;
+    const { start, stage } = code.area;
     const entry = this.beginBlock(0);
-    views.put(code.area.start + own.state, plan.states);
-    this.call.initial();
+    const width = plan.record >>> 2;
+    const size = width * Math.ceil(STAGE_BYTES / plan.record);
+    const shift = plan.hasSleepSets ? SLEEP_SET_BITS : 0;
+    const { words } = views;
+    let branch = 0;
+    for (let from = 0; from < records.length; from += size) {
+      const staged = records.subarray(from, from + size);
+      const end = (stage >>> 2) + staged.length;
+      words.set(staged, stage >>> 2);
+      for (let key = (stage + plan.state) >>> 2; key < end; key += width) {
+        words[key] = branch++ << shift;
+        words[key + 1] = 0;
+      }
+      views.put(start + own.staged, 4 * end);
+      this.call.route();
+    }
     this.#endBlock(0);
-    const branches = views.get(code.area.start + own.key) >>> 0;
     views.put(plan.starts, 0);
-    views.put(entry + 4 * block.end, branches);
-    return !this.isStopped && branches <= plan.positions;
+    views.put(entry + 4 * block.end, branch);
   }
 
   /**
