@@ -1,8 +1,9 @@
 import type { CompiledModel } from "../../compiler/abi/abi.js";
+import type { HostEvaluator } from "../../compiler/abi/hosted.js";
 import { Instance } from "../runtime/instance.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import { initialCode } from "./initial-code.js";
-import type { SearchContext, SlowPath } from "./slow-path.js";
+import { HOSTED_PIECE, type SearchContext, type SlowPath } from "./slow-path.js";
 import { own } from "./worker/memory-map.js";
 
 /** The most states and bytes of a piece. */
@@ -12,8 +13,8 @@ const PIECE_BYTES = 1 << 20;
 /**
  * Finds the initial states in pieces, each of which is looked up and accepted like a batch.
  *
- * The code of the first worker lists the first piece, which is nearly always the only one. That code cannot check states
- * in the middle of an enumeration, so a second copy of it (initial-code.ts) lists the others.
+ * The code of the first worker lists the first piece, which is nearly always the only one. Compiled code cannot check
+ * states in the middle of an enumeration, so a second copy of it (initial-code.ts) lists the others. Hosted code can.
  */
 export class InitialSearch {
   readonly #model: CompiledModel;
@@ -21,6 +22,8 @@ export class InitialSearch {
   readonly #slowPath: SlowPath;
   readonly #observeLimits: () => void;
   readonly #piece: number;
+  /** The address of a piece that ends where the first out-buffer ends. */
+  readonly #records: number;
   /** 32-bit words of a record. */
   readonly #width: number;
   /** The number of branches that are searched. */
@@ -33,12 +36,18 @@ export class InitialSearch {
     this.#context = context;
     this.#slowPath = slowPath;
     this.#observeLimits = observeLimits;
-    this.#piece = Math.min(PIECE, area.shardRecords, Math.ceil(PIECE_BYTES / plan.record));
+    this.#piece = Math.min(
+      plan.isHosted ? HOSTED_PIECE : PIECE,
+      area.shardRecords,
+      Math.ceil(PIECE_BYTES / plan.record),
+    );
+    this.#records = area.out + (area.shardRecords - this.#piece) * plan.record;
     this.#width = plan.record >>> 2;
   }
 
   run(): void {
-    if (this.#model.isHosted) this.#slowPath.findInitial();
+    const { evaluator } = this.#context.workers.worker.instance;
+    if (evaluator !== undefined) this.#searchHosted(evaluator);
     else if (this.#searchFirstPiece() && this.#goesOn()) this.#searchOtherPieces();
   }
 
@@ -56,21 +65,58 @@ export class InitialSearch {
     return !this.#hasEnded;
   }
 
-  /** Returns true if there are more branches. */
-  #searchFirstPiece(): boolean {
+  /** Lets the first worker write up to one piece of branches in their order, with errors, as on the slow path. */
+  #beginPiece(): void {
     const { workers, batch } = this.#context;
     const { plan, area, worker } = workers;
-    const { views } = worker;
-    // In the order of the slow path, branches are written until the first out-buffer is full.
-    const start = area.out + (area.shardRecords - this.#piece) * plan.record;
     batch.resetOutput(true);
-    views.put(area.start + own.outBuffers, start);
-    views.put(area.start + own.state, plan.states);
-    views.put(area.start + own.isOnSlowPath, 1);
-    worker.call.initial();
+    worker.views.put(area.start + own.outBuffers, this.#records);
+    worker.views.put(area.start + own.state, plan.states);
+    worker.views.put(area.start + own.isOnSlowPath, 1);
+  }
+
+  /** Searches the branches that were written since `#beginPiece`. */
+  #endPiece(): void {
+    const { area, worker } = this.#context.workers;
+    const { views } = worker;
     views.put(area.start + own.isOnSlowPath, 0);
-    const hasMore = views.get(area.start + own.isFull) !== 0;
-    this.#searchRecords(views.words.slice(start >>> 2, views.get(area.start + own.outBuffers) >>> 2));
+    const records = views.words.slice(this.#records >>> 2, views.get(area.start + own.outBuffers) >>> 2);
+    const width = this.#width;
+    let from = 0;
+    for (let at = 0; at < records.length; at += width) {
+      if ((records[at + width - 1] ?? 0) >= 0) continue;
+      this.#searchStates(records.subarray(from, at));
+      this.#reportError(records[at + 1] ?? 0, records[at] ?? 0);
+      from = at + width;
+    }
+    this.#searchStates(records.subarray(from));
+  }
+
+  #searchHosted(evaluator: HostEvaluator): void {
+    let branches = 0;
+    evaluator.afterBranch = () => {
+      if (++branches % this.#piece > 0) return true;
+      this.#endPiece();
+      if (!this.#goesOn()) return false;
+      this.#beginPiece();
+      return true;
+    };
+    this.#beginPiece();
+    try {
+      this.#context.workers.worker.call.initial();
+    } finally {
+      evaluator.afterBranch = undefined;
+    }
+    if (!this.#hasEnded) this.#endPiece();
+  }
+
+  /** Returns true if there are more branches. */
+  #searchFirstPiece(): boolean {
+    const { area, worker } = this.#context.workers;
+    this.#beginPiece();
+    worker.call.initial();
+    const hasMore = worker.views.get(area.start + own.isFull) !== 0;
+    this.#endPiece();
     return hasMore;
   }
 
@@ -104,19 +150,6 @@ export class InitialSearch {
     searchBuffer();
   }
 
-  /** Searches records of the slow path: states and errors. */
-  #searchRecords(records: Int32Array): void {
-    const width = this.#width;
-    let from = 0;
-    for (let at = 0; at < records.length; at += width) {
-      if ((records[at + width - 1] ?? 0) >= 0) continue;
-      this.#searchStates(records.subarray(from, at));
-      this.#reportError(records[at + 1] ?? 0, records[at] ?? 0);
-      from = at + width;
-    }
-    this.#searchStates(records.subarray(from));
-  }
-
   #reportError(transition: number, location: number): void {
     const { listener, counters } = this.#context;
     if (!this.#hasEnded && listener.onError(-1, this.#branches++, transition, location)) counters.end = "violation";
@@ -131,7 +164,9 @@ export class InitialSearch {
     batch.load(NOWHERE, 1);
     batch.resetOutput();
     workers.worker.routeInitial(records);
-    if (delayed.isActive || !delayed.hasRoom(batch.countRecords())) {
+    // An event would make hosted code evaluate its claims twice, and print twice. That pays only for many states.
+    const areFew = workers.plan.isHosted && first < this.#piece;
+    if (areFew || delayed.isActive || !delayed.hasRoom(batch.countRecords())) {
       workers.clearRecentStates();
       // A claim can make the memory grow, which detaches a view of it.
       this.#slowPath.searchInitial(records.slice(), first);

@@ -25,7 +25,7 @@ export interface SearchContext {
 }
 
 /** Branches of hosted code between two checks of the limits. */
-const HOSTED_PIECE = 1 << 12;
+export const HOSTED_PIECE = 1 << 12;
 
 /**
  * Searches a batch in this thread alone, one state and one branch after another, and reports every event. A batch takes
@@ -52,11 +52,6 @@ export class SlowPath {
       this.#stepVerdicts.push({ index, truth, branch });
     } else if (!this.#isListening) workers.worker.views.put(workers.area.start + own.hasEvent, 1);
     else if (listener.onVerdict(kind, index, truth, number >>> 0)) this.#isEndedByListener = true;
-  }
-
-  findInitial(): void {
-    const { workers } = this.#context;
-    this.#search(NOWHERE, 0, workers.plan.states, () => workers.worker.call.initial());
   }
 
   /** Searches the states of records as initial ones. `first` is the branch index of the first. */
@@ -172,10 +167,10 @@ export class SlowPath {
     const [branch, at] = this.#halvesOfKey(record);
     if (at < 0) {
       const [location = 0, transition = 0] = words.subarray(record >>> 2, (record >>> 2) + 2);
-      if (listener.onError(number === NOWHERE ? -1 : number, branch, transition, location)) counters.end = "violation";
+      if (listener.onError(number, branch, transition, location)) counters.end = "violation";
       return;
     }
-    if (number !== NOWHERE) counters.steps += 1;
+    counters.steps += 1;
     if (this.#addIfNew(record)) this.#accept(record, number, branch);
   }
 
