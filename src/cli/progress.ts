@@ -42,7 +42,8 @@ function formatProgress(now: Progress, before: Progress | undefined): string {
   const rate = (now.states - (before?.states ?? 0)) / Math.max(0.001, now.seconds - (before?.seconds ?? 0));
   const speed = `${groupDigits(Math.round(rate))} a second`;
   if (now.isAmongInitial) return `finding the initial states, ${groupDigits(now.states)} so far, ${speed}`;
-  return `${pluralize(now.states, "state")}, ${speed}, queue ${groupDigits(now.queue)}, depth ${groupDigits(now.depth)}`;
+  const rest = `queue ${groupDigits(now.queue)}, depth ${groupDigits(now.depth)}`;
+  return `${pluralize(now.states, "state")}, ${speed}, ${rest}`;
 }
 
 /** Shows the number of type-correct states before an inductive step begins, and then its progress. */
