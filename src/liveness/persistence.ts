@@ -1,6 +1,6 @@
 import type { Formula, Formulas } from "../engine/ltl.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
-import type { Arena, Numbers } from "../search/storage/paged-list.js";
+import type { Arena, Bytes, Numbers } from "../search/storage/paged-list.js";
 import { classify, type Demands, hasFair, type Vertices } from "./fair-cycles.js";
 import type { GroupBits } from "./fairness.js";
 import type { PredicateTable } from "./product.js";
@@ -108,8 +108,8 @@ export function isOfStates(formula: Formula, formulas: Formulas): boolean {
   }
 }
 
-/** The most parts that a growing graph keeps. Each takes a byte per state. */
-const MAX_KEPT_PARTS = 16;
+/** The most parts that a growing graph keeps. Each takes a byte per state, or four for a large automaton. */
+export const MAX_KEPT_PARTS = 16;
 
 /** True if the graph has such a behaviour. `key`: see `refute`. */
 export function* isPersistent(
@@ -125,14 +125,15 @@ export function* isPersistent(
   const acceptance = often.map((each) => predicateOf(each, formulas, truths));
   const isAccepting = allOf(often, formulas, truths);
   const growth = key === "" ? undefined : graph.growth;
-  const part = growth?.parts.get(key) ?? new ReachablePart((growth ?? graph).arena);
+  const kept = growth?.parts.get(key);
+  const part = kept instanceof ReachablePart ? kept : new ReachablePart((growth ?? graph).arena);
   // A part cannot be continued if this work is abandoned or throws.
   growth?.parts.delete(key);
   const vertices = isAvoided === undefined ? new States(graph) : new StatesWithout(graph, isAvoided);
   const isFound =
     !(yield* part.extend(graph, { mayBeginAnywhere, mayBegin, mayStay, isAccepting, bits })) ||
     (part.mayHaveCycle &&
-      (yield* graph.arena.during((arena) => hasFairCycle(graph, vertices, part, { bits, acceptance }, arena))));
+      (yield* graph.arena.during((arena) => hasFairCycle(graph, vertices, part.marks, { bits, acceptance }, arena))));
   if (!isFound && growth !== undefined && growth.parts.size < MAX_KEPT_PARTS) growth.parts.set(key, part);
   else part.arena.release();
   return isFound;
@@ -142,10 +143,10 @@ export function* isPersistent(
  * Often each step of some fair group leaves the part. The states that this rules out are removed before the search for
  * components. For a semaphore under strong fairness, that saves a quarter of the time.
  */
-function* hasFairCycle(
+export function* hasFairCycle(
   graph: Graph,
   vertices: States,
-  { marks }: ReachablePart,
+  marks: Bytes,
   demands: Demands,
   arena: Arena,
 ): TimeSliced<boolean> {

@@ -61,6 +61,13 @@ export class ReachablePart {
     this.#queue = new Numbers(this.arena);
   }
 
+  /** Tells the next `extend` that `mayBegin` has become true in a state. */
+  beginIn(state: number): void {
+    if (state >= this.#swept || this.marks.at(state) !== 0) return;
+    this.marks.set(state, REACHED);
+    this.#queue.push(state);
+  }
+
   /** Adds the new states of the graph. Returns false, and leaves the part unusable, if a behaviour may stop in one. */
   *extend(graph: Graph, conditions: PartConditions): TimeSliced<boolean> {
     const finished = graph.growth?.finished ?? graph.states;

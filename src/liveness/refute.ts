@@ -7,6 +7,7 @@ import { bitsOf, enabledIn, type FairGroups } from "./fairness.js";
 import { FALSE, isPrefix, type Lasso, lassoIn, prefixTo, truthsAlong } from "./lasso.js";
 import { eventualPersistenceOf, isPersistent, persistenceOf } from "./persistence.js";
 import { findFinal, type PredicateTable, Product } from "./product.js";
+import { mayAccept } from "./reached-nodes.js";
 import { mayViolate, singleStepPart } from "./safety.js";
 import { Components } from "./scc.js";
 import type { Graph } from "./state-graph.js";
@@ -16,6 +17,8 @@ export interface RefuteOptions {
   readonly allowsPrefix?: boolean;
   /** See `automatonOf`. */
   readonly maxEffort?: number;
+  /** False to build the product even if sets of nodes show that it has no counterexample. Default true. */
+  readonly usesNodeSets?: boolean;
 }
 
 /**
@@ -34,7 +37,7 @@ export function* refute(
   fair: FairGroups,
   truths: PredicateTable,
   key = "",
-  { allowsPrefix = true, maxEffort }: RefuteOptions = {},
+  { allowsPrefix = true, maxEffort, usesNodeSets = true }: RefuteOptions = {},
 ): TimeSliced<Lasso | undefined> {
   const negation = formulas.not(formulas.withStutterValue(formula, true));
   const bits = bitsOf(graph, fair);
@@ -46,6 +49,8 @@ export function* refute(
   if (stepPredicate !== undefined && !(yield* mayViolate(stepPredicate, formulas, graph, bits, truths)))
     return undefined;
   const automaton = automatonOf(negation, formulas, maxEffort);
+  const isFirstTest = usesNodeSets && !isAboutLoops && stepPredicate === undefined;
+  if (isFirstTest && !(yield* mayAccept(automaton, truths, { graph, bits, allowsPrefix }, key))) return undefined;
   const withStutterValue = formulas.withStutterValue(formula, true);
   const isCounterexample = (each: Lasso): boolean => truthsAlong(each, withStutterValue, formulas, truths)[0] === FALSE;
   const lasso = yield* graph.arena.during(function* (arena) {

@@ -17,6 +17,8 @@ import { IN, trim } from "./trim.js";
 export interface MappedGroups {
   /** The groups found so far. */
   readonly groups: readonly Pick<FairGroup, "strength">[];
+  /** The number of different mapped states whose groups are found. */
+  readonly mappedStates: number;
   /** Finds the groups that are enabled in a state. */
   findGroups(state: number): void;
   enabledIn(state: number, word: number): number;
@@ -41,8 +43,11 @@ function* findStarved(graph: Graph, fair: FairGroups, truths: MappedGroups, aren
     for (let group = 0; group < truths.groups.length; group++)
       if (has(truths.enabledIn(state, group >> 5), group)) starved.add(group);
   });
-  const recurring = yield* inFairComponents(graph, yield* trim(graph, part, arena), bits, arena);
-  yield* eachIndex(recurring.length, (at) => truths.findGroups(recurring.at(at)));
+  let recurring = yield* trim(graph, part, arena);
+  if (!(yield* findGroupsOf(recurring, truths, recurring.length / MIN_STATES_PER_MAPPED))) {
+    recurring = yield* inFairComponents(graph, recurring, bits, arena);
+    yield* findGroupsOf(recurring, truths, Number.POSITIVE_INFINITY);
+  }
   const [taken, avoidable] = [new Numbers(arena), new Numbers(arena)];
   let candidates = 0;
   for (const [group, { strength }] of truths.groups.entries()) {
@@ -58,6 +63,17 @@ function* findStarved(graph: Graph, fair: FairGroups, truths: MappedGroups, aren
     if (isStarved) starved.add(group);
   }
   return starved;
+}
+
+/** With fewer states for each mapped state, it pays to search for the fair components first and map only those. */
+const MIN_STATES_PER_MAPPED = 256;
+
+/** Returns false, and gives up, once there are more mapped states than `most`. */
+function* findGroupsOf(states: Slice, truths: MappedGroups, most: number): TimeSliced<boolean> {
+  yield* eachIndex(states.length, (at) => {
+    if (truths.mappedStates <= most) truths.findGroups(states.at(at));
+  });
+  return truths.mappedStates <= most;
 }
 
 function has(word: number, group: number): boolean {

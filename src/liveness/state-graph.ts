@@ -1,7 +1,6 @@
 import type { TransitionSystem } from "../engine/transition-system.js";
 import type { PathState } from "../search/path.js";
 import type { Arena, Numbers, PagedList } from "../search/storage/paged-list.js";
-import type { ReachablePart } from "./reachable-part.js";
 
 /**
  * The reachable states, and the steps between different ones, for temporal claims. The interpreter and the compiled
@@ -31,7 +30,7 @@ export interface Growth {
   readonly finished: number;
   readonly arena: Arena;
   /** The parts in which no counterexample was found, by the key of their formula. */
-  readonly parts: Map<string, ReachablePart>;
+  readonly parts: Map<string, { readonly arena: Arena }>;
 }
 
 export interface StateGraph<S> extends Graph {

@@ -59,6 +59,10 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
     return this.#semantics.fairness.groups;
   }
 
+  get mappedStates(): number {
+    return this.#ends.length;
+  }
+
   findGroups(state: number): void {
     this.#find(state);
   }
