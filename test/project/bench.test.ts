@@ -87,7 +87,7 @@ describe("the benchmark", () => {
     const env = { PATH: folder + delimiter + process.env.PATH };
     const { stdout } = run(process.execPath, args, { cwd: root, env });
     const timed = [...stdout.matchAll(/\| (TLC, )?1 worker, with `(.*)` \| \d/g)].map(([, by = "", kind]) => by + kind);
-    const kinds = ["step invariant", "reachable", "always possible", "property", "refines"];
+    const kinds = ["step invariant", "reachable", "always possible", "property", "until", "refines"];
     expect(timed).toEqual([...kinds, "TLC, step invariant", "TLC, refines"]);
     expect(stdout).toContain("| TLC, 1 worker, with `property` | Error: Temporal properties were violated. |");
     expect(readFileSync(join(folder, "java.log"), "utf8")).toContain(
