@@ -1,6 +1,5 @@
 import type { Literal } from "../engine/ltl.js";
 import type { Bytes } from "../search/storage/paged-list.js";
-import { cached } from "../values/value.js";
 import type { Automaton } from "./buchi.js";
 import { type PredicateTable, STOPPING } from "./product.js";
 
@@ -102,7 +101,8 @@ export class NodeSets {
   }
 
   #hasComponentIn(nodes: number): boolean {
-    return cached(this.#hasComponent, nodes, () => this.#componentsOf(nodes).length > 0);
+    if (!this.#hasComponent.has(nodes)) this.#hasComponent.set(nodes, this.#componentsOf(nodes).length > 0);
+    return this.#hasComponent.get(nodes) === true;
   }
 
   #isTrueOn({ atom, isNegated, isTrueOnStutter }: Literal, step: number, from: number, to: number): boolean {

@@ -104,7 +104,9 @@ function* findAvoidable(
   let remaining = -1;
   yield* eachIndex(among.length, (at) => {
     const state = among.at(at);
-    avoidable.set(state, strong | truths.enabledIn(state, word));
+    const own = strong | truths.enabledIn(state, word);
+    avoidable.set(state, own);
+    if (own === 0) return;
     for (let step = offsets.at(state), end = offsets.at(state + 1); step < end; step++)
       taken.set(step, truths.takenBy(state, targets.at(step), word));
   });

@@ -33,6 +33,8 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
   readonly #ends: Numbers;
   readonly #successors: Numbers;
   readonly #actors: Numbers;
+  /** By index: the first word of the groups that are enabled. */
+  readonly #enabled: Numbers;
 
   constructor(mapping: RefinementMapping<S>, mapped: AbstractSteps, graph: StateGraph<S>) {
     this.#semantics = mapping.engine.temporal();
@@ -44,6 +46,7 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
     this.#ends = new Numbers(graph.arena);
     this.#successors = new Numbers(graph.arena);
     this.#actors = new Numbers(graph.arena);
+    this.#enabled = new Numbers(graph.arena);
   }
 
   get fairness(): Fairness {
@@ -75,7 +78,7 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
   }
 
   enabledIn(state: number, word: number): number {
-    return this.#groupsFrom(state, ANY_SUCCESSOR, word);
+    return word === 0 ? this.#enabled.at(this.#find(state)) | 0 : this.#groupsFrom(state, ANY_SUCCESSOR, word);
   }
 
   takenBy(from: number, to: number, word: number): number {
@@ -119,6 +122,7 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
   /** Stores the steps that belong to groups and change the mapped state. */
   #expand(number: number, state: number): number {
     const index = this.#ends.length;
+    let enabled = 0;
     const steps = number === 0 ? [] : this.#mapped.stepsOf(number);
     for (let step = 0; step < steps.length; step += 2) {
       const successor = (steps[step] ?? 0) >>> 0;
@@ -133,7 +137,9 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
       if (successor === number || this.fairness.groupsOf(actor).length === 0) continue;
       this.#successors.push(successor);
       this.#actors.push(actor);
+      for (const group of this.fairness.groupsOf(actor)) if (group < 32) enabled |= 1 << group;
     }
+    this.#enabled.push(enabled);
     this.#ends.push(this.#successors.length);
     this.#indices.set(number, index + 1);
     return index;
