@@ -8,6 +8,7 @@ import { type Cell, type Context, deferred, Frame, failing, type StateCells, typ
 import { bodyAt, formulaOf } from "./functions.js";
 import { componentsOf, not, unchanged } from "./logic.js";
 import { conditional, expand } from "./names.js";
+import { noteVariable } from "./reads.js";
 import { limited } from "./recursion.js";
 import { type ModuleScope, part, type Term, type TermOf } from "./scope.js";
 import { Level } from "./summary.js";
@@ -249,8 +250,10 @@ export function composes(term: TermOf<"binary">, context: Context): Test {
   const copied = newState(context, next.values.length, next.solved);
   const goal = { state: copied, level: Level.action, countsWitnesses: false };
   const search = composition(term, { ...context, next: copied }, goal, STOP);
+  const memo = context.memo?.memo;
   return not(
     afresh(copied, () => {
+      if (memo?.isOn === true) for (let at = 0; at < next.values.length; at++) noteVariable(next, at, memo);
       copied.values.set(next.values);
       return search();
     }),

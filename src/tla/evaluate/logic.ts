@@ -1,5 +1,5 @@
 import type { BinaryOperator, Expr, UnaryOperator } from "../core.js";
-import { equal, UNSET } from "../values/index.js";
+import { equal, UNSET, type Value } from "../values/index.js";
 import { composes, enabled } from "./actions.js";
 import { loops } from "./binders.js";
 import { keptTruth, truth, value } from "./compile.js";
@@ -164,10 +164,13 @@ function byPatch(component: Term, context: Context, plain: Test): Test {
   const { memo, patcher } = context.memo;
   const { index, state } = place;
   const { values, patches } = state;
+  // `plain` could keep the value of a name for later uses, which would then log no read.
+  const valueIn = (cells: Int32Array) => () => cells[index] as Value;
+  const isSame = equality(valueIn(values), valueIn(context.now.values), true, component, context);
   return () => {
     const patch = patches?.[index] ?? UNSET;
     if (!memo.isOn || patch === UNSET || values[index] === UNSET) return plain();
     patcher.noteTouched(patch, probe, memo);
-    return memo.unlogged(plain);
+    return isSame();
   };
 }

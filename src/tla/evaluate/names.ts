@@ -133,7 +133,9 @@ function variable({ expr }: TermOf<"call">, { state, index }: Place, context: Co
 
 function cached(term: Term, cache: Cache, context: Context): Code {
   const cell = cellOf(cache, term, context);
-  cache.code ??= deferred(() => keptValue(term, cache.context, lazy));
+  // Other sites call this code, and it may not be a site as a whole. A value in an outer cell would hide its reads.
+  const own = cache.isSite ? { ...cache.context, site: new Frame() } : cache.context;
+  cache.code ??= deferred(() => keptValue(term, own, lazy));
   const { code } = cache;
   if (cell === undefined) return code;
   const { watch, analysis } = cache.context.run;

@@ -21,7 +21,7 @@ export interface Cache {
   /** Undefined if a kept value would hide its reads from a site. */
   readonly cell: Cell | undefined;
   readonly context: Context;
-  /** True if `code` is a site, which any other site may call. */
+  /** True if any site may call `code`. */
   readonly isSite: boolean;
   code?: () => Value;
 }

@@ -200,7 +200,7 @@ export class Memo {
     let value: Value;
     if (site.resting > 0) {
       site.resting -= 1;
-      value = this.unlogged(site.code);
+      value = this.#unlogged(site.code);
     } else if (this.find(site, false)) {
       site.hit();
       value = this.leaf;
@@ -212,7 +212,7 @@ export class Memo {
 
   readonly #ifStorable = (value: Value): Value | undefined => (isStorable(this.heap, value) ? value : undefined);
 
-  unlogged<T>(code: () => T): T {
+  #unlogged<T>(code: () => T): T {
     if (!this.isOn) return code();
     this.isOn = false;
     try {

@@ -69,12 +69,15 @@ test.each([
   ["ENABLED", "Flip /\\ y' = IF ENABLED <<x' = [x EXCEPT ![2] = 1]>>_x THEN 1 ELSE 0"],
   ["ENABLED after a change", "Flip /\\ y' = IF (ENABLED (UNCHANGED x /\\ x' = <<0, 1>>))' THEN 1 ELSE 0"],
   ["composed actions", "(Flip /\\ y' = x[1]) \\cdot (UNCHANGED x /\\ y' = y + x[2])"],
+  ["a name that UNCHANGED has used", "Flip /\\ y' = LET v == Same IN IF UNCHANGED v \\/ v = <<1, 1>> THEN 1 ELSE 0"],
+  ["composed actions as a test", "Flip /\\ y' = IF (x' = 0 /\\ y' = 0) \\cdot (x' = <<0, 0>>) THEN 1 ELSE 0"],
   ["a key that only some values have", "y' = 0 /\\ (x' = [x EXCEPT ![3] = 1] \\/ (Len(x) = 2 /\\ x' = Append(x, 0)))"],
   ["a change that fails in a dead branch", "(y' = 0 /\\ x' = {}) \\/ (x' = Append(x, 0) /\\ y' = 0 /\\ y = 7)"],
 ])("%s is read again", (_, action) => {
   const body = `VARIABLES x, y
 Init == x \\in {0, 1} \\X {0, 1} /\\ y \\in 0..2
 Flip == \\E i \\in 1..2 : x' = [x EXCEPT ![i] = 1 - @]
+Same == x
 Next == ${action}`;
   expect(compare(body, "")).toBeGreaterThanOrEqual(12);
 });
@@ -84,4 +87,26 @@ test("a selection by an infinite set reads its variable", () => {
 Init == s \\in SUBSET (0..3) /\\ y = 0
 Next == UNCHANGED s /\\ \\E T \\in {Nat \\ {0}} : \\E m \\in s : m \\in T /\\ y' = m`;
   expect(compare(body, "")).toBeGreaterThan(16);
+});
+
+test.each([
+  [
+    "a kept name inside a short loop",
+    "INVARIANT Claim",
+    `\\A i \\in 0..1 : LET a == x + 1  b == \\E j \\in 0..1 : i + j = a
+                     IN a > 0 /\\ {k \\in 0..1 : b} = (IF x < 1 + i THEN 0..1 ELSE {})`,
+  ],
+  [
+    "a kept name behind an operator",
+    "INVARIANT Claim",
+    `LET a == {j \\in 0..3 : j < x}  b == Id(a) IN a # {7} /\\ \\A k \\in {2} : Cardinality(b) < k`,
+  ],
+  ["the end of composed actions", "PROPERTY Claim", `[][\\A k \\in {1} : (x' = x + k) \\cdot (x' = x + k)]_x`],
+])("a claim reads %s", (_, config, claim) => {
+  const body = `VARIABLE x
+Init == x = 0
+Next == x' = (x + 2) % 6 \\/ x' = (x + 3) % 6
+Id(v) == v
+Claim == ${claim}`;
+  expect(compare(body, config)).toBe(6);
 });
