@@ -134,7 +134,7 @@ function variable({ expr }: TermOf<"call">, { state, index }: Place, context: Co
 function cached(term: Term, cache: Cache, context: Context): Code {
   const cell = cellOf(cache, term, context);
   // Other sites call this code, and it may not be a site as a whole. A value in an outer cell would hide its reads.
-  const own = cache.isSite ? { ...cache.context, site: new Frame() } : cache.context;
+  const own = cache.isSite ? { ...cache.context, site: new Frame(), procedures: [] } : cache.context;
   cache.code ??= deferred(() => keptValue(term, own, lazy));
   const { code } = cache;
   if (cell === undefined) return code;

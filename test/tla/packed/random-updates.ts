@@ -108,6 +108,12 @@ Step == [][${[0, 1, 2].map(() => this.#test({ ...top, primed: VARIABLES })).join
       () => `${this.#message(less)} ${oneOf(this.random, ["\\in", "\\notin"])} ${this.#read("s", scope)}`,
       () => `${this.#number(less)} \\notin DOMAIN ${this.#read("q", scope)}`,
       () => `(${this.#test(less)} \\/ ${this.#test(less)})`,
+      () =>
+        this.#bind(scope, (v, inner) => {
+          const [first, second] = [this.#test(inner(v)), this.#test(inner(v))];
+          const used = `\\E ${v}k \\in K : (${v}t /\\ ${v}k = 1) \\/ (${v}k = ${v} /\\ ${second})`;
+          return `LET ${v} == ${this.#number(less)} ${v}t == ${first} IN ${v} >= 0 /\\ ${used}`;
+        }),
       () => (scope.primed.length > 0 ? `~UNCHANGED ${oneOf(this.random, scope.primed)}` : compared()),
       () =>
         this.#bind(scope, (v, inner) => `${oneOf(this.random, ["\\A", "\\E"])} ${v} \\in K : ${this.#test(inner(v))}`),
