@@ -8,10 +8,11 @@ export interface Input {
 }
 
 /** A site starts with this much credit. A hit earns one, and a miss costs `Site.missCost`. */
-const START_CREDIT = 3000;
+const START_CREDIT = 1500;
 const MAX_CREDIT = 60_000;
-const FIRST_REST = 4096;
+const FIRST_REST = 16_384;
 const MAX_REST = 1 << 22;
+const VALUE_MISS_COST = 3;
 
 /**
  * A piece of code whose results are kept in a decision tree. If its credit runs out, it rests: it only runs the code.
@@ -61,7 +62,7 @@ export class ValueSite extends Site {
     /** True if its code is quick and logs nothing. Then it keeps no results, and only stands for one read. */
     readonly isDirect = false,
   ) {
-    super(inputs, 1);
+    super(inputs, VALUE_MISS_COST);
     this.keyLength = inputs.length + variables.length;
     this.entry = this.keyLength > MAX_KEY || variables.length > 2 ? new Int32Array(2 + this.keyLength) : undefined;
   }
