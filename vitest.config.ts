@@ -25,7 +25,14 @@ const texts = [
   "test/service/{editing,typing}.test.ts",
   "test/syntax/{nesting,print}.test.ts",
   "test/tla/{temporal-random,twins}.test.ts",
-  "test/tla/packed/memo.test.ts",
+  "test/tla/packed/{kept-results,memo,reductions}.test.ts",
+  "test/check/temporal/early-refutation.test.ts",
+  "test/compiler/sets.test.ts",
+  "test/explore/{picture-layout,state-graph}.test.ts",
+  "test/model/right.test.ts",
+  "test/search/packed/initial-states.test.ts",
+  "test/search/visited/shard.test.ts",
+  "test/syntax/mistake-tables.test.ts",
 ];
 
 /** What needs `dist/`: the command, its threads, the package, and the files of earlier releases. */
