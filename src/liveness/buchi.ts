@@ -38,7 +38,7 @@ interface Alternative {
 
 export class AutomatonTooLarge extends Error {
   constructor() {
-    super("it combines so many temporal operators that its automaton is too large");
+    super("its automaton is too large, because it has too many temporal operators");
     this.name = "AutomatonTooLarge";
   }
 }

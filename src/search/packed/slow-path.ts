@@ -119,7 +119,7 @@ export class SlowPath {
           if (!isExpanded) this.#searchRecord(number, record);
         }
         views.put(area.start + own.outBuffers, area.out);
-        // One state can have so many branches that the user stops the search between them.
+        // One state can have millions of branches, so a stop is also observed between them.
         if (hasMore && counters.end === undefined && this.#context.stop()) {
           counters.end = "stopped";
           counters.hasPartialExpansion = true;

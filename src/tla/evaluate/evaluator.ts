@@ -9,7 +9,7 @@ import { type Heap, UNSET, type Value } from "../values/index.js";
 import { action, keptAction } from "./actions.js";
 import type { AsymmetryWatch } from "./asymmetry.js";
 import { loops } from "./binders.js";
-import { type Compile, keptTruth, lazy, value } from "./compile.js";
+import { type Compile, keptTruth, value } from "./compile.js";
 import { type Context, deferred, Frame, fault, type Runtime, type StateCells, type Step } from "./context.js";
 import { Analysis } from "./facts.js";
 import { is, ModuleScope, type Term } from "./scope.js";
@@ -147,11 +147,6 @@ export class Evaluator {
 
   value(term: Term): () => Value {
     return this.#memoised(term, value);
-  }
-
-  /** Like `value`, but a set need not be built. */
-  lazyValue(term: Term): () => Value {
-    return this.#compiled(term, (context) => lazy(term, context));
   }
 
   /** Evaluates a predicate in `now`, or on the step from there to `next`. */

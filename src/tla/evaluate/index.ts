@@ -1,5 +1,4 @@
 export type { AsymmetryWatch } from "./asymmetry.js";
 export { type Case, Evaluator, type EvaluatorOptions } from "./evaluator.js";
-export { MAX_RECURSION } from "./recursion.js";
 export { is, part, type Scope, type Term, type TermOf } from "./scope.js";
 export { Level } from "./summary.js";

@@ -12,7 +12,7 @@ import { bindingOf, definitionOf, homeOf, isRecursiveCall, type Place, placeOf, 
 
 /* Compiles names: variables, bound names, and definitions, which are expanded where they are used. */
 
-/** Every so many nested definitions, expansion waits until the code runs. This bounds the size of the code. */
+/** At each multiple of this depth, a definition is expanded on its first run. This bounds the size of the code. */
 const EAGER_DEPTH = 8;
 
 /**

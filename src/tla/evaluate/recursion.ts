@@ -17,7 +17,7 @@ import { bindingOf, definitionOf, homeOf, isRecursiveCall, placeOf, resolve } fr
  */
 
 /** The most recursive calls in progress. */
-export const MAX_RECURSION = 10_000;
+const MAX_RECURSION = 10_000;
 
 /** The most results of a recursive function that are kept. */
 const MAX_RESULTS = 1 << 20;
