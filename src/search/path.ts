@@ -31,15 +31,19 @@ interface ReplayNode<S> {
   branches: Map<number, ReplayNode<S>> | undefined;
 }
 
-/** The most branches remembered per state, and in total. */
-const MAX_REMEMBERED_BRANCHES = 1 << 16;
-const MAX_REMEMBERED_NODES = 1 << 17;
+/** How many branches one replay remembers: at first, and at most. Twice as many are remembered in total. */
+const FIRST_WINDOW = 1 << 16;
+const MAX_WINDOW = 1 << 19;
+/** The window doubles after this many replays beyond the first one. A few traces thus need little memory. */
+const REPLAYS_PER_DOUBLING = 4;
 
 /** Replays paths that are given by their branches. It remembers states, so a common prefix is replayed once. */
 export class PathReplay<S> {
   readonly #system: TransitionSystem<S>;
   #start: ReplayNode<S> = { state: undefined, branches: undefined };
   #remembered = 0;
+  #window = FIRST_WINDOW;
+  #longReplays = 0;
   /** The states that `state` returned, and those on the paths to them, by number. */
   readonly #numbered = new Map<number, ReplayNode<S>>();
 
@@ -84,7 +88,7 @@ export class PathReplay<S> {
    * them, each state of a long path would be replayed from an initial one.
    */
   #discardBranches(): void {
-    if (this.#remembered <= MAX_REMEMBERED_NODES) return;
+    if (this.#remembered <= 2 * this.#window) return;
     this.#start = { state: undefined, branches: undefined };
     let isKept = this.#numbered.size % 2 === 0;
     for (const [number, { state }] of this.#numbered) {
@@ -101,14 +105,20 @@ export class PathReplay<S> {
     return next;
   }
 
-  /** Replays twice as many branches as requested, so that requests for consecutive branches do not all start anew. */
+  /**
+   * Remembers a window around the requested branch, so that requests for its neighbours do not all start anew. It
+   * replays at most twice as many branches as requested.
+   */
   #replay(from: ReplayNode<S>, branch: number): ReplayNode<S> | undefined {
     const branches = from.branches ?? new Map<number, ReplayNode<S>>();
     from.branches = branches;
-    const end = Math.max(branch + 1, Math.min(2 * (branch + 1), MAX_REMEMBERED_BRANCHES));
+    if (branch >= FIRST_WINDOW && ++this.#longReplays % REPLAYS_PER_DOUBLING === 0)
+      this.#window = Math.min(2 * this.#window, MAX_WINDOW);
+    const end = Math.min(2 * (branch + 1), branch + this.#window / 2);
+    const first = end - this.#window;
     let at = 0;
     const onEnd = (state: S | undefined): boolean => {
-      if ((at < MAX_REMEMBERED_BRANCHES || at === branch) && !branches.has(at)) {
+      if (at >= first && !branches.has(at)) {
         branches.set(at, { state, branches: undefined });
         this.#remembered += 1;
       }

@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { PathReplay } from "../../src/search/path.js";
 import { graph } from "../support/graph.js";
 
@@ -61,6 +61,20 @@ describe("a path is replayed by its branches", () => {
       expect(replay.path([branch])).toEqual([{ state: branch + 10, branch }]);
     }
     expect(replay.path([149_989, 0]).at(-1)?.state).toBe(3);
+  });
+
+  test.each<[string, number, (at: number) => number]>([
+    ["ascending", 69_000, (at) => 67_000 + at],
+    ["descending", 69_000, (at) => 68_999 - at],
+    ["scattered", 200_000, (at) => (at * 123_607) % 200_000],
+  ])("%s requests among %i initial states list them only a few times", (_, length, branchAt) => {
+    const system = graph({ initial: Array.from({ length }, (_, at) => at), branches: {} });
+    const listed = vi.spyOn(system, "initial");
+    const replay = new PathReplay(system);
+    for (let at = 0; at < 2000; at++) {
+      expect(replay.state(branchAt(at), (branch) => ({ from: undefined, branch }))).toBe(branchAt(at));
+      expect(listed.mock.calls.length).toBeLessThan(16);
+    }
   });
 
   test("the states of a path that is too long to remember are each replayed once", () => {
