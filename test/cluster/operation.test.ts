@@ -108,6 +108,13 @@ describe.skipIf(isMissing("queue")).concurrent("a cluster", PATIENT, () => {
     expect(await keysOf(queue.url, `*${id}*`)).toEqual([]);
   });
 
+  it("does not say that workers go on if there is none", async (context) => {
+    const check = new Site(context, queue.url).check("grid.steps", "--time", "1s");
+    expect(await resultOf(check, 3)).toMatchObject({ cut: { kind: "time" } });
+    expect(check.stderr).toContain("attaches again. To remove it: everystep cluster remove --store store\n");
+    expect(check.stderr).not.toContain("workers go on");
+  });
+
   it("searches a TLA+ module up to symmetry, through a queue with TLS", async (context) => {
     const own = await startQueue({ password: PASSWORD, tls: true });
     context.onTestFinished(() => own.stop());

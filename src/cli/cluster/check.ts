@@ -249,8 +249,12 @@ class Watch {
       await store.remove(names.filter((name) => /\/out-\d+\//.test(name)));
       await orSilence(removeKeys(this.#connection, run.id));
     } else if (cut.kind !== "cluster") {
-      const stop = `everystep cluster stop --store ${quoteForShell(this.#location)}`;
-      this.#say(`The workers go on, and the same command attaches again. To stop them: ${stop}`);
+      const asked = this.#searches.at(-1)?.jobs.members();
+      const members = asked && (await orSilence(asked).catch(() => undefined));
+      const command = (what: string): string => `everystep cluster ${what} --store ${quoteForShell(this.#location)}`;
+      const again = "and the same command attaches again";
+      if (members?.length) this.#say(`The workers go on, ${again}. To stop them: ${command("stop")}`);
+      else this.#say(`The search stays in the store, ${again}. To remove it: ${command("remove")}`);
     }
   }
 
