@@ -20,6 +20,11 @@ export function noSearch(store: string): CallError {
   return callError("E0781", `the store ${store} has no search`);
 }
 
+export function foreignRunFile(store: string): CallError {
+  const hint = "check `--store`; if the file is what remains of a search, delete it yourself";
+  return callError("E0781", `the file run.json in the store ${store} may belong to another program`, hint);
+}
+
 /** @param difference such as `with another spec` */
 export function otherSearch(store: string, difference: string): CallError {
   const hint = `use another store, or remove that search with \`everystep cluster remove --store ${store}\``;

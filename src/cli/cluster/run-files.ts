@@ -56,7 +56,7 @@ export function filesOfSearch(store: Store, { id }: Run, search: number): Search
 }
 
 /** An empty file that makes the workers end. A check that attaches removes `stopped`. */
-export function markName({ id }: Run, mark: "finished" | "stopped"): string {
+export function markName({ id }: Pick<Run, "id">, mark: "finished" | "stopped"): string {
   return `${id}/${mark}`;
 }
 

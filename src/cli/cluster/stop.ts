@@ -3,10 +3,11 @@ import { pluralize } from "../../report/phrases.js";
 import type { Store } from "../../search/cluster/store.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { writeOut } from "../terminal.js";
-import { noSearch, orStoreUnusable, queueUnusable } from "./errors.js";
+import { findFoldersOfDamagedRun, isDamage, type RunFolder } from "./damaged-run.js";
+import { foreignRunFile, noSearch, orStoreUnusable, queueUnusable } from "./errors.js";
 import { openStore } from "./open-store.js";
 import { type Connection, connect, orSilence, removeKeys } from "./queue.js";
-import { markName, RUN_FILE, type Run, readRun } from "./run-files.js";
+import { markName, RUN_FILE, readRun } from "./run-files.js";
 
 /** Workers look at the store once a second. */
 const NOTICE_MS = 1500;
@@ -21,16 +22,18 @@ export async function runStop(
   try {
     await orStoreUnusable(async () => {
       const store = openStore(flags.store);
-      const run = await readRun(store);
-      if (run === undefined) throw noSearch(flags.store);
-      const isFinished = (await store.get(markName(run, "finished"))) !== undefined;
-      const stopped = store.create(markName(run, "stopped"), new Uint8Array(0));
-      // A full store can still be emptied.
-      await (what === "stop" ? stopped : stopped.catch(() => undefined));
-      if (!isFinished) await setTimeout(NOTICE_MS);
-      if (connection !== undefined) await removeJobs(connection, run);
+      const folders = await findFolders(store, flags.store, what === "remove");
+      let mayHaveWorkers = false;
+      for (const folder of folders) {
+        mayHaveWorkers ||= (await store.get(markName(folder, "finished"))) === undefined;
+        const stopped = store.create(markName(folder, "stopped"), new Uint8Array(0));
+        // A full store can still be emptied.
+        await (what === "stop" ? stopped : stopped.catch(() => undefined));
+      }
+      if (mayHaveWorkers) await setTimeout(NOTICE_MS);
+      if (connection !== undefined) for (const { id } of folders) await removeJobs(connection, id);
       if (what === "stop") writeOut("The search is stopped. The same `everystep check` continues it.\n");
-      else writeOut(`Removed ${pluralize(await removeFiles(store, run), "file")}.\n`);
+      else writeOut(`Removed ${pluralize(await removeFiles(store, folders), "file")}.\n`);
     });
     return status.holds;
   } finally {
@@ -38,17 +41,31 @@ export async function runStop(
   }
 }
 
-/** Removes no file of anything else. The run's own file goes last, so that the command can be repeated. */
-async function removeFiles(store: Store, run: Run): Promise<number> {
-  const mark = markName(run, "stopped");
-  const names = (await store.list(`${run.id}/`)).filter((name) => name !== mark);
-  await store.remove(names);
+async function findFolders(store: Store, location: string, mayBeDamaged: boolean): Promise<readonly RunFolder[]> {
+  try {
+    const run = await readRun(store);
+    if (run === undefined) throw noSearch(location);
+    return [{ id: run.id }];
+  } catch (error) {
+    if (!mayBeDamaged || !isDamage(error)) throw error;
+    const folders = await findFoldersOfDamagedRun(store);
+    if (folders === undefined) throw foreignRunFile(location);
+    return folders;
+  }
+}
+
+/** Removes no file of anything else. The files that identify the run go last, so that the command can be repeated. */
+async function removeFiles(store: Store, folders: readonly RunFolder[]): Promise<number> {
+  const list = async () => (await Promise.all(folders.map(({ id }) => store.list(`${id}/`)))).flat();
+  const marks = folders.map((folder) => markName(folder, "stopped"));
+  const names = (await list()).filter((name) => !marks.includes(name));
+  await store.remove(names.filter((name) => !folders.some(({ evidence }) => evidence === name)));
   await store.remove([RUN_FILE]);
-  await store.remove(await store.list(`${run.id}/`));
+  await store.remove(await list());
   return names.length + 1;
 }
 
-async function removeJobs(connection: Connection, run: Run): Promise<void> {
-  const removed = removeKeys(connection, run.id).then(() => true);
+async function removeJobs(connection: Connection, id: string): Promise<void> {
+  const removed = removeKeys(connection, id).then(() => true);
   if (!(await orSilence(removed, REMOVAL_MS))) throw queueUnusable(`the queue ${connection.name} does not answer`);
 }
