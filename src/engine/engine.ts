@@ -2,6 +2,7 @@ import type { Diagnostic } from "../diagnostic.js";
 import type { Span } from "../source.js";
 import type { Datum } from "../values/datum.js";
 import type { Permutation } from "../values/permute.js";
+import type { Calls } from "./calls.js";
 import type { Language } from "./language.js";
 import type { Outline } from "./outline.js";
 import type { CheckResult, Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
@@ -32,6 +33,7 @@ export interface Engine<S> {
   describeStep(state: S, branch: number): TraceStep;
   /** Describes all branches of `TransitionSystem.successors`, in the same order. */
   branches(state: S): readonly Branch<S>[];
+  calls(): Calls<S>;
   /**
    * Compiles an expression about single states, which can use what the spec declares. The value of a `condition` is
    * true or false. Each diagnostic has the text as its source.

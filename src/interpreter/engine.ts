@@ -13,6 +13,7 @@ import {
 import { toDatum } from "../values/datum.js";
 import { symmetricIn } from "../values/permute.js";
 import { present } from "../values/value.js";
+import { callsOf } from "./calls.js";
 import { blockedAtStart, blockedIn } from "./explain/deadlock.js";
 import { explainPredicate } from "./explain/predicate.js";
 import { linesOf } from "./explain/shows.js";
@@ -60,6 +61,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     shows: (state) => model.shows.flatMap((show) => linesOf(show, system.frame(state))),
     describeStep: (state, branch) => describeBranch(system, state, branch),
     branches: (state) => describeBranches(system, state),
+    calls: () => callsOf(system),
     query: (text, kind) => queries.compile(text, kind),
     code: stepCodeOf(system),
     explain: (claim, state) => explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state)),

@@ -171,6 +171,9 @@ export function engineOf(drawn: DrawnModel): EngineFactory<number> {
       }),
       blocked: () => [],
       branches: () => [],
+      calls: () => {
+        throw new Error("a drawn graph has no calls");
+      },
       query: () => ({ diagnostics: [] }),
       whyNoInitialState: () => [],
       temporal: () => drawnBehaviours(system, model, nodes),

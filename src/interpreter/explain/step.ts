@@ -13,6 +13,7 @@ import type { Interpreter } from "../semantics/interpreter.js";
 import {
   currentLabel,
   eachBranch,
+  type RequiredArguments,
   type SuccessorVisitor,
   type TransitionSource,
   transitionSources,
@@ -157,7 +158,7 @@ export interface DescribedBranch {
 /** An action, a process or a lossy channel, with values for its parameters. */
 export interface Instance {
   readonly stepper: Stepper;
-  readonly arguments: readonly Value[];
+  readonly arguments: RequiredArguments;
 }
 
 /** Describes all branches out of a state, or those of one instance, in their fixed order. */

@@ -64,7 +64,7 @@ export function choicePointsOf(
       points.push({
         elements: () => {
           if (isFirst) elements = withoutWitnessesOf(set, frame, () => elementsIn(set, frame));
-          return elements;
+          return typeof only === "number" && isInterval(set) ? narrow(elements, only) : elements;
         },
         accept: (value) => {
           if (only !== undefined && !same(only, value)) return false;
@@ -75,6 +75,17 @@ export function choicePointsOf(
     }
   }
   return points;
+}
+
+function isInterval(set: Binder["set"]): boolean {
+  return set.kind === "interval" || (set.kind === "domain" && set.of.kind === "range");
+}
+
+/** Returns the elements of an interval that equal a number, without enumerating the others. */
+function narrow(interval: Elements, only: number): Elements {
+  const [low] = iterate(interval);
+  const size = "each" in interval ? present(interval.size) : interval.length;
+  return typeof low === "number" && Number.isInteger(only) && low <= only && only - low < size ? [only] : [];
 }
 
 /** Calls `visit` for every choice of the binders. Returns false if the visitor stopped. */

@@ -1,6 +1,6 @@
 import type { Transition } from "../../engine/transition-system.js";
 import { cover, type Span } from "../../source.js";
-import type { Definition } from "../core.js";
+import type { Definition, ExprNode } from "../core.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
 import type { Behaviour } from "./behaviour.js";
 import { type Binding, calledDefinition, constantCases, isConstant, MAX_DEPTH, partOf } from "./terms.js";
@@ -18,6 +18,9 @@ export interface NamedAction {
   /** The body of the definition. It is elsewhere if the configuration has replaced it. */
   readonly body?: Span;
   readonly definition?: Definition;
+  readonly call?: ExprNode<"call">;
+  /** The action in which that call occurs. */
+  readonly outer?: NamedAction;
   readonly doc: string | undefined;
   readonly arguments: readonly Term[];
   /** The names that `\E` has bound since the definition was entered. */
@@ -115,6 +118,8 @@ export function named(action: NamedAction): NamedAction {
     span,
     body: body.span,
     definition,
+    call: term.expr,
+    outer: action,
     doc,
     arguments: values,
     bindings: [],

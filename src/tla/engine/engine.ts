@@ -5,6 +5,7 @@ import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Datum } from "../../values/datum.js";
 import { present } from "../../values/value.js";
 import { fromDatum, toDatum, ValueError } from "../values/index.js";
+import { callsOf } from "./calls.js";
 import { checkPostconditions } from "./conditions.js";
 import { explainConjuncts } from "./explain/predicate.js";
 import { StepDescriber } from "./explain/steps.js";
@@ -42,6 +43,7 @@ export function engineOf(
     shows: compileAlias(machine),
     describeStep: (state, branch) => steps.step(state, branch),
     branches: (state) => steps.branches(state),
+    calls: () => callsOf(machine, steps, (other) => engineOf({ ...model, machine: other }, claims, temporal)),
     query: (text, kind) => {
       const query = queries.get(`${kind} ${text}`) ?? compileQuery(machine, text, kind);
       queries.set(`${kind} ${text}`, query);

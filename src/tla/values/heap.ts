@@ -1,4 +1,4 @@
-import { createStore, type NodeStore, NodeWriter, type StoreUse } from "../../compiler/abi/node-store.js";
+import { bytesIn, createStore, type NodeStore, NodeWriter, type StoreUse } from "../../compiler/abi/node-store.js";
 import { headerIn, SET, UNSET, type Value } from "./nodes.js";
 import { ValueError } from "./value-error.js";
 
@@ -46,6 +46,10 @@ export class Heap {
   /** The words of all nodes. The array is valid until the next `begin`. */
   get words(): Int32Array {
     return this.#store.words;
+  }
+
+  get bytes(): number {
+    return bytesIn(this.#store);
   }
 
   get emptySet(): Value {
