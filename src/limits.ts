@@ -89,6 +89,24 @@ export const limits = {
     unit: "states",
     beyond: "The search ends as incomplete, with exit status 3.",
   },
+  testedSteps: {
+    name: "Steps and initial states of a model that [tests a program](testing.md)",
+    value: 500_000,
+    unit: "steps",
+    beyond: "The model is refused with [E0793](errors/E0793.md). With a budget, the nearest steps are tested.",
+  },
+  logLine: {
+    name: "Length of one line of a [log](logs.md)",
+    value: 2 ** 24,
+    unit: "characters",
+    beyond: "The log is refused with [E0791](errors/E0791.md).",
+  },
+  itfSize: {
+    name: "Size of a log in ITF",
+    value: 2 ** 28,
+    unit: "characters",
+    beyond: "The log is refused with [E0791](errors/E0791.md). JSON lines have no such limit.",
+  },
   workers: {
     name: "Threads of one search (`--workers`)",
     value: 64,

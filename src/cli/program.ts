@@ -15,6 +15,7 @@ import {
   run,
   specCommand,
 } from "./command-parts.js";
+import { conform, paths, types } from "./conformance-commands.js";
 import { addExploreOptions } from "./explore-options.js";
 import { grade } from "./grade-command.js";
 import { formatExamples, formatStatuses } from "./help-text.js";
@@ -58,7 +59,7 @@ export function createProgram(first?: string): Command {
     .configureOutput({ outputError: (text, write) => write(withCheck(withoutLogin(text))) })
     .exitOverride();
   const all = { check, test, grade, mutate, induct, simulate, explore, step, compare, graph, layout, fmt, explain };
-  const entries = Object.entries({ ...all, trace, new: newSpec, tlc, worker, cluster, lsp });
+  const entries = Object.entries({ ...all, trace, conform, paths, types, new: newSpec, tlc, worker, cluster, lsp });
   const named = entries.filter(([name]) => name === first);
   const commands = (named.length > 0 ? named : entries).map(([, create]) => create);
   for (const create of commands) everystep.addCommand(create().copyInheritedSettings(everystep));

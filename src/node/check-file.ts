@@ -61,13 +61,13 @@ export class SpecError extends Error {
 }
 
 /** What a value must be, and the test for that. */
-type Rule = readonly [expected: string, isValid: (value: unknown) => boolean];
+export type Rule = readonly [expected: string, isValid: (value: unknown) => boolean];
 
 const isText = (value: unknown): boolean => typeof value === "string";
 const ofType = (type: string): Rule => [`a ${type}`, (value) => typeof value === type];
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 1;
 const [STRING, BOOLEAN, FUNCTION] = [ofType("string"), ofType("boolean"), ofType("function")];
-const COUNT: Rule = ["a whole number of 1 or more", isCount];
+export const COUNT: Rule = ["a whole number of 1 or more", isCount];
 const SECONDS: Rule = ["a number of seconds", (value) => typeof value === "number" && value >= 0];
 
 const COMPILE_RULES: Readonly<Record<keyof CompileFileOptions, Rule>> = {
@@ -81,10 +81,18 @@ const COMPILE_RULES: Readonly<Record<keyof CompileFileOptions, Rule>> = {
   atomicity: BOOLEAN,
 };
 
-const CHECK_RULES: Readonly<Record<keyof CheckFileOptions, Rule>> = {
-  ...COMPILE_RULES,
+/** The options that choose a model, in any language. */
+export const SPEC_RULES = {
+  model: COMPILE_RULES.model,
+  constants: COMPILE_RULES.constants,
+  root: COMPILE_RULES.root,
   config: STRING,
   library: ["an array of folders", (value) => Array.isArray(value) && value.every(isText)],
+} satisfies Record<string, Rule>;
+
+const CHECK_RULES: Readonly<Record<keyof CheckFileOptions, Rule>> = {
+  ...COMPILE_RULES,
+  ...SPEC_RULES,
   claims: ["an array of names", (value) => Array.isArray(value) && value.every(isText)],
   continue: BOOLEAN,
   why: BOOLEAN,
@@ -107,7 +115,7 @@ const CHECK_RULES: Readonly<Record<keyof CheckFileOptions, Rule>> = {
   onPrint: FUNCTION,
 };
 
-function refuseInvalid(path: unknown, options: object, rules: Readonly<Record<string, Rule>>): void {
+export function refuseInvalid(path: unknown, options: object, rules: Readonly<Record<string, Rule>>): void {
   if (!isText(path)) throw new TypeError("the path of the spec must be a string");
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined) continue;

@@ -219,7 +219,7 @@ export function isSameFile(one: string, other: string): boolean {
 }
 
 /** Reports a failure of the file system as the reason why `path` cannot be written. */
-function orCannotWrite<T>(path: string, act: () => T): T {
+export function orCannotWrite<T>(path: string, act: () => T): T {
   try {
     return act();
   } catch (error) {

@@ -14,14 +14,22 @@ import type { TitledTrace } from "./titled-traces.js";
 type Itf = string | boolean | readonly Itf[] | { readonly [key: string]: Itf };
 
 /** The value of a bare tag. Apalache rejects empty records and tuples, and the trace viewer rejects strings. */
-const UNIT = { tag: "UNIT" };
+export const UNIT = { tag: "UNIT" };
 
 /**
  * Returns the text of an `.itf.json` file, with one line for each state.
  *
  * @param file the path of the spec
  */
-export function formatItf({ title, trace }: TitledTrace, file: string): string {
+export function formatItf(titled: TitledTrace, file: string): string {
+  const { trace } = titled;
+  const { meta, names, types } = itfHead(titled, file);
+  const states = trace.states.map((state, index) => JSON.stringify(stateToItf(trace, types, state, index)));
+  return itfText(meta, names, states, trace.loop?.start);
+}
+
+/** Returns `#meta`, and the names and types of the variables. */
+export function itfHead({ title, trace }: TitledTrace, file: string) {
   // TLA+ has no types: a variable can have values of any form.
   const typed = trace.language === "tla" ? [] : trace.variables;
   const types = typed.map(
@@ -36,30 +44,37 @@ export function formatItf({ title, trace }: TitledTrace, file: string): string {
     description: title,
     ...(trace.language !== "tla" && { varTypes }),
   };
-  const states = trace.states.map((state, index) => `    ${JSON.stringify(stateToItf(trace, types, state, index))}`);
-  const loop = trace.loop === undefined ? "" : `\n  "loop": ${trace.loop.start},`;
+  return { meta, names, types };
+}
+
+/** `states`: the JSON of each. */
+export function itfText(meta: object, names: readonly string[], states: readonly string[], loopStart?: number): string {
+  const loop = loopStart === undefined ? "" : `\n  "loop": ${loopStart},`;
   return `{
   "#meta": ${JSON.stringify(meta)},
   "vars": ${JSON.stringify(names)},${loop}
   "states": [
-${states.join(",\n")}
+${states.map((state) => `    ${state}`).join(",\n")}
   ]
 }
 `;
 }
 
-function stateToItf({ variables }: Trace, types: readonly Type[], { step, values }: TraceState, index: number): object {
+function stateToItf(trace: Trace, types: readonly Type[], { step, values }: TraceState, index: number): object {
   const meta: Record<string, Itf | number> = { index };
   if (step !== undefined) {
     meta.action = formatStep(step);
     if (step.says !== undefined) meta.says = step.says;
   }
-  const entries = variables.map(({ name }, slot) => [name, toItf(values[slot] ?? null, types[slot])] as const);
-  return { "#meta": meta, ...Object.fromEntries(entries) };
+  return { "#meta": meta, ...itfState(trace, types, values) };
+}
+
+export function itfState({ variables }: Trace, types: readonly Type[], values: readonly Datum[]): object {
+  return Object.fromEntries(variables.map(({ name }, slot) => [name, toItf(values[slot] ?? null, types[slot])]));
 }
 
 /** `type`: undefined in TLA+, and if a saved run contains a value outside its type. */
-function toItf(datum: Datum, type: Type | undefined): Itf {
+export function toItf(datum: Datum, type: Type | undefined): Itf {
   if (datum === null) return { tag: "None", value: UNIT };
   if (type?.kind === "option") return { tag: "Some", value: toItf(datum, type.of) };
   if (typeof datum === "boolean") return datum;

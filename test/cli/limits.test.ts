@@ -12,7 +12,15 @@ import { folderWith } from "./specs.js";
 
 type OfLanguage = Exclude<
   keyof typeof limits,
-  "fileSize" | "runSize" | "workers" | "partitions" | "states" | "tlaDefinitions"
+  | "fileSize"
+  | "runSize"
+  | "workers"
+  | "partitions"
+  | "states"
+  | "tlaDefinitions"
+  | "testedSteps"
+  | "logLine"
+  | "itfSize"
 >;
 
 interface Sides {

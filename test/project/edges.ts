@@ -297,6 +297,11 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
     packages: ["msgpackr", "node:"],
   },
+  /** `everystep/testing`: tests of programs, and their logs. */
+  conformance: {
+    folders: [...outline, "model", "steps", "search", "report", "explore", "node"],
+    packages: ["node:"],
+  },
   /** The command. Only the folder cluster/ uses BullMQ, and it loads that when it connects. */
   cli: {
     folders: [
@@ -317,6 +322,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "explore",
       "lab",
       "mutate",
+      "conformance",
       "service",
       "compile",
       "api",

@@ -1,0 +1,63 @@
+import { createReadStream } from "node:fs";
+import { checkLog } from "../conformance/check-log.js";
+import { formatDriverTypes, writeTypes } from "../conformance/driver-types.js";
+import { type PathOptions, writePaths } from "../conformance/itf-paths.js";
+import type { MatchOptions } from "../conformance/log-matcher.js";
+import type { Outline } from "../engine/outline.js";
+import { compileAnyFile, refuseTla, type SpecOptions } from "../node/compile-file.js";
+import { readError } from "../node/files.js";
+import { isStepsModel } from "../steps/language.js";
+import { onPrint, printDiagnostics } from "./compile-file.js";
+import { type ExitStatus, status } from "./exit-status.js";
+import { writeOut } from "./terminal.js";
+
+interface ConformCommand extends SpecOptions, MatchOptions {
+  readonly log: string;
+  readonly ignore?: readonly string[];
+  readonly format: "text" | "json";
+}
+
+/** Prints only errors. Warnings are about a check, for example that the spec has no claims. */
+async function load(path: string, options: SpecOptions, format = "text"): Promise<Outline | undefined> {
+  const compilation = await compileAnyFile(path, { ...options, onPrint });
+  if (compilation.model === undefined) printDiagnostics(compilation, format);
+  return compilation.model;
+}
+
+export async function runConform(path: string, command: ConformCommand): Promise<ExitStatus> {
+  const { log, ignore, format } = command;
+  const model = await load(path, command, format);
+  if (model === undefined) return status.wrong;
+  const name = log === "-" ? "standard input" : log;
+  const result = await checkLog(model, { name, chunks: chunksOf(log), ignore }, command);
+  writeOut(format === "json" ? `${JSON.stringify(result, undefined, 2)}\n` : result.report);
+  return { matches: status.holds, fails: status.fails, undecided: status.incomplete }[result.status];
+}
+
+async function* chunksOf(path: string): AsyncGenerator<Uint8Array> {
+  try {
+    yield* path === "-" ? process.stdin : createReadStream(path);
+  } catch (error) {
+    throw readError(path, error);
+  }
+}
+
+export async function runPaths(
+  path: string,
+  command: SpecOptions & PathOptions & { out: string },
+): Promise<ExitStatus> {
+  const model = await load(path, command);
+  if (model === undefined) return status.wrong;
+  writeOut(`${writePaths(model, path, command.out, command).report}\n`);
+  return status.holds;
+}
+
+export async function runTypes(path: string, command: SpecOptions & { readonly out?: string }): Promise<ExitStatus> {
+  refuseTla("types", path, "TLA+ declares no types; a driver needs none");
+  const { out } = command;
+  const model = await load(path, command);
+  if (model === undefined || !isStepsModel(model)) return status.wrong;
+  if (out === undefined) writeOut(formatDriverTypes(model));
+  else writeTypes(model, out);
+  return status.holds;
+}

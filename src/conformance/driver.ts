@@ -1,0 +1,54 @@
+import type { Call, Calls } from "../engine/calls.js";
+import { hintFor, listSome, quote } from "./errors.js";
+
+// biome-ignore lint/suspicious/noExplicitAny: only the spec knows these types, and `everystep types` writes them
+type FromSpec = any;
+
+/** Connects a spec to a program. Each function may return a promise. */
+export interface Driver<System = FromSpec> {
+  /** Makes a fresh system for a path. It has to start with the values that this reads from the initial state. */
+  start(initial: FromSpec): System | PromiseLike<System>;
+  /** Called at the end of each path, also after a failure. */
+  stop?(system: System): unknown;
+  /**
+   * A function for each action, label (`P.wait`) or process. `args` has the parameters by name. `choices` has the other
+   * names that the step binds: the program has to follow those that the function reads.
+   */
+  readonly actions: Readonly<Record<string, Action<System> | undefined>>;
+  /** Returns the values of some variables, parts of variables, or definitions without parameters. */
+  observe(system: System): object | PromiseLike<object>;
+}
+
+export type Action<System> = (system: System, args: FromSpec, choices: FromSpec) => unknown;
+
+export function actionOf({ actions }: Driver, name: string): Action<unknown> | undefined {
+  const action = actions[name];
+  return typeof action === "function" && action !== Reflect.get(Object.prototype, name) ? action : undefined;
+}
+
+/** Returns the most specific name of a step that has a function. */
+export function chooseCall(driver: Driver, calls: readonly Call[]): Call {
+  const call = calls.find(({ name }) => actionOf(driver, name) !== undefined);
+  if (call === undefined) throw missing(calls.slice(0, 1).map(({ name }) => name));
+  return call;
+}
+
+function missing(names: readonly string[]): TypeError {
+  return new TypeError(`the driver's \`actions\` have no function for ${listSome([...new Set(names)].map(quote))}`);
+}
+
+/** @throws TypeError if a function is missing, or has a name that the spec lacks */
+export function refuseInvalidDriver(driver: Driver, { signatures }: Calls<unknown>): void {
+  for (const name of ["start", "observe", "stop"] as const) {
+    const isValid = typeof driver?.[name] === "function" || (name === "stop" && driver.stop === undefined);
+    if (!isValid) throw new TypeError(`the driver's \`${name}\` must be a function`);
+  }
+  if (typeof driver.actions !== "object" || driver.actions === null)
+    throw new TypeError("the driver's `actions` must be an object with a function for each action");
+  const known = signatures.flat().map(({ name }) => name);
+  const unknown = Object.keys(driver.actions).find((name) => !known.includes(name) && actionOf(driver, name));
+  if (unknown !== undefined)
+    throw new TypeError(`the spec has no action ${quote(unknown)}; ${hintFor(unknown, known)}`);
+  const without = signatures.filter((names) => names.every(({ name }) => actionOf(driver, name) === undefined));
+  if (without.length > 0) throw missing(without.map(([first]) => first?.name ?? ""));
+}

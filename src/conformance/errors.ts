@@ -1,0 +1,53 @@
+import { didYouMean } from "../diagnostic.js";
+import { limits } from "../limits.js";
+import { type CallError, callError } from "../node/errors.js";
+import { groupDigits, joinWords } from "../report/phrases.js";
+import { sanitize, truncate } from "../report/printable-text.js";
+import { suggest } from "../suggest.js";
+
+/* Errors in logs, and models that cannot test a program: E079x. */
+
+const MAX_LISTED = 12;
+
+export function quote(name: string): string {
+  return `\`${truncate(sanitize(name), 80)}\``;
+}
+
+export function listSome(texts: readonly string[]): string {
+  const more = texts.length > MAX_LISTED ? [`${groupDigits(texts.length - MAX_LISTED)} more`] : [];
+  return joinWords([...texts.slice(0, MAX_LISTED), ...more]);
+}
+
+/** Returns the similar name, or else all names. */
+export function hintFor(name: string, names: Iterable<string>): string {
+  const known = [...new Set(names)];
+  const likely = known.find((each) => each.endsWith(`.${name}`)) ?? suggest(truncate(name, 200), known);
+  return didYouMean(likely) ?? (known.length === 0 ? "there are none" : `known are ${listSome(known.map(quote))}`);
+}
+
+export function emptyLog(path: string): CallError {
+  return callError("E0790", `the log in ${sanitize(path)} has no steps`, "a log has one JSON object a line");
+}
+
+/** `place`: `line 3 of app.log` */
+export function malformedLog(place: string, problem: string, hint?: string): CallError {
+  return callError("E0791", `${place}: ${problem}`, hint);
+}
+
+export function unknownInLog(place: string, problem: string, hint: string): CallError {
+  return callError("E0792", `${place}: ${problem}`, hint);
+}
+
+export function tooManySteps(name: string): CallError {
+  const message = `${name} has more than ${groupDigits(limits.testedSteps.value)} steps, too many to cover`;
+  return callError("E0793", message, "use smaller constants or a constraint, or limit the states with a budget");
+}
+
+export function brokenModel(name: string, problem: string): CallError {
+  return callError("E0794", `${name} ${problem}`, "`everystep check` shows why");
+}
+
+export function foreignFile(path: string): CallError {
+  const message = `\`${path}\` was not written by this command, so it is not replaced`;
+  return callError("E0795", message, "choose another `--out`, or move the file");
+}

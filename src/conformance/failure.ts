@@ -1,0 +1,112 @@
+import type { Trace } from "../engine/result.js";
+import { groupDigits, joinBlocks, pluralize } from "../report/phrases.js";
+import { sanitize } from "../report/printable-text.js";
+import { plain } from "../report/style.js";
+import { formatTraceLines } from "../report/trace.js";
+import { formatBindings } from "../report/values.js";
+import { present } from "../values/value.js";
+import { formatDifferences, nearestFirst } from "./differences.js";
+import type { Edge, Graph } from "./graph.js";
+import { type Members, toJson, toPlain } from "./plain-values.js";
+import type { Failure, Run } from "./run.js";
+
+/** The program does not follow the spec. If a function of the driver has thrown, that error is the `cause`. */
+export class ConformanceError extends Error {
+  readonly kind: "mismatch" | "error" | "timeout";
+  /** The value for the option `replay`. */
+  readonly replay: readonly string[];
+  /** The states of the spec before the failure. It is not enumerable, because test runners print all members. */
+  declare readonly trace: Trace;
+  /** For a mismatch: the observed values, and those of the nearest state that the spec allows. */
+  declare readonly actual?: Members;
+  declare readonly expected?: Members;
+
+  /** @internal */
+  constructor(run: Run, isRepeatable: boolean | undefined) {
+    const { graph, observer } = run.subject;
+    const failure = present(run.failure);
+    const observed = failure.kind === "mismatch" ? failure.observed : [];
+    const outcomes = nearestFirst(failure.offered, ({ to }) => to.state, observed, observer);
+    const trace = graph.traceOf(run.witness(outcomes[0]?.from));
+    const replay = run.made.flatMap(({ edge, read }) => {
+      const text = read.size > 0 ? steeredText(edge, graph) : edge.call.text;
+      return edge.from === graph.root && text === edge.call.text ? [] : [text];
+    });
+    const blocks = graph.format(() => [
+      [headingOf(run)],
+      traceLinesOf(run, trace, outcomes[0]),
+      reasonOf(run, failure, outcomes),
+      isRepeatable === false ? [FLAKY] : [],
+      [
+        `To repeat only this path, pass the option { replay: [${replay.map((each) => JSON.stringify(each)).join(", ")}] }`,
+      ],
+    ]);
+    super(joinBlocks(blocks).trimEnd(), failure.kind === "error" ? { cause: failure.error } : {});
+    this.name = "ConformanceError";
+    this.kind = failure.kind;
+    this.replay = replay;
+    Object.defineProperty(this, "trace", { value: trace });
+    if (failure.kind !== "mismatch") return;
+    const expected = observed.map(({ name, of, value }) => {
+      const datum = of.valueIn(outcomes[0]?.to.state);
+      return [name, observer.isSame(datum, value) ? value : datum === undefined ? datum : toJson(toPlain(datum))];
+    });
+    this.actual = Object.fromEntries(observed.map(({ name, value }) => [name, value]));
+    this.expected = Object.fromEntries(expected);
+  }
+}
+
+const FLAKY = "The same calls passed when they were repeated. The program may be random, or `start` may reuse a state.";
+
+/** Returns the text of a call with its choices: `Deliver with m = 2`. Only if they matter does `start` have any. */
+export function steeredText(edge: Edge, graph: Graph): string {
+  if (edge.from === graph.root && graph.root.edges.length === 1) return edge.call.text;
+  const choices = graph.format(() => formatBindings(graph.choices(edge)));
+  return choices === "" ? edge.call.text : `${edge.call.text} with ${choices}`;
+}
+
+function headingOf({ made, subject }: Run): string {
+  const steps = made.length - 1;
+  const when = steps <= 0 ? "at its start" : `after ${pluralize(steps, "step")}`;
+  return `The program differs from ${sanitize(subject.graph.engine.model.name)} ${when}:`;
+}
+
+function traceLinesOf({ made, subject: { graph } }: Run, trace: Trace, failing: Edge | undefined): string[] {
+  if (trace.states.length === 0) return [];
+  const { read } = present(made.at(-1));
+  const step = failing && graph.branch(failing).describe();
+  // The outcome is open, so only what the driver has chosen is shown.
+  const bindings = step?.bindings.filter(({ name }) => read.has(name)) ?? [];
+  const begun = step && { ...step, bindings, to: undefined, says: undefined, messages: [] };
+  return formatTraceLines(trace, { style: plain, lanes: false }, begun);
+}
+
+function reasonOf({ made, subject }: Run, failure: Failure, outcomes: readonly Edge[]): string[] {
+  const { edge, read } = present(made.at(-1));
+  const { graph, observer, timeout } = subject;
+  const last = edge.from === graph.root ? "`start`" : sanitize(edge.call.text);
+  const call =
+    failure.during === "observe" ? `After ${last}, \`observe\`` : failure.during === "stop" ? "`stop`" : last;
+  const chosen = edge.from === graph.root ? graph.choices(edge).filter(({ name }) => read.has(name)) : [];
+  const given = chosen.length > 0 ? [`\`start\` has read ${formatBindings(chosen)}.`] : [];
+  switch (failure.kind) {
+    case "mismatch": {
+      const states = outcomes.map(({ to }) => to.state);
+      return [...given, ...formatDifferences(states, failure.observed, observer, "observed")];
+    }
+    case "error":
+      return [...given, ...`${call} threw ${describeError(failure.error)}`.split("\n").map(sanitize)];
+    case "timeout": {
+      const hint = failure.isBusy ? "It was still computing." : "Its promise was still pending.";
+      return [...given, `${call} did not return within ${groupDigits(timeout)} ms, the option \`timeout\`. ${hint}`];
+    }
+  }
+}
+
+function describeError(error: unknown): string {
+  try {
+    return String(error);
+  } catch {
+    return "an object";
+  }
+}

@@ -1,0 +1,177 @@
+import type { Call, CallBranch, Calls } from "../engine/calls.js";
+import type { Engine } from "../engine/engine.js";
+import type { NamedValue, Trace } from "../engine/result.js";
+import { limits } from "../limits.js";
+import { groupBy } from "../report/plain-data.js";
+import { formatArguments, inLanguage } from "../report/values.js";
+import { isInConstraints } from "../search/traversal.js";
+import { NOWHERE, VisitedSet } from "../search/visited-set.js";
+import { languageOf } from "../steps/language.js";
+import { cached, present } from "../values/value.js";
+import { brokenModel, tooManySteps } from "./errors.js";
+
+/*
+ * The reachable states, without any reduction, and one edge for each branch. The root stands for a program that has
+ * not started: its edges lead to the initial states, and their choices are the values of the variables.
+ */
+
+export interface Node {
+  readonly id: number;
+  readonly state: unknown;
+  /** The last edge of a shortest path from the root. */
+  readonly parent: Edge | undefined;
+  readonly edges: Edge[];
+}
+
+export interface Edge {
+  readonly id: number;
+  readonly from: Node;
+  readonly to: Node;
+  /** Its position in `from.edges`. */
+  readonly index: number;
+  readonly call: NamedCall;
+}
+
+/** Equal calls are one object. */
+export interface NamedCall extends Call {
+  readonly id: number;
+  /** `Acquire(1)` */
+  readonly text: string;
+}
+
+export interface GraphOptions {
+  /** Chooses among the names of a step. Default: the first. */
+  readonly choose?: (calls: readonly Call[]) => Call;
+  /** If present, the graph ends where this returns true, or at the limit. It gets the number of expanded states. */
+  readonly isCut?: ((expanded: number) => boolean) | undefined;
+}
+
+const START: NamedCall = { id: -1, name: "start", args: [], text: "start" };
+
+export class Graph {
+  readonly root: Node = { id: -1, state: undefined, parent: undefined, edges: [] };
+  readonly nodes: Node[] = [];
+  /** Those of the root come first. */
+  readonly edges: Edge[] = [];
+  readonly calls: Calls<unknown>;
+  /** Numbers of states that are not expanded, because of a constraint and because the graph is cut. */
+  outside = 0;
+  unexplored = 0;
+  readonly #store: VisitedSet<unknown>;
+  readonly #named = new Map<string, NamedCall>();
+  readonly #byCall = new Map<Node, ReadonlyMap<string, readonly Edge[]>>();
+  readonly #byChoices = new Map<string, ReadonlyMap<string, readonly Edge[]>>();
+  #last: { readonly node: Node; readonly branches: readonly CallBranch<unknown>[] } | undefined;
+
+  /** @throws CallError E0793, E0794 */
+  constructor(
+    readonly engine: Engine<unknown>,
+    { choose = (calls) => present(calls[0]), isCut }: GraphOptions,
+  ) {
+    const { name } = engine.model;
+    this.calls = engine.calls();
+    this.#store = new VisitedSet(this.calls);
+    const hasRoom = (): boolean => this.edges.length <= limits.testedSteps.value;
+    engine.system.initial({
+      state: (state) => {
+        const known = this.nodes.length;
+        if (this.#store.add(state, NOWHERE, 0) === known) this.#connect(this.root, START, state);
+        return hasRoom();
+      },
+      fault: ({ message }) => {
+        throw brokenModel(name, `has an error in its initial states: ${message}`);
+      },
+    });
+    if (this.nodes.length === 0) throw brokenModel(name, "has no initial state");
+    if (!hasRoom()) throw tooManySteps(name);
+    let expanded = 0;
+    for (const node of this.nodes) {
+      if (!isInConstraints(node.state, engine.system)) this.outside += 1;
+      else if (this.unexplored > 0 || !hasRoom() || isCut?.(expanded++)) this.unexplored += 1;
+      else this.#expand(node, choose);
+      if (!hasRoom() && isCut === undefined) throw tooManySteps(name);
+    }
+  }
+
+  get steps(): number {
+    return this.edges.length - this.root.edges.length;
+  }
+
+  /** Returns the edges of a call out of a state: its outcomes. */
+  outcomes(node: Node, call: NamedCall): readonly Edge[] {
+    if (node.edges.length < 16) return node.edges.filter((edge) => edge.call === call);
+    return (
+      cached(this.#byCall, node, ({ edges }) => groupBy(edges, (edge) => `${edge.call.id}`)).get(`${call.id}`) ?? []
+    );
+  }
+
+  /** Returns the outcomes out of a state that agree with an edge in its call and in some of its choices. */
+  outcomesLike(node: Node, like: Edge, names: readonly string[]): readonly Edge[] {
+    const outcomes = this.outcomes(node, like.call);
+    if (names.length === 0) return outcomes;
+    const keyOf = (edge: Edge): string => {
+      const choices = this.choices(edge);
+      return JSON.stringify(names.map((name) => choices.find((each) => each.name === name)));
+    };
+    const groups = cached(this.#byChoices, JSON.stringify([node.id, like.call.id, names]), () =>
+      groupBy(outcomes, keyOf),
+    );
+    return groups.get(keyOf(like)) ?? [];
+  }
+
+  choices(edge: Edge): readonly NamedValue[] {
+    return edge.from === this.root ? this.valuesOf(edge.to) : this.branch(edge).choices();
+  }
+
+  valuesOf({ state }: Node): readonly NamedValue[] {
+    return this.engine.variables.map(({ name }, slot) => ({ name, value: this.calls.value(state, slot) }));
+  }
+
+  branch({ from, index }: Edge): CallBranch<unknown> {
+    if (this.#last?.node !== from) this.#last = { node: from, branches: this.calls.branches(from.state) };
+    return present(this.#last.branches[index]);
+  }
+
+  /** Returns a shortest path from the root. */
+  routeTo(node: Node): Edge[] {
+    const route: Edge[] = [];
+    for (let edge = node.parent; edge !== undefined; edge = edge.from.parent) route.push(edge);
+    return route.reverse();
+  }
+
+  traceOf(path: readonly Edge[]): Trace {
+    const { engine } = this;
+    const states = path.map((edge) => ({
+      step: edge.from === this.root ? undefined : this.branch(edge).describe(),
+      values: engine.values(edge.to.state),
+      shows: engine.shows(edge.to.state),
+    }));
+    return { language: languageOf(engine.model).name, states, variables: engine.variables };
+  }
+
+  /** Runs a formatter in the language of the spec. */
+  format<T>(format: () => T): T {
+    return inLanguage(languageOf(this.engine.model).name, format);
+  }
+
+  #expand(node: Node, choose: (calls: readonly Call[]) => Call): void {
+    for (const { next, fault, calls } of this.calls.branches(node.state)) {
+      const { name, args } = fault === undefined ? choose(calls) : present(calls[0]);
+      const values = args.map(({ value }) => value);
+      const call = cached(this.#named, name + JSON.stringify(values), () => {
+        return { id: this.#named.size, name, args, text: name + this.format(() => formatArguments(values)) };
+      });
+      if (fault !== undefined)
+        throw brokenModel(this.engine.model.name, `has an error in ${call.text}: ${fault.message}`);
+      this.#connect(node, call, next);
+    }
+  }
+
+  #connect(from: Node, call: NamedCall, state: unknown): void {
+    const id = this.#store.add(state, NOWHERE, 0);
+    const edge = { id: this.edges.length, from, to: from, index: from.edges.length, call };
+    edge.to = this.nodes[id] ??= { id, state, parent: edge, edges: [] };
+    this.edges.push(edge);
+    from.edges.push(edge);
+  }
+}

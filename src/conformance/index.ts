@@ -1,0 +1,18 @@
+/**
+ * Tests a program against a spec.
+ *
+ * @example
+ * const { report } = await testProgram("counter.steps", {
+ *   start: () => new Counter(),
+ *   actions: { Add: (counter, { n }) => counter.add(n) },
+ *   observe: (counter) => ({ count: counter.value }),
+ * });
+ */
+
+export { SpecError } from "../node/check-file.js";
+export { CallError } from "../node/errors.js";
+export type { Coverage, UncoveredStep } from "./coverage.js";
+export type { Action, Driver } from "./driver.js";
+export { ConformanceError } from "./failure.js";
+export { type TestOptions, testProgram } from "./test-program.js";
+export type { Reason } from "./tour.js";

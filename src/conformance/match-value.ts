@@ -1,0 +1,177 @@
+import { componentsOf, type Type, typeName } from "../model/ir/types.js";
+import type { Datum } from "../values/datum.js";
+import { formatJson, isObject } from "./plain-values.js";
+
+/*
+ * Compares a value of a spec with one in the JSON form, which may use the encodings of ITF. TLA+ has no types, so the
+ * value of the spec decides whether an array stands for a set, a sequence or a function.
+ */
+
+type Entry = readonly [key: Datum, value: Datum];
+
+/** `hasOptions`: true if `{"tag": "Some", "value": v}` can stand for v. */
+export function matches(datum: Datum, value: unknown, hasOptions: boolean): boolean {
+  if (datum === value) return true;
+  if (datum === null) return value === undefined || tagOf(value) === "None";
+  const same = (part: Datum, other: unknown): boolean => matches(part, other, hasOptions);
+  if (hasOptions && tagOf(value) === "Some" && same(datum, member(value, "value"))) return true;
+  if (typeof datum !== "object") return typeof datum === "number" && member(value, "#bigint") === String(datum);
+  if ("string" in datum) return datum.string === value;
+  if ("variant" in datum) {
+    const { variant, arguments: values, fields = [] } = datum;
+    if (values === undefined) return variant === value || (hasOptions && tagOf(value) === variant && isUnit(value));
+    const record = values.map((each, at) => [fields[at] ?? "", each] as const);
+    return tagOf(value) === variant && same({ record }, member(value, "value"));
+  }
+  if ("set" in datum) return isSameSet(datum.set, listIn(value, "#set"), same);
+  if ("record" in datum) {
+    const entries = datum.record.map(([string, each]): Entry => [{ string }, each]);
+    return isSameFunction(entries, value, false, same);
+  }
+  if ("function" in datum) {
+    const entries = datum.function;
+    const isDense = entries.every(([key], at) => typeof key === "number" && key - at === entries[0]?.[0]);
+    const values = isDense && datum.sparse !== true ? entries.map(([, each]) => each) : undefined;
+    return (values && isSameList(values, value, same)) || isSameFunction(entries, value, datum.sparse === true, same);
+  }
+  const items = "tuple" in datum ? datum.tuple : datum.seq;
+  if (isSameList(items, listIn(value, "#tup"), same)) return true;
+  // In TLA+, a sequence is a function.
+  if (hasOptions || typeof value !== "object") return false;
+  const entries = items.map((each, at): Entry => [at + 1, each]);
+  return isSameFunction(entries, value, false, same);
+}
+
+type Same = (datum: Datum, value: unknown) => boolean;
+
+function member(value: unknown, name: string): unknown {
+  return isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+}
+
+/** Returns the tag of `{tag, value}` or `{tag}`. */
+function tagOf(value: unknown): unknown {
+  const tag = member(value, "tag");
+  return tag !== undefined && Object.keys(value as object).every((name) => name === "tag" || name === "value")
+    ? tag
+    : undefined;
+}
+
+/** True if a tagged value has no content. The writers of ITF have several forms for that. */
+function isUnit(tagged: unknown): boolean {
+  return ["null", "{}", "[]", '"U_OF_UNIT"', '{"tag": "UNIT"}'].includes(formatJson(member(tagged, "value") ?? null));
+}
+
+function listIn(value: unknown, form: string): readonly unknown[] | undefined {
+  const list = member(value, form) ?? value;
+  return Array.isArray(list) ? list : undefined;
+}
+
+function isSameList(items: readonly Datum[], list: unknown, same: Same): boolean {
+  return Array.isArray(list) && list.length === items.length && items.every((item, at) => same(item, list[at]));
+}
+
+/** An element that occurs twice is a difference. */
+function isSameSet(elements: readonly Datum[], list: readonly unknown[] | undefined, same: Same): boolean {
+  if (list?.length !== elements.length) return false;
+  const inOrder = elements.findIndex((element, at) => !same(element, list[at]));
+  if (inOrder < 0) return true;
+  const left = new Set(list.slice(inOrder));
+  return elements.slice(inOrder).every((element) => {
+    if (left.delete(scalarOf(element))) return true;
+    for (const other of left) if (same(element, other)) return left.delete(other);
+    return false;
+  });
+}
+
+/** Returns the number, boolean or string that stands for a value; undefined if it has parts. */
+export function scalarOf(datum: Datum): number | boolean | string | null | undefined {
+  if (typeof datum !== "object" || datum === null) return datum;
+  if ("string" in datum) return datum.string;
+  return "variant" in datum && datum.arguments === undefined ? datum.variant : undefined;
+}
+
+/** Returns the entries of an object, of a map, or of an array of pairs. */
+function pairsIn(value: unknown): readonly (readonly unknown[])[] | undefined {
+  const list = listIn(value, "#map");
+  if (list === undefined) return isObject(value) ? Object.entries(value) : undefined;
+  return list.every((pair) => Array.isArray(pair) && pair.length === 2) ? (list as unknown[][]) : undefined;
+}
+
+/** A key may be missing if its value is `none`. The keys of an object are texts. */
+function isSameFunction(entries: readonly Entry[], value: unknown, isSparse: boolean, same: Same): boolean {
+  const pairs = pairsIn(value);
+  if (pairs === undefined) return false;
+  const left = new Set(pairs);
+  const byText = new Map(pairs.flatMap((pair) => (typeof pair[0] === "object" ? [] : [[String(pair[0]), pair]])));
+  const find = (key: Datum): readonly unknown[] | undefined => {
+    const scalar = scalarOf(key);
+    const known = scalar === undefined ? undefined : byText.get(String(scalar));
+    if (known !== undefined || byText.size === pairs.length) return known;
+    for (const pair of left) if (same(key, pair[0])) return pair;
+    return undefined;
+  };
+  for (const [key, each] of entries) {
+    const pair = find(key);
+    if (!same(each, pair?.[1]) || (pair !== undefined && !left.delete(pair))) return false;
+  }
+  return [...left].every(([, each]) => isSparse && same(null, each));
+}
+
+/** A part of a value that no value of a type can match, whatever its bounds. */
+export interface Misfit {
+  readonly problem: string;
+  /** Present for an unknown variant or field. */
+  readonly unknown?: { readonly name: string; readonly known: readonly string[] };
+}
+
+export function findMisfit(value: unknown, type: Type): Misfit | undefined {
+  const wrong = { problem: `${formatJson(value, 60)} is no value of the type \`${typeName(type)}\`` };
+  const first = (parts: readonly unknown[] | undefined, typeAt: (at: number) => Type | undefined) =>
+    parts === undefined ? wrong : parts.map((part, at) => findMisfit(part, typeAt(at) as Type)).find(Boolean);
+  const [part, second] = componentsOf(type);
+  switch (type.kind) {
+    case "bool":
+      return typeof value === "boolean" ? undefined : wrong;
+    case "int":
+    case "range":
+      return Number.isInteger(value) || /^-?\d+$/.test(`${member(value, "#bigint")}`) ? undefined : wrong;
+    case "option":
+      if (matches(null, value, true) || findMisfit(value, type.of) === undefined) return undefined;
+      return findMisfit(tagOf(value) === "Some" ? member(value, "value") : value, type.of);
+    case "symmetric": {
+      const known = Array.from({ length: type.size }, (_, at) => `${type.name}#${at + 1}`);
+      if (typeof value !== "string") return wrong;
+      return known.includes(value) ? undefined : { ...wrong, unknown: { name: value, known } };
+    }
+    case "variants": {
+      const name = tagOf(value) ?? value;
+      const fields = type.variants.find((variant) => variant.name === name)?.fields;
+      if (typeof name !== "string") return wrong;
+      if (fields === undefined) return { ...wrong, unknown: { name, known: type.variants.map((each) => each.name) } };
+      return fields.length === 0 ? undefined : findMisfit(member(value, "value") ?? value, { kind: "record", fields });
+    }
+    case "record": {
+      const known = type.fields.map(({ name }) => name);
+      if (!isObject(value)) return wrong;
+      const name = Object.keys(value).find((each) => !known.includes(each));
+      if (name !== undefined) return { ...wrong, unknown: { name, known } };
+      if (type.fields.some((field) => field.type.kind !== "option" && !Object.hasOwn(value, field.name))) return wrong;
+      const values = known.map((each) => member(value, each));
+      return first(values, (at) => type.fields[at]?.type);
+    }
+    case "tuple": {
+      const items = listIn(value, "#tup");
+      return first(items?.length === type.items.length ? items : undefined, (at) => type.items[at]);
+    }
+    case "set":
+    case "seq":
+      return first(listIn(value, type.kind === "set" ? "#set" : "#tup"), () => part);
+    case "function": {
+      if (Array.isArray(value) && first(value, () => second) === undefined) return undefined;
+      const fromText = (key: unknown) =>
+        /^(-?\d+|true|false|null)$/.test(String(key)) ? JSON.parse(String(key)) : key;
+      const pairs = pairsIn(value)?.flatMap(([key, each]) => [typeof key === "string" ? fromText(key) : key, each]);
+      return first(pairs, (at) => (at % 2 === 0 ? part : second));
+    }
+  }
+}

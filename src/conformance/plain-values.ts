@@ -1,0 +1,77 @@
+import { limits } from "../limits.js";
+import { sanitize, truncate } from "../report/printable-text.js";
+import type { Datum } from "../values/datum.js";
+
+/*
+ * Values of a spec in two forms. A driver receives the plain form, with `Set` and `Map`. Observed and logged values are
+ * compared in the JSON form, in which a set is an array, and a `Map` is `{"#map": [[key, value]]}` as in ITF.
+ */
+
+export type Members = Readonly<Record<string, unknown>>;
+
+export function isObject(value: unknown): value is Members {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+export function toPlain(datum: Datum): unknown {
+  if (datum === null || typeof datum !== "object") return datum;
+  if ("string" in datum) return datum.string;
+  if ("variant" in datum) {
+    const { variant: tag, arguments: values, fields = [] } = datum;
+    return values ? { tag, value: Object.fromEntries(values.map((each, at) => [fields[at], toPlain(each)])) } : tag;
+  }
+  if ("record" in datum) return Object.fromEntries(datum.record.map(([name, value]) => [name, toPlain(value)]));
+  if ("set" in datum) return new Set(datum.set.map(toPlain));
+  if ("function" in datum) return new Map(datum.function.map(([key, value]) => [toPlain(key), toPlain(value)]));
+  return ("tuple" in datum ? datum.tuple : datum.seq).map(toPlain);
+}
+
+/** Of equal names, the first counts. */
+export function toMembers(values: readonly { readonly name: string; readonly value: Datum }[]): Members {
+  const firsts = values.filter(({ name }, at) => values.findIndex((each) => each.name === name) === at);
+  return Object.fromEntries(firsts.map(({ name, value }) => [name, toPlain(value)]));
+}
+
+/**
+ * Copies a value into the JSON form. What JSON lacks, such as `NaN`, stays and equals no value of a spec.
+ *
+ * @throws TypeError for a cycle or a promise
+ */
+export function toJson(value: unknown, depth = 0): unknown {
+  if (typeof value === "bigint" && Number.isSafeInteger(Number(value))) return Number(value);
+  if (typeof value !== "object" || value === null) return value ?? null;
+  if (depth > limits.nesting.value) throw new TypeError("the value contains itself");
+  if (typeof Reflect.get(value, "then") === "function") throw new TypeError("a part of the value is a promise");
+  const copy = (part: unknown): unknown => toJson(part, depth + 1);
+  if (!(Symbol.iterator in value)) return Object.fromEntries(Object.entries(value).map(([k, v]) => [k, copy(v)]));
+  const items = Array.from(value as Iterable<unknown>, copy);
+  // Unlike `instanceof`, this also works for a map of another realm.
+  return Reflect.get(value, Symbol.toStringTag) === "Map" ? { "#map": items } : items;
+}
+
+/** Formats a value in the JSON form on one line. */
+export function formatJson(value: unknown, maxLength = 400): string {
+  return truncate(sanitize(write(value, 0)), maxLength);
+}
+
+export function formatExpected(datum: Datum, maxLength?: number): string {
+  return formatJson(toJson(toPlain(datum)), maxLength);
+}
+
+const MAX_SHOWN_DEPTH = 20;
+
+function write(value: unknown, depth: number): string {
+  if (typeof value === "string") return JSON.stringify(value);
+  if (typeof value === "function") return "a function";
+  if (typeof value !== "object" || value === null) return String(value);
+  if (depth > MAX_SHOWN_DEPTH) return "…";
+  const part = (each: unknown): string => write(each, depth + 1);
+  if (Array.isArray(value)) return `[${value.map(part).join(", ")}]`;
+  const entries = Object.entries(value);
+  const [[name, content] = []] = entries;
+  if (entries.length === 1 && name === "#bigint") return String(write(content, depth)).replaceAll('"', "");
+  if (entries.length === 1 && (name === "#set" || name === "#tup")) return part(content);
+  const pairs: unknown = entries.length === 1 && name === "#map" ? content : entries;
+  const isFlat = Array.isArray(pairs) && pairs.every((pair) => Array.isArray(pair) && typeof pair[0] !== "object");
+  return isFlat ? `{${pairs.map(([key, each]) => `${part(String(key))}: ${part(each)}`).join(", ")}}` : part(pairs);
+}

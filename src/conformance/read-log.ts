@@ -1,0 +1,138 @@
+import { limits } from "../limits.js";
+import { groupDigits } from "../report/phrases.js";
+import { sanitize, truncate } from "../report/printable-text.js";
+import { hintFor, malformedLog, quote, unknownInLog } from "./errors.js";
+import { ACTION, PICKS } from "./itf-paths.js";
+import { isObject, type Members } from "./plain-values.js";
+
+/** A line of a log, or a state of an ITF trace. */
+export interface Entry {
+  /** The number of the line from 1. In ITF, the index of the state from 0. */
+  readonly number: number;
+  readonly isItf: boolean;
+  /** Returns the entry as the log has it. */
+  text(): string;
+  readonly action: string | undefined;
+  readonly args: Members | readonly unknown[] | undefined;
+  readonly state: Members | undefined;
+}
+
+export interface LogSource {
+  readonly name: string;
+  readonly chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+  /** Members of lines, arguments and variables that are not compared. */
+  readonly ignore?: readonly string[] | undefined;
+}
+
+const MEMBERS = ["action", "args", "state"];
+/** No line of a log has one of these members. */
+const ITF = /^\s*\{\s*"(#meta|vars|states|params|loop)"\s*:/;
+const SNIFFED = 4096;
+
+/** `line 3 of app.log`, `state 2 of run.itf.json` */
+export function placeOf({ number, isItf }: Pick<Entry, "number" | "isItf">, name: string): string {
+  return `${isItf ? "state" : "line"} ${number} of ${sanitize(name)}`;
+}
+
+/**
+ * Reads JSON lines as a stream, or a whole ITF trace. Each batch is parsed while it is iterated.
+ *
+ * @throws CallError E0791, E0792
+ */
+export async function* readLog(log: LogSource): AsyncGenerator<Iterable<Entry>> {
+  let [rest, number] = ["", 0];
+  let isItf: boolean | undefined;
+  function* entriesOf(lines: readonly string[]): Generator<Entry> {
+    for (const line of lines) {
+      number += 1;
+      const text = line.trim();
+      if (text !== "") yield parseLine(text, number, log);
+    }
+  }
+  for await (const text of decode(log.chunks)) {
+    const hasBreak = /[\r\n]/.test(text);
+    rest += text;
+    if (isItf === undefined && (/^\s*\{\s*"[^"]*"\s*:/.test(rest) || rest.trimStart().length > SNIFFED))
+      isItf = ITF.test(rest);
+    const { value: limit } = isItf ? limits.itfSize : limits.logLine;
+    if (rest.length > limit) {
+      const place = isItf ? sanitize(log.name) : placeOf({ number: number + 1, isItf: false }, log.name);
+      throw malformedLog(place, `it has more than ${groupDigits(limit)} characters`);
+    }
+    if (isItf !== false || !hasBreak) continue;
+    // A last CR may belong to a CRLF.
+    const lines = rest.split(/\r\n|\n|\r(?!$)/);
+    rest = lines.pop() ?? "";
+    yield entriesOf(lines);
+  }
+  yield isItf ? parseItf(rest, log) : entriesOf(rest.split(/\r\n|\n|\r/));
+}
+
+/** Decodes UTF-8, or UTF-16 after its byte order mark. */
+async function* decode(chunks: LogSource["chunks"]): AsyncGenerator<string> {
+  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  for await (const chunk of chunks) {
+    decoder ??= new TextDecoder(chunk[0] === 0xff ? "utf-16le" : chunk[0] === 0xfe ? "utf-16be" : "utf-8");
+    yield decoder.decode(chunk, { stream: true });
+  }
+  yield decoder?.decode() ?? "";
+}
+
+function without(members: Members, ignore: readonly string[] = []): Members {
+  if (ignore.length === 0) return members;
+  return Object.fromEntries(Object.entries(members).filter(([name]) => !ignore.includes(name)));
+}
+
+function parseLine(text: string, number: number, { name, ignore }: LogSource): Entry {
+  const place = (): string => placeOf({ number, isItf: false }, name);
+  const malformed = (problem: string) => malformedLog(place(), problem, `the line is ${truncate(sanitize(text), 200)}`);
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(text);
+  } catch {
+    throw malformed("it is not JSON");
+  }
+  if (!isObject(parsed)) throw malformed("it is not an object");
+  const line = without(parsed, ignore);
+  for (const member in line) {
+    if (MEMBERS.includes(member)) continue;
+    const hint = `${hintFor(member, MEMBERS)}\n\`--ignore NAME\` skips a member`;
+    throw unknownInLog(place(), `a line has no member ${quote(member)}`, hint);
+  }
+  const [action, args, state] = [line.action ?? undefined, line.args ?? undefined, line.state ?? undefined];
+  if (action !== undefined && typeof action !== "string") throw malformed("`action` is not a string");
+  if (args !== undefined && typeof args !== "object") throw malformed("`args` is neither an object nor an array");
+  if (state !== undefined && !isObject(state)) throw malformed("`state` is not an object");
+  const named = isObject(args) ? without(args, ignore) : (args as readonly unknown[] | undefined);
+  return { number, isItf: false, text: () => text, action, args: named, state: state && without(state, ignore) };
+}
+
+function* parseItf(text: string, { name, ignore }: LogSource): Generator<Entry> {
+  let states: unknown;
+  try {
+    states = JSON.parse(text).states;
+  } catch (error) {
+    const offset = /at position (\d+)/.exec(String(error))?.[1];
+    const number = text.slice(0, offset === undefined ? undefined : Number(offset)).split("\n").length;
+    const isKnown = offset !== undefined || String(error).includes("end of JSON");
+    const place = isKnown ? placeOf({ number, isItf: false }, name) : sanitize(name);
+    throw malformedLog(place, "it begins like ITF, but is not JSON", sanitize(String(error)));
+  }
+  if (!Array.isArray(states)) throw malformedLog(sanitize(name), "it begins like ITF, but has no array `states`");
+  for (const [number, each] of states.entries()) {
+    const malformed = (problem: string) => malformedLog(placeOf({ number, isItf: true }, name), problem);
+    if (!isObject(each)) throw malformed("it is not an object");
+    const { "#meta": _, [ACTION]: action, [PICKS]: picks = {}, ...values } = without(each, ignore);
+    if (action !== undefined && typeof action !== "string") throw malformed(`\`${ACTION}\` is not a string`);
+    if (!isObject(picks)) throw malformed(`\`${PICKS}\` is not an object`);
+    const args = Object.entries(picks).flatMap(([pick, value]) => {
+      if (!isObject(value) || (value.tag !== "None" && value.tag !== "Some")) return [[pick, value]];
+      return value.tag === "Some" ? [[pick, value.value]] : [];
+    });
+    // Quint writes the names of modules before that of a variable.
+    const variables = Object.entries(values).map(([variable, value]) => [variable.replace(/^.*::/, ""), value]);
+    const [named, state] = [args, variables].map((entries) => without(Object.fromEntries(entries), ignore));
+    const step = number === 0 ? { action: undefined, args: undefined } : { action, args: named };
+    yield { number, isItf: true, text: () => JSON.stringify(each), ...step, state };
+  }
+}

@@ -1,0 +1,167 @@
+import { cached, present } from "../values/value.js";
+import { actionOf, type Driver } from "./driver.js";
+import { hintFor, quote } from "./errors.js";
+import type { Edge, Graph, Node } from "./graph.js";
+import { type Observed, Observer } from "./observer.js";
+import { isObject, toJson, toMembers } from "./plain-values.js";
+import type { Reply } from "./planner.js";
+import { settle, Timeout, within } from "./time-limit.js";
+
+/** What all paths of a test share. */
+export class Subject {
+  readonly observer: Observer;
+  hasObserved = false;
+  readonly #choices = new Map<string, readonly string[]>();
+
+  /** `timeout`: milliseconds for each call of the driver. */
+  constructor(
+    readonly graph: Graph,
+    readonly driver: Driver,
+    readonly timeout: number,
+  ) {
+    this.observer = new Observer(graph.engine, graph.calls);
+  }
+
+  namesOfChoices({ from, call }: Edge): readonly string[] {
+    if (from === this.graph.root) return this.observer.variables;
+    return cached(this.#choices, call.name, () => {
+      const own = this.graph.calls.signatures.flat().filter(({ name }) => name === call.name);
+      return [...new Set(own.flatMap(({ choices }) => choices.map(({ name }) => name)))];
+    });
+  }
+}
+
+/** A call that was made. `read`: the choices of the edge that the driver has read. */
+export interface Made {
+  readonly edge: Edge;
+  readonly read: Set<string>;
+}
+
+export type Failure = { readonly during: "start" | "step" | "observe" | "stop"; readonly offered: readonly Edge[] } & (
+  | { readonly kind: "mismatch"; readonly observed: readonly Observed[] }
+  | { readonly kind: "timeout"; readonly isBusy: boolean }
+  | { readonly kind: "error"; readonly error: unknown }
+);
+
+/**
+ * One life of the program. Observations may leave several states possible. A call is made only if it is enabled in all
+ * of them, because the spec says nothing about other calls.
+ */
+export class Run {
+  /** After a failure outside `stop`, the last one is the call that has failed. */
+  readonly made: Made[] = [];
+  /** For each call that has passed, the edges that agree with it. */
+  readonly taken: (readonly Edge[])[] = [];
+  failure: Failure | undefined;
+  #states: readonly Node[];
+  #system: { readonly value: unknown } | undefined;
+
+  constructor(readonly subject: Subject) {
+    this.#states = [subject.graph.root];
+  }
+
+  /** Returns the edges of the possible states. */
+  get enabled(): readonly Edge[] {
+    return this.#states.flatMap(({ edges }) => edges);
+  }
+
+  /** Makes the call of an edge. If it fails, the reply is `lost`. */
+  async take(edge: Edge): Promise<Reply> {
+    const { graph, driver, observer, timeout } = this.subject;
+    if (this.#states.some((node) => graph.outcomes(node, edge.call).length === 0)) return "refused";
+    const read = new Set<string>();
+    const choices = this.#choicesOf(edge, read);
+    let during: Failure["during"] = edge.from === graph.root ? "start" : "step";
+    let values: unknown;
+    let thrown: { readonly error: unknown } | undefined;
+    try {
+      if (during === "start") {
+        this.#system = { value: await within(timeout, () => driver.start(choices)) };
+      } else {
+        const [action, args] = [present(actionOf(driver, edge.call.name)), toMembers(edge.call.args)];
+        await within(timeout, () => action.call(driver.actions, this.#system?.value, args, choices));
+      }
+      await settle();
+      during = "observe";
+      values = await this.#observe();
+    } catch (error) {
+      thrown = { error };
+    }
+    const outcomes = this.#states.map((node) => graph.outcomesLike(node, edge, [...read]));
+    // The driver has followed a choice that the true state may not allow.
+    if (outcomes.some(({ length }) => length === 0)) return "lost";
+    const offered = outcomes.flat();
+    this.made.push({ edge, read });
+    if (thrown !== undefined) return this.#fail(failureOf(thrown.error, during, offered));
+    if (!isObject(values)) throw new TypeError("the driver's `observe` must return an object of variables");
+    const observed = observer.resolve(values, (name) => {
+      const hint = hintFor(name, observer.variables);
+      throw new TypeError(
+        `\`observe\` returned ${quote(name)}, which is no variable or definition of the spec; ${hint}`,
+      );
+    });
+    this.subject.hasObserved ||= observed.length > 0;
+    const taken = offered.filter(({ to }) => observer.agrees(to.state, observed));
+    if (taken.length === 0) return this.#fail({ kind: "mismatch", during, offered, observed });
+    this.taken.push(taken);
+    this.#states = [...new Set(taken.map(({ to }) => to))];
+    return { offered, taken };
+  }
+
+  /** An earlier failure hides one of `stop`. */
+  async stop(): Promise<void> {
+    const { driver, timeout } = this.subject;
+    const system = this.#system;
+    this.#system = undefined;
+    if (system === undefined || driver.stop === undefined) return;
+    try {
+      await within(timeout, () => driver.stop?.(system.value));
+    } catch (error) {
+      this.failure ??= failureOf(error, "stop", []);
+    }
+  }
+
+  /** Returns a path of the spec that agrees with all calls that have passed. */
+  witness(last: Node | undefined = this.#states[0]): Edge[] {
+    let node = last;
+    const backwards = this.taken.toReversed().map((edges) => {
+      const edge = present(edges.find(({ to }) => to === node));
+      node = edge.from;
+      return edge;
+    });
+    return backwards.reverse();
+  }
+
+  #fail(failure: Failure): Reply {
+    this.failure = failure;
+    return "lost";
+  }
+
+  /** The copy is made at once and within the time limit, because an iterator may be endless. */
+  #observe(): Promise<unknown> {
+    const { driver, timeout } = this.subject;
+    const copy = (values: unknown) => (isObject(values) && !(Symbol.iterator in values) ? toJson(values) : undefined);
+    return within(timeout, () => {
+      const values = driver.observe(this.#system?.value);
+      const isLater = isObject(values) && typeof values.then === "function";
+      return isLater ? Promise.resolve(values).then((later) => within(timeout, () => copy(later))) : copy(values);
+    });
+  }
+
+  #choicesOf(edge: Edge, read: Set<string>): object {
+    const choices = {};
+    for (const name of this.subject.namesOfChoices(edge)) {
+      const get = (): unknown => {
+        read.add(name);
+        return toMembers(this.subject.graph.choices(edge))[name];
+      };
+      Object.defineProperty(choices, name, { get, enumerable: true });
+    }
+    return choices;
+  }
+}
+
+function failureOf(error: unknown, during: Failure["during"], offered: readonly Edge[]): Failure {
+  const common = { during, offered };
+  return error instanceof Timeout ? { ...common, kind: "timeout", ...error } : { ...common, kind: "error", error };
+}

@@ -1,0 +1,154 @@
+import { fileURLToPath } from "node:url";
+import type { Outline } from "../engine/outline.js";
+import { COUNT, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "../node/check-file.js";
+import { compileAnyFile, type SpecOptions } from "../node/compile-file.js";
+import { CallError } from "../node/errors.js";
+import { languageOf } from "../steps/language.js";
+import { present } from "../values/value.js";
+import { type Coverage, coverageOf } from "./coverage.js";
+import { chooseCall, type Driver, refuseInvalidDriver } from "./driver.js";
+import { listSome, quote } from "./errors.js";
+import { ConformanceError, steeredText } from "./failure.js";
+import { Graph } from "./graph.js";
+import type { Plan } from "./planner.js";
+import { Run, Subject } from "./run.js";
+import { shrink } from "./shrink.js";
+import { now } from "./time-limit.js";
+import { Tour, type TourOptions } from "./tour.js";
+
+export interface TestOptions
+  extends TourOptions,
+    Pick<SpecOptions, "model" | "constants" | "root" | "config" | "library"> {
+  /** The most states whose steps are tested, the nearest first. */
+  readonly maxStates?: number | undefined;
+  /** The time after which no further step is taken. */
+  readonly seconds?: number | undefined;
+  /** Milliseconds for each call of the driver, or `Infinity`. Default 1000. */
+  readonly timeout?: number | undefined;
+  /** Makes only these calls. A `ConformanceError` lists them. */
+  readonly replay?: readonly string[] | undefined;
+}
+
+const TIMEOUT_MS = 1000;
+/** Shrinking takes at most this long, or as long as the test before it. Vitest ends a test after 5 s. */
+const SHRINK_MS = 2500;
+
+const RULES: Readonly<Record<keyof TestOptions, Rule>> = {
+  ...SPEC_RULES,
+  maxSteps: COUNT,
+  maxStates: COUNT,
+  attempts: COUNT,
+  pairs: ["a boolean", (value) => typeof value === "boolean"],
+  seconds: ["a positive number", (value) => typeof value === "number" && value > 0],
+  timeout: ["whole milliseconds, or Infinity", (n) => n === Infinity || (COUNT[1](n) && Number(n) < 2 ** 31)],
+  replay: ["an array of calls", (value) => Array.isArray(value) && value.every((each) => typeof each === "string")],
+};
+
+/**
+ * Runs a program along paths that cover every step of a model, and compares it with the spec after each step.
+ *
+ * @param spec a `.steps` file, a TLA+ module or configuration, or a compiled model
+ * @throws ConformanceError if the program differs from the spec
+ * @throws SpecError if the spec has errors
+ * @throws CallError if a file cannot be read, if the model is too large, or if one of its steps ends in an error
+ * @throws TypeError for an invalid driver or option
+ */
+export async function testProgram<System>(
+  spec: string | URL | Outline,
+  driver: Driver<System>,
+  options: TestOptions = {},
+): Promise<Coverage> {
+  refuseInvalid("", options, RULES);
+  const { maxSteps, maxStates, seconds, timeout = TIMEOUT_MS, replay } = options;
+  const model = await load(spec, options);
+  const engine = languageOf(model).engine(model, []);
+  refuseInvalidDriver(driver, engine.calls());
+  const begin = now();
+  const isPast = (share: number): boolean => seconds !== undefined && now() - begin > 1000 * share * seconds;
+  const isCut = (expanded: number): boolean => expanded >= (maxStates ?? Infinity) || (expanded > 0 && isPast(0.5));
+  const hasBudget = (maxSteps ?? maxStates ?? seconds ?? replay) !== undefined;
+  const graph = withHint(
+    () => new Graph(engine, { choose: (calls) => chooseCall(driver, calls), isCut: hasBudget ? isCut : undefined }),
+  );
+  const subject = new Subject(graph, driver, timeout);
+  const tour = new Tour(graph);
+  if (replay !== undefined) await repeat(subject, tour, replay);
+  else
+    await follow(
+      subject,
+      tour.plan(options, () => isPast(1)),
+    );
+  if (!subject.hasObserved) throw new TypeError("the driver's `observe` never returned a variable");
+  return coverageOf(tour);
+}
+
+async function load(spec: string | URL | Outline, options: TestOptions): Promise<Outline> {
+  if (typeof spec === "string" || spec instanceof URL) {
+    const isUrl = typeof spec !== "string" || spec.startsWith("file:");
+    const { model, diagnostics, source } = await compileAnyFile(isUrl ? fileURLToPath(spec) : spec, options);
+    if (model === undefined) throw new SpecError(diagnostics, source);
+    return model;
+  }
+  if (spec?.claims === undefined) throw new TypeError("the spec must be a path, a URL or a compiled model");
+  const unused = Object.keys(SPEC_RULES).find((name) => Reflect.get(options, name) !== undefined);
+  if (unused !== undefined) throw new TypeError(`the option \`${unused}\` needs a file, and this model is compiled`);
+  return spec;
+}
+
+/** A test runner shows only the message of an error. */
+function withHint<T>(compute: () => T): T {
+  try {
+    return compute();
+  } catch (error) {
+    if (error instanceof CallError) error.message += `; ${error.diagnostic.hint}`;
+    throw error;
+  }
+}
+
+async function follow(subject: Subject, plan: Plan): Promise<void> {
+  const begin = now();
+  let next = plan.next();
+  while (!next.done) {
+    const run = new Run(subject);
+    try {
+      do {
+        const reply = await run.take(next.value);
+        if (run.failure === undefined) next = plan.next(reply);
+      } while (run.failure === undefined && !next.done && next.value.from !== subject.graph.root);
+    } finally {
+      await run.stop();
+    }
+    if (run.failure === undefined) continue;
+    const shortest = await shrink(run, now() + Math.max(SHRINK_MS, 2.5 * finite(subject.timeout), now() - begin));
+    throw new ConformanceError(shortest.run, shortest.isRepeatable);
+  }
+}
+
+function finite(milliseconds: number): number {
+  return milliseconds === Infinity ? 0 : milliseconds;
+}
+
+async function repeat(subject: Subject, tour: Tour, replay: readonly string[]): Promise<void> {
+  const { graph } = subject;
+  const run = new Run(subject);
+  const hasStart = graph.root.edges.length > 1 && replay[0]?.startsWith("start with ");
+  try {
+    for (const text of hasStart ? replay : ["start", ...replay]) {
+      const edges = run.enabled.filter(({ call }) => text.startsWith(call.text));
+      const edge = edges.find((each) => text === each.call.text || text === steeredText(each, graph));
+      const reply = edge === undefined ? "refused" : await run.take(edge);
+      if (run.failure !== undefined) break;
+      if (typeof reply === "string") {
+        const enabled = listSome([...new Set(run.enabled.map(({ call }) => quote(call.text)))]) || "none";
+        const place = `${quote(text)}, call ${Math.max(1, run.made.length)} of \`replay\`,`;
+        throw new RangeError(`${place} is not enabled in every state that the program can be in; enabled: ${enabled}`);
+      }
+      tour.record(present(edge), reply);
+    }
+  } finally {
+    await run.stop();
+  }
+  if (run.failure !== undefined) throw new ConformanceError(run, undefined);
+  tour.endPath();
+  tour.isCut = true;
+}

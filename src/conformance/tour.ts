@@ -1,0 +1,128 @@
+import { cached, present } from "../values/value.js";
+import type { Edge, Graph, Node } from "./graph.js";
+import { GIVEN_UP, type Plan, plan, type Reply, TAKEN } from "./planner.js";
+
+export interface TourOptions {
+  /** The most steps of all paths together. */
+  readonly maxSteps?: number | undefined;
+  /** True to try every pair of consecutive steps, false for none. Default: as many as 2,000 further steps allow. */
+  readonly pairs?: boolean | undefined;
+  /** How often a call is repeated for an outcome that the program does not choose. Default 10. */
+  readonly attempts?: number | undefined;
+}
+
+/** Why a step is not covered. */
+export type Reason = "not taken" | "not reached" | "ambiguous" | "budget";
+
+const STEPS_FOR_PAIRS = 2000;
+const ATTEMPTS = 10;
+
+/** What is known of an edge. A larger number replaces a smaller one. */
+const known = { nothing: 0, declined: 1, refused: 2, possible: 3, covered: 4 } as const;
+
+/** Plans all paths of a test within its budget, and records what they have covered. */
+export class Tour {
+  paths = 0;
+  /** Steps of all paths, without their starts. */
+  steps = 0;
+  /** True if the budget ended before every step was tried. */
+  isCut = false;
+  readonly #known: Uint8Array;
+  /** For each edge, the first one with the same call between the same states. Pairs consist of those. */
+  readonly #firsts: readonly Edge[];
+  readonly #pairs = new Set<number>();
+  #path: Exclude<Reply, string>[] = [];
+
+  constructor(readonly graph: Graph) {
+    this.#known = new Uint8Array(graph.edges.length);
+    this.#firsts = [graph.root, ...graph.nodes].flatMap(({ edges }) => {
+      const firsts = new Map<number, Edge>();
+      return edges.map((edge) => cached(firsts, edge.call.id * graph.nodes.length + edge.to.id, () => edge));
+    });
+  }
+
+  /** `isLate`: returns true to end the tour. */
+  *plan({ maxSteps = Infinity, pairs, attempts = ATTEMPTS }: TourOptions, isLate = () => false): Plan {
+    const { root } = this.graph;
+    const isSpent = (): boolean => this.steps >= maxSteps || (this.paths > 0 && isLate());
+    this.isCut = yield* this.#follow(plan(root, { after: ({ to }) => to, markOf: () => 0, attempts }), isSpent);
+    if (this.isCut || pairs === false) return;
+    const end = pairs ? Infinity : this.steps + STEPS_FOR_PAIRS;
+    const markOf = (edge: Edge, last: Edge | undefined): number => {
+      if (present(this.#known[edge.id]) < known.possible || this.#firstOf(edge) !== edge) return GIVEN_UP;
+      return last === undefined || this.#pairs.has(this.#pairOf(last, edge)) ? TAKEN : 0;
+    };
+    const ofPairs = plan(root, { after: (edge) => this.#firstOf(edge), markOf, attempts });
+    yield* this.#follow(ofPairs, () => isSpent() || this.steps >= end);
+  }
+
+  /** Records what became of an edge. The plan does that itself. */
+  record(edge: Edge, reply: Reply): void {
+    if (typeof reply === "string") {
+      this.#learn([edge], known.refused);
+      return;
+    }
+    if (edge.from === this.graph.root) this.endPath();
+    this[edge.from === this.graph.root ? "paths" : "steps"] += 1;
+    this.#path.push(reply);
+  }
+
+  /** A step is covered if the observations of the whole path leave no other explanation. */
+  endPath(): void {
+    let later: readonly Edge[] | undefined;
+    let second: Edge | undefined;
+    for (const { offered, taken } of this.#path.reverse()) {
+      const sources = later && new Set(later.map(({ from }) => from));
+      later = taken.filter(({ to }) => sources?.has(to) ?? true);
+      const first = this.#firstOf(present(later[0]));
+      const isCertain = later.every((edge) => this.#firstOf(edge) === first);
+      this.#learn(later, isCertain ? known.covered : known.possible);
+      const origins = new Set(later.map(({ from }) => from));
+      const others = offered.filter(({ from }) => origins.has(from));
+      this.#learn(others, known.declined);
+      if (isCertain && second !== undefined) this.#pairs.add(this.#pairOf(first, second));
+      second = isCertain ? first : undefined;
+    }
+    this.#path = [];
+  }
+
+  /** Returns undefined for a step that is covered. */
+  reasonFor({ id }: Edge): Reason | undefined {
+    const mark = present(this.#known[id]);
+    if (mark === known.nothing) return this.isCut ? "budget" : "not reached";
+    return mark === known.covered ? undefined : mark === known.declined ? "not taken" : "ambiguous";
+  }
+
+  countPairs(): { readonly total: number; readonly covered: number } {
+    const { edges, root } = this.graph;
+    const isStep = (edge: Edge): boolean => edge.from !== root && this.#firstOf(edge) === edge;
+    const degrees = new Map<Node, number>();
+    const degreeOf = (node: Node): number => node.edges.filter(isStep).length;
+    const total = edges.filter(isStep).reduce((sum, { to }) => sum + cached(degrees, to, degreeOf), 0);
+    return { total, covered: [...this.#pairs].filter((pair) => pair >= root.edges.length * edges.length).length };
+  }
+
+  /** Returns true if the budget has ended the plan. */
+  *#follow(edges: Plan, isSpent: () => boolean): Generator<Edge, boolean, Reply> {
+    let next = edges.next();
+    while (!next.done && !isSpent()) {
+      const reply = yield next.value;
+      this.record(next.value, reply);
+      next = edges.next(reply);
+    }
+    this.endPath();
+    return !next.done;
+  }
+
+  #learn(edges: readonly Edge[], mark: number): void {
+    for (const { id } of edges) this.#known[id] = Math.max(present(this.#known[id]), mark);
+  }
+
+  #firstOf({ id }: Edge): Edge {
+    return present(this.#firsts[id]);
+  }
+
+  #pairOf(first: Edge, second: Edge): number {
+    return this.#firstOf(first).id * this.graph.edges.length + second.id;
+  }
+}
