@@ -7,6 +7,7 @@ const random = [
   "test/random/**/*.test.ts",
   "test/metamorphic/**/*.test.ts",
   "test/specs/**/*.test.ts",
+  "test/conformance/{oracle,specs}.test.ts",
   "test/liveness/liveness.test.ts",
   "test/liveness/node-sets.test.ts",
   "test/search/cluster/{damage,results}.test.ts",
@@ -19,6 +20,7 @@ const random = [
 
 /** Slow tests of random, long and deeply nested texts, and of TLA+ modules against their twins. */
 const texts = [
+  "test/conformance/{failures,tla}.test.ts",
   "test/diagnostics/{advice,fuzz}.test.ts",
   "test/lab/labs.test.ts",
   "test/language/{growth,lists}.test.ts",

@@ -1,4 +1,4 @@
-import type { Command } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 import { anySpecCommand, formatOption, run, specCommand } from "./command-parts.js";
 import { formatExamples, formatStatuses } from "./help-text.js";
 import { collect, collectNames, parseCount } from "./options.js";
@@ -32,7 +32,8 @@ export function conform(): Command {
 }
 
 function parseUnlogged(text: string): number {
-  return text === "0" ? 0 : parseCount(text);
+  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError("It must be a whole number of 0 or more.");
+  return Number(text);
 }
 
 export function paths(): Command {

@@ -5,8 +5,8 @@ import { type PathOptions, writePaths } from "../conformance/itf-paths.js";
 import type { MatchOptions } from "../conformance/log-matcher.js";
 import type { Outline } from "../engine/outline.js";
 import { compileAnyFile, refuseTla, type SpecOptions } from "../node/compile-file.js";
+import { errorCode, unreadable } from "../node/errors.js";
 import { readError } from "../node/files.js";
-import { isStepsModel } from "../steps/language.js";
 import { onPrint, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { writeOut } from "./terminal.js";
@@ -38,7 +38,7 @@ async function* chunksOf(path: string): AsyncGenerator<Uint8Array> {
   try {
     yield* path === "-" ? process.stdin : createReadStream(path);
   } catch (error) {
-    throw readError(path, error);
+    throw errorCode(error) === "EISDIR" ? unreadable(path, "it is a folder") : readError(path, error);
   }
 }
 
@@ -56,7 +56,7 @@ export async function runTypes(path: string, command: SpecOptions & { readonly o
   refuseTla("types", path, "TLA+ declares no types; a driver needs none");
   const { out } = command;
   const model = await load(path, command);
-  if (model === undefined || !isStepsModel(model)) return status.wrong;
+  if (model === undefined) return status.wrong;
   if (out === undefined) writeOut(formatDriverTypes(model));
   else writeTypes(model, out);
   return status.holds;

@@ -1,6 +1,5 @@
-import type { CallBranch } from "../engine/calls.js";
+import type { CallBranch, WantedCall } from "../engine/calls.js";
 import type { Outline } from "../engine/outline.js";
-import { waitsOf } from "../explore/engine-of.js";
 import { formatBlocked } from "../report/blocked-steps.js";
 import { groupDigits, joinBlocks, pluralize } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";
@@ -28,8 +27,9 @@ export interface LogResult {
 }
 
 const MAX_ALLOWED = 20;
-/** A report looks at this many of the possible states. */
+/** A report looks at this many of the possible states, and of the branches of an action. */
 const MAX_EXPLAINED = 1000;
+const MAX_BRANCHES = 10_000;
 
 /**
  * Decides whether some behaviour of a model matches a whole log.
@@ -49,9 +49,9 @@ export async function checkLog(model: Outline, log: LogSource, options: MatchOpt
         if (matcher.advance(line)) continue;
       } catch (error) {
         if (!(error instanceof TooManyStates)) throw error;
-        const limit = pluralize(options.maxStates ?? MAX_POSSIBLE_STATES, "state");
+        const limit = groupDigits(options.maxStates ?? MAX_POSSIBLE_STATES);
         const advice = "Log more variables, allow fewer unlogged steps, or raise `--max-states`.";
-        const report = `Undecided: more than ${limit} are possible at ${placeOf(entry, log.name)}.\n${advice}\n`;
+        const report = `Undecided: at ${placeOf(entry, log.name)}, the possible states exceed ${limit}.\n${advice}\n`;
         return { status: "undecided", ...counts(), line: entry.number, report };
       }
       return {
@@ -76,34 +76,26 @@ function explain(matcher: LogMatcher, line: Line): Pick<LogResult, "allowed" | "
   const { engine, calls } = observer;
   const { entry, observed, wanted } = line;
   const sources = matcher.sources.slice(0, MAX_EXPLAINED);
-  const branches = line.mayStep ? sources.flatMap((state) => calls.branches(state)) : [];
-  const steps = branches.filter(({ next }) => next !== undefined);
-  const called = new Set(steps.filter((branch) => matcher.isCalled(branch, line)));
-  const nearest = nearestFirst([...called], ({ next }) => next, observed, observer);
+  const branchesOf = (call?: WantedCall): readonly CallBranch<unknown>[] => {
+    const most = Math.ceil(MAX_BRANCHES / sources.length);
+    return line.mayStep ? sources.flatMap((state) => calls.branches(state, call, most)) : [];
+  };
+  const steps = branchesOf().filter(({ next }) => next !== undefined);
+  const branches = branchesOf(wanted).filter((branch) => matcher.isCalled(branch, line));
+  const called = branches.filter(({ next }) => next !== undefined);
+  const nearest = nearestFirst(called, ({ next }) => next, observed, observer);
   const outcomes = [...(line.mayStay ? sources : []), ...nearest.map(({ next }) => next)];
-  const faults = branches.filter((branch) => branch.fault !== undefined && matcher.isCalled(branch, line));
+  const faults = branches.filter((branch) => branch.fault !== undefined);
   const values = engine.values(states[0]);
   const trace = { variables: engine.variables, states: [{ step: undefined, values, shows: [] }] };
 
   const whyNot = (): string[] => {
-    const isNamed = ({ kind, name, from }: ReturnType<CallBranch<unknown>["describe"]>): boolean =>
-      calls.signatures.some(
-        (names) =>
-          names.some((each) => each.name === wanted?.name) &&
-          names.some((each) => each.name === (kind === "label" ? `${name}.${from}` : name)),
-      );
-    const parameters = calls.signatures.flat().find(({ name }) => name === wanted?.name)?.parameters ?? [];
-    const waits = waitsOf(engine, states[0], (step) => {
-      const isOther = ([name, value]: Line["args"][number]): boolean => {
-        const datum = step.arguments[parameters.findIndex((each) => each.name === name)];
-        return step.arguments.length === parameters.length && datum !== undefined && !observer.isSame(datum, value);
-      };
-      return isNamed(step) && !line.args.some(isOther);
-    });
+    const waits = wanted === undefined ? [] : calls.waits(states[0], wanted);
     return ["The spec does not allow this step there.", ...formatBlocked(waits).map((text) => `  ${text}`)];
   };
   const sorted = nearestFirst(outcomes, (state) => state, observed, observer);
-  const repeats = wanted === undefined && line.args.length === 0 && sources.some((s) => observer.agrees(s, observed));
+  const isState = wanted === undefined && line.args.length === 0 && observed.length > 0;
+  const repeats = isState && sources.some((s) => observer.agrees(s, observed));
   const kind = matcher.count === 0 ? "initial state" : "state before it";
   const report = joinBlocks([
     [`Fails: ${sanitize(engine.model.name)} does not allow ${placeOf(entry, matcher.name)}:`],
@@ -129,12 +121,12 @@ function explain(matcher: LogMatcher, line: Line): Pick<LogResult, "allowed" | "
 
   const stateOf = (state: unknown) =>
     toMembers(engine.variables.map(({ name }, slot) => ({ name, value: calls.value(state, slot) })));
-  const allowed = [
-    ...(line.mayStep ? [] : sorted.slice(0, MAX_ALLOWED).map((state) => ({ state: stateOf(state) }))),
-    ...[...nearest, ...steps.filter((branch) => !called.has(branch))].slice(0, MAX_ALLOWED).map((branch) => {
-      const { name, args } = present(branch.calls[0]);
-      return { action: name, args: toMembers(args), state: stateOf(branch.next) };
-    }),
-  ];
-  return { allowed: toJson(allowed) as object[], report };
+  const allowed = new Map<string, object>();
+  const add = (step: object): void => void allowed.set(JSON.stringify(toJson(step)), toJson(step) as object);
+  for (const state of line.mayStep ? [] : sorted.slice(0, MAX_ALLOWED)) add({ state: stateOf(state) });
+  for (const branch of [...nearest, ...steps]) {
+    const { name, args } = present(branch.calls[0]);
+    if (allowed.size < MAX_ALLOWED) add({ action: name, args: toMembers(args), state: stateOf(branch.next) });
+  }
+  return { allowed: [...allowed.values()], report };
 }

@@ -14,6 +14,8 @@ export interface Coverage {
   readonly covered: number;
   /** The number of states whose steps are missing from `steps` because of the budget. */
   readonly unexplored: number;
+  /** The number of steps that are missing from `steps` because of the option `skip`. */
+  readonly skipped: number;
   /** Pairs of consecutive steps. */
   readonly pairs: { readonly total: number; readonly covered: number };
   /** The number of paths, and of the steps in all of them. */
@@ -42,13 +44,14 @@ const MAX_SHOWN = 3;
 const EXPLANATIONS: Readonly<Record<Reason, string>> = {
   "not taken": "the program chose other outcomes",
   "not reached": "the program was never in their first state",
-  ambiguous: "the observed values do not determine the state; observe more",
+  ambiguous: "the observed values do not determine",
   budget: "the budget ended before them",
 };
 
-export function coverageOf(tour: Tour): Coverage {
+/** `undetermined`: the variables that had several possible values. */
+export function coverageOf(tour: Tour, undetermined = "the state"): Coverage {
   const { graph, paths, steps: length } = tour;
-  const { steps, unexplored } = graph;
+  const { steps, unexplored, skipped } = graph;
   const edges = graph.edges.slice(graph.root.edges.length);
   const byReason = groupBy(edges, (edge) => tour.reasonFor(edge) ?? "covered");
   const groups = Object.keys(EXPLANATIONS).map((reason) => [reason as Reason, byReason.get(reason) ?? []] as const);
@@ -63,7 +66,7 @@ export function coverageOf(tour: Tour): Coverage {
     }),
   );
   const reasons = Object.fromEntries(groups.map(([reason, own]) => [reason, own.length])) as Coverage["reasons"];
-  const isComplete = covered === steps && unexplored === 0;
+  const isComplete = covered === steps && unexplored === 0 && skipped === 0;
   const pairs = tour.countPairs();
 
   const share = (part: number, all: number, noun: string): string =>
@@ -79,16 +82,23 @@ export function coverageOf(tour: Tour): Coverage {
     ...(unexplored > 0
       ? [`The budget left out the steps from ${pluralize(unexplored, "state")}, and all beyond.`]
       : []),
+    ...(skipped > 0
+      ? [`The option \`skip\` left out ${pluralize(skipped, "step")}, and all that only they reach.`]
+      : []),
     ...(covered === steps ? [] : ["", ...formatTable([["", "covered", "steps"], ...rows])]),
     ...groups.flatMap(([reason, own]) => {
       const examples = own.slice(0, MAX_SHOWN).map((edge) => `  ${graph.format(() => formatEdge(edge, graph))}`);
       return own.length === 0
         ? []
-        : ["", `Not covered, ${groupDigits(own.length)}: ${EXPLANATIONS[reason]}.`, ...examples];
+        : [
+            "",
+            `Not covered, ${groupDigits(own.length)}: ${EXPLANATIONS[reason]}${reason === "ambiguous" ? ` ${undetermined}` : ""}.`,
+            ...examples,
+          ];
     }),
   ];
   const report = lines.join("\n");
-  return { isComplete, steps, covered, unexplored, pairs, paths, length, actions, reasons, uncovered, report };
+  return { isComplete, steps, covered, unexplored, skipped, pairs, paths, length, actions, reasons, uncovered, report };
 }
 
 /** `Release from holder = 1, queue = [2] to holder = 2` */

@@ -20,7 +20,7 @@ export function nearestFirst<T>(
   return measured.sort((one, other) => one.distance - other.distance).map(({ outcome }) => outcome);
 }
 
-/** Formats the values in the allowed states beside the observed ones. `heading`: `observed` or `logged`. */
+/** Formats the values in the allowed states beside the observed ones, and marks what differs from the first. `heading`: `observed` or `logged`. */
 export function formatDifferences(
   states: readonly unknown[],
   observed: readonly Observed[],
@@ -37,10 +37,11 @@ export function formatDifferences(
   const all = observed.map((each, at) => ({
     cells: [sanitize(each.name), ...columns.map((column) => column[at] ?? ""), formatJson(each.value)],
     differs: shown.some((state) => !observer.agrees(state, [each])),
+    isMarked: !observer.agrees(shown[0], [each]),
   }));
   const rows = all.filter(({ differs }) => differs || all.length <= MAX_ROWS);
   const head = ["", ...shown.map((_, at) => (at === 0 ? "expected" : "or")), heading, ""];
-  const cells = rows.map((row) => [...row.cells, row.differs ? "←" : ""]);
+  const cells = rows.map((row) => [...row.cells, row.isMarked ? "←" : ""]);
   const table = formatTable([head, ...cells], [...head.keys()]);
   const stacked = rows.flatMap(({ differs, cells: [name, ...values] }) =>
     differs ? [`  ${name}`, ...values.map((text, at) => `    ${head[at + 1]?.padEnd(8)}  ${text}`)] : [],

@@ -1,7 +1,8 @@
 import { statSync } from "node:fs";
 import type { Parameter, Signature } from "../engine/calls.js";
+import type { Outline } from "../engine/outline.js";
 import type { Type } from "../model/ir/types.js";
-import type { Model } from "../model/ir.js";
+
 import { attempt } from "../node/attempt.js";
 import { readBytes, writeOutput } from "../node/files.js";
 import { groupBy } from "../report/plain-data.js";
@@ -12,22 +13,19 @@ import { foreignFile } from "./errors.js";
 const MARK = "// Written by `everystep types`";
 
 /** @throws CallError if the file cannot be written, or has another content than such types */
-export function writeTypes(model: Model, path: string): void {
+export function writeTypes(model: Outline, path: string): void {
   const old = attempt(() => statSync(path));
-  if (old?.isFile() && old.size > 0 && !readBytes(path, Infinity).includes(MARK)) throw foreignFile(path);
+  if (old?.isFile() && old.size > 0 && readBytes(path, Infinity).indexOf(MARK) !== 0) throw foreignFile(path);
   writeOutput(path, formatDriverTypes(model));
 }
 
 /** Returns a TypeScript module with the types of a driver. It imports nothing. */
-export function formatDriverTypes(model: Model): string {
+export function formatDriverTypes(model: Outline): string {
   const engine = languageOf(model).engine(model, []);
   const { variables } = engine;
-  const definitions = model.definitions.filter(({ parameters, name }) => parameters.length === 0 && isReadable(name));
-  function isReadable(name: string): boolean {
-    return !variables.some((each) => each.name === name) && !("diagnostics" in engine.query(name, "value"));
-  }
-  const observed = [...variables, ...definitions.map(({ name, body }) => ({ name, type: body.type }))];
-  const chains = engine.calls().signatures;
+  const { signatures: chains, definitions } = engine.calls();
+  const queries = definitions.map((name) => ({ name, ...engine.query(name, "value") }));
+  const observed = [...variables, ...queries.filter((query) => "valueIn" in query)];
   const actions = chains.flatMap((chain) => (chain.length === 1 ? chain : []));
   const processes = groupBy(
     chains.filter(({ length }) => length > 1),

@@ -26,7 +26,7 @@ export function actionOf({ actions }: Driver, name: string): Action<unknown> | u
   return typeof action === "function" && action !== Reflect.get(Object.prototype, name) ? action : undefined;
 }
 
-/** Returns the most specific name of a step that has a function. */
+/** Returns the first name of a step that has a function. */
 export function chooseCall(driver: Driver, calls: readonly Call[]): Call {
   const call = calls.find(({ name }) => actionOf(driver, name) !== undefined);
   if (call === undefined) throw missing(calls.slice(0, 1).map(({ name }) => name));

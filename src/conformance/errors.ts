@@ -44,7 +44,7 @@ export function tooManySteps(name: string): CallError {
 }
 
 export function brokenModel(name: string, problem: string): CallError {
-  return callError("E0794", `${name} ${problem}`, "`everystep check` shows why");
+  return callError("E0794", sanitize(`${name} ${problem}`), "`everystep check` shows why");
 }
 
 export function foreignFile(path: string): CallError {

@@ -6,8 +6,9 @@ import { formatTraceLines } from "../report/trace.js";
 import { formatBindings } from "../report/values.js";
 import { present } from "../values/value.js";
 import { formatDifferences, nearestFirst } from "./differences.js";
-import type { Edge, Graph } from "./graph.js";
-import { type Members, toJson, toPlain } from "./plain-values.js";
+import type { Edge } from "./graph.js";
+import { type Members, toPlain } from "./plain-values.js";
+import { replayOf } from "./replay.js";
 import type { Failure, Run } from "./run.js";
 
 /** The program does not follow the spec. If a function of the driver has thrown, that error is the `cause`. */
@@ -28,10 +29,7 @@ export class ConformanceError extends Error {
     const observed = failure.kind === "mismatch" ? failure.observed : [];
     const outcomes = nearestFirst(failure.offered, ({ to }) => to.state, observed, observer);
     const trace = graph.traceOf(run.witness(outcomes[0]?.from));
-    const replay = run.made.flatMap(({ edge, read }) => {
-      const text = read.size > 0 ? steeredText(edge, graph) : edge.call.text;
-      return edge.from === graph.root && text === edge.call.text ? [] : [text];
-    });
+    const replay = replayOf(run);
     const blocks = graph.format(() => [
       [headingOf(run)],
       traceLinesOf(run, trace, outcomes[0]),
@@ -49,7 +47,7 @@ export class ConformanceError extends Error {
     if (failure.kind !== "mismatch") return;
     const expected = observed.map(({ name, of, value }) => {
       const datum = of.valueIn(outcomes[0]?.to.state);
-      return [name, observer.isSame(datum, value) ? value : datum === undefined ? datum : toJson(toPlain(datum))];
+      return [name, observer.isSame(datum, value) ? value : datum === undefined ? datum : toPlain(datum, true)];
     });
     this.actual = Object.fromEntries(observed.map(({ name, value }) => [name, value]));
     this.expected = Object.fromEntries(expected);
@@ -57,13 +55,6 @@ export class ConformanceError extends Error {
 }
 
 const FLAKY = "The same calls passed when they were repeated. The program may be random, or `start` may reuse a state.";
-
-/** Returns the text of a call with its choices: `Deliver with m = 2`. Only if they matter does `start` have any. */
-export function steeredText(edge: Edge, graph: Graph): string {
-  if (edge.from === graph.root && graph.root.edges.length === 1) return edge.call.text;
-  const choices = graph.format(() => formatBindings(graph.choices(edge)));
-  return choices === "" ? edge.call.text : `${edge.call.text} with ${choices}`;
-}
 
 function headingOf({ made, subject }: Run): string {
   const steps = made.length - 1;
@@ -74,7 +65,7 @@ function headingOf({ made, subject }: Run): string {
 function traceLinesOf({ made, subject: { graph } }: Run, trace: Trace, failing: Edge | undefined): string[] {
   if (trace.states.length === 0) return [];
   const { read } = present(made.at(-1));
-  const step = failing && graph.branch(failing).describe();
+  const step = failing && graph.describe(failing);
   // The outcome is open, so only what the driver has chosen is shown.
   const bindings = step?.bindings.filter(({ name }) => read.has(name)) ?? [];
   const begun = step && { ...step, bindings, to: undefined, says: undefined, messages: [] };

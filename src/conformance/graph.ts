@@ -1,6 +1,6 @@
-import type { Call, CallBranch, Calls } from "../engine/calls.js";
+import type { Call, Calls } from "../engine/calls.js";
 import type { Engine } from "../engine/engine.js";
-import type { NamedValue, Trace } from "../engine/result.js";
+import type { NamedValue, Trace, TraceStep } from "../engine/result.js";
 import { limits } from "../limits.js";
 import { groupBy } from "../report/plain-data.js";
 import { formatArguments, inLanguage } from "../report/values.js";
@@ -29,6 +29,8 @@ export interface Edge {
   readonly to: Node;
   /** Its position in `from.edges`. */
   readonly index: number;
+  /** Its position in `Calls.branches`. */
+  readonly branch: number;
   readonly call: NamedCall;
 }
 
@@ -42,6 +44,8 @@ export interface NamedCall extends Call {
 export interface GraphOptions {
   /** Chooses among the names of a step. Default: the first. */
   readonly choose?: (calls: readonly Call[]) => Call;
+  /** Returns true to leave out a call from a state. */
+  readonly isSkipped?: ((call: Call, values: readonly NamedValue[]) => boolean) | undefined;
   /** If present, the graph ends where this returns true, or at the limit. It gets the number of expanded states. */
   readonly isCut?: ((expanded: number) => boolean) | undefined;
 }
@@ -57,16 +61,18 @@ export class Graph {
   /** Numbers of states that are not expanded, because of a constraint and because the graph is cut. */
   outside = 0;
   unexplored = 0;
+  /** The number of steps that are left out. */
+  skipped = 0;
   readonly #store: VisitedSet<unknown>;
   readonly #named = new Map<string, NamedCall>();
   readonly #byCall = new Map<Node, ReadonlyMap<string, readonly Edge[]>>();
   readonly #byChoices = new Map<string, ReadonlyMap<string, readonly Edge[]>>();
-  #last: { readonly node: Node; readonly branches: readonly CallBranch<unknown>[] } | undefined;
+  readonly #choices = new Map<Node, readonly (readonly NamedValue[])[]>();
 
   /** @throws CallError E0793, E0794 */
   constructor(
     readonly engine: Engine<unknown>,
-    { choose = (calls) => present(calls[0]), isCut }: GraphOptions,
+    { choose = (calls) => present(calls[0]), isSkipped, isCut }: GraphOptions,
   ) {
     const { name } = engine.model;
     this.calls = engine.calls();
@@ -75,7 +81,7 @@ export class Graph {
     engine.system.initial({
       state: (state) => {
         const known = this.nodes.length;
-        if (this.#store.add(state, NOWHERE, 0) === known) this.#connect(this.root, START, state);
+        if (this.#store.add(state, NOWHERE, 0) === known) this.#connect(this.root, START, state, known);
         return hasRoom();
       },
       fault: ({ message }) => {
@@ -88,7 +94,7 @@ export class Graph {
     for (const node of this.nodes) {
       if (!isInConstraints(node.state, engine.system)) this.outside += 1;
       else if (this.unexplored > 0 || !hasRoom() || isCut?.(expanded++)) this.unexplored += 1;
-      else this.#expand(node, choose);
+      else this.#expand(node, choose, isSkipped);
       if (!hasRoom() && isCut === undefined) throw tooManySteps(name);
     }
   }
@@ -119,17 +125,21 @@ export class Graph {
     return groups.get(keyOf(like)) ?? [];
   }
 
-  choices(edge: Edge): readonly NamedValue[] {
-    return edge.from === this.root ? this.valuesOf(edge.to) : this.branch(edge).choices();
+  choices({ from, to, index }: Edge): readonly NamedValue[] {
+    if (from === this.root) return this.valuesOf(to);
+    const all = cached(this.#choices, from, ({ state, edges }) => {
+      const branches = this.calls.branches(state);
+      return edges.map(({ branch, call }) => present(branches[branch]).choices(call.name));
+    });
+    return present(all[index]);
   }
 
   valuesOf({ state }: Node): readonly NamedValue[] {
     return this.engine.variables.map(({ name }, slot) => ({ name, value: this.calls.value(state, slot) }));
   }
 
-  branch({ from, index }: Edge): CallBranch<unknown> {
-    if (this.#last?.node !== from) this.#last = { node: from, branches: this.calls.branches(from.state) };
-    return present(this.#last.branches[index]);
+  describe({ from, branch }: Edge): TraceStep {
+    return present(this.calls.branches(from.state)[branch]).describe();
   }
 
   /** Returns a shortest path from the root. */
@@ -142,7 +152,7 @@ export class Graph {
   traceOf(path: readonly Edge[]): Trace {
     const { engine } = this;
     const states = path.map((edge) => ({
-      step: edge.from === this.root ? undefined : this.branch(edge).describe(),
+      step: edge.from === this.root ? undefined : this.describe(edge),
       values: engine.values(edge.to.state),
       shows: engine.shows(edge.to.state),
     }));
@@ -154,8 +164,8 @@ export class Graph {
     return inLanguage(languageOf(this.engine.model).name, format);
   }
 
-  #expand(node: Node, choose: (calls: readonly Call[]) => Call): void {
-    for (const { next, fault, calls } of this.calls.branches(node.state)) {
+  #expand(node: Node, choose: (calls: readonly Call[]) => Call, isSkipped: GraphOptions["isSkipped"]): void {
+    for (const [branch, { next, fault, calls }] of this.calls.branches(node.state).entries()) {
       const { name, args } = fault === undefined ? choose(calls) : present(calls[0]);
       const values = args.map(({ value }) => value);
       const call = cached(this.#named, name + JSON.stringify(values), () => {
@@ -163,13 +173,14 @@ export class Graph {
       });
       if (fault !== undefined)
         throw brokenModel(this.engine.model.name, `has an error in ${call.text}: ${fault.message}`);
-      this.#connect(node, call, next);
+      if (isSkipped?.(call, this.valuesOf(node))) this.skipped += 1;
+      else this.#connect(node, call, next, branch);
     }
   }
 
-  #connect(from: Node, call: NamedCall, state: unknown): void {
+  #connect(from: Node, call: NamedCall, state: unknown, branch: number): void {
     const id = this.#store.add(state, NOWHERE, 0);
-    const edge = { id: this.edges.length, from, to: from, index: from.edges.length, call };
+    const edge = { id: this.edges.length, from, to: from, index: from.edges.length, branch, call };
     edge.to = this.nodes[id] ??= { id, state, parent: edge, edges: [] };
     this.edges.push(edge);
     from.edges.push(edge);

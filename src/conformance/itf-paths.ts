@@ -1,14 +1,15 @@
-import { mkdirSync, readdirSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Outline } from "../engine/outline.js";
 import { attempt } from "../node/attempt.js";
-import { orCannotWrite, readBytes, writeOutput } from "../node/files.js";
+import { cannotWrite } from "../node/errors.js";
+import { orCannotWrite, readBytes } from "../node/files.js";
 import { itfHead, itfState, itfText, toItf, UNIT } from "../report/itf.js";
 import { languageOf } from "../steps/language.js";
 import { cached, present } from "../values/value.js";
 import { type Coverage, coverageOf } from "./coverage.js";
 import { foreignFile } from "./errors.js";
-import { type Edge, Graph } from "./graph.js";
+import { type Edge, Graph, type Node } from "./graph.js";
 import { Tour, type TourOptions } from "./tour.js";
 
 export interface PathOptions extends Omit<TourOptions, "attempts"> {
@@ -42,6 +43,7 @@ export function planPaths(model: Outline, options: PathOptions) {
  * @throws CallError if the model cannot be covered, or the folder cannot be written
  */
 export function writePaths(model: Outline, file: string, folder: string, options: PathOptions): Coverage {
+  if (attempt(() => statSync(folder))?.isDirectory() === false) throw cannotWrite(folder, "it is no folder");
   const prefix = `${model.name}-`;
   const old = (attempt(() => readdirSync(folder)) ?? [])
     .filter((name) => name.startsWith(prefix) && /^\d+\.itf\.json$/.test(name.slice(prefix.length)))
@@ -52,12 +54,11 @@ export function writePaths(model: Outline, file: string, folder: string, options
   orCannotWrite(folder, () => {
     mkdirSync(folder, { recursive: true });
     for (const path of old) rmSync(path);
+    for (const [at, path] of paths.entries()) {
+      const number = String(at + 1).padStart(`${paths.length}`.length, "0");
+      writeFileSync(join(folder, `${prefix}${number}.itf.json`), format(path));
+    }
   });
-  for (const [at, path] of paths.entries())
-    writeOutput(
-      join(folder, `${prefix}${String(at + 1).padStart(`${paths.length}`.length, "0")}.itf.json`),
-      format(path),
-    );
   return coverage;
 }
 
@@ -69,8 +70,7 @@ function itfFormatter(graph: Graph, file: string): (path: readonly Edge[]) => st
   const parametersOf = (name?: string) =>
     signatures.flatMap((each) => (each.name === (name ?? each.name) ? [...each.parameters, ...each.choices] : []));
   const none = parametersOf().map(({ name }) => [name, { tag: "None", value: UNIT }]);
-  const [parameters, states] = [new Map<string, ReturnType<typeof parametersOf>>(), new Map<object, string>()];
-  const steps = new Map<Edge, string>();
+  const [parameters, states] = [new Map<string, ReturnType<typeof parametersOf>>(), new Map<Node, string>()];
   const stepOf = (edge: Edge): string => {
     const own = cached(parameters, edge.call.name, parametersOf);
     const hasChoices = edge.from !== root && own.length > edge.call.args.length;
@@ -81,13 +81,18 @@ function itfFormatter(graph: Graph, file: string): (path: readonly Edge[]) => st
     const action = edge.from === root ? "init" : edge.call.name;
     return JSON.stringify({ [ACTION]: action, [PICKS]: Object.fromEntries([...none, ...picks]) }).slice(1);
   };
+  const stateOf = ({ state }: Node): string =>
+    JSON.stringify(itfState(empty, types, engine.values(state))).slice(1, -1);
+  /** Returns the text of a state after its index. */
+  const restOf = (edge: Edge): string => {
+    const action = edge.from === root ? "}" : `,"action":${JSON.stringify(edge.call.text)}}`;
+    return [action, cached(states, edge.to, stateOf), stepOf(edge)].filter(Boolean).join(",");
+  };
+  const rests = new Array<string | undefined>(graph.edges.length);
   return (path) => {
     const lines = path.map((edge, index) => {
-      const head = JSON.stringify({ index, ...(index > 0 && { action: edge.call.text }) });
-      const state = cached(states, edge.to, () =>
-        JSON.stringify(itfState(empty, types, engine.values(edge.to.state))).slice(1, -1),
-      );
-      return `{${[`"#meta":${head}`, state, cached(steps, edge, stepOf)].filter(Boolean).join(",")}`;
+      rests[edge.id] ??= restOf(edge);
+      return `{"#meta":{"index":${index}${rests[edge.id]}`;
     });
     return itfText(meta, [...names, ACTION, PICKS], lines);
   };

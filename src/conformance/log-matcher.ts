@@ -86,12 +86,17 @@ export class LogMatcher {
   /** @throws CallError E0791, E0792 */
   parse(entry: Entry): Line {
     const place = (): string => placeOf(entry, this.name);
-    const action = entry.action?.normalize("NFC");
+    // Quint writes `step` if that has no alternatives.
+    const isAny = entry.isItf && entry.action === "step" && !this.#signatures.has("step");
+    const action = isAny ? undefined : entry.action?.normalize("NFC");
     const signatures = this.#signaturesOf(action, place);
-    const args = namedArguments(entry, signatures, place);
+    // Quint lists the picks of a whole step, also those that only other actions use.
+    const all = namedArguments(entry, entry.isItf ? this.#signaturesOf(undefined, place) : signatures, place);
+    const isOwn = (name: string) => signatures.flatMap(parametersOf).some((each) => each.name === name);
+    const args = entry.isItf ? all.filter(([name]) => isOwn(name)) : all;
     const observed = this.observer.resolve(entry.state ?? {}, (name) => {
-      const hint = hintFor(name, this.observer.variables);
-      throw unknownInLog(place(), `the spec has no variable or definition ${quote(name)}`, hint);
+      const hint = hintFor(name, this.observer.names);
+      throw unknownInLog(place(), `the spec has no variable, definition or part ${quote(name)}`, hint);
     });
     const scalars = new Map<string, number | string>();
     for (const [name, value] of args) {
@@ -150,7 +155,7 @@ export class LogMatcher {
         (wanted === undefined || call.name === wanted.name) &&
         args.every(([name, value]) => {
           const isIt = (each: { readonly name: string }): boolean => each.name === name;
-          return this.observer.isSame((call.args.find(isIt) ?? branch.choices().find(isIt))?.value, value);
+          return this.observer.isSame((call.args.find(isIt) ?? branch.choices(call.name).find(isIt))?.value, value);
         }),
     );
   }
@@ -216,7 +221,7 @@ function parametersOf({ parameters, choices }: Signature): readonly Parameter[] 
   return [...parameters, ...choices];
 }
 
-function namedArguments({ action, args = {} }: Entry, signatures: readonly Signature[], place: () => string) {
+function namedArguments({ action, args = {}, isItf }: Entry, signatures: readonly Signature[], place: () => string) {
   if (isObject(args)) {
     return Object.entries(args).map(([written, value]) => {
       const name = written.normalize("NFC");
@@ -224,7 +229,7 @@ function namedArguments({ action, args = {} }: Entry, signatures: readonly Signa
       if (signatures.some(({ parameters, choices }) => parameters.some(isIt) || choices.some(isIt)))
         return [name, value] as const;
       const known = signatures.flatMap(parametersOf).map((each) => each.name);
-      const owner = action === undefined ? "no action has an" : `${quote(action)} has no`;
+      const owner = action === undefined || isItf ? "no action has an" : `${quote(action)} has no`;
       throw unknownInLog(place(), `${owner} argument ${quote(name)}`, hintFor(name, known));
     });
   }

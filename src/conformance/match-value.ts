@@ -9,35 +9,43 @@ import { formatJson, isObject } from "./plain-values.js";
 
 type Entry = readonly [key: Datum, value: Datum];
 
-/** `hasOptions`: true if `{"tag": "Some", "value": v}` can stand for v. */
-export function matches(datum: Datum, value: unknown, hasOptions: boolean): boolean {
+/** `isTyped`: true for a `.steps` spec, in which `{"tag": "Some", "value": v}` can stand for v. */
+export function matches(datum: Datum, value: unknown, isTyped: boolean): boolean {
   if (datum === value) return true;
   if (datum === null) return value === undefined || tagOf(value) === "None";
-  const same = (part: Datum, other: unknown): boolean => matches(part, other, hasOptions);
-  if (hasOptions && tagOf(value) === "Some" && same(datum, member(value, "value"))) return true;
+  const same = (part: Datum, other: unknown): boolean => matches(part, other, isTyped);
+  if (isTyped && tagOf(value) === "Some" && same(datum, member(value, "value"))) return true;
   if (typeof datum !== "object") return typeof datum === "number" && member(value, "#bigint") === String(datum);
   if ("string" in datum) return datum.string === value;
   if ("variant" in datum) {
     const { variant, arguments: values, fields = [] } = datum;
-    if (values === undefined) return variant === value || (hasOptions && tagOf(value) === variant && isUnit(value));
+    if (values === undefined) return variant === value || (isTyped && tagOf(value) === variant && isUnit(value));
     const record = values.map((each, at) => [fields[at] ?? "", each] as const);
-    return tagOf(value) === variant && same({ record }, member(value, "value"));
+    const content = tagOf(value) === variant ? member(value, "value") : undefined;
+    if (content === undefined) return false;
+    // Quint writes a single field without its name.
+    return same({ record }, content) || (values.length === 1 && values.every((each) => same(each, content)));
   }
   if ("set" in datum) return isSameSet(datum.set, listIn(value, "#set"), same);
   if ("record" in datum) {
+    const { record } = datum;
+    if (isObject(value) && Object.keys(value).length === record.length && !("#map" in value))
+      return record.every(([name, each]) => Object.hasOwn(value, name) && same(each, value[name]));
     const entries = datum.record.map(([string, each]): Entry => [{ string }, each]);
     return isSameFunction(entries, value, false, same);
   }
   if ("function" in datum) {
     const entries = datum.function;
-    const isDense = entries.every(([key], at) => typeof key === "number" && key - at === entries[0]?.[0]);
+    // In TLA+, the keys are part of the value.
+    const low = isTyped ? entries[0]?.[0] : 0;
+    const isDense = Array.isArray(value) && entries.every(([key], at) => typeof key === "number" && key - at === low);
     const values = isDense && datum.sparse !== true ? entries.map(([, each]) => each) : undefined;
     return (values && isSameList(values, value, same)) || isSameFunction(entries, value, datum.sparse === true, same);
   }
   const items = "tuple" in datum ? datum.tuple : datum.seq;
   if (isSameList(items, listIn(value, "#tup"), same)) return true;
   // In TLA+, a sequence is a function.
-  if (hasOptions || typeof value !== "object") return false;
+  if (isTyped || typeof value !== "object") return false;
   const entries = items.map((each, at): Entry => [at + 1, each]);
   return isSameFunction(entries, value, false, same);
 }
@@ -70,15 +78,20 @@ function isSameList(items: readonly Datum[], list: unknown, same: Same): boolean
   return Array.isArray(list) && list.length === items.length && items.every((item, at) => same(item, list[at]));
 }
 
-/** An element that occurs twice is a difference. */
+/** Each element has to occur equally often. */
 function isSameSet(elements: readonly Datum[], list: readonly unknown[] | undefined, same: Same): boolean {
   if (list?.length !== elements.length) return false;
   const inOrder = elements.findIndex((element, at) => !same(element, list[at]));
   if (inOrder < 0) return true;
-  const left = new Set(list.slice(inOrder));
+  const left = new Map<unknown, number>();
+  for (const item of list.slice(inOrder)) left.set(item, (left.get(item) ?? 0) + 1);
+  const take = (item: unknown): boolean => {
+    const count = left.get(item) ?? 0;
+    return count > 1 ? left.set(item, count - 1).size > 0 : left.delete(item);
+  };
   return elements.slice(inOrder).every((element) => {
-    if (left.delete(scalarOf(element))) return true;
-    for (const other of left) if (same(element, other)) return left.delete(other);
+    if (take(scalarOf(element))) return true;
+    for (const other of left.keys()) if (same(element, other)) return take(other);
     return false;
   });
 }
@@ -101,6 +114,9 @@ function pairsIn(value: unknown): readonly (readonly unknown[])[] | undefined {
 function isSameFunction(entries: readonly Entry[], value: unknown, isSparse: boolean, same: Same): boolean {
   const pairs = pairsIn(value);
   if (pairs === undefined) return false;
+  const isInOrder = ([key, each]: Entry, at: number): boolean =>
+    pairs[at]?.[0] === scalarOf(key)?.toString() && same(each, pairs[at]?.[1]);
+  if (isObject(value) && !("#map" in value) && pairs.length === entries.length && entries.every(isInOrder)) return true;
   const left = new Set(pairs);
   const byText = new Map(pairs.flatMap((pair) => (typeof pair[0] === "object" ? [] : [[String(pair[0]), pair]])));
   const find = (key: Datum): readonly unknown[] | undefined => {
@@ -124,6 +140,11 @@ export interface Misfit {
   readonly unknown?: { readonly name: string; readonly known: readonly string[] };
 }
 
+/** True for the only way to write an integer in a string. */
+export function isIntegerText(text: unknown): boolean {
+  return typeof text === "string" && /^(0|-?[1-9]\d*)$/.test(text);
+}
+
 export function findMisfit(value: unknown, type: Type): Misfit | undefined {
   const wrong = { problem: `${formatJson(value, 60)} is no value of the type \`${typeName(type)}\`` };
   const first = (parts: readonly unknown[] | undefined, typeAt: (at: number) => Type | undefined) =>
@@ -134,7 +155,7 @@ export function findMisfit(value: unknown, type: Type): Misfit | undefined {
       return typeof value === "boolean" ? undefined : wrong;
     case "int":
     case "range":
-      return Number.isInteger(value) || /^-?\d+$/.test(`${member(value, "#bigint")}`) ? undefined : wrong;
+      return Number.isInteger(value) || isIntegerText(member(value, "#bigint")) ? undefined : wrong;
     case "option":
       if (matches(null, value, true) || findMisfit(value, type.of) === undefined) return undefined;
       return findMisfit(tagOf(value) === "Some" ? member(value, "value") : value, type.of);
@@ -148,7 +169,10 @@ export function findMisfit(value: unknown, type: Type): Misfit | undefined {
       const fields = type.variants.find((variant) => variant.name === name)?.fields;
       if (typeof name !== "string") return wrong;
       if (fields === undefined) return { ...wrong, unknown: { name, known: type.variants.map((each) => each.name) } };
-      return fields.length === 0 ? undefined : findMisfit(member(value, "value") ?? value, { kind: "record", fields });
+      const content = member(value, "value");
+      const [only, other] = fields;
+      if (only === undefined || (!other && content !== undefined && !findMisfit(content, only.type))) return undefined;
+      return findMisfit(content ?? value, { kind: "record", fields });
     }
     case "record": {
       const known = type.fields.map(({ name }) => name);
@@ -168,8 +192,7 @@ export function findMisfit(value: unknown, type: Type): Misfit | undefined {
       return first(listIn(value, type.kind === "set" ? "#set" : "#tup"), () => part);
     case "function": {
       if (Array.isArray(value) && first(value, () => second) === undefined) return undefined;
-      const fromText = (key: unknown) =>
-        /^(-?\d+|true|false|null)$/.test(String(key)) ? JSON.parse(String(key)) : key;
+      const fromText = (key: string) => (isIntegerText(key) || /^(true|false|null)$/.test(key) ? JSON.parse(key) : key);
       const pairs = pairsIn(value)?.flatMap(([key, each]) => [typeof key === "string" ? fromText(key) : key, each]);
       return first(pairs, (at) => (at % 2 === 0 ? part : second));
     }

@@ -3,14 +3,14 @@ import type { Engine } from "../engine/engine.js";
 import type { Type } from "../model/ir/types.js";
 import { hasForm } from "../report/plain-data.js";
 import type { Datum } from "../values/datum.js";
-import { matches, scalarOf } from "./match-value.js";
+import { findMisfit, isIntegerText, matches, scalarOf } from "./match-value.js";
 import type { Members } from "./plain-values.js";
 
 /** A variable, a definition without parameters, or a part of one: `pc[1]`, `log[2].term`, `P(1).at`. */
 export interface Observable {
   /** Returns undefined if the state has no such part, or the definition has an error there. */
   valueIn(state: unknown): Datum | undefined;
-  /** Undefined in TLA+ and for definitions. */
+  /** Undefined in TLA+. */
   readonly type: Type | undefined;
   /** The index of the variable, if it is a whole one. */
   readonly slot: number | undefined;
@@ -31,17 +31,21 @@ const MAX_KEPT = 10_000;
 /** Compares states with what a driver observes or a log records. */
 export class Observer {
   readonly #known = new Map<string, Observable | undefined>();
-  readonly #hasOptions: boolean;
+  readonly #isTyped: boolean;
 
   constructor(
     readonly engine: Engine<unknown>,
     readonly calls: Calls<unknown>,
   ) {
-    this.#hasOptions = engine.model.language === undefined;
+    this.#isTyped = engine.model.language === undefined;
   }
 
   get variables(): readonly string[] {
     return this.engine.variables.map(({ name }) => name);
+  }
+
+  get names(): readonly string[] {
+    return [...this.variables, ...this.calls.definitions];
   }
 
   resolve(values: Members, onUnknown: (name: string) => never): readonly Observed[] {
@@ -49,7 +53,7 @@ export class Observer {
   }
 
   isSame(datum: Datum | undefined, value: unknown): boolean {
-    return datum !== undefined && matches(datum, value, this.#hasOptions);
+    return datum !== undefined && matches(datum, value, this.#isTyped);
   }
 
   agrees(state: unknown, observed: readonly Observed[]): boolean {
@@ -82,27 +86,38 @@ export class Observer {
   readonly #variable = (name: string): Observable | undefined => {
     const slot = this.variables.indexOf(name);
     const type = this.engine.variables[slot]?.type;
-    return slot < 0 ? undefined : { valueIn: (state) => this.calls.value(state, slot), type, slot };
+    const convert = this.calls.bags?.includes(slot) ? asBags : (datum: Datum) => datum;
+    return slot < 0 ? undefined : { valueIn: (state) => convert(this.calls.value(state, slot)), type, slot };
   };
 
   readonly #definition = (name: string): Observable | undefined => {
-    const query = /^\d+$/.test(name) ? undefined : this.engine.query(name, "value");
+    const query = this.calls.definitions.includes(name) ? this.engine.query(name, "value") : undefined;
     if (query === undefined || "diagnostics" in query) return undefined;
     const valueIn = (state: unknown): Datum | undefined => {
       const result = query.valueIn(state);
       return "value" in result ? result.value : undefined;
     };
-    return { valueIn, type: undefined, slot: undefined };
+    return { valueIn, type: query.type, slot: undefined };
   };
+}
+
+/** Turns mailboxes into sets with repeated elements, which match in any order. */
+function asBags(channel: Datum): Datum {
+  if (hasForm(channel, "function")) return { function: channel.function.map(([key, box]) => [key, asBags(box)]) };
+  return hasForm(channel, "seq") ? { set: channel.seq } : channel;
 }
 
 /** Returns undefined if the type has no such part. */
 function partOf(whole: Observable, selector = ""): Observable | undefined {
-  const key = selector.trim().replace(/^"(.*)"$/s, "$1");
-  const keys = key.split(",").map((each) => each.trim().replace(/^"(.*)"$/s, "$1"));
-  const type = whole.type && typeOfPart(whole.type, key);
+  const unquote = (text: string): string => text.trim().replace(/^"(.*)"$/s, "$1");
+  const key = unquote(selector);
+  const keys = selector
+    .replace(/^\s*(?:\((.*)\)|<<(.*)>>)\s*$/s, "$1$2")
+    .split(",")
+    .map(unquote);
+  const type = whole.type && typeOfPart(whole.type, key, keys);
   if (whole.type !== undefined && type === undefined) return undefined;
-  const isKey = (datum: Datum): boolean => {
+  const isWanted = (datum: Datum): boolean => {
     const items = hasForm(datum, "tuple") ? datum.tuple : hasForm(datum, "seq") ? datum.seq : undefined;
     if (items === undefined) return scalarOf(datum)?.toString() === key;
     return items.length === keys.length && items.every((item, at) => scalarOf(item)?.toString() === keys[at]);
@@ -110,22 +125,31 @@ function partOf(whole: Observable, selector = ""): Observable | undefined {
   const valueIn = (state: unknown): Datum | undefined => {
     const datum = whole.valueIn(state);
     if (hasForm(datum, "record")) return datum.record.find(([name]) => name === key)?.[1];
-    if (hasForm(datum, "seq")) return datum.seq[Number(key) - 1];
+    if (hasForm(datum, "tuple")) return datum.tuple[Number(key) - 1];
+    if (hasForm(datum, "seq")) return isIntegerText(key) ? datum.seq[Number(key) - 1] : undefined;
     if (!hasForm(datum, "function")) return undefined;
-    const entry = datum.function.find(([each]) => isKey(each));
+    const entry = datum.function.find(([each]) => isWanted(each));
     return entry === undefined && datum.sparse ? null : entry?.[1];
   };
   return { valueIn, type, slot: undefined };
 }
 
-function typeOfPart(type: Type, key: string): Type | undefined {
-  if (type.kind === "option") return typeOfPart(type.of, key);
+function typeOfPart(type: Type, key: string, keys: readonly string[]): Type | undefined {
+  if (type.kind === "option") return typeOfPart(type.of, key, keys);
   if (type.kind === "record") return type.fields.find(({ name }) => name === key)?.type;
-  if (type.kind === "seq") return /^\d+$/.test(key) ? type.of : undefined;
-  return type.kind === "function" && mayBeKey(type.key, key) ? type.value : undefined;
+  if (type.kind === "seq") return isIntegerText(key) ? type.of : undefined;
+  if (type.kind === "tuple") return isIntegerText(key) ? type.items[Number(key) - 1] : undefined;
+  if (type.kind !== "function") return undefined;
+  const [types, texts] = type.key.kind === "tuple" ? [type.key.items, keys] : [[type.key], [key]];
+  return types.length === texts.length && types.every((each, at) => isKey(each, texts[at] ?? ""))
+    ? type.value
+    : undefined;
 }
 
-function mayBeKey(type: Type, key: string): boolean {
-  if (type.kind === "range") return /^-?\d+$/.test(key) && type.low <= Number(key) && Number(key) <= type.high;
-  return type.kind !== "variants" || type.variants.some(({ name }) => name === key);
+/** A sparse map has `none` for every other text, so only values without parts are keys. */
+function isKey(type: Type, text: string): boolean {
+  if (type.kind === "option") return isKey(type.of, text);
+  if (type.kind === "range") return isIntegerText(text) && type.low <= Number(text) && Number(text) <= type.high;
+  if (type.kind === "int") return isIntegerText(text);
+  return type.kind === "bool" ? text === "true" || text === "false" : findMisfit(text, type) === undefined;
 }

@@ -13,17 +13,20 @@ export function isObject(value: unknown): value is Members {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-export function toPlain(datum: Datum): unknown {
+/** Returns the plain form, or the JSON form. */
+export function toPlain(datum: Datum, isJson = false): unknown {
+  const part = (each: Datum): unknown => toPlain(each, isJson);
   if (datum === null || typeof datum !== "object") return datum;
   if ("string" in datum) return datum.string;
   if ("variant" in datum) {
     const { variant: tag, arguments: values, fields = [] } = datum;
-    return values ? { tag, value: Object.fromEntries(values.map((each, at) => [fields[at], toPlain(each)])) } : tag;
+    return values ? { tag, value: Object.fromEntries(values.map((each, at) => [fields[at], part(each)])) } : tag;
   }
-  if ("record" in datum) return Object.fromEntries(datum.record.map(([name, value]) => [name, toPlain(value)]));
-  if ("set" in datum) return new Set(datum.set.map(toPlain));
-  if ("function" in datum) return new Map(datum.function.map(([key, value]) => [toPlain(key), toPlain(value)]));
-  return ("tuple" in datum ? datum.tuple : datum.seq).map(toPlain);
+  if ("record" in datum) return Object.fromEntries(datum.record.map(([name, value]) => [name, part(value)]));
+  if ("set" in datum) return isJson ? datum.set.map(part) : new Set(datum.set.map(part));
+  if (!("function" in datum)) return ("tuple" in datum ? datum.tuple : datum.seq).map(part);
+  const entries = datum.function.map(([key, value]) => [part(key), part(value)] as const);
+  return isJson ? { "#map": entries } : new Map(entries);
 }
 
 /** Of equal names, the first counts. */
@@ -54,8 +57,8 @@ export function formatJson(value: unknown, maxLength = 400): string {
   return truncate(sanitize(write(value, 0)), maxLength);
 }
 
-export function formatExpected(datum: Datum, maxLength?: number): string {
-  return formatJson(toJson(toPlain(datum)), maxLength);
+export function formatExpected(datum: Datum): string {
+  return formatJson(toPlain(datum, true));
 }
 
 const MAX_SHOWN_DEPTH = 20;
@@ -69,7 +72,7 @@ function write(value: unknown, depth: number): string {
   if (Array.isArray(value)) return `[${value.map(part).join(", ")}]`;
   const entries = Object.entries(value);
   const [[name, content] = []] = entries;
-  if (entries.length === 1 && name === "#bigint") return String(write(content, depth)).replaceAll('"', "");
+  if (entries.length === 1 && name === "#bigint" && typeof content === "string") return content;
   if (entries.length === 1 && (name === "#set" || name === "#tup")) return part(content);
   const pairs: unknown = entries.length === 1 && name === "#map" ? content : entries;
   const isFlat = Array.isArray(pairs) && pairs.every((pair) => Array.isArray(pair) && typeof pair[0] !== "object");

@@ -9,7 +9,8 @@ import type { Edge, Node } from "./graph.js";
  * enough. An edge is wanted until it is taken, or until the program has often chosen another outcome.
  *
  * To cover steps, a position is a state. To cover pairs of consecutive steps, it is the last edge: the switch cover of
- * Chow, "Testing Software Design Modeled by Finite-State Machines", 1978.
+ * Chow, "Testing Software Design Modeled by Finite-State Machines", 1978. Each position exists twice, because a call
+ * that is refused while the state is uncertain can be made once it is certain.
  */
 
 /**
@@ -36,13 +37,17 @@ export const GIVEN_UP = -2;
 
 /** A path has this many steps after its route, or as many as the route, if that is longer. */
 const PATH_LENGTH = 50;
-/** The most edges that one search for a nearby wanted edge follows. */
-const LOOKAHEAD = 1000;
+const MAX_DETOUR = 50;
 
 class Position {
   readonly marks: number[];
   /** The position before it on a shortest route. Defined once it is queued. */
   before: { readonly position: Position; readonly edge: Edge } | undefined;
+  /** The position after each edge, as far as it was needed. */
+  readonly next: (Position | undefined)[];
+  /** A lower bound of the steps to a wanted edge, and the edge that begins them. */
+  distance = 0;
+  best: Edge | undefined;
   isFinished = false;
   /** Number of calls that were made here for wanted edges. */
   tries = 0;
@@ -50,9 +55,11 @@ class Position {
 
   constructor(
     readonly node: Node,
+    readonly isCertain: boolean,
     markOf: (edge: Edge) => number,
   ) {
     this.marks = node.edges.map(markOf);
+    this.next = node.edges.map(() => undefined);
   }
 
   get wanted(): Edge | undefined {
@@ -65,63 +72,80 @@ class Position {
 type Route = Map<Position, Edge>;
 
 export function* plan(root: Node, goal: Goal): Plan {
-  const positions = new Map<object, Position>();
-  const after = (last: Edge): Position =>
-    cached(positions, goal.after(last), () => new Position(last.to, (edge) => goal.markOf(edge, last)));
-  const start = new Position(root, (edge) => goal.markOf(edge, undefined));
+  const [certain, uncertain] = [new Map<object, Position>(), new Map<object, Position>()];
+  const after = (last: Edge, isCertain: boolean): Position =>
+    cached(isCertain ? certain : uncertain, goal.after(last), () => {
+      return new Position(last.to, isCertain, (edge) => goal.markOf(edge, last));
+    });
+  const follow = (position: Position, edge: Edge): Position => {
+    position.next[edge.index] ??= after(edge, true);
+    return position.next[edge.index] as Position;
+  };
+  const start = new Position(root, true, (edge) => goal.markOf(edge, undefined));
   const queue = [start];
 
   const enqueue = (position: Position, edge: Edge): void => {
-    const next = after(edge);
+    const next = follow(position, edge);
     if (next.before !== undefined) return;
     next.before = { position, edge };
     queue.push(next);
   };
 
-  const record = (position: Position, { offered, taken }: Exclude<Reply, string>): void => {
-    const { marks, node } = position;
-    for (const edge of taken.filter(({ from }) => from === node)) {
+  /** Returns the next position. */
+  const record = (position: Position, planned: Edge, { offered, taken }: Exclude<Reply, string>): Position => {
+    const { marks, next, node } = position;
+    const first = taken[0] as Edge;
+    const isCertain = taken.every(({ to }) => to === first.to);
+    let own: Edge | undefined;
+    for (const edge of taken) {
+      if (edge.from !== node) continue;
+      if (own === undefined || edge === planned) own = edge;
+      if (marks[edge.index] === TAKEN && next[edge.index]?.isCertain === isCertain) continue;
       marks[edge.index] = TAKEN;
+      next[edge.index] = after(edge, isCertain);
       if (position.isFinished) enqueue(position, edge);
     }
-    const own = offered.filter(({ from }) => from === node);
-    const patience = goal.attempts * Math.max(1, own.filter(({ index }) => marks[index] === TAKEN).length);
-    for (const { index } of own) {
-      const misses = marks[index] ?? 0;
-      if (misses >= 0) marks[index] = misses + 1 < patience ? misses + 1 : GIVEN_UP;
+    if (offered.length > taken.length) {
+      const indices = offered.flatMap(({ from, index }) => (from === node ? [index] : []));
+      const patience = goal.attempts * Math.max(1, indices.filter((index) => marks[index] === TAKEN).length);
+      for (const index of indices) {
+        const misses = marks[index] ?? 0;
+        if (misses >= 0) marks[index] = misses + 1 < patience ? misses + 1 : GIVEN_UP;
+      }
     }
+    return own === undefined ? after(first, isCertain) : follow(position, own);
   };
 
-  const findNearby = (from: Position, maxLength: number): Route | undefined => {
-    const found = new Map<Position, Position["before"]>([[from, undefined]]);
-    let budget = LOOKAHEAD;
-    for (let level = [from], length = 1; level.length > 0 && length < maxLength; length++) {
-      const next: Position[] = [];
-      for (const position of level) {
-        for (const edge of position.node.edges) {
-          if (--budget < 0) return undefined;
-          const other = position.marks[edge.index] === TAKEN ? after(edge) : undefined;
-          if (other === undefined || found.has(other)) continue;
-          found.set(other, { position, edge });
-          if (other.wanted !== undefined) return routeTo(other, (each) => found.get(each));
-          next.push(other);
-        }
+  /**
+   * Returns the first edge towards a nearest wanted edge, if that is nearer than `limit`. Distances only grow, so all
+   * searches share their bounds, as for shortest augmenting paths (Ahuja and Orlin, 1991).
+   */
+  const findNearby = (from: Position, limit: number): Edge | undefined => {
+    const way = [from];
+    for (let position = from; from.distance < limit; position = way.at(-1) ?? from) {
+      if (position.wanted !== undefined) return from.best;
+      let least = MAX_DETOUR;
+      for (const edge of position.node.edges) {
+        const distance = position.marks[edge.index] === TAKEN ? follow(position, edge).distance : least;
+        if (distance < least) [least, position.best] = [distance, edge];
       }
-      level = next;
+      if (least < position.distance) {
+        way.push(follow(position, position.best as Edge));
+      } else {
+        position.distance = least + 1;
+        if (position !== from) way.pop();
+      }
     }
     return undefined;
   };
 
   function* walk(target: Position): Plan {
     let route: Route | undefined = routeTo(target, ({ before }) => before);
-    let detour: Route | undefined;
     let position = start;
     for (let left = route.size + Math.max(PATH_LENGTH, route.size); left > 0; ) {
       if (position === target) route = undefined;
       const { wanted } = position;
-      const isOff = wanted === undefined && !route?.has(position) && !detour?.has(position);
-      if (isOff || wanted !== undefined) detour = isOff ? findNearby(position, left) : undefined;
-      const edge = route?.get(position) ?? wanted ?? detour?.get(position);
+      const edge = route?.get(position) ?? wanted ?? findNearby(position, Math.min(left, MAX_DETOUR));
       if (edge === undefined) return;
       if (edge === wanted) position.tries += 1;
       const reply = yield edge;
@@ -130,10 +154,7 @@ export function* plan(root: Node, goal: Goal): Plan {
         if (edge !== wanted || reply === "lost") return;
         continue;
       }
-      record(position, reply);
-      const { taken } = reply;
-      const { node } = position;
-      position = after(taken.includes(edge) ? edge : (taken.find(({ from }) => from === node) ?? (taken[0] as Edge)));
+      position = record(position, edge, reply);
       left -= 1;
     }
   }

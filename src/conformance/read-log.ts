@@ -80,23 +80,29 @@ async function* decode(chunks: LogSource["chunks"]): AsyncGenerator<string> {
 
 function without(members: Members, ignore: readonly string[] = []): Members {
   if (ignore.length === 0) return members;
-  return Object.fromEntries(Object.entries(members).filter(([name]) => !ignore.includes(name)));
+  const isPartOf = (name: string, whole: string) => name.startsWith(whole) && "[(.".includes(name.charAt(whole.length));
+  return Object.fromEntries(Object.entries(members).filter(([name]) => !ignore.some((each) => isPartOf(name, each))));
+}
+
+function isTooDeep(value: unknown, depth = 0): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  return depth > limits.nesting.value || Object.values(value).some((part) => isTooDeep(part, depth + 1));
 }
 
 function parseLine(text: string, number: number, { name, ignore }: LogSource): Entry {
   const place = (): string => placeOf({ number, isItf: false }, name);
   const malformed = (problem: string) => malformedLog(place(), problem, `the line is ${truncate(sanitize(text), 200)}`);
-  let parsed: unknown;
+  let line: unknown;
   try {
-    parsed = JSON.parse(text);
+    line = JSON.parse(text);
   } catch {
-    throw malformed("it is not JSON");
+    throw malformed("it is not JSON, and a log has one whole object a line");
   }
-  if (!isObject(parsed)) throw malformed("it is not an object");
-  const line = without(parsed, ignore);
+  if (!isObject(line)) throw malformed("it is not an object");
+  if (text.length > 2 * limits.nesting.value && isTooDeep(line)) throw malformed("it is nested too deeply");
   for (const member in line) {
-    if (MEMBERS.includes(member)) continue;
-    const hint = `${hintFor(member, MEMBERS)}\n\`--ignore NAME\` skips a member`;
+    if (MEMBERS.includes(member) || ignore?.includes(member)) continue;
+    const hint = `${hintFor(member, MEMBERS)} (\`--ignore NAME\` skips a member)`;
     throw unknownInLog(place(), `a line has no member ${quote(member)}`, hint);
   }
   const [action, args, state] = [line.action ?? undefined, line.args ?? undefined, line.state ?? undefined];
@@ -109,8 +115,9 @@ function parseLine(text: string, number: number, { name, ignore }: LogSource): E
 
 function* parseItf(text: string, { name, ignore }: LogSource): Generator<Entry> {
   let states: unknown;
+  let vars: unknown;
   try {
-    states = JSON.parse(text).states;
+    ({ states, vars } = JSON.parse(text));
   } catch (error) {
     const offset = /at position (\d+)/.exec(String(error))?.[1];
     const number = text.slice(0, offset === undefined ? undefined : Number(offset)).split("\n").length;
@@ -122,6 +129,11 @@ function* parseItf(text: string, { name, ignore }: LogSource): Generator<Entry> 
   for (const [number, each] of states.entries()) {
     const malformed = (problem: string) => malformedLog(placeOf({ number, isItf: true }, name), problem);
     if (!isObject(each)) throw malformed("it is not an object");
+    if (isTooDeep(each)) throw malformed("it is nested too deeply");
+    const missing = Array.isArray(vars)
+      ? vars.find((name) => typeof name === "string" && !Object.hasOwn(each, name))
+      : undefined;
+    if (missing !== undefined) throw malformed(`it lacks ${quote(missing)}, which \`vars\` lists`);
     const { "#meta": _, [ACTION]: action, [PICKS]: picks = {}, ...values } = without(each, ignore);
     if (action !== undefined && typeof action !== "string") throw malformed(`\`${ACTION}\` is not a string`);
     if (!isObject(picks)) throw malformed(`\`${PICKS}\` is not an object`);
@@ -131,6 +143,8 @@ function* parseItf(text: string, { name, ignore }: LogSource): Generator<Entry> 
     });
     // Quint writes the names of modules before that of a variable.
     const variables = Object.entries(values).map(([variable, value]) => [variable.replace(/^.*::/, ""), value]);
+    if (new Set(variables.map(([variable]) => variable)).size < variables.length)
+      throw malformed("two variables of different modules have the same name");
     const [named, state] = [args, variables].map((entries) => without(Object.fromEntries(entries), ignore));
     const step = number === 0 ? { action: undefined, args: undefined } : { action, args: named };
     yield { number, isItf: true, text: () => JSON.stringify(each), ...step, state };

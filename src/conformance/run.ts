@@ -1,3 +1,4 @@
+import { isSameDatum } from "../report/plain-data.js";
 import { cached, present } from "../values/value.js";
 import { actionOf, type Driver } from "./driver.js";
 import { hintFor, quote } from "./errors.js";
@@ -11,6 +12,11 @@ import { settle, Timeout, within } from "./time-limit.js";
 export class Subject {
   readonly observer: Observer;
   hasObserved = false;
+  /** The names of the calls that were made, and of those that were refused. */
+  readonly called = new Set<string>();
+  readonly refused = new Set<string>();
+  /** The variables in which possible states have differed. */
+  readonly undetermined = new Set<string>();
   readonly #choices = new Map<string, readonly string[]>();
 
   /** `timeout`: milliseconds for each call of the driver. */
@@ -68,7 +74,11 @@ export class Run {
   /** Makes the call of an edge. If it fails, the reply is `lost`. */
   async take(edge: Edge): Promise<Reply> {
     const { graph, driver, observer, timeout } = this.subject;
-    if (this.#states.some((node) => graph.outcomes(node, edge.call).length === 0)) return "refused";
+    if (this.#states.some((node) => graph.outcomes(node, edge.call).length === 0)) {
+      this.subject.refused.add(edge.call.name);
+      return "refused";
+    }
+    this.subject.called.add(edge.call.name);
     const read = new Set<string>();
     const choices = this.#choicesOf(edge, read);
     let during: Failure["during"] = edge.from === graph.root ? "start" : "step";
@@ -88,14 +98,19 @@ export class Run {
       thrown = { error };
     }
     const outcomes = this.#states.map((node) => graph.outcomesLike(node, edge, [...read]));
-    // The driver has followed a choice that the true state may not allow.
-    if (outcomes.some(({ length }) => length === 0)) return "lost";
-    const offered = outcomes.flat();
     this.made.push({ edge, read });
+    // The driver has followed a choice that the true state may not allow.
+    if (outcomes.some(({ length }) => length === 0)) {
+      if (thrown === undefined) return "lost";
+      const names = [...read].map(quote).join(", ");
+      const problem = `${edge.call.text} has failed after it read ${names}, which the observed values do not determine`;
+      throw new TypeError(`${problem}; observe more variables`, { cause: thrown.error });
+    }
+    const offered = outcomes.flat();
     if (thrown !== undefined) return this.#fail(failureOf(thrown.error, during, offered));
     if (!isObject(values)) throw new TypeError("the driver's `observe` must return an object of variables");
     const observed = observer.resolve(values, (name) => {
-      const hint = hintFor(name, observer.variables);
+      const hint = hintFor(name, observer.names);
       throw new TypeError(
         `\`observe\` returned ${quote(name)}, which is no variable or definition of the spec; ${hint}`,
       );
@@ -105,6 +120,7 @@ export class Run {
     if (taken.length === 0) return this.#fail({ kind: "mismatch", during, offered, observed });
     this.taken.push(taken);
     this.#states = [...new Set(taken.map(({ to }) => to))];
+    if (this.#states.length > 1) this.#noteUndetermined();
     return { offered, taken };
   }
 
@@ -132,6 +148,15 @@ export class Run {
     return backwards.reverse();
   }
 
+  #noteUndetermined(): void {
+    const { graph, undetermined } = this.subject;
+    const [first = [], ...others] = [...this.#states.slice(0, 2), ...this.#states.slice(-1)].map((node) =>
+      graph.valuesOf(node),
+    );
+    for (const [slot, { name, value }] of first.entries())
+      if (others.some((values) => !isSameDatum(value, values[slot]?.value))) undetermined.add(name);
+  }
+
   #fail(failure: Failure): Reply {
     this.failure = failure;
     return "lost";
@@ -150,14 +175,20 @@ export class Run {
 
   #choicesOf(edge: Edge, read: Set<string>): object {
     const choices = {};
-    for (const name of this.subject.namesOfChoices(edge)) {
-      const get = (): unknown => {
-        read.add(name);
-        return toMembers(this.subject.graph.choices(edge))[name];
-      };
+    const names = this.subject.namesOfChoices(edge);
+    const values = names.length === 0 ? {} : toMembers(this.subject.graph.choices(edge));
+    for (const name of names) {
+      const get = (): unknown => read.add(name) && (Object.hasOwn(values, name) ? values[name] : undefined);
       Object.defineProperty(choices, name, { get, enumerable: true });
     }
-    return choices;
+    if (edge.from === this.subject.graph.root) return choices;
+    return new Proxy(choices, {
+      get(target, name) {
+        if (typeof name === "symbol" || name in target || name === "then" || name === "toJSON")
+          return Reflect.get(target, name);
+        throw new TypeError(`${edge.call.name} binds no ${quote(name)}; ${hintFor(name, names)}`);
+      },
+    });
   }
 }
 

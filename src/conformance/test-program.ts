@@ -3,14 +3,16 @@ import type { Outline } from "../engine/outline.js";
 import { COUNT, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "../node/check-file.js";
 import { compileAnyFile, type SpecOptions } from "../node/compile-file.js";
 import { CallError } from "../node/errors.js";
+import { pluralize } from "../report/phrases.js";
 import { languageOf } from "../steps/language.js";
-import { present } from "../values/value.js";
-import { type Coverage, coverageOf } from "./coverage.js";
+import { type Coverage, coverageOf, type UncoveredStep } from "./coverage.js";
 import { chooseCall, type Driver, refuseInvalidDriver } from "./driver.js";
 import { listSome, quote } from "./errors.js";
-import { ConformanceError, steeredText } from "./failure.js";
-import { Graph } from "./graph.js";
+import { ConformanceError } from "./failure.js";
+import { Graph, type GraphOptions } from "./graph.js";
+import { toMembers } from "./plain-values.js";
 import type { Plan } from "./planner.js";
+import { repeat } from "./replay.js";
 import { Run, Subject } from "./run.js";
 import { shrink } from "./shrink.js";
 import { now } from "./time-limit.js";
@@ -25,6 +27,8 @@ export interface TestOptions
   readonly seconds?: number | undefined;
   /** Milliseconds for each call of the driver, or `Infinity`. Default 1000. */
   readonly timeout?: number | undefined;
+  /** Returns true to leave out a call from a state, for example because of a known bug. */
+  readonly skip?: ((step: Pick<UncoveredStep, "action" | "args" | "from">) => boolean) | undefined;
   /** Makes only these calls. A `ConformanceError` lists them. */
   readonly replay?: readonly string[] | undefined;
 }
@@ -38,6 +42,7 @@ const RULES: Readonly<Record<keyof TestOptions, Rule>> = {
   maxSteps: COUNT,
   maxStates: COUNT,
   attempts: COUNT,
+  skip: ["a function", (value) => typeof value === "function"],
   pairs: ["a boolean", (value) => typeof value === "boolean"],
   seconds: ["a positive number", (value) => typeof value === "number" && value > 0],
   timeout: ["whole milliseconds, or Infinity", (n) => n === Infinity || (COUNT[1](n) && Number(n) < 2 ** 31)],
@@ -59,7 +64,7 @@ export async function testProgram<System>(
   options: TestOptions = {},
 ): Promise<Coverage> {
   refuseInvalid("", options, RULES);
-  const { maxSteps, maxStates, seconds, timeout = TIMEOUT_MS, replay } = options;
+  const { maxSteps, maxStates, seconds, timeout = TIMEOUT_MS, skip, replay } = options;
   const model = await load(spec, options);
   const engine = languageOf(model).engine(model, []);
   refuseInvalidDriver(driver, engine.calls());
@@ -67,19 +72,28 @@ export async function testProgram<System>(
   const isPast = (share: number): boolean => seconds !== undefined && now() - begin > 1000 * share * seconds;
   const isCut = (expanded: number): boolean => expanded >= (maxStates ?? Infinity) || (expanded > 0 && isPast(0.5));
   const hasBudget = (maxSteps ?? maxStates ?? seconds ?? replay) !== undefined;
+  const isSkipped: GraphOptions["isSkipped"] =
+    skip && (({ name, args }, values) => skip({ action: name, args: toMembers(args), from: toMembers(values) }));
   const graph = withHint(
-    () => new Graph(engine, { choose: (calls) => chooseCall(driver, calls), isCut: hasBudget ? isCut : undefined }),
+    () =>
+      new Graph(engine, {
+        choose: (calls) => chooseCall(driver, calls),
+        isSkipped,
+        isCut: hasBudget ? isCut : undefined,
+      }),
   );
   const subject = new Subject(graph, driver, timeout);
   const tour = new Tour(graph);
-  if (replay !== undefined) await repeat(subject, tour, replay);
-  else
+  if (replay === undefined) {
     await follow(
       subject,
       tour.plan(options, () => isPast(1)),
     );
-  if (!subject.hasObserved) throw new TypeError("the driver's `observe` never returned a variable");
-  return coverageOf(tour);
+    return refuseVacuous(subject, tour);
+  }
+  const run = await repeat(subject, tour, replay);
+  if (run.failure !== undefined) throw new ConformanceError(run, undefined);
+  return { ...refuseVacuous(subject, tour), report: `The replay of ${pluralize(tour.steps, "step")} has passed.` };
 }
 
 async function load(spec: string | URL | Outline, options: TestOptions): Promise<Outline> {
@@ -128,27 +142,14 @@ function finite(milliseconds: number): number {
   return milliseconds === Infinity ? 0 : milliseconds;
 }
 
-async function repeat(subject: Subject, tour: Tour, replay: readonly string[]): Promise<void> {
-  const { graph } = subject;
-  const run = new Run(subject);
-  const hasStart = graph.root.edges.length > 1 && replay[0]?.startsWith("start with ");
-  try {
-    for (const text of hasStart ? replay : ["start", ...replay]) {
-      const edges = run.enabled.filter(({ call }) => text.startsWith(call.text));
-      const edge = edges.find((each) => text === each.call.text || text === steeredText(each, graph));
-      const reply = edge === undefined ? "refused" : await run.take(edge);
-      if (run.failure !== undefined) break;
-      if (typeof reply === "string") {
-        const enabled = listSome([...new Set(run.enabled.map(({ call }) => quote(call.text)))]) || "none";
-        const place = `${quote(text)}, call ${Math.max(1, run.made.length)} of \`replay\`,`;
-        throw new RangeError(`${place} is not enabled in every state that the program can be in; enabled: ${enabled}`);
-      }
-      tour.record(present(edge), reply);
-    }
-  } finally {
-    await run.stop();
-  }
-  if (run.failure !== undefined) throw new ConformanceError(run, undefined);
-  tour.endPath();
-  tour.isCut = true;
+/** A test that passes without its calls would look like one that has found nothing. */
+function refuseVacuous({ hasObserved, called, refused, undetermined }: Subject, tour: Tour): Coverage {
+  if (!hasObserved) throw new TypeError("the driver's `observe` never returned a variable");
+  const variables = listSome([...undetermined].map(quote));
+  const coverage = coverageOf(tour, variables);
+  const never = tour.isCut ? [] : [...refused].filter((name) => !called.has(name));
+  if (never.length === 0 && (coverage.covered > 0 || coverage.reasons.ambiguous === 0)) return coverage;
+  const problem = never.length > 0 ? `the test could never call ${listSome(never.map(quote))}` : "no step is covered";
+  const hint = "observe more, or read the variables in `start`, or the choices in the actions";
+  throw new TypeError(`${problem}, because the observed values do not determine ${variables}; ${hint}`);
 }

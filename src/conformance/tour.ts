@@ -31,10 +31,13 @@ export class Tour {
   /** For each edge, the first one with the same call between the same states. Pairs consist of those. */
   readonly #firsts: readonly Edge[];
   readonly #pairs = new Set<number>();
+  /** For each edge, the last one that has followed it. Routes repeat, and this is faster than the set. */
+  readonly #seconds: Int32Array;
   #path: Exclude<Reply, string>[] = [];
 
   constructor(readonly graph: Graph) {
     this.#known = new Uint8Array(graph.edges.length);
+    this.#seconds = new Int32Array(graph.edges.length);
     this.#firsts = [graph.root, ...graph.nodes].flatMap(({ edges }) => {
       const firsts = new Map<number, Edge>();
       return edges.map((edge) => cached(firsts, edge.call.id * graph.nodes.length + edge.to.id, () => edge));
@@ -72,15 +75,15 @@ export class Tour {
     let later: readonly Edge[] | undefined;
     let second: Edge | undefined;
     for (const { offered, taken } of this.#path.reverse()) {
-      const sources = later && new Set(later.map(({ from }) => from));
-      later = taken.filter(({ to }) => sources?.has(to) ?? true);
+      later = later === undefined ? taken : keep(taken, "to", later);
       const first = this.#firstOf(present(later[0]));
-      const isCertain = later.every((edge) => this.#firstOf(edge) === first);
+      const isCertain = later.length === 1 || later.every((edge) => this.#firstOf(edge) === first);
       this.#learn(later, isCertain ? known.covered : known.possible);
-      const origins = new Set(later.map(({ from }) => from));
-      const others = offered.filter(({ from }) => origins.has(from));
-      this.#learn(others, known.declined);
-      if (isCertain && second !== undefined) this.#pairs.add(this.#pairOf(first, second));
+      if (offered.length > later.length) this.#learn(keep(offered, "from", later), known.declined);
+      if (isCertain && second !== undefined && this.#seconds[first.id] !== second.id) {
+        this.#seconds[first.id] = second.id;
+        this.#pairs.add(this.#pairOf(first, second));
+      }
       second = isCertain ? first : undefined;
     }
     this.#path = [];
@@ -125,4 +128,11 @@ export class Tour {
   #pairOf(first: Edge, second: Edge): number {
     return this.#firstOf(first).id * this.graph.edges.length + second.id;
   }
+}
+
+/** Returns the edges with an end at which one of the others starts. There is at least one. */
+function keep(edges: readonly Edge[], end: "from" | "to", others: readonly Edge[]): readonly Edge[] {
+  if (edges.length === 1) return edges;
+  const starts = new Set(others.map(({ from }) => from));
+  return edges.filter((edge) => starts.has(edge[end]));
 }

@@ -1,20 +1,30 @@
 import type { Type } from "../model/ir/types.js";
 import type { Datum } from "../values/datum.js";
 import type { Engine } from "./engine.js";
-import type { NamedValue, TraceStep } from "./result.js";
+import type { NamedValue, TraceStep, Wait } from "./result.js";
 import type { Fault } from "./transition-system.js";
 
 /**
- * The steps of a model as calls with named arguments, for comparison with a program. A step has several names, from
- * the most specific one outwards: a label and its process, or nested definitions of TLA+.
+ * The steps of a model as calls with named arguments, for comparison with a program. A step has several names, the
+ * preferred one first: a label and its process, or nested definitions of TLA+.
  */
 export interface Calls<S> {
   /** The names of each kind of step. */
   readonly signatures: readonly (readonly Signature[])[];
-  /** Lists the branches out of a state in their fixed order. It may leave out those that are not `wanted`. */
-  branches(state: S, wanted?: WantedCall): readonly CallBranch<S>[];
+  /** The constants, and the definitions without parameters. `Engine.query` refuses those that are about steps. */
+  readonly definitions: readonly string[];
+  /**
+   * Lists the branches out of a state in their fixed order. It may leave out those that are not `wanted`.
+   *
+   * @param most the number of branches of one action after which it may stop, blocked ones included
+   */
+  branches(state: S, wanted?: WantedCall, most?: number): readonly CallBranch<S>[];
+  /** Returns conditions that block a call. */
+  waits(state: S, wanted: WantedCall): readonly Wait[];
   /** Returns the value of one of `Engine.variables`. */
   value(state: S, slot: number): Datum;
+  /** The indices of the variables whose sequences have no order: channels that are not `fifo`. */
+  readonly bags?: readonly number[];
   /** Unlike those of `Engine.system`, these never identify states that have different values. */
   hash(state: S): number;
   equals(left: S, right: S): boolean;
@@ -55,8 +65,8 @@ export interface CallBranch<S> {
   readonly fault: Fault | undefined;
   /** One for each of its names. */
   readonly calls: readonly Call[];
-  /** Returns the values of the names that it binds. Of several with one name, the first counts. */
-  choices(): readonly NamedValue[];
+  /** Returns the names that it binds, with their values. Those in the text of the call with this name come first. */
+  choices(name: string): readonly NamedValue[];
   describe(): TraceStep;
 }
 

@@ -1,4 +1,5 @@
 import type { Diagnostic } from "../diagnostic.js";
+import type { Type } from "../model/ir/types.js";
 import type { Span } from "../source.js";
 import type { Datum } from "../values/datum.js";
 import type { Permutation } from "../values/permute.js";
@@ -74,6 +75,8 @@ export interface Branch<S> {
 
 /** An expression about a state that the spec does not contain, for example one that the user types. */
 export interface Query<S> {
+  /** Missing in TLA+. */
+  readonly type?: Type;
   /** Returns the value, or the error in evaluating it. */
   valueIn(state: S): { readonly value: Datum } | { readonly fault: Fault };
 }

@@ -43,6 +43,7 @@ export class QueryCompiler {
 /** `expr` belongs to the model of the program. */
 export function queryOf(expr: Expr, program: Program): Query<State> {
   return {
+    type: expr.type,
     valueIn: (state) => {
       try {
         return { value: toDatum(evaluate(expr, new Frame(program, state.values, newEnvironment(program)))) };

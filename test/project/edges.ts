@@ -299,7 +299,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   /** `everystep/testing`: tests of programs, and their logs. */
   conformance: {
-    folders: [...outline, "model", "steps", "search", "report", "explore", "node"],
+    folders: [...outline, "steps", "search", "report", "node"],
     packages: ["node:"],
   },
   /** The command. Only the folder cluster/ uses BullMQ, and it loads that when it connects. */

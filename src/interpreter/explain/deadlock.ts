@@ -14,9 +14,9 @@ import type { Frame } from "../semantics/frame.js";
 import { eachInitialBranch } from "../semantics/initial-states.js";
 import { elementsIn, iterate } from "../semantics/sets.js";
 import { InformativeParts } from "../semantics/subexpression-values.js";
-import { eachBranch, transitionSources } from "../semantics/successors.js";
+import { eachBranch, type SuccessorVisitor, transitionSources } from "../semantics/successors.js";
 import { decidingParts, withoutWhole } from "./predicate.js";
-import { bindingsIn, describeStep } from "./step.js";
+import { bindingsIn, describeStep, type Instance } from "./step.js";
 
 /*
  * Explains a deadlock. The branches out of the state are run again. If one ends at a guard, a mailbox or an empty set,
@@ -27,11 +27,11 @@ const MAX_BRANCHES = 3;
 const MAX_INITIAL_BRANCHES = 10_000;
 
 /** `isWanted` selects branches by their step up to the point at which it is blocked. */
-export function blockedIn(frame: Frame, isWanted?: (step: TraceStep) => boolean): readonly Wait[] {
-  const { model } = frame.program;
+export function blockedIn(frame: Frame, isWanted?: (step: TraceStep) => boolean, only?: Instance): readonly Wait[] {
+  const model = only === undefined ? frame.program.model : { ...frame.program.model, steppers: [only.stepper] };
   const sources = transitionSources(model);
   const blockedSteps = new BlockedSteps();
-  eachBranch(model, frame.startTrail(), {
+  const visitor: SuccessorVisitor = {
     end: () => true,
     fault: () => true,
     blocked: (point, at, transition, running) => {
@@ -43,7 +43,8 @@ export function blockedIn(frame: Frame, isWanted?: (step: TraceStep) => boolean)
       });
       return true;
     },
-  });
+  };
+  eachBranch(model, frame.startTrail(), visitor, only?.arguments);
   return blockedSteps.list;
 }
 

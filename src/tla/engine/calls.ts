@@ -1,78 +1,69 @@
-import { type Call, type CallBranch, type Calls, keepingLast, type Signature } from "../../engine/calls.js";
+import {
+  type Call,
+  type CallBranch,
+  type Calls,
+  keepingLast,
+  type Signature,
+  type WantedCall,
+} from "../../engine/calls.js";
 import type { Engine } from "../../engine/engine.js";
-import type { NamedValue } from "../../engine/result.js";
-import type { Datum } from "../../values/datum.js";
+import type { NamedValue, TraceStep } from "../../engine/result.js";
+import { catchFault, type Fault } from "../../engine/transition-system.js";
 import { cached, present } from "../../values/value.js";
-import type { Evaluator, Term } from "../evaluate/index.js";
-import { Heap, toDatum } from "../values/index.js";
-import { type NamedAction, named } from "./actions.js";
-import { datumOf, namedValues } from "./explain/parts.js";
+import type { TrailEntry } from "../evaluate/index.js";
+import { Heap, toDatum, type Value } from "../values/index.js";
+import type { NamedAction } from "./actions.js";
+import { attempt, namedValues } from "./explain/parts.js";
 import type { StepDescriber } from "./explain/steps.js";
+import { identified } from "./identity.js";
 import { Machine } from "./machine.js";
+import { byPreference, chainOf, isCallOf, nestingOf, parametersOf, signaturesOf } from "./signatures.js";
 import { hashValues, haveSameValues, load, type State } from "./state.js";
-import { type Ending, endingsOf } from "./system.js";
-import { calledDefinition, isConstant, partOf } from "./terms.js";
+import { type Binding, isConstant } from "./terms.js";
 
-/** A heap never frees a value. Beyond this size, the states move to a new one. */
-const MAX_HEAP_BYTES = 24 << 20;
+/** A heap never frees a value. When it has grown by this much, the states move to a new one. */
+const MAX_HEAP_BYTES = 4 << 20;
+const MAX_KEPT_CALLS = 10_000;
 
-/** An instance of an action. */
-interface Source {
-  readonly index: number;
-  readonly signatures: readonly (readonly Signature[])[];
-  /** The calls that all its branches have. */
-  readonly calls: readonly Call[];
-  /** True if they have no others. */
-  readonly isPlain: boolean;
-}
-
-export function callsOf(machine: Machine, steps: StepDescriber, engineOn: (other: Machine) => Engine<State>) {
-  const { evaluator, instances, heap, spec } = machine;
-  const sources = instances.map((action, index): Source => {
-    const signatures = namesBelow(evaluator, action);
-    const chain = chainOf(action);
-    const isFixed = chain.every((each) => each.arguments.every((term) => isConstant(evaluator, term)));
-    const calls = isFixed ? chain.map((each) => callOf(evaluator, each)) : [];
-    return { index, signatures, calls, isPlain: signatures.every(({ length }) => length === calls.length) };
-  });
-  const byName = new Map<string, readonly Source[]>();
-  const sourcesOf = (name: string) =>
-    sources.filter(({ signatures }) => signatures.flat().some((s) => s.name === name));
-
-  const branchesOf = (state: State, { index, calls, isPlain }: Source, endings: readonly Ending[]) => {
-    let actions: readonly NamedAction[] | undefined;
-    return endings.map(({ next, fault }, at): CallBranch<State> => {
-      const chain = (): readonly NamedAction[] => {
-        actions ??= steps.actionsOf(state, index, endings);
-        load(machine, state, next);
-        return chainOf(present(actions[at]));
-      };
-      let own = isPlain ? calls : undefined;
-      return {
-        // A state that kept its predecessor would keep a whole log in memory.
-        next: next && { values: next.values, level: next.level, identity: next.identity },
-        fault,
-        get calls() {
-          own ??= chain().map((each) => callOf(evaluator, each));
-          return own;
-        },
-        choices: () =>
-          chain().flatMap((each) => [...namedValues(evaluator, each.bindings), ...callOf(evaluator, each).args]),
-        describe: () => present(steps.describeEndings(state, index, endings)[at]).step,
-      };
-    });
+export function callsOf(
+  machine: Machine,
+  steps: StepDescriber,
+  engineOn: (other: Machine) => Engine<State>,
+): Calls<State> {
+  const { heap, spec } = machine;
+  const instances = machine.instances.map((action) => new Instance(machine, action));
+  const byName = new Map<string, readonly Instance[]>();
+  const byCall = new Map<string, readonly Instance[]>();
+  const instancesOf = (wanted: WantedCall): readonly Instance[] => {
+    const named = cached(byName, wanted.name, (name) => instances.filter((each) => each.mayBeNamed(name)));
+    if (named.length === 1) return named;
+    if (byCall.size > MAX_KEPT_CALLS) byCall.clear();
+    const key = JSON.stringify([wanted.name, ...wanted.scalars]);
+    return cached(byCall, key, () => named.filter((each) => each.mayHave(wanted)));
   };
-
-  const convert = keepingLast((value: number) => toDatum(heap, value));
+  const convert = keepingLast((value: Value) => toDatum(heap, value));
   let renewAt: number | undefined;
-  const calls: Calls<State> = {
-    signatures: [...new Map(sources.flatMap((each) => each.signatures.map((s) => [JSON.stringify(s), s]))).values()],
-    branches: (state, wanted) =>
-      (wanted === undefined ? sources : cached(byName, wanted.name, sourcesOf)).flatMap((source) => {
-        const args = source.calls.find(({ name }) => name === wanted?.name)?.args ?? [];
-        if (args.some(({ name, value }) => differs(value, wanted?.scalars.get(name)))) return [];
-        return branchesOf(state, source, endingsOf(machine, state, Number.POSITIVE_INFINITY, source.index));
-      }),
+  return {
+    signatures: [...new Map(instances.flatMap((each) => each.signatures.map((s) => [JSON.stringify(s), s]))).values()],
+    definitions: [...spec.names].flatMap(([name, meaning]) => {
+      const isDefinition = meaning.kind === "definition" && meaning.body.kind !== "native";
+      return (isDefinition && meaning.parameters.length === 0) || meaning.kind === "constant" ? [name] : [];
+    }),
+    branches(state, wanted, most = Infinity) {
+      const branches: CallBranch<State>[] = [];
+      load(machine, state);
+      machine.effects.beginState();
+      for (const instance of wanted ? instancesOf(wanted) : instances) instance.run(state, branches, most);
+      return branches;
+    },
+    waits(state, wanted) {
+      const chosen = instancesOf(wanted);
+      const names = chosen.flatMap(({ signatures }) =>
+        signatures.flatMap((chain) => (chain.some(({ name }) => name === wanted.name) ? chain : [])),
+      );
+      const actions = chosen.map(({ action }) => action);
+      return steps.blocked(state, actions).filter((wait) => names.some(({ name }) => name === wait.name));
+    },
     value: (state, slot) => convert(present(state.values[slot]), slot),
     hash: ({ values }) => hashValues(values),
     equals: (one, other) =>
@@ -80,89 +71,157 @@ export function callsOf(machine: Machine, steps: StepDescriber, engineOn: (other
     renew(states) {
       renewAt ??= MAX_HEAP_BYTES + 2 * heap.bytes;
       if (heap.bytes < renewAt) return undefined;
-      const other = new Machine(spec, Heap.create(spec.order), machine.options);
-      other.effects.onPrint = machine.effects.onPrint;
-      const engine = engineOn(other);
+      const engine = engineOn(new Machine(spec, Heap.create(spec.order), machine.options));
       const move = ({ values, level }: State) => ({ ...engine.stateOf(Array.from(values, convert)), level });
       return { engine, states: states.map(move) };
     },
   };
-  return calls;
 }
 
-function differs(value: Datum, scalar: number | string | undefined): boolean {
-  if (scalar === undefined) return false;
-  if (typeof value !== "object" || value === null) return value !== scalar;
-  return ("string" in value ? value.string : "variant" in value ? value.variant : undefined) !== scalar;
+/** A definition that names a branch, or an `\E`, with its values on that branch. */
+interface Entered {
+  readonly name: string | undefined;
+  readonly isShown?: boolean;
+  readonly values: readonly Binding[];
 }
 
-/** Returns the action and the definitions around it, innermost first. */
-function chainOf(action: NamedAction): readonly NamedAction[] {
-  const { outer } = action;
-  const isEmpty = outer === undefined || (outer.definition === undefined && outer.bindings.length === 0);
-  return isEmpty ? [action] : [action, ...chainOf(outer)];
-}
+/** An instance of an action, with code that records the names of its branches. */
+class Instance {
+  readonly signatures: Calls<State>["signatures"];
+  /** The calls of the instance itself, if their arguments are constant. */
+  readonly #fixed: readonly Call[] | undefined;
+  readonly #trail: TrailEntry[] = [];
+  readonly #around: readonly { readonly name: string | undefined; readonly values: TrailEntry["values"] }[];
+  readonly #constant: readonly Entered[] | undefined;
+  readonly #code: () => boolean;
+  /** The number of entries of the trail that repeat the name of the instance. */
+  readonly #skipped: number;
+  #end = 0;
+  #state: State | undefined;
+  #branches: CallBranch<State>[] = [];
 
-/** Returns the parameters whose arguments are values, in the order of `NamedAction.arguments`. */
-function parametersOf({ definition, call }: NamedAction): readonly string[] {
-  return (definition?.parameters ?? []).filter((_, at) => call?.args[at]?.kind !== "lambda").map(({ name }) => name);
-}
-
-/** Evaluates the arguments on the step that is loaded. */
-function callOf(evaluator: Evaluator, action: NamedAction): Call {
-  const args = parametersOf(action).flatMap((name, at): readonly NamedValue[] => {
-    const value = datumOf(evaluator, present(action.arguments[at]));
-    return value === undefined ? [] : [{ name, value }];
-  });
-  return { name: action.name, args };
-}
-
-/** Finds in the text the names that a `Walk` can give to the branches of an instance. */
-function namesBelow(evaluator: Evaluator, instance: NamedAction): readonly (readonly Signature[])[] {
-  const leaves = new Map<NamedAction, Set<string>>();
-  const [open, done] = [new Set<unknown>(), new Map<NamedAction, Set<unknown>>()];
-  const visit = (term: Term, action: NamedAction, bound: readonly string[], mayRename: boolean, isInAnd: boolean) => {
-    const { expr } = term;
-    const each = (parts: readonly (Term["expr"] | undefined)[], rename: boolean, inAnd = isInAnd, names = bound) => {
-      for (const part of parts) if (part !== undefined) visit(partOf(term, part), action, names, rename, inAnd);
-    };
-    if (expr.kind === "or") return each(expr.items, !isInAnd);
-    if (expr.kind === "and")
-      return each(expr.items, mayRename && expr.items.length < 2, isInAnd || expr.items.length > 1);
-    if (expr.kind === "if") return each([expr.then, expr.else], false);
-    if (expr.kind === "case") return each([...expr.arms.map(({ value }) => value), expr.other], false);
-    if (expr.kind === "box" || expr.kind === "angle") return each([expr.action], mayRename);
-    if (expr.kind === "forall") return each([expr.body], false);
-    if (expr.kind === "binary" && expr.operator === "implies") return each([expr.right], false);
-    if (expr.kind === "exists") {
-      const names = expr.binders.flatMap((binder) => binder.names.map(({ name }) => name));
-      return each([expr.body], mayRename, isInAnd, [...bound, ...names]);
-    }
-    const definition = calledDefinition(term);
-    // Within a conjunction nothing is renamed, so one visit of each call finds all names.
-    const entered = isInAnd ? cached(done, action, () => new Set()) : open;
-    const inner = entered.has(expr) ? undefined : evaluator.unfold(term);
-    if (inner === undefined || inner.expr.kind === "native") {
-      const names = cached(leaves, action, () => new Set<string>());
-      for (const name of bound) names.add(name);
-      return;
-    }
-    const isRenamed = mayRename && definition !== undefined;
-    entered.add(expr);
-    visit(inner, isRenamed ? named({ ...action, term }) : action, bound, mayRename && !isRenamed, isInAnd);
-    if (!isInAnd) open.delete(expr);
-  };
-  visit(instance.term, instance, [], instance.path.length <= 1, false);
-  return [...leaves].map(([leaf, bound]) => {
-    const chain = chainOf(leaf);
-    const all = [
-      ...bound,
-      ...chain.flatMap((each) => [...each.bindings.map(({ name }) => name), ...parametersOf(each)]),
-    ];
-    return chain.map((each) => {
-      const own = parametersOf(each);
-      const choices = [...new Set(all)].filter((name) => !own.includes(name));
-      return { name: each.name, parameters: own.map((name) => ({ name })), choices: choices.map((name) => ({ name })) };
+  constructor(
+    readonly machine: Machine,
+    readonly action: NamedAction,
+  ) {
+    const { evaluator } = machine;
+    const chain = chainOf(action);
+    this.signatures = signaturesOf(evaluator, action);
+    this.#around = chain.flatMap((each) => {
+      const values = parametersOf(each).map((name, at) => ({
+        name,
+        code: evaluator.value(present(each.arguments[at])),
+      }));
+      const bound = each.bindings.map(({ name, value }) => ({ name, code: () => value }));
+      return [
+        { name: undefined, values: bound },
+        { name: each.name, values },
+      ];
     });
-  });
+    const isFixed = chain.every((each) => each.arguments.every((term) => isConstant(evaluator, term)));
+    this.#constant = isFixed ? this.#around.map(({ name, values }) => evaluated(name, values)) : undefined;
+    this.#fixed = this.#constant && callsIn([], this.#constant, machine);
+    this.#skipped = Number(isCallOf(action, action.term));
+    this.#code = evaluator.recordingAction(action.term, { ...nestingOf(action), entries: this.#trail }, () => {
+      const [values, level] = [machine.next.slice(), present(this.#state).level + 1];
+      return this.#add(identified(machine, { values, level }, false), undefined);
+    });
+  }
+
+  mayBeNamed(name: string): boolean {
+    return this.signatures.some((chain) => chain.some((each) => each.name === name));
+  }
+
+  /** False only if a constant argument differs. */
+  mayHave({ name, scalars }: WantedCall): boolean {
+    const args = this.#fixed?.find((call) => call.name === name)?.args ?? [];
+    const differs = ({ name: own, value }: NamedValue): boolean => {
+      const scalar =
+        typeof value === "object" && value !== null
+          ? "string" in value
+            ? value.string
+            : "variant" in value && value.variant
+          : value;
+      return scalars.has(own) && scalars.get(own) !== scalar;
+    };
+    const isRecursive = (chain: readonly Signature[]) => chain.filter((each) => each.name === name).length > 1;
+    return !args.some(differs) || this.signatures.some(isRecursive);
+  }
+
+  /** Appends the branches out of the state that is loaded. */
+  run(state: State, branches: CallBranch<State>[], most: number): void {
+    this.#end = branches.length + most;
+    [this.#state, this.#branches, this.#trail.length] = [state, branches, 0];
+    catchFault(this.#code, (fault) => this.#add(undefined, fault));
+  }
+
+  #add(next: State | undefined, fault: Fault | undefined): boolean {
+    const { prefix } = this.action;
+    const inner = this.#trail.slice(this.#skipped).map(({ definition, isShown, values }) => {
+      return evaluated(definition && prefix + definition.name, values, isShown);
+    });
+    const around = this.#constant ?? this.#around.map(({ name, values }) => evaluated(name, values));
+    const calls = inner.some(({ name }) => name !== undefined) ? undefined : this.#fixed;
+    return this.#branches.push(new Branch(next, fault, inner, around, this.machine, calls)) < this.#end;
+  }
+}
+
+/** An argument that has an error is left out: the action may not use it. */
+function evaluated(name: string | undefined, codes: TrailEntry["values"], isShown = false): Entered {
+  const values: Binding[] = [];
+  for (const each of codes) {
+    const value = attempt(each.code);
+    if (value !== undefined) values.push({ name: each.name, value });
+  }
+  return { name, isShown, values };
+}
+
+function callsIn(inner: readonly Entered[], around: readonly Entered[], { evaluator }: Machine): readonly Call[] {
+  const isNamed = ({ name }: Entered): boolean => name !== undefined;
+  const named = byPreference(inner.filter(isNamed), around.filter(isNamed));
+  return named.map(({ name = "", values }) => ({ name, args: namedValues(evaluator, values) }));
+}
+
+class Branch implements CallBranch<State> {
+  #calls: readonly Call[] | undefined;
+
+  /** `inner` is outermost first, and `around` innermost first. */
+  constructor(
+    readonly next: State | undefined,
+    readonly fault: Fault | undefined,
+    readonly inner: readonly Entered[],
+    readonly around: readonly Entered[],
+    readonly machine: Machine,
+    calls: readonly Call[] | undefined,
+  ) {
+    this.#calls = calls;
+  }
+
+  get calls(): readonly Call[] {
+    this.#calls ??= callsIn(this.inner, this.around, this.machine);
+    return this.#calls;
+  }
+
+  choices(name: string): readonly NamedValue[] {
+    const [inside, outside] = this.#split(name);
+    return this.#valuesOf([...inside, ...outside]);
+  }
+
+  describe(): TraceStep {
+    const { name, args } = present(this.calls[0]);
+    const bindings = this.#valuesOf(this.#split(name)[0].filter((each) => each.name === undefined));
+    const blank = { from: undefined, to: undefined, says: undefined, doc: undefined, messages: [] };
+    return { kind: "action", name, arguments: args.map(({ value }) => value), bindings, ...blank };
+  }
+
+  /** Returns what is entered inside and outside a definition, the nearest first. */
+  #split(name: string): readonly [readonly Entered[], readonly Entered[]] {
+    const all = [...this.around.toReversed(), ...this.inner];
+    const at = all.findIndex((each) => each.name === name);
+    return [all.slice(at + 1), all.slice(0, at).reverse()];
+  }
+
+  #valuesOf(entered: readonly Entered[]): readonly NamedValue[] {
+    return entered.flatMap(({ values }) => namedValues(this.machine.evaluator, values));
+  }
 }

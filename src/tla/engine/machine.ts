@@ -114,19 +114,15 @@ export class Machine {
     }
   }
 
-  /**
-   * Enumerates the successors of `now`, without regard to any constraint. Returns false if the visitor stopped.
-   *
-   * @param only an index into `instances`. Default: all
-   */
-  successors(visitor: BranchVisitor, only?: number): boolean {
+  /** Enumerates the successors of `now`, without regard to any constraint. Returns false if the visitor stopped. */
+  successors(visitor: BranchVisitor): boolean {
     this.#actions ??= this.instances.map(({ term }) => this.evaluator.action(term, this.#emit));
     const actions = this.#actions;
     this.#visitor = visitor;
     this.effects.beginState();
     const disabled = this.#disabled;
     disabled.look();
-    for (let at = only ?? 0, end = only === undefined ? actions.length : only + 1; at < end; at++) {
+    for (let at = 0; at < actions.length; at++) {
       const transition = this.#transitionOf[at] as number;
       visitor.begin?.(transition);
       if (disabled.has(at)) continue;

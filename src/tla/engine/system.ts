@@ -9,7 +9,7 @@ import {
 import { present } from "../../values/value.js";
 import { UNSET } from "../values/index.js";
 import { identified } from "./identity.js";
-import type { BranchVisitor, Machine, Predicate } from "./machine.js";
+import type { Machine, Predicate } from "./machine.js";
 import { type CountPossible, compilePossible } from "./possible.js";
 import { hashValues, haveSameValues, load, type State, successorOf } from "./state.js";
 
@@ -19,19 +19,18 @@ export type Ending = { readonly transition: number; readonly instance: number } 
   | { readonly next: undefined; readonly fault: Fault }
 );
 
-/** Lists the branches out of a state, up to a number of them. `only`: the instance that takes them. */
-export function endingsOf(machine: Machine, state: State, most = Infinity, only?: number): readonly Ending[] {
+/** Lists the branches out of a state, up to a number of them. */
+export function endingsOf(machine: Machine, state: State, most = Number.POSITIVE_INFINITY): readonly Ending[] {
   const endings: Ending[] = [];
   load(machine, state);
-  const visitor: BranchVisitor = {
+  machine.successors({
     state: (transition) => {
       const next = successorOf(machine, state);
       return endings.push({ transition, instance: machine.instance, next, fault: undefined }) < most;
     },
     fault: (fault, transition) =>
       endings.push({ transition, instance: machine.instance, next: undefined, fault }) < most,
-  };
-  machine.successors(visitor, only);
+  });
   return endings;
 }
 

@@ -12,6 +12,7 @@ import { noteVariable } from "./reads.js";
 import { limited } from "./recursion.js";
 import { type ModuleScope, part, type Term, type TermOf } from "./scope.js";
 import { Level } from "./summary.js";
+import { nestingIn, recorded, type Trail } from "./trail.js";
 import { isRecursiveCall, placeOf, primed } from "./unfold.js";
 
 /*
@@ -29,6 +30,7 @@ export interface Goal {
   readonly countsWitnesses: boolean;
   /** Defined where an action can be a site: no variable has a value yet, and the rest is the same on each call. */
   readonly fresh?: Fresh | undefined;
+  readonly trail?: Trail | undefined;
 }
 
 export interface Fresh {
@@ -41,9 +43,12 @@ export interface Fresh {
 
 const STOP: Step = () => false;
 
-export function action(term: Term, context: Context, goal: Goal, rest: Step): Step {
+export function action(term: Term, context: Context, outer: Goal, rest: Step): Step {
   const { expr, scope } = term;
   const { run } = context;
+  const { trail } = outer;
+  const isAction = (each: Term): boolean => run.analysis.facts(each).level >= outer.level;
+  const goal = trail === undefined ? outer : { ...outer, trail: { ...trail, ...nestingIn(term, trail, isAction) } };
   const asGuard = (): Step => guard(truth(term, context), rest);
   const isGuard = run.analysis.facts(term).level < goal.level;
   if (isGuard && (!goal.countsWitnesses || isRecursiveCall(term, run))) return asGuard();
@@ -80,9 +85,22 @@ export function action(term: Term, context: Context, goal: Goal, rest: Step): St
       const body: Compile<boolean> = (inner, own) => action(inner, own, { ...goal, fresh: undefined }, rest);
       return limited(bodyAt(formula, value(part(term, expr.key), context), term, context, body), term, context);
     }
-    default:
-      return (placeOf(term, context) ? undefined : expand(term, context, compile, goal.level)) ?? asGuard();
+    default: {
+      const code = placeOf(term, context) ? undefined : expand(term, context, compile, goal.level);
+      return code === undefined ? asGuard() : trail?.isWhole ? recordedCall(term, context, trail, code) : code;
+    }
   }
+}
+
+function recordedCall(term: Term, context: Context, trail: Trail, code: Step): Step {
+  const { expr } = term;
+  if (expr.kind !== "call" || expr.target.kind !== "definition" || expr.target.body.kind === "native") return code;
+  const values = expr.target.parameters.flatMap(({ name }, at) => {
+    const argument = expr.args[at];
+    if (argument === undefined || argument.kind === "lambda") return [];
+    return [{ name, code: deferred(() => value(part(term, argument), context)) }];
+  });
+  return recorded(trail, { definition: expr.target, isShown: trail.isShown, values }, code);
 }
 
 /** A miss costs this many hits: more if the sites inside can stand in. */
@@ -107,7 +125,15 @@ function exists(term: TermOf<"exists">, context: Context, goal: Goal, rest: Step
     const bound = binders.flatMap(({ names }) => names.map((name) => scope.get(name)));
     const cells = bound.flatMap((binding) => (binding.kind === "cell" ? [binding.cell] : []));
     const fresh = goal.fresh && { ...goal.fresh, inputs: [...goal.fresh.inputs, ...cells] };
-    return keptAction({ expr: body, scope }, context, { ...goal, fresh }, rest);
+    const code = keptAction({ expr: body, scope }, context, { ...goal, fresh }, rest);
+    if (goal.trail === undefined) return code;
+    const values = binders.flatMap(({ names }) =>
+      names.map((target) => {
+        const name: Term = { expr: { kind: "call", target, args: [], span: target.span }, scope };
+        return { name: target.name, code: value(name, context) };
+      }),
+    );
+    return recorded(goal.trail, { definition: undefined, isShown: false, values }, code);
   });
 }
 

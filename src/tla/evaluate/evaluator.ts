@@ -16,6 +16,7 @@ import { Analysis } from "./facts.js";
 import { is, ModuleScope, type Term } from "./scope.js";
 import { StepTests, stepTruth } from "./step-tests.js";
 import { Level, Trait } from "./summary.js";
+import type { Trail } from "./trail.js";
 import { unfold } from "./unfold.js";
 import { WholeAction } from "./whole-action.js";
 
@@ -190,6 +191,11 @@ export class Evaluator {
     return new WholeAction(emit, plain, { branches, site, compile });
   }
 
+  /** Like `initial`, for an action and `next`. While `emit` runs, the trail has what the branch has entered. */
+  recordingAction(term: Term, trail: Trail, emit: Step): Step {
+    return this.#solver([term], this.#next, Level.action, emit, trail);
+  }
+
   /** Code that keeps results can meet errors in another order, so the plain code decides after an error. */
   #memoised<T>(term: Term, compile: Compile<T>, compileKept = compile): () => T {
     const plain = this.#compiled(term, (context) => compile(term, context));
@@ -206,14 +212,14 @@ export class Evaluator {
     };
   }
 
-  #solver(terms: readonly Term[], state: StateCells, level: Level, emit: Step): Step {
+  #solver(terms: readonly Term[], state: StateCells, level: Level, emit: Step, trail?: Trail): Step {
     const { values } = state;
     const last = terms.at(-1) ?? this.term({ kind: "boolean", value: true, span: { start: 0, end: 0 } });
     const complete = (): boolean => {
       for (let at = 0; at < values.length; at++) if (values[at] === UNSET) throw this.#unassigned(last, state);
       return emit();
     };
-    const goal = { state, level, countsWitnesses: this.#run.countsWitnesses };
+    const goal = { state, level, countsWitnesses: this.#run.countsWitnesses, trail };
     const code = this.#compiled(last, (context) =>
       terms.reduceRight((rest, term) => action(term, context, goal, rest), complete),
     );

@@ -30,7 +30,7 @@ export class StepDescriber {
     // An action that reads registers may have other branches now than during the search.
     if (instance === undefined) return this.#describe(this.#whole());
     const own = endings.filter((each) => each.instance === instance);
-    return present(this.describeEndings(state, instance, own).at(-1)).step;
+    return present(this.#stepsOf(state, instance, own).at(-1)).step;
   }
 
   branches(state: State): readonly Branch<State>[] {
@@ -39,13 +39,13 @@ export class StepDescriber {
       if (byInstance.get(ending.instance)?.push(ending) === undefined) byInstance.set(ending.instance, [ending]);
     }
     return [...byInstance].flatMap(([instance, endings]) => {
-      const steps = this.describeEndings(state, instance, endings);
+      const steps = this.#stepsOf(state, instance, endings);
       return endings.map(({ next, fault }, at) => ({ ...present(steps[at]), next, fault }));
     });
   }
 
   /** Lists the first false guard of each branch, once for each action and place in the text. */
-  blocked(state: State): readonly Wait[] {
+  blocked(state: State, only?: readonly NamedAction[]): readonly Wait[] {
     const { evaluator, instances } = this.#machine;
     const waits = new Map<string, Wait>();
     const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
@@ -54,6 +54,7 @@ export class StepDescriber {
     };
     load(this.#machine, state);
     for (const [index, action] of instances.entries()) {
+      if (only?.includes(action) === false) continue;
       new Walk(evaluator, false, { end: () => true, blocked }).run([this.#nodeOf(index)], action);
     }
     return [...waits.values()];
@@ -79,30 +80,12 @@ export class StepDescriber {
     return [...waits.values()];
   }
 
-  /** Describes branches of one instance. */
-  describeEndings(
+  /** Describes branches of one instance. Each gets the choices of a walk that ends in the same successor. */
+  #stepsOf(
     state: State,
     instance: number,
     endings: readonly Ending[],
   ): readonly Pick<Branch<State>, "step" | "span">[] {
-    const { evaluator, instances } = this.#machine;
-    return this.#trailsOf(state, instance, endings).map((trail, at) => {
-      load(this.#machine, state, endings[at]?.next);
-      const witnesses = witnessesOf(trail?.guards.filter(({ level }) => level === Level.state) ?? []);
-      const named = trail?.action ?? present(instances[instance]);
-      const step = { ...this.#describe(named), ...(witnesses.length > 0 && { witnesses }) };
-      return { step, span: wholeSpan(named, evaluator) };
-    });
-  }
-
-  /** Returns the action that names each branch of one instance, however many there are. */
-  actionsOf(state: State, instance: number, endings: readonly Ending[]): readonly NamedAction[] {
-    const whole = present(this.#machine.instances[instance]);
-    return this.#trailsOf(state, instance, endings, Infinity).map((trail) => trail?.action ?? whole);
-  }
-
-  /** Returns for each branch of one instance a walk that ends in the same successor. */
-  #trailsOf(state: State, instance: number, endings: readonly Ending[], maxVisits?: number): (Trail | undefined)[] {
     const { evaluator, instances, next, effects } = this.#machine;
     const action = present(instances[instance]);
     const found = new Map(endings.map((each): [string, Trail[]] => [each.next?.values.join() ?? "fault", []]));
@@ -114,11 +97,16 @@ export class StepDescriber {
     };
     load(this.#machine, state);
     effects.beginState();
-    const walk = new Walk(evaluator, false, { end }, maxVisits);
+    const walk = new Walk(evaluator, false, { end });
     if (!walk.run([this.#nodeOf(instance)], action) && walk.latest) found.get("fault")?.push(walk.latest);
     return endings.map((ending) => {
       const trails = found.get(ending.next?.values.join() ?? "fault") ?? [];
-      return trails.length > 1 ? trails.shift() : trails[0];
+      load(this.#machine, state, ending.next);
+      const trail = trails.length > 1 ? trails.shift() : trails[0];
+      const witnesses = witnessesOf(trail?.guards.filter(({ level }) => level === Level.state) ?? []);
+      const named = trail?.action ?? action;
+      const step = { ...this.#describe(named), ...(witnesses.length > 0 && { witnesses }) };
+      return { step, span: wholeSpan(named, evaluator) };
     });
   }
 

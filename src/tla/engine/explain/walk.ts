@@ -7,7 +7,7 @@ import { type Binding, calledDefinition, MAX_DEPTH, partOf, unfolded } from "../
 
 /*
  * Follows the branches of an action or an initial predicate through its text, to find what each has chosen and where
- * it is blocked. The evaluator computes every guard and value. No verdict of a check uses the result.
+ * it is blocked. The evaluator computes every guard and value. Only descriptions use the result, never a verdict.
  */
 
 /** What a branch has chosen so far. */
@@ -30,7 +30,7 @@ export interface WalkVisitor {
 
 type Rest = (trail: Trail) => boolean;
 
-/** The most parts that one walk visits by default. */
+/** The most parts that one walk visits. */
 const MAX_VISITS = 50_000;
 /** The most cases of one quantifier that keep their code. */
 const MAX_KEPT_CASES = 1024;
@@ -91,11 +91,9 @@ export class Walk {
   readonly #visitor: WalkVisitor;
   /** The variables that it assigns. */
   readonly #assigned: Int32Array;
-  readonly #maxVisits: number;
   #visits = 0;
 
-  constructor(evaluator: Evaluator, isInitial: boolean, visitor: WalkVisitor, maxVisits = MAX_VISITS) {
-    this.#maxVisits = maxVisits;
+  constructor(evaluator: Evaluator, isInitial: boolean, visitor: WalkVisitor) {
     this.#evaluator = evaluator;
     this.#isInitial = isInitial;
     this.#visitor = visitor;
@@ -124,7 +122,7 @@ export class Walk {
 
   #walk(node: Node, trail: Trail, rest: Rest, depth: number): boolean {
     this.latest = trail;
-    if (++this.#visits > this.#maxVisits || depth > MAX_DEPTH) return false;
+    if (++this.#visits > MAX_VISITS || depth > MAX_DEPTH) return false;
     const { expr } = node.term;
     const walk = (inner: Expr, here = trail): boolean => this.#walk(node.part(inner), here, rest, depth + 1);
     const chosen = { ...trail, mayRename: false };
@@ -201,7 +199,7 @@ export class Walk {
     const visit = (value: Value): boolean => {
       isEmpty = false;
       this.#assigned[index] = force(heap, value);
-      const goesOn = ++this.#visits <= this.#maxVisits && rest({ ...trail, passed: trail.passed + 1 });
+      const goesOn = ++this.#visits <= MAX_VISITS && rest({ ...trail, passed: trail.passed + 1 });
       this.#assigned[index] = UNSET;
       return goesOn;
     };

@@ -1,0 +1,186 @@
+import { describe, expect, it } from "vitest";
+import { checkLog } from "../../src/conformance/check-log.js";
+import { modelOf } from "../support/spec.js";
+import { check, verdict } from "./support.js";
+
+const bridge = modelOf(`spec Bridge
+  var cars: 0..2 = 0
+  var state: bool = false
+  def full = cars == 2
+  action Enter(e in 1..2) { when not full  cars := cars + 1 }
+  action Leave { when cars > 0  cars := cars - 1 }
+  constraint Few: cars < 1
+  invariant Never: cars < 1`);
+
+const enter = { action: "Enter", args: { e: 1 } };
+
+describe("a log", () => {
+  it.each<[object[], string]>([
+    [[{ ...enter, state: { cars: 1 } }, { action: "Enter", args: [2] }, { state: { full: false } }], "matches"],
+    [[{}, {}, {}, { action: null, args: null, state: null }], "matches"],
+    [[{ state: { cars: 0 } }, { args: { e: 2 } }], "matches"],
+    [[{ state: { cars: 1 } }, { state: { cars: 2 } }], "matches"],
+    [[{ state: { cars: 2 } }], "fails 1"],
+    [[{ action: "Leave" }], "fails 1"],
+    [[{ action: "Enter", state: { cars: 0 } }], "fails 1"],
+    [[{ action: "Enter", args: { e: 3 } }], "fails 1"],
+    [[{ state: { cars: 99 } }], "fails 1"],
+    [[enter, { state: { cars: 1 } }], "fails 2"],
+    [[enter, enter, { args: { e: 1 } }], "fails 3"],
+    [[{}, {}, { action: "Leave" }, { action: "Leave" }, { action: "Leave" }], "fails 5"],
+  ])("%j %s", async (lines, expected) => {
+    expect(await verdict(bridge, lines)).toBe(expected);
+  });
+
+  it.each([
+    ["", "E0790"],
+    ["\ufeff \r\n\r\n", "E0790"],
+    ['{"vars": [], "states": []}', "E0790"],
+    ["{}\n\n{", "E0791 line 3 of a.log: it is not JSON"],
+    ["[{}]", "E0791 line 1 of a.log: it is not an object"],
+    ['{"action": 1}', "E0791 line 1"],
+    ['{"args": 1}', "E0791 line 1"],
+    ['{"args": [1]}', "E0791 line 1"],
+    ['{"state": []}', "E0791 line 1"],
+    ['{"action": "Enter", "args": []}', "E0791 line 1 of a.log: `Enter` has 1 parameter"],
+    ['{"action": "Enter", "args": {"e": "1"}}', "E0791 line 1 of a.log: in `e`"],
+    ['{"action": "Enter", "args": {"e": 1.5}}', "E0791 line 1 of a.log: in `e`"],
+    ['{"state": {"cars": {"#bigint": {"toString": 1}}}}', "E0791 line 1 of a.log: in `cars`"],
+    [`{"state": {"cars": ${"[".repeat(9000)}${"]".repeat(9000)}}}`, "E0791 line 1 of a.log: it is nested too deeply"],
+    ['{\n"vars": [],\n"states": [{} {}]}', "E0791 line 3"],
+    ['{"vars": ["cars"], "states": [{}]}', "E0791 state 0 of a.log: it lacks `cars`"],
+    ['{"states": [{"a::cars": 1, "b::cars": 0}]}', "E0791 state 0"],
+    ['{}\r\n{"acton": "Leave"}', "E0792 line 2 of a.log: a line has no member `acton`"],
+    ['{"action": "constructor"}', "E0792 line 1 of a.log: the spec has no action"],
+    ['{"action": "Leave", "args": {"e": 1}}', "E0792 line 1 of a.log: `Leave` has no argument `e`"],
+    ['{"state": {"__proto__": 1}}', "E0792 line 1"],
+    ['{"state": {"cars + 1": 1}}', "E0792 line 1"],
+    ['{"state": {"cars[1]": 1}}', "E0792 line 1"],
+  ])("is refused: %#", async (text, start) => {
+    expect((await verdict(bridge, text)).slice(0, start.length)).toBe(start);
+  });
+
+  it("has the same line numbers however it is saved and cut into chunks", async () => {
+    const lines = ["", JSON.stringify(enter), "  ", "{}", '{"state": {"cars": 2}}', ""];
+    const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, "utf16le");
+    for (const end of ["\n", "\r\n", "\r"]) {
+      const text = lines.join(end);
+      for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`), utf16(text), utf16(text).swap16()]) {
+        for (const chunks of [[bytes], Array.from(bytes, (byte) => Uint8Array.of(byte))])
+          expect(await checkLog(bridge, { name: "a", chunks }, {})).toMatchObject({ line: 5, matched: 2 });
+      }
+    }
+  });
+
+  it("is read no further than the line that fails, and an endless line is refused", async () => {
+    function* endless(text: string) {
+      for (;;) yield Buffer.from(text);
+    }
+    const read = (text: string) => checkLog(bridge, { name: "a", chunks: endless(text) }, {});
+    expect((await read('{"action": "Enter"}\n')).line).toBe(3);
+    await expect(read("x".repeat(1 << 20))).rejects.toThrow("line 1 of a: it has more than 16,777,216 characters");
+  });
+
+  it("may lack a bounded number of steps, or repeat a state", async () => {
+    const leave = { action: "Leave", state: { cars: 1 } };
+    expect(await verdict(bridge, [leave], { unlogged: 1 })).toBe("fails 1");
+    expect(await verdict(bridge, [leave], { unlogged: 2 })).toBe("matches");
+    expect(await verdict(bridge, [leave], { unlogged: 2, unloggedActions: ["Leave"] })).toBe("fails 1");
+    expect(await verdict(bridge, [leave], { unlogged: 2, unloggedActions: ["Go"] })).toMatch(/^E0792/);
+    expect(await verdict(bridge, [enter, { state: { cars: 1 } }], { stuttering: true })).toBe("matches");
+    expect(await verdict(bridge, [enter, { ...enter, state: { cars: 1 } }], { stuttering: true })).toBe("fails 2");
+    expect(await verdict(bridge, [{}, {}], { maxStates: 1 })).toBe("undecided 2");
+  });
+
+  it("loses only the ignored names, also if a variable is called state", async () => {
+    const line = (cars: number) => [{ time: 1, action: "Enter", state: { state: "x", "state[1]": 1, cars } }];
+    expect(await verdict(bridge, line(1), { ignore: ["time", "state"] })).toBe("matches");
+    expect(await verdict(bridge, line(2), { ignore: ["time", "state"] })).toBe("fails 1");
+  });
+
+  it("in ITF starts in an initial state, and has its actions checked", async () => {
+    const some = { tag: "Some", value: { "#bigint": "1" } };
+    const state = (cars: number, action: string) => ({
+      "m::cars": { "#bigint": `${cars}` },
+      "mbt::actionTaken": action,
+      "mbt::nondetPicks": { e: some },
+    });
+    const itf = (...states: object[]) => verdict(bridge, JSON.stringify({ "#meta": {}, states }, undefined, 2));
+    expect(await itf(state(0, "init"), state(1, "Enter"), state(0, "Leave"))).toBe("matches");
+    expect(await itf(state(0, "init"), state(1, "Leave"))).toBe("fails 1");
+    expect(await itf(state(1, "Enter"))).toBe("fails 0");
+    expect(await itf(state(0, "init"), state(1, "step"))).toBe("matches");
+  });
+
+  it("fails with the steps that are allowed, and with the condition or error", async () => {
+    const { allowed, report } = await check(bridge, [enter, enter, enter]);
+    expect(allowed).toEqual([{ action: "Leave", args: {}, state: { cars: 1, state: false } }]);
+    expect(report).toContain("Enter(1), line 5: when not full");
+    const pay = modelOf("spec S  var last: 0..9 = 0  action Pay(n in 1..1000000000) { when n != 7  last := n }");
+    const paying = (n: number) => check(pay, [{ action: "Pay", args: { n }, state: { last: 6 } }]);
+    expect((await paying(5)).report).toMatch(/last +5 +6 +←/);
+    expect((await paying(7)).report).toContain("when n != 7");
+    expect((await paying(999_999_999)).report).toContain("Pay(999999999) ends in an error");
+  });
+
+  it("names what an action binds, before what its macros bind", async () => {
+    const model = modelOf(`spec S  var n: 0..3 = 0
+      def Bump(by: int) { let result = n + by  n := result }  action Get { Bump(1)  let result = n - 1 }`);
+    expect(await verdict(model, [{ action: "Get", args: { result: 0 } }])).toBe("matches");
+    expect(await verdict(model, [{ action: "Get", args: { result: 1 } }])).toBe("fails 1");
+  });
+});
+
+describe("a value", () => {
+  const model = modelOf(`spec Values
+    type Light = red | green
+    type Msg = Ask(at: int) | Ok
+    type Server = symmetric 2
+    var lights: set of Light = {red, green}
+    var msgs: set of Msg = {Ok, Ask(3)}
+    var row: seq of {from: 1..2, note: bool?} = [{from: 1, note: none}]
+    var pair: (int, Light) = (1, red)
+    var cost: 1..2 -> int = [1: 5, 2: 6]
+    var held: Light -> int? = [red: 1, green: none]
+    var byPair: (1..30, 1..30) -> int? = []
+    var up: Server -> bool = [s in Server: true]
+    channel bag: 1..1 of 1..2
+    channel line of 1..2, fifo
+    def isLit = red in lights
+    init { byPair[1, 2] := 7  for n in 1..3 { send 2 - n mod 2 to bag[1]  send 2 - n mod 2 to line } }
+    process P(i in 1..2) { var own: 0..1 = 1  a: when false }`);
+  const ask = { tag: "Ask", value: { at: 3 } };
+  const status = async (name: string, value: unknown) =>
+    (await verdict(model, [{ state: { [name]: value } }])).split(" ")[0];
+
+  // biome-ignore format: a table
+  it.each<[string, unknown[], unknown[], unknown[], unknown[]?]>([
+    ["lights", [["green", "red"], { "#set": ["red", "green"] }], [["red"], ["red", "red"], ["red", "green", "red"]], [{}, "red"], [["red", "blue"]]],
+    ["msgs", [["Ok", ask], ["Ok", { tag: "Ask", value: 3 }], [ask, { tag: "Ok", value: { "#tup": [] } }]], [[ask, ask], ["Ok", { tag: "Ask", value: { at: 4 } }]], [["Ok", "Ask"]]],
+    ["row", [[{ from: 1 }], [{ note: null, from: 1 }]], [[], [{ from: 1, note: false }]], [[{ note: null }], { 1: { from: 1 } }], [[{ from: 1, to: 2 }]]],
+    ["pair", [[1, "red"], { "#tup": [{ "#bigint": "1" }, "red"] }], [[1, "green"]], [[1], ["red", 1]]],
+    ["cost", [[5, 6], { 2: 6, 1: 5 }, [[2, 6], [1, 5]], { "#map": [[1, 5], [2, 6]] }], [[6, 5], { 1: 5 }, { 1: 5, 2: 6, 3: 7 }, [[1, 5], [1, 5], [2, 6]], [[1, 9], [1, 5], [2, 6]]], [5]],
+    ["held", [{ red: 1 }, { red: { tag: "Some", value: 1 }, green: { tag: "None" } }], [{}, { red: 1, green: 0 }], [], [{ red: 1, blue: null }]],
+    ["byPair", [[[[1, 2], 7]], [[[3, 3], null], [[1, 2], 7]]], [[], [[[2, 1], 7]], [[[1, 2], 7], [[1, 3], 7]]], [{ "1,2": 7 }]],
+    ["up", [{ "Server#1": true, "Server#2": true }], [{ "Server#1": true }], [], [{ s1: true }]],
+    ["bag[1]", [[2, 1, 1], [1, 2, 1]], [[2, 2, 1], [1, 2]], []],
+    ["bag", [[[2, 1, 1]]], [[[2, 1, 2]]], []],
+    ["line", [[1, 2, 1]], [[1, 1, 2]], []],
+    ["isLit", [true], [false], [1]],
+    ["pair[2]", ["red"], ["green"], [1]],
+    ["cost[2]", [6], [5], [null]],
+    ["row[1].from", [1], [2], []],
+    ["row[2].note", [], [null], []],
+    ["byPair[(1, 2)]", [7], [null], []],
+    ["byPair[2,1]", [null], [7], []],
+    ["byPair[01, 2]", [], [], [], [null]],
+    ["cost[3]", [], [], [], [null]],
+    ["P(2).at", ["a"], ["done"], [], ["b"]],
+    ["P(1).own", [1], [0], []],
+    ["P.own", [[1, 1]], [[1]], []],
+  ])("of %s", async (name, same, different, malformed, unknown = []) => {
+    const groups = { matches: same, fails: different, E0791: malformed, E0792: unknown };
+    for (const [expected, values] of Object.entries(groups))
+      for (const value of values) expect(await status(name, value), JSON.stringify(value)).toBe(expected);
+  });
+});
