@@ -5,12 +5,17 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { measured } from "./processes.mjs";
+import { grouped } from "./table.mjs";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 const { values } = parseArgs({ options: { lines: { type: "string", default: "1000000" } } });
 const lines = Number(values.lines);
+const command = "dist/cli/main.js";
+const planning = `import { compileFile } from "everystep/node";
+  import { planPaths } from "./dist/conformance/itf-paths.js";
+  const { model } = compileFile("specs/conformance/bakery_slide.steps", { constants: { N: "3", MaxTicket: "4" } });
+  console.log(planPaths(model, {}).coverage.report);`;
 const folder = mkdtempSync(join(tmpdir(), "everystep-bench-"));
-const grouped = (number) => Math.round(number).toLocaleString("en");
 
 /** A program that follows the ledger. Each line has the action, its arguments and all variables. */
 function* ledger() {
@@ -44,13 +49,7 @@ function writeLog(path) {
 
 /** `expected` finds in the output the number of steps or lines, which has to be `count`. */
 async function row(what, args, count, expected) {
-  const { stdout, stderr, seconds, processor, memory } = await measured(
-    process.execPath,
-    ["dist/cli/main.js", ...args],
-    {
-      cwd: root,
-    },
-  );
+  const { stdout, stderr, seconds, processor, memory } = await measured(process.execPath, args, { cwd: root });
   if (expected.exec(stdout)?.[1] !== grouped(count)) throw new Error(`${what}: ${stdout}${stderr}`);
   const cells = [grouped(count), seconds.toFixed(1), processor?.toFixed(1), grouped(count / seconds)];
   console.log(`| ${what} | ${cells.join(" | ")} | ${memory === undefined ? "" : grouped(memory / 1e6)} |`);
@@ -65,14 +64,25 @@ try {
     ".steps": ["specs/conformance/bakery_slide.steps", "-c", "N=3", "-c", "MaxTicket=4"],
     "TLA+": ["bench/peers/bakery_slide.tla", "--config", config],
   };
+  await row(
+    "paths of the bakery, .steps",
+    ["--input-type=module", "-e", planning],
+    156_681,
+    /cover all ([\d,]+) steps/,
+  );
   for (const [language, spec] of Object.entries(bakeries)) {
-    const args = ["paths", ...spec, "--out", mkdtempSync(join(folder, "paths-"))];
-    await row(`paths of the bakery, ${language}`, args, 156_681, /cover all ([\d,]+) steps/);
+    const args = [command, "paths", ...spec, "--out", mkdtempSync(join(folder, "paths-"))];
+    await row(`the same, written as ITF, ${language}`, args, 156_681, /cover all ([\d,]+) steps/);
   }
   const log = join(folder, "ledger.jsonl");
   writeLog(log);
   for (const [language, spec] of Object.entries({ ".steps": "ledger.steps", "TLA+": "Ledger.tla" }))
-    await row(`log of the ledger, ${language}`, ["conform", `bench/models/${spec}`, log], lines, /log, ([\d,]+) lines/);
+    await row(
+      `log of the ledger, ${language}`,
+      [command, "conform", `bench/models/${spec}`, log],
+      lines,
+      /log, ([\d,]+) lines/,
+    );
 } finally {
   rmSync(folder, { recursive: true });
 }

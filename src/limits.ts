@@ -95,6 +95,12 @@ export const limits = {
     unit: "steps",
     beyond: "The model is refused with [E0793](errors/E0793.md). With a budget, the nearest steps are tested.",
   },
+  writtenSteps: {
+    name: "Steps in all files of `everystep paths`",
+    value: 10_000_000,
+    unit: "steps",
+    beyond: "The model is refused with [E0793](errors/E0793.md), unless `--max-steps` is given.",
+  },
   logLine: {
     name: "Length of one line of a [log](logs.md)",
     value: 2 ** 24,

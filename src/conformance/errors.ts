@@ -43,6 +43,11 @@ export function tooManySteps(name: string): CallError {
   return callError("E0793", message, "use smaller constants or a constraint, or limit the states with a budget");
 }
 
+export function pathsTooLong(name: string): CallError {
+  const message = `the paths of ${name} have more than ${groupDigits(limits.writtenSteps.value)} steps in all`;
+  return callError("E0793", message, "use smaller constants, or `--max-steps`");
+}
+
 export function brokenModel(name: string, problem: string): CallError {
   return callError("E0794", sanitize(`${name} ${problem}`), "`everystep check` shows why");
 }

@@ -1,3 +1,5 @@
+/// <reference types="node" preserve="true" />
+
 /**
  * Tests a program against a spec.
  *

@@ -1,14 +1,15 @@
 import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Outline } from "../engine/outline.js";
+import { limits } from "../limits.js";
 import { attempt } from "../node/attempt.js";
 import { cannotWrite } from "../node/errors.js";
 import { orCannotWrite, readBytes } from "../node/files.js";
-import { itfHead, itfState, itfText, toItf, UNIT } from "../report/itf.js";
+import { itfHead, itfText, toItf, UNIT } from "../report/itf.js";
 import { languageOf } from "../steps/language.js";
 import { cached, present } from "../values/value.js";
 import { type Coverage, coverageOf } from "./coverage.js";
-import { foreignFile } from "./errors.js";
+import { foreignFile, pathsTooLong } from "./errors.js";
 import { type Edge, Graph, type Node } from "./graph.js";
 import { Tour, type TourOptions } from "./tour.js";
 
@@ -33,6 +34,7 @@ export function planPaths(model: Outline, options: PathOptions) {
   for (let next = plan.next(); !next.done; next = plan.next({ offered: [next.value], taken: [next.value] })) {
     if (next.value.from === graph.root) paths.push([]);
     present(paths.at(-1)).push(next.value);
+    if (maxSteps === undefined && tour.steps > limits.writtenSteps.value) throw pathsTooLong(model.name);
   }
   return { graph, paths, coverage: coverageOf(tour) };
 }
@@ -62,38 +64,53 @@ export function writePaths(model: Outline, file: string, folder: string, options
   return coverage;
 }
 
-function itfFormatter(graph: Graph, file: string): (path: readonly Edge[]) => string {
-  const { engine, calls, root } = graph;
-  const empty = graph.traceOf([]);
-  const { meta, names, types } = itfHead({ title: TITLE, trace: empty }, file);
+/** Paths repeat their routes, so each state and each step is encoded once. */
+function itfFormatter(graph: Graph, file: string): (path: readonly Edge[]) => Uint8Array {
+  const { calls, root } = graph;
+  const { meta, names, types } = itfHead({ title: TITLE, trace: graph.traceOf([]) }, file);
+  const [head = "", between = "", tail = ""] = itfText(meta, [...names, ACTION, PICKS], ["\0", "\0"]).split("\0");
   const signatures = calls.signatures.map(([first]) => present(first));
   const parametersOf = (name?: string) =>
     signatures.flatMap((each) => (each.name === (name ?? each.name) ? [...each.parameters, ...each.choices] : []));
   const none = parametersOf().map(({ name }) => [name, { tag: "None", value: UNIT }]);
-  const [parameters, states] = [new Map<string, ReturnType<typeof parametersOf>>(), new Map<Node, string>()];
-  const stepOf = (edge: Edge): string => {
-    const own = cached(parameters, edge.call.name, parametersOf);
-    const hasChoices = edge.from !== root && own.length > edge.call.args.length;
-    const picks = [...edge.call.args, ...(hasChoices ? graph.choices(edge) : [])].reverse().map(({ name, value }) => {
-      const [type, other] = new Set(own.flatMap((each) => (each.name === name ? [each.type] : [])));
-      return [name, { tag: "Some", value: toItf(value, other === undefined ? type : undefined) }];
+  const parameters = new Map<string, ReturnType<typeof parametersOf>>();
+  const shared = new Map<object, Buffer>();
+
+  const stepOf = (edge: Edge): Buffer => {
+    const { from, call } = edge;
+    const own = cached(parameters, call.name, parametersOf);
+    const hasChoices = from !== root && own.length > call.args.length;
+    return cached(shared, hasChoices ? edge : call, () => {
+      const picks = [...call.args, ...(hasChoices ? graph.choices(edge) : [])].reverse().map(({ name, value }) => {
+        const [type, other] = new Set(own.flatMap((each) => (each.name === name ? [each.type] : [])));
+        return [name, { tag: "Some", value: toItf(value, other === undefined ? type : undefined) }];
+      });
+      const members = {
+        [ACTION]: from === root ? "init" : call.name,
+        [PICKS]: Object.fromEntries([...none, ...picks]),
+      };
+      const action = from === root ? "" : `,"action":${JSON.stringify(call.text)}`;
+      return Buffer.from(`${action}},${JSON.stringify(members).slice(1, -1)}`);
     });
-    const action = edge.from === root ? "init" : edge.call.name;
-    return JSON.stringify({ [ACTION]: action, [PICKS]: Object.fromEntries([...none, ...picks]) }).slice(1);
   };
-  const stateOf = ({ state }: Node): string =>
-    JSON.stringify(itfState(empty, types, engine.values(state))).slice(1, -1);
-  /** Returns the text of a state after its index. */
-  const restOf = (edge: Edge): string => {
-    const action = edge.from === root ? "}" : `,"action":${JSON.stringify(edge.call.text)}}`;
-    return [action, cached(states, edge.to, stateOf), stepOf(edge)].filter(Boolean).join(",");
+  const stateOf = (node: Node): Buffer => {
+    const members = graph.valuesOf(node).map(({ name, value }, slot) => {
+      return `,${JSON.stringify(name)}:${JSON.stringify(toItf(value, types[slot]))}`;
+    });
+    return Buffer.from(`${members.join("")}}`);
   };
-  const rests = new Array<string | undefined>(graph.edges.length);
+  const indices: Buffer[] = [];
+  const [steps, states] = [new Array<Buffer>(graph.edges.length), new Array<Buffer>(graph.nodes.length)];
+  const end = Buffer.from(tail);
   return (path) => {
-    const lines = path.map((edge, index) => {
-      rests[edge.id] ??= restOf(edge);
-      return `{"#meta":{"index":${index}${rests[edge.id]}`;
-    });
-    return itfText(meta, [...names, ACTION, PICKS], lines);
+    const parts: Buffer[] = [];
+    for (const [index, edge] of path.entries()) {
+      indices[index] ??= Buffer.from(`${index === 0 ? head : between}{"#meta":{"index":${index}`);
+      steps[edge.id] ??= stepOf(edge);
+      states[edge.to.id] ??= stateOf(edge.to);
+      parts.push(indices[index], present(steps[edge.id]), present(states[edge.to.id]));
+    }
+    parts.push(end);
+    return Buffer.concat(parts);
   };
 }

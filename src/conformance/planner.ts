@@ -45,9 +45,9 @@ class Position {
   before: { readonly position: Position; readonly edge: Edge } | undefined;
   /** The position after each edge, as far as it was needed. */
   readonly next: (Position | undefined)[];
-  /** A lower bound of the steps to a wanted edge, and the edge that begins them. */
+  /** A lower bound of the steps to a wanted edge, and the index of the edge that begins them. */
   distance = 0;
-  best: Edge | undefined;
+  best = 0;
   isFinished = false;
   /** Number of calls that were made here for wanted edges. */
   tries = 0;
@@ -122,15 +122,18 @@ export function* plan(root: Node, goal: Goal): Plan {
    */
   const findNearby = (from: Position, limit: number): Edge | undefined => {
     const way = [from];
-    for (let position = from; from.distance < limit; position = way.at(-1) ?? from) {
-      if (position.wanted !== undefined) return from.best;
+    for (let position = from; from.distance < limit; position = way[way.length - 1] ?? from) {
+      if (position.distance === 0 && position.wanted !== undefined) return from.node.edges[from.best];
+      const { marks, next, node } = position;
       let least = MAX_DETOUR;
-      for (const edge of position.node.edges) {
-        const distance = position.marks[edge.index] === TAKEN ? follow(position, edge).distance : least;
-        if (distance < least) [least, position.best] = [distance, edge];
+      for (let index = 0; index < marks.length; index++) {
+        if (marks[index] !== TAKEN) continue;
+        const { distance } = next[index] ?? follow(position, node.edges[index] as Edge);
+        if (distance < least) position.best = index;
+        least = Math.min(least, distance);
       }
       if (least < position.distance) {
-        way.push(follow(position, position.best as Edge));
+        way.push(next[position.best] as Position);
       } else {
         position.distance = least + 1;
         if (position !== from) way.pop();

@@ -60,17 +60,14 @@ ${states.map((state) => `    ${state}`).join(",\n")}
 `;
 }
 
-function stateToItf(trace: Trace, types: readonly Type[], { step, values }: TraceState, index: number): object {
+function stateToItf({ variables }: Trace, types: readonly Type[], { step, values }: TraceState, index: number): object {
   const meta: Record<string, Itf | number> = { index };
   if (step !== undefined) {
     meta.action = formatStep(step);
     if (step.says !== undefined) meta.says = step.says;
   }
-  return { "#meta": meta, ...itfState(trace, types, values) };
-}
-
-export function itfState({ variables }: Trace, types: readonly Type[], values: readonly Datum[]): object {
-  return Object.fromEntries(variables.map(({ name }, slot) => [name, toItf(values[slot] ?? null, types[slot])]));
+  const entries = variables.map(({ name }, slot) => [name, toItf(values[slot] ?? null, types[slot])] as const);
+  return { "#meta": meta, ...Object.fromEntries(entries) };
 }
 
 /** `type`: undefined in TLA+, and if a saved run contains a value outside its type. */

@@ -45,6 +45,14 @@ it("paths replaces its own files and no others", () => {
   expect(everystep(["paths", lock, "--out", join(out, "notes.txt")]).status).toBe(2);
 });
 
+it("paths refuses a model whose paths would fill the disk", () => {
+  const folder = temporaryFolder();
+  const text = "spec S  var n: 0..9999 = 0  action Up { when n < 9999  n := n + 1 }  action Reset { n := 0 }";
+  writeFileSync(join(folder, "s.steps"), text);
+  expect(everystep(["paths", "s.steps", "--out", "out"], { cwd: folder }).stderr).toContain("E0793");
+  expect(readdirSync(folder)).toEqual(["s.steps"]);
+});
+
 it("types replaces its own file and no other", () => {
   const folder = temporaryFolder();
   const [out, { stdout }] = [join(folder, "types.ts"), everystep(["types", lock])];

@@ -19,6 +19,7 @@ type OfLanguage = Exclude<
   | "states"
   | "tlaDefinitions"
   | "testedSteps"
+  | "writtenSteps"
   | "logLine"
   | "itfSize"
 >;

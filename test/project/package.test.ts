@@ -142,6 +142,19 @@ describe("a clone of the project", { timeout: 240_000 }, () => {
       expect(succeed(context, elsewhere, "node", "use-node.js")).toBe("holds object object source.everystep\n");
     });
 
+    it("has what everystep/testing imports", (context) => {
+      needsPackage(context);
+      write("flip.steps", "spec Flip  var on: bool = false  action Flip { on := not on }");
+      write(
+        "use-testing.js",
+        `import { testProgram } from "everystep/testing";
+         const actions = { Flip: (system) => (system.on = !system.on) };
+         const driver = { start: () => ({ on: false }), actions, observe: (system) => system };
+         console.log((await testProgram("flip.steps", driver)).covered);`,
+      );
+      expect(succeed(context, elsewhere, "node", "use-testing.js")).toBe("2\n");
+    });
+
     describe("brings types that a strict compiler accepts", () => {
       /** The places of errors in a program, without the types of the DOM and with those of these packages alone. */
       const errorsIn = (file: string, types: readonly string[]): string[] => {
