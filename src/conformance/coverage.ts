@@ -87,14 +87,9 @@ export function coverageOf(tour: Tour, undetermined = "the state"): Coverage {
       : []),
     ...(covered === steps ? [] : ["", ...formatTable([["", "covered", "steps"], ...rows])]),
     ...groups.flatMap(([reason, own]) => {
+      const why = EXPLANATIONS[reason] + (reason === "ambiguous" ? ` ${undetermined}` : "");
       const examples = own.slice(0, MAX_SHOWN).map((edge) => `  ${graph.format(() => formatEdge(edge, graph))}`);
-      return own.length === 0
-        ? []
-        : [
-            "",
-            `Not covered, ${groupDigits(own.length)}: ${EXPLANATIONS[reason]}${reason === "ambiguous" ? ` ${undetermined}` : ""}.`,
-            ...examples,
-          ];
+      return own.length === 0 ? [] : ["", `Not covered, ${groupDigits(own.length)}: ${why}.`, ...examples];
     }),
   ];
   const report = lines.join("\n");

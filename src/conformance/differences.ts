@@ -20,7 +20,11 @@ export function nearestFirst<T>(
   return measured.sort((one, other) => one.distance - other.distance).map(({ outcome }) => outcome);
 }
 
-/** Formats the values in the allowed states beside the observed ones, and marks what differs from the first. `heading`: `observed` or `logged`. */
+/**
+ * Formats the values in the allowed states beside the observed ones, and marks what differs from the first.
+ *
+ * @param heading `observed` or `logged`
+ */
 export function formatDifferences(
   states: readonly unknown[],
   observed: readonly Observed[],

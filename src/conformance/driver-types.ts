@@ -48,8 +48,7 @@ export type Observed = ${block([
     ...[...groupBy(observed, ({ name }) => name).values()].map(
       ([{ name, type }]) => `${key(name)}?: ${accepted(present(type))}`,
     ),
-    // biome-ignore lint/suspicious/noTemplateCurlyInString: a template type
-    '[part: `${string}${"[" | "(" | "."}${string}`]: unknown',
+    `[part: \`\${string}\${"[" | "(" | "."}\${string}\`]: unknown`,
   ])};
 
 export type Actions<System> = ${[...all, ...ofProcesses].join(" & ")};

@@ -1,13 +1,11 @@
 import type { Call, Calls } from "../engine/calls.js";
 import { hintFor, listSome, quote } from "./errors.js";
-
-// biome-ignore lint/suspicious/noExplicitAny: only the spec knows these types, and `everystep types` writes them
-type FromSpec = any;
+import type { Members } from "./plain-values.js";
 
 /** Connects a spec to a program. Each function may return a promise. */
-export interface Driver<System = FromSpec> {
+export interface Driver<System = unknown> {
   /** Makes a fresh system for a path. It has to start with the values that this reads from the initial state. */
-  start(initial: FromSpec): System | PromiseLike<System>;
+  start(initial: Members): System | PromiseLike<System>;
   /** Called at the end of each path, also after a failure. */
   stop?(system: System): unknown;
   /**
@@ -19,7 +17,8 @@ export interface Driver<System = FromSpec> {
   observe(system: System): object | PromiseLike<object>;
 }
 
-export type Action<System> = (system: System, args: FromSpec, choices: FromSpec) => unknown;
+/** This is the type of a method, so a function may declare narrower types for `args` and `choices`. */
+export type Action<System> = { take(system: System, args: Members, choices: Members): unknown }["take"];
 
 export function actionOf({ actions }: Driver, name: string): Action<unknown> | undefined {
   const action = actions[name];

@@ -30,14 +30,13 @@ export class ConformanceError extends Error {
     const outcomes = nearestFirst(failure.offered, ({ to }) => to.state, observed, observer);
     const trace = graph.traceOf(run.witness(outcomes[0]?.from));
     const replay = replayOf(run);
+    const calls = replay.map((each) => JSON.stringify(each)).join(", ");
     const blocks = graph.format(() => [
       [headingOf(run)],
       traceLinesOf(run, trace, outcomes[0]),
       reasonOf(run, failure, outcomes),
       isRepeatable === false ? [FLAKY] : [],
-      [
-        `To repeat only this path, pass the option { replay: [${replay.map((each) => JSON.stringify(each)).join(", ")}] }`,
-      ],
+      [`To repeat only this path, pass the option { replay: [${calls}] }`],
     ]);
     super(joinBlocks(blocks).trimEnd(), failure.kind === "error" ? { cause: failure.error } : {});
     this.name = "ConformanceError";

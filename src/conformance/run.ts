@@ -4,7 +4,7 @@ import { actionOf, type Driver } from "./driver.js";
 import { hintFor, quote } from "./errors.js";
 import type { Edge, Graph, Node } from "./graph.js";
 import { type Observed, Observer } from "./observer.js";
-import { isObject, toJson, toMembers } from "./plain-values.js";
+import { isObject, type Members, toJson, toMembers } from "./plain-values.js";
 import type { Reply } from "./planner.js";
 import { settle, Timeout, within } from "./time-limit.js";
 
@@ -173,7 +173,7 @@ export class Run {
     });
   }
 
-  #choicesOf(edge: Edge, read: Set<string>): object {
+  #choicesOf(edge: Edge, read: Set<string>): Members {
     const choices = {};
     const names = this.subject.namesOfChoices(edge);
     const values = names.length === 0 ? {} : toMembers(this.subject.graph.choices(edge));

@@ -19,7 +19,7 @@ function counting(paths: string[][] = []): Driver<{ n: number }> {
       return { n: 0 };
     },
     actions: {
-      Add: (system, { by }) => log(`Add(${by})`) && Object.assign(system, { n: system.n + by }),
+      Add: (system, { by }: { by: number }) => log(`Add(${by})`) && Object.assign(system, { n: system.n + by }),
       Reset: async (system) => log("Reset") && Object.assign(system, { n: 0 }),
     },
     observe: async ({ n }) => ({ n }),
@@ -75,7 +75,7 @@ describe("several outcomes", () => {
   const die = modelOf("spec Die  var n: 0..3 = 0  action Roll { pick face in 1..3 { n := face } }");
   const rolling = (roll: (choices: { face: number }) => number): Driver<{ n: number }> => ({
     start: () => ({ n: 0 }),
-    actions: { Roll: (system, _, choices) => Object.assign(system, { n: roll(choices) }) },
+    actions: { Roll: (system, _, choices: { face: number }) => Object.assign(system, { n: roll(choices) }) },
     observe: (system) => system,
   });
 
@@ -104,7 +104,7 @@ describe("several outcomes", () => {
   it("include the initial states, which bind only what start reads", async () => {
     const model = modelOf("spec S  var max: 1..2 = any  var n: 0..1 = any  action Fill { when n < max  n := 1 }");
     const driver = (bug: number): Driver<{ max: number; n: number }> => ({
-      start: ({ max }) => ({ max, n: 0 }),
+      start: ({ max }: { max: number }) => ({ max, n: 0 }),
       actions: { Fill: (system) => Object.assign(system, { n: Number(system.max !== bug) }) },
       observe: ({ n }) => ({ n }),
     });

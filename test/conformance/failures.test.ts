@@ -118,7 +118,7 @@ describe("a failure", () => {
 
 it("a replay repeats an outcome that binds no name", async () => {
   const model = modelOf("spec S  var x: 0..2 = 0  action Poll { either { pick m in 1..2 { x := m } } or { x := 0 } }");
-  const actions: Driver["actions"] = { Poll: (system, _, { m }) => Object.assign(system, { x: m ?? 2 }) };
+  const actions: Driver<object>["actions"] = { Poll: (system, _, { m }) => Object.assign(system, { x: m ?? 2 }) };
   const driver = { start: () => ({ x: 0 }), actions, observe: (system: object) => system };
   const { replay } = await failureOf(testProgram(model, driver));
   expect(replay).toEqual(["Poll with no m"]);

@@ -149,38 +149,93 @@ describe("a value", () => {
     def isLit = red in lights
     init { byPair[1, 2] := 7  for n in 1..3 { send 2 - n mod 2 to bag[1]  send 2 - n mod 2 to line } }
     process P(i in 1..2) { var own: 0..1 = 1  a: when false }`);
-  const ask = { tag: "Ask", value: { at: 3 } };
-  const status = async (name: string, value: unknown) =>
-    (await verdict(model, [{ state: { [name]: value } }])).split(" ")[0];
+  const table = `
+    matches {"lights":["green","red"]}
+    matches {"lights":{"#set":["red","green"]}}
+    fails   {"lights":["red"]}
+    fails   {"lights":["red","red"]}
+    fails   {"lights":["red","green","red"]}
+    E0791   {"lights":{}}
+    E0791   {"lights":"red"}
+    E0792   {"lights":["red","blue"]}
+    matches {"msgs":["Ok",{"tag":"Ask","value":{"at":3}}]}
+    matches {"msgs":["Ok",{"tag":"Ask","value":3}]}
+    matches {"msgs":[{"tag":"Ask","value":{"at":3}},{"tag":"Ok","value":{"#tup":[]}}]}
+    fails   {"msgs":[{"tag":"Ask","value":{"at":3}},{"tag":"Ask","value":{"at":3}}]}
+    fails   {"msgs":["Ok",{"tag":"Ask","value":{"at":4}}]}
+    E0791   {"msgs":["Ok","Ask"]}
+    matches {"row":[{"from":1}]}
+    matches {"row":[{"note":null,"from":1}]}
+    fails   {"row":[]}
+    fails   {"row":[{"from":1,"note":false}]}
+    E0791   {"row":[{"note":null}]}
+    E0791   {"row":{"1":{"from":1}}}
+    E0792   {"row":[{"from":1,"to":2}]}
+    matches {"pair":[1,"red"]}
+    matches {"pair":{"#tup":[{"#bigint":"1"},"red"]}}
+    fails   {"pair":[1,"green"]}
+    E0791   {"pair":[1]}
+    E0791   {"pair":["red",1]}
+    matches {"cost":[5,6]}
+    matches {"cost":{"1":5,"2":6}}
+    matches {"cost":[[2,6],[1,5]]}
+    matches {"cost":{"#map":[[1,5],[2,6]]}}
+    fails   {"cost":[6,5]}
+    fails   {"cost":{"1":5}}
+    fails   {"cost":{"1":5,"2":6,"3":7}}
+    fails   {"cost":[[1,5],[1,5],[2,6]]}
+    fails   {"cost":[[1,9],[1,5],[2,6]]}
+    E0791   {"cost":5}
+    matches {"held":{"red":1}}
+    matches {"held":{"red":{"tag":"Some","value":1},"green":{"tag":"None"}}}
+    fails   {"held":{}}
+    fails   {"held":{"red":1,"green":0}}
+    E0792   {"held":{"red":1,"blue":null}}
+    matches {"byPair":[[[1,2],7]]}
+    matches {"byPair":[[[3,3],null],[[1,2],7]]}
+    fails   {"byPair":[]}
+    fails   {"byPair":[[[2,1],7]]}
+    fails   {"byPair":[[[1,2],7],[[1,3],7]]}
+    E0791   {"byPair":{"1,2":7}}
+    matches {"up":{"Server#1":true,"Server#2":true}}
+    fails   {"up":{"Server#1":true}}
+    E0792   {"up":{"s1":true}}
+    matches {"bag[1]":[2,1,1]}
+    matches {"bag[1]":[1,2,1]}
+    fails   {"bag[1]":[2,2,1]}
+    fails   {"bag[1]":[1,2]}
+    matches {"bag":[[2,1,1]]}
+    fails   {"bag":[[2,1,2]]}
+    matches {"line":[1,2,1]}
+    fails   {"line":[1,1,2]}
+    matches {"isLit":true}
+    fails   {"isLit":false}
+    E0791   {"isLit":1}
+    matches {"pair[2]":"red"}
+    fails   {"pair[2]":"green"}
+    E0791   {"pair[2]":1}
+    matches {"cost[2]":6}
+    fails   {"cost[2]":5}
+    E0791   {"cost[2]":null}
+    matches {"row[1].from":1}
+    fails   {"row[1].from":2}
+    fails   {"row[2].note":null}
+    matches {"byPair[(1, 2)]":7}
+    fails   {"byPair[(1, 2)]":null}
+    matches {"byPair[2,1]":null}
+    fails   {"byPair[2,1]":7}
+    E0792   {"byPair[01, 2]":null}
+    E0792   {"cost[3]":null}
+    matches {"P(2).at":"a"}
+    fails   {"P(2).at":"done"}
+    E0792   {"P(2).at":"b"}
+    matches {"P(1).own":1}
+    fails   {"P(1).own":0}
+    matches {"P.own":[1,1]}
+    fails   {"P.own":[1]}`;
 
-  // biome-ignore format: a table
-  it.each<[string, unknown[], unknown[], unknown[], unknown[]?]>([
-    ["lights", [["green", "red"], { "#set": ["red", "green"] }], [["red"], ["red", "red"], ["red", "green", "red"]], [{}, "red"], [["red", "blue"]]],
-    ["msgs", [["Ok", ask], ["Ok", { tag: "Ask", value: 3 }], [ask, { tag: "Ok", value: { "#tup": [] } }]], [[ask, ask], ["Ok", { tag: "Ask", value: { at: 4 } }]], [["Ok", "Ask"]]],
-    ["row", [[{ from: 1 }], [{ note: null, from: 1 }]], [[], [{ from: 1, note: false }]], [[{ note: null }], { 1: { from: 1 } }], [[{ from: 1, to: 2 }]]],
-    ["pair", [[1, "red"], { "#tup": [{ "#bigint": "1" }, "red"] }], [[1, "green"]], [[1], ["red", 1]]],
-    ["cost", [[5, 6], { 2: 6, 1: 5 }, [[2, 6], [1, 5]], { "#map": [[1, 5], [2, 6]] }], [[6, 5], { 1: 5 }, { 1: 5, 2: 6, 3: 7 }, [[1, 5], [1, 5], [2, 6]], [[1, 9], [1, 5], [2, 6]]], [5]],
-    ["held", [{ red: 1 }, { red: { tag: "Some", value: 1 }, green: { tag: "None" } }], [{}, { red: 1, green: 0 }], [], [{ red: 1, blue: null }]],
-    ["byPair", [[[[1, 2], 7]], [[[3, 3], null], [[1, 2], 7]]], [[], [[[2, 1], 7]], [[[1, 2], 7], [[1, 3], 7]]], [{ "1,2": 7 }]],
-    ["up", [{ "Server#1": true, "Server#2": true }], [{ "Server#1": true }], [], [{ s1: true }]],
-    ["bag[1]", [[2, 1, 1], [1, 2, 1]], [[2, 2, 1], [1, 2]], []],
-    ["bag", [[[2, 1, 1]]], [[[2, 1, 2]]], []],
-    ["line", [[1, 2, 1]], [[1, 1, 2]], []],
-    ["isLit", [true], [false], [1]],
-    ["pair[2]", ["red"], ["green"], [1]],
-    ["cost[2]", [6], [5], [null]],
-    ["row[1].from", [1], [2], []],
-    ["row[2].note", [], [null], []],
-    ["byPair[(1, 2)]", [7], [null], []],
-    ["byPair[2,1]", [null], [7], []],
-    ["byPair[01, 2]", [], [], [], [null]],
-    ["cost[3]", [], [], [], [null]],
-    ["P(2).at", ["a"], ["done"], [], ["b"]],
-    ["P(1).own", [1], [0], []],
-    ["P.own", [[1, 1]], [[1]], []],
-  ])("of %s", async (name, same, different, malformed, unknown = []) => {
-    const groups = { matches: same, fails: different, E0791: malformed, E0792: unknown };
-    for (const [expected, values] of Object.entries(groups))
-      for (const value of values) expect(await status(name, value), JSON.stringify(value)).toBe(expected);
+  it.each(table.trim().split(/\n */))("%s", async (row) => {
+    const [expected, state] = [row.slice(0, 8).trim(), row.slice(8)];
+    expect((await verdict(model, `{"state": ${state}}`)).split(" ")[0]).toBe(expected);
   });
 });

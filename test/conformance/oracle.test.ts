@@ -33,7 +33,7 @@ function systemOf(seed: number, isDeterministic: boolean) {
 function driverOf(choose: (x: number, k: number) => number, isPartial: boolean): Driver<{ x: number }> {
   return {
     start: () => ({ x: 0 }),
-    actions: { Go: (system, { k }) => Object.assign(system, { x: choose(system.x, k) }) },
+    actions: { Go: (system, { k }: { k: number }) => Object.assign(system, { x: choose(system.x, k) }) },
     observe: ({ x }) => (isPartial ? { seen: x % 2 } : { x }),
   };
 }

@@ -79,16 +79,14 @@ it("the types of all specs compile, and reject wrong drivers", () => {
     };
     export const covered: number = (await testProgram("s.steps", driver)).covered;
     export const whole: Actions<number[]> = { Put, P: (system, { i }) => system.push(i) };
-    // @ts-expect-error
     export const lacksLabel: Actions<number[]> = { Put, "P.a"() {} };
-    // @ts-expect-error
     export const lacksAction: Actions<number[]> = { P() {} };
-    // @ts-expect-error
     export const wrongValue: Driver<number[]> = { ...driver, observe: () => ({ box: ["Ask"] }) };`;
   writeFileSync(join(folder, "use.mts"), use);
   const types = { types: ["node"], typeRoots: [join(root, "node_modules/@types")] };
   const compilerOptions = { strict: true, noEmit: true, module: "NodeNext", target: "ES2023", ...types };
   writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions }));
   const compiler = join(root, "node_modules/typescript/bin/tsc");
-  expect(run(process.execPath, [compiler, "-p", folder])).toMatchObject({ status: 0, stdout: "" });
+  const { stdout } = run(process.execPath, [compiler, "-p", "."], { cwd: folder });
+  expect(stdout.match(/^\S+\(\d+/gm)).toEqual([11, 12, 13].map((line) => `use.mts(${line}`));
 });

@@ -76,9 +76,9 @@ View == q`,
     "INIT Init NEXT Next CONSTANT Client = {a, b} SYMMETRY Perms VIEW View",
   );
   const driver = (take: "shift" | "pop"): Driver<{ q: { who: string }[]; served: Map<unknown, boolean> }> => ({
-    start: ({ served }) => ({ q: [], served }),
+    start: ({ served }: { served: Map<unknown, boolean> }) => ({ q: [], served }),
     actions: {
-      Join: ({ q }, { c }) => q.push({ who: c, ...{ what: "job" } }),
+      Join: ({ q }, { c }: { c: string }) => q.push({ who: c, ...{ what: "job" } }),
       Serve: ({ q, served }) => served.set(q[take]()?.who, true),
     },
     observe: ({ q, served }) => ({ q, served, Waiting: q.length }),
