@@ -1,4 +1,5 @@
-import type { Call, Calls } from "../engine/calls.js";
+import type { Calls } from "../engine/calls.js";
+import { groupBy } from "../report/plain-data.js";
 import { hintFor, listSome, quote } from "./errors.js";
 import type { Members } from "./plain-values.js";
 
@@ -25,19 +26,24 @@ export function actionOf({ actions }: Driver, name: string): Action<unknown> | u
   return typeof action === "function" && action !== Reflect.get(Object.prototype, name) ? action : undefined;
 }
 
-/** Returns the first name of a step that has a function. */
-export function chooseCall(driver: Driver, calls: readonly Call[]): Call {
-  const call = calls.find(({ name }) => actionOf(driver, name) !== undefined);
-  if (call === undefined) throw missing(calls.slice(0, 1).map(({ name }) => name));
-  return call;
+/** Returns a function that chooses among the names of a step: the one with a function that names the fewest kinds. */
+export function chooserOf(driver: Driver, { signatures }: Calls<unknown>) {
+  const kinds = groupBy(signatures.flat(), ({ name }) => name);
+  const count = ({ name }: { readonly name: string }): number => kinds.get(name)?.length ?? 0;
+  return <T extends { readonly name: string }>(names: readonly T[]): T => {
+    const [first, ...others] = names.filter(({ name }) => actionOf(driver, name) !== undefined);
+    if (first === undefined) throw missing(names.slice(0, 1).map(({ name }) => name));
+    return others.reduce((best, each) => (count(each) < count(best) ? each : best), first);
+  };
 }
 
 function missing(names: readonly string[]): TypeError {
   return new TypeError(`the driver's \`actions\` have no function for ${listSome([...new Set(names)].map(quote))}`);
 }
 
-/** @throws TypeError if a function is missing, or has a name that the spec lacks */
-export function refuseInvalidDriver(driver: Driver, { signatures }: Calls<unknown>): void {
+/** @throws TypeError if a function is missing or unused, or has a name that the spec lacks */
+export function refuseInvalidDriver(driver: Driver, calls: Calls<unknown>): void {
+  const { signatures } = calls;
   for (const name of ["start", "observe", "stop"] as const) {
     const isValid = typeof driver?.[name] === "function" || (name === "stop" && driver.stop === undefined);
     if (!isValid) throw new TypeError(`the driver's \`${name}\` must be a function`);
@@ -50,4 +56,9 @@ export function refuseInvalidDriver(driver: Driver, { signatures }: Calls<unknow
     throw new TypeError(`the spec has no action ${quote(unknown)}; ${hintFor(unknown, known)}`);
   const without = signatures.filter((names) => names.every(({ name }) => actionOf(driver, name) === undefined));
   if (without.length > 0) throw missing(without.map(([first]) => first?.name ?? ""));
+  const choose = chooserOf(driver, calls);
+  const chosen = signatures.map((names) => choose(names).name);
+  const unused = known.find((name) => actionOf(driver, name) !== undefined && !chosen.includes(name));
+  if (unused !== undefined)
+    throw new TypeError(`the function for ${quote(unused)} would never be called, because others take all its steps`);
 }

@@ -168,7 +168,7 @@ export class Graph {
     for (const [branch, { next, fault, calls }] of this.calls.branches(node.state).entries()) {
       const { name, args } = fault === undefined ? choose(calls) : present(calls[0]);
       const values = args.map(({ value }) => value);
-      const call = cached(this.#named, name + JSON.stringify(values), () => {
+      const call = cached(this.#named, name + JSON.stringify(args), () => {
         return { id: this.#named.size, name, args, text: name + this.format(() => formatArguments(values)) };
       });
       if (fault !== undefined)

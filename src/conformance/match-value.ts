@@ -12,7 +12,7 @@ type Entry = readonly [key: Datum, value: Datum];
 /** `isTyped`: true for a `.steps` spec, in which `{"tag": "Some", "value": v}` can stand for v. */
 export function matches(datum: Datum, value: unknown, isTyped: boolean): boolean {
   if (datum === value) return true;
-  if (datum === null) return value === undefined || tagOf(value) === "None";
+  if (datum === null) return value === undefined || (tagOf(value) === "None" && isUnit(value));
   const same = (part: Datum, other: unknown): boolean => matches(part, other, isTyped);
   if (isTyped && tagOf(value) === "Some" && same(datum, member(value, "value"))) return true;
   if (typeof datum !== "object") return typeof datum === "number" && member(value, "#bigint") === String(datum);

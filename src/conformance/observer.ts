@@ -85,8 +85,10 @@ export class Observer {
 
   readonly #variable = (name: string): Observable | undefined => {
     const slot = this.variables.indexOf(name);
-    const type = this.engine.variables[slot]?.type;
-    const convert = this.calls.bags?.includes(slot) ? asBags : (datum: Datum) => datum;
+    const isBag = this.calls.bags?.includes(slot);
+    const declared = this.engine.variables[slot]?.type;
+    const type = declared && isBag ? typeOfBags(declared) : declared;
+    const convert = isBag ? asBags : (datum: Datum) => datum;
     return slot < 0 ? undefined : { valueIn: (state) => convert(this.calls.value(state, slot)), type, slot };
   };
 
@@ -105,6 +107,11 @@ export class Observer {
 function asBags(channel: Datum): Datum {
   if (hasForm(channel, "function")) return { function: channel.function.map(([key, box]) => [key, asBags(box)]) };
   return hasForm(channel, "seq") ? { set: channel.seq } : channel;
+}
+
+function typeOfBags(type: Type): Type {
+  if (type.kind === "function") return { ...type, value: typeOfBags(type.value) };
+  return type.kind === "seq" ? { kind: "set", of: type.of } : type;
 }
 
 /** Returns undefined if the type has no such part. */

@@ -46,7 +46,12 @@ export function toJson(value: unknown, depth = 0): unknown {
   if (depth > limits.nesting.value) throw new TypeError("the value contains itself");
   if (typeof Reflect.get(value, "then") === "function") throw new TypeError("a part of the value is a promise");
   const copy = (part: unknown): unknown => toJson(part, depth + 1);
-  if (!(Symbol.iterator in value)) return Object.fromEntries(Object.entries(value).map(([k, v]) => [k, copy(v)]));
+  if (!(Symbol.iterator in value)) {
+    const entries = Object.entries(value).map(([name, part]) => [name, copy(part)]);
+    // An instance without visible fields is not empty.
+    const kind = value.constructor?.name ?? "Object";
+    return entries.length === 0 && kind !== "Object" ? Symbol(kind) : Object.fromEntries(entries);
+  }
   const items = Array.from(value as Iterable<unknown>, copy);
   // Unlike `instanceof`, this also works for a map of another realm.
   return Reflect.get(value, Symbol.toStringTag) === "Map" ? { "#map": items } : items;

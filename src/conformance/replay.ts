@@ -44,7 +44,8 @@ function isDescribed(edge: Edge, text: string, subject: Subject): boolean {
  */
 export async function repeat(subject: Subject, tour: Tour, replay: readonly string[]): Promise<Run> {
   const run = new Run(subject);
-  const texts = replay[0]?.startsWith(`start${WITH}`) ? replay : ["start", ...replay];
+  const hasStart = subject.graph.root.edges.length > 1 && replay[0]?.startsWith(`start${WITH}`);
+  const texts = hasStart ? replay : ["start", ...replay];
   try {
     for (const [at, text] of texts.entries()) {
       const edge = run.enabled.find((each) => isDescribed(each, text, subject));
@@ -65,7 +66,10 @@ function notRepeatable(text: string, number: number, { subject, enabled }: Run):
   const place = `${quote(text)}, call ${number} of \`replay\`,`;
   const names = new Set(subject.graph.edges.map(({ call }) => call.name));
   const [name = ""] = text.split(/\(| with /);
-  if (!names.has(name)) return new RangeError(`${place} is no step of the model; ${hintFor(name, names)}`);
+  const skipped = subject.graph.skipped > 0 ? ", or `skip` leaves it out" : "";
+  if (!names.has(name)) return new RangeError(`${place} is no step of the model${skipped}; ${hintFor(name, names)}`);
   const calls = listSome([...new Set(enabled.map(({ call }) => quote(call.text)))]) || "none";
-  return new RangeError(`${place} is not enabled in every state that the program can be in; enabled: ${calls}`);
+  return new RangeError(
+    `${place} is not enabled in every state that the program can be in${skipped}; enabled: ${calls}`,
+  );
 }

@@ -100,13 +100,14 @@ export class Run {
     const outcomes = this.#states.map((node) => graph.outcomesLike(node, edge, [...read]));
     this.made.push({ edge, read });
     // The driver has followed a choice that the true state may not allow.
-    if (outcomes.some(({ length }) => length === 0)) {
-      if (thrown === undefined) return "lost";
+    const isLost = outcomes.some(({ length }) => length === 0);
+    const undecided = (cause: unknown): TypeError => {
       const names = [...read].map(quote).join(", ");
       const problem = `${edge.call.text} has failed after it read ${names}, which the observed values do not determine`;
-      throw new TypeError(`${problem}; observe more variables`, { cause: thrown.error });
-    }
-    const offered = outcomes.flat();
+      return new TypeError(`${problem}; observe more variables`, { cause });
+    };
+    if (isLost && thrown !== undefined) throw undecided(thrown.error);
+    const offered = isLost ? this.#states.flatMap((node) => graph.outcomes(node, edge.call)) : outcomes.flat();
     if (thrown !== undefined) return this.#fail(failureOf(thrown.error, during, offered));
     if (!isObject(values)) throw new TypeError("the driver's `observe` must return an object of variables");
     const observed = observer.resolve(values, (name) => {
@@ -117,6 +118,8 @@ export class Run {
     });
     this.subject.hasObserved ||= observed.length > 0;
     const taken = offered.filter(({ to }) => observer.agrees(to.state, observed));
+    if (isLost && taken.length === 0) throw undecided(values);
+    if (isLost) return "lost";
     if (taken.length === 0) return this.#fail({ kind: "mismatch", during, offered, observed });
     this.taken.push(taken);
     this.#states = [...new Set(taken.map(({ to }) => to))];

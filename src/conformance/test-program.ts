@@ -6,11 +6,11 @@ import { CallError } from "../node/errors.js";
 import { pluralize } from "../report/phrases.js";
 import { languageOf } from "../steps/language.js";
 import { type Coverage, coverageOf, type UncoveredStep } from "./coverage.js";
-import { chooseCall, type Driver, refuseInvalidDriver } from "./driver.js";
+import { chooserOf, type Driver, refuseInvalidDriver } from "./driver.js";
 import { listSome, quote } from "./errors.js";
 import { ConformanceError } from "./failure.js";
 import { Graph, type GraphOptions } from "./graph.js";
-import { toMembers } from "./plain-values.js";
+import { isObject, toMembers } from "./plain-values.js";
 import type { Plan } from "./planner.js";
 import { repeat } from "./replay.js";
 import { Run, Subject } from "./run.js";
@@ -67,17 +67,23 @@ export async function testProgram<System>(
   const { maxSteps, maxStates, seconds, timeout = TIMEOUT_MS, skip, replay } = options;
   const model = await load(spec, options);
   const engine = languageOf(model).engine(model, []);
-  refuseInvalidDriver(driver, engine.calls());
+  const calls = engine.calls();
+  refuseInvalidDriver(driver, calls);
   const begin = now();
   const isPast = (share: number): boolean => seconds !== undefined && now() - begin > 1000 * share * seconds;
   const isCut = (expanded: number): boolean => expanded >= (maxStates ?? Infinity) || (expanded > 0 && isPast(0.5));
   const hasBudget = (maxSteps ?? maxStates ?? seconds ?? replay) !== undefined;
   const isSkipped: GraphOptions["isSkipped"] =
-    skip && (({ name, args }, values) => skip({ action: name, args: toMembers(args), from: toMembers(values) }));
+    skip &&
+    (({ name, args }, values) => {
+      const answer: unknown = skip({ action: name, args: toMembers(args), from: toMembers(values) });
+      if (isObject(answer)) throw new TypeError("the option `skip` must return true or false, and no promise");
+      return Boolean(answer);
+    });
   const graph = withHint(
     () =>
       new Graph(engine, {
-        choose: (calls) => chooseCall(driver, calls),
+        choose: chooserOf(driver, calls),
         isSkipped,
         isCut: hasBudget ? isCut : undefined,
       }),

@@ -140,6 +140,13 @@ describe("several outcomes", () => {
     const actions: Driver["actions"] = { Get: (_, __, { result }) => expect(99).toBe(result) };
     const test = testProgram(model, { start() {}, actions, observe: () => ({ n: 0 }) });
     await expect(test).rejects.toThrow("Get has failed after it read `result`, which the observed values do not");
+    const Get = (system: object, _: object, { result }: { result: number }) => Object.assign(system, { n: result + 1 });
+    const wrong = testProgram(model, {
+      start: () => ({ n: 0 }),
+      actions: { Get },
+      observe: (system: object) => system,
+    });
+    await expect(wrong).rejects.toThrow("Get has failed after it read `result`");
   });
 });
 
@@ -181,6 +188,7 @@ describe("a driver", () => {
     await expect(testProgram(counter, driver, { maxStep: 1 } as object)).rejects.toThrow("did you mean `maxSteps`?");
     await expect(testProgram(counter, driver, { timeout: 0 })).rejects.toThrow("`timeout` must be");
     await expect(testProgram(counter, driver, { model: "m" })).rejects.toThrow("`model` needs a file");
+    await expect(testProgram(counter, driver, { skip: async () => false } as object)).rejects.toThrow("no promise");
     await expect(testProgram("missing.steps", driver)).rejects.toThrow("there is no file");
     const broken = modelOf("spec S  var n: 0..1 = 0  action Add { n := n + 1 }  action Reset { n := 0 }");
     await expect(testProgram(broken, driver)).rejects.toThrow(/error in Add: .* not in 0\.\.1; `everystep check`/);

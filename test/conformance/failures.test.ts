@@ -89,7 +89,7 @@ describe("a failure", () => {
     const cycle: unknown[] = [];
     cycle.push(cycle);
     const messages = [];
-    for (const n of [undefined, Number.NaN, "2", cycle, Promise.resolve(2)]) {
+    for (const n of [undefined, Number.NaN, "2", new Date(), cycle, Promise.resolve(2)]) {
       const driver = failing("observe", () => ({ n }));
       messages.push((await failureOf(testProgram(model, driver))).message.split("\n").at(-3));
     }
@@ -97,6 +97,7 @@ describe("a failure", () => {
       "  n  2         null      ←",
       "  n  2         NaN       ←",
       '  n  2         "2"       ←',
+      "  n  2         Symbol(Date)  ←",
       "After Up, `observe` threw TypeError: the value contains itself",
       "After Up, `observe` threw TypeError: a part of the value is a promise",
     ]);

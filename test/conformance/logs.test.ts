@@ -208,6 +208,8 @@ describe("a value", () => {
     fails   {"bag":[[2,1,2]]}
     matches {"line":[1,2,1]}
     fails   {"line":[1,1,2]}
+    E0792   {"bag[1][1]":1}
+    E0791   {"held":{"red":1,"green":{"tag":"None","value":3}}}
     matches {"isLit":true}
     fails   {"isLit":false}
     E0791   {"isLit":1}

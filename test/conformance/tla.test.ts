@@ -51,7 +51,36 @@ describe("the names of a TLA+ step", () => {
   it("include the instance", () => {
     const inner = `${head}${setting}Next == \\E m \\in todo : Set(m)`;
     const model = moduleOf(`${head}I == INSTANCE Inner\nNext == I!Next`, undefined, { Inner: inner });
-    expect(callsOf(model)).toEqual([1, 2].map((n) => `I!Next in I!Set n=${n} in I!Next in Next`));
+    expect(callsOf(model)).toEqual([1, 2].map((n) => `I!Next in I!Set n=${n} in Next`));
+  });
+
+  it("have the parameters of the instance", () => {
+    const inner = `CONSTANT Id\n${head}Put(n) == x' = Id + n /\\ UNCHANGED todo`;
+    const text = `${head}C(n) == INSTANCE Inner WITH Id <- n\nNext == \\E i \\in {1} : C(i)!Put(7)`;
+    expect(callsOf(moduleOf(text, undefined, { Inner: inner }))).toEqual(["C!Put n=1 n2=7 in Next"]);
+  });
+
+  it("are found at once in an action with many recursive calls", async () => {
+    const arms = Array.from({ length: 14 }, (_, n) => `n = ${n + 1} -> R(${n})`).join(" [] ");
+    const model = moduleOf(`${head}${setting}RECURSIVE R(_)\nR(n) == CASE ${arms} [] OTHER -> Set(1)\nNext == R(3)`);
+    expect(await verdict(model, [{ action: "Set", state: { x: 1 } }])).toBe("matches");
+  });
+
+  it("let a driver test a definition that only calls another, and leave no function unused", async () => {
+    const model = moduleOf(`${head}${setting}Clear == Set(0)\nNext == Clear \\/ Set(1)`);
+    const actions = { Set: (system: object, { n }: { n: number }) => Object.assign(system, { x: n }), Clear() {} };
+    const driver = { start: () => ({ x: 0 }), actions, observe: (system: object) => system };
+    expect((await failureOf(testProgram(model, driver))).replay).toEqual(["Set(1)", "Clear"]);
+    const test = testProgram(model, { ...driver, actions: { ...actions, Next() {} } });
+    await expect(test).rejects.toThrow("`Next` would never be called");
+  });
+
+  it.each([
+    "Audit == \\E v \\in {2} : x' = v\nNext == Audit /\\ \\E v \\in {1} : todo' = {v}",
+    "Next == (\\A i \\in 1..2 : \\E v \\in {i} : IF i = 1 THEN x' = v ELSE todo' = {v})",
+  ])("bind the first value in their own text: %s", async (text) => {
+    const line = (v: number) => verdict(moduleOf(head + text), [{ action: "Next", args: { v } }]);
+    expect([await line(1), await line(2)]).toEqual(["matches", "fails 1"]);
   });
 
   it("decide which of two equal names an argument means", async () => {

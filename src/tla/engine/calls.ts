@@ -81,7 +81,8 @@ export function callsOf(
 /** A definition that names a branch, or an `\E`, with its values on that branch. */
 interface Entered {
   readonly name: string | undefined;
-  readonly isShown?: boolean;
+  readonly isShown: boolean;
+  readonly isInHelper: boolean;
   readonly values: readonly Binding[];
 }
 
@@ -157,8 +158,8 @@ class Instance {
 
   #add(next: State | undefined, fault: Fault | undefined): boolean {
     const { prefix } = this.action;
-    const inner = this.#trail.slice(this.#skipped).map(({ definition, isShown, values }) => {
-      return evaluated(definition && prefix + definition.name, values, isShown);
+    const inner = this.#trail.slice(this.#skipped).map(({ definition, isShown, isInHelper, values }) => {
+      return evaluated(definition && prefix + definition.name, values, isShown, isInHelper);
     });
     const around = this.#constant ?? this.#around.map(({ name, values }) => evaluated(name, values));
     const calls = inner.some(({ name }) => name !== undefined) ? undefined : this.#fixed;
@@ -167,13 +168,18 @@ class Instance {
 }
 
 /** An argument that has an error is left out: the action may not use it. */
-function evaluated(name: string | undefined, codes: TrailEntry["values"], isShown = false): Entered {
+function evaluated(
+  name: string | undefined,
+  codes: TrailEntry["values"],
+  isShown = false,
+  isInHelper = false,
+): Entered {
   const values: Binding[] = [];
   for (const each of codes) {
     const value = attempt(each.code);
     if (value !== undefined) values.push({ name: each.name, value });
   }
-  return { name, isShown, values };
+  return { name, isShown, isInHelper, values };
 }
 
 function callsIn(inner: readonly Entered[], around: readonly Entered[], { evaluator }: Machine): readonly Call[] {
@@ -218,7 +224,8 @@ class Branch implements CallBranch<State> {
   #split(name: string): readonly [readonly Entered[], readonly Entered[]] {
     const all = [...this.around.toReversed(), ...this.inner];
     const at = all.findIndex((each) => each.name === name);
-    return [all.slice(at + 1), all.slice(0, at).reverse()];
+    const inside = all.slice(at + 1).sort((one, other) => Number(one.isInHelper) - Number(other.isInHelper));
+    return [inside, all.slice(0, at).reverse()];
   }
 
   #valuesOf(entered: readonly Entered[]): readonly NamedValue[] {

@@ -1,7 +1,7 @@
 import type { Signature } from "../../engine/calls.js";
 import { cached } from "../../values/value.js";
 import type { Expr } from "../core.js";
-import { type Evaluator, Level, type Nesting, nestingIn, type Term } from "../evaluate/index.js";
+import { type Evaluator, Level, type Nesting, nestingIn, parameterNames, type Term } from "../evaluate/index.js";
 import { FALSE } from "../values/index.js";
 import { type NamedAction, named } from "./actions.js";
 import { calledDefinition } from "./terms.js";
@@ -28,13 +28,16 @@ export function byPreference<T extends { readonly isShown?: boolean }>(inner: re
 /** Returns the action and the definitions around it, innermost first. */
 export function chainOf(action: NamedAction): readonly NamedAction[] {
   const { outer } = action;
+  // `I!Op` has the parameters of the instance, too, and calls `Op` under the same name.
+  if (outer?.name === action.name && outer.definition?.body.kind === "instance")
+    return chainOf({ ...outer, bindings: [...outer.bindings, ...action.bindings] });
   const isEmpty = outer === undefined || (outer.definition === undefined && outer.bindings.length === 0);
   return isEmpty ? [action] : [action, ...chainOf(outer)];
 }
 
 /** Returns the parameters whose arguments are values, in the order of `NamedAction.arguments`. */
 export function parametersOf({ definition, call }: NamedAction): readonly string[] {
-  return (definition?.parameters ?? []).filter((_, at) => call?.args[at]?.kind !== "lambda").map(({ name }) => name);
+  return (definition ? parameterNames(definition) : []).filter((_, at) => call?.args[at]?.kind !== "lambda");
 }
 
 interface Name {
@@ -48,7 +51,7 @@ export function signaturesOf(evaluator: Evaluator, instance: NamedAction): reado
   const nameOf = (action: NamedAction): Name => ({ name: action.name, parameters: parametersOf(action) });
   const isAction = (term: Term): boolean => evaluator.level(term) >= Level.action;
   const leaves = new Map<readonly Name[], Set<string>>();
-  const [open, done] = [new Set<Expr>(), new Map<readonly Name[], Set<Expr>>()];
+  const [open, done] = [new Set<object>(), new Map<readonly Name[], Set<object>>()];
   const visit = (term: Term, inner: readonly Name[], bound: readonly string[], nesting: Nesting): void => {
     const { expr } = term;
     const inside = nestingIn(term, nesting, isAction);
@@ -61,8 +64,9 @@ export function signaturesOf(evaluator: Evaluator, instance: NamedAction): reado
     for (const part of parts) visit(part, inner, chosen, inside);
     if (parts.length > 0) return;
     // A part of a step has no name, so one visit of each call finds all that it binds.
-    const entered = nesting.isWhole ? open : cached(done, inner, () => new Set<Expr>());
-    const body = entered.has(expr) ? undefined : evaluator.unfold(term);
+    const entered = nesting.isWhole ? open : cached(done, inner, () => new Set<object>());
+    const key = nesting.isWhole ? (calledDefinition(term) ?? expr) : expr;
+    const body = entered.has(key) ? undefined : evaluator.unfold(term);
     if (body === undefined || body.expr.kind === "native") {
       const all = cached(leaves, inner, () => new Set<string>());
       for (const name of bound) all.add(name);
@@ -70,9 +74,9 @@ export function signaturesOf(evaluator: Evaluator, instance: NamedAction): reado
     }
     const isNamed = nesting.isWhole && calledDefinition(term) !== undefined && !isCallOf(instance, term);
     const own = isNamed ? [...inner, { ...nameOf(named({ ...instance, term })), isShown: nesting.isShown }] : inner;
-    entered.add(expr);
+    entered.add(key);
     visit(body, own, bound, inside);
-    if (entered === open) open.delete(expr);
+    if (entered === open) open.delete(key);
   };
   visit(instance.term, [], [], nestingOf(instance));
   const around = chainOf(instance);

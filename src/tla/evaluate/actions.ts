@@ -12,7 +12,7 @@ import { noteVariable } from "./reads.js";
 import { limited } from "./recursion.js";
 import { type ModuleScope, part, type Term, type TermOf } from "./scope.js";
 import { Level } from "./summary.js";
-import { nestingIn, recorded, type Trail } from "./trail.js";
+import { nestingIn, parameterNames, recorded, type Trail } from "./trail.js";
 import { isRecursiveCall, placeOf, primed } from "./unfold.js";
 
 /*
@@ -95,7 +95,7 @@ export function action(term: Term, context: Context, outer: Goal, rest: Step): S
 function recordedCall(term: Term, context: Context, trail: Trail, code: Step): Step {
   const { expr } = term;
   if (expr.kind !== "call" || expr.target.kind !== "definition" || expr.target.body.kind === "native") return code;
-  const values = expr.target.parameters.flatMap(({ name }, at) => {
+  const values = parameterNames(expr.target).flatMap((name, at) => {
     const argument = expr.args[at];
     if (argument === undefined || argument.kind === "lambda") return [];
     return [{ name, code: deferred(() => value(part(term, argument), context)) }];
@@ -133,7 +133,11 @@ function exists(term: TermOf<"exists">, context: Context, goal: Goal, rest: Step
         return { name: target.name, code: value(name, context) };
       }),
     );
-    return recorded(goal.trail, { definition: undefined, isShown: false, values }, code);
+    return recorded(
+      goal.trail,
+      { definition: undefined, isShown: false, isInHelper: goal.trail.isInHelper, values },
+      code,
+    );
   });
 }
 

@@ -3,5 +3,5 @@ export { type Case, Evaluator, type EvaluatorOptions } from "./evaluator.js";
 export { is, part, type Scope, type Term, type TermOf } from "./scope.js";
 export { Outcome, type StepTest, type StepTests } from "./step-tests.js";
 export { Level } from "./summary.js";
-export { type Nesting, nestingIn, type TrailEntry } from "./trail.js";
+export { type Nesting, nestingIn, parameterNames, type TrailEntry } from "./trail.js";
 export type { WholeAction } from "./whole-action.js";

@@ -13,6 +13,7 @@ export interface TrailEntry {
   /** Undefined for an `\E`. */
   readonly definition: Definition | undefined;
   readonly isShown: boolean;
+  readonly isInHelper?: boolean | undefined;
   readonly values: readonly { readonly name: string; readonly code: Code }[];
 }
 
@@ -22,6 +23,8 @@ export interface Nesting {
   /** True if a trace would show its name. */
   readonly isShown: boolean;
   readonly isInConjunction: boolean;
+  /** True inside a definition that is only a part of the step. */
+  readonly isInHelper?: boolean | undefined;
 }
 
 export interface Trail extends Nesting {
@@ -50,15 +53,29 @@ export function nestingIn(term: Term, outer: Nesting, isAction: (term: Term) => 
     case "apply":
       return PARTIAL;
     case "call":
-      return expr.target.kind === "definition" ? hidden : outer;
+      return expr.target.kind === "definition" ? { ...hidden, isInHelper: !outer.isWhole } : outer;
     default:
       return outer;
   }
 }
 
+/** The cases of an `\A` share the cells of an `\E` inside it. */
+function kept({ name, code }: TrailEntry["values"][number]): TrailEntry["values"][number] {
+  const value = code();
+  return { name, code: () => value };
+}
+
+/** Returns the names of a definition's parameters. One of an instance may repeat: the second `n` is then `n2`. */
+export function parameterNames({ parameters }: Definition): readonly string[] {
+  return parameters.map(({ name }, at) => {
+    const count = parameters.slice(0, at + 1).filter((each) => each.name === name).length;
+    return count === 1 ? name : name + count;
+  });
+}
+
 export function recorded({ entries }: Trail, entry: TrailEntry, code: Step): Step {
   return () => {
-    entries.push(entry);
+    entries.push(entry.definition === undefined ? { ...entry, values: entry.values.map(kept) } : entry);
     const goesOn = code();
     entries.pop();
     return goesOn;
