@@ -9,6 +9,7 @@ import { NOWHERE, VisitedSet } from "../search/visited-set.js";
 import { languageOf } from "../steps/language.js";
 import { cached, present } from "../values/value.js";
 import { brokenModel, tooManySteps } from "./errors.js";
+import { eachInitialState } from "./initial-states.js";
 
 /*
  * The reachable states, without any reduction, and one edge for each branch. The root stands for a program that has
@@ -57,7 +58,6 @@ export class Graph {
   readonly nodes: Node[] = [];
   /** Those of the root come first. */
   readonly edges: Edge[] = [];
-  readonly calls: Calls<unknown>;
   /** Numbers of states that are not expanded, because of a constraint and because the graph is cut. */
   outside = 0;
   unexplored = 0;
@@ -72,23 +72,17 @@ export class Graph {
   /** @throws CallError E0793, E0794 */
   constructor(
     readonly engine: Engine<unknown>,
-    { choose = (calls) => present(calls[0]), isSkipped, isCut }: GraphOptions,
+    readonly calls: Calls<unknown>,
+    { choose = (names) => present(names[0]), isSkipped, isCut }: GraphOptions,
   ) {
     const { name } = engine.model;
-    this.calls = engine.calls();
     this.#store = new VisitedSet(this.calls);
     const hasRoom = (): boolean => this.edges.length <= limits.testedSteps.value;
-    engine.system.initial({
-      state: (state) => {
-        const known = this.nodes.length;
-        if (this.#store.add(state, NOWHERE, 0) === known) this.#connect(this.root, START, state, known);
-        return hasRoom();
-      },
-      fault: ({ message }) => {
-        throw brokenModel(name, `has an error in its initial states: ${message}`);
-      },
+    eachInitialState(engine, (state) => {
+      const known = this.nodes.length;
+      if (this.#store.add(state, NOWHERE, 0) === known) this.#connect(this.root, START, state, known);
+      return hasRoom();
     });
-    if (this.nodes.length === 0) throw brokenModel(name, "has no initial state");
     if (!hasRoom()) throw tooManySteps(name);
     let expanded = 0;
     for (const node of this.nodes) {

@@ -27,7 +27,8 @@ const TITLE = "a path written by everystep paths";
 export function planPaths(model: Outline, options: PathOptions) {
   const { maxStates = Infinity, maxSteps } = options;
   const isCut = (options.maxStates ?? maxSteps) === undefined ? undefined : (expanded: number) => expanded >= maxStates;
-  const graph = new Graph(languageOf(model).engine(model, []), { isCut });
+  const engine = languageOf(model).engine(model, []);
+  const graph = new Graph(engine, engine.calls(), { isCut });
   const tour = new Tour(graph);
   const paths: Edge[][] = [];
   const plan = tour.plan(options);

@@ -2,7 +2,8 @@ import type { CallBranch, Calls, Parameter, Signature, WantedCall } from "../eng
 import type { Engine } from "../engine/engine.js";
 import { pluralize } from "../report/phrases.js";
 import { groupBy } from "../report/plain-data.js";
-import { brokenModel, hintFor, malformedLog, quote, unknownInLog } from "./errors.js";
+import { hintFor, malformedLog, quote, unknownInLog } from "./errors.js";
+import { eachInitialState } from "./initial-states.js";
 import { findMisfit } from "./match-value.js";
 import { type Observed, Observer } from "./observer.js";
 import { isObject } from "./plain-values.js";
@@ -165,18 +166,11 @@ export class LogMatcher {
   }
 
   #initialStates(): readonly unknown[] {
-    const { system, model } = this.observer.engine;
     const states = this.#newStates();
-    system.initial({
-      state: (state) => {
-        states.add(state);
-        return true;
-      },
-      fault: ({ message }) => {
-        throw brokenModel(model.name, `has an error in its initial states: ${message}`);
-      },
+    eachInitialState(this.observer.engine, (state) => {
+      states.add(state);
+      return true;
     });
-    if (states.list.length === 0) throw brokenModel(model.name, "has no initial state");
     return states.list;
   }
 

@@ -82,7 +82,7 @@ export async function testProgram<System>(
     });
   const graph = withHint(
     () =>
-      new Graph(engine, {
+      new Graph(engine, calls, {
         choose: chooserOf(driver, calls),
         isSkipped,
         isCut: hasBudget ? isCut : undefined,
