@@ -52,6 +52,11 @@ export function brokenModel(name: string, problem: string): CallError {
   return callError("E0794", sanitize(`${name} ${problem}`), "`everystep check` shows why");
 }
 
+export function randomModel(name: string, operator: string): CallError {
+  const message = `${sanitize(name)} draws random values with ${quote(operator)}, so no program can follow it`;
+  return callError("E0794", message, "choose the value with `\\E` instead");
+}
+
 export function foreignFile(path: string): CallError {
   const message = `\`${path}\` was not written by this command, so it is not replaced`;
   return callError("E0795", message, "choose another `--out`, or move the file");

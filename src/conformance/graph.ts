@@ -78,7 +78,7 @@ export class Graph {
     const { name } = engine.model;
     this.#store = new VisitedSet(this.calls);
     const hasRoom = (): boolean => this.edges.length <= limits.testedSteps.value;
-    eachInitialState(engine, (state) => {
+    eachInitialState(engine, calls, (state) => {
       const known = this.nodes.length;
       if (this.#store.add(state, NOWHERE, 0) === known) this.#connect(this.root, START, state, known);
       return hasRoom();

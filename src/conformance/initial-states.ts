@@ -1,12 +1,18 @@
+import type { Calls } from "../engine/calls.js";
 import type { Engine } from "../engine/engine.js";
-import { brokenModel } from "./errors.js";
+import { brokenModel, randomModel } from "./errors.js";
 
 /**
  * Visits the initial states, with repetitions, until `visit` returns false.
  *
- * @throws CallError E0794 if there is none, or if one has an error
+ * @throws CallError E0794 if there is none, if one has an error, or if the spec draws random values
  */
-export function eachInitialState({ system, model }: Engine<unknown>, visit: (state: unknown) => boolean): void {
+export function eachInitialState(
+  { system, model }: Engine<unknown>,
+  { random }: Calls<unknown>,
+  visit: (state: unknown) => boolean,
+): void {
+  if (random !== undefined) throw randomModel(model.name, random);
   let count = 0;
   system.initial({
     state: (state) => {

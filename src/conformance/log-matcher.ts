@@ -167,7 +167,7 @@ export class LogMatcher {
 
   #initialStates(): readonly unknown[] {
     const states = this.#newStates();
-    eachInitialState(this.observer.engine, (state) => {
+    eachInitialState(this.observer.engine, this.observer.calls, (state) => {
       states.add(state);
       return true;
     });

@@ -25,6 +25,8 @@ export interface Calls<S> {
   value(state: S, slot: number): Datum;
   /** The indices of the variables whose sequences have no order: channels that are not `fifo`. */
   readonly bags?: readonly number[];
+  /** An operator by which the spec draws random values, so that its steps are not all that it allows. */
+  readonly random?: string | undefined;
   /** Unlike those of `Engine.system`, these never identify states that have different values. */
   hash(state: S): number;
   equals(left: S, right: S): boolean;

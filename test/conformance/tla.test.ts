@@ -120,6 +120,13 @@ View == q`,
     expect(message).toContain("q = <<>>");
   });
 
+  it("is refused if it draws random values, which an argument would draw again", async () => {
+    const model = moduleOf(`${head}${setting}Next == Set(RandomElement(1..1000))`);
+    expect(await verdict(model, [{}])).toMatch(/^E0794 M draws random values with `RandomElement`/);
+    const test = testProgram(model, { start() {}, actions: { Set() {} }, observe: () => ({ x: 0 }) });
+    await expect(test).rejects.toThrow("draws random values");
+  });
+
   it("checks a log", async () => {
     const join = { action: "Join", args: { c: "b" }, state: { "q[1].who": "b" } };
     const served = (a: boolean, b: boolean) => ({ action: "Serve", state: { q: {}, served: { a, b } } });

@@ -15,6 +15,7 @@ import { Heap, toDatum, type Value } from "../values/index.js";
 import type { NamedAction } from "./actions.js";
 import { attempt, namedValues } from "./explain/parts.js";
 import type { StepDescriber } from "./explain/steps.js";
+import { effectsInSearch } from "./findings.js";
 import { identified } from "./identity.js";
 import { Machine } from "./machine.js";
 import { byPreference, chainOf, isCallOf, nestingOf, parametersOf, signaturesOf } from "./signatures.js";
@@ -65,6 +66,7 @@ export function callsOf(
       return steps.blocked(state, actions).filter((wait) => names.some(({ name }) => name === wait.name));
     },
     value: (state, slot) => convert(present(state.values[slot]), slot),
+    random: effectsInSearch(machine).find(({ target }) => /(^|!)Random/.test(target.name))?.target.name,
     hash: ({ values }) => hashValues(values),
     equals: (one, other) =>
       one.identity?.dropped === other.identity?.dropped && haveSameValues(one.values, other.values),
