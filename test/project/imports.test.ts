@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { root, run } from "../support/command.js";
 import { projectFiles, temporaryFolder } from "../support/files.js";
-import { cycle, forbidden, importsOf, rows, withoutComments } from "./edges.js";
+import { rows } from "./edges.js";
+import { cycle, forbidden, importsOf, withoutComments } from "./import-rules.js";
 
 const files = projectFiles().filter((path) => path.endsWith(".ts"));
 const source = files.filter((path) => path.startsWith("src/"));
