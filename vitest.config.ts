@@ -37,6 +37,11 @@ const texts = [
   "test/search/packed/initial-states.test.ts",
   "test/search/visited/shard.test.ts",
   "test/syntax/mistake-tables.test.ts",
+  "test/soundness/properties.test.ts",
+  "test/soundness/refinement-values.test.ts",
+  "test/language/maps.test.ts",
+  "test/check/temporal/properties.test.ts",
+  "test/check/evaluated-once.test.ts",
 ];
 
 /** What needs `dist/`: the command, its threads, the package, and the files of earlier releases. */
