@@ -114,6 +114,7 @@ export default defineConfig({
         test: { ...shared, name: "vscode", include: ["editors/vscode/test/**/*.test.ts"] },
       },
       {
+        resolve: { alias: { everystep: fileURLToPath(new URL("src/index.ts", import.meta.url)) } },
         test: {
           ...shared,
           name: "explorer",

@@ -5,27 +5,56 @@ import type { StepperState, StepperStep } from "everystep";
  * depend only on fields of the JSON output, so that a link also opens in later releases.
  */
 
-/** The members of values and bindings that count, in their order. Any change of this list breaks stored links. */
-const MEMBERS = ["variant", "arguments", "fields", "record", "tuple", "set", "seq", "function", "name", "value"];
+/** The members of values and bindings that count, in their order. Any change of these lists breaks stored links. */
+export const UP_TO_0_3 = [
+  "variant",
+  "arguments",
+  "fields",
+  "record",
+  "tuple",
+  "set",
+  "seq",
+  "function",
+  "name",
+  "value",
+];
+const MEMBERS = [...UP_TO_0_3, "string"];
+const DETAILS = [...MEMBERS, "kind", "says", "bindings", "messages", "channel", "key", "message"];
 
-export function stateFingerprint({ values }: StepperState): number {
-  return checksum(JSON.stringify(values, MEMBERS));
+/** A step with its successor, or an initial state without a step. */
+export type Visit = Partial<Pick<StepperStep, "step">> & Pick<StepperStep, "state">;
+
+export function stateFingerprint({ values }: StepperState, members = MEMBERS): number {
+  return checksum(JSON.stringify(values, members));
+}
+
+export function stepFingerprint({ step, state }: Pick<StepperStep, "step" | "state">, members = MEMBERS): number {
+  return checksum(JSON.stringify([step.name, step.arguments, step.bindings, state?.values], members));
+}
+
+/** Separates visits with the same fingerprint: those that differ in a sentence or a message, and collisions. */
+export function detailOf({ step, state }: Visit): number {
+  return checksum(JSON.stringify([state?.values, step], DETAILS), 0x9e3779b9);
 }
 
 /** The page stores its whole walk after each step. */
-const known = new WeakMap<StepperStep, number>();
+const known = new WeakMap<StepperStep, readonly [number, number]>();
 
-export function stepFingerprint(taken: StepperStep): number {
-  const { step, state } = taken;
-  const sum =
-    known.get(taken) ?? checksum(JSON.stringify([step.name, step.arguments, step.bindings, state?.values], MEMBERS));
-  known.set(taken, sum);
-  return sum;
+/** Returns the fingerprint and the detail of the first state and of each step. */
+export function checksumsOf(start: StepperState, steps: readonly StepperStep[]) {
+  const [names, details] = [[stateFingerprint(start)], [detailOf({ state: start })]];
+  for (const step of steps) {
+    const sums = known.get(step) ?? [stepFingerprint(step), detailOf(step)];
+    known.set(step, sums);
+    names.push(sums[0]);
+    details.push(sums[1]);
+  }
+  return { names, details };
 }
 
 /** FNV-1a, over UTF-16 code units. */
-function checksum(text: string): number {
-  let sum = 0x811c9dc5;
+function checksum(text: string, basis = 0x811c9dc5): number {
+  let sum = basis;
   for (let at = 0; at < text.length; at++) sum = Math.imul(sum ^ text.charCodeAt(at), 0x01000193);
   return sum >>> 0;
 }

@@ -13,6 +13,10 @@ export const MAX_TEXT = 1_000_000;
 export interface LinkedWalk {
   /** The fingerprints of the first state and of each step. */
   readonly names: readonly number[];
+  /** A second checksum for each of `names`. Links of releases up to 0.3.0 have none. */
+  readonly details?: readonly number[] | undefined;
+  /** The name of the outcome whose trace this is. Two outcomes can have the same steps and different loops. */
+  readonly outcome?: string | undefined;
   /** Index of the current state. */
   readonly position: number;
 }
@@ -104,9 +108,14 @@ export function parseSpec(data: unknown): SpecInput {
 }
 
 function parseWalk(data: unknown): LinkedWalk {
-  const { names, position } = record(data);
-  if (!Array.isArray(names) || !names.every(isCount) || !isCount(position)) throw new TypeError("not a walk");
-  return { names, position };
+  const { names, details, outcome, position } = record(data);
+  if (!isCount(position)) throw new TypeError("not a walk");
+  return { names: counts(names), details: optional(details, counts), outcome: optional(outcome, string), position };
+}
+
+function counts(value: unknown): readonly number[] {
+  if (!Array.isArray(value) || !value.every(isCount)) throw new TypeError("not a list of counts");
+  return value;
 }
 
 export function optional<Value>(value: unknown, parse: (value: unknown) => Value): Value | undefined {

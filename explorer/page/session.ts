@@ -3,7 +3,7 @@ import type { CheckResult, Progress, StepperState, StepperStep, Trace } from "ev
 import { languageOfFile } from "../../src/languages.js";
 import { isSameDatum } from "../../src/report/plain-data.js";
 import { useLanguage } from "../../src/report/values.js";
-import { stateFingerprint, stepFingerprint } from "../fingerprints.js";
+import { checksumsOf } from "../fingerprints.js";
 import { isTla, withText } from "../spec-texts.js";
 import type { SpecInput, Walk } from "../types.js";
 import type { CheckReport, Outcome } from "../worker/check.js";
@@ -85,15 +85,15 @@ export class Session {
     this.#hintRun.value?.spec === this.shown.value?.spec ? this.#hintRun.value : undefined,
   );
 
-  readonly #fingerprints = computed(() => {
+  readonly #checksums = computed(() => {
     const walk = this.#walk.value;
-    return walk === undefined ? [] : [stateFingerprint(walk.start), ...walk.steps.map(stepFingerprint)];
+    return walk === undefined ? { names: [], details: [] } : checksumsOf(walk.start, walk.steps);
   });
   /** The walk as a link stores it; undefined if it belongs to an earlier text. */
   readonly linkedWalk = computed<LinkedWalk | undefined>(() => {
     const shown = this.shown.value;
     if (shown === undefined || !isSameDatum(shown.spec, this.spec.value)) return undefined;
-    return { names: this.#fingerprints.value, position: shown.position };
+    return { ...this.#checksums.value, outcome: shown.outcome?.name, position: shown.position };
   });
 
   /** The spec of the latest check. Late replies about other specs are dropped. */
@@ -128,13 +128,15 @@ export class Session {
     }
     if (walk === undefined) return this.check(AUTOMATIC_CHECK_SECONDS, result);
     // If the spec has errors, the replay throws, and the check reports them.
-    const [outcomes, isShown] = await Promise.all([
+    const [outcomes, early] = await Promise.all([
       this.#runCheck(spec, AUTOMATIC_CHECK_SECONDS, result),
-      this.#replay(spec, walk, []).catch(() => false),
+      this.#replay(spec, walk, []).catch(() => undefined),
     ]);
     if (outcomes === undefined) return;
     const starts = outcomes.flatMap(({ trace }) => trace?.states[0] ?? []);
-    if (isShown || (await this.#replay(spec, walk, starts))) return this.#attachOutcome(spec, outcomes);
+    const replayed = early ?? (await this.#replay(spec, walk, starts));
+    const isAsLinked = !("states" in walk) && replayed === this.#walk.peek() && this.verdict.peek() !== "hidden";
+    if (replayed !== undefined) return this.#attachOutcome(spec, outcomes, isAsLinked ? walk : undefined);
     this.notice.value = "The link starts in a state that was not found among the initial states of this spec.";
     await this.#showResult(spec, outcomes);
   }
@@ -178,7 +180,7 @@ export class Session {
       return this.#showStart(this.#checkedSpec ?? spec);
     }
     // A replay restores the marks of the steps.
-    await this.#replay(spec, { names: this.#fingerprints.peek(), position }, [walk.start]);
+    await this.#replay(spec, { ...this.#checksums.peek(), position }, [walk.start]);
     const outcomes = run.kind === "done" && run.report.errors === undefined ? run.report.outcomes : [];
     await (walk.steps.length === 0 ? this.#showResult(spec, outcomes) : this.#attachOutcome(spec, outcomes));
   }
@@ -304,29 +306,43 @@ export class Session {
     else await this.#show(spec, { start, steps: [] }, 0);
   }
 
-  /** Shows a stored walk as far as its steps are enabled. Returns false if its first state is not found. */
-  async #replay(spec: SpecInput, stored: LinkedWalk | Trace, starts: readonly StepperState[]): Promise<boolean> {
+  /** Shows a stored walk as far as its steps are enabled. Returns undefined if its first state is not found. */
+  async #replay(
+    spec: SpecInput,
+    stored: LinkedWalk | Trace,
+    starts: readonly StepperState[],
+  ): Promise<Walk | undefined> {
     const { stepper } = this.workers;
     const isTrace = "states" in stored;
     const walk = isTrace
       ? await stepper.call("replayTrace", { spec, trace: stored })
-      : await stepper.call("replayLink", { spec, fingerprints: stored.names, starts });
-    if (walk === undefined) return false;
+      : await stepper.call("replayLink", { spec, fingerprints: stored.names, details: stored.details, starts });
+    if (walk === undefined) return undefined;
     const last = walk.steps.length;
     await this.#show(spec, walk, isTrace ? last : Math.min(stored.position, last));
+    const notices = [];
+    if ("isAmbiguous" in walk && walk.isAmbiguous)
+      notices.push("This link of an earlier release fits several traces. Its author may have seen another one.");
     if (last + 1 < (isTrace ? stored.states : stored.names).length)
-      this.notice.value = `This spec has no such step after state ${last + 1}, so the rest of the trace is left out.`;
-    return true;
+      notices.push(`This spec has no such step after state ${last + 1}, so the rest of the trace is left out.`);
+    if (notices.length > 0) this.notice.value = notices.join(" ");
+    return walk;
   }
 
-  /** If the walk is the trace of an outcome, adds its explanation and its loop. */
-  async #attachOutcome(spec: SpecInput, outcomes: readonly Outcome[]): Promise<void> {
+  /**
+   * If the walk is the trace of an outcome, adds its explanation and its loop.
+   *
+   * @param link the link that gave the walk. If it fits several traces, that of an outcome replaces the walk.
+   */
+  async #attachOutcome(spec: SpecInput, all: readonly Outcome[], link?: LinkedWalk): Promise<void> {
     const shown = this.shown.peek();
-    const valuesOf = (states: readonly StepperState[] = []) => states.map(({ values }) => values);
-    const outcome = outcomes.find(({ trace }) => isSameDatum(valuesOf(trace?.states), valuesOf(this.path.peek())));
-    if (outcome?.trace === undefined || shown?.spec !== spec) return;
-    const walk = await this.workers.stepper.call("replayTrace", { spec, trace: outcome.trace });
-    this.enqueue((now) => now.walk === shown.walk && this.#show(spec, walk, now.position, outcome));
+    if (shown?.spec !== spec) return;
+    const { names: fingerprints, details } = link !== undefined && !link.details ? link : this.#checksums.peek();
+    const outcomes = [...all.filter(({ name }) => name === link?.outcome), ...all];
+    const traces = outcomes.map(({ trace }) => (trace?.states.length === fingerprints.length ? trace : undefined));
+    const found = await this.workers.stepper.call("findLinkedTrace", { spec, fingerprints, details, traces });
+    if (found === undefined) return;
+    this.enqueue((now) => now.walk === shown.walk && this.#show(spec, found.walk, now.position, outcomes[found.index]));
   }
 
   async #show(spec: SpecInput, walk: Walk, position: number, outcome?: Outcome): Promise<void> {

@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { mergeFile } from "../page/edits.js";
+import { linkTo } from "../page/link.js";
 import { modelOfFiles, modelsOfFolder } from "../page/tla-files.js";
 import { withText } from "../spec-texts.js";
 import { tlaTokens } from "../tla-tokens.js";
@@ -83,5 +84,30 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", { timeout: 120_0
     await expectVerdict(linked).toContain("Holds");
     await linked.keyboard.press("g");
     await expectText(linked, ".tab-panel").toContain("lit = TRUE");
+  });
+
+  it("shows the same strings from a link, also from one that has none in its checksums", async () => {
+    const text = `---- MODULE Vote ----
+VARIABLE outcome
+Init == outcome = "open"
+Decide(o) == outcome = "open" /\\ outcome' = o
+Next == \\E o \\in {"commit", "abort"} : Decide(o)
+NoAbort == outcome # "abort"
+====`;
+    const files = { "Vote.cfg": "INIT Init NEXT Next INVARIANT NoAbort CHECK_DEADLOCK FALSE" };
+    const snapshot = { spec: { file: "Vote.tla", text, files, model: undefined, constants: {} } };
+    const earlier = await linkTo(
+      { ...snapshot, walk: { names: [466304789, 1689545641], position: 1 } },
+      opened.address,
+    );
+    const page = await opened.open(new URL(earlier).hash);
+    await expectText(page, ".notice").toContain("fits several traces");
+    await expectText(page, ".values .scalars").toContain("abort");
+    await page.getByRole("button", { name: "Copy link" }).first().click();
+    await poll(() => page.url()).not.toBe(earlier);
+    const linked = await opened.open(new URL(page.url()).hash);
+    await expectVerdict(linked).toBe("Fails: NoAbort.");
+    await expectText(linked, ".values .scalars").toContain("abort");
+    expect(await linked.locator(".notice").count()).toBe(0);
   });
 });

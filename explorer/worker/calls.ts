@@ -5,7 +5,7 @@ import { describeState } from "./describe-state.js";
 import { exampleWalk } from "./example-walk.js";
 import { avoidability, evaluate, find, listVariables } from "./queries.js";
 import { sampleStates } from "./sample-states.js";
-import { firstState, listInitialStates, replayLink, replayTrace } from "./walks.js";
+import { findLinkedTrace, firstState, listInitialStates, replayLink, replayTrace } from "./walks.js";
 
 /** The second argument of every call. */
 export interface Context {
@@ -36,6 +36,7 @@ export const calls = {
   listInitialStates,
   replayTrace,
   replayLink,
+  findLinkedTrace,
   replayRun: lazy(async () => (await import("./two-runs.js")).replayRun),
   findRun: lazy(async () => (await import("./two-runs.js")).findRun),
   describeState,

@@ -1,31 +1,30 @@
-import type { Datum, StepperState, TraceVariable } from "everystep";
-import { componentsOf, type Type } from "../../src/model/ir/types.js";
-import { toDatum } from "../../src/values/datum.js";
+import type { Datum, TraceVariable } from "everystep";
+import { fromDatum, sparseKeyTypes, toDatum } from "../../src/values/datum.js";
 import { MAX_SET_SIZE, sizeOf, valuesOf } from "../../src/values/domain.js";
+import type { Visit } from "../fingerprints.js";
 
-/** Returns a state as release 0.2.0 had it, whose links have the checksums of maps with all their keys. */
-export function withDenseMaps(state: StepperState, variables: readonly TraceVariable[]): StepperState {
-  return { ...state, values: state.values.map((value, at) => dense(value, variables[at]?.type)) };
+/** Returns a visit as release 0.2.0 had it, whose links have the checksums of maps with all their keys. */
+export function withDenseMaps({ step, state }: Visit, variables: readonly TraceVariable[]): Visit {
+  // A state that has come from another thread has lost the types of its keys.
+  const values = state?.values.map((value, at) => {
+    const type = variables[at]?.type;
+    return dense(step === undefined && type !== undefined ? toDatum(fromDatum(value, type)) : value);
+  });
+  const visit = { state: state && values && { ...state, values } };
+  if (step === undefined) return visit;
+  const bindings = step.bindings.map(({ name, value }) => ({ name, value: dense(value) }));
+  return { ...visit, step: { ...step, arguments: step.arguments.map(dense), bindings } };
 }
 
-function dense(datum: Datum, type: Type | undefined): Datum {
-  if (type === undefined || datum === null || typeof datum !== "object" || "string" in datum) return datum;
-  if (type.kind === "option") return dense(datum, type.of);
-  const parts = componentsOf(type);
-  if ("set" in datum) return { set: datum.set.map((item) => dense(item, parts[0])) };
-  if ("seq" in datum) return { seq: datum.seq.map((item) => dense(item, parts[0])) };
-  if ("tuple" in datum) return { tuple: datum.tuple.map((item, at) => dense(item, parts[at])) };
-  if ("record" in datum) return { record: datum.record.map(([name, item], at) => [name, dense(item, parts[at])]) };
-  if ("variant" in datum) {
-    const variant = type.kind === "variants" ? type.variants.find(({ name }) => name === datum.variant) : undefined;
-    const given = datum.arguments?.map((item, at) => dense(item, variant?.fields[at]?.type));
-    return given === undefined ? datum : { ...datum, arguments: given };
-  }
-  const [keys, values] = parts;
+function dense(datum: Datum): Datum {
+  if (datum === null || typeof datum !== "object" || "string" in datum) return datum;
+  if ("set" in datum) return { set: datum.set.map(dense) };
+  if ("seq" in datum) return { seq: datum.seq.map(dense) };
+  if ("tuple" in datum) return { tuple: datum.tuple.map(dense) };
+  if ("record" in datum) return { record: datum.record.map(([name, item]) => [name, dense(item)]) };
+  if ("variant" in datum) return datum.arguments ? { ...datum, arguments: datum.arguments.map(dense) } : datum;
+  const keys = sparseKeyTypes.get(datum);
   const entries = new Map(datum.function.map(([key, value]) => [JSON.stringify(key), value]));
-  const all =
-    datum.sparse && keys && sizeOf(keys) <= MAX_SET_SIZE
-      ? valuesOf(keys).map(toDatum)
-      : datum.function.map(([key]) => key);
-  return { function: all.map((key) => [dense(key, keys), dense(entries.get(JSON.stringify(key)) ?? null, values)]) };
+  const all = keys && sizeOf(keys) <= MAX_SET_SIZE ? valuesOf(keys).map(toDatum) : datum.function.map(([key]) => key);
+  return { function: all.map((key) => [dense(key), dense(entries.get(JSON.stringify(key)) ?? null)]) };
 }

@@ -1,6 +1,6 @@
 import type { StepperState, StepperStep, Trace } from "everystep";
 import { findStep, type Stepper } from "../../src/explore/stepper.js";
-import { stateFingerprint, stepFingerprint } from "../fingerprints.js";
+import { detailOf, stateFingerprint, stepFingerprint, UP_TO_0_3, type Visit } from "../fingerprints.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
 import { withDenseMaps } from "./dense-maps.js";
@@ -11,6 +11,8 @@ import { withDenseMaps } from "./dense-maps.js";
 const MAX_LISTED = 200;
 /** Maximum number of initial states that are compared with the first state of a link. */
 const MAX_COMPARED = 20_000;
+/** Maximum number of walks that are followed side by side, if a link fits several. */
+const MAX_FOLLOWED = 64;
 
 export interface InitialStateList {
   /** Each label has the values that distinguish the state from the others. */
@@ -60,35 +62,93 @@ function loopStep({ states, loop }: Trace, steps: readonly StepperStep[], steppe
   return step && { step, to: loop.start };
 }
 
-interface LinkRequest {
+interface Link {
   readonly spec: SpecInput;
   readonly fingerprints: readonly number[];
+  /** Links of releases up to 0.3.0 have none. */
+  readonly details?: readonly number[] | undefined;
+}
+
+interface LinkRequest extends Link {
   /** Further states in which the walk may start, such as that of a counterexample to induction. */
   readonly starts: readonly StepperState[];
 }
 
-/** Returns the walk with these fingerprints. It ends early if one of its steps is not enabled. */
-export async function replayLink({
-  spec,
-  fingerprints: [first, ...others],
-  starts,
-}: LinkRequest): Promise<Walk | undefined> {
-  const stepper = await stepperOf(spec);
-  const isFirst = (state: StepperState): boolean => stateFingerprint(state) === first;
-  const asDense = (state: StepperState): StepperState => withDenseMaps(state, stepper.variables);
-  const find = (is: typeof isFirst) => starts.find(is) ?? stepper.initialStates(MAX_COMPARED).find(is);
-  const start = find(isFirst) ?? find((state) => isFirst(asDense(state)));
-  if (start === undefined) return undefined;
-  const steps: StepperStep[] = [];
-  for (const fingerprint of others) {
-    const last = steps.at(-1);
-    const from = last === undefined ? start : last.state;
-    const all = from === undefined ? [] : stepper.steps(from);
-    const step =
-      all.find((each) => stepFingerprint(each) === fingerprint) ??
-      all.find((each) => each.state && stepFingerprint({ ...each, state: asDense(each.state) }) === fingerprint);
-    if (step === undefined) break;
-    steps.push(step);
+/** A walk that fits the start of a link, as a list from its last step to its first state. */
+interface Candidate {
+  readonly visit: Visit & { readonly state: StepperState };
+  readonly before: Candidate | undefined;
+  /** True if another walk that fits leads to the same state. */
+  isAmbiguous: boolean;
+}
+
+/**
+ * Returns the walk of a link. It ends early if one of its steps is not enabled. If the link fits several walks, this
+ * returns the first of the longest.
+ */
+export async function replayLink(link: LinkRequest): Promise<(Walk & { readonly isAmbiguous: boolean }) | undefined> {
+  const stepper = await stepperOf(link.spec);
+  const follow = (
+    at: number,
+    from: readonly (Candidate | undefined)[],
+    next: (from?: Candidate) => readonly Visit[],
+  ) => {
+    const byState = new Map<string, Candidate>();
+    for (const before of from) {
+      for (const { state, ...rest } of fitting(next(before), at, link, stepper)) {
+        if (state === undefined) continue;
+        const key = JSON.stringify(state.values);
+        const first = byState.get(key);
+        if (first === undefined) byState.set(key, { visit: { ...rest, state }, before, isAmbiguous: false });
+        else first.isAmbiguous ||= first.before !== before || detailOf(first.visit) !== detailOf({ ...rest, state });
+      }
+    }
+    return [...byState.values()].slice(0, MAX_FOLLOWED);
+  };
+  const begin = (states: readonly StepperState[]) => follow(0, [undefined], () => states.map((state) => ({ state })));
+  let candidates = begin(link.starts);
+  if (candidates.length === 0) candidates = begin(stepper.initialStates(MAX_COMPARED));
+  let isAmbiguous = false;
+  for (let at = 1; at < link.fingerprints.length; at++) {
+    const next = follow(at, candidates, (from) => (from === undefined ? [] : stepper.steps(from.visit.state)));
+    if (next.length === 0) break;
+    isAmbiguous ||= candidates.length === MAX_FOLLOWED;
+    candidates = next;
   }
-  return { start, steps };
+  const path: Candidate[] = [];
+  for (let each = candidates[0]; each !== undefined; each = each.before) path.push(each);
+  const [first, ...steps] = path.map(({ visit }) => visit).reverse();
+  isAmbiguous ||= candidates.length > 1 || path.some((each) => each.isAmbiguous);
+  return first && { start: first.state, steps: steps as StepperStep[], isAmbiguous };
+}
+
+/** Returns the first of these traces that fits a whole link, with its index. */
+export async function findLinkedTrace(
+  link: Link & { readonly traces: readonly (Trace | undefined)[] },
+): Promise<{ readonly index: number; readonly walk: Walk } | undefined> {
+  const { spec, fingerprints, details, traces } = link;
+  const stepper = await stepperOf(spec);
+  for (const [index, trace] of traces.entries()) {
+    if (trace?.states.length !== fingerprints.length) continue;
+    const walk = await replayTrace({ spec, trace });
+    const visits = [{ state: walk.start }, ...walk.steps];
+    const fits = (visit: Visit, at: number): boolean =>
+      details === undefined ? fitting([visit], at, link, stepper).length > 0 : detailOf(visit) === details[at];
+    if (visits.length === fingerprints.length && visits.every(fits)) return { index, walk };
+  }
+  return undefined;
+}
+
+/** Returns the visits that have the checksums at one position of a link, as this or an earlier release computes them. */
+function fitting(visits: readonly Visit[], at: number, link: Link, { variables }: Stepper): readonly Visit[] {
+  const has = ({ step, state }: Visit, members?: string[]): boolean =>
+    link.fingerprints[at] ===
+    (step ? stepFingerprint({ step, state }, members) : state && stateFingerprint(state, members));
+  const found = visits.filter((visit) => has(visit));
+  if (link.details !== undefined) {
+    const exact = found.filter((visit) => detailOf(visit) === link.details?.[at]);
+    return exact.length > 0 ? exact : found;
+  }
+  const earlier = found.length > 0 ? found : visits.filter((visit) => has(visit, UP_TO_0_3));
+  return earlier.length > 0 ? earlier : visits.filter((visit) => has(withDenseMaps(visit, variables)));
 }

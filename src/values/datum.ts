@@ -46,8 +46,14 @@ export function toDatum(value: Value): Datum {
   if (ImmutableSet.isSet(value)) return { set: elementsOf(value).map(toDatum) };
   const table = entriesOf(value);
   const entries = keysOf(table).map((key) => [toDatum(key), toDatum(present(table.get(key)))] as const);
-  return value instanceof SparseMap ? { function: entries, sparse: true } : { function: entries };
+  if (!(value instanceof SparseMap)) return { function: entries };
+  const datum = { function: entries, sparse: true } as const;
+  sparseKeyTypes.set(datum, value.keys.type);
+  return datum;
 }
+
+/** The type of the keys of each sparse map that `toDatum` has made. */
+export const sparseKeyTypes = new WeakMap<object, Type>();
 
 function productDatum({ shape, items }: Product): Datum {
   const data = items.map(toDatum);
