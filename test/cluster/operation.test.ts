@@ -198,6 +198,41 @@ describe.skipIf(isMissing("queue")).concurrent("a cluster", PATIENT, () => {
       writeFileSync(site.path("node_modules", name, "index.js"), "process.exit(99);");
     }
     await expectWholeGrid(check());
+    for (const [bullmq, ioredis, message] of [
+      ["5.81.6", "5.11.1", /E0784.*`bullmq` 6.0 or newer, but 5.81.6/],
+      ["10.0.0", "4.28.5", /E0784.*`ioredis` 5.4.1 or newer, but 4.28.5/],
+    ] as const) {
+      for (const [name, version] of Object.entries({ bullmq, ioredis }))
+        writeFileSync(site.path("node_modules", name, "package.json"), JSON.stringify({ version }));
+      await expectRefused(check("--cluster", queue.url, "--store", "store"), message);
+    }
+  });
+
+  it.for([
+    [true, ["cluster", "addslotsrange", "0", "16383"], /E0780.*is in cluster mode/],
+    [false, ["config", "set", "min-replicas-to-write", "1"], /E0780.*refuses jobs \(.*NOREPLICAS/],
+    [false, ["acl", "setuser", "default", "-@scripting"], /E0780.*refuses jobs \(NOPERM/],
+  ] as const)(
+    "refuses a queue that answers but takes no jobs: %s, %j",
+    async ([isCluster, command, message], context) => {
+      const own = await startQueue({ isCluster });
+      context.onTestFinished(() => own.stop());
+      const redis = new Redis(own.url);
+      await redis.call(command[0], ...command.slice(1)).finally(() => redis.disconnect());
+      const site = new Site(context, own.url);
+      await Promise.all([site.check(), site.worker()].map((each) => expectRefused(each, message)));
+      expect(existsSync(site.path("store"))).toBe(false);
+    },
+  );
+
+  it("warns once about the eviction policy", async (context) => {
+    const own = await startQueue();
+    context.onTestFinished(() => own.stop());
+    const redis = new Redis(own.url);
+    await redis.config("SET", "maxmemory-policy", "allkeys-lru").finally(() => redis.disconnect());
+    const site = new Site(context, own.url);
+    const both = [site.worker(), site.check("grid.steps", "--const", "N=1")];
+    for (const each of both) expect((await each.ended).stderr.match(/Eviction policy/g)).toHaveLength(1);
   });
 
   it("runs the examples in the help of its commands", async (context) => {

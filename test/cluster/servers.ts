@@ -37,7 +37,13 @@ export function isMissing(server: keyof typeof PROGRAMS): boolean {
   return true;
 }
 
-export async function startQueue({ password, tls }: { password?: string; tls?: boolean } = {}): Promise<QueueServer> {
+interface QueueOptions {
+  readonly password?: string;
+  readonly tls?: boolean;
+  readonly isCluster?: boolean;
+}
+
+export async function startQueue({ password, tls, isCluster }: QueueOptions = {}): Promise<QueueServer> {
   const program = requireProgram("queue");
   const folder = mkdtempSync(join(tmpdir(), "everystep-queue-"));
   const port = await freePort();
@@ -47,6 +53,7 @@ export async function startQueue({ password, tls }: { password?: string; tls?: b
     appendonly: "no",
     "maxmemory-policy": "noeviction",
     ...(password === undefined ? {} : { requirepass: password }),
+    ...(isCluster ? { "cluster-enabled": "yes", "cluster-port": await freePort() } : {}),
     ...(tls ? { port: 0, "tls-port": port, "tls-auth-clients": "no", ...makeCertificate(folder) } : { port }),
   };
   const args = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]);

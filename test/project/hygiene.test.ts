@@ -90,4 +90,9 @@ describe("the repository", () => {
     const versions = Object.values({ ...manifest.dependencies, ...manifest.devDependencies });
     expect(versions.filter((version) => !/^(npm:[\w-]+@)?\d+\.\d+\.\d+$/.test(version))).toEqual([]);
   });
+
+  it("can be installed beside any version of its optional peers", () => {
+    const { peerDependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+    expect(peerDependencies).toEqual({ bullmq: "*", ioredis: "*" });
+  });
 });

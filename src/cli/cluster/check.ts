@@ -23,7 +23,7 @@ import { type ClusterFlags, MAX_PARTITIONS } from "./commands.js";
 import { flagMissing, notOnCluster, orStoreUnusable, otherCode, otherSearch } from "./errors.js";
 import { Jobs } from "./jobs.js";
 import { openStore, requireConditionalWrites } from "./open-store.js";
-import { type Connection, connect, orSilence, removeKeys } from "./queue.js";
+import { type Connection, connectForJobs, orSilence, removeKeys, whyNoJobs } from "./queue.js";
 import {
   filesOfSearch,
   fingerprintOf,
@@ -68,7 +68,7 @@ export function refuseOptions(flags: Flags): void {
 /** Returns a replacement of `checkWithin`. The flags have passed `refuseOptions`. */
 export function checkerFor(compilation: FileCompilation<Outline>, flags: Flags): typeof checkWithin {
   const check = async (model: Outline, options: CheckOptions): Promise<CheckResult> => {
-    const connection = await connect(present(flags.cluster));
+    const connection = await connectForJobs(present(flags.cluster));
     try {
       return await new Watch(connection, flags, wantedRun(compilation, flags)).check(model, options);
     } catch (error) {
@@ -207,6 +207,7 @@ class Watch {
       if (performance.now() - rest.since > rest.patience) {
         rest.patience *= 2;
         await verifyManifests(store, run, search, open);
+        void whyNoJobs(this.#connection).then((reason) => reason && this.#say(`The check waits, because ${reason}.`));
       }
       asked ??= ask(open).finally(() => {
         asked = undefined;

@@ -44,7 +44,14 @@ export function flagMissing(flag: string, given: string): CallError {
   return callError("E0783", `\`${given}\` needs \`${flag}\``);
 }
 
+const INSTALL = "`npm install bullmq@6.9.0 ioredis@6.2.0`";
+
 export function packagesMissing(): CallError {
-  const hint = "install them beside everystep: `npm install bullmq@6.9.0 ioredis@6.2.0`";
+  const hint = `install them beside everystep: ${INSTALL}`;
   return callError("E0784", "a cluster needs the packages `bullmq` and `ioredis`", hint);
+}
+
+export function packageTooOld(name: string, found: string, oldest: string): CallError {
+  const hint = `update it with ${INSTALL}, or install everystep and both packages in another folder`;
+  return callError("E0784", `a cluster needs \`${name}\` ${oldest} or newer, but ${found} is installed`, hint);
 }

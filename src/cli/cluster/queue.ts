@@ -2,7 +2,7 @@ import { createRequire } from "node:module";
 import { setTimeout } from "node:timers/promises";
 import type * as BullMQ from "bullmq";
 import type { Redis } from "ioredis";
-import { packagesMissing, queueUnusable } from "./errors.js";
+import { packagesMissing, packageTooOld, queueUnusable } from "./errors.js";
 
 /* The connection to Redis or Valkey. The packages are no dependencies of everystep, and only this file loads them. */
 
@@ -12,6 +12,10 @@ const RECONNECT_MS = 300;
 const SILENCE_MS = 12_000;
 /** Commands wait while the server is away. Callers that have other work do not. */
 const ANSWER_MS = 2000;
+/** `package.json` accepts every version, because npm enforces a range even in a project that needs no cluster. */
+const OLDEST = { bullmq: "6.0", ioredis: "5.4.1" };
+/** Does what jobs do: a script writes to a stream, and uses keys of several hash slots. It leaves nothing behind. */
+const PROBE = "redis.call('xadd', KEYS[1], '*', 'a', 'b') return redis.call('del', KEYS[1], KEYS[2])";
 
 export interface Connection {
   readonly bullmq: typeof BullMQ;
@@ -23,6 +27,10 @@ export interface Connection {
 function loadPackages(): { readonly bullmq: typeof BullMQ; readonly Redis: typeof Redis } {
   const require = createRequire(import.meta.url);
   try {
+    for (const [name, oldest] of Object.entries(OLDEST)) {
+      const { version }: { version: string } = require(`${name}/package.json`);
+      if (version.localeCompare(oldest, "en", { numeric: true }) < 0) throw packageTooOld(name, version, oldest);
+    }
     return { bullmq: require("bullmq"), Redis: require("ioredis").Redis };
   } catch (error) {
     throw error instanceof Error && "code" in error && error.code === "MODULE_NOT_FOUND" ? packagesMissing() : error;
@@ -63,6 +71,7 @@ export async function connect(url: string): Promise<Connection> {
   }
   const { options, name } = parsed;
   const { bullmq, Redis } = loadPackages();
+  warnOnce();
   const redis = new Redis({
     ...options,
     maxRetriesPerRequest: null,
@@ -84,6 +93,40 @@ export async function connect(url: string): Promise<Connection> {
     redis.disconnect();
     throw refusal(name, error);
   }
+}
+
+/**
+ * Connects to a queue that can take jobs.
+ *
+ * @throws CallError E0780, E0784
+ */
+export async function connectForJobs(url: string): Promise<Connection> {
+  const connection = await connect(url);
+  const reason = await whyNoJobs(connection);
+  if (reason === undefined) return connection;
+  connection.redis.disconnect();
+  throw queueUnusable(reason, "use a single server, version 5 or newer, that allows scripts and writes");
+}
+
+/** Returns the reason why a queue refuses jobs; undefined if it takes them, or does not answer. */
+export async function whyNoJobs({ redis, name }: Connection): Promise<string | undefined> {
+  try {
+    await orSilence(redis.eval(PROBE, 2, "everystep-probe-1", "everystep-probe-2"));
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof Error) || error.name !== "ReplyError") return undefined;
+    if (/^(CROSSSLOT|MOVED|ASK|CLUSTERDOWN)\b/.test(error.message)) return `the queue ${name} is in cluster mode`;
+    return `the queue ${name} refuses jobs (${error.message.replace(/(, with args| script:).*|\.$/s, "")})`;
+  }
+}
+
+/** BullMQ repeats its warnings about the server, such as about its eviction policy, for each connection. */
+function warnOnce(): void {
+  const [warn, said] = [console.warn, new Set<unknown>()];
+  console.warn = (text: unknown, ...rest: unknown[]): void => {
+    if (!said.has(text)) warn(text, ...rest);
+    said.add(text);
+  };
 }
 
 function refusal(name: string, error: unknown): Error {

@@ -11,7 +11,7 @@ import type { Places } from "./commands.js";
 import { orStoreUnusable, otherCode } from "./errors.js";
 import { Jobs } from "./jobs.js";
 import { openStore, requireConditionalWrites } from "./open-store.js";
-import { type Connection, connect, orSilence, removeKeys } from "./queue.js";
+import { type Connection, connectForJobs, orSilence, removeKeys } from "./queue.js";
 import { filesOfSearch, markName, type Run, readRun, type SearchFile, searchName } from "./run-files.js";
 import { Shift } from "./shift.js";
 import { Threads, threadsWithin } from "./threads.js";
@@ -30,7 +30,7 @@ const GATHER_MS = 500;
 /** Runs `everystep worker`. */
 export async function runWorker(flags: WorkerFlags): Promise<ExitStatus> {
   checkResources(undefined, flags);
-  const connection = await connect(flags.cluster);
+  const connection = await connectForJobs(flags.cluster);
   const end = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => end.abort("This worker leaves the search."));
   try {
