@@ -2,6 +2,7 @@ import type { Diagnostic, Note } from "../diagnostic.js";
 import type { Source, Span } from "../source.js";
 import type { StoredFile } from "../sources/read-log.js";
 import type * as ast from "../syntax/ast.js";
+import type { Type as IrType } from "./ir/types.js";
 import type { Part } from "./modules/flatten.js";
 
 /* Symbols: the meaning of names. Each thing that the spec declares or binds is one object, compared by identity. */
@@ -88,6 +89,8 @@ export interface ResolvedSpec {
   readonly parts: readonly Part[];
   /** All files that were read for it and for its abstract specs. */
   readonly files: readonly StoredFile[];
+  /** In an abstract spec, the constants that take their types from the spec that refines it. */
+  readonly retyped?: ReadonlyMap<ast.ConstDeclaration, IrType>;
 }
 
 /** The name of a label. Labels are no symbols, because only `at` and `goto` can refer to them. */

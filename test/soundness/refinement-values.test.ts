@@ -56,24 +56,39 @@ describe("the abstract spec takes the value of a constant", () => {
     ["const N = 3  const K = 1..3", "const N = 2  const K = 1..N", "3 in K"],
     ["const K = [5000000000]", "const K = [1]", "K[1] > 4999999999"],
     ["const N = 1  const K = 5", "const N = 1  const K = N + 1", "K == 5"],
+    // The type of the abstract constant lacks these values.
+    ["const K = [i in 1..3: i]", "const K = [i in 1..2: 0]", "K[3] == 3 and size(domain(K)) == 3"],
+    ["const K = [i in 1..1: 7]", "const K = [i in 1..2: 0]", "(forall i in domain(K): K[i] == 7)"],
+    ["const K = {f: [i in 1..3: i]}  const L = K", "const K = {f: [i in 1..2: 0]}  const L = K", "L.f[3] == 3"],
+    ["const K = {1, 2, 7}", "const K: set of 1..2 = {1}", "7 in K"],
+    ["const K = 5", "const K: 1..3 = 1  type T = 0..K", "size(T) == 6"],
+    ["const K = true", "const K = 1", "K == K"],
+    ["const K = 2", "const K = none", "K != none"],
+    ["const K: int? = none", "const K = 1", "K != 1"],
+    ["const K = {a: 1, b: 2}", "const K = {b: 1}", "K.b == 2"],
+    ["const K = [1, 2]", "const K: seq of int max 1 = []", "len(K) == 2"],
+    ["type T = p | r  const K = r", "type U = p | q  const K = p", "size({K}) == 1"],
+    ["type T = p | r  const K = r", "type T = p | r  const K = 1", "K == K"],
   ])("%s, for %s", async (ours, theirs, fact) => {
     expect(await verdict(`${ours} ${when("true")}`, `${theirs} ${when(fact)}`)).toBe("holds");
     expect(await verdict(`${ours} ${when("true")}`, `${theirs} ${when(`not (${fact})`)}`)).toBe("fails after 1");
   });
 
   test.each([
-    ["const K = {1, 2, 7}", "const K: set of 1..2 = {1}", "of type `set of 1..2`", "`{1, 2, 7}`"],
-    ["const K = 5", "const K: 1..3 = 1  type T = 0..K", "of type `1..3`", "`5`"],
-    ["const K = true", "const K = 1", "of type `int`", "`true`"],
-    ["const K: int? = none", "const K = 1", "of type `int`", "`none`"],
-    ["const K = {a: 1}", "const K = {b: 1}", "of type `{b: int}`", "`{a: 1}`"],
-    ["const K = [1, 2]", "const K: seq of int max 1 = []", "of type `seq of int max 1`", "`[1, 2]`"],
-    ["type T = p | r  const K = r", "type U = p | q  const K = p", "of type `U`", "`r`"],
+    ["const K = true", "const K = 1  def D = K + 1", "of type `int`", "`true`"],
+    ["const K = {a: 1}", "const K = {b: 1}  def D = K.b", "of type `{b: int}`", "`{a: 1}`"],
+    ["const K = [i in 1..3: 0]", "const K = [1]  def D = K ++ K", "of type `seq of int`", "`[1: 0, 2: 0, 3: 0]`"],
+    ["type T = p | r  const K = r", "type U = p | q  const K = p  def D = K == q", "of type `U`", "`r`"],
     ["const K: int? = none", "const K: int? = 1  type T = 0..K", "a bound of a type", "no number"],
   ])("but not %s, for %s", (ours, theirs, there, here) => {
     expect(errorsOf(ours, theirs)).toEqual([
       `E0617 the constant \`K\` is ${there} in the abstract spec, but ${here} here`,
     ]);
+  });
+
+  test("with a warning if a declared type lacks it", () => {
+    expect(errorsOf("const K = 5", "const K: 1..3 = 1")).toEqual([expect.stringMatching(/^W0111 .*`K`/)]);
+    expect(errorsOf("const K = true", "const K = 1")).toEqual([]);
   });
 
   test("errors that the value causes are reported in their own file", () => {

@@ -132,6 +132,12 @@ export function differentConstant(span: Span, name: string, there: string, here:
   });
 }
 
+export function constantOutsideType(span: Span, name: string, abstract: string): Diagnostic {
+  return warning("W0111", span, `the constant \`${name}\` is outside the type that \`${abstract}\` declares for it`, {
+    hint: "the abstract spec cannot be checked with this value: change the value, or its type there",
+  });
+}
+
 export function missingMember(span: Span, process: string, member: string): Diagnostic {
   return error("E0617", span, `the abstract spec has the process \`${process}(${member})\`, but this spec does not`, {
     hint: "give both processes the same members, or map the label and the locals in `with { … }`",

@@ -6,7 +6,7 @@ import { variantsIn } from "../../syntax/visit.js";
 import { constantCycle } from "../errors/constants.js";
 import { tooManyExpansions } from "../errors/names.js";
 import type * as ir from "../ir.js";
-import type { AnySymbol, BindingSymbol, DefinitionSymbol, ProcessSymbol } from "../symbols.js";
+import type { AnySymbol, BindingSymbol, DefinitionSymbol, ProcessSymbol, ResolvedSpec } from "../symbols.js";
 import type { Type, TypedSpec, TypeVariable } from "../typed-spec.js";
 import { ConstantError, evaluateBound } from "./bounds.js";
 import type { Evaluator } from "./interpreted-bounds.js";
@@ -62,6 +62,8 @@ export class Context {
   readonly givenNumbers = new Map<ast.ConstDeclaration, number>();
   /** The types that they take from it, where their own spec determines none: the elements of `const E = {}`. */
   readonly givenTypes = new Map<TypeVariable, ir.Type>();
+  /** Replaces the abstract specs in which a constant takes the whole type of its namesake. */
+  readonly retyped = new Map<ResolvedSpec, ResolvedSpec>();
   readonly definitionOf = new Map<string, number>();
   /** The calls within the recursive definitions that are being lowered, with the indices of their targets. */
   readonly recursiveUses = new Map<ast.Expr, number>();

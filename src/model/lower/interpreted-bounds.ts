@@ -68,6 +68,29 @@ function interpret(expr: ast.Expr, context: Context, { source, evaluate, modelOf
   return Number(values.at(-1));
 }
 
+/** True if the type of an abstract constant lacks the value of its namesake. */
+export function lacksGivenValue(declaration: ast.ConstDeclaration, abstract: Context, refining: Context): boolean {
+  const { name, span } = declaration;
+  try {
+    const type = abstract.declaredType(declaration);
+    const theirs: ir.Constant = {
+      name: name.text,
+      type,
+      value: { kind: "literal", type, span, value: null },
+      inTypes: false,
+      span,
+    };
+    const given = givenBy(refining, [theirs]);
+    if (given?.constants[0]?.conversion === undefined || abstract.evaluator === undefined) return false;
+    const { evaluate, modelOf, source } = abstract.evaluator;
+    return "code" in evaluate({ ...modelOf(partOf(abstract), source), constants: [theirs] }, given);
+  } catch (error) {
+    // Lowering the abstract spec reports it.
+    if (error instanceof ConstantError) return false;
+    throw error;
+  }
+}
+
 /** Returns an empty context that shares the bounds of another one. */
 function partOf(context: Context): Context {
   const part = new Context(context.typed, context.values, undefined, context);

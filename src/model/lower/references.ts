@@ -96,7 +96,11 @@ export function lowerConstant(declaration: ast.ConstDeclaration, at: ast.Node, c
   if (cached !== undefined) return cached;
   return context.whileEvaluating(declaration, at.span, () => {
     const type = context.declaredType(declaration);
-    const value = lowerPart(context.value(declaration), type, context);
+    // The default of a retyped constant has another type, and is never evaluated.
+    const isRetyped = context.typed.resolved.retyped?.has(declaration);
+    const value = isRetyped
+      ? lowerExpr(declaration.value, context)
+      : lowerPart(context.value(declaration), type, context);
     const constant = { name: declaration.name.text, type, value, inTypes: context.inTypes.has(declaration) };
     const index = context.constants.push({ ...constant, span: declaration.span }) - 1;
     context.constantOf.set(declaration, index);

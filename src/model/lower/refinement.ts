@@ -2,7 +2,7 @@ import { isError } from "../../diagnostic.js";
 import type { Source, Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { declarationsOf } from "../../syntax/visit.js";
-import { differentConstant, differentType } from "../errors/claims.js";
+import { constantOutsideType, differentConstant, differentType } from "../errors/claims.js";
 import { inferTypes } from "../infer-types.js";
 import type * as ir from "../ir.js";
 import { componentsOf, typeName, withAllInts } from "../ir.js";
@@ -13,7 +13,7 @@ import { conversionOf, isSameType, withSortedFields } from "./abstract-values.js
 import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
 import { asKind, Context, lookUp, readBinding } from "./context.js";
 import { lowerExpr, lowerValue } from "./expressions.js";
-import type { EvaluateConstants } from "./interpreted-bounds.js";
+import { type EvaluateConstants, lacksGivenValue } from "./interpreted-bounds.js";
 import { lowerPattern } from "./patterns.js";
 import { withAnyBounds } from "./range-checks.js";
 import { lowerConstant } from "./references.js";
@@ -33,6 +33,36 @@ export function giveNumbers(values: ReturnType<EvaluateConstants>, context: Cont
       const value = values[context.constants.findIndex(({ name }) => name === constant.name.text)];
       if (typeof value === "number") context.givenNumbers.set(constant, value);
     }
+  }
+  for (const resolved of context.typed.resolved.abstracts.values()) retypeConstants(resolved, context);
+}
+
+/**
+ * Gives an abstract constant the type of its namesake, if its own type lacks the value. If that causes a type error, all
+ * constants keep their types, and the value is reported.
+ */
+function retypeConstants(resolved: ResolvedSpec, context: Context): void {
+  const retyped = new Map<ast.ConstDeclaration, ir.Type>();
+  const namesakeOf = ({ name }: ast.ConstDeclaration) =>
+    asKind(context.typed.resolved.globals.get(name.text), "const").declaration;
+  const constants = declarationsOf(resolved.spec.declarations, "const");
+  if (constants.length === 0) return;
+  // The type of one constant can follow from that of another.
+  for (;;) {
+    const abstractSpec = abstractContextOf(resolved, context);
+    const wrong = constants.filter((each) => !retyped.has(each) && lacksGivenValue(each, abstractSpec, context));
+    if (wrong.length === 0) break;
+    for (const each of wrong) retyped.set(each, context.declaredType(namesakeOf(each)));
+    context.retyped.set(resolved, { ...resolved, retyped });
+    if (inferTypes({ ...resolved, retyped }, context.givenNumbers).diagnostics.some(isError)) {
+      context.retyped.delete(resolved);
+      return;
+    }
+  }
+  for (const each of retyped.keys()) {
+    const { span, text } = namesakeOf(each).name;
+    if (each.type !== undefined)
+      context.warnings.set(span.start, constantOutsideType(span, text, resolved.spec.name.text));
   }
 }
 
@@ -82,7 +112,8 @@ function lowerAbstract(
 }
 
 /** Returns an empty context for an abstract spec, with the numbers and types of the constants of this one. */
-export function abstractContextOf(resolved: ResolvedSpec, context: Context): Context {
+export function abstractContextOf(written: ResolvedSpec, context: Context): Context {
+  const resolved = context.retyped.get(written) ?? written;
   const { typed, diagnostics } = inferTypes(resolved, context.givenNumbers);
   // With errors, a type needs a constant that is no number. The types for the defaults show which one.
   const usable = diagnostics.some(isError) ? inferTypes(resolved).typed : typed;

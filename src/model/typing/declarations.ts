@@ -7,6 +7,7 @@ import { checkStep } from "./calls.js";
 import { inferBinders } from "./collections.js";
 import type { Inference } from "./context.js";
 import { check, checkDeclared, infer } from "./expressions.js";
+import { givenType } from "./given-types.js";
 import { requireFinite } from "./infinite-types.js";
 import { inferElements } from "./operators.js";
 import { settleOrdered } from "./order.js";
@@ -136,8 +137,10 @@ export function inferConstant(t: Inference, d: ast.ConstDeclaration): Type {
   t.declaredType.set(d, t.fresh());
   const written = d.type === undefined ? undefined : inferAnnotation(t, d.type);
   const type = checkDeclared(t, d.value, written, (is) => `\`${d.name.text}\` is ${is}`);
-  t.declaredType.set(d, written ?? type);
-  return written ?? type;
+  const given = t.resolved.retyped?.get(d);
+  const declared = given === undefined ? (written ?? type) : givenType(t, given, d.name.span);
+  t.declaredType.set(d, declared);
+  return declared;
 }
 
 /**
