@@ -3,7 +3,7 @@ import type { Outline } from "../engine/outline.js";
 import type { Source, Span } from "../source.js";
 import { locateDiagnostic } from "../sources/locate.js";
 import { checkAssumptions } from "./engine/conditions.js";
-import { unknownClaim } from "./engine/errors.js";
+import { mixedVariables, unknownClaim } from "./engine/errors.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";
 import { modelOf } from "./engine/model.js";
 import { checkSymmetry } from "./engine/symmetry.js";
@@ -56,6 +56,7 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
     const known = ["deadlock", ...machine.claims.map(({ name }) => name)];
     const unknown = spec.input.claims.filter((name) => !known.includes(name));
     if (unknown.length > 0) return refuse(unknown.map((name) => unknownClaim(name, spec)));
+    refuseMixtures(machine);
     machine.effects.onPrint = options.onPrint;
     const assumption = checkAssumptions(machine);
     if (assumption !== undefined)
@@ -67,5 +68,17 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
   } catch (error) {
     if (error instanceof Refusal) return refuse([error.diagnostic]);
     throw error;
+  }
+}
+
+/** @throws Refusal if the check needs an `ENABLED` that cannot be evaluated */
+function refuseMixtures({ spec, evaluator, behaviour, claims }: Machine): void {
+  if (behaviour === undefined) return;
+  const assumed = claims.some(({ part }) => part === "liveness") ? behaviour.temporal : [];
+  const conjuncts = [behaviour.next, ...claims.flatMap((claim) => claim.conjuncts), ...assumed];
+  const constraints = [...spec.constraints, ...spec.actionConstraints].map(({ expr }) => evaluator.term(expr));
+  for (const term of [...behaviour.initial, ...conjuncts.map((each) => each.term), ...constraints]) {
+    const mixture = evaluator.mixtureIn(term);
+    if (mixture !== undefined) throw new Refusal(mixedVariables(mixture));
   }
 }

@@ -3,6 +3,7 @@ import type { Fault } from "../../engine/transition-system.js";
 import { isInside, type Span } from "../../source.js";
 import { notationOf } from "../../values/notation.js";
 import type { Named, Spec } from "../core.js";
+import { describeMixture, type Mixture } from "../evaluate/index.js";
 
 const LEVELS = ["a constant", "a state predicate", "an action", "a temporal formula"];
 
@@ -46,6 +47,13 @@ export function invariantInSpecification(span: Span): Diagnostic {
 /** `what` is in backquotes. */
 export function unsupported(span: Span, what: string, hint?: string): Diagnostic {
   return error("E1003", span, `${what} is not supported`, { hint });
+}
+
+export function mixedVariables(mixture: Mixture): Diagnostic {
+  return error("E1007", mixture.span, describeMixture(mixture), {
+    notes: [{ message: `\`${mixture.own.name}\` is declared here`, span: mixture.own.span }],
+    hint: "write the condition outside the instance, or replace each variable of the instance by a variable of its own",
+  });
 }
 
 export function queryOfSteps(span: Span, level: number): Diagnostic {

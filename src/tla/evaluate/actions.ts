@@ -1,4 +1,3 @@
-import type { Declaration } from "../core.js";
 import { Site } from "../memo/index.js";
 import { UNSET, type Value } from "../values/index.js";
 import { assignment, equation, guard, keep, partAssignment, targetOf } from "./assignments.js";
@@ -8,9 +7,9 @@ import { type Cell, type Context, deferred, Frame, failing, type StateCells, typ
 import { bodyAt, formulaOf } from "./functions.js";
 import { componentsOf, not, unchanged } from "./logic.js";
 import { conditional, expand } from "./names.js";
-import { noteVariable } from "./reads.js";
 import { limited } from "./recursion.js";
-import { type ModuleScope, part, type Term, type TermOf } from "./scope.js";
+import { part, type Term, type TermOf } from "./scope.js";
+import { describeMixture, solvedBy } from "./solved-variables.js";
 import { Level } from "./summary.js";
 import { nestingIn, parameterNames, recorded, type Trail } from "./trail.js";
 import { isRecursiveCall, placeOf, primed } from "./unfold.js";
@@ -245,14 +244,13 @@ function afresh({ values }: StateCells, code: Step): Step {
   };
 }
 
-/** `ENABLED term`. Inside an instance it solves for the variables of the instance, not for what replaces them. */
+/** `ENABLED term` */
 export function enabled(term: Term, context: Context): Test {
-  const solved = new Map<ModuleScope, Map<Declaration, number>>();
+  const { instance, mixture } = solvedBy(term, context.run, context.now);
+  if (mixture !== undefined) return failing("limit", mixture.span, describeMixture(mixture));
   let size = context.run.indices.size;
-  for (let module: ModuleScope | undefined = term.scope.module; module !== undefined; module = module.outer) {
-    const variables = [...module.substitutions.keys()].filter(({ kind }) => kind === "variable");
-    solved.set(module, new Map(variables.map((variable) => [variable, size++])));
-  }
+  const own = [...(instance?.substitutions.keys() ?? [])].filter(({ kind }) => kind === "variable");
+  const solved = instance && { instance, indices: new Map(own.map((variable) => [variable, size++])) };
   const patched = context.now.probes && { base: context.now, patches: new Int32Array(size) };
   const state = { ...newState(context, size, solved), ...patched };
   const inner = { ...context, next: state, isPrimed: false };
@@ -267,25 +265,21 @@ export function enabled(term: Term, context: Context): Test {
 
 /** `A \cdot B` */
 function composition(term: TermOf<"binary">, context: Context, goal: Goal, rest: Step): Step {
-  const middle = newState(context, goal.state.values.length, goal.state.solved);
-  const second = action(part(term, term.expr.right), { ...context, now: middle }, goal, rest);
-  const first = action(part(term, term.expr.left), { ...context, next: middle }, { ...goal, state: middle }, second);
-  return afresh(middle, first);
+  return viaMiddle(term, context, goal, (second, inner) => action(second, inner, goal, rest));
 }
 
-/** The truth of `A \cdot B` on a step. */
+/** The truth of `A \cdot B` on a step. Like any other test, it gives no variable of the next state a value. */
 export function composes(term: TermOf<"binary">, context: Context): Test {
   const { next } = context;
   if (next === undefined) return failing("type", term.expr.span, "a primed expression cannot be primed again");
-  const copied = newState(context, next.values.length, next.solved);
-  const goal = { state: copied, level: Level.action, countsWitnesses: false };
-  const search = composition(term, { ...context, next: copied }, goal, STOP);
-  const memo = context.memo?.memo;
-  return not(
-    afresh(copied, () => {
-      if (memo?.isOn === true) for (let at = 0; at < next.values.length; at++) noteVariable(next, at, memo);
-      copied.values.set(next.values);
-      return search();
-    }),
-  );
+  const goal = { state: next, level: Level.action, countsWitnesses: false };
+  return not(viaMiddle(term, context, goal, (second, inner) => guard(truth(second, inner), STOP)));
+}
+
+/** Solves `A` of `A \cdot B` for the state in the middle, and runs the code of `B` from there. */
+function viaMiddle(term: TermOf<"binary">, context: Context, goal: Goal, compile: Compile<boolean>): Step {
+  const middle = newState(context, goal.state.values.length, goal.state.solved);
+  const second = compile(part(term, term.expr.right), { ...context, now: middle });
+  const first = action(part(term, term.expr.left), { ...context, next: middle }, { ...goal, state: middle }, second);
+  return afresh(middle, first);
 }

@@ -79,8 +79,8 @@ export interface StateCells {
   /** If the state is being solved for: the patch by which each variable differs from `base`, or `UNSET`. */
   readonly patches?: Int32Array;
   readonly base?: StateCells;
-  /** In an `ENABLED`: the indices of the variables of the instances around it. */
-  readonly solved?: ReadonlyMap<ModuleScope, ReadonlyMap<Declaration, number>>;
+  /** In an `ENABLED` that solves for the variables of an instance: their indices. See solved-variables.ts. */
+  readonly solved?: { readonly instance: ModuleScope; readonly indices: ReadonlyMap<Declaration, number> } | undefined;
 }
 
 /** What all code of an evaluator shares. */

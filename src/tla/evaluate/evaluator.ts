@@ -14,6 +14,7 @@ import { stateTruth } from "./conjuncts.js";
 import { type Context, deferred, Frame, fault, type Runtime, type StateCells, type Step } from "./context.js";
 import { Analysis } from "./facts.js";
 import { is, ModuleScope, type Term } from "./scope.js";
+import { type Mixture, mixtureIn } from "./solved-variables.js";
 import { StepTests, stepTruth } from "./step-tests.js";
 import { Level, Trait } from "./summary.js";
 import type { Trail } from "./trail.js";
@@ -121,6 +122,11 @@ export class Evaluator {
     const variables = new Set<Declaration>();
     this.#run.analysis.addFree(term, variables);
     return variables;
+  }
+
+  /** Returns an `ENABLED` or fairness condition inside the term that cannot be evaluated: see solved-variables.ts. */
+  mixtureIn(term: Term): Mixture | undefined {
+    return mixtureIn(term, this.#run);
   }
 
   /** Goes one step into a call, `LET` or instance. Undefined for other nodes, variables, and names of values. */

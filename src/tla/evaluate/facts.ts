@@ -51,7 +51,7 @@ export class Analysis extends Summaries {
   /** Adds the variables of the root module that a term reaches, and the cells. */
   addFree({ expr, scope }: Term, variables: Set<Declaration>, cells?: Set<Cell>, seen = new Set<TermBinding>()): void {
     for (const name of this.of(expr).free.keys()) {
-      const binding = this.#bindingOf(name, scope);
+      const binding = this.bindingOf(name, scope);
       if (binding === undefined && name.kind === "variable") variables.add(name);
       if (binding?.kind === "cell") cells?.add(binding.cell);
       if (binding?.kind !== "term" || seen.has(binding)) continue;
@@ -60,7 +60,8 @@ export class Analysis extends Summaries {
     }
   }
 
-  #bindingOf(name: FreeName, scope: Scope) {
+  /** Returns the meaning of a free name; undefined for a variable of the root module. */
+  bindingOf(name: FreeName, scope: Scope) {
     if (name.kind === "parameter") return scope.get(name);
     const { module } = scope;
     const substituted = module.ownerOf(name)?.substitutions.get(name);
@@ -72,7 +73,7 @@ export class Analysis extends Summaries {
   }
 
   #ofName(name: FreeName, scope: Scope): Facts {
-    const binding = this.#bindingOf(name, scope);
+    const binding = this.bindingOf(name, scope);
     if (binding === undefined) return name.kind === "variable" ? VARIABLE : FIXED;
     if (binding.kind !== "term") return binding.kind === "cell" ? IN_CELL : FIXED;
     if (binding.facts === undefined) {

@@ -164,7 +164,8 @@ function shared(call: TermOf<"call">, definition: Definition, context: Context, 
   term.scope.module.shared.set(definition, codes);
   let code = codes.get(key);
   if (code !== undefined) return code;
-  const own = { ...context, frame: new Frame(), procedures: [], depth: 0 };
+  // Any site can call this code, so it uses no value that the site of the first call keeps for an instance argument.
+  const own = { ...context, frame: new Frame(), site: context.memo && new Frame(), procedures: [], depth: 0 };
   if (!isConstant) code = deferred(() => keptValue(term, own, isLazyUse ? lazy : value));
   else if (traits === 0) code = folded(term, own, isLazyUse ? computedLazily : computed);
   else code = folded(term, own, () => withOwnRandomness(definition, value(term, own), own));

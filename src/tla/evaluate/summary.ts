@@ -6,8 +6,11 @@ import { nativeOf } from "../library/index.js";
 export const Level = { constant: 0, state: 1, action: 2, temporal: 3 } as const;
 export type Level = (typeof Level)[keyof typeof Level];
 
-/** Bits. `once`: prints or draws a random value. `registers`: any other effect. `primes`: or has `ENABLED`. */
-export const Trait = { once: 1, registers: 2, primes: 4 } as const;
+/**
+ * Bits. `once`: prints or draws a random value. `registers`: any other effect. `primes`: has a prime or an `ENABLED`.
+ * `enabled`: has an `ENABLED` or a fairness condition.
+ */
+export const Trait = { once: 1, registers: 2, primes: 4, enabled: 8 } as const;
 
 export type FreeName = Parameter | Declaration;
 
@@ -135,7 +138,7 @@ export class Summaries {
     if (operator === "prime" || operator === "unchanged") return join([inner, PRIME]);
     if (operator === "always" || operator === "eventually") return join([inner, TEMPORAL]);
     if (operator !== "enabled") return inner;
-    return { ...capped(inner, Level.state), level: Level.state, traits: inner.traits | Trait.primes };
+    return { ...capped(inner, Level.state), level: Level.state, traits: inner.traits | Trait.primes | Trait.enabled };
   }
 
   #compute(expr: Expr): Summary {
@@ -205,7 +208,7 @@ export class Summaries {
       case "angle":
         return this.#all([expr.action, expr.subscript], PRIME);
       case "fairness":
-        return this.#all([expr.action, expr.subscript], PRIME, TEMPORAL);
+        return this.#all([expr.action, expr.subscript], PRIME, { ...TEMPORAL, traits: Trait.enabled });
     }
   }
 }

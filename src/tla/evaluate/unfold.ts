@@ -1,6 +1,8 @@
-import type { Declaration, Definition, Expr, Instance } from "../core.js";
+import type { Declaration, Definition, Expr, ExprNode } from "../core.js";
 import type { Context, Runtime, StateCells } from "./context.js";
+import type { Analysis } from "./facts.js";
 import { is, ModuleScope, meaningOf, part, Scope, type Term, type TermBinding, type TermOf } from "./scope.js";
+import { Level, Trait } from "./summary.js";
 
 /* Replaces a name by its meaning. */
 
@@ -37,8 +39,7 @@ export function unfold(term: Term, run: Runtime): Unfolded | undefined {
     for (const binding of bound) binding.term = { expr: binding.term.expr, scope: inner };
     return { term: { expr: expr.body, scope: inner }, bound };
   }
-  if (expr.kind === "instance")
-    return { term: { expr: expr.body, scope: inside(expr.instance, scope, run) }, bound: [] };
+  if (expr.kind === "instance") return { term: { expr: expr.body, scope: inside(expr, scope, run) }, bound: [] };
   if (!is(term, "call")) return undefined;
   const binding = bindingOf(term);
   const definition = definitionOf(term);
@@ -57,9 +58,11 @@ export function unfold(term: Term, run: Runtime): Unfolded | undefined {
   return { term: { expr: body, scope: inner }, bound };
 }
 
-function inside(instance: Instance, scope: Scope, { analysis }: Runtime): Scope {
+function inside({ instance, body }: ExprNode<"instance">, scope: Scope, { analysis }: Runtime): Scope {
   const { module } = scope;
-  let inner = module.instances.get(instance);
+  // An argument can come from another use of the instance. An `ENABLED` here must not take its variables for its own.
+  const isApart = (analysis.of(body).traits & Trait.enabled) !== 0 && hasOpenArgument(body, scope, analysis);
+  let inner = isApart ? undefined : module.instances.get(instance);
   if (inner === undefined) {
     const bindings = instance.substitutions.map(
       ({ declaration, expr }) => [declaration, { kind: "term", term: { expr, scope } }] as const,
@@ -67,10 +70,15 @@ function inside(instance: Instance, scope: Scope, { analysis }: Runtime): Scope 
     inner = new ModuleScope(module, new Map<Declaration, TermBinding>(bindings));
     const usesParameter = (expr: Expr) => [...analysis.of(expr).free.keys()].some(({ kind }) => kind === "parameter");
     const isClosed = !scope.isInLet && !instance.substitutions.some(({ expr }) => usesParameter(expr));
-    if (isClosed) module.instances.set(instance, inner);
+    if (isClosed && !isApart) module.instances.set(instance, inner);
   }
   // The arguments of the call in the body are names of the outer scope.
   return new Scope(inner, scope, new Map());
+}
+
+function hasOpenArgument(body: Expr, scope: Scope, analysis: Analysis): boolean {
+  const args = body.kind === "call" ? body.args : [];
+  return args.some((expr) => analysis.facts({ expr, scope }).level > Level.constant);
 }
 
 export function isRecursiveCall(term: Term, { analysis }: Runtime): term is TermOf<"call"> {
@@ -88,7 +96,8 @@ export function placeOf(term: Term, { run, now }: Context): Place | undefined {
   const { expr, scope } = term;
   if (expr.kind !== "call" || expr.target.kind !== "variable") return undefined;
   const owner = scope.module.ownerOf(expr.target);
-  const index = (owner === undefined ? run.indices : now.solved?.get(owner))?.get(expr.target);
+  if (owner !== undefined && owner !== now.solved?.instance) return undefined;
+  const index = (owner === undefined ? run.indices : now.solved?.indices)?.get(expr.target);
   return index === undefined ? undefined : { state: now, index };
 }
 

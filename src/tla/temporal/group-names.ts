@@ -1,8 +1,8 @@
 import { valueIn } from "../engine/explain/parts.js";
 import { oneLine } from "../engine/explain/text.js";
-import { childrenOf } from "../engine/reach.js";
 import { type Binding, type Conjunct, calledDefinition, isConstant, partOf } from "../engine/terms.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
+import { childrenOf } from "../evaluate/index.js";
 import { brief } from "../values/index.js";
 
 /**

@@ -10,6 +10,7 @@ const STATUSES: Readonly<Record<string, number>> = {
   E1003: 255,
   E1004: 10,
   E1005: 10,
+  E1007: 255,
   E1201: 255,
 };
 

@@ -4,9 +4,8 @@ import { isStackOverflow } from "../../../limits.js";
 import type { Datum } from "../../../values/datum.js";
 import { notationOf } from "../../../values/notation.js";
 import type { Expr, Parameter } from "../../core.js";
-import { type Evaluator, Level, type Term } from "../../evaluate/index.js";
+import { childrenOf, type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
 import { toDatum, type Value, ValueError } from "../../values/index.js";
-import { childrenOf, setsOf } from "../reach.js";
 import { type Binding, partOf } from "../terms.js";
 import { withArguments } from "./text.js";
 

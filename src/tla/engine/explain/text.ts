@@ -1,6 +1,6 @@
 import type { Expr, Parameter } from "../../core.js";
 import type { Evaluator, Term } from "../../evaluate/index.js";
-import { childrenOf } from "../reach.js";
+import { childrenOf } from "../../evaluate/index.js";
 import { partOf } from "../terms.js";
 
 const STRING_OR_COMMENT = /"(?:[^"\\\n]|\\.)*"|\\\*[^\n]*|\(\*[\s\S]*?\*\)/g;
