@@ -97,6 +97,8 @@ export interface Runtime {
   /** Recursive calls in progress, and the errors in their arguments. */
   depth: number;
   readonly failedArguments: EvaluationFault[];
+  /** The values of each `TLCCache`, by its first argument and its key. */
+  readonly cachedByKey: Map<Expr, Map<Value, Value>>;
   /** The number of `StateCells` so far. */
   states: number;
 }

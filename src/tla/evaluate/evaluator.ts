@@ -90,6 +90,7 @@ export class Evaluator {
       warn: onWarning,
       depth: 0,
       failedArguments: [],
+      cachedByKey: new Map(),
       states: 4,
     };
     this.#plain = { run: this.#run, now: this.#now, next: this.#next };

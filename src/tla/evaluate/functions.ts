@@ -25,6 +25,7 @@ import {
   valueAt,
 } from "../values/index.js";
 import { keyPattern, type Pattern, unbounded } from "./binders.js";
+import { closure } from "./closures.js";
 import { type Compile, keptValue, lazy, value } from "./compile.js";
 import { type Code, type Context, deferred, fault, guarded, located } from "./context.js";
 import { conditional, expand, hasOwnCode } from "./names.js";
@@ -78,7 +79,7 @@ export function keysOf(term: TermOf<"function">, context: Context): Code {
 }
 
 export function functionValue(term: TermOf<"function">, context: Context): Code {
-  const { run, frame } = context;
+  const { run } = context;
   const { heap } = run;
   const keys = keysOf(term, context);
   const { cell, split, scope } = keyPattern(term, context);
@@ -88,9 +89,10 @@ export function functionValue(term: TermOf<"function">, context: Context): Code 
     split?.();
     return body();
   };
+  const closed = closure(term, context, at);
   return guarded(run, term.expr.span, () => {
     const described = keys();
-    if (!isEnumerable(heap, described)) return lazyFunction(heap, described, frame.capture(at));
+    if (!isEnumerable(heap, described)) return lazyFunction(heap, described, closed());
     const domain = explicit(heap, described);
     const values: Value[] = [];
     for (let index = 0, size = sizeOf(heap, domain); index < size; index++) {
@@ -107,11 +109,11 @@ export function unbuilt(term: Term, context: Context): Code {
   const keys = keysOf(formula, context);
   const cell = frame.add();
   const code = keptApplication(formula, [() => cell.value], term, context);
-  const at = (key: Value): Value => {
+  const at = closure(term, context, (key) => {
     cell.value = key;
     return code();
-  };
-  return guarded(run, term.expr.span, () => lazyFunction(run.heap, keys(), frame.capture(at)));
+  });
+  return guarded(run, term.expr.span, () => lazyFunction(run.heap, keys(), at()));
 }
 
 /** Returns a function that checks a key against the domain of a formula, and binds its names. */

@@ -2,13 +2,24 @@ import type { Definition, Expr } from "../core.js";
 import { UNSET } from "../values/index.js";
 import { type Compile, computed, computedLazily, folded, keptValue, lazy, truth, value } from "./compile.js";
 import { Cell, type Code, type Context, deferred, Frame, failing, fault } from "./context.js";
+import { cachedByKey, withOwnRandomness } from "./once.js";
 import { noteVariable } from "./reads.js";
 import { isCalledByValue, limited, readArgument, recursiveCall } from "./recursion.js";
 import { type Cache, is, part, type Term, type TermBinding, type TermOf } from "./scope.js";
 import { forced, isLazy } from "./sets.js";
 import { isCostly } from "./sites.js";
 import { Level, Trait } from "./summary.js";
-import { bindingOf, definitionOf, homeOf, isRecursiveCall, type Place, placeOf, primed, unfold } from "./unfold.js";
+import {
+  bindingOf,
+  definitionOf,
+  homeOf,
+  isCachedByKey,
+  isRecursiveCall,
+  type Place,
+  placeOf,
+  primed,
+  unfold,
+} from "./unfold.js";
 
 /* Compiles names: variables, bound names, and definitions, which are expanded where they are used. */
 
@@ -119,6 +130,7 @@ export function named(term: TermOf<"call">, context: Context, compile: Compile<n
   }
   const definition = sharedOf(term, context);
   if (definition !== undefined) return shared(term, definition, context, compile === lazy);
+  if (isCachedByKey(term, context.run)) return cachedByKey(term, context);
   if (isRecursiveCall(term, context.run)) return recursiveCall(term, context);
   return failing("type", span, `the constant \`${target.name}\` has no value`);
 }
@@ -156,7 +168,7 @@ function shared(call: TermOf<"call">, definition: Definition, context: Context, 
   const { run, now, next } = context;
   const term = { expr: definition.body, scope: homeOf(call) };
   const { level, traits } = run.analysis.facts(term);
-  const isConstant = level === Level.constant && ((traits & Trait.registers) === 0 || isMarkedAsCached(definition));
+  const isConstant = level === Level.constant && (traits & Trait.registers) === 0;
   const key = isConstant
     ? `${isLazyUse && traits === 0}`
     : `${isLazyUse} ${now.id} ${level >= Level.action && next?.id}`;
@@ -168,32 +180,9 @@ function shared(call: TermOf<"call">, definition: Definition, context: Context, 
   const own = { ...context, frame: new Frame(), site: context.memo && new Frame(), procedures: [], depth: 0 };
   if (!isConstant) code = deferred(() => keptValue(term, own, isLazyUse ? lazy : value));
   else if (traits === 0) code = folded(term, own, isLazyUse ? computedLazily : computed);
-  else code = folded(term, own, () => withOwnRandomness(definition, value(term, own), own));
+  else code = folded(term, own, () => withOwnRandomness(() => definition.span.start, value(term, own), run));
   codes.set(key, code);
   return code;
-}
-
-function isMarkedAsCached({ body }: Definition): boolean {
-  const target = body.kind === "call" ? body.target : undefined;
-  return target?.kind === "definition" && target.module === "TLCExt" && target.name === "TLCCache";
-}
-
-/** Makes random values depend on the definition alone, so that all threads agree on them. */
-function withOwnRandomness({ span }: Definition, code: Code, { run: { natives, seed } }: Context): Code {
-  return () => {
-    const { random } = natives;
-    let state = seed ^ span.start;
-    natives.random = (bound) => {
-      state = (state + 0x9e37_79b9) | 0;
-      const mixed = Math.imul(state ^ (state >>> 16), 0x85eb_ca6b);
-      return Math.floor(((Math.imul(mixed ^ (mixed >>> 13), 0xc2b2_ae35) >>> 0) / 2 ** 32) * bound);
-    };
-    try {
-      return code();
-    } finally {
-      natives.random = random;
-    }
-  };
 }
 
 export function underPrime<T>(term: Term, operand: Expr, context: Context, compile: Compile<T>): () => T {

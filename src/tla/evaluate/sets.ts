@@ -23,6 +23,7 @@ import {
   ValueError,
 } from "../values/index.js";
 import { loop, loops, patternOf, rangeOf, unbounded } from "./binders.js";
+import { closure } from "./closures.js";
 import { keptTruth, keptValue, lazy, value } from "./compile.js";
 import { type Code, type Context, fault, guarded, located, type Step } from "./context.js";
 import { fieldsOf, formulaOf, keysOf, valuesOf } from "./functions.js";
@@ -184,19 +185,16 @@ function filter(term: TermOf<"filter">, context: Context): Code {
       context,
     );
   })(sortedSetOf);
-  const admits = (element: Value): boolean => {
+  const admits = closure(term, context, (element) => {
     pattern.cell.value = element;
     pattern.split?.();
     return test();
-  };
+  });
   const isFixed = run.analysis.isFixed(term);
   return guarded(run, span, () => {
     set.value = base();
     const isBuilt = isExplicit(heap, set.value) || (!isFixed && isEnumerable(heap, set.value));
-    if (isBuilt) return build();
-    // The heap keeps such a set once it is built, and its test then has no more events.
-    if (run.watch !== undefined && isEnumerable(heap, set.value)) run.watch.events += 1;
-    return filtered(heap, set.value, frame.capture(admits));
+    return isBuilt ? build() : filtered(heap, set.value, admits());
   });
 }
 

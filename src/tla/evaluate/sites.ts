@@ -74,7 +74,8 @@ export function valueSite(term: Term, context: Context, compile: Compile<Value>)
   const probes = states.flatMap((state) =>
     [...variables].map((each) => state?.probes?.[run.indices.get(each) as number] as Probe),
   );
-  const frame = new Frame(context.frame);
-  const code = deferred(() => compile(term, { ...context, frame, site: frame, procedures: [], depth: 0 }));
+  // An infinite set or function in an input can enter the site again. It saves only the frames around its own text.
+  const frame = cells.size === 0 ? new Frame(context.frame) : context.frame;
+  const code = deferred(() => compile(term, { ...context, frame, site: new Frame(), procedures: [], depth: 0 }));
   return memo.register(new ValueSite(memo.sites.length + 1, [...cells], probes, code));
 }

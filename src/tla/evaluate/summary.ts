@@ -127,6 +127,8 @@ export class Summaries {
 
   #call({ target, args }: ExprNode<"call">): Summary {
     if (target.kind !== "definition") return this.#all(args, { ...NOTHING, free: new Map([[target, Level.temporal]]) });
+    // Its definition does not use the key, on which its value depends.
+    if (isTlcCache(target)) return this.#all(args);
     return this.#substituted(
       this.#ofDefinition(target),
       target.parameters.map((parameter, at) => [parameter, args[at]]),
@@ -211,6 +213,11 @@ export class Summaries {
         return this.#all([expr.action, expr.subscript], PRIME, { ...TEMPORAL, traits: Trait.enabled });
     }
   }
+}
+
+/** True for `TLCCache` of the module TLCExt, unless the configuration has replaced it. */
+export function isTlcCache({ module, name, body, parameters }: Definition): boolean {
+  return module === "TLCExt" && /(^|!)TLCCache$/.test(name) && body.kind === "call" && body.target === parameters[0];
 }
 
 export function higher(one: Level, other: Level): Level {

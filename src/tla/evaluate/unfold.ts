@@ -2,7 +2,7 @@ import type { Declaration, Definition, Expr, ExprNode } from "../core.js";
 import type { Context, Runtime, StateCells } from "./context.js";
 import type { Analysis } from "./facts.js";
 import { is, ModuleScope, meaningOf, part, Scope, type Term, type TermBinding, type TermOf } from "./scope.js";
-import { Level, Trait } from "./summary.js";
+import { isTlcCache, Level, Trait } from "./summary.js";
 
 /* Replaces a name by its meaning. */
 
@@ -40,7 +40,7 @@ export function unfold(term: Term, run: Runtime): Unfolded | undefined {
     return { term: { expr: expr.body, scope: inner }, bound };
   }
   if (expr.kind === "instance") return { term: { expr: expr.body, scope: inside(expr, scope, run) }, bound: [] };
-  if (!is(term, "call")) return undefined;
+  if (!is(term, "call") || isCachedByKey(term, run)) return undefined;
   const binding = bindingOf(term);
   const definition = definitionOf(term);
   const meaning =
@@ -79,6 +79,16 @@ function inside({ instance, body }: ExprNode<"instance">, scope: Scope, { analys
 function hasOpenArgument(body: Expr, scope: Scope, analysis: Analysis): boolean {
   const args = body.kind === "call" ? body.args : [];
   return args.some((expr) => analysis.facts({ expr, scope }).level > Level.constant);
+}
+
+/** True for a `TLCCache` of an expression that has an effect and names no variable. Any other is that expression. */
+export function isCachedByKey(term: TermOf<"call">, { analysis }: Runtime): boolean {
+  const { target, args } = term.expr;
+  const [expression] = args;
+  if (expression === undefined || target.kind !== "definition" || !isTlcCache(target)) return false;
+  const { level, free } = analysis.of(expression);
+  const hasEffect = (analysis.facts(part(term, expression)).traits & (Trait.once | Trait.registers)) !== 0;
+  return hasEffect && level === Level.constant && ![...free.keys()].some(({ kind }) => kind === "variable");
 }
 
 export function isRecursiveCall(term: Term, { analysis }: Runtime): term is TermOf<"call"> {

@@ -90,6 +90,7 @@ export function force(h: Heap, value: Value): Value {
 }
 
 function build(h: Heap, lazy: Value, tag: number): Value {
+  const { unrepeatable } = h;
   let result: Value;
   if (tag === LAZY_FUNCTION) {
     const domain = force(h, operand(h, lazy, 0));
@@ -109,7 +110,7 @@ function build(h: Heap, lazy: Value, tag: number): Value {
     result = sortedSetOf(h, items);
   }
   if (h.forced.size === MAX_FORCED) h.forced.clear();
-  h.forced.set(lazy, result);
+  if (h.unrepeatable === unrepeatable) h.forced.set(lazy, result);
   return result;
 }
 
