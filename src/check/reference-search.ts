@@ -6,6 +6,7 @@ import { nextInSample } from "../search/storage/state-sample.js";
 import type { FoundStep } from "../search/verdicts.js";
 import { present } from "../values/value.js";
 import type { GraphWithPredicates, SearchResult } from "./outcome/search-result.js";
+import { graphClaims } from "./temporal/graph-claims.js";
 import { InterpretedPredicates } from "./temporal/interpreted-predicates.js";
 import { type RefinementCheck, refinementChecks } from "./temporal/refinement.js";
 import { StepLabels } from "./temporal/step-labels.js";
@@ -20,7 +21,8 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
 
   /** @param selected indices into `Outline.claims` */
   constructor(engine: Engine<S>, selected: readonly number[], options: BreadthOptions) {
-    super(engine.system, options);
+    const hasGraph = graphClaims(engine.model, selected).length > 0;
+    super((hasGraph && engine.recordingSystem?.()) || engine.system, options);
     engine.watch?.(this.counters);
     this.#engine = engine;
     this.#options = options;
@@ -54,8 +56,9 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
     stop: (() => boolean) | undefined,
   ): GraphWithPredicates<S> {
     const labels = this.symmetry && new StepLabels(this.#engine, semantics, this.symmetry, claims);
-    const options = { ...this.#options, stop, hasOrbits: labels !== undefined, hasLoops: semantics.hasLoops };
-    const graph = new Exploration(this.#engine.system, labels?.steps ?? semantics.steps.bind(semantics), options);
+    const [{ hasLoops }, hasSteps] = [semantics, semantics.hasSteps?.bind(semantics)];
+    const options = { ...this.#options, stop, hasOrbits: labels !== undefined, hasLoops, hasSteps };
+    const graph = new Exploration(this.system, labels?.steps ?? semantics.steps.bind(semantics), options);
     return { graph, labels, predicates: new InterpretedPredicates(semantics, graph) };
   }
 }

@@ -60,6 +60,11 @@ export interface Engine<S> {
   identity?(): readonly unknown[];
   /** Receives the counters of a search of `system` before it starts, if the spec can read them or end the search. */
   watch?(counters: SearchCounters): void;
+  /**
+   * Returns `system` for one search after which a graph is built. If a second evaluation could differ from that of the
+   * search, it and `temporal` repeat what the search has found.
+   */
+  recordingSystem?(): TransitionSystem<S>;
   /** Completes the result of a check with what only the language evaluates. */
   conclude?(result: CheckResult): CheckResult;
 }

@@ -13,6 +13,10 @@ export type { Atom, RefinedSpec, ViewPart };
 export interface TemporalSemantics<S> {
   /** Enumerates steps with their actors. Branches that fail have an index, too. Stops if `visit` returns false. */
   steps(state: S, visit: (next: S, branch: number, actor: number) => boolean): void;
+  /** False if `steps` repeats those of a search, and that has not expanded the state. */
+  hasSteps?(state: S): boolean;
+  /** Why no property can be decided, as a clause. */
+  readonly doubt?: string | undefined;
   readonly fairness: Fairness;
   /** True if behaviours that leave a constraint do not count, as in TLC. */
   readonly staysInConstraints?: boolean | undefined;

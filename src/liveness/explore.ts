@@ -14,6 +14,8 @@ export interface ExploreOptions<S> {
   readonly hasOrbits?: boolean | undefined;
   /** See `TemporalSemantics.hasLoops`. */
   readonly hasLoops?: boolean | undefined;
+  /** The exploration ends at the first state inside the constraints for which it is false. */
+  readonly hasSteps?: ((state: S) => boolean) | undefined;
   /** Limits the graph to one initial state, and to the steps of some states. */
   readonly part?: { readonly initial: S; has(state: S): boolean } | undefined;
 }
@@ -51,7 +53,7 @@ export class Exploration<S> implements GrowingGraph<S> {
       discover: (_state, number, isInitial) => {
         if (isInitial) this.initial.push(number);
       },
-      mayContinue: () => !this.#isStopped() && !this.#isTooDeep(),
+      mayContinue: () => !this.#isStopped() && !this.#isTooDeep() && this.#hasSteps(this.#traversal.finished),
       expand: (state, number) => this.#expand(state, number),
       finish: () => this.#finish(),
     });
@@ -114,6 +116,10 @@ export class Exploration<S> implements GrowingGraph<S> {
     const { finished } = this.#traversal;
     if (finished > 0 && finished % STATES_BETWEEN_STOP_CHECKS === 0 && this.#options.stop?.()) this.cut = "stopped";
     return this.cut !== undefined;
+  }
+
+  #hasSteps(state: number): boolean {
+    return this.#traversal.isOutside(state) || this.#options.hasSteps?.(this.state(state)) !== false;
   }
 
   /** Counts the levels. True if one begins at the depth limit and has a state to expand. */

@@ -3,19 +3,27 @@ import { Unsupported } from "../compiler/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
 import { engineOf } from "./engine/engine.js";
-import { effectsInSearch } from "./engine/findings.js";
+import { effectsInSearch, unrepeatableCall } from "./engine/findings.js";
 import type { TlaModel } from "./engine/model.js";
 import type { State } from "./engine/state.js";
 import { createTlaEvaluator } from "./hosted.js";
 import { statePredicates } from "./packed/graph.js";
 import { compileSearch } from "./packed/search.js";
+import { RecordedSystem } from "./temporal/recorded-system.js";
 import { temporalSemantics } from "./temporal/semantics.js";
 
 export const tla: Language<TlaModel, State> = {
   name: "tla",
   engine: (model, claims) => {
-    const engine: Engine<State> = engineOf(model, claims, () => temporalSemantics(model.machine, engine.system));
-    return engine;
+    const { machine } = model;
+    const engine: Engine<State> = engineOf(model, claims, () => temporalSemantics(machine, system));
+    let { system } = engine;
+    const recordingSystem = () => {
+      const isNeeded = unrepeatableCall(machine) !== undefined;
+      system = isNeeded ? new RecordedSystem(machine, engine.invariants, engine.stepInvariants) : engine.system;
+      return system;
+    };
+    return { ...engine, recordingSystem };
   },
   compile: (model, claims, { isProfiled = false, isReduced } = {}) => {
     refuseEffects(model);

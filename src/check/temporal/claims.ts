@@ -128,7 +128,17 @@ export class TemporalClaims<S> implements Work {
     return this.#engine.model.claims[claim]?.kind;
   }
 
+  /** Returns why the graph cannot be trusted, if it cannot. */
+  #doubt(): string | undefined {
+    const graph = this.#source?.graph;
+    const { end, states, outside } = this.#search.counters;
+    if (!graph?.isComplete || end !== "exhausted" || graph.states === states + outside) return this.#semantics.doubt;
+    return `its graph has ${graph.states} states, but the search has found ${states + outside}`;
+  }
+
   *#outcomeOf(claim: number, within: readonly string[]): TimeSliced<Outcome> {
+    const reason = this.#doubt();
+    if (reason !== undefined) return { status: "undecided", reason };
     switch (this.#kind(claim)) {
       case "always possible":
         return (yield* this.#checkAlwaysPossible(claim, within)) ?? this.#pass("states");

@@ -28,6 +28,8 @@ import type { State } from "./state.js";
 
 /** Keys of `TLCGet` that TLC has, and that describe its own data structures. */
 const UNSUPPORTED_KEYS = ["spec", "action", "revision"];
+/** Keys whose values depend only on the state. */
+const STABLE_KEYS = ["level", "trace", "config"];
 const COUNTS = ["queue", "distinct", "initial", "generated", "diameter", "duration"] as const;
 
 export class Effects {
@@ -50,6 +52,10 @@ export class Effects {
   onPrint: ((text: string) => void) | undefined;
   /** The state in `Machine.now`; undefined for constants and the initial predicate. */
   state: State | undefined;
+  /** Counts the random numbers, and the reads of counters and of registers that the present expansion has written. */
+  volatileReads = 0;
+  /** True while the invariants of a new state are evaluated. As in TLC, it then counts as found. */
+  isOfNewState = false;
 
   readonly #machine: Machine;
   #isLive = false;
@@ -60,6 +66,8 @@ export class Effects {
   /** The registers before the first search. */
   #assumed: ReadonlyMap<Value, Value> | undefined;
   readonly #passing = new Map<Value, Value>();
+  /** The registers that were written since `beginExpansion`. */
+  readonly #written = new Set<Value>();
   /** The state of the random generator; undefined before the first number of an evaluation. */
   #stream: number | undefined;
 
@@ -113,6 +121,10 @@ export class Effects {
     this.beginState();
   }
 
+  beginExpansion(): void {
+    this.#written.clear();
+  }
+
   beginState(): void {
     this.#stream = undefined;
     if (this.#passing.size > 0) this.#passing.clear();
@@ -143,6 +155,7 @@ export class Effects {
 
   /** A Weyl sequence with the finaliser of MurmurHash3. It starts from the text of the state, as ids vary. */
   #random(bound: number): number {
+    this.volatileReads += 1;
     if (this.#stream === undefined) {
       const { heap, options } = this.#machine;
       const text = Array.from(this.state?.values ?? [], (value) => show(heap, value)).join();
@@ -158,6 +171,7 @@ export class Effects {
   #get(key: Value): Value {
     const { heap } = this.#machine;
     const name = this.#nameOf("TLCGet", key);
+    if (name === undefined ? this.#written.has(key) : !STABLE_KEYS.includes(name)) this.volatileReads += 1;
     if (name !== undefined) return this.#named(name);
     const value = (this.#isLive ? undefined : this.#passing.get(key)) ?? this.#registers.get(key);
     if (value !== undefined) return value;
@@ -171,6 +185,7 @@ export class Effects {
 
   #set(key: Value, value: Value): void {
     const name = this.#nameOf("TLCSet", key);
+    if (name === undefined && this.#isLive) this.#written.add(key);
     if (name === undefined) (this.#isLive ? this.#registers : this.#passing).set(key, value);
     else if (name !== "exit") throw new ValueError("key", `\`TLCSet(${JSON.stringify(name)}, …)\` is not supported`);
     else if (this.#isLive && value === TRUE) this.#counters.end ??= "stopped";
@@ -216,10 +231,12 @@ export class Effects {
   }
 
   #counts(): Record<(typeof COUNTS)[number], number> {
-    const { states, initial, steps, depth, unexplored } = this.#counters;
+    const { states, initial, steps, depth, unexplored, level, end } = this.#counters;
+    const isSearching = this.#assumed !== undefined && end === undefined;
     return {
-      queue: unexplored,
-      distinct: states,
+      // The state that is being expanded has left the queue.
+      queue: isSearching && level > 0 ? unexplored - 1 : unexplored,
+      distinct: isSearching && this.isOfNewState ? states + 1 : states,
       initial,
       generated: this.#initialBranches + steps,
       diameter: Math.max(1, depth),

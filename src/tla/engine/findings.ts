@@ -44,3 +44,8 @@ export function effectsInSearch({ behaviour, spec, evaluator }: Machine): readon
     return body?.kind === "native" && nativeOf(body.module, body.name)?.hasEffect === true;
   });
 }
+
+/** Returns a call in the search whose result, or that of a later call, can differ if it is evaluated again. */
+export function unrepeatableCall(machine: Machine): ExprNode<"call"> | undefined {
+  return effectsInSearch(machine).find(({ target }) => !/(^|!)PrintT?$/.test(target.name));
+}

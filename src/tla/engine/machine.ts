@@ -147,11 +147,9 @@ export class Machine {
     let code = this.#claims.get(index);
     if (code === undefined) {
       const { name, part, conjuncts } = present(this.claims[index]);
-      const all = this.predicate(
-        conjuncts.map(({ term }) => term),
-        name,
-      );
-      code = part === "initial" ? initialClaimCode(this, all) : all;
+      const terms = conjuncts.map(({ term }) => term);
+      const all = this.predicate(terms, name);
+      code = part === "initial" ? initialClaimCode(this, terms, all) : all;
       this.#claims.set(index, code);
     }
     return code;

@@ -8,7 +8,7 @@ import type { Named, Spec } from "../core.js";
 import { Level } from "../evaluate/index.js";
 import { termAtMost } from "./behaviour.js";
 import { asymmetryOf, machineOf } from "./checked-machine.js";
-import { effectsInSearch } from "./findings.js";
+import { unrepeatableCall } from "./findings.js";
 import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
 import { Orbits } from "./orbits.js";
@@ -83,6 +83,6 @@ function obstacleOf(machine: Machine, selected: readonly number[]): string | und
   const liveness = machine.claims.find(({ part }, claim) => part === "liveness" && selected.includes(claim));
   if (liveness !== undefined) return `${liveness.name} is a liveness property`;
   if (machine.spec.possible.length > 0) return "the configuration has `_POSSIBLE`";
-  const call = effectsInSearch(machine).find(({ target }) => !/(^|!)PrintT?$/.test(target.name));
+  const call = unrepeatableCall(machine);
   return call && `the search evaluates \`${call.target.name}\``;
 }

@@ -78,11 +78,14 @@ export class TlaSystem implements TransitionSystem<State> {
   }
 
   successors(state: State, visitor: StepVisitor<State>): void {
-    const machine = this.#machine;
-    for (const { next, fault, transition } of machine.effects.searching(() => endingsOf(machine, state))) {
+    for (const { next, fault, transition } of this.expand(state)) {
       const wrong = next === undefined ? fault : this.#countPossible?.(next);
       if (!(wrong === undefined ? visitor.step(present(next), transition) : visitor.fault(wrong, transition))) return;
     }
+  }
+
+  protected expand(state: State): readonly Ending[] {
+    return this.#machine.effects.searching(() => endingsOf(this.#machine, state));
   }
 
   hash({ values, identity }: State): number {
@@ -96,7 +99,11 @@ export class TlaSystem implements TransitionSystem<State> {
   }
 
   invariant(index: number, state: State): Truth {
-    return this.#evaluate(this.#invariants[index], state);
+    const { effects } = this.#machine;
+    effects.isOfNewState = true;
+    const truth = this.#evaluate(this.#invariants[index], state);
+    effects.isOfNewState = false;
+    return truth;
   }
 
   reachable(): Truth {

@@ -13,7 +13,7 @@ import { type Compile, keptTruth, value } from "./compile.js";
 import { stateTruth } from "./conjuncts.js";
 import { type Context, deferred, Frame, fault, type Runtime, type StateCells, type Step } from "./context.js";
 import { Analysis } from "./facts.js";
-import { is, ModuleScope, type Term } from "./scope.js";
+import { is, ModuleScope, part, type Term } from "./scope.js";
 import { type Mixture, mixtureIn } from "./solved-variables.js";
 import { StepTests, stepTruth } from "./step-tests.js";
 import { Level, Trait } from "./summary.js";
@@ -116,6 +116,20 @@ export class Evaluator {
   /** True if the term can print, draw a random value or use a register. */
   hasEffect(term: Term): boolean {
     return (this.#run.analysis.facts(term).traits & (Trait.once | Trait.registers)) !== 0;
+  }
+
+  hasEnabled(term: Term): boolean {
+    return (this.#run.analysis.facts(term).traits & Trait.enabled) !== 0;
+  }
+
+  /** Returns the free names of a term, each as a term, and the term that it stands for if there is one. */
+  freeNames(term: Term): readonly { readonly use: Term; readonly meaning: Term | undefined }[] {
+    const { analysis } = this.#run;
+    return [...analysis.of(term.expr).free.keys()].map((target) => {
+      const binding = analysis.bindingOf(target, term.scope);
+      const use = part(term, { kind: "call", target, args: [], span: target.span });
+      return { use, meaning: binding?.kind === "term" ? binding.term : undefined };
+    });
   }
 
   /** Returns the variables of the root module that a term reaches. */

@@ -31,10 +31,10 @@ export class Actors {
     this.#together = atoms.together;
   }
 
-  /** Returns the actor of the step from `now` to `next`. */
-  ofStep(): number {
+  /** Returns the actor of the step from `now` to `next`. Only the reference engine uses `truthOf`. */
+  ofStep(truthOf?: (atom: number, code: Predicate) => boolean): number {
     if (this.#atoms.length === 0 || this.#isStuttering()) return 0;
-    const node = this.#nodeTogether() ?? this.#nodeOneByOne();
+    const node = this.#nodeTogether() ?? this.#nodeOneByOne(truthOf);
     if (node.actor < 0) node.actor = this.#marks.push(node.marks) - 1;
     return node.actor;
   }
@@ -58,11 +58,11 @@ export class Actors {
     return node;
   }
 
-  #nodeOneByOne(): Node {
+  #nodeOneByOne(truthOf = (_: number, code: Predicate) => code()): Node {
     let node = this.#root;
     for (const { mark, code } of this.#atoms) {
       try {
-        if (code()) node = childOf(node, mark);
+        if (truthOf(mark / 2, code)) node = childOf(node, mark);
       } catch (error) {
         if (!(error instanceof EvaluationFault)) throw error;
         node = childOf(node, mark + 1);

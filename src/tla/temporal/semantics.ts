@@ -8,6 +8,7 @@ import type { Machine, Predicate } from "../engine/machine.js";
 import { load, type State } from "../engine/state.js";
 import type { Term } from "../evaluate/index.js";
 import { livenessOf } from "./liveness.js";
+import { RecordedSystem } from "./recorded-system.js";
 
 /** The fairness of a TLA+ spec is in `Property.assumptions`. */
 const NO_GROUPS: Fairness = {
@@ -19,6 +20,7 @@ const NO_GROUPS: Fairness = {
 };
 
 export function temporalSemantics(machine: Machine, system: TransitionSystem<State>): TemporalSemantics<State> {
+  const record = system instanceof RecordedSystem ? system : undefined;
   const liveness = livenessOf(machine);
   const { formulas, atoms } = liveness;
   const evaluate = (code: Predicate, before: State, after?: State): Truth => {
@@ -32,6 +34,10 @@ export function temporalSemantics(machine: Machine, system: TransitionSystem<Sta
   };
   return {
     steps(state, visit) {
+      if (record !== undefined) {
+        present(record.stepsOf(state)).every(({ next, branch, actor }) => visit(next, branch, actor));
+        return;
+      }
       const { actors } = liveness;
       let branch = 0;
       system.successors(state, {
@@ -42,6 +48,8 @@ export function temporalSemantics(machine: Machine, system: TransitionSystem<Sta
         fault: () => branch++ >= 0,
       });
     },
+    hasSteps: (state) => record === undefined || record.stepsOf(state) !== undefined,
+    doubt: record?.doubt,
     fairness: NO_GROUPS,
     fairnessFault: undefined,
     staysInConstraints: machine.options.staysInConstraints,
@@ -55,7 +63,7 @@ export function temporalSemantics(machine: Machine, system: TransitionSystem<Sta
       assumptions,
       atoms: atoms.all,
       isStep: (atom) => present(atoms.all[atom]).isStep,
-      truth: (atom, before, after) => evaluate(atoms.code(atom), before, after),
+      truth: (atom, before, after) => record?.truthOf(atom, before) ?? evaluate(atoms.code(atom), before, after),
       permuteAtom: () => undefined,
     }),
     finestFormula: () => undefined,

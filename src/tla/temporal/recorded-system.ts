@@ -1,0 +1,169 @@
+import {
+  EvaluationFault,
+  type Fault,
+  resultOrFault,
+  type StepVisitor,
+  type Truth,
+} from "../../engine/transition-system.js";
+import { cached, present } from "../../values/value.js";
+import { oneLine } from "../engine/explain/text.js";
+import type { Machine, Predicate } from "../engine/machine.js";
+import { load, type State } from "../engine/state.js";
+import { type Ending, TlaSystem } from "../engine/system.js";
+import { partOf, unfolded } from "../engine/terms.js";
+import type { TlaAtom } from "./atoms.js";
+import { type Liveness, livenessOf } from "./liveness.js";
+import { Origins, type OriginTest } from "./origins.js";
+
+/*
+ * A spec that reads counters or registers, or draws random values, can have other steps if it is evaluated again. So
+ * its search is recorded, and the graph for liveness repeats the record. The graph finds the same objects in the same
+ * order, so a state is looked up by its identity.
+ *
+ * As in TLC, the atoms of a state and of its steps are evaluated when all its successors have been found.
+ */
+
+export interface RecordedStep {
+  readonly next: State;
+  readonly branch: number;
+  readonly actor: number;
+}
+
+interface Entry {
+  readonly constraints: Truth[];
+  /** By atom, for the state predicates that have an effect. */
+  truths?: ReadonlyMap<number, Truth>;
+  steps?: readonly RecordedStep[];
+}
+
+/** A successor, with all instances of actions that lead to its values. */
+interface Made {
+  readonly next: State;
+  readonly branch: number;
+  readonly instances: ReadonlySet<number>;
+}
+
+type InitialBranch = { readonly state: State } | { readonly fault: Fault };
+type InitialVisitor = Parameters<TlaSystem["initial"]>[0];
+
+export class RecordedSystem extends TlaSystem {
+  /** Why the truth of some atom is not known, as a clause. */
+  doubt: string | undefined;
+  readonly #machine: Machine;
+  readonly #liveness: Liveness;
+  readonly #ofStates: readonly TlaAtom[];
+  readonly #entries = new Map<State, Entry>();
+  readonly #tests = new Map<TlaAtom, OriginTest | undefined>();
+  #origins: Origins | undefined;
+  #initial: readonly InitialBranch[] | undefined;
+  #endings: readonly Ending[] = [];
+
+  constructor(machine: Machine, invariants: readonly number[], stepInvariants: readonly number[]) {
+    super(machine, invariants, stepInvariants);
+    this.#machine = machine;
+    this.#liveness = livenessOf(machine);
+    this.#ofStates = this.#liveness.atoms.all.filter(
+      ({ isStep, term }) => !isStep && machine.evaluator.hasEffect(term),
+    );
+  }
+
+  /** Undefined if the search has not expanded the state. */
+  stepsOf(state: State): readonly RecordedStep[] | undefined {
+    return this.#entries.get(state)?.steps;
+  }
+
+  /** Undefined if it is not recorded. */
+  truthOf(atom: number, state: State): Truth | undefined {
+    return this.#entries.get(state)?.truths?.get(atom);
+  }
+
+  override initial(visitor: InitialVisitor): void {
+    if (this.#initial !== undefined) {
+      this.#initial.every((each) => ("state" in each ? visitor.state(each.state) : visitor.fault(each.fault)));
+      return;
+    }
+    const initial: InitialBranch[] = [];
+    this.#initial = initial;
+    super.initial({
+      state: (state) => initial.push({ state }) > 0 && visitor.state(state),
+      fault: (fault) => initial.push({ fault }) > 0 && visitor.fault(fault),
+    });
+  }
+
+  override constraint(index: number, state: State): Truth {
+    const entry = this.#entryOf(state);
+    entry.constraints[index] ??= super.constraint(index, state);
+    if (entry.constraints[index] !== true) entry.truths ??= this.#truthsIn(state, undefined);
+    return entry.constraints[index];
+  }
+
+  override successors(state: State, visitor: StepVisitor<State>): void {
+    this.#machine.effects.beginExpansion();
+    super.successors(state, visitor);
+    const byValues = new Map<string, Set<number>>();
+    const made = this.#endings.flatMap(({ next, instance }, branch) =>
+      next ? [{ next, branch, instances: cached(byValues, next.values.join(), () => new Set()).add(instance) }] : [],
+    );
+    const entry = this.#entryOf(state);
+    entry.truths = this.#truthsIn(state, made);
+    entry.steps = made.map((step) => ({ next: step.next, branch: step.branch, actor: this.#actorOf(state, step) }));
+  }
+
+  protected override expand(state: State): readonly Ending[] {
+    this.#endings = super.expand(state);
+    return this.#endings;
+  }
+
+  #entryOf(state: State): Entry {
+    return cached(this.#entries, state, () => ({ constraints: [] }));
+  }
+
+  /** @param made undefined if the state is not expanded */
+  #truthsIn(state: State, made: readonly Made[] | undefined): ReadonlyMap<number, Truth> {
+    const isEnabled = (test: OriginTest): boolean =>
+      present(made).some(({ next, instances }) => {
+        load(this.#machine, state, next);
+        return test(instances);
+      });
+    const truthOf = (atom: TlaAtom): boolean => {
+      const code = this.#liveness.atoms.code(atom.index);
+      load(this.#machine, state);
+      const isOfActions = made !== undefined && this.#machine.evaluator.hasEnabled(atom.term);
+      return this.#evaluate(atom, code, isOfActions ? isEnabled : undefined);
+    };
+    return new Map(this.#ofStates.map((atom) => [atom.index, resultOrFault(() => truthOf(atom))]));
+  }
+
+  #actorOf(state: State, { next, instances }: Made): number {
+    const { actors, atoms } = this.#liveness;
+    load(this.#machine, state, next);
+    return actors.ofStep((atom, code) => this.#evaluate(present(atoms.all[atom]), code, (test) => test(instances)));
+  }
+
+  /** @param byOrigin decides an atom about actions if its evaluation may disagree with that of `Next` */
+  #evaluate(atom: TlaAtom, code: Predicate, byOrigin: ((test: OriginTest) => boolean) | undefined): boolean {
+    const { effects, evaluator, behaviour } = this.#machine;
+    return effects.aside(() => {
+      const reads = effects.volatileReads;
+      effects.beginState();
+      const truth = resultOrFault(code);
+      const mayDisagree = effects.volatileReads > reads && evaluator.hasEffect(present(behaviour).next.term);
+      const test = mayDisagree && byOrigin ? cached(this.#tests, atom, () => this.#testOf(atom)) : undefined;
+      if (test !== undefined) return present(byOrigin)(test);
+      if (typeof truth !== "boolean") throw new EvaluationFault(truth);
+      return truth;
+    });
+  }
+
+  #testOf({ term: given }: TlaAtom): OriginTest | undefined {
+    const { evaluator } = this.#machine;
+    const term = unfolded(evaluator, given);
+    const { expr } = term;
+    const isEnabled = expr.kind === "unary" && expr.operator === "enabled";
+    this.#origins ??= new Origins(this.#machine);
+    const test = this.#origins.testOf(isEnabled ? partOf(term, expr.operand) : term);
+    if (test === undefined)
+      this.doubt ??= `\`${oneLine(evaluator, expr)}\` has random values or \`TLCGet\`, and is no part of the next-state action`;
+    return test;
+  }
+}
