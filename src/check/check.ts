@@ -111,6 +111,8 @@ export interface SearchOptions extends BreadthOptions {
   readonly selected: readonly number[];
   readonly symmetryNote?: SymmetryNote | undefined;
   readonly from?: Checkpoint | undefined;
+  /** See `CompileModelOptions`. */
+  readonly isUnmemoised?: boolean | undefined;
 }
 
 /** Starts a search. `claims` are those of the engine. `isReduced`: states stand for their orbits. */
@@ -176,6 +178,7 @@ export async function checkWith<S>(
   const initialStates = new MappedInitialStates(engine);
   const toRefute = refutable(model, selected);
   let startSearch = begin;
+  let isUnmemoised = false;
   /** Searches and decides the temporal claims. Does so again without symmetry if the results do not count. */
   const explore = async (reduction: Reduction<S>, from: Checkpoint | undefined): Promise<FinishedSearch<S>> => {
     let search: Search<S> | undefined;
@@ -186,6 +189,7 @@ export async function checkWith<S>(
       {
         ...limits,
         selected,
+        isUnmemoised,
         isDecidedByLevel: reduction.isDecidedByLevel,
         symmetryNote: reduction.symmetryNote,
         from: reduction.isRestarted ? undefined : from,
@@ -216,6 +220,10 @@ export async function checkWith<S>(
     });
     if (search.counters.isStackExhausted && !isCompiledEngineRequired(options)) {
       startSearch = startReferenceFor("a `for` with this many choices");
+      return explore(reduction, undefined);
+    }
+    if (search.counters.hasWrongMemo) {
+      isUnmemoised = true;
       return explore(reduction, undefined);
     }
     const retry = reduction.retryAfter(search) ?? reduction.verify(search);

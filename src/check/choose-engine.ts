@@ -31,7 +31,8 @@ export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
     try {
       const refined = refinementChecks(engine, limits.selected);
       const refinements = refined.map(({ mapping }) => mapping.spec);
-      const compiled = language.compile(model, claims, { isProfiled, isReduced, refinements });
+      const { isUnmemoised } = limits;
+      const compiled = language.compile(model, claims, { isProfiled, isReduced, isUnmemoised, refinements });
       const onGraph = graphClaims(engine.model, limits.selected);
       const atoms = onGraph.length > 0 ? requireGraphCode(engine, compiled, onGraph).atomNumbers : undefined;
       const isRestarted =
@@ -47,7 +48,7 @@ export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
         recordedAtoms: atoms && !isProfiled ? [...new Set(atoms)] : undefined,
         refinements: refined.map(({ claim }) => claim),
       });
-      return { search, engine: { name: "generated", refused: undefined } };
+      return { search, engine: { name: "generated", refused: undefined, ...(isUnmemoised && { isUnmemoised }) } };
     } catch (error) {
       const refused = asUnsupported(error);
       if (refused === undefined) throw error;

@@ -39,6 +39,8 @@ export interface CompileModelOptions {
   readonly isProfiled?: boolean | undefined;
   /** True to reduce by symmetry: states then stand for their orbits. */
   readonly isReduced?: boolean | undefined;
+  /** True to keep no results between states. Only TLA+ has such code. */
+  readonly isUnmemoised?: boolean | undefined;
   /** The refinements to check on each step, after the step invariants. */
   readonly refinements?: readonly RefinedSpec[] | undefined;
 }

@@ -45,6 +45,8 @@ export interface EngineUsed {
   readonly name: "generated" | "reference";
   /** The unsupported construct, if the reference interpreter replaced the compiled engine for that reason. */
   readonly refused: string | undefined;
+  /** True if a memoised result differed from a plain evaluation, so that the search was repeated without any. */
+  readonly isUnmemoised?: boolean | undefined;
   /** Only in runs saved by everystep 0.1.0: claims that the interpreter checked after a compiled search. */
   readonly interpreted?: readonly string[] | undefined;
 }

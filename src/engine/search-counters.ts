@@ -22,6 +22,8 @@ export class SearchCounters {
   hasPartialExpansion = false;
   /** True if the memory that ended the search was the stack. */
   isStackExhausted = false;
+  /** True if a memoised result has differed from a plain evaluation. Then no result of the search counts. */
+  hasWrongMemo = false;
   #hasPassedInitialStates = false;
 
   /** States that satisfy all constraints and are not completely expanded. */

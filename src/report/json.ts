@@ -42,6 +42,8 @@ export interface CheckDocument
   readonly engine: EngineUsed["name"];
   readonly refused: EngineUsed["refused"];
   readonly interpreted: EngineUsed["interpreted"];
+  /** True if the search was repeated without memoisation, because a memoised result was wrong. */
+  readonly unmemoised?: boolean | undefined;
   /** Bytes written to disk because memory did not hold them. */
   readonly spilled: Count | undefined;
   /** The symmetric types, if every state was visited. */
@@ -112,6 +114,7 @@ export function formatJson(result: CheckResult, source: Source | undefined, prof
     engine: engine.name,
     refused: engine.refused,
     interpreted: engine.interpreted,
+    unmemoised: engine.isUnmemoised,
     spilled: result.spilled === 0 ? undefined : result.spilled,
     unreduced: symmetry?.unreduced === undefined ? [] : symmetry.types,
     profile,

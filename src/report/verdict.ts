@@ -7,6 +7,10 @@ import { sanitize } from "./printable-text.js";
 import { listFaults } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 
+export const UNMEMOISED =
+  "A memoised result differed from a plain evaluation, so the search was repeated without memoisation. " +
+  "The verdict is not affected. Please report this spec as a bug of Everystep.";
+
 /** Returns the last lines of a report: the verdict and the counts. The verdict says if the search was cut off. */
 export function formatVerdictLines(result: CheckResult, style: Style): string[] {
   if (hasOnlyAssumptions(result)) return [formatHeadline(result, style)];
@@ -25,6 +29,7 @@ export function formatVerdictLines(result: CheckResult, style: Style): string[] 
       `Checked by the reference interpreter, because the compiled engine does not support ${sanitize(refused)}.`,
     );
   }
+  if (result.engine.isUnmemoised) lines.push(UNMEMOISED);
   const { interpreted = [] } = result.engine;
   if (interpreted.length > 0) {
     lines.push(`The reference interpreter explored all states again for ${joinWords(interpreted.map(sanitize))}.`);

@@ -25,13 +25,13 @@ export const tla: Language<TlaModel, State> = {
     };
     return { ...engine, recordingSystem };
   },
-  compile: (model, claims, { isProfiled = false, isReduced } = {}) => {
+  compile: (model, claims, { isProfiled = false, isReduced, isUnmemoised } = {}) => {
     refuseEffects(model);
     provideEvaluator("tla", createTlaEvaluator);
     const { spec, options, effects, transitions } = model.machine;
     const ofKind = (kind: string) => claims.filter((claim) => model.claims[claim]?.kind === kind);
     const parts = { invariants: ofKind("invariant"), stepInvariants: ofKind("step invariant") };
-    const packed = { spec, options, effects, isReduced };
+    const packed = { spec, options, effects, isReduced, isUnmemoised };
     return {
       ...compileSearch(packed, { ...parts, transitions: transitions.length, isProfiled }),
       statePredicates: (atoms) => statePredicates(packed, atoms),

@@ -4,6 +4,7 @@ import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
 import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
 import { formatFinding } from "../../report/findings.js";
+import { UNMEMOISED } from "../../report/verdict.js";
 import { Interrupt } from "../interrupt.js";
 import { checkSupervised } from "../supervised-check.js";
 import { send } from "../supervisor-messages.js";
@@ -44,6 +45,7 @@ export async function runSearch(job: Job): Promise<number> {
     const text = `${formatFinding(finding)}\n${formatLocation(model.source, finding.span)}`;
     if (finding.kind === "update outside domain" || finding.kind === "no fair behaviour") out.warning(text);
   }
+  if (result.engine.isUnmemoised) out.caution(UNMEMOISED);
   const last = printFailures(job, failures);
   if (hasLiveness && result.exact)
     out.note(codes.checkedTemporal, `Finished checking temporal properties at ${formatNow()}`);

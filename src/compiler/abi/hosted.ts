@@ -47,6 +47,13 @@ export interface StepRecorder {
   end(truthOf: (index: number) => number): void;
 }
 
+/** Lets an evaluator that memoises compare some of its results with a plain evaluation. */
+export interface Sampling {
+  /** Returns the number of the state at an address that is being expanded. The sample depends on nothing else. */
+  numberOf(state: number): number;
+  onDifference(): void;
+}
+
 export interface HostEvaluator {
   readonly evaluate: (operation: number, first: number, second: number) => number;
   /**
@@ -56,6 +63,7 @@ export interface HostEvaluator {
   afterBranch?: (() => boolean) | undefined;
   /** If set, the evaluator gives it the steps of `expand`. */
   recorder?: StepRecorder | undefined;
+  sampling?: Sampling | undefined;
   /** Copies the packed state at an address, with its interned values. The copy stays valid if the heap is cleared. */
   detach(address: number): unknown;
   /** Packs a copy that `detach` has made, also one of another instance. */

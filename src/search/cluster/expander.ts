@@ -1,5 +1,6 @@
 import { type CompiledModel, STEP_INVARIANT, type Warning } from "../../compiler/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../compiler/abi/flat-form.js";
+import type { Sampling } from "../../compiler/abi/hosted.js";
 import { createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
 import { cell, type ExpanderCode, expanderCode, STUCK } from "./expander-code.js";
 import { FlatState, needsFlatForm } from "./flat-state.js";
@@ -221,6 +222,7 @@ export class Expander {
       return this.#isInitial ? 1 : 0;
     };
     const instance = new Instance(code, createMemory(this.code), { verdict, fault, drain, hosted });
+    if (instance.evaluator !== undefined) instance.evaluator.sampling = failingSample();
     const { views } = instance;
     const layout = this.model.storage?.().layout;
     const flat =
@@ -252,4 +254,15 @@ export class Expander {
     }
     instance.views.put(cell.write, records);
   }
+}
+
+/** States of a cluster have no numbers, so each heap counts its own. Other workers have used their results already. */
+function failingSample(): Sampling {
+  let count = 0;
+  return {
+    numberOf: () => count++,
+    onDifference: () => {
+      throw new Error("a memoised result differs from a plain evaluation, so check the model on one machine");
+    },
+  };
 }

@@ -247,6 +247,8 @@ export class PackedSearch {
       this.#observeLimits();
       if (counters.end === undefined && this.#options.stop?.()) this.end("stopped");
     }
+    counters.hasWrongMemo = this.#workers.hasWrongMemo;
+    if (counters.hasWrongMemo) counters.end ??= "stopped";
     if (counters.end !== undefined) this.#release();
     return counters.end === undefined;
   }

@@ -291,6 +291,10 @@ export class Workers {
     return this.worker.instance.isFull;
   }
 
+  get hasWrongMemo(): boolean {
+    return this.worker.views.get(cell.hasWrongMemo) !== 0;
+  }
+
   /** Adds buckets to the heap, so that interned values are found faster. Must be called between batches. */
   rehash(): void {
     try {

@@ -121,16 +121,17 @@ export class Machine {
     this.#visitor = visitor;
     this.effects.beginState();
     const disabled = this.#disabled;
+    const { isPlain } = this.evaluator;
     disabled.look();
     for (let at = 0; at < actions.length; at++) {
       const transition = this.#transitionOf[at] as number;
       visitor.begin?.(transition);
-      if (disabled.has(at)) continue;
+      if (disabled.has(at) && !isPlain) continue;
       const action = actions[at] as WholeAction;
       this.instance = at;
       this.#transition = transition;
       try {
-        if (!action.run()) return false;
+        if (!action.run(isPlain)) return false;
         if (action.disabledBy >= 0) disabled.add(at, action.disabledBy);
       } catch (error) {
         if (!this.#fail(error, transition, visitor)) return false;

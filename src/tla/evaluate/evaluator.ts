@@ -54,6 +54,8 @@ export class Evaluator {
   /** One value for each of `Spec.variables`, or `UNSET`. */
   readonly now: Int32Array;
   readonly next: Int32Array;
+  /** While this is true, all code runs without memoisation. */
+  isPlain = false;
   readonly #root = new ModuleScope(undefined, new Map());
   readonly #run: Runtime;
   readonly #now: StateCells;
@@ -224,6 +226,7 @@ export class Evaluator {
     if (kept === undefined || this.level(term) === Level.constant || this.hasEffect(term)) return plain;
     const code = deferred(() => compileKept(term, contextOf(kept)));
     return () => {
+      if (this.isPlain) return plain();
       try {
         return code();
       } catch (error) {

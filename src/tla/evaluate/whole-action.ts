@@ -33,17 +33,17 @@ export class WholeAction {
   }
 
   /** Calls `emit` with each successor of `now` in `next`, until it returns false. Returns false if it did. */
-  run(): boolean {
+  run(isPlain: boolean): boolean {
     const kept = this.#kept;
-    if (kept === undefined) return this.#plain();
     this.#emitted = 0;
+    this.disabledBy = -1;
+    if (kept === undefined || isPlain) return this.#plain();
     try {
       const goesOn = kept.branches.runWhole(kept.site, this.#code, this.#count);
       this.disabledBy = kept.branches.disabledBy;
       return goesOn;
     } catch (error) {
       if (!(error instanceof EvaluationFault || isStackOverflow(error))) throw error;
-      this.disabledBy = -1;
       // The plain code finds the error at its place among the successors.
       return this.#plain();
     }

@@ -39,7 +39,7 @@ export class Host {
   readonly #saved: Int32Array;
 
   constructor(spec: Spec, data: ProgramData, instance: HostedInstance, evaluator: HostEvaluator) {
-    const { options, isReduced, out } = data;
+    const { options, isReduced, memoises, out } = data;
     const views = new MemoryViews(instance.memory, { isPrefix: true });
     const isAlone = (): boolean => views.get(cells.isContended) === 0;
     const noRoom = (): Error => {
@@ -47,7 +47,7 @@ export class Host {
       return new Error("no memory for more values");
     };
     const heap = Heap.attach(instance.store, { isAlone, noRoom }, spec.order);
-    this.machine = machineOf(spec, heap, { ...options, memoises: true });
+    this.machine = machineOf(spec, heap, { ...options, memoises });
     this.layout = layoutOf(spec, options);
     this.views = views;
     this.verdict = instance.function("host.verdict");
@@ -65,6 +65,10 @@ export class Host {
 
   get recorder(): HostEvaluator["recorder"] {
     return this.#evaluator.recorder;
+  }
+
+  get sampling(): HostEvaluator["sampling"] {
+    return this.machine.options.memoises ? this.#evaluator.sampling : undefined;
   }
 
   /** Copies the values of a packed state to `now`, or to another array. */

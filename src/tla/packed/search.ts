@@ -14,6 +14,7 @@ import type { Predicate } from "../engine/machine.js";
 import { recording } from "./graph.js";
 import type { Host, Operation } from "./host.js";
 import { layoutOf, storageOf } from "./layout.js";
+import { isSampled, memoCheck } from "./memo-check.js";
 import { profiled } from "./profile.js";
 import { type PackedSpec, Stubs } from "./stubs.js";
 
@@ -117,11 +118,16 @@ function expansion(host: Host, parameters: SearchedParts & Addresses): Operation
   const run = profile === undefined ? () => machine.successors(visitor) : profiled(host, visitor, profile);
   let isFirst = true;
   let record: (() => void) | undefined;
+  let agrees: (() => boolean) | undefined;
   return (state) => {
     if (isFirst) views.words.fill(1, tried >>> 2, (tried >>> 2) + transitions);
     isFirst = false;
     host.load(state);
-    const { recorder } = host;
+    const { recorder, sampling } = host;
+    if (sampling !== undefined && isSampled(sampling.numberOf(state))) {
+      agrees ??= memoCheck(machine, invariants, stepInvariants);
+      if (!agrees()) sampling.onDifference();
+    }
     if (recorder?.begin(state)) {
       record ??= recording(host, recorder, onStep);
       record();

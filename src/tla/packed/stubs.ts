@@ -11,6 +11,7 @@ export interface PackedSpec extends Pick<Machine, "spec" | "options"> {
   readonly effects: Machine["effects"];
   /** True if states are replaced by the representatives of their orbits. */
   readonly isReduced?: boolean | undefined;
+  readonly isUnmemoised?: boolean | undefined;
 }
 
 /** `HostedCode.data` of a module. */
@@ -21,6 +22,7 @@ export interface ProgramData {
   readonly input: SpecInput;
   readonly options: MachineOptions;
   readonly isReduced: boolean;
+  readonly memoises: boolean;
   /** The address of the state that is emitted. */
   readonly out: number;
 }
@@ -65,11 +67,19 @@ export class Stubs {
   /** Completes the code. `parameters` must be cloneable. */
   finish(program: string, parameters: unknown): EmittedCode {
     const { module, host } = this.#target;
-    const { spec, options, isReduced = false } = this.#packed;
+    const { spec, options, isReduced = false, isUnmemoised } = this.#packed;
     for (const [name, callee] of Object.entries({ emit: host.emit, fault: host.fault, verdict: host.verdict }))
       module.export(`host.${name}`, callee);
     const out = this.allocate(4 * layoutOf(spec, options).words + 8);
-    const data: ProgramData = { program, parameters, input: spec.input, options, isReduced, out };
+    const data: ProgramData = {
+      program,
+      parameters,
+      input: spec.input,
+      options,
+      isReduced,
+      memoises: !isUnmemoised,
+      out,
+    };
     written.set(data, this.#packed);
     return { end: this.allocate(0), heap: undefined, hosted: { language: "tla", data } };
   }

@@ -15,6 +15,7 @@ interface Node {
  * depend on the order of calls, but their marks are the same in every thread.
  */
 export class Actors {
+  readonly #evaluator: Machine["evaluator"];
   readonly #now: Int32Array;
   readonly #next: Int32Array;
   readonly #atoms: readonly { readonly mark: number; readonly code: Predicate }[];
@@ -22,7 +23,8 @@ export class Actors {
   readonly #root: Node = { marks: [], children: [], actor: 0 };
   readonly #marks: (readonly number[])[] = [[]];
 
-  constructor({ now, next }: Machine, atoms: Atoms) {
+  constructor({ evaluator, now, next }: Machine, atoms: Atoms) {
+    this.#evaluator = evaluator;
     this.#now = now;
     this.#next = next;
     this.#atoms = atoms.all.flatMap(({ index, isStep }) =>
@@ -50,7 +52,7 @@ export class Actors {
   }
 
   #nodeTogether(): Node | undefined {
-    const together = this.#together;
+    const together = this.#evaluator.isPlain ? undefined : this.#together;
     const count = together?.evaluate();
     if (together === undefined || count === undefined) return undefined;
     let node = this.#root;

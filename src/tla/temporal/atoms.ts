@@ -48,6 +48,8 @@ export class Atoms {
     const isEnabled = expr.kind === "unary" && expr.operator === "enabled";
     const angle = isEnabled ? this.#byScope.get(scope)?.get(expr.operand) : undefined;
     const together = angle === undefined ? undefined : this.together;
-    return angle === undefined || together === undefined ? code : () => !together.isDisabled(angle) && code();
+    if (angle === undefined || together === undefined) return code;
+    const { evaluator } = this.#machine;
+    return () => (evaluator.isPlain || !together.isDisabled(angle)) && code();
   }
 }

@@ -41,6 +41,8 @@ export const cell = {
   isDelayed: 568,
   /** The number of states that each shard should have room for. */
   expectedStates: 572,
+  /** Not zero if a memoised result has differed from a plain evaluation. */
+  hasWrongMemo: 508,
 } as const;
 
 /** Addresses in a worker's area, relative to its start. */

@@ -60,6 +60,12 @@ export class SearchWorker {
     this.instance = new Instance(setup.code.code, setup.memory, { verdict, hosted: setup.code.hosted });
     this.call = callsOf(this.instance);
     this.#recorder = setup.recorder && new BatchRecorder(setup.recorder, setup.plan, this.views);
+    const { views, instance } = this;
+    if (instance.evaluator === undefined) return;
+    instance.evaluator.sampling = {
+      numberOf: (state) => (views.get(cell.first) >>> 0) + (state - setup.plan.states) / setup.plan.state,
+      onDifference: () => views.put(cell.hasWrongMemo, 1),
+    };
   }
 
   shardAt(index: number): Shard {
