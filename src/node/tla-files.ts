@@ -35,7 +35,14 @@ export async function compileTlaFile(
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
   const { constants = {}, onPrint, simulationSeed: seed } = options;
   const mode = seed === undefined ? "bfs" : "simulate";
-  return compileModules({ name, text, config, constants, claims }, findModule, { folders, onPrint, seed, mode });
+  const others = { folders, findJavaClass: javaClassFinder(folders), onPrint, seed, mode } as const;
+  return compileModules({ name, text, config, constants, claims }, findModule, others);
+}
+
+/** Returns a function that finds the compiled class, or else the Java source, with the name of a module. */
+export function javaClassFinder(folders: readonly string[]): CompileTlaOptions["findJavaClass"] {
+  const isThere = (file: string): boolean => folders.some((folder) => existsSync(join(folder, file)));
+  return (module) => [`${module}.class`, `${module}.java`].find(isThere);
 }
 
 /** Compiles the texts of a saved run. */
@@ -46,7 +53,7 @@ export function compileTlaInput(input: SpecInput): Promise<FileCompilation<Outli
 async function compileModules(
   root: Omit<SpecInput, "modules">,
   find: (module: string) => SpecInput["config"] | undefined,
-  others: Pick<CompileTlaOptions, "folders" | "onPrint" | "seed" | "mode"> = {},
+  others: Pick<CompileTlaOptions, "folders" | "findJavaClass" | "onPrint" | "seed" | "mode"> = {},
 ): Promise<FileCompilation<Outline>> {
   const { compileTla } = await loadTla();
   const { name, text, config, constants, claims } = root;

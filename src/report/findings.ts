@@ -41,7 +41,7 @@ export function formatFinding(finding: Finding): string {
     case "fair to nothing":
       return `${quote(finding.name)} has no effect: none of these steps ever changes anything`;
     case "no fair behaviour":
-      return `no behaviour satisfies the fairness of ${sanitize(finding.name)}, so liveness holds trivially`;
+      return `no behaviour satisfies the fairness of ${sanitize(finding.name)}, so liveness holds vacuously`;
     case "fair branch only stutters":
       return formatStutteringBranch(finding.name, finding.instead);
     case "equal values add once":
@@ -56,6 +56,8 @@ export function formatFinding(finding: Finding): string {
       return `the spec breaks the symmetry ${sanitize(finding.name)}, so TLC may miss states: remove \`SYMMETRY\``;
     case "view assumed":
       return `only the first state with each value of the view ${sanitize(finding.name)} was checked and expanded`;
+    case "class not used":
+      return `${sanitize(finding.name)} was not used: the definitions in its module were checked, which TLC may replace`;
     case "cut off by a constraint":
       return `constraint ${sanitize(finding.name)} cut off ${formatCutOff(finding.outside)}`;
   }

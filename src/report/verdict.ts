@@ -62,6 +62,24 @@ function formatSymmetry({ types, permutations, unreduced }: SymmetryUsed): strin
 
 /** `Fails: MutualExclusion.` */
 export function formatHeadline(result: CheckResult, style: Style): string {
+  return [formatStatus(result, style), ...listCaveats(result).map((each) => style.caution(each))].join(" ");
+}
+
+/** Returns sentences about what limits the worth of a verdict. */
+export function listCaveats({ findings, claims }: CheckResult): string[] {
+  const isUnfair = findings.some(({ kind }) => kind === "no fair behaviour");
+  const holding = claims.filter(({ kind, status }) => kind === "property" && status.startsWith("holds"));
+  const vacuous = isUnfair ? holding.map(formatClaimName) : [];
+  const classes = findings.flatMap((each) => (each.kind === "class not used" ? [sanitize(each.name)] : []));
+  const sentence = (names: string[], one: string, several: string, rest: string): string[] =>
+    names.length === 0 ? [] : [`${joinWords(names)} ${names.length === 1 ? one : several} ${rest}.`];
+  return [
+    ...sentence(vacuous, "holds", "hold", "vacuously: no behaviour is fair"),
+    ...sentence(classes, "was", "were", "not used: Everystep runs no Java"),
+  ];
+}
+
+function formatStatus(result: CheckResult, style: Style): string {
   const cut = formatCut(result);
   switch (result.status) {
     case "holds":

@@ -1,9 +1,11 @@
 import { type Diagnostic, isError } from "../diagnostic.js";
 import type { Outline } from "../engine/outline.js";
+import type { Finding } from "../engine/result.js";
 import type { Source, Span } from "../source.js";
 import { locateDiagnostic } from "../sources/locate.js";
+import type { Spec } from "./core.js";
 import { checkAssumptions } from "./engine/conditions.js";
-import { mixedVariables, unknownClaim } from "./engine/errors.js";
+import { incompleteSubscript, mixedVariables, unknownClaim } from "./engine/errors.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";
 import { modelOf } from "./engine/model.js";
 import { checkSymmetry } from "./engine/symmetry.js";
@@ -16,6 +18,8 @@ import { Heap } from "./values/index.js";
 export interface CompileTlaOptions extends Omit<LoadOptions, "text" | "findModule">, Omit<MachineOptions, "memoises"> {
   /** Returns the file of a module that is not built in. Default: there is none. */
   readonly findModule?: LoadOptions["findModule"] | undefined;
+  /** Returns the file of a Java class that would replace operators of a module in TLC. A check reports it as unused. */
+  readonly findJavaClass?: ((module: string) => string | undefined) | undefined;
   /** Receives each line of `Print` and `PrintT`, from assumptions and from later checks of the model. */
   readonly onPrint?: ((text: string) => void) | undefined;
 }
@@ -64,7 +68,8 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
     const wrong = checkSymmetry(machine);
     if (wrong !== undefined) return refuse([wrong]);
     livenessOf(machine);
-    return { ...refuse(diagnostics), model: { ...modelOf(machine), language: tla } };
+    const model = { ...modelOf(machine, javaClassesOf(spec, options)), language: tla };
+    return { ...refuse([...diagnostics, ...subscriptWarnings(machine)]), model };
   } catch (error) {
     if (error instanceof Refusal) return refuse([error.diagnostic]);
     throw error;
@@ -81,4 +86,20 @@ function refuseMixtures({ spec, evaluator, behaviour, claims }: Machine): void {
     const mixture = evaluator.mixtureIn(term);
     if (mixture !== undefined) throw new Refusal(mixedVariables(mixture));
   }
+}
+
+function subscriptWarnings({ spec, evaluator, behaviour }: Machine): readonly Diagnostic[] {
+  const subscript = behaviour?.subscript;
+  if (subscript === undefined) return [];
+  const used = evaluator.uses(subscript);
+  const missing = spec.variables.filter((variable) => !used.has(variable)).map(({ name }) => name);
+  return missing.length === 0 ? [] : [incompleteSubscript(subscript.expr.span, missing)];
+}
+
+function javaClassesOf({ name, input, source }: Spec, { findJavaClass }: CompileTlaOptions): readonly Finding[] {
+  return [{ module: name, name: input.name }, ...input.modules].flatMap((file): Finding[] => {
+    const found = findJavaClass?.(file.module);
+    const start = source.others.find((each) => each.source.name === file.name)?.start ?? 0;
+    return found === undefined ? [] : [{ kind: "class not used", name: found, span: { start, end: start } }];
+  });
 }

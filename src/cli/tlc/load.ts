@@ -5,7 +5,7 @@ import type { Outline } from "../../engine/outline.js";
 import { loadTla, type TlaCompilation, type TlcView } from "../../languages.js";
 import { cannotWrite, orCallError } from "../../node/errors.js";
 import { isSameFile, refuseUnwritable } from "../../node/files.js";
-import { readConfig } from "../../node/tla-files.js";
+import { javaClassFinder, readConfig } from "../../node/tla-files.js";
 import { formatDiagnostic } from "../../report/diagnostics.js";
 import { plain } from "../../report/style.js";
 import type { Source } from "../../source.js";
@@ -53,6 +53,7 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
       name,
       config: { name: configName, text: configText },
       findModule,
+      findJavaClass: javaClassFinder(folders),
       folders,
       onPrint,
       seed: flags.seed,

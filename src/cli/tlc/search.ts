@@ -4,7 +4,7 @@ import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
 import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
 import { formatFinding } from "../../report/findings.js";
-import { UNMEMOISED } from "../../report/verdict.js";
+import { listCaveats, UNMEMOISED } from "../../report/verdict.js";
 import { Interrupt } from "../interrupt.js";
 import { checkSupervised } from "../supervised-check.js";
 import { send } from "../supervisor-messages.js";
@@ -44,6 +44,7 @@ export async function runSearch(job: Job): Promise<number> {
   for (const finding of result.findings) {
     const text = `${formatFinding(finding)}\n${formatLocation(model.source, finding.span)}`;
     if (finding.kind === "update outside domain" || finding.kind === "no fair behaviour") out.warning(text);
+    if (finding.kind === "class not used") out.caution(text);
   }
   if (result.engine.isUnmemoised) out.caution(UNMEMOISED);
   const last = printFailures(job, failures);
@@ -121,7 +122,7 @@ function printVerdict({ out, view }: Job, result: CheckResult, hasFailed: boolea
     const names = constraints.map(({ name }) => name).join(" and ");
     out.caution(`As in TLC, liveness was checked only on the behaviours that never leave the constraint ${names}.`);
   }
-  out.note(codes.success, "Model checking completed. No error has been found.");
+  out.note(codes.success, ["Model checking completed. No error has been found.", ...listCaveats(result)].join(" "));
   return 0;
 }
 

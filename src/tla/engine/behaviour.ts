@@ -10,6 +10,8 @@ export interface Behaviour {
   readonly initial: readonly Term[];
   /** The next-state action, with the name of a disjunct that calls no definition. */
   readonly next: { readonly term: Term; readonly name: string; readonly span: Span };
+  /** The `v` of `[][Next]_v`. */
+  readonly subscript?: Term | undefined;
   /** All other conjuncts, usually fairness. */
   readonly temporal: readonly Conjunct[];
 }
@@ -37,11 +39,13 @@ function splitSpecification(evaluator: Evaluator, specification: Named): Behavio
   const initial: Term[] = [];
   const actions: Term[] = [];
   const temporal: Conjunct[] = [];
+  let subscript: Term | undefined;
   for (const conjunct of conjunctsOf(evaluator, { term: evaluator.term(specification.expr), bindings: [] })) {
     const { term } = conjunct;
     const level = evaluator.level(term);
     const operand = alwaysOperand(term);
     const box = operand && unfolded(evaluator, operand);
+    if (box?.expr.kind === "box") subscript = partOf(box, box.expr.subscript);
     if (level <= Level.state) initial.push(term);
     else if (level === Level.action) throw new Refusal(errors.actionAsConjunct(term.expr.span, specification.name));
     else if (term.expr.kind === "unsupported") throw new Refusal(errors.unsupported(term.expr.span, term.expr.what));
@@ -56,5 +60,5 @@ function splitSpecification(evaluator: Evaluator, specification: Named): Behavio
   const { variables, invariants, properties } = evaluator.spec;
   if (initial.length + variables.length + invariants.length + properties.length === 0) return undefined;
   if (initial.length === 0) throw new Refusal(errors.missingInSpecification(specification, "initial predicate"));
-  return { initial, next: { term, name: specification.name, span: term.expr.span }, temporal };
+  return { initial, next: { term, name: specification.name, span: term.expr.span }, subscript, temporal };
 }

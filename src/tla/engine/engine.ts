@@ -64,7 +64,7 @@ export function engineOf(
       })),
     counters: { tried: machine.transitions.map(() => 1), evaluated: [], witnessed: [] },
     watch: (counters) => machine.effects.watch(counters),
-    conclude: (result) => conclude(machine, result),
+    conclude: (result) => conclude(model, result),
     identity: () => fingerprintOf(machine),
   };
   return engine;
@@ -90,13 +90,13 @@ function stateOf(machine: Machine, data: readonly Datum[]): State {
   }
 }
 
-function conclude(machine: Machine, result: CheckResult): CheckResult {
+function conclude({ machine, fileFindings }: TlaModel, result: CheckResult): CheckResult {
   const faults = result.exact && result.status !== "fails" ? checkPostconditions(machine, result) : [];
   return {
     ...result,
     status: faults.length > 0 ? "fails" : result.status,
     faults: [...result.faults, ...faults],
-    findings: [...findingsOf(machine, result.findings), ...reductionFindings(machine.spec, result)],
+    findings: [...fileFindings, ...findingsOf(machine, result.findings), ...reductionFindings(machine.spec, result)],
     noStart: machine.behaviour && result.noStart,
   };
 }

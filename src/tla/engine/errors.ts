@@ -1,4 +1,4 @@
-import { type Diagnostic, error, type Note, suggestionHint } from "../../diagnostic.js";
+import { type Diagnostic, error, joinCode, type Note, suggestionHint, warning } from "../../diagnostic.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { isInside, type Span } from "../../source.js";
 import { notationOf } from "../../values/notation.js";
@@ -53,6 +53,13 @@ export function mixedVariables(mixture: Mixture): Diagnostic {
   return error("E1007", mixture.span, describeMixture(mixture), {
     notes: [{ message: `\`${mixture.own.name}\` is declared here`, span: mixture.own.span }],
     hint: "write the condition outside the instance, or replace each variable of the instance by a variable of its own",
+  });
+}
+
+export function incompleteSubscript(span: Span, missing: readonly string[]): Diagnostic {
+  const them = missing.length === 1 ? "it" : "them";
+  return warning("W0305", span, `the subscript of the next-state action lacks ${joinCode(missing)}`, {
+    hint: `add ${them}: the specification allows steps that change only ${them}, but these are not checked`,
   });
 }
 

@@ -1,5 +1,5 @@
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
-import type { NamedValue } from "../../engine/result.js";
+import type { Finding, NamedValue } from "../../engine/result.js";
 import type { Spec } from "../core.js";
 import { datumOf } from "./explain/parts.js";
 import type { Machine } from "./machine.js";
@@ -11,15 +11,18 @@ export interface TlaModel extends Outline {
   readonly machine: Machine;
   /** Those that have a finite value other than the model value of their own name. */
   readonly constants: readonly NamedValue[];
+  /** The findings about its files, which every check reports. */
+  readonly fileFindings: readonly Finding[];
 }
 
-export function modelOf(machine: Machine): TlaModel {
+export function modelOf(machine: Machine, fileFindings: readonly Finding[] = []): TlaModel {
   const { spec, behaviour, claims, checksDeadlock } = machine;
   return {
     name: spec.name,
     source: spec.source,
     spec,
     machine,
+    fileFindings,
     chosen: undefined,
     constants: constantsOf(machine),
     claims: claims.map(({ kind, name, doc, span }): ClaimOutline => {

@@ -3,6 +3,7 @@ import type { Span } from "../../source.js";
 import { suggest } from "../../suggest.js";
 import type { Declaration, Definition, Expr, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
+import { builtIns } from "./built-ins.js";
 import { type Context, definitionOf, describeEntry, freshParameters, passOn } from "./context.js";
 import { describeArity, integerOf } from "./expressions.js";
 import type { Levels } from "./levels.js";
@@ -115,6 +116,12 @@ export class Constants {
     const fail = (message: string, hint?: string): undefined => {
       this.context.problems.report(codes.constant, span, message, { hint });
     };
+    const builtIn = builtIns.get(text);
+    // As in TLC, `Action <- FALSE` replaces an operator with any parameters.
+    if (builtIn?.arity === 0) {
+      this.replaced.set(target, Level.constant);
+      return () => builtIn.make(span, []);
+    }
     const other = module.names.get(text);
     if (other === undefined) {
       this.#reportUnknown(codes.constant, entry.definition, module.name, module.names);

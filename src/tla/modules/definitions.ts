@@ -89,7 +89,12 @@ export class Definitions {
   #declare({ name, arity }: ast.Declaration): void {
     if (!checkFree(this.context, name)) return;
     const definition = this.create(name, invalid(name.span));
-    definition.parameters = Array.from({ length: arity }, () => parameterOf({ text: "_", span: name.span }));
+    // The declaration cannot say which parameters are operators, but calls before the definition need that.
+    const later = this.context.units.at(-1)?.find((unit) => unit.kind === "operator" && unit.name.text === name.text);
+    const arities = later?.kind === "operator" ? later.parameters.map((each) => each.arity) : [];
+    definition.parameters = Array.from({ length: arity }, (_, at) =>
+      parameterOf({ text: "_", span: name.span }, arities[at]),
+    );
     this.#pending.set(name.text, definition);
     this.context.loader.recursive.add(definition);
     if (this.isInLet) this.context.module.bind(definition);
@@ -103,11 +108,6 @@ export class Definitions {
     if (expected !== given) {
       const message = `${quote(name.text)} is declared with ${countArguments(expected)}, but defined with ${given}`;
       problems.report(codes.arity, name.span, message, { notes, hint: "write one `_` for each parameter" });
-    } else if (parameters.some(({ arity }) => arity > 0)) {
-      problems.report(codes.arity, name.span, `the recursive operator ${quote(name.text)} takes an operator`, {
-        notes,
-        hint: "move the recursion into a `LET` inside an operator that takes the operator",
-      });
     }
     this.#pending.delete(name.text);
     declared.parameters = parameters;
