@@ -7,6 +7,7 @@ import { cannotWrite } from "../node/errors.js";
 import { orCannotWrite, readBytes } from "../node/files.js";
 import { itfHead, itfText, toItf, UNIT } from "../report/itf.js";
 import { languageOf } from "../steps/language.js";
+import type { Datum } from "../values/datum.js";
 import { cached, present } from "../values/value.js";
 import { type Coverage, coverageOf } from "./coverage.js";
 import { foreignFile, pathsTooLong } from "./errors.js";
@@ -65,10 +66,26 @@ export function writePaths(model: Outline, file: string, folder: string, options
   return coverage;
 }
 
+/** Returns the values that each variable takes. */
+function distinctValues(graph: Graph): Datum[][] {
+  const columns: Map<string, Datum>[] = [];
+  for (const node of graph.nodes) {
+    for (const [slot, { value }] of graph.valuesOf(node).entries()) {
+      columns[slot] ??= new Map();
+      columns[slot].set(JSON.stringify(value), value);
+    }
+  }
+  return columns.map((values) => [...values.values()]);
+}
+
 /** Paths repeat their routes, so each state and each step is encoded once. */
 function itfFormatter(graph: Graph, file: string): (path: readonly Edge[]) => Uint8Array {
   const { calls, root } = graph;
-  const { meta, names, types } = itfHead({ title: TITLE, trace: graph.traceOf([]) }, file);
+  let columns: readonly (readonly Datum[])[] | undefined;
+  const { meta, names, forms } = itfHead({ title: TITLE, trace: graph.traceOf([]) }, file, (slot) => {
+    columns ??= distinctValues(graph);
+    return columns[slot] ?? [];
+  });
   const [head = "", between = "", tail = ""] = itfText(meta, [...names, ACTION, PICKS], ["\0", "\0"]).split("\0");
   const signatures = calls.signatures.map(([first]) => present(first));
   const parametersOf = (name?: string) =>
@@ -96,7 +113,7 @@ function itfFormatter(graph: Graph, file: string): (path: readonly Edge[]) => Ui
   };
   const stateOf = (node: Node): Buffer => {
     const members = graph.valuesOf(node).map(({ name, value }, slot) => {
-      return `,${JSON.stringify(name)}:${JSON.stringify(toItf(value, types[slot]))}`;
+      return `,${JSON.stringify(name)}:${JSON.stringify(forms[slot]?.write(value))}`;
     });
     return Buffer.from(`${members.join("")}}`);
   };

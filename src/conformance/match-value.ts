@@ -1,4 +1,5 @@
 import { componentsOf, type Type, typeName } from "../model/ir/types.js";
+import { withoutKind } from "../report/itf-forms.js";
 import type { Datum } from "../values/datum.js";
 import { formatJson, isObject } from "./plain-values.js";
 
@@ -15,6 +16,8 @@ export function matches(datum: Datum, value: unknown, isTyped: boolean): boolean
   if (datum === null) return value === undefined || (tagOf(value) === "None" && isUnit(value));
   const same = (part: Datum, other: unknown): boolean => matches(part, other, isTyped);
   if (isTyped && tagOf(value) === "Some" && same(datum, member(value, "value"))) return true;
+  const content = isTyped ? undefined : withoutKind(value);
+  if (content !== undefined && same(datum, content)) return true;
   if (typeof datum !== "object") return typeof datum === "number" && member(value, "#bigint") === String(datum);
   if ("string" in datum) return datum.string === value;
   if ("variant" in datum) {

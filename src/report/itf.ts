@@ -1,6 +1,7 @@
 import type { Trace, TraceState } from "../engine/result.js";
 import { componentsOf, type Type } from "../model/ir/types.js";
 import type { Datum } from "../values/datum.js";
+import { type Form, type Itf, variableForm } from "./itf-forms.js";
 import { hasForm } from "./plain-data.js";
 import { formatStep } from "./step.js";
 import type { TitledTrace } from "./titled-traces.js";
@@ -10,8 +11,6 @@ import type { TitledTrace } from "./titled-traces.js";
  * variable across the states, so all of them have the form of its type. An optional value is `Some` or `None` in every
  * state. If one variant of a union has fields, all its values are tagged.
  */
-
-type Itf = string | boolean | readonly Itf[] | { readonly [key: string]: Itf };
 
 /** The value of a bare tag. Apalache rejects empty records and tuples, and the trace viewer rejects strings. */
 export const UNIT = { tag: "UNIT" };
@@ -23,28 +22,36 @@ export const UNIT = { tag: "UNIT" };
  */
 export function formatItf(titled: TitledTrace, file: string): string {
   const { trace } = titled;
-  const { meta, names, types } = itfHead(titled, file);
-  const states = trace.states.map((state, index) => JSON.stringify(stateToItf(trace, types, state, index)));
+  const { meta, names, forms } = itfHead(titled, file);
+  const states = trace.states.map((state, index) => JSON.stringify(stateToItf(trace, forms, state, index)));
   return itfText(meta, names, states, trace.loop?.start);
 }
 
-/** Returns `#meta`, and the names and types of the variables. */
-export function itfHead({ title, trace }: TitledTrace, file: string) {
-  // TLA+ has no types: a variable can have values of any form.
-  const typed = trace.language === "tla" ? [] : trace.variables;
-  const types = typed.map(
-    ({ type }, slot) => type ?? typeOfValues(trace.states.map(({ values }) => values[slot] ?? null)),
-  );
+/**
+ * Returns `#meta`, and the names and forms of the variables.
+ *
+ * @param valuesOf returns the values that a variable without a type takes
+ */
+export function itfHead(
+  { title, trace }: TitledTrace,
+  file: string,
+  valuesOf = (slot: number): readonly Datum[] => trace.states.map(({ values }) => values[slot] ?? null),
+) {
+  const forms = trace.variables.map((variable, slot): Form => {
+    if (trace.language === "tla") return variableForm(valuesOf(slot));
+    const type = variable.type ?? typeOfValues(valuesOf(slot));
+    return { type: formatType(type), write: (datum) => toItf(datum, type) };
+  });
   const names = trace.variables.map(({ name }) => name);
-  const varTypes = Object.fromEntries(types.map((type, slot) => [names[slot], formatType(type)]));
+  const varTypes = Object.fromEntries(forms.map(({ type }, slot) => [names[slot], type]));
   const meta = {
     format: "ITF",
     "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
     source: file,
     description: title,
-    ...(trace.language !== "tla" && { varTypes }),
+    ...(forms.every(({ type }) => type !== undefined) && { varTypes }),
   };
-  return { meta, names, types };
+  return { meta, names, forms };
 }
 
 /** `states`: the JSON of each. */
@@ -60,13 +67,13 @@ ${states.map((state) => `    ${state}`).join(",\n")}
 `;
 }
 
-function stateToItf({ variables }: Trace, types: readonly Type[], { step, values }: TraceState, index: number): object {
+function stateToItf({ variables }: Trace, forms: readonly Form[], { step, values }: TraceState, index: number): object {
   const meta: Record<string, Itf | number> = { index };
   if (step !== undefined) {
     meta.action = formatStep(step);
     if (step.says !== undefined) meta.says = step.says;
   }
-  const entries = variables.map(({ name }, slot) => [name, toItf(values[slot] ?? null, types[slot])] as const);
+  const entries = variables.map(({ name }, slot) => [name, forms[slot]?.write(values[slot] ?? null)] as const);
   return { "#meta": meta, ...Object.fromEntries(entries) };
 }
 
