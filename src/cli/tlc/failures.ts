@@ -1,10 +1,11 @@
 import { error } from "../../diagnostic.js";
 import type { CheckResult, ClaimResult, FaultResult, Trace } from "../../engine/result.js";
 import type { TlcTrace } from "../../languages.js";
+import { notationOf } from "../../values/notation.js";
 import { writeTraceFiles } from "./dumps.js";
 import { describe, type Job } from "./load.js";
-import { codes, formatLocation } from "./messages.js";
-import { formatState, formatValue, printTrace } from "./traces.js";
+import { codes, formatLocation, locationOf } from "./messages.js";
+import { formatState, printTrace } from "./traces.js";
 
 /** A violation or an error, as TLC reports it. */
 export interface Failure {
@@ -23,6 +24,7 @@ export interface Failure {
 }
 
 const RANKS = { invariant: 0, step: 1e6, fault: 2e6, deadlock: 3e6, liveness: 4e6 } as const;
+const MAX_VALUE_LENGTH = 1000;
 const POSTCONDITION = "postcondition ";
 
 /** Returns the failures of the search, in the order in which TLC finds them. */
@@ -101,10 +103,15 @@ function errorFailure(job: Job, found: FaultResult): Failure {
   return failure(isOfLibrary ? 255 : 75, codes.general, `Evaluating ${during} failed.`);
 }
 
-function describeFault({ model: { source } }: Job, { fault: { message, span, parts } }: FaultResult): string {
-  const notes = parts.map(({ text, value }) => ({ message: `\`${text}\` is ${formatValue(value)}` }));
+function describeFault({ model: { source }, out }: Job, { fault: { message, span, parts } }: FaultResult): string {
+  const notes = parts.map(({ text, value }) => ({
+    message: `\`${text}\` is ${notationOf("tla").text(value, MAX_VALUE_LENGTH)}`,
+  }));
   const excerpt = describe([error("", span, message, { notes })], source).replace(/^error : /, "");
-  return `${excerpt}\n${formatLocation(source, span)}`;
+  const { beginLine, beginColumn, endLine, endColumn, module } = locationOf(source, span);
+  // An editor makes a link only of the form in TLC's list of nested expressions.
+  const link = `\n0. Line ${beginLine}, column ${beginColumn} to line ${endLine}, column ${endColumn} in ${module}`;
+  return `${excerpt}\n${formatLocation(source, span)}${out.isFramed ? link : ""}`;
 }
 
 export function printFailure(job: Job, { code, text, trace, isInitial }: Failure): TlcTrace | undefined {

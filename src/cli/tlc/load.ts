@@ -1,17 +1,18 @@
 import { existsSync } from "node:fs";
-import { dirname, isAbsolute, join } from "node:path";
-import type { Diagnostic } from "../../diagnostic.js";
+import { dirname, isAbsolute, join, resolve } from "node:path";
+import { type Diagnostic, isError } from "../../diagnostic.js";
 import type { Outline } from "../../engine/outline.js";
 import { loadTla, type TlaCompilation, type TlcView } from "../../languages.js";
 import { cannotWrite, orCallError } from "../../node/errors.js";
 import { isSameFile, refuseUnwritable } from "../../node/files.js";
 import { javaClassFinder, readConfig } from "../../node/tla-files.js";
 import { formatDiagnostic } from "../../report/diagnostics.js";
+import { sanitize } from "../../report/printable-text.js";
 import { plain } from "../../report/style.js";
 import type { Source } from "../../source.js";
 import { readSpec } from "../read-spec.js";
 import type { TlcFlags } from "./flags.js";
-import { codes, formatLocation, formatNow, type Messages } from "./messages.js";
+import { codes, formatLocation, formatNow, locationOf, type Messages } from "./messages.js";
 
 /** What the parts of the command share. */
 export interface Job {
@@ -39,8 +40,10 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
     refuseOverwriting(path, flags);
     return readSpec(path);
   };
+  const files = new Set([name]);
   const findModule = (module: string) => {
     const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => existsSync(each));
+    if (found !== undefined) files.add(found);
     return found === undefined ? undefined : { name: found, text: read(found) };
   };
   for (const file of outputsOf(flags)) refuseUnwritable(file);
@@ -48,6 +51,13 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
   const config = readConfig(configName, read);
   const text = orCallError(() => read(name));
   if (typeof text !== "string") return refuse({ diagnostics: [text.diagnostic] }, 150, out);
+  let hasStarted = false;
+  const start = (refused?: Refused): void => {
+    if (hasStarted) return;
+    hasStarted = true;
+    if (out.isFramed) printParsing(files, refused, out);
+    out.note(codes.starting, `Starting... (${formatNow()})`);
+  };
   const compile = (configText: string) =>
     compileTla(text, {
       name,
@@ -55,7 +65,11 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
       findModule,
       findJavaClass: javaClassFinder(folders),
       folders,
-      onPrint,
+      // An assumption prints only after all modules have been read.
+      onPrint: (line) => {
+        start();
+        onPrint(line);
+      },
       seed: flags.seed,
       mode: flags.simulation === undefined ? "bfs" : "simulate",
       checksDeadlock: flags.switches.has("-deadlock") ? false : undefined,
@@ -63,25 +77,38 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
       staysInConstraints: true,
       symmetry: "trusted",
     });
-  if (out.isFramed) out.note(codes.parsing, "Reading the modules...");
-  if (out.isFramed) out.note(codes.parsed, "Finished reading the modules.");
-  out.note(codes.starting, `Starting... (${formatNow()})`);
+  if (!out.isFramed) start();
   let compilation = compile(config);
   let wrong = syntaxErrorOf(compilation.diagnostics, config);
   // TLC stops reading at a character that is no token.
   if (wrong !== undefined && /[;?`]/.test(wrong.sign)) {
     const before = config.slice(0, wrong.offset);
     const line = before.split("\n").length;
-    out.caution(`As in TLC, all of ${configName} after the \`${wrong.sign}\` in line ${line} is ignored. Remove it.`);
     compilation = compile(before);
+    start(compilation);
+    out.caution(`As in TLC, all of ${configName} after the \`${wrong.sign}\` in line ${line} is ignored. Remove it.`);
     wrong = syntaxErrorOf(compilation.diagnostics, before);
   }
+  start(compilation);
   const { model, diagnostics, source } = compilation;
   // TLC takes a comma for a name.
   if (wrong !== undefined) return refuse(compilation, wrong.sign === "," ? 151 : 255, out);
   if (model === undefined) return refuse(compilation, statusOfRefusal(diagnostics), out);
   for (const each of diagnostics) out.warning(describe([each], source).replace(/^warning /, ""));
   return { flags, out, model, view: new TlcView(model) };
+}
+
+/** Prints the lines of SANY from which an editor takes the file of each module, and the places of errors. */
+function printParsing(files: ReadonlySet<string>, refused: Refused | undefined, out: Messages): void {
+  out.note(codes.parsing, "Reading the modules...");
+  for (const file of files) out.line(`Parsing file ${sanitize(resolve(file))}`);
+  const errors = refused?.assumption === undefined ? (refused?.diagnostics.filter(isError) ?? []) : [];
+  for (const { code, message, span, source = refused?.source } of errors) {
+    if (span === undefined || source === undefined || !files.has(source.name)) continue;
+    out.line(`Semantic processing of module ${locationOf(source, span).module}`);
+    out.line(`Semantic errors:\n\n*** Errors: 1\n\n${formatLocation(source, span)}\n\n${code}: ${sanitize(message)}\n`);
+  }
+  out.note(codes.parsed, "Finished reading the modules.");
 }
 
 function outputsOf({ dump, traceFiles, userFile }: TlcFlags): readonly string[] {

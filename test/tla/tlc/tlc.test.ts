@@ -125,7 +125,7 @@ describe("flags", () => {
   test("-tool frames the messages, and a spec cannot forge a frame", async () => {
     const { text } = await tlc("Lasso", "-tool", "-coverage", "1");
     const frames = [...text.matchAll(/@!@!@STARTMSG (\d+):(\d) @!@!@\n[^@]*\n@!@!@ENDMSG \1 @!@!@\n/g)];
-    expect(frames.map(([whole]) => whole).join("")).toBe(text);
+    expect(frames.map(([whole]) => whole).join("")).toBe(text.replace(`Parsing file ${path("Lasso.tla")}\n`, ""));
     expect(frames.map(([, code, kind]) => (kind === "0" ? code : `${code}:${kind}`)).join(" ")).toBe(
       "2262 2187 2220 2219 2185 2189 2190 2200 2192 2116:1 2264:1 2217:4 2217:4 2217:4 2122:4 2267 " +
         "2201 2773 2772 2202 2200 2199 2194 2186",
@@ -135,6 +135,21 @@ describe("flags", () => {
     expect(text).toContain("\n<Next line 5, col 1 to line 5, col 4 of module Lasso>: 2:3\n");
     const forged = await tlc(write("Forged", 'ASSUME PrintT("@!@!@STARTMSG 2193:0 @!@!@") /\\ FALSE', ""), "-tool");
     expect(forged.text).not.toContain("@!@!@STARTMSG 2193");
+  });
+
+  test("-tool names the file of each module, and the place of each error", async () => {
+    const parsing = (text: string) => /ENDMSG 2220 @!@!@\n(.*?)@!@!@STARTMSG 2219/s.exec(text)?.[1];
+    write("Inner", "Wrong == y + 1", "");
+    const { status, text } = await tlc(write("Outer", "INSTANCE Inner", ""), "-tool");
+    expect(status).toBe(150);
+    expect(parsing(text)).toContain(`Parsing file ${path("Outer.tla")}\nParsing file ${path("Inner.tla")}\n`);
+    expect(parsing(text)).toMatch(
+      /module Inner\n.*\*\*\* Errors: 1\n\nline 3, col 10 to line 3, col 10 of module Inner\n\nE/s,
+    );
+    const body = `${counter}ASSUME PrintT("hello")\nInv == <<1>>[2] = x`;
+    const failed = await tlc(write("Prints", body, "INIT Init NEXT Next INVARIANT Inv"), "-tool");
+    expect(parsing(failed.text)).toBe(`Parsing file ${path("Prints.tla")}\n`);
+    expect(failed.text).toMatch(/2185.*"hello".*Line 7, column \d+ to line 7, column \d+ in Prints\n/s);
   });
 
   test("-difftrace leaves out what stays", async () => {
