@@ -1,6 +1,6 @@
-import { escapeMarkup, MAX_TEXT } from "../report/mermaid.js";
+import { escapeForFlowchart, MAX_TEXT } from "../report/mermaid.js";
 import { pluralize } from "../report/phrases.js";
-import { sanitize, truncate, widthOf } from "../report/printable-text.js";
+import { escapeDot, sanitize, truncate, widthOf } from "../report/printable-text.js";
 import type { GraphNode, StateGraph } from "./state-graph.js";
 
 /* A state graph in the languages of Graphviz and Mermaid, and as JSON. */
@@ -88,18 +88,18 @@ export function graphDot(graph: StateGraph): string {
 
 /** `end`: the escape sequence that ends a line, and aligns it. */
 function quoteForDot(lines: readonly string[], end: string): string {
-  const text = lines.map((line) => line.replace(/["\\]/g, "\\$&"));
+  const text = lines.map(escapeDot);
   return `"${end === "\\l" ? text.map((line) => line + end).join("") : text.join(end)}"`;
 }
 
 /** Returns the graph as a flowchart of Mermaid. */
 export function graphMermaid(graph: StateGraph): string {
   const nodes = graph.nodes.flatMap((node, at) => {
-    const line = `n${at}["${formatNodeLines(node, graph).map(escapeMarkup).join("<br/>")}"]:::${emphasisOf(node)}`;
+    const line = `n${at}["${formatNodeLines(node, graph).map(escapeForFlowchart).join("<br/>")}"]:::${emphasisOf(node)}`;
     return node.isInitial ? [line, `i${at}(( )) --> n${at}`] : [line];
   });
   const edges = graph.edges.map((edge) => {
-    return `n${edge.from} -->|"${formatEdgeLines(edge).map(escapeMarkup).join("<br/>")}"| n${edge.to}`;
+    return `n${edge.from} -->|"${formatEdgeLines(edge).map(escapeForFlowchart).join("<br/>")}"| n${edge.to}`;
   });
   const classes = [
     "classDef bad stroke:#c62828,fill:#ffebee,color:#000",

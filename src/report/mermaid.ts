@@ -114,6 +114,19 @@ function formatLabel(text: string, end = "", columns = COLUMNS): string {
 }
 
 /** Replaces signs of Mermaid, HTML and formulas by entity codes. */
-export function escapeMarkup(text: string): string {
-  return text.replace(/[#;<>%&"`\\$@]|(?<=wrap):/g, (sign) => `#${sign.charCodeAt(0)};`);
+function escapeMarkup(text: string): string {
+  // Mermaid removes a semicolon after `style` and `classDef`, and HTML joins spaces.
+  const signs = /[#;<>%&"`\\$@ﬂ¶]|(?<=wrap):|(?<=st)y(?=le)|(?<=class)D(?=ef)|(?<=\S +) /g;
+  return text.replace(signs, (sign) => `#${sign === " " ? 160 : sign.charCodeAt(0)};`);
+}
+
+/**
+ * Like `escapeMarkup`, for a flowchart. That decodes the entities before it looks for line breaks, formulas, icons and its
+ * own form of entities, so an empty element divides these.
+ */
+export function escapeForFlowchart(text: string): string {
+  return text
+    .split(/(?<=\\)(?=n)|(?<=\$)(?=\$)|(?<=:)(?=fa-)|(?<=ﬂ)(?=°)|(?<=¶)(?=ß)/)
+    .map(escapeMarkup)
+    .join("<span></span>");
 }

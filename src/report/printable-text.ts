@@ -56,8 +56,15 @@ export function escapeXml(text: string): string {
   return valid.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
+/** Escapes a line of a quoted label of Graphviz, which also decodes the entities of HTML. */
+export function escapeDot(text: string): string {
+  return sanitize(text)
+    .replace(/["\\]/g, "\\$&")
+    .replace(/&(?=[#\w;])/g, "&amp;");
+}
+
 /** Cuts a text off after a number of characters, and marks the cut. */
 export function truncate(text: string, length: number): string {
-  const characters = [...text];
+  const characters = [...text.slice(0, 2 * length + 2)];
   return characters.length > length ? `${characters.slice(0, length).join("")}…` : text;
 }

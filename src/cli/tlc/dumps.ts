@@ -3,7 +3,7 @@ import type { CheckResult, NamedValue } from "../../engine/result.js";
 import type { GraphVisitor, TlcAction, TlcTrace } from "../../languages.js";
 import { replaceFile, writeFully } from "../../node/atomic-write.js";
 import { writeOutput } from "../../node/files.js";
-import { sanitize } from "../../report/printable-text.js";
+import { escapeDot } from "../../report/printable-text.js";
 import type { Datum } from "../../values/datum.js";
 import { cached } from "../../values/value.js";
 import type { Job } from "./load.js";
@@ -45,8 +45,7 @@ export function writeDump(job: Job, result: CheckResult): void {
 }
 
 function quoteForDot(text: string): string {
-  const lines = text.replace(/["\\]/g, "\\$&").split("\n");
-  return `"${lines.map(sanitize).join("\\n")}"`;
+  return `"${text.split("\n").map(escapeDot).join("\\n")}"`;
 }
 
 function writeGraph(job: Job, result: CheckResult, options: readonly string[], write: (text: string) => void): void {
