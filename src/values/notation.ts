@@ -41,7 +41,7 @@ function tlaText(datum: Datum, maxLength: number): string {
   if (typeof datum === "boolean") return datum ? "TRUE" : "FALSE";
   if (typeof datum === "number") return String(datum);
   if (datum === null) return "?";
-  if ("string" in datum) return quote(datum.string);
+  if ("string" in datum) return briefString(datum.string, Math.max(maxLength, MIN_CUT_LENGTH));
   if ("variant" in datum) return datum.variant;
   if ("set" in datum) return `{${writeElements(datum.set, maxLength, tlaText)}}`;
   if ("tuple" in datum) return `<<${writeParts(datum.tuple, maxLength, tlaText)}>>`;
@@ -68,6 +68,16 @@ export function isFieldName(name: string): boolean {
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { "\t": "t", "\n": "n", "\f": "f", "\r": "r" };
+
+/** A shorter string is never cut. */
+const MIN_CUT_LENGTH = 120;
+
+/** `"abc"… 4,094 more` */
+function briefString(text: string, maxLength: number): string {
+  if (text.length <= 2 * maxLength) return quote(text);
+  const start = text.slice(0, maxLength).replace(/\p{Surrogate}$/u, "");
+  return `${quote(start)}… ${(text.length - start.length).toLocaleString("en-US")} more`;
+}
 
 function quote(text: string): string {
   return `"${text.replace(/["\\\t\n\f\r]/g, (sign) => `\\${ESCAPES[sign] ?? sign}`)}"`;

@@ -1,6 +1,10 @@
 import { expect, it } from "vitest";
+import { matches } from "../../src/conformance/match-value.js";
 import { check, formatReport, formatTrace, formatValue, type Trace } from "../../src/index.js";
+import { escapeForFlowchart } from "../../src/report/mermaid.js";
+import { escapeDot } from "../../src/report/printable-text.js";
 import { compileTla } from "../../src/tla/index.js";
+import { textFrom } from "../../src/tla/values/scalars.js";
 import type { Datum } from "../../src/values/datum.js";
 import { notationOf } from "../../src/values/notation.js";
 import { present } from "../../src/values/value.js";
@@ -47,15 +51,56 @@ it("lists every key of a long function, and leaves the notation of other calls a
   expect(formatValue(true)).toBe("true");
 });
 
-it("writes ITF without types, for values of any form", () => {
-  const values = [string("idle"), seq(1), record({ "#set": true })];
+const int = (n: number) => ({ "#bigint": String(n) });
+const pairs = (...entries: unknown[][]) => ({ "#map": entries });
+const tagged = (tag: string, of: unknown) => ({ tag, value: { of } });
+
+it.each<[Datum[], unknown[], string | undefined]>([
+  [[seq(), seq(1)], [[], [int(1)]], "Seq(Int)"],
+  [[map([2, true]), seq(false)], [pairs([int(2), true]), pairs([int(1), false])], "(Int -> Bool)"],
+  [[seq(), record({ a: true })], [pairs(), pairs(["a", true])], "(Str -> Bool)"],
+  [
+    [record({ f: { set: [seq(), map([0, true])] } })],
+    [{ f: { "#set": [pairs(), pairs([int(0), true])] } }],
+    "{ f: Set((Int -> Bool)) }",
+  ],
+  [[seq(record({ a: true }), seq(true))], [[{ a: true }, [true]]], undefined],
+  [[record({ a: true }), record({ b: true })], [{ a: true }, { b: true }], undefined],
+  [[{ variant: "Nil" }, 1], ["Nil", int(1)], undefined],
+  [
+    [string("idle"), record({ "#set": true })],
+    [tagged("Str", "idle"), tagged("Fun", pairs(["#set", true]))],
+    "Str({ of: Str }) | Fun({ of: (Str -> Bool) })",
+  ],
+])("writes %j in one form of ITF, which a log may have", (values, written, type) => {
   const { "#meta": meta, states } = JSON.parse(formatTrace(traceOf("x", values), { format: "itf" }));
-  expect(meta.varTypes).toBeUndefined();
-  expect(states.map(({ x }: { x: unknown }) => x)).toEqual([
-    "idle",
-    [{ "#bigint": "1" }],
-    { "#map": [["#set", true]] },
-  ]);
+  expect([states.map(({ x }: { x: unknown }) => x), meta.varTypes]).toEqual([written, type && { x: type }]);
+  expect(values.filter((value, at) => !matches(value, written[at], false))).toEqual([]);
+});
+
+it("cuts a long string where a value has a maximum length", () => {
+  const long = string("a".repeat(5000));
+  expect(notationOf("tla").text(seq(long), 200)).toBe(`<<"${"a".repeat(200)}"… 4,800 more>>`);
+  expect(notationOf("tla").text(long)).toHaveLength(5002);
+});
+
+it("joins the chunks of a long string", () => {
+  const text = "aé😀".repeat(3000);
+  expect(textFrom(text.length, (at) => text.charCodeAt(at))).toBe(text);
+});
+
+it.each([
+  [String.raw`a\nb`, "a#92;<span></span>nb"],
+  ["$$x$$", "#36;<span></span>#36;x#36;<span></span>#36;"],
+  ["fa:fa-car", "fa:<span></span>fa-car"],
+  ["ﬂ°amp¶ß", "#64258;<span></span>°amp#182;<span></span>ß"],
+  ['style:"  ', "st#121;le:#34; #160;"],
+])("keeps %s text in a flowchart", (text, escaped) => {
+  expect(escapeForFlowchart(text)).toBe(escaped);
+});
+
+it("keeps entities text in Graphviz", () => {
+  expect(escapeDot(String.raw`"a &amp; &#65; & \n"`)).toBe(String.raw`\"a &amp;amp; &amp;#65; & \\n\"`);
 });
 
 const ping = record({ type: string("ping"), from: 1, to: 2 });

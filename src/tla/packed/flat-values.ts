@@ -19,7 +19,7 @@ import {
   valueAt,
 } from "../values/index.js";
 import { INTEGER, MODEL, SET, STRING, TAG } from "../values/nodes.js";
-import { textOf } from "../values/scalars.js";
+import { textFrom, textOf } from "../values/scalars.js";
 import type { Layout } from "./layout.js";
 
 /*
@@ -133,9 +133,7 @@ export class FlatValues implements FlatForm {
 
   #readText(from: FlatReader, first: number): Value {
     const token = this.#tokens[(first >>> 3) - 1];
-    let text = token ?? "";
-    if (token === undefined)
-      for (let left = from.number(); left > 0; left--) text += String.fromCharCode(from.number());
+    const text = token ?? textFrom(from.number(), () => from.number());
     const value = (first & 7) === Kind.string ? fromString(this.#heap, text) : modelValue(this.#heap, text);
     if (token !== undefined) this.#named.set(first, value);
     return value;

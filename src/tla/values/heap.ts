@@ -7,6 +7,8 @@ export class Heap {
   readonly ranks = new Map<string, number>();
   readonly strings = new Map<string, Value>();
   readonly texts = new Map<Value, string>();
+  /** The total length of `texts`. */
+  cachedCharacters = 0;
   /** The explicit value of each lazy node that was forced. */
   readonly forced = new Map<Value, Value>();
   /** `1..n` at index n, or `UNSET`. */

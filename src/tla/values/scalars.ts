@@ -23,6 +23,10 @@ export type Kind = "boolean" | "integer" | "string" | "model" | "set" | "functio
 
 const KINDS: readonly Kind[] = ["model", "boolean", "integer", "string", "function", "set"];
 const MAX_CACHED_TEXTS = 1 << 18;
+/** The caches are outside the memory that a search counts. So one takes only short texts, and the other has a total. */
+const MAX_CACHED_LENGTH = 256;
+const MAX_CACHED_CHARACTERS = 1 << 25;
+const CHUNK_LENGTH = 4096;
 
 export function kindOf(h: Heap, value: Value): Kind {
   return KINDS[kindTag(h.header(value)) - 1] as Kind;
@@ -83,6 +87,7 @@ export function toInteger(h: Heap, value: Value): number {
 }
 
 export function fromString(h: Heap, text: string): Value {
+  if (text.length > MAX_CACHED_LENGTH) return internText(h, STRING, text);
   let value = h.strings.get(text);
   if (value === undefined) {
     value = internText(h, STRING, text);
@@ -122,12 +127,24 @@ export function textOf(h: Heap, value: Value): string {
   if (text === undefined) {
     const { words } = h;
     const at = nodeAt(value) + BODY + 1;
-    text = "";
-    for (let i = 0; i < (words[at] as number); i++) {
-      text += String.fromCharCode(((words[at + 1 + (i >> 1)] as number) >>> ((i & 1) << 4)) & 0xffff);
+    text = textFrom(words[at] as number, (i) => ((words[at + 1 + (i >> 1)] as number) >>> ((i & 1) << 4)) & 0xffff);
+    h.cachedCharacters += text.length;
+    if (h.texts.size === MAX_CACHED_TEXTS || h.cachedCharacters > MAX_CACHED_CHARACTERS) {
+      h.texts.clear();
+      h.cachedCharacters = text.length;
     }
-    if (h.texts.size === MAX_CACHED_TEXTS) h.texts.clear();
     h.texts.set(value, text);
   }
   return text;
+}
+
+/** Makes a string of code units, which it reads in order. Appending them one by one takes 32 bytes for each. */
+export function textFrom(length: number, unitAt: (index: number) => number): string {
+  const chunks: string[] = [];
+  for (let start = 0; start < length; start += CHUNK_LENGTH) {
+    const units: number[] = [];
+    for (let i = start; i < Math.min(length, start + CHUNK_LENGTH); i++) units.push(unitAt(i));
+    chunks.push(String.fromCharCode(...units));
+  }
+  return chunks.join("");
 }
