@@ -42,9 +42,15 @@ export function placeOf({ number, isItf }: Pick<Entry, "number" | "isItf">, name
 export async function* readLog(log: LogSource): AsyncGenerator<Iterable<Entry>> {
   let [rest, number] = ["", 0];
   let isItf: boolean | undefined;
+  const tooLong = (line: number) => {
+    const place = isItf ? sanitize(log.name) : placeOf({ number: line, isItf: false }, log.name);
+    return malformedLog(place, `it has more than ${groupDigits(limit())} characters`);
+  };
+  const limit = (): number => (isItf ? limits.itfSize : limits.logLine).value;
   function* entriesOf(lines: readonly string[]): Generator<Entry> {
     for (const line of lines) {
       number += 1;
+      if (line.length > limits.logLine.value) throw tooLong(number);
       const text = line.trim();
       if (text !== "") yield parseLine(text, number, log);
     }
@@ -54,16 +60,16 @@ export async function* readLog(log: LogSource): AsyncGenerator<Iterable<Entry>> 
     rest += text;
     if (isItf === undefined && (/^\s*\{\s*"[^"]*"\s*:/.test(rest) || rest.trimStart().length > SNIFFED))
       isItf = ITF.test(rest);
-    const { value: limit } = isItf ? limits.itfSize : limits.logLine;
-    if (rest.length > limit) {
-      const place = isItf ? sanitize(log.name) : placeOf({ number: number + 1, isItf: false }, log.name);
-      throw malformedLog(place, `it has more than ${groupDigits(limit)} characters`);
+    // White space alone does not say which form the log has.
+    if (isItf === undefined && rest.length > limit()) isItf = false;
+    if (isItf === false && (hasBreak || rest.length > limit())) {
+      // A last CR may belong to a CRLF.
+      const lines = rest.split(/\r\n|\n|\r(?!$)/);
+      rest = lines.pop() ?? "";
+      yield entriesOf(lines);
     }
-    if (isItf !== false || !hasBreak) continue;
-    // A last CR may belong to a CRLF.
-    const lines = rest.split(/\r\n|\n|\r(?!$)/);
-    rest = lines.pop() ?? "";
-    yield entriesOf(lines);
+    if (rest.length > limit() && (isItf || rest.length > limit() + Number(rest.endsWith("\r"))))
+      throw tooLong(number + 1);
   }
   yield isItf ? parseItf(rest, log) : entriesOf(rest.split(/\r\n|\n|\r/));
 }

@@ -81,6 +81,15 @@ describe("a log", () => {
     await expect(read("x".repeat(1 << 20))).rejects.toThrow("line 1 of a: it has more than 16,777,216 characters");
   });
 
+  it("may have lines of exactly the greatest length, wherever its chunks end", async () => {
+    const line = '{"action": "Enter"}'.padEnd(2 ** 24);
+    const read = (...texts: string[]) =>
+      checkLog(bridge, { name: "a", chunks: texts.map((text) => Buffer.from(text)) }, {});
+    expect((await read(`${line}\n{"action": "Leave"}`)).matched).toBe(2);
+    expect((await read(`${line}\r`, "\n")).matched).toBe(1);
+    await expect(read(`\n${line} \n`)).rejects.toThrow("line 2 of a: it has more than 16,777,216 characters");
+  });
+
   it("may lack a bounded number of steps, or repeat a state", async () => {
     const leave = { action: "Leave", state: { cars: 1 } };
     expect(await verdict(bridge, [leave], { unlogged: 1 })).toBe("fails 1");
