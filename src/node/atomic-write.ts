@@ -59,7 +59,8 @@ export function replaceFile(path: string, write: (file: number) => void, options
   const { mode = 0o666, spare } = options;
   const target = followLinks(path);
   if (old !== undefined) accessSync(target, constants.W_OK);
-  const draft = join(dirname(target), `${draftStart(target)}${randomUUID()}.tmp`);
+  attempt(() => removeDrafts(target));
+  const draft = join(dirname(target), `${draftStart(target)}${process.pid}_${randomUUID()}.tmp`);
   let isComplete = false;
   try {
     if (old === undefined) writeTo(draft, "wx", write, mode);
@@ -119,16 +120,26 @@ function writeWithOwner(old: Stats, file: number, write: (file: number) => void,
 
 /**
  * Removes drafts that killed processes have left beside a file. A draft that still changes belongs to a running
- * process.
+ * process, which may be on another machine.
  */
 export function removeDrafts(path: string): void {
   const target = followLinks(path);
-  const folder = dirname(target);
+  const [folder, start] = [dirname(target), draftStart(target)];
   for (const name of readdirSync(folder)) {
-    if (!name.startsWith(draftStart(target)) || !name.endsWith(".tmp")) continue;
+    const [rest, writer] = (name.startsWith(start) && /^(?:(\d+)_)?[^.]+\.tmp$/.exec(name.slice(start.length))) || [];
+    if (rest === undefined) continue;
     const draft = join(folder, name);
     const changed = statSync(draft, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-    if (Date.now() - changed > ABANDONED_MS) rmSync(draft, { force: true });
+    const isOrphan = changed < performance.timeOrigin && !isOtherProcess(Number(writer));
+    if (isOrphan || Date.now() - changed > ABANDONED_MS) rmSync(draft, { force: true });
+  }
+}
+
+function isOtherProcess(id: number): boolean {
+  try {
+    return id > 0 && id !== process.pid && process.kill(id, 0);
+  } catch (error) {
+    return errorCode(error) === "EPERM";
   }
 }
 

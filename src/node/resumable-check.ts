@@ -4,6 +4,7 @@ import type { CheckResult } from "../index.js";
 import { sanitize } from "../report/printable-text.js";
 import type { CheckpointWriter, Snapshot } from "../search/packed/checkpoint.js";
 import { removeDrafts } from "./atomic-write.js";
+import { attempt } from "./attempt.js";
 import { OpenCheckpoint, refuseForeignFile, saveCheckpoint, spareOf } from "./checkpoint-file.js";
 import {
   type CheckFlags,
@@ -198,6 +199,7 @@ export class CheckpointSaver implements CheckpointWriter {
   remove(): void {
     if (identityOf(this.path) === this.#identity) rmSync(this.path, { force: true });
     this.#removeSpare();
+    attempt(() => removeDrafts(this.path));
   }
 
   #removeSpare(): void {

@@ -80,12 +80,12 @@ class Running {
   readonly child: ChildProcess;
   readonly #output: Buffer[] = [];
   readonly #folder: string;
-  readonly #left: number;
+  readonly #left: readonly string[];
   readonly #ended: Promise<unknown>;
 
   constructor(folder: string) {
     this.#folder = folder;
-    this.#left = drafts(folder).length;
+    this.#left = drafts(folder);
     const what = existsSync(join(folder, "a.saved")) ? ["--resume", "a.saved"] : ["a.steps", "--checkpoint", "a.saved"];
     const args = [builtCommand(), "check", ...what, "--every", "1ms", ...asJson];
     this.child = spawn(process.execPath, args, { cwd: folder, stdio: ["ignore", "pipe", "inherit"] });
@@ -101,7 +101,11 @@ class Running {
 
   /** Waits until a checkpoint is being written. */
   async writing(): Promise<void> {
-    while (this.child.exitCode === null && drafts(this.#folder).length <= this.#left) await pause(1);
+    while (this.child.exitCode === null && !this.hasDraft()) await pause(1);
+  }
+
+  hasDraft(): boolean {
+    return drafts(this.#folder).some((name) => !this.#left.includes(name));
   }
 }
 
@@ -117,7 +121,6 @@ describe("a check that is killed", () => {
     let [kills, whileWriting, resumed] = [0, 0, 0];
     while (kills < 20) {
       if (existsSync(saved)) resumed += 1;
-      const left = drafts(folder).length;
       const running = new Running(folder);
       if (chance() < 0.4) await running.writing();
       else await pause(time * chance());
@@ -128,7 +131,7 @@ describe("a check that is killed", () => {
         expect(ended).toEqual(whole);
         rmSync(saved, { force: true });
       }
-      if (drafts(folder).length > left) whileWriting += 1;
+      if (running.hasDraft()) whileWriting += 1;
     }
     console.log(
       `seed ${seed}: ${kills} kills, ${whileWriting} while a checkpoint was written, ${resumed} times gone on`,
@@ -136,6 +139,18 @@ describe("a check that is killed", () => {
     expect(whileWriting).toBeGreaterThan(0);
     expect(resumed).toBeGreaterThan(0);
     expect(await new Running(folder).end()).toEqual(whole);
+    expect(drafts(folder)).toEqual([]);
+  });
+
+  it("leaves a draft that the next writer of the file removes, unlike that of a running process", () => {
+    const kept = [`.a.run.${process.pid}_1.tmp`, ".a.run.old.1.tmp"];
+    const planted = [...kept, ".a.run.1.tmp", `.a.run.${2 ** 30}_1.tmp`].map((name) => [name, ""]);
+    const folder = folderWith({
+      "a.steps": "spec A\ninvariant I: true\ndone when true",
+      ...Object.fromEntries(planted),
+    });
+    everystep(["check", "a.steps", "--out", "a.run"], { cwd: folder });
+    expect(drafts(folder).sort()).toEqual(kept);
   });
 });
 
