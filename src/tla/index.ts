@@ -8,9 +8,12 @@
 
 export { type CompileTlaOptions, compileTla, type TlaCompilation } from "./compile.js";
 export { createTlaEvaluator } from "./hosted.js";
-/** @internal */
+
+/* These serve `everystep tlc`. Release 0.3.0 exported them, so they stay. */
+
+/** @deprecated Internal to `everystep tlc`. */
 export type { TlcAction } from "./tlc/actions.js";
-/** @internal */
+/** @deprecated Internal to `everystep tlc`. Use the codes of the diagnostics. */
 export { statusOfRefusal } from "./tlc/status.js";
-/** @internal */
+/** @deprecated Internal to `everystep tlc`. Use `createStepper` and `stateGraph` of `everystep`. */
 export { type GraphVisitor, type TlcState, type TlcTrace, TlcView } from "./tlc/view.js";
