@@ -8,11 +8,12 @@ import { present } from "../../src/values/value.js";
 import { root } from "../support/command.js";
 import { checkOnLocalCluster, MemoryStore } from "../support/local-cluster.js";
 import { checkLocally, expectSameResult } from "../support/same-on-cluster.js";
+import { missingFacts } from "./facts.js";
 
 /* Each store has symmetry, interned values, a violation and an error, and later steps lead back to its states. */
 
-function load(name: string): MemoryStore {
-  const folder = join(root, "test/compat/cluster", name);
+function load(path: string): MemoryStore {
+  const folder = join(root, "test/compat", path);
   const store = new MemoryStore();
   for (const file of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
     const path = join(folder, file);
@@ -22,7 +23,7 @@ function load(name: string): MemoryStore {
 }
 
 test.each(["steps", "tla"])("a half-finished search of format 1 (%s) is finished", async (name) => {
-  const store = load(name);
+  const store = load(`cluster/${name}`);
   const run = present(await readRun(store));
   const model = present(await modelOf(run));
   const { isReduced, fingerprint } = present(await readJson<SearchFile>(store, searchName(run, 0)));
@@ -32,4 +33,17 @@ test.each(["steps", "tla"])("a half-finished search of format 1 (%s) is finished
   const result = await checkOnLocalCluster(() => model, { continue: true }, setup);
   expectSameResult(present(await checkLocally(() => model)), result, true);
   expect([levels[0], result.exact, result.faults.length, result.symmetry?.unreduced]).toEqual([5, true, 1, undefined]);
+});
+
+test.each(["import_const", "tla_symmetry"])("the half-finished search %s of 9f7f34f is finished", async (name) => {
+  const store = load(`9f7f34f/stores/${name}`);
+  const run = present(await readRun(store));
+  const model = present(await modelOf(run));
+  const { isReduced, fingerprint } = present(await readJson<SearchFile>(store, searchName(run, 0)));
+  expect(fingerprintOf(workerExpander(model, run.claims, isReduced))).toBe(fingerprint);
+  const levels: number[] = [];
+  const setup = { partitions: run.partitions, store, folder: `${run.id}/`, onLevel: (at: number) => levels.push(at) };
+  const result = await checkOnLocalCluster(() => model, { continue: true }, setup);
+  const { end } = JSON.parse(readFileSync(join(root, `test/compat/9f7f34f/stores/${name}.json`), "utf8"));
+  expect([levels[0], missingFacts(end, result)]).toEqual([6, []]);
 });

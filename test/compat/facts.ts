@@ -1,7 +1,7 @@
 /** True for times and sentences, which may differ from release to release. The `message` of a channel is a value. */
 function isFree(name: string, value: unknown): boolean {
   if (name === "seconds" || name === "notes") return true;
-  return ["reason", "message", "hint"].includes(name) && typeof value === "string";
+  return ["reason", "message", "hint", "report", "cause"].includes(name) && typeof value === "string";
 }
 
 /** The facts of an older document that a newer one lacks or contradicts, by their places. The newer one may have more members. */

@@ -22,7 +22,7 @@ function stored(folder: string, ending: string): string[] {
 const read = (path: string) => JSON.parse(readFileSync(path, "utf8"));
 
 it("there is a release to compare with", () => {
-  expect(releases).toEqual(expect.arrayContaining(["c39dd7a", "a5797dd"]));
+  expect(releases).toEqual(expect.arrayContaining(["c39dd7a", "a5797dd", "9f7f34f"]));
 });
 
 it("a sentence may change, and the message of a channel may not", () => {
@@ -33,6 +33,27 @@ it("a sentence may change, and the message of a channel may not", () => {
 it("`step` opens a walk that a5797dd saved", () => {
   const options = { cwd: join(here, "a5797dd/specs"), input: "print 4710 + len(box[left])\n" };
   expect(everystep(["step", "post.steps", "--from", "../runs/walk.run"], options).stdout).toContain("4711");
+});
+
+describe("a run of 9f7f34f", () => {
+  const cwd = join(here, "9f7f34f/specs");
+
+  it.each([
+    ["import_const", "4700 + V.N", 4705],
+    ["sparse_const", "4700 + Most", 4703],
+    ["tla_const", "4700 + Sales", 4703],
+  ])("%s is compiled again with its files and constants", (name, column, value) => {
+    const args = ["trace", join(cwd, `../runs/${name}.run`), "--format", "csv", "--column", column];
+    expect(everystep(args, { cwd: here }).stdout).toContain(`,${value},`);
+  });
+
+  it.each([
+    ["walk", ["ballot.steps", "--const", "V.N=4"], "4709 + size(domain(cast))"],
+    ["tla_walk", ["Depot.tla", "--library", "modules"], "4710 + Len(pile)"],
+  ])("%s opens in `step`", (name, args, expression) => {
+    const input = `print ${expression}\n`;
+    expect(everystep(["step", ...args, "--from", `../runs/${name}.run`], { cwd, input }).stdout).toContain("4711");
+  });
 });
 
 describe.each(folders)("what is stored in %s", (name) => {
@@ -71,10 +92,11 @@ describe.each(folders)("what is stored in %s", (name) => {
   });
 
   it.each(stored(join(folder, "checkpoints"), ".saved"))("the checkpoint %s is resumed to the same end", (name) => {
-    const end = read(join(folder, "checkpoints", `${name}.json`));
+    const expected = read(join(folder, "checkpoints", `${name}.json`));
+    const [file, end] = "args" in expected ? [expected.args[0], expected.end] : [expected.file, expected];
     const saved = join(temporaryFolder(), `${name}.saved`); // a resumed search is saved there again
     copyFileSync(join(folder, "checkpoints", `${name}.saved`), saved);
-    const { stdout, stderr } = everystep(["check", end.file, "--resume", saved, "--format", "json"], { cwd: specs });
+    const { stdout, stderr } = everystep(["check", file, "--resume", saved, "--format", "json"], { cwd: specs });
     expect(stderr).toBe("");
     expect(missingFacts(end, JSON.parse(stdout))).toEqual([]);
   });
@@ -83,6 +105,12 @@ describe.each(folders)("what is stored in %s", (name) => {
     const { stdout, stderr } = everystep(["check", `${name}.steps`, "--continue", "--format", "json"], { cwd: specs });
     expect(stderr).toBe("");
     expect(missingFacts(read(join(folder, "json", `${name}.json`)), JSON.parse(stdout))).toEqual([]);
+  });
+
+  it.each(stored(join(folder, "commands"), ".json"))("the command %s has the same status and facts", (name) => {
+    const { args, ...then } = read(join(folder, "commands", `${name}.json`));
+    const { status, stdout } = everystep([...args, "--format", "json"], { cwd: specs });
+    expect(missingFacts(then, { status, output: JSON.parse(stdout) })).toEqual([]);
   });
 
   it.each(stored(join(folder, "graphs"), ".json"))("the graph %s is the same today", (name) => {
