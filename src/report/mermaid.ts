@@ -115,8 +115,8 @@ function formatLabel(text: string, end = "", columns = COLUMNS): string {
 
 /** Replaces signs of Mermaid, HTML and formulas by entity codes. */
 function escapeMarkup(text: string): string {
-  // Mermaid removes a semicolon after `style` and `classDef`, and HTML joins spaces.
-  const signs = /[#;<>%&"`\\$@ﬂ¶]|(?<=wrap):|(?<=st)y(?=le)|(?<=class)D(?=ef)|(?<=\S +) /g;
+  // Mermaid drops a semicolon after `style` and `classDef`, and a line with `direction TB`. HTML joins spaces.
+  const signs = /[#;<>%&"`\\$@ﬂ¶]|(?<=wrap):|(?<=st)y(?=le)|(?<=class)D(?=ef)|(?<=directio)n(?=\s)|(?<=\S +) /g;
   return text.replace(signs, (sign) => `#${sign === " " ? 160 : sign.charCodeAt(0)};`);
 }
 

@@ -44,5 +44,21 @@ export function formatAfterSteps(states: number): string {
 /** Joins the lines of a report, with an empty line between blocks. */
 export function joinBlocks(blocks: readonly (readonly string[])[]): string {
   const full = blocks.filter((lines) => lines.length > 0);
-  return `${full.map((lines) => lines.join("\n")).join("\n\n")}\n`;
+  return `${full.map((lines) => lines.map(withoutMiddle).join("\n")).join("\n\n")}\n`;
+}
+
+const MAX_LINE_LENGTH = 100_000;
+const KEPT_LENGTH = 500;
+
+/** Shortens each line that has a huge value. */
+function withoutMiddle(text: string): string {
+  if (text.length <= MAX_LINE_LENGTH) return text;
+  const shorten = (line: string): string => {
+    const omitted = `${groupDigits(line.length - 2 * KEPT_LENGTH)} more characters`;
+    return `${line.slice(0, KEPT_LENGTH)} … ${omitted} … ${line.slice(-KEPT_LENGTH)}`;
+  };
+  return text
+    .split("\n")
+    .map((line) => (line.length > MAX_LINE_LENGTH ? shorten(line) : line))
+    .join("\n");
 }

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { matches } from "../../src/conformance/match-value.js";
 import { check, formatReport, formatTrace, formatValue, type Trace } from "../../src/index.js";
 import { escapeForFlowchart } from "../../src/report/mermaid.js";
+import { joinBlocks } from "../../src/report/phrases.js";
 import { escapeDot } from "../../src/report/printable-text.js";
 import { compileTla } from "../../src/tla/index.js";
 import { textFrom } from "../../src/tla/values/scalars.js";
@@ -82,6 +83,7 @@ it("cuts a long string where a value has a maximum length", () => {
   const long = string("a".repeat(5000));
   expect(notationOf("tla").text(seq(long), 200)).toBe(`<<"${"a".repeat(200)}"… 4,800 more>>`);
   expect(notationOf("tla").text(long)).toHaveLength(5002);
+  expect(joinBlocks([[`x = "${"a".repeat(200_000)}b"`]])).toMatch(/^x = "a+ … 199,007 more characters … a+b"\n$/);
 });
 
 it("joins the chunks of a long string", () => {
@@ -92,6 +94,7 @@ it("joins the chunks of a long string", () => {
 it.each([
   [String.raw`a\nb`, "a#92;<span></span>nb"],
   ["$$x$$", "#36;<span></span>#36;x#36;<span></span>#36;"],
+  ["direction TB", "directio#110; TB"],
   ["fa:fa-car", "fa:<span></span>fa-car"],
   ["ﬂ°amp¶ß", "#64258;<span></span>°amp#182;<span></span>ß"],
   ['style:"  ', "st#121;le:#34; #160;"],

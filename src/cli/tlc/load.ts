@@ -108,7 +108,8 @@ function printParsing(files: ReadonlySet<string>, refused: Refused | undefined, 
     out.line(`Semantic processing of module ${locationOf(source, span).module}`);
     out.line(`Semantic errors:\n\n*** Errors: 1\n\n${formatLocation(source, span)}\n\n${code}: ${sanitize(message)}\n`);
   }
-  out.note(codes.parsed, "Finished reading the modules.");
+  // The extension for VS Code takes any other text for a part of the last error.
+  out.note(codes.parsed, "SANY finished.");
 }
 
 function outputsOf({ dump, traceFiles, userFile }: TlcFlags): readonly string[] {
