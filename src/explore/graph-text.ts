@@ -95,7 +95,8 @@ function quoteForDot(lines: readonly string[], end: string): string {
 /** Returns the graph as a flowchart of Mermaid. */
 export function graphMermaid(graph: StateGraph): string {
   const nodes = graph.nodes.flatMap((node, at) => {
-    const line = `n${at}["${formatNodeLines(node, graph).map(escapeForFlowchart).join("<br/>")}"]:::${emphasisOf(node)}`;
+    const label = formatNodeLines(node, graph).map(escapeForFlowchart).join("<br/>");
+    const line = `n${at}["${label}"]:::${emphasisOf(node)}`;
     return node.isInitial ? [line, `i${at}(( )) --> n${at}`] : [line];
   });
   const edges = graph.edges.map((edge) => {

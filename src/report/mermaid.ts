@@ -121,8 +121,8 @@ function escapeMarkup(text: string): string {
 }
 
 /**
- * Like `escapeMarkup`, for a flowchart. That decodes the entities before it looks for line breaks, formulas, icons and its
- * own form of entities, so an empty element divides these.
+ * Like `escapeMarkup`, for a flowchart. That decodes the entities before it looks for line breaks, formulas, icons and
+ * its own form of entities, so an empty element divides these.
  */
 export function escapeForFlowchart(text: string): string {
   return text

@@ -38,8 +38,8 @@ export function giveNumbers(values: ReturnType<EvaluateConstants>, context: Cont
 }
 
 /**
- * Gives an abstract constant the type of its namesake, if its own type lacks the value. If that causes a type error, all
- * constants keep their types, and the value is reported.
+ * Gives an abstract constant the type of its namesake, if its own type lacks the value. If that causes a type error,
+ * all constants keep their types, and the value is reported.
  */
 function retypeConstants(resolved: ResolvedSpec, context: Context): void {
   const retyped = new Map<ast.ConstDeclaration, ir.Type>();
