@@ -67,6 +67,20 @@ export function isStandardModule(name: string): boolean {
   return Object.hasOwn(standard, name);
 }
 
+/** What a community module extends now, and instantiated as `LOCAL` in the release of December 2024. */
+const ONCE_LOCAL: ReadonlyMap<string, string> = new Map([
+  ["FiniteSetsExt", "Integers FiniteSets"],
+  ["Functions", "Integers Folds"],
+  ["Graphs", "Naturals Sequences FiniteSets SequencesExt Relation"],
+  ["Relation", "Naturals FiniteSets"],
+  ["SequencesExt", "Sequences Naturals FiniteSets FiniteSetsExt Folds Functions Bags TLC"],
+]);
+
+/** True if only some releases of a built-in module export the names of a module that it extends. */
+export function isOptionalBase(module: string, base: string): boolean {
+  return ONCE_LOCAL.get(module)?.split(" ").includes(base) ?? false;
+}
+
 export function nativeOf(module: string, name: string): Native | undefined {
   const natives = modules.get(module)?.natives;
   return natives !== undefined && Object.hasOwn(natives, name) ? natives[name] : undefined;

@@ -79,7 +79,7 @@ export function checkFree({ module, problems, loader }: Context, { text, span }:
     return false;
   }
   const other = module.find(text);
-  if (other === undefined) return true;
+  if (other === undefined || module.isOptional(other)) return true;
   const library = other.kind === "definition" ? loader.homeOf(other) : undefined;
   const hint = "rename one of them: in TLA+ a name cannot hide another one";
   if (library?.isBuiltIn) {

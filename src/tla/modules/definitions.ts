@@ -64,7 +64,7 @@ export class Definitions {
     const { module } = this.context;
     if (entry.kind === "definition") this.all.push(entry);
     if (this.isInLet) module.bind(entry);
-    else module.names.set(entry.name, entry);
+    else module.add(entry);
     if (isLocal && !this.isInLet) module.locals.add(entry.name);
   }
 
@@ -98,7 +98,7 @@ export class Definitions {
     this.#pending.set(name.text, definition);
     this.context.loader.recursive.add(definition);
     if (this.isInLet) this.context.module.bind(definition);
-    else this.context.module.names.set(name.text, definition);
+    else this.context.module.add(definition);
   }
 
   #complete(declared: Mutable<Definition>, name: ast.Name, parameters: readonly Parameter[]): void {

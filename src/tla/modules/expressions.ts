@@ -233,7 +233,9 @@ export function skip(context: Context, operands: readonly ast.Expression[], span
 }
 
 function findName(context: Context, name: ast.Name, arity: number): Name | undefined {
-  const entry = context.module.find(name.text) ?? context.fallback?.(name, arity);
+  const visible = context.module.find(name.text) ?? context.fallback?.(name, arity);
+  const hidden = visible && arityOf(visible) !== arity ? context.loader.hidden.get(visible) : undefined;
+  const entry = hidden !== undefined && arityOf(hidden) === arity ? hidden : visible;
   if (entry === undefined) reportUnknown(context, name);
   if (entry?.kind !== "instance") return entry;
   context.problems.report(codes.misplaced, name.span, `\`${name.text}\` is an instance, and has no value`, {

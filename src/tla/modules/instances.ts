@@ -33,15 +33,22 @@ export function instantiateNamed(
   return entries;
 }
 
+/** An entry that another module brings. See `Module.optional`. */
+export interface Imported {
+  readonly entry: Entry;
+  readonly isOptional: boolean;
+}
+
 /** Returns the entries of an `INSTANCE` without a name. */
-export function instantiate(context: Context, unit: ast.Instance): readonly Entry[] {
+export function instantiate(context: Context, unit: ast.Instance): readonly Imported[] {
   const found = resolveInstance(context, unit);
   if (found?.module.isIncomplete ?? true) context.module.isIncomplete = true;
   if (found === undefined) return [];
-  return found.module.exported.flatMap((entry): Entry[] => {
-    if (entry.kind !== "definition") return isDeclaration(entry) ? [] : [entry];
+  return found.module.exported.flatMap((entry): Imported[] => {
+    const isOptional = found.module.isOptional(entry);
+    if (entry.kind !== "definition") return isDeclaration(entry) ? [] : [{ entry, isOptional }];
     const isShared = !unit.isLocal && !isAffected(context, entry, found.instance);
-    return [isShared ? entry : copyDefinition(context, entry, found.instance)];
+    return [{ entry: isShared ? entry : copyDefinition(context, entry, found.instance), isOptional }];
   });
 }
 

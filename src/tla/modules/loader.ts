@@ -9,7 +9,7 @@ import { parseModules } from "../syntax/parse.js";
 import { type Context, contextOf } from "./context.js";
 import { FileTable, type TextFile } from "./files.js";
 import { codes, Problems, TooLarge } from "./problems.js";
-import { Module } from "./scope.js";
+import { type Entry, Module } from "./scope.js";
 import { resolveUnits } from "./units.js";
 
 const STANDARD_NAMES = "Naturals Integers Sequences FiniteSets TLC Bags SequencesExt FiniteSetsExt".split(" ");
@@ -43,6 +43,8 @@ export class Loader {
   readonly recursive = new Set<Definition>();
   /** The bodies of named theorems. */
   readonly theorems = new Set<Expr>();
+  /** For an entry of an imported module, the optional entry whose name it has taken. */
+  readonly hidden = new Map<Entry, Entry>();
   /** If true, no more files are read. */
   isSealed = false;
   readonly #homes = new Map<Definition, Module>();

@@ -29,6 +29,8 @@ export class Module {
   readonly names = new Map<string, Entry>();
   /** The names that are `LOCAL`. */
   readonly locals = new Set<string>();
+  /** The entries that only some releases of the community modules bring. Any other entry may take their names. */
+  readonly optional = new Set<Entry>();
   /** The modules inside it, and inside those that it extends. */
   readonly inner = new Map<string, Module>();
   /** Its own, after those of the modules that it extends. */
@@ -69,6 +71,20 @@ export class Module {
 
   find(name: string): Entry | undefined {
     return this.names.get(name) ?? this.outer?.find(name);
+  }
+
+  isOptional(entry: Entry): boolean {
+    return this.optional.has(entry) || (this.outer?.isOptional(entry) ?? false);
+  }
+
+  /** Adds a name for good. It takes the place of an optional entry. */
+  add(entry: Entry): void {
+    const other = this.names.get(entry.name);
+    if (other !== undefined && this.optional.delete(other)) {
+      this.names.delete(entry.name);
+      this.locals.delete(entry.name);
+    }
+    this.names.set(entry.name, entry);
   }
 
   findInner(name: string): Module | undefined {

@@ -1,10 +1,11 @@
 import type { Span } from "../../source.js";
 import type { Declaration, Definition, Expr, Instance } from "../core.js";
+import { isOptionalBase } from "../library/index.js";
 import type * as ast from "../syntax/ast.js";
 import { argumentOf, type Context, checkFree, describeEntry } from "./context.js";
 import { Definitions } from "./definitions.js";
 import { resolve } from "./expressions.js";
-import { copyDefinition, instantiate } from "./instances.js";
+import { copyDefinition, type Imported, instantiate } from "./instances.js";
 import { codes, Problems, quote } from "./problems.js";
 import { arityOf, type Entry, isDeclaration, Module } from "./scope.js";
 
@@ -25,7 +26,7 @@ export function resolveUnits(context: Context): void {
         for (const name of unit.names) declare(context, "variable", name, 0);
         break;
       case "instance":
-        for (const entry of instantiate(context, unit)) merge(context, entry, unit.module, unit.isLocal);
+        for (const each of instantiate(context, unit)) merge(context, each, unit.module, unit.isLocal);
         break;
       case "module":
         addInner(context, unit);
@@ -51,7 +52,7 @@ function declare(context: Context, kind: Declaration["kind"], name: ast.Name, ar
   if (other?.kind === kind && other.arity === arity) {
     const notes = [{ message: "the first one is here", span: other.span }];
     problems.report(codes.ambiguous, span, `${quote(text)} is declared twice`, { notes, hint: "remove one of them" });
-  } else if (checkFree(context, name)) module.names.set(text, { kind, name: text, arity, span });
+  } else if (checkFree(context, name)) module.add({ kind, name: text, arity, span });
 }
 
 function extend(context: Context, name: ast.Name): void {
@@ -61,10 +62,13 @@ function extend(context: Context, name: ast.Name): void {
   if (base === undefined) return;
   module.extended.push(base);
   const unified = unify(module, base, name.span);
+  const areOptional = module.isBuiltIn && isOptionalBase(module.name, name.text);
   for (const entry of base.exported) {
     const isCopied = unified !== undefined && entry.kind === "definition" && !loader.isClosed(entry);
     const isNew = module.names.get(entry.name) !== entry;
-    merge(context, isCopied && isNew ? copyDefinition(context, entry, unified) : entry, name, false);
+    const isOptional = base.isOptional(entry) || (areOptional && !isDeclaration(entry));
+    const own = isCopied && isNew ? copyDefinition(context, entry, unified) : entry;
+    merge(context, { entry: own, isOptional }, name, false);
   }
   for (const [inner, each] of base.inner) module.inner.set(inner, each);
   for (const each of base.assumptions) {
@@ -84,20 +88,27 @@ function unify(module: Module, base: Module, span: Span): Instance | undefined {
   return substitutions.length === 0 ? undefined : { module: base.name, substitutions };
 }
 
-/** Adds an entry of another module. Of two with the same name, kind and arity the first stays, as in SANY. */
-function merge(context: Context, entry: Entry, from: ast.Name, isLocal: boolean): void {
-  const { module, problems } = context;
+/**
+ * Adds an entry of another module. Of two with the same name, kind and arity the first stays, as in SANY.
+ * An optional entry gives way to any other.
+ */
+function merge(context: Context, { entry, isOptional }: Imported, from: ast.Name, isLocal: boolean): void {
+  const { module, problems, loader } = context;
   const { name } = entry;
   const first = module.names.get(name);
-  if (first === undefined) {
-    module.names.set(name, entry);
-    if (isLocal) module.locals.add(name);
-    return;
-  }
-  if (first === entry || (first.span === entry.span && meansTheSame(first, entry))) {
+  if (first !== undefined && (first === entry || (first.span === entry.span && meansTheSame(first, entry)))) {
     if (!isLocal) module.locals.delete(name);
+    if (!isOptional) module.optional.delete(first);
     return;
   }
+  if (first === undefined || (module.isOptional(first) && !isOptional)) {
+    module.add(entry);
+    if (isLocal) module.locals.add(name);
+    if (isOptional) module.optional.add(entry);
+    if (first !== undefined) loader.hidden.set(entry, first);
+    return;
+  }
+  if (isOptional && !module.isOptional(first)) return;
   const notes = [
     { message: "the first one is here", span: first.span },
     { message: "the second one is here", span: entry.span },

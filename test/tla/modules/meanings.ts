@@ -118,6 +118,37 @@ I == INSTANCE Parts WITH c <- 7`,
     facts: ["X = 1", "Y = 2"],
   },
   {
+    title: "a name that a community module only passes on gives way to that of a later module",
+    bodies: {
+      M: "EXTENDS SequencesExt, A\nINSTANCE B",
+      A: "CONSTANT Inverse\nMin(S) == 0\nMax(a, b) == b\nLast(s) == 0",
+      B: "Range(f) == {}",
+    },
+    config: "CONSTANT Inverse = 3",
+    facts: [
+      "Min({1}) = 0",
+      "Max(1, 2) = 2",
+      "Inverse = 3",
+      "Range(<<1>>) = {}",
+      "ToSet(<<1>>) = {1}",
+      "Last(<<1>>) = 1",
+    ],
+  },
+  {
+    title: "such a name can be declared, defined and bound",
+    bodies: {
+      M: "EXTENDS A, SequencesExt\nRECURSIVE Range(_)\nRange(n) == IF n = 0 THEN {} ELSE Range(0)\nFirst(FoldSet) == FoldSet",
+      A: "LOCAL INSTANCE SequencesExt\nCONSTANT Max\nMin(a, b) == a",
+    },
+    config: "CONSTANT Max = 3",
+    facts: ["Max = 3", "Min(1, 2) = 1", "Range(1) = {}", "First(1) = 1", "LET Restrict == 1 IN Restrict = 1"],
+  },
+  {
+    title: "a name of a community module that is extended itself stays",
+    bodies: { M: "EXTENDS SequencesExt, FiniteSetsExt, A", A: "Min(S) == 0\nRange(f) == {}" },
+    facts: ["Min({1}) = 1", "Range(<<1>>) = {1}"],
+  },
+  {
     title: "the order of strings",
     bodies: {
       M: 'EXTENDS A, B\nCONSTANT c\nINSTANCE C\nFirst(S) == CHOOSE s \\in S : TRUE\nOwn == "ofRoot"',

@@ -64,6 +64,11 @@ describe("meanings", () => {
     expect(errorsOf(optionsOf(bodies))).toEqual([]);
   });
 
+  test("a name that a community module only passes on is still found by its arity", () => {
+    const bodies = { M: "EXTENDS SequencesExt, A\nASSUME Max({1, 2}) = Max(1, 2)", A: "Max(a, b) == b" };
+    expect(errorsOf(optionsOf(bodies))).toEqual([]);
+  });
+
   test("a later module of a file is found", () => {
     const text = moduleText("M", "EXTENDS A\nASSUME X") + moduleText("A", "X == TRUE");
     expect(errorsOf({ ...optionsOf(""), text })).toEqual([]);
@@ -119,6 +124,8 @@ describe("errors", () => {
     ["X == 1\nX == 2", "E0903 at X: `X` is already a definition"],
     ["VARIABLE x\nX == \\E x \\in {} : x", "`x` is already a variable"],
     ["EXTENDS Sequences\nHead == 1", "already defined in the module `Sequences`"],
+    ["EXTENDS SequencesExt\nLast == 1", "already defined in the module `SequencesExt`"],
+    ["EXTENDS SequencesExt\nMax == 1\nX == \\E Max \\in {} : TRUE", "`Max` is already a definition"],
     ["X == [a |-> 1, a |-> 2]", "has the field `a` twice"],
     [{ M: "EXTENDS A, B", A: "X == 1", B: "VARIABLE X" }, "E0903 at B: `B` brings a second `X`"],
     ["F(a, b) == a\nX == F(1)", "E0904 at F: `F` takes 2 arguments, but is given 1; write `F(a, b)`"],
