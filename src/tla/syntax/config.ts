@@ -197,10 +197,16 @@ class ConfigParser {
       this.interned.add(value);
       return { kind: "string", value, span: cursor.from(token) };
     }
-    const { text, span } = this.#name("a value");
+    const { text, span } = this.#isKeywordAsValue() ? cursor.word() : this.#name("a value");
     if (text === "TRUE" || text === "FALSE") return { kind: "boolean", value: text === "TRUE", span };
     this.interned.add(text);
     return { kind: "modelValue", name: text, span };
+  }
+
+  /** True before a model value like `INIT`. A keyword that starts a line more likely follows a missing value. */
+  #isKeywordAsValue(): boolean {
+    const { token } = this.cursor;
+    return KEYWORDS.has(token.text) && (!token.isFirstInLine || [",", "}"].includes(this.cursor.peek(1).kind));
   }
 
   #unexpected(expected: string): Refusal {

@@ -110,6 +110,15 @@ describe("configurations", () => {
     expect(interned.tokens).toEqual(["z", "s", "y"]);
   });
 
+  test("may have model values that are spelt like their keywords", () => {
+    const { config } = parseConfig("CONSTANTS S = {INIT,\nNEXT} First = VIEW\nINIT I", 0);
+    expect(config?.constants.map(outline)).toEqual([
+      "(value S (set (modelValue INIT) (modelValue NEXT)))",
+      "(value First (modelValue VIEW))",
+    ]);
+    expect(config?.init?.text).toBe("I");
+  });
+
   test("may be a block in the module's file", () => {
     const text = `${inModule("")}\n---- CONFIG Other ----\nINIT A\n====\n---- CONFIG M ----\nINIT B\n====\n;`;
     const start = 10 + text.indexOf("B\n");
