@@ -97,6 +97,15 @@ function select(context: Context, definition: Definition, selectors: readonly as
     place = next;
   }
   const { span } = place.expr;
+  if (place.expr.kind === "lambda") {
+    const last = selectors.at(-1) as ast.Selector;
+    context.problems.report(
+      codes.misplaced,
+      last.span,
+      `this part of \`${definition.name}\` is an operator, not a value`,
+    );
+    return undefined;
+  }
   const whole = place.lets.reduceRight<Expr>(
     (body, definitions) => ({ kind: "let", span, definitions, body }),
     place.expr,

@@ -144,6 +144,7 @@ describe("errors", () => {
     [{ M: "INSTANCE A", A: "CONSTANTS c, d" }, "E0906 at A: this instance of `A` gives no value to `c` and `d`"],
     [{ M: "INSTANCE A WITH Sise <- 1", A: "CONSTANT Size" }, "did you mean `Size`?"],
     ["X == @", "E0907 at @"],
+    ["F(G(_)) == G(1)\nX == F(LAMBDA a : 1)\nY == X!1", "E0907 at 1: this part of `X` is an operator"],
     ["F(a) == a\nX == F(LAMBDA a : a)", "`LAMBDA` makes an operator"],
     ["RECURSIVE F(_)", "declared `RECURSIVE`, but not defined"],
     ["X == \\E a \\in {} : l:: a", "must have the parameters `a`"],
