@@ -5,11 +5,11 @@ import { toDatum } from "../values/datum.js";
 import { hasType, sizeOf, valuesOf } from "../values/domain.js";
 import { symmetricIn } from "../values/permute.js";
 import {
-  asFunction,
   asProduct,
   asSequence,
   asSet,
   cached,
+  entriesOf,
   keysOf,
   present,
   typedPartsOf,
@@ -203,7 +203,7 @@ function shapeOf(value: Value, type: Type, types: readonly SymmetricType[]): str
   if (type.kind === "option") return shapeOf(value, type.of, types);
   if (type.kind === "symmetric" || (type.kind === "function" && hasMembers(type.key))) return "_";
   if (type.kind === "function") {
-    const table = asFunction(value);
+    const table = entriesOf(value);
     return `(${keysOf(table).map((key) => shapeOf(present(table.get(key)), type.value, types))})`;
   }
   const parts = typedPartsOf(value, type).map(([part, of]) => shapeOf(part, of, types));

@@ -1,7 +1,7 @@
 import { componentsOf } from "../model/ir/types.js";
 import { ALL_INTS, mapComponents, type Type } from "../model/ir.js";
 import { hasType, isSparse, MAX_STORED_INT, MIN_STORED_INT } from "./domain.js";
-import { asFunction, asProduct, asSequence, asSet, cached, present, SparseMap, type Value } from "./value.js";
+import { asProduct, asSequence, asSet, cached, entriesOf, present, SparseMap, type Value } from "./value.js";
 
 /*
  * Types in which every int has bounds. A variable has the bounds of what can be stored. The bounds of an
@@ -63,8 +63,8 @@ function including(type: Type, value: Value): Type {
         const values = [null, ...value.entries.values()];
         return { kind: "function", key: withBounds(value.keys.type), value: values.reduce(including, type.value) };
       }
-      const key = [...asFunction(value).keys()].reduce(including, withEmptyRanges(type.key));
-      return { ...type, key, value: [...asFunction(value).values()].reduce(including, type.value) };
+      const key = [...entriesOf(value).keys()].reduce(including, withEmptyRanges(type.key));
+      return { ...type, key, value: [...entriesOf(value).values()].reduce(including, type.value) };
     }
     default:
       return mapIndexed(type, (part, at) => including(part, present(asProduct(value).items[at])));

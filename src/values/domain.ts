@@ -7,8 +7,9 @@ import {
   asSequence,
   asSet,
   cached,
+  denseFunction,
   entriesOf,
-  type FunctionValue,
+  FunctionValue,
   itemTypes,
   type KeySpace,
   type Product,
@@ -17,6 +18,7 @@ import {
   type SetValue,
   SparseMap,
   setOfSorted,
+  type Table,
   typedPartsOf,
   type Value,
 } from "./value.js";
@@ -38,7 +40,7 @@ function keySpaceOf(keys: Type): KeySpace {
     const stored: Type = type.kind === "int" ? { kind: "range", low: MIN_STORED_INT, high: MAX_STORED_INT } : type;
     const bounds = stored.kind === "range" ? [stored.low, stored.high] : stored.kind === "seq" ? [stored.max] : [];
     const parts = componentsOf(type).map((part) => keySpaceOf(part).id);
-    return { type, size: sizeOf(type), id: `${stored.kind}(${[...bounds, ...parts]})` };
+    return { type, id: `${stored.kind}(${[...bounds, ...parts]})` };
   });
 }
 
@@ -47,16 +49,16 @@ function keySpaceOf(keys: Type): KeySpace {
  *
  * @param entries if the type has more than `MAX_DENSE_KEYS` values, they contain no `none`
  */
-export function functionOf(keys: Type, entries: FunctionValue): FunctionValue | SparseMap {
+export function functionOf(keys: Type, entries: Table): FunctionValue {
   const size = sizeOf(keys);
-  if (entries.size === size) return entries;
+  if (entries.size === size) return new FunctionValue(entries);
   if (size > MAX_DENSE_KEYS) return new SparseMap(keySpaceOf(keys), entries);
-  return ImmutableMap(valuesOf(keys).map((key) => [key, entries.get(key) ?? null]));
+  return denseFunction(valuesOf(keys).map((key) => [key, entries.get(key) ?? null]));
 }
 
 /** Like `functionOf`, for any distinct entries. It keeps them as they are unless the type is sparse. */
-export function functionFrom(type: Type, entries: Iterable<[Value, Value]>): FunctionValue | SparseMap {
-  if (type.kind !== "function" || !isSparse(type)) return ImmutableMap(entries);
+export function functionFrom(type: Type, entries: Iterable<[Value, Value]>): FunctionValue {
+  if (type.kind !== "function" || !isSparse(type)) return denseFunction(entries);
   return functionOf(type.key, ImmutableMap([...entries].filter(([, value]) => value !== null)));
 }
 
@@ -222,7 +224,7 @@ function magnitudeOfSequences(each: number | undefined, max: number | undefined)
 export const MAX_STORED_INT = limits.storedNumber.value;
 export const MIN_STORED_INT = -MAX_STORED_INT - 1;
 
-/** True if a value of the right kind is within every range, bound and option of the type. */
+/** True if a value of the right kind is within every range, bound and option of the type, and has its keys. */
 export function hasType(value: Value, type: Type): boolean {
   if (value === null) return type.kind === "option";
   switch (type.kind) {

@@ -1,6 +1,6 @@
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { componentsOf, type Type } from "../model/ir.js";
-import { asFunction, cached, itemTypes, Product, present, product, SparseMap, type Value } from "./value.js";
+import { cached, FunctionValue, itemTypes, Product, present, product, SparseMap, type Value } from "./value.js";
 
 /** Maps the name of a symmetric type to the new index of each of its values. Other types stay. */
 export type Permutation = ReadonlyMap<string, readonly number[]>;
@@ -34,11 +34,8 @@ export function permute(value: Value, type: Type, by: Permutation): Value {
     case "seq":
       return List.isList(value) ? value.map((element) => permute(element, type.of, by)) : value;
     case "function":
-      if (value instanceof SparseMap) return new SparseMap(value.keys, asFunction(permute(value.entries, type, by)));
-      if (!ImmutableMap.isMap(value)) return value;
-      return ImmutableMap(
-        value.entrySeq().map(([key, item]) => [permute(key, type.key, by), permute(item, type.value, by)]),
-      );
+      if (!(value instanceof FunctionValue)) return value;
+      return mapEntries(value, ([key, item]) => [permute(key, type.key, by), permute(item, type.value, by)]);
     default:
       return value;
   }
@@ -47,14 +44,18 @@ export function permute(value: Value, type: Type, by: Permutation): Value {
 /** Like `permute`, for a value of any type. It finds symmetric values by their names, which is slower. */
 export function permuteUntyped(value: Value, by: Permutation): Value {
   const image = (part: Value): Value => permuteUntyped(part, by);
-  if (value instanceof SparseMap) return new SparseMap(value.keys, asFunction(image(value.entries)));
-  if (ImmutableMap.isMap(value)) return value.mapEntries(([key, item]) => [image(key), image(item)]);
+  if (value instanceof FunctionValue) return mapEntries(value, ([key, item]) => [image(key), image(item)]);
   if (ImmutableSet.isSet(value) || List.isList(value)) return value.map(image);
   if (!(value instanceof Product)) return value;
   const [name = "", member] = value.shape.name.split("#");
   const to = member === undefined ? undefined : by.get(name);
   if (to === undefined) return new Product(value.shape, value.items.map(image));
   return product({ kind: "symmetric", name, size: to.length }, present(to[value.shape.index]), []);
+}
+
+function mapEntries(map: FunctionValue, image: (entry: [Value, Value]) => [Value, Value]): FunctionValue {
+  const entries = ImmutableMap(map.entries.entrySeq().map(image));
+  return map instanceof SparseMap ? new SparseMap(map.keys, entries) : new FunctionValue(entries);
 }
 
 function permuteProduct(value: Product, type: Type, by: Permutation): Product {

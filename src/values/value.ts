@@ -3,14 +3,14 @@ import { componentsOf } from "../model/ir/types.js";
 import type { Type } from "../model/ir.js";
 
 /*
- * Values are compared by content, never by identity. `null` is `none`. Sequences and mailboxes are lists. A function is
- * a map that has every key of its type, or a `SparseMap`. Variants, records, tuples and symmetric values are products.
- * Nothing depends on the iteration order of a Set or Map: see `compare`.
+ * Values are compared by content, never by identity. `null` is `none`. Sequences and mailboxes are lists. Variants,
+ * records, tuples and symmetric values are products. Nothing depends on the iteration order of a Set or Map: see
+ * `compare`.
  */
-export type Value = boolean | number | null | Product | SequenceValue | SetValue | FunctionValue | SparseMap;
+export type Value = boolean | number | null | Product | SequenceValue | SetValue | FunctionValue;
 export type SequenceValue = List<Value>;
 export type SetValue = ImmutableSet<Value>;
-export type FunctionValue = ImmutableMap<Value, Value>;
+export type Table = ImmutableMap<Value, Value>;
 
 export interface Shape {
   readonly kind: "variant" | "record" | "tuple";
@@ -51,35 +51,56 @@ export class Product implements ValueObject {
 /** The keys of a sparse map. Types with the same values have the same `id`. */
 export interface KeySpace {
   readonly type: Type;
-  readonly size: number;
   readonly id: string;
 }
 
 /**
- * A function with more than `MAX_DENSE_KEYS` keys, of which at least one has `none`. It holds the other entries. Each
- * function has one representation, which `functionOf` in domain.ts chooses.
+ * A function, with an entry for every key of its type. Its equality, hash and order depend only on the entries that are
+ * not `none`. Its keys decide where it can be read and changed.
  */
-export class SparseMap implements ValueObject {
+export class FunctionValue implements ValueObject {
   #hash: number | undefined;
 
-  constructor(
-    readonly keys: KeySpace,
-    readonly entries: FunctionValue,
-  ) {}
+  constructor(readonly entries: Table) {}
 
   equals(other: unknown): boolean {
-    return other instanceof SparseMap && this.keys.id === other.keys.id && is(this.entries, other.entries);
+    if (!(other instanceof FunctionValue)) return false;
+    let held = 0;
+    const isIncluded = this.entries.every((item, key) => {
+      if (item === null) return true;
+      held += 1;
+      return same(item, other.entries.get(key) ?? null);
+    });
+    return isIncluded && (held === other.entries.size || held === other.entries.count((item) => item !== null));
   }
 
   hashCode(): number {
-    this.#hash ??= hashCollection(this.entries);
+    this.#hash ??= hashEntries(this.entries);
     return this.#hash;
   }
 }
 
+/**
+ * A function with more than `MAX_DENSE_KEYS` keys, of which at least one has `none`. It holds the other entries. Each
+ * function has one representation for its keys, which `functionOf` in domain.ts chooses.
+ */
+export class SparseMap extends FunctionValue {
+  constructor(
+    readonly keys: KeySpace,
+    entries: Table,
+  ) {
+    super(entries);
+  }
+}
+
+/** Returns the function that has exactly these keys. */
+export function denseFunction(entries: Iterable<[Value, Value]>): FunctionValue {
+  return new FunctionValue(ImmutableMap(entries));
+}
+
 /** Returns the entries that a function holds. Those of a sparse map have no `none`. */
-export function entriesOf(value: Value): FunctionValue {
-  return value instanceof SparseMap ? value.entries : asFunction(value);
+export function entriesOf(value: Value): Table {
+  return value instanceof FunctionValue ? value.entries : throwWrongKind(value, "a function");
 }
 
 export function same(left: Value, right: Value): boolean {
@@ -194,10 +215,6 @@ export function asSet(value: Value): SetValue {
   return ImmutableSet.isSet(value) ? value : throwWrongKind(value, "a set");
 }
 
-export function asFunction(value: Value): FunctionValue {
-  return ImmutableMap.isMap(value) ? value : throwWrongKind(value, "a function");
-}
-
 function throwWrongKind(value: Value, expected: string): never {
   throw new Error(`internal error: ${String(value)} is not ${expected}`);
 }
@@ -218,22 +235,24 @@ export function hashOf(value: Value): number {
     case "number":
       return mixHash(Math.imul(value / 2 ** 32, 0x27d4eb2f), value);
     default:
-      return value instanceof Product || value instanceof SparseMap ? value.hashCode() : hashCollection(value);
+      return value instanceof Product || value instanceof FunctionValue ? value.hashCode() : hashCollection(value);
   }
 }
 
-function hashCollection(value: SequenceValue | SetValue | FunctionValue): number {
+function hashCollection(value: SequenceValue | SetValue): number {
   if (List.isList(value)) return hashAll(value, value.size);
   let sum = value.size;
-  if (ImmutableSet.isSet(value)) {
-    value.forEach((element) => {
-      sum = (sum + finishHash(hashOf(element))) | 0;
-    });
-  } else if (ImmutableMap.isMap(value)) {
-    value.forEach((item, key) => {
-      sum = (sum + finishHash(mixHash(hashOf(key), hashOf(item)))) | 0;
-    });
-  }
+  value.forEach((element) => {
+    sum = (sum + finishHash(hashOf(element))) | 0;
+  });
+  return finishHash(sum);
+}
+
+function hashEntries(table: Table): number {
+  let sum = 0;
+  table.forEach((item, key) => {
+    if (item !== null) sum = (sum + finishHash(mixHash(hashOf(key), hashOf(item))) + 1) | 0;
+  });
   return finishHash(sum);
 }
 
@@ -282,8 +301,8 @@ export function compare(left: Value, right: Value): number {
   if (ImmutableSet.isSet(left) && ImmutableSet.isSet(right)) {
     return left.size - right.size || compareAll(elementsOf(left), elementsOf(right));
   }
-  if (ImmutableMap.isMap(left) && ImmutableMap.isMap(right)) return compareFunctions(left, right);
-  if (left instanceof SparseMap || right instanceof SparseMap) return compareSparse(left, right);
+  if (left instanceof FunctionValue && right instanceof FunctionValue)
+    return compareTables(left.entries, right.entries);
   throw new Error("internal error: values of different kinds compared");
 }
 
@@ -296,26 +315,9 @@ export function compareAll(left: readonly Value[], right: readonly Value[]): num
   return 0;
 }
 
-function compareFunctions(left: FunctionValue, right: FunctionValue): number {
-  const keys = keysOf(left);
-  // Key types that differ in their bounds are one type to inference.
-  if (left.size !== right.size || !keys.every((key) => right.has(key)))
-    return left.size - right.size || compareAll(keys, keysOf(right));
-  for (const key of keys) {
-    const order = compare(present(left.get(key)), present(right.get(key)));
-    if (order !== 0) return order;
-  }
-  return 0;
-}
-
-/** Compares key by key, like `compareFunctions`. At the first key that only one side holds, the other has `none`. */
-function compareSparse(left: Value, right: Value): number {
-  const countKeys = (map: Value): number => (map instanceof SparseMap ? map.keys.size : asFunction(map).size);
-  if (countKeys(left) !== countKeys(right)) return countKeys(left) < countKeys(right) ? -1 : 1;
-  if (left instanceof SparseMap && right instanceof SparseMap && left.keys.id !== right.keys.id)
-    return left.keys.id < right.keys.id ? -1 : 1;
-  const [one, other] = [entriesOf(left), entriesOf(right)];
-  const [these, those] = [keysOf(one), keysOf(other)];
+/** Compares key by key. At the first key for which only one side has a value, the other has `none`. */
+function compareTables(one: Table, other: Table): number {
+  const [these, those] = [heldKeysOf(one), heldKeysOf(other)];
   for (let at = 0; at < Math.min(these.length, those.length); at++) {
     const key = present(these[at]);
     const order = compare(present(those[at]), key) || compare(present(one.get(key)), present(other.get(key)));
@@ -337,8 +339,17 @@ export function elementsOf(set: SetValue): readonly Value[] {
 }
 
 /** Returns the keys of a function in canonical order. */
-export function keysOf(table: FunctionValue): readonly Value[] {
+export function keysOf(table: Table): readonly Value[] {
   return [...table.keys()].sort(compare);
+}
+
+/** Returns the keys whose value is not `none`, in canonical order. */
+export function heldKeysOf(table: Table): readonly Value[] {
+  const keys: Value[] = [];
+  table.forEach((item, key) => {
+    if (item !== null) keys.push(key);
+  });
+  return keys.sort(compare);
 }
 
 /** Makes a set of distinct elements that are in canonical order. */

@@ -106,8 +106,8 @@ describe("the representation does not show", () => {
     expect(agree(modelOf(action(variables, body)), 100)).toBe(3);
   });
 
-  it("functions with other keys are not equal", () =>
-    holds("var a: 1..300 -> bool? = []\nvar b: 1..301 -> bool? = []\ninvariant I: a != b"));
+  it("maps with other keys and the same entries are equal", () =>
+    holds("var a: 1..300 -> bool? = []\nvar b: 1..301 -> bool? = []\ninvariant I: a == b"));
 
   it("a local may be a map, and a process with many members may have an optional local", async () => {
     const own = "spec T\nprocess P(i in 1..2) { var m: int -> int? = []\n a: m[i] := 1\n b: m[i] := none }";

@@ -53,7 +53,7 @@ it.each([
   "def put(m, k) = m with {[k]: 6}  invariant I: put(a, 2)[2] == 6 and put(b, 3)[3] == 6 and put(b, 3) != b",
   "def Put(var m, k) { m[k] := 6 }  action A { Put(a, 2)  Put(b, 3) }  invariant I: a[2] == b[3]",
   "def two(f) = f[1] + f[2]  invariant I: two([k in 1..2: k]) == two([k in 1..5: k])",
-  "def same(x, y) = x == y  invariant I: same(a, [1: 5]) and same(b, [1: 5]) and a != b",
+  "def same(x, y) = x == y  invariant I: same(a, [1: 5]) and same(b, [1: 5]) and a == b",
 ])("other definitions take any keys: %s", (declarations) => expectOutcome(withMaps(3, declarations), "holds"));
 
 it("a mismatch names the use that has decided the type of the parameter", () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { refusal } from "../support/meaning.js";
 import { expectOutcome, outcomeOf, specOf } from "../support/outcome.js";
 
-describe("functions with different keys are different", () => {
+describe("total functions with different keys are different", () => {
   const declared = `var f: 1..2 -> bool = [k in 1..2: k == 1]
     var g: 0..1 -> bool = [k in 0..1: k == 0]
     var h: 1..3 -> bool = [k in 1..3: k == 1]`;
@@ -32,7 +32,7 @@ describe("the interpreter takes over if one expression may have either set of ke
   test.each([
     ["invariant I: (if f[2] then f else g)[1]", "fails"],
     ["invariant I: size({f, g, h}) == 3", "holds"],
-    ["invariant I: (fold s = [] for e in {h, f, g}: append(s, max(domain(e)))) == [1, 2, 3]", "holds"],
+    ["invariant I: (fold s = [] for e in {h, f, g}: append(s, max(domain(e)))) == [2, 3, 1]", "holds"],
     ["invariant I: {g} subset of {f}", "fails"],
   ])("%s: %s", (text, expected) => expect(outcomeOf(`${declared}\n${text}`)).resolves.toBe(expected));
 });

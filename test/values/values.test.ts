@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Type } from "../../src/model/ir.js";
 import { type Datum, expressionText, fromDatum, toDatum } from "../../src/values/datum.js";
 import { eachValue, hasType, sizeOf, valuesOf } from "../../src/values/domain.js";
-import { asFunction, compare, elementsOf, hashOf, present, same, type Value } from "../../src/values/value.js";
+import { compare, elementsOf, entriesOf, hashOf, present, same, type Value } from "../../src/values/value.js";
 import { smallTypes } from "../support/types.js";
 
 const seed = 20260101;
@@ -137,7 +137,7 @@ test("very large types are walked without being held", () => {
   const type: Type = { kind: "function", key: range(1, 40), value: { kind: "bool" } };
   const values = eachValue(type);
   const [first, second] = [values.next().value, values.next().value];
-  expect([first, second].map((value) => asFunction(value).get(40))).toEqual([false, true]);
+  expect([first, second].map((value) => entriesOf(value).get(40))).toEqual([false, true]);
   expect(sizeOf(type)).toBe(2 ** 40);
 });
 

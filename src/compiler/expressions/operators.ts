@@ -111,7 +111,7 @@ export function evaluateEquality(expr: ExprNode<"equal">, f: FunctionContext): T
   const left = evaluateToLocalAs(expr.left, type, f);
   if (isSubtype(other, type)) testEqual(type, left, evaluateToLocalAs(expr.right, type, f), f);
   else {
-    // Functions in the join have the keys of the left side. A value with other keys is not equal.
+    // Functions in the join have the keys of the left side. A value with an entry at another key is not equal.
     f.code.block("i32", (out) => {
       convert(evaluate(expr.right, f), type, f, () => f.code.i32(0).br(out));
       testEqual(type, left, f.popToLocal(type), f);

@@ -2,7 +2,6 @@ import { componentsOf, type Type } from "../../model/ir.js";
 import { isSparse, MIN_STORED_INT, sizeOf, valuesOf } from "../../values/domain.js";
 import {
   asBoolean,
-  asFunction,
   asInteger,
   asProduct,
   asSequence,
@@ -308,7 +307,7 @@ export function contentsOf(value: Value, type: Type): readonly Content[] {
   if (type.kind === "seq" || type.kind === "function") {
     const { type: of, bit, stride } = rowOf(type);
     const items =
-      type.kind === "seq" ? asSequence(value).toArray() : valuesOf(type.key).map((key) => asFunction(value).get(key));
+      type.kind === "seq" ? asSequence(value).toArray() : valuesOf(type.key).map((key) => entriesOf(value).get(key));
     // A key that is not a process has no value.
     const row = items.flatMap((item, at): Content[] =>
       item === undefined ? [] : [[{ type: of, bit: bit + at * stride }, item]],

@@ -1,14 +1,14 @@
 import type { Type } from "../../model/ir.js";
 import { isEmptyType, isSameType, isSubtype, type TypeOf, unwrapped } from "../../values/bounded-types.js";
 import { domainOf, isSparse, sizeOf } from "../../values/domain.js";
-import { maxLength } from "../../values/infer-bounds.js";
+import { kindOf, maxLength } from "../../values/infer-bounds.js";
 import { present } from "../../values/value.js";
 import { Unsupported } from "../abi/unsupported.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { isInterned, nodeElementOf } from "../layout/value-encoding.js";
 import type { Local } from "../wasm/function-builder.js";
 import { pushConstant } from "./constants.js";
-import { appendElement, beginNode, discard, finishNode, type NodeBuilder, popNode, pushLength } from "./heap-nodes.js";
+import { appendElement, beginNode, discard, finishNode, type NodeBuilder } from "./heap-nodes.js";
 import {
   element,
   fill,
@@ -56,8 +56,8 @@ export function convert(from: Type, to: Type, f: FunctionContext, onMismatch: On
     convertSequence(from, to, f, onMismatch);
     return;
   }
-  if (from.kind === "function" && to.kind === "function" && (isSparse(from) || isSparse(to))) {
-    convertSparse(from, to, f, onMismatch);
+  if (from.kind === "function" && to.kind === "function" && !hasSamePlaces(from, to)) {
+    convertByEntries(from, to, f, onMismatch);
     return;
   }
   const source = popToPlace(from, f);
@@ -104,7 +104,9 @@ function move(source: Place, target: Place, f: FunctionContext, onMismatch: OnMi
     move(value, target, f, onMismatch);
     return;
   }
-  if (isSameType(from, to) || from.kind === "range" || isInterned(from) || isInterned(to) || from.kind === "set") {
+  const isWhole =
+    from.kind === "function" && to.kind === "function" ? !hasSamePlaces(from, to) : isInterned(from) || isInterned(to);
+  if (isSameType(from, to) || from.kind === "range" || from.kind === "set" || isWhole) {
     read(source, f);
     convert(from, to, f, onMismatch);
     fill(target, f);
@@ -122,75 +124,69 @@ function move(source: Place, target: Place, f: FunctionContext, onMismatch: OnMi
     return;
   }
   if (from.kind === "function" && to.kind === "function") {
-    moveFunction(source, target, [from.key, to.key], f, onMismatch);
+    f.forEachIndex(sizeOf(from.key), (at) => move(element(source, at, f), element(target, at, f), f, onMismatch));
     return;
   }
   throw new Unsupported(`a ${from.kind} where a ${to.kind} is needed`, undefined);
 }
 
-/** A function belongs only to a type with the same keys. No type holds functions with different keys. */
-function moveFunction(
-  source: Place,
-  target: Place,
-  [from, to]: readonly [Type, Type],
-  f: FunctionContext,
-  onMismatch: OnMismatch,
-): void {
-  if (isSameType(from, to) || sizeOf(from) + sizeOf(to) === 0) {
-    f.forEachIndex(sizeOf(from), (at) => move(element(source, at, f), element(target, at, f), f, onMismatch));
-    return;
-  }
-  refuseOtherKeys(onMismatch);
+/** True if both functions have a place for each key, and the same keys. */
+function hasSamePlaces(from: TypeOf<"function">, to: TypeOf<"function">): boolean {
+  if (isSparse(from) || isSparse(to)) return false;
+  return isSameType(from.key, to.key) || sizeOf(from.key) + sizeOf(to.key) === 0;
 }
 
-function refuseOtherKeys(onMismatch: OnMismatch): void {
-  if (onMismatch === cannotMismatch)
-    throw new Unsupported("functions with different keys in one expression", undefined);
-  onMismatch();
-}
-
-/** Converts a function if one or both types are sparse. */
-function convertSparse(
+/**
+ * Converts a function to the one with the same entries. Only a checked value can get other keys: any other keeps its
+ * own, which decide where it can be read.
+ */
+function convertByEntries(
   from: TypeOf<"function">,
   to: TypeOf<"function">,
   f: FunctionContext,
   onMismatch: OnMismatch,
 ): void {
   const { code } = f;
+  if (onMismatch === cannotMismatch && !isSameType(from.key, to.key))
+    throw new Unsupported("functions with different keys in one expression", undefined);
   const source = popToPlace(from, f);
-  if (!isSameType(from.key, to.key)) {
-    refuseOtherKeys(onMismatch);
-    code.op("unreachable");
-    return;
-  }
-  if (!isSparse(to)) {
-    if (to.value.kind !== "option") {
-      read(source, f);
-      pushLength(popNode(f), nodeElementOf(from), f);
-      code.i32(sizeOf(to.key)).op("i32.ne").if("none", onMismatch);
-    }
-    const target = newPlace(to, f);
-    forEachEntry(source, f, (key, value) => {
-      read(key, f);
-      toRank(key.type, f);
-      move(value, element(target, f.pop("i32"), f), f, onMismatch);
+  if (isSparse(to)) {
+    const builder = beginNode(nodeElementOf(to), f);
+    forEachHeldEntry(source, f, (...entry) => {
+      const [key, value] = [to.key, unwrapped(to.value)].map((type, at) => {
+        const part = present(entry[at]);
+        read(part, f);
+        convert(part.type, type, f, withDiscard(builder, f, onMismatch));
+        return popToPlace(type, f);
+      });
+      appendEntry(builder, present(key), present(value), f);
     });
-    pushBuilt(target, f);
+    finishNode(builder, f);
     return;
   }
-  const builder = beginNode(nodeElementOf(to), f);
-  const append = (key: Place, value: Place): void => {
-    read(value, f);
-    convert(value.type, unwrapped(to.value), f, withDiscard(builder, f, onMismatch));
-    appendEntry(builder, key, popToPlace(unwrapped(to.value), f), f);
-  };
-  if (isSparse(from)) forEachEntry(source, f, append);
-  else {
-    forEachKey(from.key, f, (key, at) =>
-      ifPresent(element(source, at, f), "none", f, (value) => append(placeOf(from.key, key, f), value)),
+  const target = newPlace(to, f);
+  const count = f.local("i32");
+  code.i32(0).set(count);
+  forEachHeldEntry(source, f, (key, value) => {
+    read(key, f);
+    convert(key.type, to.key, f, onMismatch);
+    toRank(to.key, f);
+    move(value, element(target, f.pop("i32"), f), f, onMismatch);
+    code.add(count, 1);
+  });
+  if (to.value.kind !== "option") code.get(count).i32(sizeOf(to.key)).op("i32.ne").if("none", onMismatch);
+  pushBuilt(target, f);
+}
+
+/** Writes a loop over the entries of any function that are not `none`, in the order of their keys. */
+function forEachHeldEntry(map: Place, f: FunctionContext, body: (key: Place, value: Place) => void): void {
+  const keys = kindOf(map.type, "function").key;
+  if (isSparse(map.type)) forEachEntry(map, f, body);
+  else if (sizeOf(keys) > 0) {
+    forEachKey(keys, f, (key, at) =>
+      ifPresent(element(map, at, f), "none", f, (value) => body(placeOf(keys, key, f), value)),
     );
   }
-  finishNode(builder, f);
 }
 
 /** Writes a loop over the keys of a dense function and their ranks. */

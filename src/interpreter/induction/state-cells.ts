@@ -1,4 +1,4 @@
-import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
+import { Set as ImmutableSet, List } from "immutable";
 import type { InductionCell } from "../../engine/temporal.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../model/analysis/accesses.js";
@@ -10,6 +10,7 @@ import {
   asSequence,
   cached,
   compare,
+  denseFunction,
   itemTypes,
   present,
   product,
@@ -181,7 +182,7 @@ function drawValue(type: Type, below: Below, rejected: number): Value {
           type,
           drawSeveral(type.key, MAX_ELEMENTS).map((key) => [key, draw(type.value)]),
         );
-      return ImmutableMap(valuesOf(type.key).map((key) => [key, draw(type.value)]));
+      return denseFunction(valuesOf(type.key).map((key) => [key, draw(type.value)]));
     case "symmetric":
       return product(type, below(type.size), []);
   }

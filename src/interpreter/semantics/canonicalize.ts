@@ -12,7 +12,7 @@ import {
 } from "../../symmetry/orbits.js";
 import { firstMembersOf, signaturesOf } from "../../symmetry/signatures.js";
 import { type Permutation, permute } from "../../values/permute.js";
-import { asFunction, asSet, compare, compareAll, present, same, type Value } from "../../values/value.js";
+import { asSet, compare, compareAll, entriesOf, FunctionValue, present, same, type Value } from "../../values/value.js";
 import { State } from "./frame.js";
 
 /** Returns the representative of a state's orbit: see symmetry/orbits.ts. */
@@ -103,7 +103,7 @@ function markOf({ values }: State, { slot, kind, of }: Mark, member: number, { m
     }
     case "key": {
       const type = sketchType(present(model.variables[slot]));
-      const table = asFunction(value);
+      const table = entriesOf(value);
       return wanted.reduce<number>((sum, key) => sum + sketchAt(table.get(key), type), 0);
     }
   }
@@ -166,5 +166,5 @@ function permuteSlot({ values }: State, slot: number, by: Permutation, { model }
   const value = permute(present(values[slot]), type, by);
   if (role.kind !== "channel" || present(model.channels[role.channel]).fifo) return value;
   if (List.isList(value)) return value.sort(compare);
-  return asFunction(value).map((mailbox) => (List.isList(mailbox) ? mailbox.sort(compare) : mailbox));
+  return new FunctionValue(entriesOf(value).map((mailbox) => (List.isList(mailbox) ? mailbox.sort(compare) : mailbox)));
 }

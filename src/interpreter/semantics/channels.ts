@@ -1,10 +1,12 @@
-import { Map as ImmutableMap, List } from "immutable";
+import { List } from "immutable";
 import type { Channel, StatementNode } from "../../model/ir.js";
 import { valuesOf } from "../../values/domain.js";
 import {
-  asFunction,
   asSequence,
   compare,
+  denseFunction,
+  entriesOf,
+  FunctionValue,
   keysOf,
   present,
   type SequenceValue,
@@ -87,13 +89,13 @@ export function lose(index: number, frame: Frame, visitor: BranchVisitor): boole
 
 export function emptyMailboxes({ key }: Channel): Value {
   const empty = List<Value>();
-  return key === undefined ? empty : ImmutableMap(valuesOf(key).map((each) => [each, empty]));
+  return key === undefined ? empty : denseFunction(valuesOf(key).map((each) => [each, empty]));
 }
 
 function mailboxesOf(channel: Channel, frame: Frame): readonly Mailbox[] {
   const value = frame.value(channel.slot);
   if (channel.key === undefined) return [{ channel, key: undefined, messages: asSequence(value) }];
-  const table = asFunction(value);
+  const table = entriesOf(value);
   return keysOf(table).map((key) => ({ channel, key, messages: asSequence(present(table.get(key))) }));
 }
 
@@ -102,7 +104,7 @@ export function mailboxOf(statement: StatementNode<"send" | "receive">, frame: F
   const value = frame.value(channel.slot);
   if (statement.key === undefined) return { channel, key: undefined, messages: asSequence(value) };
   const key = evaluate(statement.key, frame);
-  const messages = asFunction(value).get(key);
+  const messages = entriesOf(value).get(key);
   if (messages === undefined)
     throw noSuchKey(key, { text: channel.name, span: statement.key.span, operands: [statement.key] }, frame);
   return { channel, key, messages: asSequence(messages) };
@@ -111,7 +113,7 @@ export function mailboxOf(statement: StatementNode<"send" | "receive">, frame: F
 function replaceMessages(mailbox: Mailbox, messages: SequenceValue, frame: Frame): Frame {
   const { channel, key } = mailbox;
   if (key === undefined) return frame.assign(channel.slot, messages);
-  return frame.assign(channel.slot, asFunction(frame.value(channel.slot)).set(key, messages));
+  return frame.assign(channel.slot, new FunctionValue(entriesOf(frame.value(channel.slot)).set(key, messages)));
 }
 
 function insertSorted(messages: SequenceValue, message: Value): SequenceValue {

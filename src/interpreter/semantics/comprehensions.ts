@@ -1,14 +1,16 @@
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 import type { ExprNode, Type } from "../../model/ir.js";
-import { functionOf, hasType, isSparse, MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
+import { functionOf, isSparse, MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
+import { valueInType } from "../../values/maps.js";
 import {
   cached,
   entriesOf,
-  type FunctionValue,
+  FunctionValue,
   present,
   product,
   type SetValue,
+  type Table,
   type Value,
 } from "../../values/value.js";
 import { forEachChoice, matches } from "./binders.js";
@@ -80,8 +82,9 @@ export function evaluateFunction(expr: ExprNode<"function">, frame: Frame): Valu
     values.kind === "option" && !isByEntries ? emptyFunctionOn(keys) : ImmutableMap<Value, Value>()
   ).asMutable();
   forEachChoice(expr.binders, frame, (chosen) => {
-    const key = chosen.length === 1 ? present(chosen[0]) : product(pairs, 0, [...chosen]);
-    if (!hasType(key, keys)) throw noSuchKey(key, { text: frame.text(expr.span), span: expr.span, operands }, frame);
+    const given = chosen.length === 1 ? present(chosen[0]) : product(pairs, 0, [...chosen]);
+    const key = valueInType(given, keys);
+    if (key === undefined) throw noSuchKey(given, { text: frame.text(expr.span), span: expr.span, operands }, frame);
     const value = evaluate(expr.body, frame);
     if (value !== null || !isByEntries) table.set(key, value);
     if (table.size > MAX_SET_SIZE) throw tooLarge(expr.span, frame);
@@ -92,7 +95,7 @@ export function evaluateFunction(expr: ExprNode<"function">, frame: Frame): Valu
     const missing = present(valuesOf(keys).find((key) => !table.has(key)));
     throw missingKey(missing, expr, operands, frame);
   }
-  return table.asImmutable();
+  return new FunctionValue(table.asImmutable());
 }
 
 /** `[a: 1, b: 2]` */
@@ -103,8 +106,9 @@ export function evaluateEntries(expr: ExprNode<"entries">, frame: Frame): Value 
   const listed = ImmutableMap<Value, Value>().asMutable();
   let repeated: Value | undefined;
   for (const entry of expr.entries) {
-    const key = evaluate(entry.key, frame);
-    if (!hasType(key, keys)) throw keyOutsideType(key, entry.key, keys, frame);
+    const given = evaluate(entry.key, frame);
+    const key = valueInType(given, keys);
+    if (key === undefined) throw keyOutsideType(given, entry.key, keys, frame);
     if (repeated === undefined && listed.has(key)) repeated = key;
     listed.set(key, evaluate(entry.value, frame));
   }
@@ -115,9 +119,9 @@ export function evaluateEntries(expr: ExprNode<"entries">, frame: Frame): Value 
   return functionOf(keys, isSparse(expr.type) ? table.filter((value) => value !== null) : table);
 }
 
-const emptyFunctions = new WeakMap<Type, FunctionValue>();
+const emptyFunctions = new WeakMap<Type, Table>();
 
 /** Returns the function on a type that is `none` for every key. */
-function emptyFunctionOn(keys: Type): FunctionValue {
+function emptyFunctionOn(keys: Type): Table {
   return cached(emptyFunctions, keys, () => ImmutableMap(valuesOf(keys).map((key) => [key, null])));
 }

@@ -1,7 +1,7 @@
 import type { Model, Variable } from "../../model/ir.js";
 import { type Datum, fromDatum, toDatum } from "../../values/datum.js";
 import { hasType } from "../../values/domain.js";
-import { asFunction, type Value } from "../../values/value.js";
+import { entriesOf, type Value } from "../../values/value.js";
 import { State } from "./frame.js";
 
 /**
@@ -29,5 +29,5 @@ export function decodeState(values: readonly Datum[], model: Model): State {
 /** Labels and locals of a process are functions of its members. Its parameter's type may have more values. */
 function isValueOf(value: Value, { type, role }: Variable): boolean {
   if (type.kind !== "function" || (role.kind !== "pc" && role.kind !== "local")) return hasType(value, type);
-  return asFunction(value).every((own) => hasType(own, type.value));
+  return entriesOf(value).every((own) => hasType(own, type.value));
 }

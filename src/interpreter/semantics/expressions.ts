@@ -2,14 +2,14 @@ import { Set as ImmutableSet, List } from "immutable";
 import { EvaluationFault, type Fault, resultOrFault } from "../../engine/transition-system.js";
 import { isRecursive } from "../../model/analysis/call-graph.js";
 import type { Expr, ExprNode, Pattern } from "../../model/ir.js";
-import { hasType } from "../../values/domain.js";
 import { isEvaluatedOnce, sharedKey } from "../../values/evaluation-rules.js";
+import { valueInType } from "../../values/maps.js";
 import {
   asBoolean,
-  asFunction,
   asInteger,
   asProduct,
   cached,
+  entriesOf,
   present,
   product,
   same,
@@ -190,7 +190,7 @@ function isAt(expr: ExprNode<"at">, frame: Frame): boolean {
   const instance = expr.instance && evaluate(expr.instance, frame);
   frame.accesses?.add("read", process.pc, instance);
   if (expr.instance === undefined || instance === undefined) return expr.labels.includes(asProduct(labels).shape.index);
-  const label = asFunction(labels).get(instance);
+  const label = entriesOf(labels).get(instance);
   if (label === undefined) throw noSuchProcess(process.name, instance, expr, [expr.instance], frame);
   return expr.labels.includes(asProduct(label).shape.index);
 }
@@ -198,8 +198,9 @@ function isAt(expr: ExprNode<"at">, frame: Frame): boolean {
 function evaluateCheck(expr: ExprNode<"check">, frame: Frame): Value {
   const value = evaluate(expr.operand, frame);
   if (value === null && expr.type.kind !== "option") throw noneUsed(expr.operand, frame);
-  if (!hasType(value, expr.type)) throw outsideType(expr.operand, value, expr.type, frame);
-  return value;
+  const checked = valueInType(value, expr.type);
+  if (checked === undefined) throw outsideType(expr.operand, value, expr.type, frame);
+  return checked;
 }
 
 function evaluateRequire(expr: ExprNode<"require">, frame: Frame): Value {

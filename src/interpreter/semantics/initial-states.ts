@@ -1,9 +1,8 @@
-import { Map as ImmutableMap } from "immutable";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Initialisation, Type } from "../../model/ir.js";
 import { membersOf, type Program } from "../../program/program.js";
 import { MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
-import { present, type Value } from "../../values/value.js";
+import { denseFunction, present, type Value } from "../../values/value.js";
 import { choicesAt } from "./binders.js";
 import { alternativesOf, type BranchVisitor, exploreBranches, type Progress } from "./branches.js";
 import { emptyMailboxes } from "./channels.js";
@@ -44,7 +43,7 @@ function initialFrame(blank: Frame): Frame {
   model.processes.forEach(({ parameter, pc }, index) => {
     const first = present(present(labels[index])[0]);
     const all = membersOf(index, blank.program);
-    frame = frame.assign(pc, parameter ? ImmutableMap(all.map((member) => [member, first])) : first);
+    frame = frame.assign(pc, parameter ? denseFunction(all.map((member) => [member, first])) : first);
   });
   return frame;
 }
@@ -67,7 +66,7 @@ function* valuesFor(initialisation: Initialisation, frame: Frame): Generator<rea
   }));
   for (const values of choicesAt(points)) {
     if (values instanceof EvaluationFault) throw values;
-    yield [ImmutableMap(members.map((member, at) => [member, present(values[at])]))];
+    yield [denseFunction(members.map((member, at) => [member, present(values[at])]))];
   }
 }
 

@@ -7,7 +7,7 @@ import {
   asSet,
   compare,
   entriesOf,
-  keysOf,
+  heldKeysOf,
   Product,
   present,
   type SequenceValue,
@@ -104,8 +104,7 @@ function rangeOf(value: Value): Value {
 
 function domainOfValue(value: Value): Value {
   if (List.isList(value)) return setOfSorted(Array.from({ length: value.size }, (_, at) => at + 1));
-  const table = entriesOf(value);
-  return setOfSorted(keysOf(table).filter((key) => table.get(key) !== null));
+  return setOfSorted(heldKeysOf(entriesOf(value)));
 }
 
 export function evaluateMember(expr: ExprNode<"member">, frame: Frame): boolean {

@@ -6,13 +6,13 @@ import {
   eachSubset,
   eachValue,
   hasCollections,
-  hasType,
   isEnumerable,
   MAX_SET_SIZE,
   sizeOf,
   valuesOf,
 } from "../../values/domain.js";
 import { isEvaluatedOnce, isLazy } from "../../values/evaluation-rules.js";
+import { valueInType } from "../../values/maps.js";
 import {
   asInteger,
   asSet,
@@ -142,7 +142,7 @@ export function contains(set: Expr, value: Value, frame: Frame): boolean {
     const [low, high] = evaluateBounds(set, frame);
     return typeof value === "number" && low <= value && value <= high;
   }
-  if (set.kind === "domain") return hasType(value, set.of);
+  if (set.kind === "domain") return valueInType(value, set.of) !== undefined;
   if (set.kind === "builtin" && set.name === "powerset") {
     const elements = asSet(evaluate(present(set.arguments[0]), frame));
     return value !== null && asSet(value).isSubset(elements);

@@ -2,7 +2,7 @@ import { componentsOf, type Type } from "../../model/ir/types.js";
 import type { Access, Block, Statement, StatementNode } from "../../model/ir.js";
 import { statementsIn } from "../../program/program.js";
 import { unwrapped } from "../../values/bounded-types.js";
-import { asFunction, asProduct, cached, present, type Value } from "../../values/value.js";
+import { asProduct, cached, entriesOf, FunctionValue, present, type Value } from "../../values/value.js";
 import { update } from "./access.js";
 import { choicePointsOf, choicesAt, matches, recordNames } from "./binders.js";
 import { type Alternative, alternativesOf, type BranchVisitor, type Progress, reportBlocked } from "./branches.js";
@@ -178,5 +178,5 @@ function goTo(label: number, frame: Frame, visitor: BranchVisitor): Frame {
   const { process, labels, instance } = present(visitor.running);
   const target = present(labels[label]);
   if (instance === undefined) return frame.assign(process.pc, target);
-  return frame.assign(process.pc, asFunction(frame.value(process.pc)).set(instance, target));
+  return frame.assign(process.pc, new FunctionValue(entriesOf(frame.value(process.pc)).set(instance, target)));
 }

@@ -1,6 +1,6 @@
 import { EvaluationFault, type Fault, type Transition } from "../../engine/transition-system.js";
 import type { ExprNode, Model, Stepper, StepReference } from "../../model/ir.js";
-import { asFunction, asProduct, present, same, type Value } from "../../values/value.js";
+import { asProduct, entriesOf, present, same, type Value } from "../../values/value.js";
 import { choicePointsOf, choicesAt } from "./binders.js";
 import {
   alternativesOf,
@@ -63,7 +63,7 @@ function eachProcessBranch(
 
 export function currentLabel(frame: Frame, pc: number, instance: Value | undefined): number {
   const labels = frame.value(pc);
-  return asProduct(instance === undefined ? labels : present(asFunction(labels).get(instance))).shape.index;
+  return asProduct(instance === undefined ? labels : present(entriesOf(labels).get(instance))).shape.index;
 }
 
 export function isEnabled({ step, strict }: Pick<ExprNode<"enabled">, "step" | "strict">, frame: Frame): boolean {

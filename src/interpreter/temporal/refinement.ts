@@ -1,4 +1,3 @@
-import { Map as ImmutableMap } from "immutable";
 import type { Engine } from "../../engine/engine.js";
 import type { RefinementMapping, TemporalSemantics } from "../../engine/temporal.js";
 import { type Fault, resultOrFault } from "../../engine/transition-system.js";
@@ -7,7 +6,7 @@ import type { RefinedModel } from "../../program/atoms.js";
 import type { Program } from "../../program/program.js";
 import type { Span } from "../../source.js";
 import { childrenOf } from "../../values/evaluation-rules.js";
-import { present, type Value } from "../../values/value.js";
+import { denseFunction, present, type Value } from "../../values/value.js";
 import { abstractProgramOf, convert, findFalseAssumption, mappedMembersOf } from "../semantics/abstract-program.js";
 import { evaluate } from "../semantics/expressions.js";
 import { Frame, newEnvironment, State } from "../semantics/frame.js";
@@ -28,7 +27,7 @@ export function refinementOf(refinement: Refinement, program: Program, engineOf:
   const evaluatePart = ({ value, conversion, member }: MappedPart, slot: number, frame: Frame): Value => {
     const mapped = (): Value => convert(evaluate(value, frame), conversion, frame);
     if (member === undefined) return mapped();
-    return ImmutableMap(
+    return denseFunction(
       present(members[slot]).map(([key, argument]) => {
         frame.bind(member.parameter, argument);
         return [key, mapped()];

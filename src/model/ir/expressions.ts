@@ -139,7 +139,8 @@ export interface ExprOf {
   taken: { readonly step: StepReference };
   /**
    * The operand's value if it belongs to the node's type, otherwise a `range` fault. Occurs at assignments, sends,
-   * fields, keys. If `keepsBounds`, the inferred bounds are those of the operand, provided that they fit.
+   * fields, keys. A function gets the keys of the type, if its entries fit. If `keepsBounds`, the inferred bounds are
+   * those of the operand, provided that they fit.
    */
   check: { readonly operand: Expr; readonly keepsBounds?: true };
   /** The operand's value. `none` is a fault. The node's type is the T of the operand's `T?`. */

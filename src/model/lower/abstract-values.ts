@@ -9,8 +9,8 @@ import { withAnyBounds } from "./range-checks.js";
  * labels, locals, constants and process members of a refinement. A conversion is an ordinary expression, so both
  * engines evaluate the same one.
  *
- * Fields, variants and symmetric types correspond by name. Functions must have the same keys. Ranges, lengths and
- * `none` are checked. Every other value has no counterpart, and its conversion ends in an error.
+ * Fields, variants and symmetric types correspond by name, and functions by their entries. Ranges, lengths and `none`
+ * are checked. Every other value has no counterpart, and its conversion ends in an error.
  */
 
 type TypeOf<K extends ir.Type["kind"]> = Extract<ir.Type, { kind: K }>;
@@ -100,8 +100,7 @@ class Converter {
         this.#append(converted, this.convert(this.#element(value, from, index), to.of)),
       );
     }
-    if (from.kind === "function" && to.kind === "function" && isSameType(normalForm(from.key), normalForm(to.key)))
-      return this.#convertFunction(value, from, to);
+    if (from.kind === "function" && to.kind === "function") return this.#convertFunction(value, from, to);
     return this.#fail(to);
   }
 
@@ -147,9 +146,10 @@ class Converter {
       name: "domain",
       arguments: [table],
     };
-    const keys = isSparse(to)
-      ? this.#map(held, { kind: "set", of: to.key }, (key) => this.check(this.convert(key, to.key), to.key))
-      : undefined;
+    const keys =
+      isSparse(to) || !isSameType(normalForm(from.key), normalForm(to.key))
+        ? this.#map(held, { kind: "set", of: to.key }, (key) => this.check(this.convert(key, to.key), to.key))
+        : undefined;
     const valueAt = (key: ir.Expr) => this.convert(this.#apply(table, from, this.convert(key, from.key)), to.value);
     const body = this.#tabulate(to, valueAt, keys);
     return { kind: "let", type: to, span, pattern: patternOf(binding), value: checked, body };

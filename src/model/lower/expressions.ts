@@ -7,7 +7,7 @@ import { hasPart } from "../visit.js";
 import { lowerField, lowerIndex, lowerWith } from "./access.js";
 import { lowerBuiltin } from "./builtins.js";
 import { asKind, type Context } from "./context.js";
-import { emptyMap, functionNode, lowerEntries } from "./maps.js";
+import { asCompared, emptyMap, functionNode, lowerEntries } from "./maps.js";
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
 import { passByName } from "./primed-parameters.js";
 import { isAlwaysInType, mayHoldNone, withAnyBounds, withoutNone } from "./range-checks.js";
@@ -240,12 +240,18 @@ export function lowerTemplate(template: ast.Template | undefined, context: Conte
 function lowerBinary(expr: ast.ExprNode<"binary">, node: NodeBase, context: Context): ir.Expr {
   const { operator } = expr;
   if (operator === "==" || operator === "!=") {
-    const sides = { left: lowerExpr(expr.left, context), right: lowerExpr(expr.right, context) };
+    const sides = {
+      left: asCompared(lowerExpr(expr.left, context)),
+      right: asCompared(lowerExpr(expr.right, context)),
+    };
     return { kind: "equal", ...node, negated: operator === "!=", ...sides };
   }
   if (operator === "in" || operator === "not in") {
-    const element = lowerExpr(expr.left, context);
-    return { kind: "member", ...node, negated: operator === "not in", element, set: lowerValue(expr.right, context) };
+    const sides = {
+      element: asCompared(lowerExpr(expr.left, context)),
+      set: asCompared(lowerValue(expr.right, context)),
+    };
+    return { kind: "member", ...node, negated: operator === "not in", ...sides };
   }
   // The operands of the other operators must not be `none`.
   const site = operator === "=>" ? context.addSite("implies", expr.left.span) : undefined;

@@ -1,8 +1,9 @@
 import type * as ast from "../../syntax/ast.js";
 import { twoKeyTypes } from "../errors/maps.js";
-import { isSparse } from "../ir/sizes.js";
+import { isSparse, sizeOf } from "../ir/sizes.js";
 import * as ir from "../ir.js";
 import type { KeyUse } from "../typed-spec.js";
+import { withChildren } from "../visit.js";
 import { ConstantError } from "./bounds.js";
 import { asKind, type Context } from "./context.js";
 import { lowerExpr, type NodeBase } from "./expressions.js";
@@ -31,6 +32,34 @@ export function functionNode(binders: readonly ir.Binder[], body: ir.Expr, node:
   return isEmpty ? emptyMap(node) : { kind: "function", ...node, binders, body };
 }
 
+/**
+ * Returns an operand that is only compared. A `[k in S: e]` in it has taken the keys of the other side. If S is a range
+ * that these keys would make an error, it keeps its own, as it does in a `def`.
+ */
+export function asCompared(expr: ir.Expr): ir.Expr {
+  if (["tuple", "record", "set", "seq"].includes(expr.kind)) return withChildren(expr, asCompared);
+  if (expr.kind !== "function") return expr;
+  const type = asKind(expr.type, "function");
+  const sets = expr.binders.flatMap(({ patterns, set }) => patterns.map(() => set));
+  if (!sets.every(isWholeType) || sizeOf(type.key) === Number.POSITIVE_INFINITY) return expr;
+  const items = sets.map((set) => asKind(set.type, "set").of);
+  const key: ir.Type = (items.length === 1 && items[0]) || { kind: "tuple", items };
+  const isMissing = type.value.kind !== "option" && sizeOf(key) < sizeOf(type.key);
+  return isMissing || isBeyond(key, type.key) ? { ...expr, type: { ...type, key } } : expr;
+}
+
+/** True if a range in `own` has a value that the range at its place in `keys` lacks. */
+function isBeyond(own: ir.Type, keys: ir.Type): boolean {
+  if (own.kind === "range" && keys.kind === "range") return own.low < keys.low || own.high > keys.high;
+  const parts = own.kind === keys.kind ? ir.componentsOf(own) : [];
+  return parts.some((part, at) => isBeyond(part, ir.componentsOf(keys)[at] ?? part));
+}
+
+/** Only an interval with constant bounds has a range as the type of its elements. */
+function isWholeType(set: ir.Expr): boolean {
+  return set.kind === "domain" || (set.kind === "interval" && asKind(set.type, "set").of.kind === "range");
+}
+
 function isNone(expr: ir.Expr): boolean {
   return expr.kind === "literal" && expr.value === null;
 }
@@ -43,11 +72,10 @@ function isOverKeys(binders: readonly ir.Binder[], keys: ir.Type): boolean {
 }
 
 function isTypeWithin(set: ir.Expr | undefined, keys: ir.Type): boolean {
-  if (set?.kind !== "domain" && set?.kind !== "interval") return false;
-  // Only an interval with constant bounds has a range as the type of its elements.
+  if (set === undefined || !isWholeType(set)) return false;
   const { of } = asKind(set.type, "set");
   if (of.kind === "range") return keys.kind === "range" && keys.low <= of.low && of.high <= keys.high;
-  return set.kind === "domain" && JSON.stringify(of) === JSON.stringify(keys);
+  return JSON.stringify(of) === JSON.stringify(keys);
 }
 
 /** Lowers `[a: 1, b: 2, _: 0]`. The value after `_` makes a function on all keys, which the entries change. */

@@ -42,6 +42,8 @@ export function inferUse(
     markIfSequence(t, symbol, i, type ?? ERROR_TYPE, argument);
     if (parameter === undefined || type === undefined) continue;
     if (t.diagnostics.length > reported) mentionFirstUse(t, use, symbol, parameter, reported);
+    else if (symbol.kind === "definition")
+      t.types.allowMaps(type, t.typeOf.get(argument) ?? type, [...(t.instantiation.get(use)?.values() ?? [])]);
     const place = { symbol, call: use, subject: parameter, use: argument };
     result = passKeys(t, place, [type, signature.parameters[i] ?? type], result);
   }

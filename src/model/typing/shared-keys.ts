@@ -7,9 +7,9 @@ import { reachedFrom } from "./reached.js";
 import { keysOf, mapParts, partsOf } from "./unify.js";
 
 /*
- * Ranges unify with each other, but functions with different keys are never equal. A map literal is built with one key
- * type, and a recursive definition has one for each parameter. So all their uses must agree on it. Bounds have no
- * values yet: this file collects the uses, and lower/maps.ts compares them.
+ * Ranges unify with each other, but the keys of a function decide where it can be read and changed. A map literal is
+ * built with one key type, and a recursive definition has one for each parameter. So all their uses must agree on it.
+ * Bounds have no values yet: this file collects the uses, and lower/maps.ts compares them.
  */
 
 type Callable = DefinitionSymbol | MacroSymbol;

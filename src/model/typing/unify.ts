@@ -117,7 +117,7 @@ export class Unifier {
   }
 
   /**
-   * True for two functions, whose keys are unified, unless only one has open keys: such functions are never equal.
+   * True for two functions, whose keys are unified, unless only one has open keys.
    * Notes the literals that would fit with the keys of the other side.
    */
   #meet(a: Type, b: Type): boolean {
@@ -160,6 +160,22 @@ export class Unifier {
     if (this.#isPartOf(unknown, type)) return false;
     this.#bindings.set(unknown.id, type);
     return true;
+  }
+
+  /** Lets a type variable that stands for a total function stand for a map too, wherever `given` has one. */
+  allowMaps(type: Type, given: Type, variables: readonly Type[]): void {
+    if (type.kind !== "unknown") {
+      const [parts, others] = [partsOf(this.nonOptional(type)), partsOf(this.nonOptional(given))];
+      for (const [i, part] of parts.entries()) this.allowMaps(part, others[i] ?? part, variables);
+    } else if (variables.includes(type) && this.#hasMoreMaps(given, type)) {
+      this.#bindings.set(type.id, this.join(type, given) ?? this.prune(type));
+    }
+  }
+
+  #hasMoreMaps(wider: Type, type: Type): boolean {
+    const [a, b] = [this.nonOptional(wider), this.nonOptional(type)];
+    if (a.kind === "function" && b.kind === "function") return this.hasMoreNone(a.value, b.value);
+    return a.kind === b.kind && partsOf(a).some((part, i) => this.#hasMoreMaps(part, partsOf(b)[i] ?? part));
   }
 
   #isPartOf(unknown: TypeVariable, type: Type): boolean {
