@@ -56,13 +56,21 @@ export function declaredModels(text: string): readonly string[] {
   });
 }
 
-/** Compiles one spec for several of its models. What is the same for all of them is done once. */
-export function createCompiler(text: string, { name, read }: Pick<CompileOptions, "name" | "read">): Compiler {
+/**
+ * Compiles one spec for several of its models. What is the same for all of them is done once.
+ *
+ * @param original see `Spec.original`
+ */
+export function createCompiler(
+  text: string,
+  { name, read }: Pick<CompileOptions, "name" | "read">,
+  original?: Spec["original"],
+): Compiler {
   const file = new Source(name ?? "spec", text);
   let compileFor: Compiler | undefined;
   return (options) => {
     try {
-      compileFor ??= createSourceCompiler(file, read);
+      compileFor ??= createSourceCompiler(file, read, original);
       return compileFor(options);
     } catch (problem) {
       if (!isStackOverflow(problem)) throw problem;
@@ -71,7 +79,7 @@ export function createCompiler(text: string, { name, read }: Pick<CompileOptions
   };
 }
 
-function createSourceCompiler(file: Source, read: CompileOptions["read"]): Compiler {
+function createSourceCompiler(file: Source, read: CompileOptions["read"], original: Spec["original"]): Compiler {
   const parsed = parse(file);
   if (parsed.spec === undefined) {
     const { repaired, diagnostics } = parsed;
@@ -79,7 +87,7 @@ function createSourceCompiler(file: Source, read: CompileOptions["read"]): Compi
     const wrong = toCompilation(undefined, [], file, errors);
     return () => wrong;
   }
-  return createTreeCompiler(parsed.spec, file, read);
+  return createTreeCompiler({ ...parsed.spec, original }, file, read);
 }
 
 export type Compiler = (options: Pick<CompileOptions, "model" | "constants" | "atomicity">) => Compilation;

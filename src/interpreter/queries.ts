@@ -35,7 +35,13 @@ export class QueryCompiler {
     const { model, constants } = this.#program;
     const { model: copy, expressions, diagnostics } = compile(model, [text], evaluateConstants);
     if (copy === undefined) return { diagnostics };
-    const known = new Map(model.constants.map(({ name }, at) => [name, present(constants[at])]));
+    // The expression may be the first to decide a type: `[]` is a sequence unless it meets a map.
+    const types = new Map(copy.constants.map(({ name, type }) => [name, JSON.stringify(type)]));
+    const known = new Map(
+      model.constants.flatMap(({ name, type }, at) =>
+        types.get(name) === JSON.stringify(type) ? [[name, present(constants[at])] as const] : [],
+      ),
+    );
     return queryOf(present(expressions[0]), programOf(copy, known));
   }
 }

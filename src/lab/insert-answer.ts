@@ -49,8 +49,9 @@ export function insertAnswer(original: Lab, answer: TakenAnswer): AnsweredLab {
   const refuse = (found: readonly Diagnostic[]): AnsweredLab => {
     return { lab, compile: () => ({ model: undefined, models: [], source, diagnostics: locate(found) }) };
   };
-  const { spec, diagnostics } = parse(source);
-  if (spec === undefined) return refuse(diagnostics);
+  const parsed = parse(source);
+  if (parsed.spec === undefined) return refuse(parsed.diagnostics);
+  const spec = { ...parsed.spec, original: lab.spec.declarations };
   const resolved = resolveNames(spec, lab.read, source);
   const isWritten = (d: Declaration) => pieces.some((p) => p.from !== undefined && isOverlapping(p.span, d.span));
   const forbidden = forbiddenUses(lab, resolved.resolved, isWritten);

@@ -39,7 +39,8 @@ export function chooseModel(spec: ast.Spec, file: Source, choice: ModelChoice): 
   const completed = withConstants(model, values.constants, spec);
   const others = spec.declarations.filter((declaration) => declaration !== model);
   const declarations = [...others, completed];
-  return { spec: { ...spec, declarations }, model: completed, source: values.source, diagnostics: values.diagnostics };
+  const changed = { ...spec, declarations, original: spec.original ?? spec.declarations };
+  return { spec: changed, model: completed, source: values.source, diagnostics: values.diagnostics };
 }
 
 type ConstantValue = ast.ModelDeclaration["constants"][number];

@@ -52,14 +52,13 @@ export function compileQueries(model: Model, texts: readonly string[], evaluate:
   const { queries, source, errors } = parseQueries(model, texts);
   if (errors.length > 0) return { model: undefined, expressions: [], diagnostics: errors };
   const bare = chosen && { ...chosen, expectations: [] };
+  const own = spec.declarations.filter((each) => !imported.has(each));
   const declarations = [
-    ...spec.declarations
-      .filter((each) => !imported.has(each))
-      .flatMap((declaration) => (declaration === chosen ? [bare ?? chosen] : declarationsInCopy(declaration))),
+    ...own.flatMap((declaration) => (declaration === chosen ? [bare ?? chosen] : declarationsInCopy(declaration))),
     ...queries.flatMap(({ declaration }) => (declaration === undefined ? [] : [declaration])),
   ];
   const resolve = (copy: ast.Spec): Resolution => resolveNames(copy, storedReader(files), source);
-  const resolved = resolveWithShows({ ...spec, declarations }, queries, resolve);
+  const resolved = resolveWithShows({ ...spec, declarations, original: spec.original ?? own }, queries, resolve);
   const typed = inferTypes(resolved.resolved);
   const found = [...resolved.diagnostics, ...typed.diagnostics].filter(isError);
   const lowered = found.length > 0 ? undefined : lowerToIr(typed.typed, bare, source, evaluate);
@@ -143,9 +142,11 @@ function isDeclared(name: string, { declarations }: ast.Spec): boolean {
 function declarationsInCopy(declaration: ast.Declaration): readonly ast.Declaration[] {
   switch (declaration.kind) {
     case "refines":
-    case "model":
     case "fairness":
       return [];
+    // The values of constants in all models decide their types.
+    case "model":
+      return [{ ...declaration, expectations: [] }];
     case "claim":
       return declaration.claim === "step invariant" || declaration.claim === "property"
         ? [declaration]

@@ -1,5 +1,6 @@
 import { type CheckOptions, check } from "../check/check.js";
-import { type Compilation, type CompileOptions, compile } from "../compile.js";
+import { type Compilation, type CompileOptions, compile, createCompiler } from "../compile.js";
+import { parseOnce } from "../model/modules/load.js";
 import { type Baseline, baselineOf, checkMutant, describeCut } from "./check-mutant.js";
 import { applyMutant, type Mutant } from "./mutant.js";
 import type { Outcome } from "./outcome.js";
@@ -20,11 +21,12 @@ export interface Subject {
 /** Returns the subject for one model of a spec without errors. */
 export function specSubject(text: string, options: CompileOptions & Pick<CheckOptions, "claims">): Subject {
   const { claims } = options;
+  const original = parseOnce(text).spec?.declarations;
   return {
     checkOriginal: (limits) => checkOriginals([compile(text, options)], { ...limits, claims }),
     async checkMutant(mutant, [baseline], limits) {
       if (baseline === undefined) throw new Error("internal error: the original has no result");
-      const { model, diagnostics } = compile(applyMutant(text, mutant), options);
+      const { model, diagnostics } = createCompiler(applyMutant(text, mutant), options, original)(options);
       if (model === undefined) return skipped({ diagnostics });
       const { outcome } = await checkMutant(model, baseline, { ...limits, claims });
       return outcome.status === "unnoticed" && mutant.isOfFairness ? { ...outcome, effect: "other fairness" } : outcome;

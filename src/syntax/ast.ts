@@ -26,6 +26,8 @@ export interface Spec extends Node {
   readonly declarations: readonly Declaration[];
   /** All comments in source order, including documentation comments. `fmt` prints them. */
   readonly comments: readonly Comment[];
+  /** In a copy that a tool has changed: the declarations that the author wrote. They settle the order of fields. */
+  readonly original?: readonly Declaration[] | undefined;
 }
 
 export type Declaration =

@@ -8,6 +8,7 @@ import type { Inference } from "./context.js";
  * All records with the same field names share one order of fields, which decides how they compare. A file takes it from
  * the files that it imports, or else from its own text. An imported definition must mean what it means in its own file,
  * so the declarations that an import leaves out count too, and files that decide independently must agree.
+ * Constants from outside, queries, answers and mutants change a copy of a spec, so its original comes first.
  */
 
 type Written = ast.ExprNode<"record"> | Extract<ast.TypeExpr, { kind: "recordType" }>;
@@ -24,10 +25,12 @@ export function orderFields(t: Inference): void {
   const keysIn = new Map<Module, ReadonlySet<string>>();
   for (const { module } of parts) {
     const isRoot = module === parts.at(-1)?.module;
-    const declarations = isRoot ? spec.declarations.filter((d) => !imported.has(d)) : module.spec.declarations;
+    const texts = isRoot
+      ? [spec.original ?? [], spec.declarations.filter((d) => !imported.has(d))]
+      : [module.spec.declarations];
     const inherited = new Set(module.imports.flatMap((each) => [...(keysIn.get(each.module) ?? [])]));
     const own = new Set<string>();
-    for (const record of recordsIn(declarations)) {
+    for (const record of texts.flatMap(recordsIn)) {
       const names = namesOf(record);
       const key = keyOf(names);
       // A literal follows the imported order. A type states an order, so it has to agree.
