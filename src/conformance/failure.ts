@@ -46,7 +46,10 @@ export class ConformanceError extends Error {
     if (failure.kind !== "mismatch") return;
     const expected = observed.map(({ name, of, value }) => {
       const datum = of.valueIn(outcomes[0]?.to.state);
-      return [name, observer.isSame(datum, value) ? value : datum === undefined ? datum : toPlain(datum, true)];
+      return [
+        name,
+        observer.isSame(datum, value, of.type) ? value : datum === undefined ? datum : toPlain(datum, true),
+      ];
     });
     this.actual = Object.fromEntries(observed.map(({ name, value }) => [name, value]));
     this.expected = Object.fromEntries(expected);

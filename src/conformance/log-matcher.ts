@@ -156,7 +156,9 @@ export class LogMatcher {
         (wanted === undefined || call.name === wanted.name) &&
         args.every(([name, value]) => {
           const isIt = (each: { readonly name: string }): boolean => each.name === name;
-          return this.observer.isSame((call.args.find(isIt) ?? branch.choices(call.name).find(isIt))?.value, value);
+          const datum = (call.args.find(isIt) ?? branch.choices(call.name).find(isIt))?.value;
+          const type = typeof value === "object" ? this.observer.typeOfArgument(call.name, name) : undefined;
+          return this.observer.isSame(datum, value, type);
         }),
     );
   }

@@ -10,14 +10,19 @@ import { formatJson, isObject } from "./plain-values.js";
 
 type Entry = readonly [key: Datum, value: Datum];
 
-/** `isTyped`: true for a `.steps` spec, in which `{"tag": "Some", "value": v}` can stand for v. */
-export function matches(datum: Datum, value: unknown, isTyped: boolean): boolean {
+/**
+ * @param isTyped true for a `.steps` spec, in which `{"tag": "Some", "value": v}` can stand for v
+ * @param given the type, if it is known. It decides between two readings, so that a value matches only one datum
+ */
+export function matches(datum: Datum, value: unknown, isTyped: boolean, given?: Type): boolean {
   if (datum === value) return true;
-  if (datum === null) return value === undefined || (tagOf(value) === "None" && isUnit(value));
-  const same = (part: Datum, other: unknown): boolean => matches(part, other, isTyped);
-  if (isTyped && tagOf(value) === "Some" && same(datum, member(value, "value"))) return true;
-  const content = isTyped ? undefined : withoutKind(value);
-  if (content !== undefined && same(datum, content)) return true;
+  const type = given?.kind === "option" ? given.of : given;
+  const fits = (part: unknown, of: Type | undefined): boolean => of !== undefined && findMisfit(part, of) === undefined;
+  if (datum === null) return value === undefined || (tagOf(value) === "None" && isUnit(value) && !fits(value, type));
+  if (isTyped && tagOf(value) === "Some" && !fits(value, type) && matches(datum, member(value, "value"), isTyped, type))
+    return true;
+  const plain = isTyped ? undefined : withoutKind(value);
+  if (plain !== undefined && matches(datum, plain, isTyped)) return true;
   if (typeof datum !== "object") return typeof datum === "number" && member(value, "#bigint") === String(datum);
   if ("string" in datum) return datum.string === value;
   if ("variant" in datum) {
@@ -26,34 +31,46 @@ export function matches(datum: Datum, value: unknown, isTyped: boolean): boolean
     const record = values.map((each, at) => [fields[at] ?? "", each] as const);
     const content = tagOf(value) === variant ? member(value, "value") : undefined;
     if (content === undefined) return false;
+    const declared = type?.kind === "variants" ? type.variants.find(({ name }) => name === variant) : undefined;
+    const named: Type | undefined = declared && { kind: "record", fields: declared.fields };
+    if (matches({ record }, content, isTyped, named)) return true;
     // Quint writes a single field without its name.
-    return same({ record }, content) || (values.length === 1 && values.every((each) => same(each, content)));
+    if (values.length > 1 || fits(content, named)) return false;
+    return values.every((each) => matches(each, content, isTyped, declared?.fields[0]?.type));
   }
+  const parts = type === undefined ? [] : componentsOf(type);
+  const same: Same = (part, other, at = 0) => matches(part, other, isTyped, parts[Math.min(at, parts.length - 1)]);
   if ("set" in datum) return isSameSet(datum.set, listIn(value, "#set"), same);
   if ("record" in datum) {
     const { record } = datum;
     if (isObject(value) && Object.keys(value).length === record.length && !("#map" in value))
-      return record.every(([name, each]) => Object.hasOwn(value, name) && same(each, value[name]));
+      return record.every(([name, each], at) => Object.hasOwn(value, name) && same(each, value[name], at));
     const entries = datum.record.map(([string, each]): Entry => [{ string }, each]);
-    return isSameFunction(entries, value, false, same);
+    return isSameFunction(entries, value, false, (key, other) => matches(key, other, isTyped), same);
   }
   if ("function" in datum) {
     const entries = datum.function;
+    const sameValue: Same = (part, other) => same(part, other, 1);
     // In TLA+, the keys are part of the value.
     const low = isTyped ? entries[0]?.[0] : 0;
     const isDense = Array.isArray(value) && entries.every(([key], at) => typeof key === "number" && key - at === low);
     const values = isDense && datum.sparse !== true ? entries.map(([, each]) => each) : undefined;
-    return (values && isSameList(values, value, same)) || isSameFunction(entries, value, datum.sparse === true, same);
+    if (values && isSameList(values, value, sameValue)) return true;
+    if (!isSameFunction(entries, value, datum.sparse === true, same, sameValue)) return false;
+    const [keys, ofValues] = parts;
+    if (keys?.kind !== "range" || !Array.isArray(value) || value.length !== keys.high - keys.low + 1) return true;
+    return !value.every((each) => fits(each, ofValues));
   }
   const items = "tuple" in datum ? datum.tuple : datum.seq;
   if (isSameList(items, listIn(value, "#tup"), same)) return true;
   // In TLA+, a sequence is a function.
   if (isTyped || typeof value !== "object") return false;
   const entries = items.map((each, at): Entry => [at + 1, each]);
-  return isSameFunction(entries, value, false, same);
+  return isSameFunction(entries, value, false, same, same);
 }
 
-type Same = (datum: Datum, value: unknown) => boolean;
+/** `at`: the position of the part in its value. */
+type Same = (datum: Datum, value: unknown, at?: number) => boolean;
 
 function member(value: unknown, name: string): unknown {
   return isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
@@ -78,7 +95,7 @@ function listIn(value: unknown, form: string): readonly unknown[] | undefined {
 }
 
 function isSameList(items: readonly Datum[], list: unknown, same: Same): boolean {
-  return Array.isArray(list) && list.length === items.length && items.every((item, at) => same(item, list[at]));
+  return Array.isArray(list) && list.length === items.length && items.every((item, at) => same(item, list[at], at));
 }
 
 /** Each element has to occur equally often. */
@@ -114,11 +131,17 @@ function pairsIn(value: unknown): readonly (readonly unknown[])[] | undefined {
 }
 
 /** A key may be missing if its value is `none`. The keys of an object are texts. */
-function isSameFunction(entries: readonly Entry[], value: unknown, isSparse: boolean, same: Same): boolean {
+function isSameFunction(
+  entries: readonly Entry[],
+  value: unknown,
+  isSparse: boolean,
+  sameKey: Same,
+  same: Same,
+): boolean {
   const pairs = pairsIn(value);
   if (pairs === undefined) return false;
   const isInOrder = ([key, each]: Entry, at: number): boolean =>
-    pairs[at]?.[0] === scalarOf(key)?.toString() && same(each, pairs[at]?.[1]);
+    pairs[at]?.[0] === scalarOf(key)?.toString() && same(each, pairs[at]?.[1], at);
   if (isObject(value) && !("#map" in value) && pairs.length === entries.length && entries.every(isInOrder)) return true;
   const left = new Set(pairs);
   const byText = new Map(pairs.flatMap((pair) => (typeof pair[0] === "object" ? [] : [[String(pair[0]), pair]])));
@@ -126,12 +149,12 @@ function isSameFunction(entries: readonly Entry[], value: unknown, isSparse: boo
     const scalar = scalarOf(key);
     const known = scalar === undefined ? undefined : byText.get(String(scalar));
     if (known !== undefined || byText.size === pairs.length) return known;
-    for (const pair of left) if (same(key, pair[0])) return pair;
+    for (const pair of left) if (sameKey(key, pair[0])) return pair;
     return undefined;
   };
-  for (const [key, each] of entries) {
+  for (const [at, [key, each]] of entries.entries()) {
     const pair = find(key);
-    if (!same(each, pair?.[1]) || (pair !== undefined && !left.delete(pair))) return false;
+    if (!same(each, pair?.[1], at) || (pair !== undefined && !left.delete(pair))) return false;
   }
   return [...left].every(([, each]) => isSparse && same(null, each));
 }

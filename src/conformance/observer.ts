@@ -1,4 +1,4 @@
-import type { Calls } from "../engine/calls.js";
+import type { Calls, Parameter } from "../engine/calls.js";
 import type { Engine } from "../engine/engine.js";
 import type { Type } from "../model/ir/types.js";
 import { hasForm } from "../report/plain-data.js";
@@ -32,12 +32,16 @@ const MAX_KEPT = 10_000;
 export class Observer {
   readonly #known = new Map<string, Observable | undefined>();
   readonly #isTyped: boolean;
+  readonly #arguments: ReadonlyMap<string, readonly Parameter[]>;
 
   constructor(
     readonly engine: Engine<unknown>,
     readonly calls: Calls<unknown>,
   ) {
     this.#isTyped = engine.model.language === undefined;
+    this.#arguments = new Map(
+      calls.signatures.flat().map((each) => [each.name, [...each.parameters, ...each.choices]]),
+    );
   }
 
   get variables(): readonly string[] {
@@ -52,12 +56,18 @@ export class Observer {
     return Object.keys(values).map((name) => ({ name, of: this.#find(name) ?? onUnknown(name), value: values[name] }));
   }
 
-  isSame(datum: Datum | undefined, value: unknown): boolean {
-    return datum !== undefined && matches(datum, value, this.#isTyped);
+  isSame(datum: Datum | undefined, value: unknown, type: Type | undefined): boolean {
+    return datum !== undefined && matches(datum, value, this.#isTyped, type);
+  }
+
+  /** Returns undefined in TLA+, and if several names of the step are written alike. */
+  typeOfArgument(step: string, name: string): Type | undefined {
+    const [only, other] = this.#arguments.get(step)?.filter((each) => each.name === name) ?? [];
+    return other === undefined ? only?.type : undefined;
   }
 
   agrees(state: unknown, observed: readonly Observed[]): boolean {
-    return observed.every(({ of, value }) => this.isSame(of.valueIn(state), value));
+    return observed.every(({ of, value }) => this.isSame(of.valueIn(state), value, of.type));
   }
 
   #find(name: string): Observable | undefined {
