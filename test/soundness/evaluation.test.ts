@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { compile } from "../../src/index.js";
 import { refusal } from "../support/meaning.js";
 import { expectOutcome, specOf } from "../support/outcome.js";
 
@@ -105,4 +106,23 @@ test.each([
   ["process P { a: let v = x  if x == 0 { b: skip }  x := v }", "label"],
 ])("a name does not outlive its step: %s", (text, message) => {
   expect(refusal(specOf(`var x: 0..3 = 0  invariant I: x >= 0\n${text}`))).toEqual([expect.stringContaining(message)]);
+});
+
+test.each([
+  ["eachChange(x' > x)", ["x' > x"]],
+  ["rising(x' - x)", ["x' - x"]],
+  ["outer(x' > x) and outer(x < 2)", ["x' > x", "x < 2"]],
+  ["named(taken Tick)", ["taken Tick"]],
+  ["rising(x) and outer(true) and (let first = x' > x: eachChange(first))", []],
+])("W0104 names the arguments of %s that are evaluated once", (formula, expected) => {
+  const text = `spec T
+    var x: 0..2 = 0
+    action Tick { x := (x + 1) mod 3 }
+    def eachChange(p) = always (p or x' == x)
+    def rising(d) = always (d > 0 or x' == x)
+    def outer(q) = eachChange(not q)
+    def named(r) = let s = r: eachChange(s)
+    property P: ${formula}`;
+  const warned = compile(text).diagnostics.map(({ code, span }) => `${code} ${text.slice(span?.start, span?.end)}`);
+  expect(warned).toEqual(expected.map((argument) => `W0104 ${argument}`));
 });

@@ -1,7 +1,7 @@
 import { ownLevelOf } from "../analysis/levels.js";
 import { evaluatedOnce } from "../errors/warnings.js";
 import type * as ir from "../ir.js";
-import { eachChild, eachExpr, hasPart, withChildren } from "../visit.js";
+import { eachBinding, eachChild, eachExpr, hasPart, withChildren } from "../visit.js";
 import { type Context, readBinding } from "./context.js";
 
 /*
@@ -14,7 +14,7 @@ import { type Context, readBinding } from "./context.js";
 interface Uses {
   readonly byName: Set<number>;
   readonly primed: Set<number>;
-  /** Those below `'` or a temporal operator. */
+  /** Those below `'` or a temporal operator, also through a `let` or a call. */
   readonly later: Set<number>;
 }
 
@@ -25,8 +25,7 @@ export function passByName(call: ir.ExprNode<"call">, context: Context): ir.Expr
   const { definitions } = context;
   const definition = definitions[call.definition];
   if (definition === undefined) throw new Error("lower: a call without a definition");
-  const uses = usesByDefinition.get(definition) ?? usesIn(definition.body, definitions);
-  usesByDefinition.set(definition, uses);
+  const uses = usesOf(definition, definitions);
   const passed = call.arguments.flatMap((value, at) => {
     const parameter = definition.parameters[at];
     if (parameter === undefined) return [];
@@ -34,8 +33,12 @@ export function passByName(call: ir.ExprNode<"call">, context: Context): ir.Expr
     return [{ parameter, value, isByName: uses.byName.has(parameter.number) && !isPrimedTwice }];
   });
   for (const { parameter, value, isByName } of passed) {
-    if (isByName || !uses.later.has(parameter.number) || value.type.kind !== "bool") continue;
-    if (hasPart(value, definitions, readsState) && !hasPart(value, definitions, isPrime))
+    if (isByName || !uses.later.has(parameter.number)) continue;
+    // Other values of a state are often meant to be kept, as in `def stays(n) = always x == n`.
+    if (
+      hasPart(value, definitions, isOfStep) ||
+      (value.type.kind === "bool" && hasPart(value, definitions, readsState))
+    )
       context.warnings.set(value.span.start, evaluatedOnce(value.span, parameter.name, definition.name));
   }
   if (!passed.some(({ isByName }) => isByName)) return call;
@@ -70,6 +73,24 @@ function readsState(expr: ir.Expr): boolean {
   return ownLevelOf(expr) === "state" || expr.kind === "taken";
 }
 
+function usesOf(definition: ir.Definition, definitions: readonly ir.Definition[]): Uses {
+  const uses = usesByDefinition.get(definition) ?? usesIn(definition.body, definitions);
+  usesByDefinition.set(definition, uses);
+  return uses;
+}
+
+/** Adds to `later` the names from which the others there are computed. */
+function addSources(expr: ir.Expr, later: Set<number>, definitions: readonly ir.Definition[]): void {
+  eachChild(expr, (child) => addSources(child, later, definitions));
+  const add = (value: ir.Expr): void =>
+    eachExpr(value, (part) => part.kind === "binding" && later.add(part.binding.number));
+  if (expr.kind === "let") eachBinding(expr.pattern, ({ number }) => later.has(number) && add(expr.value));
+  const called = expr.kind === "call" ? definitions[expr.definition] : undefined;
+  if (expr.kind !== "call" || called === undefined) return;
+  for (const [at, value] of expr.arguments.entries())
+    if (usesOf(called, definitions).later.has(called.parameters[at]?.number ?? -1)) add(value);
+}
+
 function usesIn(body: ir.Expr, definitions: readonly ir.Definition[]): Uses {
   const uses: Uses = { byName: new Set(), primed: new Set(), later: new Set() };
   eachExpr(body, (operator) => {
@@ -84,5 +105,6 @@ function usesIn(body: ir.Expr, definitions: readonly ir.Definition[]): Uses {
       });
     });
   });
+  addSources(body, uses.later, definitions);
   return uses;
 }
