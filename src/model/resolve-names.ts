@@ -2,7 +2,7 @@ import { type Diagnostic, isError } from "../diagnostic.js";
 import { Source } from "../source.js";
 import { type Read, ReadLog } from "../sources/read-log.js";
 import type * as ast from "../syntax/ast.js";
-import { checkAliases, renameUses, scopeOf } from "./modules/file-scopes.js";
+import { checkAliases, findDoubtfulNames, renameUses, scopeOf } from "./modules/file-scopes.js";
 import { flatten, type Part } from "./modules/flatten.js";
 import { type Loaded, loadModules, shiftedCopy } from "./modules/load.js";
 import { explainUnknown } from "./modules/unknown-imports.js";
@@ -51,6 +51,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
   const recursion = findRecursion(r.symbolOf);
   const order = orderDeclarations(r, recursion);
   const levels = order === undefined ? [] : checkLevels(spec, new StateUses(r.symbolOf, recursion));
+  findDoubtfulNames(r, parts);
   const unused = eachPart.flatMap(({ module, declarations, scope }) =>
     findUnusedNames(r, declarations, scope).filter((each) => module === loaded.root || isError(each)),
   );
@@ -58,6 +59,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
   const resolved: ResolvedSpec = {
     spec,
     symbolOf,
+    doubtfulNames: r.doubtfulNames,
     globals: r.globals,
     processes,
     order: order ?? [],

@@ -75,6 +75,8 @@ export interface ResolvedSpec {
   readonly recursion: ReadonlyMap<ast.Declaration, readonly DefinitionSymbol[]>;
   readonly spec: ast.Spec;
   readonly symbolOf: ReadonlyMap<ast.Node, AnySymbol>;
+  /** Names in patterns that may be meant as variants, each with its namesakes that are not in scope. */
+  readonly doubtfulNames: ReadonlyMap<BindingSymbol, readonly VariantSymbol[]>;
   readonly globals: ReadonlyMap<string, AnySymbol>;
   readonly processes: ReadonlyMap<ast.ProcessDeclaration, ProcessSymbol>;
   /** Type declarations, constants, definitions and macros, each after those that it uses. */

@@ -24,9 +24,10 @@ export function statementNeverReached(span: Span): Diagnostic {
   return warning("W0102", span, "this is never reached: every path before it ends in `goto`");
 }
 
-export function nameNeverUsed(span: Span, name: string): Diagnostic {
+export function nameNeverUsed(span: Span, name: string, variant?: string): Diagnostic {
+  const needless = "write `_` for a value that is not needed";
   return warning("W0103", span, `\`${name}\` is bound here and never used`, {
-    hint: "write `_` for a value that is not needed",
+    hint: variant === undefined ? needless : `it matches every value. Write \`${variant}\` for that variant, or \`_\``,
   });
 }
 

@@ -97,6 +97,11 @@ function hasInt(type: Type): boolean {
   return type.kind === "int" || (type.kind !== "variants" && componentsOf(type).some(hasInt));
 }
 
+/** Returns a name as its own file writes it: `yes` for `Q.yes`. */
+export function withoutAlias(name: string): string {
+  return name.slice(name.lastIndexOf(".") + 1);
+}
+
 /** Returns a type in the syntax of the language. Declared types appear by name, if it is known. */
 export function typeName(type: Type): string {
   switch (type.kind) {

@@ -1,5 +1,6 @@
 import type { Span } from "../../source.js";
 import { isSparse } from "../ir/sizes.js";
+import { withoutAlias } from "../ir/types.js";
 import * as ir from "../ir.js";
 import { BOOL, type Context, INT, readBinding } from "./context.js";
 import { withAnyBounds } from "./range-checks.js";
@@ -9,8 +10,8 @@ import { withAnyBounds } from "./range-checks.js";
  * labels, locals, constants and process members of a refinement. A conversion is an ordinary expression, so both
  * engines evaluate the same one.
  *
- * Fields, variants and symmetric types correspond by name, and functions by their entries. Ranges, lengths and `none`
- * are checked. Every other value has no counterpart, and its conversion ends in an error.
+ * Fields, variants and symmetric types correspond by name, variants without their alias. Functions correspond by their
+ * entries. Ranges, lengths and `none` are checked. Every other value has no counterpart, and its conversion is an error.
  */
 
 type TypeOf<K extends ir.Type["kind"]> = Extract<ir.Type, { kind: K }>;
@@ -47,7 +48,10 @@ function compareNames(left: { readonly name: string }, right: { readonly name: s
 function normalForm(type: ir.Type): ir.Type {
   const inner = ir.mapComponents(type, normalForm);
   if (inner.kind !== "variants") return withSortedFields(inner);
-  const variants = inner.variants.map(({ name, fields }) => ({ name, fields: fields.toSorted(compareNames) }));
+  const variants = inner.variants.map(({ name, fields }) => ({
+    name: withoutAlias(name),
+    fields: fields.toSorted(compareNames),
+  }));
   return { kind: "variants", name: "", variants: variants.toSorted(compareNames) };
 }
 
@@ -176,7 +180,7 @@ class Converter {
     const arms = from.variants.map(({ name, fields }, own): ir.ExprOf["match"]["arms"][number] => {
       const { patterns, values } = this.#nameItems(fields.map(({ type }) => type));
       const pattern: ir.Pattern = { kind: "variant", variant: own, arguments: patterns };
-      const variant = to.variants.findIndex((each) => each.name === name);
+      const variant = to.variants.findIndex((each) => withoutAlias(each.name) === withoutAlias(name));
       const theirs = to.variants[variant]?.fields;
       const positions = theirs && variantPositionsOf(fields, theirs);
       if (theirs === undefined || positions === undefined) return { pattern, body: this.#fail(to) };

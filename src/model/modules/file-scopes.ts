@@ -51,6 +51,26 @@ export function checkAliases(r: NameResolver, { module }: Part, scope: Scope): v
   }
 }
 
+/**
+ * Finds the names in patterns that only their types can tell from variants (typing/pattern-variants.ts). A name that is
+ * read is a name, unless it is a part of a pattern that selects.
+ */
+export function findDoubtfulNames(r: NameResolver, parts: readonly Part[]): void {
+  for (const [name, isSelecting] of r.patternNames) {
+    if (!isSelecting && r.read.has(name)) continue;
+    // Queries and constants from outside are in no file, and belong to the root.
+    const own = parts.find(({ module }) => isIn(name.node.span, module.spec)) ?? parts.at(-1);
+    const reached = new Set(own?.module.imports.map(({ module }) => module));
+    for (const { imports } of reached) for (const { module } of imports) reached.add(module);
+    const variants = parts.flatMap(({ module, names }) => {
+      const symbol = reached.has(module) ? r.globals.get(names.get(name.name) ?? "") : undefined;
+      return symbol?.kind === "variant" && symbol.declaration.fields.length === 0 ? [symbol] : [];
+    });
+    if (variants.length > 0 || (isSelecting && !r.read.has(name) && own === parts.at(-1)))
+      r.doubtfulNames.set(name, variants);
+  }
+}
+
 /** True if a span is in the text of a file. */
 export function isIn(span: Span | undefined, spec: ast.Spec): boolean {
   return span !== undefined && spec.span.start <= span.start && span.start <= spec.span.end;

@@ -15,7 +15,7 @@ export function resolvePattern(r: NameResolver, context: NameContext, pattern: a
     const symbol = context.scope.find(pattern.text);
     if (symbol?.kind === "variant") r.symbolOf.set(pattern, symbol);
     else if (pattern.text.includes(".")) r.report(notAVariant(pattern, symbol, r.namesOf("variant")));
-    else bind(r, context, pattern, pattern.text, mayCompare);
+    else r.patternNames.set(bind(r, context, pattern, pattern.text, mayCompare), mayCompare);
   }
   if (pattern.kind === "equal") resolveExpression(r, context, pattern.value);
   if (pattern.kind === "variant") resolveVariant(r, context, pattern.name);

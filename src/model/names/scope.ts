@@ -1,7 +1,7 @@
 import type { Diagnostic } from "../../diagnostic.js";
 import type * as ast from "../../syntax/ast.js";
 import { nameShadows } from "../errors/names.js";
-import type { AnySymbol, BindingSymbol, ProcessSymbol } from "../symbols.js";
+import type { AnySymbol, BindingSymbol, ProcessSymbol, VariantSymbol } from "../symbols.js";
 
 /** The names visible in one scope: its own, and those of the surrounding scopes. */
 export class Scope {
@@ -43,6 +43,9 @@ export class NameResolver {
   readonly boundBefore = new Map<AnySymbol, number>();
   /** Patterns that a `forall` or an `exists` binds. */
   readonly quantified = new Set<ast.Node>();
+  /** The names that patterns bind. True for those in a part of a pattern that selects. */
+  readonly patternNames = new Map<BindingSymbol, boolean>();
+  readonly doubtfulNames = new Map<BindingSymbol, readonly VariantSymbol[]>();
   /** Symbols that share their name with another one. That is reported, and a use may mean either of them. */
   readonly #ambiguous = new Set<AnySymbol>();
 
