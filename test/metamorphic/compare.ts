@@ -2,7 +2,11 @@ import type { CheckResult, ClaimResult } from "../../src/index.js";
 import type { Relation } from "./relations.js";
 
 /** A refusal is no verdict. An exception is always a bug. */
-export type Outcome = { readonly result: CheckResult } | { readonly refusal: string } | { readonly exception: string };
+export type Outcome =
+  /** `queried`: the values of a definition inside a claim and as a query. */
+  | { readonly result: CheckResult; readonly queried: readonly (readonly [unknown, unknown])[] }
+  | { readonly refusal: string }
+  | { readonly exception: string };
 
 /** Shrinking keeps the `kind`. */
 export interface Difference {
@@ -31,7 +35,14 @@ export function differences(relation: Relation, first: Outcome, second: Outcome)
   if (!("result" in first && "result" in second)) return [];
   const [a, b] = [first.result, second.result];
   const isFull = relation.options === undefined && a.cut === undefined && b.cut === undefined;
-  return [...verdictDifferences(relation, a, b), ...(isFull ? searchDifferences(relation, a, b) : [])];
+  const queries = second.queried.flatMap(([claimed, queried]) =>
+    claimed === queried ? [] : [{ kind: "query", detail: `${claimed} in a claim, then ${queried}` }],
+  );
+  return [
+    ...queries.slice(0, 1),
+    ...verdictDifferences(relation, a, b),
+    ...(isFull ? searchDifferences(relation, a, b) : []),
+  ];
 }
 
 function* verdictDifferences({ isOneWay, change }: Relation, a: CheckResult, b: CheckResult): Iterable<Difference> {

@@ -1,4 +1,5 @@
 import { oneOf, type Random, seeded } from "../support/mutations.js";
+import type { Addition } from "./additions.js";
 import { byRole, type Text } from "./text.js";
 import type { Type } from "./types.js";
 
@@ -11,6 +12,9 @@ export interface Needs {
   readonly isOrderFree?: boolean;
   /** `meaning`: each step can be written as a predicate. Default: some specs have a `similar` abstract spec. */
   readonly abstract?: "none" | "same" | "similar" | "meaning";
+  readonly addition?: Addition;
+  /** A definition is also evaluated as a query. */
+  readonly isQueried?: boolean;
   /** Factors for the weights of forms. */
   readonly weights?: Readonly<Record<string, number>>;
 }

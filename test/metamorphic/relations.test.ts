@@ -38,7 +38,7 @@ function count(coverage: Coverage, { inputs, outcomes: [first, second] }: Trial)
   coverage.specs++;
   if (!("result" in first && "result" in second)) return;
   coverage.accepted++;
-  if (inputs[0].text !== inputs[1].text) coverage.changed++;
+  if (inputs[0].text !== inputs[1].text || Object.keys(inputs[1].constants).length > 0) coverage.changed++;
   if (isReduced(first.result) && first.result.counts.states < second.result.counts.states) coverage.reduced++;
   if (first.result.cut !== undefined) coverage.cut++;
   for (const [{ kind, status, induction }] of decidedClaims(first.result, second.result)) {
@@ -48,7 +48,7 @@ function count(coverage: Coverage, { inputs, outcomes: [first, second] }: Trial)
 }
 
 /** Returns the counts that are too low for the run to show anything. */
-function tooRare(coverage: Coverage, { change, options, isOneWay }: Relation): readonly string[] {
+function tooRare(coverage: Coverage, { change, options, isOneWay, needs }: Relation): readonly string[] {
   const perSpec: Readonly<Record<string, number>> = {
     accepted: 0.8,
     changed: change ? 0.4 : 0,
@@ -56,8 +56,8 @@ function tooRare(coverage: Coverage, { change, options, isOneWay }: Relation): r
     reduced: change === "symmetry" ? 0.25 : 0,
     cut: options ? 0.2 : 0,
     proved: isOneWay ? 0.2 : 0,
-    holds: change === "itself" ? 0.7 : 0.15,
-    fails: change === "itself" ? 0 : 0.15,
+    holds: needs.abstract === "same" ? 0.7 : 0.15,
+    fails: needs.abstract === "same" ? 0 : 0.15,
   };
   return Object.entries(coverage).flatMap(([name, n]) => (n < (perSpec[name] ?? 0) * coverage.specs ? [name] : []));
 }

@@ -140,6 +140,42 @@ export const RELATIONS: Readonly<Record<string, Relation>> = {
     change: "refinement",
   },
   itself: { title: "a spec refines itself", specs: 16, needs: { isTotal: true, abstract: "same" }, change: "itself" },
+  naming: {
+    title: "functions get a name with `def` or `let`",
+    specs: 8,
+    needs: { isTotal: true, abstract: "none", addition: "functions" },
+    change: "naming",
+  },
+  sides: {
+    title: "`a in {b}` becomes `b in {a}`, and other operands are exchanged",
+    specs: 8,
+    needs: { isTotal: true, abstract: "none", addition: "functions" },
+    change: "sides",
+  },
+  outside: {
+    title: "`--const` repeats the constants of a model",
+    specs: 8,
+    needs: { abstract: "none", addition: "records", weights: { "record type": 5, fold: 4 } },
+    change: "outside",
+  },
+  import: {
+    title: "the abstract spec is also imported, and not used",
+    specs: 8,
+    needs: {
+      isTotal: true,
+      isSymmetric: false,
+      abstract: "same",
+      addition: "local variants",
+      // With the import, a variable of such a type is refused: the abstract spec means the imported type.
+      weights: { "color key": 0, "variants with fields": 0 },
+    },
+    change: "import",
+  },
+  queries: {
+    title: "a definition has the same value as a query and inside a claim",
+    specs: 8,
+    needs: { addition: "records", isQueried: true, weights: { "record type": 5 } },
+  },
   induction: {
     title: "a full check confirms what induction proves",
     specs: 20,

@@ -1,3 +1,4 @@
+import { ADDED_STATES, additionOf } from "./additions.js";
 import { binder, elementType } from "./binders.js";
 import { claim, likely } from "./claims.js";
 import { constant, constantDeclarations, UP_TO_LIMIT } from "./constants.js";
@@ -33,6 +34,8 @@ class SpecBuilder {
 
   build(): readonly Text[] {
     const { d } = this;
+    const { addition } = d.needs;
+    if (addition !== undefined) this.#room /= ADDED_STATES;
     if (d.isOneIn(3)) this.#addProcess();
     const channel = d.isOneIn(5) ? this.#channel() : "";
     d.several(1, 3, (at) => (at === 0 || this.#room >= 2) && this.#addVariable());
@@ -54,11 +57,14 @@ class SpecBuilder {
       const variable = d.oneOf(d.variables);
       this.mappings.set(variable, expression(d, variable.type, GLOBAL, 1));
     }
+    const added = addition === undefined ? [] : additionOf(d, addition);
     const variables = d.variables.map((variable) => this.#declaration(variable));
     if (d.abstract !== "none") concrete.push(refinementClaim(d, this));
     // The meaning of a refinement mentions every step.
     const optional = (text: Text) => shrinkable(text, "");
     return [
+      ...added,
+      byRole(byChange("import", "", 'import "abstract.steps" as Unused0'), ""),
       ...[...constantDeclarations(d), channel, ...variables].map(optional),
       ...(this.#hasMeaning ? steps : steps.map(optional)),
       ...concrete.map((text) => byRole(optional(text), "")),

@@ -14,7 +14,11 @@ export type Change =
   | "always"
   | "refinement"
   | "itself"
-  | "constraints";
+  | "constraints"
+  | "naming"
+  | "sides"
+  | "outside"
+  | "import";
 
 export interface Style {
   readonly changes: readonly Change[];

@@ -1,4 +1,5 @@
-import type { CheckOptions, check, compile } from "../../src/index.js";
+import type { CheckOptions, check, compile, createStepper, Model } from "../../src/index.js";
+import { OBSERVED } from "./additions.js";
 import { type Difference, differences, type Outcome } from "./compare.js";
 import { Draw } from "./draw.js";
 import type { Relation } from "./relations.js";
@@ -9,12 +10,15 @@ import { type Change, printSpec, type Style } from "./text.js";
 export interface Checker {
   readonly compile: typeof compile;
   readonly check: typeof check;
+  readonly createStepper: typeof createStepper;
 }
 
 export interface Input {
   readonly text: string;
   readonly abstract: string;
   readonly options: CheckOptions;
+  /** As `--const` gives them. */
+  readonly constants: Readonly<Record<string, string>>;
 }
 
 export interface Trial {
@@ -39,6 +43,7 @@ export function drawInputs(relation: Relation, seed: number): (choose?: Style["c
       return {
         text,
         abstract,
+        constants: changes.includes("outside") ? constantsOfModel(text) : {},
         options: { ...FULL, ...options[index], ...(index === compiled && { engine: undefined }) },
       };
     };
@@ -46,18 +51,46 @@ export function drawInputs(relation: Relation, seed: number): (choose?: Style["c
   };
 }
 
-async function outcomeOf(checker: Checker, { text, abstract, options }: Input): Promise<Outcome> {
+function constantsOfModel(text: string): Input["constants"] {
+  const [, name, value = ""] = /^model \w+ with (\w+) = (.*) \{ \}$/m.exec(text) ?? [];
+  return name === undefined ? {} : { [name]: value };
+}
+
+/** States in which a query is compared with a claim. */
+const QUERIED_STATES = 20;
+
+/** Returns the value of the observed definition in the first states: inside its claim, and as a query. */
+function queriedValues(checker: Checker, model: Model): readonly (readonly [unknown, unknown])[] {
+  const stepper = checker.createStepper(model);
+  const states = [...stepper.initialStates(QUERIED_STATES / 2)];
+  for (const state of states)
+    if (states.length < QUERIED_STATES) states.push(...stepper.steps(state).flatMap(({ state }) => state ?? []));
+  return states.slice(0, QUERIED_STATES).map((state) => {
+    const queried = stepper.evaluate(state, OBSERVED.definition);
+    const claimed = stepper.claims(state).find(({ name }) => name === OBSERVED.claim)?.value;
+    return [claimed ?? "fault", queried.kind === "value" ? queried.value : queried.kind];
+  });
+}
+
+async function outcomeOf(
+  checker: Checker,
+  { text, abstract, options, constants }: Input,
+  isQueried = false,
+): Promise<Outcome> {
   try {
-    const { model, diagnostics } = checker.compile(text, { read: () => abstract });
+    const { model, diagnostics } = checker.compile(text, { read: () => abstract, constants });
     if (model === undefined) return { refusal: `${diagnostics[0]?.code}: ${diagnostics[0]?.message}` };
-    return { result: await checker.check(model, options) };
+    return { result: await checker.check(model, options), queried: isQueried ? queriedValues(checker, model) : [] };
   } catch (error) {
     return { exception: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   }
 }
 
 async function runBoth(checker: Checker, relation: Relation, inputs: Trial["inputs"]): Promise<Trial> {
-  const outcomes = [await outcomeOf(checker, inputs[0]), await outcomeOf(checker, inputs[1])] as const;
+  const outcomes = [
+    await outcomeOf(checker, inputs[0]),
+    await outcomeOf(checker, inputs[1], relation.needs.isQueried),
+  ] as const;
   return { inputs, outcomes, differences: differences(relation, ...outcomes) };
 }
 
@@ -113,8 +146,8 @@ export async function shrink(checker: Checker, relation: Relation, seed: number,
 
 export function describeTrial({ inputs, differences }: Trial): string {
   const checks = inputs.map(
-    ({ text, abstract, options }) =>
-      `// checked with ${JSON.stringify(options)}\n${text}${abstract && `// abstract.steps\n${abstract}`}`,
+    ({ text, abstract, options, constants }) =>
+      `// checked with ${JSON.stringify({ ...options, constants })}\n${text}${abstract && `// abstract.steps\n${abstract}`}`,
   );
   return [...differences.map(({ kind, detail }) => `${kind}: ${detail}`), "", ...checks].join("\n");
 }
