@@ -41,7 +41,8 @@ const texts = [
   "test/soundness/refinement-values.test.ts",
   "test/language/maps.test.ts",
   "test/check/temporal/properties.test.ts",
-  "test/check/evaluated-once.test.ts",
+  "test/check/{costly-steps,evaluated-once}.test.ts",
+  "test/soundness/functions.test.ts",
 ];
 
 /** What needs `dist/`: the command, its threads, the package, and the files of earlier releases. */

@@ -8,7 +8,7 @@ import type { Checkpoint, CheckpointWriter, Snapshot, SymmetryNote } from "../se
 import { NUMBERS_EXHAUSTED, STORE_EXHAUSTED } from "../search/packed/search.js";
 import type { Threads } from "../search/runtime/team.js";
 import type { Bounds } from "../search/storage/memory-budget.js";
-import { languageOf } from "../steps/language.js";
+import { engineFactoryOf, languageOf } from "../steps/language.js";
 import { buildResult } from "./build-result.js";
 import { chooseEngine, isCompiledEngineRequired, startReference, startReferenceFor } from "./choose-engine.js";
 import { checkInductiveSteps, type InductOptions, isBaseCaseCut } from "./induction.js";
@@ -87,7 +87,7 @@ const PROGRESS_INTERVAL = 0.05;
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export function check(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
-  return checkWith(languageOf(model).engine, model, options, chooseEngine(options));
+  return checkWith(engineFactoryOf(model, options.engine), model, options, chooseEngine(options));
 }
 
 /** A running search. `advance` does a number of pieces of it and returns false at the end. */
@@ -132,7 +132,9 @@ interface FinishedSearch<S> extends StartedSearch<S> {
   readonly searched: number;
 }
 
-interface InternalOptions extends CheckOptions {
+export interface InternalOptions extends CheckOptions {
+  /** Called if the check has ended by itself, before its traces are explained. */
+  readonly onDecided?: (() => void) | undefined;
   /** Looks for no violation of a temporal claim during the search. */
   readonly isTemporalAtEnd?: boolean | undefined;
 }
@@ -263,6 +265,7 @@ export async function checkWith<S>(
     states: search.counters.states,
     failure: outcomes.failure ?? search.counters.failure,
   });
+  if (cut === undefined) options.onDecided?.();
   const choices = options.why ? await findPointsOfNoReturn(make(model, claims), searchResult, stop) : NO_CHOICES;
   const claimsDecided = elapsed();
   const hasNamedClaims = options.claims !== undefined;

@@ -11,7 +11,7 @@ import { StoreError } from "../search/cluster/store.js";
 import { Tracer } from "../search/cluster/trace.js";
 import type { SearchEvent } from "../search/packed/checkpoint.js";
 import type { Arrival, PathState } from "../search/path.js";
-import { languageOf } from "../steps/language.js";
+import { engineFactoryOf, languageOf } from "../steps/language.js";
 import { present } from "../values/value.js";
 import { type CheckOptions, checkWith, type Search, type SearchOptions } from "./check.js";
 import { ReplayedEvents } from "./replayed-events.js";
@@ -39,7 +39,7 @@ export type BeginRemote = (expander: Expander, isReduced: boolean) => Promise<Re
 
 /** @throws Unsupported */
 export function checkOnCluster(model: Outline, options: CheckOptions, begin: BeginRemote): Promise<CheckResult> {
-  return checkWith(languageOf(model).engine, model, options, (engine, limits, claims, isReduced) => {
+  return checkWith(engineFactoryOf(model), model, options, (engine, limits, claims, isReduced) => {
     const expander = expanderOf(engine, limits.selected, claims, isReduced);
     const search = new ClusterSearch(engine, limits, expander, () => begin(expander, isReduced));
     return { search, engine: { name: "generated", refused: undefined } };

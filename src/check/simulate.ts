@@ -9,7 +9,7 @@ import { CompiledWalker } from "../search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
 import { Simulation } from "../search/walk/simulation.js";
 import { walkCode } from "../search/walk/walk-code.js";
-import { languageOf } from "../steps/language.js";
+import { engineFactoryOf, languageOf } from "../steps/language.js";
 import { headOf } from "./build-result.js";
 import { describeWalks } from "./describe-walks.js";
 import { claimOf } from "./outcome/claim-outcome.js";
@@ -49,7 +49,9 @@ const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invar
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export function simulate(model: Outline, options: InternalOptions = {}): Promise<SimulationResult> {
-  return simulateWith(languageOf(model).engine, model, options, (claims) => compileWalker(model, claims, options));
+  return simulateWith(engineFactoryOf(model, options.engine), model, options, (claims) =>
+    compileWalker(model, claims, options),
+  );
 }
 
 function compileWalker(

@@ -137,6 +137,9 @@ class Supervisor {
       case "restored":
         this.#isRestoring = false;
         return;
+      case "decided":
+        this.#clearTimeLimit();
+        return;
       case "answer":
         // A command that answers observes the time limit itself.
         if (this.#stopRequestTime === undefined) clearTimeout(this.#terminationTimer);

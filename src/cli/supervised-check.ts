@@ -1,3 +1,4 @@
+import type { InternalOptions } from "../check/check.js";
 import { selectClaims } from "../check/select-claims.js";
 import type { Outline } from "../engine/outline.js";
 import { languageMember } from "../engine/outline.js";
@@ -20,7 +21,8 @@ export async function checkSupervised(
     send({ kind: "progress", progress });
     options.onProgress?.(progress);
   };
-  return check(model, { ...options, onProgress }, resources);
+  const supervised: InternalOptions = { ...options, onProgress, onDecided: () => send({ kind: "decided" }) };
+  return check(model, supervised, resources);
 }
 
 /** Returns the progress of a saved search, to be shown while its checkpoint is read. */

@@ -18,6 +18,8 @@ export type CommandMessage =
   /** The assumptions of a TLA+ model are evaluated, which has the same time limit as the check. */
   | { readonly kind: "assuming"; readonly seconds: number }
   | { readonly kind: "restored" }
+  /** The verdicts are known, so the time limit has been met. */
+  | { readonly kind: "decided" }
   | { readonly kind: "progress"; readonly progress: Progress }
   /** The progress line. `isImmediate`: shown at once, not only after a while without other output. */
   | { readonly kind: "line"; readonly line: ShownLine | undefined; readonly isImmediate: boolean }

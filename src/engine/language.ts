@@ -10,6 +10,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   readonly name: LanguageName;
   /** Makes the reference engine. */
   engine(model: M, claims: readonly number[]): Engine<S>;
+  /** Makes an engine with the same results, which replays a costly step about as fast as compiled code takes it. */
+  replayEngine?(model: M, claims: readonly number[]): Engine<S>;
   /**
    * Compiles the model for the packed search. It has the same branches as the engine, in the same order.
    *

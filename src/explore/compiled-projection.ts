@@ -6,7 +6,7 @@ import type { ViewChange } from "../engine/temporal.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import { isInConstraints } from "../search/traversal.js";
 import { compileGrouping } from "../steps/grouping.js";
-import { isStepsModel, languageOf } from "../steps/language.js";
+import { engineFactoryOf, isStepsModel, languageOf } from "../steps/language.js";
 import { present } from "../values/value.js";
 import { engineOf } from "./engine-of.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
@@ -47,7 +47,7 @@ export async function projectCompiled(
   const compiled = language.compile(copy, stepInvariants);
   const stop = (): boolean => signal?.aborted === true;
   const options = { continueAfterViolation: true, retainStates: true, stop, workers: threads && workers, threads };
-  const search = new CompiledSearch(language.engine(copy, stepInvariants), compiled, options);
+  const search = new CompiledSearch(engineFactoryOf(copy)(copy, stepInvariants), compiled, options);
   await inTimeSlices(search, () => {});
   const builder = new GraphBuilder({ ...grouping, by });
   if (search.counters.end === "stopped") return builder.graph(false);

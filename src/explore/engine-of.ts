@@ -2,7 +2,7 @@ import type { Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import type { TraceState, TraceStep, Wait } from "../engine/result.js";
 import type { Transition } from "../engine/transition-system.js";
-import { languageOf } from "../steps/language.js";
+import { engineFactoryOf } from "../steps/language.js";
 import { cached } from "../values/value.js";
 
 const engines = new WeakMap<Outline, Engine<unknown>>();
@@ -13,7 +13,7 @@ const EVALUATED: readonly string[] = ["invariant", "inductive invariant", "reach
 export function engineOf(model: Outline): Engine<unknown> {
   return cached(engines, model, () => {
     const claims = model.claims.flatMap(({ kind }, claim) => (EVALUATED.includes(kind) ? [claim] : []));
-    return languageOf(model).engine(model, claims);
+    return engineFactoryOf(model)(model, claims);
   });
 }
 

@@ -10,6 +10,26 @@ export interface Program {
   /** For each process its members in canonical order; a process without a parameter has the one member `undefined`. */
   readonly members: readonly (readonly (Value | undefined)[])[];
   readonly labels: readonly (readonly Value[])[];
+  /**
+   * Evaluates a costly loop with compiled code. Returns undefined if that is unsupported, or ends in an error. Missing
+   * if the interpreter has to evaluate everything itself.
+   */
+  readonly evaluateCompiled?: ((expr: Expr, at: Evaluation) => Value | undefined) | undefined;
+}
+
+/** Counts for each site (`Model.sites`) how often it was evaluated, and how often it had a witness. */
+export interface SiteCounters {
+  readonly evaluated: Uint32Array;
+  readonly witnessed: Uint32Array;
+}
+
+/** All that the value of an expression depends on. See `Frame` in the interpreter. */
+export interface Evaluation {
+  readonly program: Program;
+  readonly values: readonly Value[];
+  readonly next: readonly Value[] | undefined;
+  readonly environment: readonly Value[];
+  readonly siteCounters: SiteCounters | undefined;
 }
 
 /** Returns the members of a process; none if it has no parameter. */

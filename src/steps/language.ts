@@ -1,23 +1,33 @@
 import type { CompileProgramOptions } from "../compiler/compile.js";
 import { compileModel } from "../compiler/compile.js";
 import { compileInduction } from "../compiler/induction.js";
+import type { EngineFactory } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
-import { interpret } from "../interpreter/engine.js";
+import { engineOf, interpret } from "../interpreter/engine.js";
 import { programOf } from "../interpreter/semantics/program.js";
 import { findStutteringBranches } from "../model/analysis/stuttering-branches.js";
 import type { Claim, Model, Refinement, Type } from "../model/ir.js";
 import { hasPart } from "../model/visit.js";
 import type { ExprChoices, RefinedModel } from "../program/atoms.js";
+import type { Program } from "../program/program.js";
 import { magnitudeOf } from "../values/domain.js";
-import { present } from "../values/value.js";
+import { cached, present } from "../values/value.js";
+import { evaluateCompiled } from "./compiled-loops.js";
 import { findUnrelated } from "./cone-of-influence.js";
 import { findMergedSums } from "./sums-over-sets.js";
+
+const replayPrograms = new WeakMap<Model, Program>();
 
 const steps: Language<Model> = {
   name: "steps",
   engine: interpret,
+  replayEngine: (model, claims) =>
+    engineOf(
+      cached(replayPrograms, model, () => ({ ...programOf(model), evaluateCompiled })),
+      claims,
+    ),
   compile: (model, claims, options?: CompileProgramOptions) => compileModel(programOf(model), claims, options),
   compileInduction: (model, choices: ExprChoices) => compileInduction(programOf(model), choices),
   refinement: {
@@ -37,6 +47,12 @@ const steps: Language<Model> = {
 /** Returns the language of a model. */
 export function languageOf(model: Outline): Language {
   return model.language ?? steps;
+}
+
+/** Returns the way to make the engine that replays and explains. With `reference`, it uses no compiled code. */
+export function engineFactoryOf(model: Outline, chosen?: "reference" | "generated"): EngineFactory<unknown> {
+  const { engine, replayEngine = engine } = languageOf(model);
+  return chosen === "reference" ? engine : replayEngine;
 }
 
 export function isStepsModel(model: Outline): model is Model {

@@ -77,7 +77,17 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
   },
   /** `.steps` as a `Language`, and its static findings. */
-  steps: { folders: [...contract, "interpreter", "interpreter/semantics", "compiler", "compiler/layout"] },
+  steps: {
+    folders: [
+      ...contract,
+      "interpreter",
+      "interpreter/semantics",
+      "compiler",
+      "compiler/abi",
+      "compiler/layout",
+      "search/runtime",
+    ],
+  },
   /** Searches know no language. */
   "search/storage": { folders: [] },
   /** Instances of compiled code, and their threads. */

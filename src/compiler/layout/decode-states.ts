@@ -146,7 +146,7 @@ export function describeLayout({ words, packed, chunks, slots }: Layout, { model
   };
 }
 
-function formOf(type: Type): Form {
+export function formOf(type: Type): Form {
   const width = widthOf(type);
   if (isInterned(type)) {
     const of = nodeElementOf(type);
@@ -263,7 +263,7 @@ function decodeNode(
   return type.kind === "set" ? setOfSorted(elements) : List(elements);
 }
 
-function imageOfWords(words: Uint32Array): bigint {
+export function imageOfWords(words: Uint32Array): bigint {
   return words.reduceRight((sum, word) => (sum << 32n) | BigInt(word), 0n);
 }
 

@@ -6,6 +6,7 @@ import { present, type Value } from "../../values/value.js";
 import { choicePointsOf, choicesAt } from "../semantics/binders.js";
 import { evaluate } from "../semantics/expressions.js";
 import type { Frame } from "../semantics/frame.js";
+import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
 import { formatTemplate } from "./step.js";
 
 /** Of one `show` with parameters. */
@@ -29,7 +30,12 @@ export function linesOf(show: Show, frame: Frame): readonly ShowLine[] {
   return fault === undefined ? lines : [...lines, { name, value: { fault } }];
 }
 
-function evaluateShow({ value, says }: Show, frame: Frame): Shown {
+function evaluateShow(show: Show, frame: Frame): Shown {
+  const [shown = { fault: TOO_COSTLY }] = withinTextWork(show, () => [evaluateFully(show, frame)]) ?? [];
+  return shown;
+}
+
+function evaluateFully({ value, says }: Show, frame: Frame): Shown {
   if (says !== undefined) return { said: formatTemplate(says, frame) ?? "" };
   return catchFault(
     () => toDatum(evaluate(present(value), frame)),

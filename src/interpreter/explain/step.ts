@@ -18,6 +18,7 @@ import {
   type TransitionSource,
   transitionSources,
 } from "../semantics/successors.js";
+import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
 import { findDataParameters } from "./data-parameters.js";
 
 /** Describes a branch from the frame at its end. If `isComplete` is false, the frame is that of its last choice. */
@@ -103,7 +104,8 @@ function formatSays(
   const named = (frame.trail ?? []).filter((event) => event.kind === "name");
   for (const { binding, value } of named) after.bind(binding, value);
   eachTemplateExpr(template, (part) => bindNamesakes(part, named, after));
-  return formatTemplate(template, after);
+  const said = withinTextWork(template, () => ({ text: formatTemplate(template, after) }));
+  return said === undefined ? `(${TOO_COSTLY})` : said.text;
 }
 
 /**

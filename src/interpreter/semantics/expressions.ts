@@ -39,9 +39,11 @@ import {
 import { evaluateRecursive } from "./recursion.js";
 import { bindArguments, materializeSet } from "./sets.js";
 import { isEnabled, isTaken } from "./successors.js";
+import { countWork, evaluateLoop } from "./work.js";
 
 /** Throws an `EvaluationFault` if evaluation fails. */
 export function evaluate(expr: Expr, frame: Frame): Value {
+  countWork(1);
   return isEvaluatedOnce(expr, frame.program.model)
     ? evaluateOnce(expr, frame, () => evaluateKind(expr, frame))
     : evaluateKind(expr, frame);
@@ -70,7 +72,7 @@ function evaluateKind(expr: Expr, frame: Frame): Value {
       return List(evaluateAll(expr.elements, frame));
     case "call":
     case "recursiveCall":
-      if (isRecursive(expr.definition, frame.program.model)) return evaluateRecursive(expr, frame);
+      if (isRecursive(expr.definition, frame.program.model)) return evaluateLoop(expr, frame, evaluateRecursive);
       return evaluate(present(frame.program.model.definitions[expr.definition]).body, bindArguments(expr, frame));
     case "builtin":
       return evaluateBuiltin(expr, frame);
@@ -115,8 +117,9 @@ function evaluateKind(expr: Expr, frame: Frame): Value {
       return evaluateConcat(expr, frame);
     case "interval":
     case "domain":
-    case "filter":
       return materializeSet(expr, frame);
+    case "filter":
+      return evaluateLoop(expr, frame, materializeSet);
     case "if":
       return evaluate(holds(expr.condition, frame) ? expr.then : expr.else, frame);
     case "let":
@@ -124,17 +127,17 @@ function evaluateKind(expr: Expr, frame: Frame): Value {
     case "match":
       return evaluate(selectArm(expr, frame), frame);
     case "quantifier":
-      return evaluateQuantifier(expr, frame);
+      return evaluateLoop(expr, frame, evaluateQuantifier);
     case "the":
-      return evaluateThe(expr, frame);
+      return evaluateLoop(expr, frame, evaluateThe);
     case "map":
-      return evaluateMap(expr, frame);
+      return evaluateLoop(expr, frame, evaluateMap);
     case "function":
-      return evaluateFunction(expr, frame);
+      return evaluateLoop(expr, frame, evaluateFunction);
     case "entries":
       return evaluateEntries(expr, frame);
     case "fold":
-      return evaluateFold(expr, frame);
+      return evaluateLoop(expr, frame, evaluateFold);
     case "at":
       return isAt(expr, frame);
     case "enabled":

@@ -2,7 +2,7 @@ import type { NamedValue } from "../../engine/result.js";
 import type { Executed } from "../../model/executed-spans.js";
 import type { Binding, Expr } from "../../model/ir.js";
 import type { ExprAtom } from "../../program/atoms.js";
-import type { Program } from "../../program/program.js";
+import type { Program, SiteCounters } from "../../program/program.js";
 import type { Span } from "../../source.js";
 import { toDatum } from "../../values/datum.js";
 import { summaryOf } from "../../values/evaluation-rules.js";
@@ -82,12 +82,6 @@ class AccessLog {
     for (let log = this.shared; log !== undefined; log = log.shared) logs.push(log);
     return logs.reverse();
   }
-}
-
-/** Counts for each site (`Model.sites`) how often it was evaluated, and how often it had a witness. */
-export interface SiteCounters {
-  readonly evaluated: Uint32Array;
-  readonly witnessed: Uint32Array;
 }
 
 /**

@@ -7,10 +7,10 @@ import {
   type Truth,
 } from "../../engine/transition-system.js";
 import type { Expr, Model } from "../../model/ir.js";
-import type { Program } from "../../program/program.js";
+import type { Program, SiteCounters } from "../../program/program.js";
 import { present, type Value } from "../../values/value.js";
 import { holds } from "./expressions.js";
-import { Frame, newEnvironment, type SiteCounters, State } from "./frame.js";
+import { Frame, newEnvironment, State } from "./frame.js";
 import { eachInitialBranch } from "./initial-states.js";
 import { currentLabel, eachBranch, transitionSources } from "./successors.js";
 

@@ -28,6 +28,7 @@ import { tooLarge } from "./errors.js";
 import { evaluate, holds } from "./expressions.js";
 import type { Frame } from "./frame.js";
 import { recordWitness } from "./witnesses.js";
+import { countingCollections, evaluateLoop } from "./work.js";
 
 /*
  * Evaluates sets, if possible without building them. A quantifier takes the elements one after another in canonical
@@ -69,12 +70,12 @@ function enumerateSet(set: Expr, frame: Frame): Elements {
     case "builtin": {
       if (set.name !== "powerset") break;
       const elements = elementsOf(asSet(evaluate(present(set.arguments[0]), frame)));
-      return { size: 2 ** elements.length, each: () => eachSubset(elements) };
+      return { size: 2 ** elements.length, each: () => countingCollections(eachSubset(elements)) };
     }
     case "filter": {
-      const all = elementsIn(set.binder.set, frame);
-      const lazy: LazyElements = { size: undefined, each: () => filterElements(all, set, frame) };
-      return isLazy(set, frame.program.model) ? lazy : collect(lazy, set, frame);
+      if (isLazy(set, frame.program.model)) return filterLazily(set, frame);
+      const found = evaluateLoop(set, frame, () => collect(filterLazily(set, frame), set, frame));
+      return Array.isArray(found) ? found : elementsOf(asSet(found as Value));
     }
     case "call":
       if (!isLazy(set, frame.program.model)) break;
@@ -93,7 +94,7 @@ export function valuesIn(type: Type): Elements | undefined {
   return cached(domains, type, () => {
     if (!isEnumerable(type)) return { elements: undefined };
     if (!hasCollections(type) && sizeOf(type) <= MAX_SET_SIZE) return { elements: valuesOf(type) };
-    return { elements: { size: sizeOf(type), each: () => eachValue(type) } };
+    return { elements: { size: sizeOf(type), each: () => countingCollections(eachValue(type)) } };
   }).elements;
 }
 
@@ -108,6 +109,11 @@ export function bindArguments(call: Call, frame: Frame): Frame {
 
 export function iterate(elements: Elements): Iterable<Value> {
   return "each" in elements ? elements.each() : elements;
+}
+
+function filterLazily(set: ExprNode<"filter">, frame: Frame): LazyElements {
+  const all = elementsIn(set.binder.set, frame);
+  return { size: undefined, each: () => filterElements(all, set, frame) };
 }
 
 function* filterElements(

@@ -4,11 +4,12 @@ import { expressionText, toDatum } from "../../values/datum.js";
 import { childrenOf } from "../../values/evaluation-rules.js";
 import { evaluate } from "./expressions.js";
 import type { Frame } from "./frame.js";
+import { PART_WORK, withinWork } from "./work.js";
 
 /** Maximum number of parts. The trace shows the whole state. */
 const MAX_PARTS = 12;
 
-/** Collects parts in order, each text once. It skips literals and parts that cannot be evaluated. */
+/** Collects parts in order, each text once. It skips literals and parts whose evaluation fails or takes long. */
 export class InformativeParts {
   readonly list: Part[] = [];
 
@@ -19,8 +20,8 @@ export class InformativeParts {
     // Such a part may fail in the same way, and would then be explained in turn.
     if (frame.activation !== undefined && frame.summaryOf(expr).hasRecursion) return;
     try {
-      const value = toDatum(evaluate(expr, frame));
-      if (expressionText(value) !== text) this.list.push({ text, value });
+      const value = withinWork(PART_WORK, () => toDatum(evaluate(expr, frame)));
+      if (value !== undefined && expressionText(value) !== text) this.list.push({ text, value });
     } catch (error) {
       if (!(error instanceof EvaluationFault)) throw error;
     }

@@ -21,7 +21,7 @@ export type EngineOfProgram = (
 export function refinementOf(refinement: Refinement, program: Program, engineOf: EngineOfProgram): InterpretedMapping {
   const { abstract, parts } = refinement;
   const abstractProgram = abstractProgramOf(refinement, program);
-  const engine = engineOf(abstractProgram, []);
+  const engine = engineOf({ ...abstractProgram, evaluateCompiled: program.evaluateCompiled }, []);
   const environment = newEnvironment(program);
   const members = parts.map((part) => mappedMembersOf(part, abstractProgram, program));
   const evaluatePart = ({ value, conversion, member }: MappedPart, slot: number, frame: Frame): Value => {

@@ -11,7 +11,7 @@ import { withAnyBounds } from "./range-checks.js";
  * engines evaluate the same one.
  *
  * Fields, variants and symmetric types correspond by name, variants without their alias. Functions correspond by their
- * entries. Ranges, lengths and `none` are checked. Every other value has no counterpart, and its conversion is an error.
+ * entries. Ranges, lengths and `none` are checked. The conversion of any other value ends in an error.
  */
 
 type TypeOf<K extends ir.Type["kind"]> = Extract<ir.Type, { kind: K }>;
