@@ -28,6 +28,7 @@ export function* describeWalks<S>(
 ): TimeSliced<WalkDescriptions> {
   const claims = new Map<number, ClaimResult>();
   const faults = new Map<string, FaultResult>();
+  const restore = engine.system.save?.();
   for (const walk of failing) {
     const { path, verdicts, trace } = yield* replay(engine, walk, settings);
     for (const [claim, reasons] of explainViolations(engine, verdicts, path)) {
@@ -41,16 +42,19 @@ export function* describeWalks<S>(
     }
   }
   const isLong = last !== undefined && last.draws - 1 > SAMPLE_STEPS;
-  const shown = isLong ? { start: last.start, draws: SAMPLE_STEPS + 1, ending: undefined } : last;
+  const shown = isLong ? { start: last.start, rewind: last.rewind, draws: SAMPLE_STEPS + 1, ending: undefined } : last;
+  const sample = shown && (yield* replay(engine, shown, settings)).trace;
+  restore?.();
   return {
     claims: [...claims].sort(([one], [other]) => one - other).map(([, result]) => result),
     faults: [...faults.values()],
-    sample: shown && (yield* replay(engine, shown, settings)).trace,
+    sample,
     ...(isLong && { sampleSteps: last.draws - 1 }),
   };
 }
 
-function* replay<S>(engine: Engine<S>, { start, draws, ending }: WalkSummary, settings: WalkSettings) {
+function* replay<S>(engine: Engine<S>, { start, draws, ending, rewind }: WalkSummary, settings: WalkSettings) {
+  rewind?.();
   const walker = new InterpretedWalker(engine.system, COUNTEREXAMPLE_STEPS + 1);
   const walk = new Walk(walker, settings, start);
   for (let left = ending === undefined ? draws : draws + 1; left > 0; left--) {

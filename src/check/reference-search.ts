@@ -14,6 +14,7 @@ import { StepLabels } from "./temporal/step-labels.js";
 /** The search of the reference interpreter, with refinements and the state graph. */
 export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<S> {
   readonly isInterpreted = true;
+  readonly isRecorded: boolean;
   readonly refinedSteps: Map<number, FoundStep<number> | undefined>;
   readonly #engine: Engine<S>;
   readonly #options: BreadthOptions;
@@ -23,6 +24,7 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
   constructor(engine: Engine<S>, selected: readonly number[], options: BreadthOptions) {
     const hasGraph = graphClaims(engine.model, selected).length > 0;
     super((hasGraph && engine.recordingSystem?.()) || engine.system, options);
+    this.isRecorded = this.system !== engine.system;
     engine.watch?.(this.counters);
     this.#engine = engine;
     this.#options = options;

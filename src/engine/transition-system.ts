@@ -112,4 +112,8 @@ export interface TransitionSystem<S> {
   stepInvariant(index: number, before: S, after: S): Truth;
   /** True if the run may stop in this state: `done when` is true, or all processes are at `done`. */
   mayTerminate(state: S): Truth;
+  /** True if the spec has asked to end the search after the state that is being expanded. */
+  isExitRequested?(): boolean;
+  /** Returns a function that undoes the later effects of the spec, so that a walk can be taken again. */
+  save?(): () => void;
 }

@@ -72,6 +72,10 @@ export class BreadthFirst<S> {
   advance(count: number): boolean {
     if (this.counters.level === 0) this.#begin();
     for (let left = count; left > 0 && this.counters.end === undefined; left--) {
+      if (this.system.isExitRequested?.()) {
+        this.counters.end = "stopped";
+        break;
+      }
       if (this.#next === this.#levelEnd && !this.#enterLevel()) break;
       const id = this.#next++;
       if (!this.store.isOutside(id)) this.#expand(id);

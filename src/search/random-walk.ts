@@ -14,6 +14,8 @@ export interface Walker {
   take(branch: number): boolean;
   /** Checks a state without a successor. */
   checkDeadlock(): Ending;
+  /** See `TransitionSystem.save`. */
+  save?(): (() => void) | undefined;
 }
 
 export interface WalkSettings {
@@ -34,6 +36,8 @@ export class Walk {
   /** Random numbers drawn so far: one for each state. */
   draws = 0;
   ending: Ending | undefined;
+  /** Undoes the effects of the spec since its start. */
+  readonly rewind: (() => void) | undefined;
   readonly #length: number;
   readonly #random: Random;
 
@@ -42,6 +46,7 @@ export class Walk {
     this.start = start;
     this.#length = Math.max(0, length);
     this.#random = new Random(seed, start);
+    this.rewind = walker.save?.();
     walker.restart();
   }
 

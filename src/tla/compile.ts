@@ -63,12 +63,16 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
     refuseMixtures(machine);
     machine.effects.onPrint = options.onPrint;
     const assumption = checkAssumptions(machine);
-    if (assumption !== undefined)
-      return { ...refuse([assumption.error]), assumption: assumption.span, isAssumptionFalse: assumption.isFalse };
+    const classes = javaClassesOf(spec, options);
+    if (assumption !== undefined) {
+      const { error, span, isFalse } = assumption;
+      const notes = [...error.notes, ...classes.map(({ name }) => ({ message: `${name} was not used` }))];
+      return { ...refuse([{ ...error, notes }]), assumption: span, isAssumptionFalse: isFalse };
+    }
     const wrong = checkSymmetry(machine);
     if (wrong !== undefined) return refuse([wrong]);
     livenessOf(machine);
-    const model = { ...modelOf(machine, javaClassesOf(spec, options)), language: tla };
+    const model = { ...modelOf(machine, classes), language: tla };
     return { ...refuse([...diagnostics, ...subscriptWarnings(machine)]), model };
   } catch (error) {
     if (error instanceof Refusal) return refuse([error.diagnostic]);
@@ -96,10 +100,12 @@ function subscriptWarnings({ spec, evaluator, behaviour }: Machine): readonly Di
   return missing.length === 0 ? [] : [incompleteSubscript(subscript.expr.span, missing)];
 }
 
-function javaClassesOf({ name, input, source }: Spec, { findJavaClass }: CompileTlaOptions): readonly Finding[] {
-  return [{ module: name, name: input.name }, ...input.modules].flatMap((file): Finding[] => {
-    const found = findJavaClass?.(file.module);
-    const start = source.others.find((each) => each.source.name === file.name)?.start ?? 0;
-    return found === undefined ? [] : [{ kind: "class not used", name: found, span: { start, end: start } }];
-  });
+function javaClassesOf({ name, input, source }: Spec, { findJavaClass }: CompileTlaOptions) {
+  return [{ module: name, name: input.name }, ...input.modules].flatMap(
+    (file): (Finding & { readonly name: string })[] => {
+      const found = findJavaClass?.(file.module);
+      const start = source.others.find((each) => each.source.name === file.name)?.start ?? 0;
+      return found === undefined ? [] : [{ kind: "class not used", name: found, span: { start, end: start } }];
+    },
+  );
 }

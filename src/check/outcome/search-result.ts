@@ -66,6 +66,8 @@ export interface SearchResult<S> {
   readonly withoutGraph?: string | undefined;
   /** True for a search of the reference interpreter. */
   readonly isInterpreted?: boolean | undefined;
+  /** True if its graph repeats a record, and evaluates no step. */
+  readonly isRecorded?: boolean | undefined;
   /** Defined if states stand for their orbits. */
   readonly symmetry?: Symmetry<S> | undefined;
   /** True if the symmetry has passed its test on a sample of the states (check/verify-symmetry.ts). */

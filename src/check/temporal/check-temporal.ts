@@ -112,7 +112,8 @@ async function refuteInPart<S>(
 ): Promise<TemporalOutcomes> {
   const claims = refutable(engine.model, selected);
   // The reference interpreter would have to visit all states again.
-  if (claims.length === 0 || search.isInterpreted || search.counters.expanded === 0) return NOTHING;
+  if (claims.length === 0 || (search.isInterpreted && !search.isRecorded) || search.counters.expanded === 0)
+    return NOTHING;
   const temporal = new TemporalClaims(
     engine,
     semanticsOf(early, search.symmetry?.eager ?? engine),

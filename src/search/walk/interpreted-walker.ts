@@ -30,6 +30,10 @@ export class InterpretedWalker<S> implements Walker {
     return [...claims, ...faults.map(({ fault }) => locationOf(fault))];
   }
 
+  save(): (() => void) | undefined {
+    return this.#system.save?.();
+  }
+
   restart(): void {
     this.verdicts = new Verdicts(this.#system);
     this.#path = [];

@@ -19,7 +19,7 @@ export interface SimulationSettings extends WalkSettings {
   readonly helpers?: MoreThreads | undefined;
 }
 
-export type WalkSummary = Pick<Walk, "start" | "draws" | "ending">;
+export type WalkSummary = Pick<Walk, "start" | "draws" | "ending"> & Partial<Pick<Walk, "rewind">>;
 
 /** Takes consecutive random walks, and counts them. The result is the same with any number of workers. */
 export class Simulation {

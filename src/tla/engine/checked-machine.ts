@@ -56,8 +56,8 @@ class CheckedMachine extends Machine {
     return visitor.fault(this.#asymmetry(present(this.transitions[transition]).name), transition);
   }
 
-  override predicate(terms: readonly Term[], name = "a predicate"): Predicate {
-    const code = super.predicate(terms);
+  override predicate(terms: readonly Term[], name = "a predicate", salt?: () => string): Predicate {
+    const code = super.predicate(terms, name, salt);
     const watch = this.#watch;
     const isOfSteps = terms.some((term) => this.evaluator.level(term) > Level.state);
     const states = isOfSteps ? [this.now, this.next] : [this.now];

@@ -29,7 +29,7 @@ import type { State } from "./state.js";
 /** Keys of `TLCGet` that TLC has, and that describe its own data structures. */
 const UNSUPPORTED_KEYS = ["spec", "action", "revision"];
 /** Keys whose values depend only on the state. */
-const STABLE_KEYS = ["level", "trace", "config"];
+export const STABLE_KEYS = ["level", "trace", "config"];
 const COUNTS = ["queue", "distinct", "initial", "generated", "diameter", "duration"] as const;
 
 export class Effects {
@@ -52,10 +52,12 @@ export class Effects {
   onPrint: ((text: string) => void) | undefined;
   /** The state in `Machine.now`; undefined for constants and the initial predicate. */
   state: State | undefined;
-  /** Counts the random numbers, and the reads of counters and of registers that the present expansion has written. */
+  /** Counts the random numbers, and the reads of counters and of registers that the search has written. */
   volatileReads = 0;
-  /** True while the invariants of a new state are evaluated. As in TLC, it then counts as found. */
-  isOfNewState = false;
+  /** As in TLC, a successor counts as `generated` in its constraints, and a new state as `found` in its invariants. */
+  pending: "generated" | "found" | undefined;
+  /** True after `TLCSet("exit", TRUE)`. */
+  isExitRequested = false;
 
   readonly #machine: Machine;
   #isLive = false;
@@ -66,10 +68,11 @@ export class Effects {
   /** The registers before the first search. */
   #assumed: ReadonlyMap<Value, Value> | undefined;
   readonly #passing = new Map<Value, Value>();
-  /** The registers that were written since `beginExpansion`. */
+  /** The registers that were written since the search began. */
   readonly #written = new Set<Value>();
   /** The state of the random generator; undefined before the first number of an evaluation. */
   #stream: number | undefined;
+  #salt: (() => string) | undefined;
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -82,6 +85,21 @@ export class Effects {
     this.#counters = counters;
     this.#initialBranches = 0;
     this.#startTime = Date.now();
+    this.#written.clear();
+    this.isExitRequested = false;
+  }
+
+  /** True while a search runs. A simulation is none. */
+  get isSearching(): boolean {
+    return this.#assumed !== undefined && this.#counters.end === undefined;
+  }
+
+  /** Returns a function that gives the registers their present values again. */
+  saveRegisters(): () => void {
+    const saved = [...this.#registers];
+    return () => {
+      this.#registers = new Map(saved);
+    };
   }
 
   countInitial(): void {
@@ -121,24 +139,24 @@ export class Effects {
     this.beginState();
   }
 
-  beginExpansion(): void {
-    this.#written.clear();
-  }
-
   beginState(): void {
     this.#stream = undefined;
     if (this.#passing.size > 0) this.#passing.clear();
   }
 
-  /** Returns a predicate whose random numbers do not depend on what was evaluated before. */
-  isolate(predicate: () => boolean): () => boolean {
+  /**
+   * Returns a predicate whose random numbers do not depend on what was evaluated before.
+   *
+   * @param salt makes them independent of those that `Next` draws in the same state
+   */
+  isolate(predicate: () => boolean, salt?: () => string): () => boolean {
     return () => {
-      const stream = this.#stream;
-      this.#stream = undefined;
+      const [stream, outer] = [this.#stream, this.#salt];
+      [this.#stream, this.#salt] = [undefined, salt];
       try {
         return predicate();
       } finally {
-        this.#stream = stream;
+        [this.#stream, this.#salt] = [stream, outer];
       }
     };
   }
@@ -153,15 +171,19 @@ export class Effects {
     }
   }
 
-  /** A Weyl sequence with the finaliser of MurmurHash3. It starts from the text of the state, as ids vary. */
+  /** Hashes the text of the state, as ids vary. */
+  #startOfStream(): number {
+    const { heap, options } = this.#machine;
+    const text = Array.from(this.state?.values ?? [], (value) => show(heap, value)).join() + (this.#salt?.() ?? "");
+    let hash = options.seed ?? 0;
+    for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+    return hash;
+  }
+
+  /** A Weyl sequence with the finaliser of MurmurHash3. */
   #random(bound: number): number {
     this.volatileReads += 1;
-    if (this.#stream === undefined) {
-      const { heap, options } = this.#machine;
-      const text = Array.from(this.state?.values ?? [], (value) => show(heap, value)).join();
-      this.#stream = options.seed ?? 0;
-      for (let at = 0; at < text.length; at++) this.#stream = Math.imul(this.#stream ^ text.charCodeAt(at), 0x01000193);
-    }
+    this.#stream ??= this.#startOfStream();
     this.#stream = (this.#stream + 0x9e3779b9) | 0;
     let bits = Math.imul(this.#stream ^ (this.#stream >>> 16), 0x85ebca6b);
     bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
@@ -188,7 +210,7 @@ export class Effects {
     if (name === undefined && this.#isLive) this.#written.add(key);
     if (name === undefined) (this.#isLive ? this.#registers : this.#passing).set(key, value);
     else if (name !== "exit") throw new ValueError("key", `\`TLCSet(${JSON.stringify(name)}, …)\` is not supported`);
-    else if (this.#isLive && value === TRUE) this.#counters.end ??= "stopped";
+    else if (this.#isLive && value === TRUE) this.isExitRequested = true;
   }
 
   /** Returns undefined for the key of a register: a natural number, or a string that starts with `s:`. */
@@ -231,15 +253,16 @@ export class Effects {
   }
 
   #counts(): Record<(typeof COUNTS)[number], number> {
-    const { states, initial, steps, depth, unexplored, level, end } = this.#counters;
-    const isSearching = this.#assumed !== undefined && end === undefined;
+    const { states, initial, steps, depth, unexplored, level } = this.#counters;
+    const { isSearching, pending } = this;
+    const found = Number(isSearching && pending === "found");
     return {
-      // The state that is being expanded has left the queue.
-      queue: isSearching && level > 0 ? unexplored - 1 : unexplored,
-      distinct: isSearching && this.isOfNewState ? states + 1 : states,
+      // The state that is being expanded has left the queue. An initial state enters it before it is checked.
+      queue: isSearching && level > 0 ? unexplored - 1 : unexplored + found,
+      distinct: states + found,
       initial,
-      generated: this.#initialBranches + steps,
-      diameter: Math.max(1, depth),
+      generated: this.#initialBranches + steps + Number(isSearching && pending === "generated"),
+      diameter: Math.max(1, depth, found * (level + 1)),
       duration: Math.floor((Date.now() - this.#startTime) / 1000),
     };
   }

@@ -1,6 +1,7 @@
 import type { Finding } from "../../engine/result.js";
-import type { ExprNode } from "../core.js";
+import type { ExprNode, Named } from "../core.js";
 import { nativeOf } from "../library/index.js";
+import { STABLE_KEYS } from "./effects.js";
 import type { Machine } from "./machine.js";
 import { bodyOf, reachedFrom } from "./reach.js";
 
@@ -34,10 +35,15 @@ function isMeantToStutter({ instances, transitions }: Machine, action: string): 
  * Returns the calls of operators with an effect that a search can evaluate. Threads have neither the registers nor the
  * level of a state, and a batch may be evaluated twice. So only the reference search runs them.
  */
-export function effectsInSearch({ behaviour, spec, evaluator }: Machine): readonly ExprNode<"call">[] {
+export function effectsInSearch(machine: Machine): readonly ExprNode<"call">[] {
+  const { behaviour, spec } = machine;
   if (behaviour === undefined) return [];
   const { specification, init, next, view, invariants, properties, constraints, actionConstraints } = spec;
   const named = [specification, init, next, view, ...invariants, ...properties, ...constraints, ...actionConstraints];
+  return effectsIn(named, machine);
+}
+
+function effectsIn(named: readonly (Named | undefined)[], { evaluator }: Machine): readonly ExprNode<"call">[] {
   const roots = named.flatMap((each) => each?.expr ?? []).filter((expr) => evaluator.hasEffect(evaluator.term(expr)));
   return [...reachedFrom(roots)].filter((expr): expr is ExprNode<"call"> => {
     const body = bodyOf(expr);
@@ -47,5 +53,15 @@ export function effectsInSearch({ behaviour, spec, evaluator }: Machine): readon
 
 /** Returns a call in the search whose result, or that of a later call, can differ if it is evaluated again. */
 export function unrepeatableCall(machine: Machine): ExprNode<"call"> | undefined {
-  return effectsInSearch(machine).find(({ target }) => !/(^|!)PrintT?$/.test(target.name));
+  return effectsInSearch(machine).find((call) => !isPrint(call));
+}
+
+/** True if it matters when and how often the constraints of a state are evaluated. */
+export function hasVolatileConstraints(machine: Machine): boolean {
+  const isStable = ({ args: [key] }: ExprNode<"call">) => key?.kind === "string" && STABLE_KEYS.includes(key.value);
+  return effectsIn(machine.spec.constraints, machine).some((call) => !isPrint(call) && !isStable(call));
+}
+
+function isPrint({ target }: ExprNode<"call">): boolean {
+  return /(^|!)PrintT?$/.test(target.name);
 }

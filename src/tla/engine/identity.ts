@@ -1,7 +1,8 @@
-import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
+import { catchFault, EvaluationFault, resultOrFault, type Truth } from "../../engine/transition-system.js";
 import { cached } from "../../values/value.js";
 import type { Named, Spec } from "../core.js";
 import { fromInteger, isStorable, tupleOf, UNSET, type Value } from "../values/index.js";
+import { hasVolatileConstraints } from "./findings.js";
 import type { Machine, MachineOptions, Predicate } from "./machine.js";
 import { Orbits } from "./orbits.js";
 import type { State } from "./state.js";
@@ -15,6 +16,9 @@ import type { State } from "./state.js";
  *
  * VIEW. Only the key identifies a state, and a search keeps the first state with each key. That of a state inside the
  * constraints is its view. A state outside must not hide one inside, so its key is the whole state.
+ *
+ * A CONSTRAINT that counts, or uses registers or random values. As in TLC, it is evaluated each time that a state is
+ * generated, before all else. If it is not true then, the step leads to a marked copy.
  */
 
 /** True if states are identified by keys. */
@@ -29,31 +33,42 @@ export interface Identity {
   key: Value;
   /** True if `key` is of a state outside the constraints. */
   isOutside: boolean;
+  /** Only for such constraints: the first one that was not true, or `null` if there is none. */
+  excluded?: Exclusion | null;
+}
+
+interface Exclusion {
+  readonly index: number;
+  readonly truth: Truth;
 }
 
 const identifiers = new WeakMap<Machine, Identifier>();
 
 /** Adds its identity to the initial state in `now`, or to the successor in `next`, if values do not suffice. */
 export function identified(machine: Machine, state: State, isInitial: boolean): State {
-  const { spec, options } = machine;
-  if (spec.actionConstraints.length === 0 && !hasKeys(spec, options)) return state;
   const identifier = cached(identifiers, machine, () => new Identifier(machine));
+  if (!identifier.isNeeded) return state;
   return { ...state, identity: { ...identifier.identify(isInitial, state) } };
 }
 
 /** Computes the identity of the branch that a visitor of the machine receives. */
 export class Identifier {
+  /** False if values suffice. */
+  readonly isNeeded: boolean;
   readonly #identity: Identity = { dropped: 0, key: UNSET, isOutside: false };
   readonly #machine: Machine;
   readonly #actionConstraints: readonly Predicate[];
+  readonly #exclusionOf: (() => Exclusion | null) | undefined;
   readonly #keyOf: (() => Value) | undefined;
   readonly #saved: Int32Array;
 
   constructor(machine: Machine) {
     this.#machine = machine;
     this.#actionConstraints = machine.actionConstraints();
+    this.#exclusionOf = hasVolatileConstraints(machine) ? compileExclusion(machine) : undefined;
     this.#keyOf = hasKeys(machine.spec, machine.options) ? this.#compileKey() : undefined;
     this.#saved = new Int32Array(machine.now.length);
+    this.isNeeded = this.#actionConstraints.length > 0 || this.#exclusionOf !== undefined || this.#keyOf !== undefined;
   }
 
   /**
@@ -66,21 +81,25 @@ export class Identifier {
     const identity = this.#identity;
     const constraints = this.#actionConstraints;
     identity.dropped = 0;
-    for (let at = 0; at < constraints.length && !isInitial && identity.dropped === 0; at++)
+    if (this.#exclusionOf !== undefined) identity.excluded = this.#inState(this.#exclusionOf, isInitial, state);
+    for (let at = 0; at < constraints.length && !isInitial && !identity.excluded && identity.dropped === 0; at++)
       if (!(constraints[at] as Predicate)()) identity.dropped = at + 1;
-    if (this.#keyOf === undefined) return identity;
+    if (this.#keyOf !== undefined) identity.key = this.#inState(this.#keyOf, isInitial, state);
+    return identity;
+  }
+
+  #inState<T>(evaluate: () => T, isInitial: boolean, state: State | undefined): T {
     const { now, next, effects } = this.#machine;
     const before = effects.state;
     this.#saved.set(now);
     if (!isInitial) now.set(next);
     effects.state = state;
     try {
-      identity.key = this.#keyOf();
+      return evaluate();
     } finally {
       now.set(this.#saved);
       effects.state = before;
     }
-    return identity;
   }
 
   #compileKey(): () => Value {
@@ -90,7 +109,8 @@ export class Identifier {
     const constraints = machine.constraints();
     const view = spec.view === undefined ? () => tupleOf(heap, now) : compileView(machine, spec.view);
     const orbits = options.symmetry === "trusted" ? Orbits.of(machine) : undefined;
-    const isInside = (): boolean => constraints.every((constraint) => constraint());
+    const isInside = (): boolean =>
+      identity.excluded === undefined ? constraints.every((constraint) => constraint()) : identity.excluded === null;
     const onFault = (): boolean => false;
     return () => {
       identity.isOutside = identity.dropped > 0 || !catchFault(isInside, onFault);
@@ -98,6 +118,17 @@ export class Identifier {
       return orbits === undefined ? key : orbits.leastOf(key);
     };
   }
+}
+
+function compileExclusion(machine: Machine): () => Exclusion | null {
+  const constraints = machine.constraints();
+  return () => {
+    for (const [index, constraint] of constraints.entries()) {
+      const truth = resultOrFault(constraint);
+      if (truth !== true) return { index, truth };
+    }
+    return null;
+  };
 }
 
 function compileView({ evaluator, heap }: Machine, { name, expr, span }: Named): () => Value {

@@ -1,9 +1,9 @@
-import { EvaluationFault, type Fault, type Transition } from "../../engine/transition-system.js";
+import { EvaluationFault, type Fault, resultOrFault, type Transition } from "../../engine/transition-system.js";
 import { present } from "../../values/value.js";
-import type { Spec } from "../core.js";
-import { type AsymmetryWatch, Evaluator, type Term, type WholeAction } from "../evaluate/index.js";
+import type { Named, Spec } from "../core.js";
+import { type AsymmetryWatch, Evaluator, Level, type Term, type WholeAction } from "../evaluate/index.js";
 import { DisabledActions } from "../memo/index.js";
-import type { Heap } from "../values/index.js";
+import { type Heap, show } from "../values/index.js";
 import { type ActionInstance, splitNext } from "./actions.js";
 import { type Behaviour, behaviourOf } from "./behaviour.js";
 import { claimsOf, type TlaClaim } from "./claims.js";
@@ -156,29 +156,63 @@ export class Machine {
     return code;
   }
 
-  /** Compiles each of `Spec.constraints`. */
+  /** Compiles each of `Spec.constraints`. As in TLC, a false one guards those after it against errors. */
   constraints(): readonly Predicate[] {
-    return this.spec.constraints.map(({ name, expr }) => this.predicate([this.evaluator.term(expr)], name));
+    const codes = this.spec.constraints.map((each) => this.#constraint(each));
+    return codes.map((code, at) => (at === 0 ? code : unlessExcluded(code, () => isAnyFalse(codes.slice(0, at)))));
   }
 
-  /** Compiles each of `Spec.actionConstraints`. */
+  /** Compiles each of `Spec.actionConstraints`. A false constraint of the successor guards them, too. */
   actionConstraints(): readonly Predicate[] {
-    return this.spec.actionConstraints.map(({ name, expr }) => this.predicate([this.evaluator.term(expr)], name));
+    const { now, next, effects } = this;
+    const constraints = this.spec.actionConstraints.length === 0 ? [] : this.constraints();
+    const isNextOutside = (): boolean =>
+      effects.aside(() => {
+        const before = now.slice();
+        effects.state &&= { values: next, level: effects.state.level + 1, before: effects.state };
+        now.set(next);
+        const isOutside = isAnyFalse(constraints);
+        now.set(before);
+        return isOutside;
+      });
+    return this.spec.actionConstraints.map((each) => unlessExcluded(this.#constraint(each), isNextOutside));
   }
 
-  /** Compiles a conjunction. */
-  predicate(terms: readonly Term[], _name?: string): Predicate {
+  #constraint({ name, expr }: Named): Predicate {
+    const term = this.evaluator.term(expr);
+    const after = this.evaluator.level(term) > Level.state ? this.next : [];
+    return this.predicate([term], name, () => name + Array.from(after, (value) => show(this.heap, value)).join());
+  }
+
+  /** Compiles a conjunction. See `Effects.isolate` for `salt`. */
+  predicate(terms: readonly Term[], _name?: string, salt?: () => string): Predicate {
     const codes = terms.map((term) => this.evaluator.truth(term));
     const all = (): boolean => {
       for (let at = 0; at < codes.length; at++) if (!(codes[at] as Predicate)()) return false;
       return true;
     };
     const code = codes.length === 1 ? present(codes[0]) : all;
-    return terms.some((term) => this.evaluator.hasEffect(term)) ? this.effects.isolate(code) : code;
+    return terms.some((term) => this.evaluator.hasEffect(term)) ? this.effects.isolate(code, salt) : code;
   }
 
   #fail(error: unknown, transition: number, visitor: BranchVisitor): boolean {
     if (!(error instanceof EvaluationFault)) throw error;
     return visitor.fault(error.fault, transition);
   }
+}
+
+function isAnyFalse(predicates: readonly Predicate[]): boolean {
+  return predicates.some((predicate) => resultOrFault(predicate) === false);
+}
+
+/** Makes a constraint true if it has an error in a state that another constraint excludes anyway. */
+function unlessExcluded(constraint: Predicate, isExcluded: () => boolean): Predicate {
+  return () => {
+    try {
+      return constraint();
+    } catch (error) {
+      if (error instanceof EvaluationFault && isExcluded()) return true;
+      throw error;
+    }
+  };
 }

@@ -9,6 +9,8 @@ export interface State {
   readonly level: number;
   /** The state before it on that path. */
   readonly before?: State | undefined;
+  /** The index into `Machine.instances` of the action that led here on that path. */
+  readonly instance?: number | undefined;
   /** Undefined if only `values` identifies it. */
   readonly identity?: Readonly<Identity> | undefined;
 }
@@ -22,7 +24,13 @@ export function load(machine: Machine, state: State, after?: State): void {
 
 /** Returns the successor that the machine is visiting. */
 export function successorOf(machine: Machine, before: State): State {
-  return identified(machine, { values: machine.next.slice(), level: before.level + 1, before }, false);
+  const { next, instance, effects } = machine;
+  effects.pending = "generated";
+  try {
+    return identified(machine, { values: next.slice(), level: before.level + 1, before, instance }, false);
+  } finally {
+    effects.pending = undefined;
+  }
 }
 
 export function hashValues(values: Int32Array): number {

@@ -6,10 +6,13 @@ import {
   type TransitionSystem,
   type Truth,
 } from "../../engine/transition-system.js";
-import { present } from "../../values/value.js";
+import { cached, present } from "../../values/value.js";
+import type { Term } from "../evaluate/index.js";
 import { UNSET } from "../values/index.js";
+import { unrepeatableCall } from "./findings.js";
 import { identified } from "./identity.js";
 import type { Machine, Predicate } from "./machine.js";
+import { mayDisagreeWithNext, originsOf } from "./origins.js";
 import { type CountPossible, compilePossible } from "./possible.js";
 import { hashValues, haveSameValues, load, type State, successorOf } from "./state.js";
 
@@ -22,17 +25,26 @@ export type Ending = { readonly transition: number; readonly instance: number } 
 /** Lists the branches out of a state, up to a number of them. */
 export function endingsOf(machine: Machine, state: State, most = Number.POSITIVE_INFINITY): readonly Ending[] {
   const endings: Ending[] = [];
-  load(machine, state);
-  machine.successors({
-    state: (transition) => {
-      const next = successorOf(machine, state);
-      return endings.push({ transition, instance: machine.instance, next, fault: undefined }) < most;
-    },
-    fault: (fault, transition) =>
-      endings.push({ transition, instance: machine.instance, next: undefined, fault }) < most,
-  });
+  forEachEnding(machine, state, (ending) => endings.push(ending) < most);
   return endings;
 }
+
+function forEachEnding(machine: Machine, state: State, visit: (ending: Ending) => boolean): void {
+  load(machine, state);
+  machine.successors({
+    state: (transition) =>
+      visit({ transition, instance: machine.instance, next: successorOf(machine, state), fault: undefined }),
+    fault: (fault, transition) => visit({ transition, instance: machine.instance, next: undefined, fault }),
+  });
+}
+
+interface ViolatingSteps {
+  readonly endings: readonly Ending[];
+  readonly steps: { readonly index: number; readonly after: State; readonly truth: Truth }[];
+}
+
+/** A trace takes a violating step again. With effects, it needs what the search has found in that state. */
+const violating = new WeakMap<State, ViolatingSteps>();
 
 /** The states and steps of a machine. Its action constraints follow its constraints. */
 export class TlaSystem implements TransitionSystem<State> {
@@ -44,14 +56,20 @@ export class TlaSystem implements TransitionSystem<State> {
   readonly #machine: Machine;
   readonly #invariants: readonly Predicate[];
   readonly #stepInvariants: readonly Predicate[];
+  readonly #stepTerms: readonly (readonly Term[])[];
   readonly #constraints: readonly Predicate[];
   readonly #countPossible: CountPossible | undefined;
+  readonly #hasEffects: boolean;
+  /** With effects: the branches so far of the state that the search is expanding. */
+  #endings: Ending[] = [];
 
   /** Claims are indices into `Machine.claims`. */
   constructor(machine: Machine, invariants: readonly number[], stepInvariants: readonly number[]) {
     this.#machine = machine;
     this.#invariants = invariants.map((claim) => machine.claim(claim));
+    this.#hasEffects = unrepeatableCall(machine) !== undefined;
     this.#stepInvariants = stepInvariants.map((claim) => machine.claim(claim));
+    this.#stepTerms = stepInvariants.map((claim) => present(machine.claims[claim]).conjuncts.map(({ term }) => term));
     this.#constraints = machine.constraints();
     this.#countPossible = compilePossible(machine);
     this.transitions = machine.transitions;
@@ -78,14 +96,34 @@ export class TlaSystem implements TransitionSystem<State> {
   }
 
   successors(state: State, visitor: StepVisitor<State>): void {
-    for (const { next, fault, transition } of this.expand(state)) {
-      const wrong = next === undefined ? fault : this.#countPossible?.(next);
-      if (!(wrong === undefined ? visitor.step(present(next), transition) : visitor.fault(wrong, transition))) return;
+    const machine = this.#machine;
+    const { now, next, effects } = machine;
+    const visit = ({ next: target, fault, transition }: Ending): boolean => {
+      const wrong = target === undefined ? fault : this.#countPossible?.(target);
+      return wrong === undefined ? visitor.step(present(target), transition) : visitor.fault(wrong, transition);
+    };
+    if (!this.#hasEffects || !effects.isSearching) {
+      (violating.get(state)?.endings ?? effects.searching(() => endingsOf(machine, state))).every(visit);
+      return;
     }
+    this.#endings = [];
+    // As in TLC, a successor is checked before the effects of the next branch take place.
+    const visitAtOnce = (ending: Ending): boolean => {
+      this.#endings.push(ending);
+      const goesOn = effects.aside(() => visit(ending));
+      now.set(state.values);
+      if (ending.next !== undefined) next.set(ending.next.values);
+      return goesOn;
+    };
+    effects.live(() => forEachEnding(machine, state, visitAtOnce));
   }
 
-  protected expand(state: State): readonly Ending[] {
-    return this.#machine.effects.searching(() => endingsOf(this.#machine, state));
+  isExitRequested(): boolean {
+    return this.#machine.effects.isExitRequested;
+  }
+
+  save(): () => void {
+    return this.#machine.effects.saveRegisters();
   }
 
   hash({ values, identity }: State): number {
@@ -95,14 +133,18 @@ export class TlaSystem implements TransitionSystem<State> {
   equals(left: State, right: State): boolean {
     const [one, other] = [left.identity, right.identity];
     if (one !== undefined && one.key !== UNSET) return one.key === other?.key && one.isOutside === other.isOutside;
-    return one?.dropped === other?.dropped && haveSameValues(left.values, right.values);
+    return (
+      one?.dropped === other?.dropped &&
+      !one?.excluded === !other?.excluded &&
+      haveSameValues(left.values, right.values)
+    );
   }
 
   invariant(index: number, state: State): Truth {
     const { effects } = this.#machine;
-    effects.isOfNewState = true;
+    effects.pending = state.identity?.excluded ? undefined : "found";
     const truth = this.#evaluate(this.#invariants[index], state);
-    effects.isOfNewState = false;
+    effects.pending = undefined;
     return truth;
   }
 
@@ -113,11 +155,28 @@ export class TlaSystem implements TransitionSystem<State> {
   constraint(index: number, state: State): Truth {
     const { length } = this.#constraints;
     if (index >= length) return state.identity?.dropped !== index - length + 1;
+    const excluded = state.identity?.excluded;
+    if (excluded !== undefined) return excluded?.index === index ? excluded.truth : true;
     return this.#evaluate(this.#constraints[index], state);
   }
 
   stepInvariant(index: number, before: State, after: State): Truth {
-    return this.#evaluate(this.#stepInvariants[index], before, after);
+    const known = violating.get(before)?.steps.find((step) => step.index === index && step.after === after);
+    if (known !== undefined) return known.truth;
+    const truth = this.#truthOfStep(index, before, after);
+    if (truth !== true && this.#hasEffects && this.#machine.effects.isSearching)
+      cached(violating, before, () => ({ endings: this.#endings, steps: [] })).steps.push({ index, after, truth });
+    return truth;
+  }
+
+  #truthOfStep(index: number, before: State, after: State): Truth {
+    const machine = this.#machine;
+    const reads = machine.effects.volatileReads;
+    const truth = this.#evaluate(this.#stepInvariants[index], before, after);
+    if (!mayDisagreeWithNext(machine, reads) || after.instance === undefined) return truth;
+    const tests = present(this.#stepTerms[index]).map((term) => originsOf(machine).truthOf(term));
+    const instances = new Set([after.instance]);
+    return tests.includes(undefined) ? truth : resultOrFault(() => tests.every((test) => test?.(instances)));
   }
 
   mayTerminate(): Truth {

@@ -117,7 +117,12 @@ export class Evaluator {
 
   /** True if the term can print, draw a random value or use a register. */
   hasEffect(term: Term): boolean {
-    return (this.#run.analysis.facts(term).traits & (Trait.once | Trait.registers)) !== 0;
+    return this.#run.analysis.hasEffect(term);
+  }
+
+  /** True if the term has an effect other than printing and drawing. */
+  usesRegisters(term: Term): boolean {
+    return (this.#run.analysis.facts(term).traits & Trait.registers) !== 0;
   }
 
   hasEnabled(term: Term): boolean {

@@ -41,6 +41,10 @@ export class Analysis extends Summaries {
     return level === Level.constant && !hasCells && (traits & (Trait.once | Trait.registers)) === 0;
   }
 
+  hasEffect(term: Term): boolean {
+    return (this.facts(term).traits & (Trait.once | Trait.registers)) !== 0;
+  }
+
   /** True if a term, or an operator that it gets from outside, has a prime or an `ENABLED`. */
   mayPrime({ expr, scope }: Term): boolean {
     const { traits, free } = this.of(expr);

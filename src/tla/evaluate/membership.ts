@@ -27,6 +27,8 @@ function hasValue(set: Term, context: Context): boolean {
 function byParts(given: Term, context: Context, isNamed: boolean): Member | undefined {
   const term = resolve(given, context);
   if (!is(term, "filter") && !is(term, "binary")) return undefined;
+  // The name has one value, but its parts would draw again.
+  if (term !== given && context.run.analysis.hasEffect(given)) return undefined;
   const of = (each: Expr): Member => memberOf(part(term, each), context, isNamed || term !== given);
   // A name keeps its value, which is cheaper unless the set is huge.
   const base = is(term, "filter") ? part(term, term.expr.binder.set ?? term.expr) : term;

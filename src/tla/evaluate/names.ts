@@ -89,8 +89,10 @@ export function cacheOf(term: TermOf<"call">, context: Context): Cache | undefin
   const binding = bindingOf(term);
   if (binding?.kind !== "term" || binding.cache === undefined) return undefined;
   const { now, next } = binding.cache.context;
-  const { level } = context.run.analysis.facts(binding.term);
-  const isValid = (level < Level.state || now === context.now) && (level < Level.action || next === context.next);
+  const { level, traits } = context.run.analysis.facts(binding.term);
+  // `TLCGet("level")` has another value under a prime.
+  const isOfState = level >= Level.state || (traits & Trait.registers) !== 0;
+  const isValid = (!isOfState || now === context.now) && (level < Level.action || next === context.next);
   const isUsable = binding.cache.isSite || cellOf(binding.cache, binding.term, context) !== undefined;
   return isValid && isUsable ? binding.cache : undefined;
 }

@@ -62,9 +62,15 @@ export function selected(binder: Binder, loop: Term, outer: Context): Code | und
   const inputs = [...cells].filter((each) => !frame.cells.includes(each));
   const passes = all(guards.map((guard) => truth(guard, context)));
   const test = (element: Value): boolean => {
-    cell.value = element;
-    split?.();
-    return passes();
+    // A guard that tests an infinite set can come here again, and that set does not save this frame.
+    const saved = inputs.length === 0 ? [] : frame.save();
+    try {
+      cell.value = element;
+      split?.();
+      return passes();
+    } finally {
+      frame.restore(saved);
+    }
   };
   const { memo } = outer.memo;
   const selection = new Selection(run.heap, memo.elementsOf(variable), inputs, test, run.watch);

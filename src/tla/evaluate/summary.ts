@@ -126,6 +126,8 @@ export class Summaries {
   }
 
   #call({ target, args }: ExprNode<"call">): Summary {
+    // The configuration can close a cycle through a constant.
+    if (target.kind === "constant" && target.definition !== undefined) this.#ofDefinition(target.definition);
     if (target.kind !== "definition") return this.#all(args, { ...NOTHING, free: new Map([[target, Level.temporal]]) });
     // Its definition does not use the key, on which its value depends.
     if (isTlcCache(target)) return this.#all(args);

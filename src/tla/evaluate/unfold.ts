@@ -40,7 +40,7 @@ export function unfold(term: Term, run: Runtime): Unfolded | undefined {
     return { term: { expr: expr.body, scope: inner }, bound };
   }
   if (expr.kind === "instance") return { term: { expr: expr.body, scope: inside(expr, scope, run) }, bound: [] };
-  if (!is(term, "call") || isCachedByKey(term, run)) return undefined;
+  if (!is(term, "call") || isCachedByKey(term, run) || isDrawnOnce(term, run)) return undefined;
   const binding = bindingOf(term);
   const definition = definitionOf(term);
   const meaning =
@@ -81,13 +81,21 @@ function hasOpenArgument(body: Expr, scope: Scope, analysis: Analysis): boolean 
   return args.some((expr) => analysis.facts({ expr, scope }).level > Level.constant);
 }
 
+/** True for a constant definition that prints or draws. It has one value in a check, so no use may see its text. */
+function isDrawnOnce(term: TermOf<"call">, { analysis }: Runtime): boolean {
+  const definition = term.expr.args.length === 0 ? definitionOf(term) : undefined;
+  if (definition === undefined || definition.isInLet || analysis.isInCycle(definition)) return false;
+  const { level, traits, hasCells } = analysis.facts(term);
+  return level === Level.constant && !hasCells && traits === Trait.once;
+}
+
 /** True for a `TLCCache` of an expression that has an effect and names no variable. Any other is that expression. */
 export function isCachedByKey(term: TermOf<"call">, { analysis }: Runtime): boolean {
   const { target, args } = term.expr;
   const [expression] = args;
   if (expression === undefined || target.kind !== "definition" || !isTlcCache(target)) return false;
   const { level, free } = analysis.of(expression);
-  const hasEffect = (analysis.facts(part(term, expression)).traits & (Trait.once | Trait.registers)) !== 0;
+  const hasEffect = analysis.hasEffect(part(term, expression));
   return hasEffect && level === Level.constant && ![...free.keys()].some(({ kind }) => kind === "variable");
 }
 

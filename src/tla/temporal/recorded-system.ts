@@ -8,12 +8,12 @@ import {
 import { cached, present } from "../../values/value.js";
 import { oneLine } from "../engine/explain/text.js";
 import type { Machine, Predicate } from "../engine/machine.js";
+import { mayDisagreeWithNext, type OriginTest, originsOf } from "../engine/origins.js";
 import { load, type State } from "../engine/state.js";
-import { type Ending, TlaSystem } from "../engine/system.js";
+import { TlaSystem } from "../engine/system.js";
 import { partOf, unfolded } from "../engine/terms.js";
 import type { TlaAtom } from "./atoms.js";
 import { type Liveness, livenessOf } from "./liveness.js";
-import { Origins, type OriginTest } from "./origins.js";
 
 /*
  * A spec that reads counters or registers, or draws random values, can have other steps if it is evaluated again. So
@@ -30,10 +30,9 @@ export interface RecordedStep {
 }
 
 interface Entry {
-  readonly constraints: Truth[];
   /** By atom, for the state predicates that have an effect. */
-  truths?: ReadonlyMap<number, Truth>;
-  steps?: readonly RecordedStep[];
+  readonly truths: ReadonlyMap<number, Truth>;
+  readonly steps?: readonly RecordedStep[];
 }
 
 /** A successor, with all instances of actions that lead to its values. */
@@ -54,9 +53,7 @@ export class RecordedSystem extends TlaSystem {
   readonly #ofStates: readonly TlaAtom[];
   readonly #entries = new Map<State, Entry>();
   readonly #tests = new Map<TlaAtom, OriginTest | undefined>();
-  #origins: Origins | undefined;
   #initial: readonly InitialBranch[] | undefined;
-  #endings: readonly Ending[] = [];
 
   constructor(machine: Machine, invariants: readonly number[], stepInvariants: readonly number[]) {
     super(machine, invariants, stepInvariants);
@@ -74,7 +71,7 @@ export class RecordedSystem extends TlaSystem {
 
   /** Undefined if it is not recorded. */
   truthOf(atom: number, state: State): Truth | undefined {
-    return this.#entries.get(state)?.truths?.get(atom);
+    return this.#entries.get(state)?.truths.get(atom);
   }
 
   override initial(visitor: InitialVisitor): void {
@@ -91,31 +88,28 @@ export class RecordedSystem extends TlaSystem {
   }
 
   override constraint(index: number, state: State): Truth {
-    const entry = this.#entryOf(state);
-    entry.constraints[index] ??= super.constraint(index, state);
-    if (entry.constraints[index] !== true) entry.truths ??= this.#truthsIn(state, undefined);
-    return entry.constraints[index];
+    const truth = super.constraint(index, state);
+    if (truth !== true && !this.#entries.has(state))
+      this.#entries.set(state, { truths: this.#truthsIn(state, undefined) });
+    return truth;
   }
 
   override successors(state: State, visitor: StepVisitor<State>): void {
-    this.#machine.effects.beginExpansion();
-    super.successors(state, visitor);
     const byValues = new Map<string, Set<number>>();
-    const made = this.#endings.flatMap(({ next, instance }, branch) =>
-      next ? [{ next, branch, instances: cached(byValues, next.values.join(), () => new Set()).add(instance) }] : [],
-    );
-    const entry = this.#entryOf(state);
-    entry.truths = this.#truthsIn(state, made);
-    entry.steps = made.map((step) => ({ next: step.next, branch: step.branch, actor: this.#actorOf(state, step) }));
-  }
-
-  protected override expand(state: State): readonly Ending[] {
-    this.#endings = super.expand(state);
-    return this.#endings;
-  }
-
-  #entryOf(state: State): Entry {
-    return cached(this.#entries, state, () => ({ constraints: [] }));
+    const made: Made[] = [];
+    let branch = 0;
+    super.successors(state, {
+      step: (next, transition) => {
+        const instances = cached(byValues, next.values.join(), () => new Set()).add(present(next.instance));
+        made.push({ next, branch: branch++, instances });
+        return visitor.step(next, transition);
+      },
+      fault: (fault, transition) => branch++ >= 0 && visitor.fault(fault, transition),
+    });
+    if (!this.#machine.effects.isSearching) return;
+    const truths = this.#truthsIn(state, made);
+    const steps = made.map((step) => ({ next: step.next, branch: step.branch, actor: this.#actorOf(state, step) }));
+    this.#entries.set(state, { truths, steps });
   }
 
   /** @param made undefined if the state is not expanded */
@@ -142,12 +136,12 @@ export class RecordedSystem extends TlaSystem {
 
   /** @param byOrigin decides an atom about actions if its evaluation may disagree with that of `Next` */
   #evaluate(atom: TlaAtom, code: Predicate, byOrigin: ((test: OriginTest) => boolean) | undefined): boolean {
-    const { effects, evaluator, behaviour } = this.#machine;
+    const { effects } = this.#machine;
     return effects.aside(() => {
       const reads = effects.volatileReads;
       effects.beginState();
       const truth = resultOrFault(code);
-      const mayDisagree = effects.volatileReads > reads && evaluator.hasEffect(present(behaviour).next.term);
+      const mayDisagree = mayDisagreeWithNext(this.#machine, reads);
       const test = mayDisagree && byOrigin ? cached(this.#tests, atom, () => this.#testOf(atom)) : undefined;
       if (test !== undefined) return present(byOrigin)(test);
       if (typeof truth !== "boolean") throw new EvaluationFault(truth);
@@ -155,15 +149,15 @@ export class RecordedSystem extends TlaSystem {
     });
   }
 
-  #testOf({ term: given }: TlaAtom): OriginTest | undefined {
+  #testOf({ term: given, isStep }: TlaAtom): OriginTest | undefined {
     const { evaluator } = this.#machine;
+    const origins = originsOf(this.#machine);
     const term = unfolded(evaluator, given);
     const { expr } = term;
     const isEnabled = expr.kind === "unary" && expr.operator === "enabled";
-    this.#origins ??= new Origins(this.#machine);
-    const test = this.#origins.testOf(isEnabled ? partOf(term, expr.operand) : term);
-    if (test === undefined)
-      this.doubt ??= `\`${oneLine(evaluator, expr)}\` has random values or \`TLCGet\`, and is no part of the next-state action`;
+    const test = isStep ? origins.truthOf(given) : isEnabled ? origins.stepsOf(partOf(term, expr.operand)) : undefined;
+    const reason = "draws random values or uses `TLCGet`, and is not made of whole disjuncts of the next-state action";
+    if (test === undefined) this.doubt ??= `\`${oneLine(evaluator, expr)}\` ${reason}`;
     return test;
   }
 }

@@ -179,7 +179,8 @@ export class Translator {
   ): Clause | undefined {
     for (const { set } of binders) {
       if (set === undefined) throw new Refusal(errors.endlessSet(span, "write `\\in` and a finite set after the name"));
-      if (isConstant(this.#evaluator, partOf(term, set))) continue;
+      const range = partOf(term, set);
+      if (this.#evaluator.level(range) === Level.constant && !this.#evaluator.usesRegisters(range)) continue;
       if (this.#evaluator.level(term) === Level.action) return undefined;
       throw new Refusal(errors.changingSet(set.span));
     }

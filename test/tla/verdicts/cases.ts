@@ -9,9 +9,9 @@ export interface VerdictCase {
 }
 
 const r = String.raw;
-const INV = "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE";
-const LIVE = "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE";
-const CYCLE = "Init == x = 0\nNext == x' = (x + 1) % 6";
+export const INV = "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE";
+export const LIVE = "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE";
+export const CYCLE = "Init == x = 0\nNext == x' = (x + 1) % 6";
 /** Stops at x = 2, where its step changes nothing. */
 const CLIMB = "Climb == x' = IF x < 2 THEN x + 1 ELSE x\nLive == <>(x = 9)";
 
@@ -45,7 +45,7 @@ export function rootText({ body }: Pick<VerdictCase, "body">): string {
   return moduleText("M", `EXTENDS Integers, Sequences, FiniteSets, TLC, TLCExt, SequencesExt${rest}`);
 }
 
-function row(name: string, verdict: string, config: string, body: string, states?: number): VerdictCase {
+export function row(name: string, verdict: string, config: string, body: string, states?: number): VerdictCase {
   return { name, verdict, config, body, ...(states !== undefined && { states }) };
 }
 
@@ -110,138 +110,6 @@ Whole == x = 0 /\ [][Climb]_x /\ Fair(Climb)`,
   ofCell("one variable replaces two", "holds", "v <- x, w <- x", "C!Both"),
 ];
 
-const DRAWS = r`A == x = 0 /\ x' = RandomElement(1..1000)
-B == x = 0 /\ x' = RandomElement(2001..3000)
-Back == x # 0 /\ x' = 0`;
-const REGISTER = r`ASSUME TLCSet(1, 0)
-Next == TLCGet(1) < 3 /\ x' = x + 1 /\ TLCSet(1, x')`;
-
-function ofDraws(name: string, verdict: string, fairness: string, live: string): VerdictCase {
-  return row(
-    name,
-    verdict,
-    LIVE,
-    r`${DRAWS}
-Spec == x = 0 /\ [][A \/ B \/ Back]_x /\ ${fairness} /\ WF_x(Back)
-Live == ${live}`,
-  );
-}
-
-function ofQueue(name: string, verdict: string, last: number): VerdictCase {
-  return row(
-    name,
-    verdict,
-    LIVE,
-    r`Spec == x = 1 /\ [][x < ${last} /\ x' = x + 1]_x
-Live == [](x < 4 => [](x = 4 \/ TLCGet("queue") > 0))`,
-    last,
-  );
-}
-
-export const EFFECTS: readonly VerdictCase[] = [
-  row(
-    "a constraint counts states",
-    "fails",
-    `${LIVE} CONSTRAINT Small`,
-    r`Spec == x = 0 /\ [][x' = x + 1]_x
-Small == TLCGet("distinct") < 5
-Live == <>(x = 100)`,
-    5,
-  ),
-  row(
-    "a step reads a register",
-    "fails",
-    LIVE,
-    r`${REGISTER}
-Spec == x = 0 /\ [][Next]_x
-Live == <>[](x = 0)`,
-    4,
-  ),
-  row(
-    "a fair step reads a register",
-    "fails",
-    LIVE,
-    r`${REGISTER}
-Spec == x = 0 /\ [][Next]_x /\ WF_x(Next)
-Live == <>(x = 4)`,
-    4,
-  ),
-  row(
-    "a fair step that reads a register is taken",
-    "holds",
-    LIVE,
-    r`${REGISTER}
-Spec == x = 0 /\ [][Next]_x /\ WF_x(Next)
-Live == <>(x = 3)`,
-    4,
-  ),
-  row(
-    "Init reads a register that steps write",
-    "fails",
-    LIVE,
-    r`ASSUME TLCSet(1, 0)
-Spec == x = TLCGet(1) /\ [][x < 2 /\ x' = x + 1 /\ TLCSet(1, 2)]_x
-Live == <>(x = 2)`,
-    3,
-  ),
-  ofDraws("the second of two random actions is fair", "fails", "SF_x(B)", "<>(x = 5000)"),
-  ofDraws("a fair random action is taken", "holds", "SF_x(B)", "[]<>(x > 2000)"),
-  ofDraws("the other random action need not be", "fails", "SF_x(B)", r`<>(x \in 1..1000)`),
-  ofDraws("a fair random action has a further guard", "holds", r`SF_x(x < 1 /\ B)`, "[]<>(x > 2000)"),
-  ofDraws("fairness draws values of its own", "undecided", "SF_x(x' = RandomElement(2001..3000))", "<>(x = 5000)"),
-  row(
-    "each of several random instances is fair",
-    "holds",
-    LIVE,
-    r`Draw(k) == x = 0 /\ x' = RandomElement((100 * k)..(100 * k + 99))
-Spec == x = 0 /\ [][(\E k \in 1..3 : Draw(k)) \/ (x # 0 /\ x' = 0)]_x /\ WF_x(x # 0 /\ x' = 0) /\ \A j \in 2..3 : SF_x(Draw(j))
-Live == []<>(x \in 200..299) /\ []<>(x \in 300..399)`,
-    4,
-  ),
-  ofQueue("a property reads the queue", "holds", 4),
-  ofQueue("a property reads an empty queue", "fails", 2),
-  row("an invariant counts its own state", "fails", INV, `${CYCLE}\nInv == TLCGet("distinct") < 6`),
-  row(
-    "an initial state has the level 1",
-    "fails",
-    LIVE,
-    r`${CYCLE}
-Spec == Init /\ [][Next]_x
-Live == TLCGet("level") = x /\ [][x' # x]_x`,
-  ),
-  row(
-    "later states may have other levels",
-    "holds",
-    LIVE,
-    r`${CYCLE}
-Spec == Init /\ [][Next]_x
-Live == TLCGet("level") = 1 /\ [][x' # x]_x`,
-    6,
-  ),
-  row(
-    "TLCCache has a value for each key",
-    "fails",
-    INV,
-    `${CYCLE}\nDepth == TLCCache(TLCGet("level"), x)\nInv == Depth < 4`,
-    4,
-  ),
-  row(
-    "TLCCache keeps the value of a key",
-    "holds",
-    INV,
-    `${CYCLE}\nInv == TLCCache(TLCGet("level"), x % 2) = (x % 2) + 1`,
-  ),
-  row(
-    "TLCCache draws for each key",
-    "fails",
-    INV,
-    r`${CYCLE}
-Drawn == TLCCache(RandomElement(1..1000000), x)
-Inv == IF x = 0 THEN TLCSet(1, Drawn) ELSE TLCGet(1) = Drawn`,
-    2,
-  ),
-];
-
 const SYMMETRIC = `${INV} CONSTANTS Procs = {a, b} a = a SYMMETRY Sym`;
 
 function ofSymmetry(name: string, good: string): VerdictCase {
@@ -276,6 +144,16 @@ Inv == x \notin FoldLeft(Shift, {0}, <<1, 2>>)`,
 Next == UNCHANGED x
 Shift(f, d) == [n \in Int |-> \E j \in 1..2 : f[n - j] /\ j = d]
 Inv == ~FoldLeft(Shift, [n \in Int |-> n = 0], <<1, 2>>)[x]`,
+  ),
+  row(
+    "so does one that a loop over a variable tests",
+    "fails",
+    INV,
+    r`VARIABLE t
+Grow(S, k) == {n \in Nat : \E m \in x : m \in S /\ m = n}
+Init == x = {1, 2} /\ t = 0
+Next == t < 30 /\ t' = t + 1 /\ UNCHANGED x
+Inv == t = 21 => \E n \in x : n \notin FoldLeft(Grow, Nat, <<1, 2>>)`,
   ),
   ofSymmetry("an intersection hides an asymmetry", r`[1..2 -> Procs] \cap {s \in Seq(Procs) : s[1] = a}`),
   ofSymmetry("a difference hides an asymmetry", r`[1..2 -> Procs] \ {s \in Seq(Procs) : s[1] # a}`),
@@ -387,5 +265,31 @@ Init == x \in S
 Next == UNCHANGED x
 Inv == Ok(x)`,
     2,
+  ),
+  ...["CONSTRAINTS InRange Cheap", "CONSTRAINT InRange ACTION_CONSTRAINT CheapStep"].map((constraints) =>
+    row(
+      `a false constraint guards against an error: ${constraints}`,
+      "holds",
+      `INIT Init NEXT Next ${constraints}`,
+      r`Init == x = 1
+Next == x' = x + 1
+InRange == x <= 3
+Cheap == <<1, 2, 3>>[x] < 10
+CheapStep == <<1, 2, 3>>[x'] < 10`,
+      3,
+    ),
+  ),
+  ...["N <- Itself F <- One", "N = 1 F <- Again"].map((constants) =>
+    row(
+      `the configuration closes an endless cycle: ${constants}`,
+      "recursion",
+      `${INV} CONSTANTS ${constants}`,
+      r`CONSTANTS N, F(_)
+Itself == N + 1
+Again(a) == F(a)
+One(a) == 1
+${CYCLE}
+Inv == F(x) + N > 0`,
+    ),
   ),
 ];

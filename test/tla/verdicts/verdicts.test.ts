@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from "vitest";
 import { type CheckOptions, check } from "../../../src/check/check.js";
+import { simulate } from "../../../src/check/simulate.js";
 import { plain } from "../../../src/report/style.js";
 import { formatHeadline, formatVerdictLines } from "../../../src/report/verdict.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/tla/compile.js";
@@ -7,7 +8,8 @@ import { Memo } from "../../../src/tla/memo/index.js";
 import { FALSE, TRUE } from "../../../src/tla/values/index.js";
 import { present } from "../../../src/values/value.js";
 import { comparable } from "../packed/modules.js";
-import { ACCEPTED, EFFECTS, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText } from "./cases.js";
+import { ACCEPTED, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText } from "./cases.js";
+import { EFFECTS } from "./effect-cases.js";
 
 function compile(body: string, config: string, options: Partial<CompileTlaOptions> = {}) {
   const findModule = (name: string) =>
@@ -52,6 +54,21 @@ test("a constraint that counts states leaves a counterexample if behaviours stay
 test.each([{ maxStates: 2 }, { maxDepth: 2 }])("a recorded search with %o has no place to stop", async (limit) => {
   const body = `${COUNTED}\nStep == Next /\\ TLCGet("distinct") > 0\nSpec == Init /\\ [][Step]_x /\\ WF_x(Step)`;
   expect((await checked(body, LIVE, limit)).status).toBe("incomplete");
+});
+
+test("a guard that branches as in TLC uses the one value of a drawn constant", async () => {
+  const { body, config } = present(EFFECTS.find(({ body }) => body.includes("Lossy")));
+  expect((await checked(body, config, {}, { countsWitnesses: true })).counts.states).toBe(41);
+});
+
+test("a simulation repeats a run with the registers of its start", async () => {
+  const body = String.raw`ASSUME TLCSet(1, 0)
+Init == x = 0
+Next == x < 2 /\ x' = x + 1 /\ TLCSet(1, TLCGet(1) + 1)
+Inv == TLCGet(1) < 5`;
+  const { model } = compile(body, "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE");
+  const { status, claims } = await simulate(present(model), { runs: 4 });
+  expect([status, claims[0]?.trace?.states.length]).toEqual(["fails", 2]);
 });
 
 test("a claim is undecided if its graph has other states than the search", async () => {
