@@ -29,6 +29,7 @@ const texts = [
   "test/service/{editing,typing}.test.ts",
   "test/syntax/{nesting,print}.test.ts",
   "test/tla/{temporal-random,twins}.test.ts",
+  "test/tla/random/modules.test.ts",
   "test/tla/packed/{far-values,kept-results,memo,reductions,step-log,step-tests}.test.ts",
   "test/check/temporal/early-refutation.test.ts",
   "test/compiler/sets.test.ts",
