@@ -6,7 +6,7 @@ import { randomTemporalModel } from "./random-temporal.js";
 
 /**
  * TLC's results by seed: `+` if the property holds, `-` if it is violated, and the distinct states. If TLC refuses a
- * call of `Both`, the result is that with the call expanded. scripts/compare-liveness.mjs runs TLC on any seeds.
+ * call of `Both`, the result is that with the call expanded. scripts/compare-with-tlc.mjs runs TLC on any seeds.
  */
 const recorded = `
   -21 -32 -13 +33 +6 -30 +20 +33 +20 +5 -18 -26 +17 -14 +7 -30 +3 -9 -29 -1

@@ -1,0 +1,91 @@
+// Compares both engines with TLC on the random modules of the tests. Needs Java and a built dist/.
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { check } from "everystep";
+import { compileTla } from "everystep/tla";
+import { rolldown } from "rolldown";
+
+const USAGE = `usage: node scripts/compare-with-tlc.mjs CLASSPATH temporal|instances [first seed] [number of modules]
+
+CLASSPATH is tla2tools.jar, or a list of jars and folders. \`instances\` also needs the CommunityModules in it.`;
+
+/** The file of each generator in test/tla/, and how it makes the model of a seed. */
+const GENERATORS = new Map([
+  ["temporal", ["random-temporal.ts", (generator, seed) => ({ model: generator.randomTemporalModel(seed) })]],
+  ["instances", ["random/modules.ts", (generator, seed) => generator.randomTwins(seed)]],
+]);
+
+const [classPath = "", kind, first = "0", count = "100"] = process.argv.slice(2);
+const entries = classPath.split(delimiter);
+if (!entries.every(existsSync) || !GENERATORS.has(kind) || !/^\d+$/.test(first) || !/^\d+$/.test(count)) {
+  console.error(USAGE);
+  process.exit(2);
+}
+
+const [file, make] = GENERATORS.get(kind);
+const bundle = await rolldown({ input: fileURLToPath(new URL(`../test/tla/${file}`, import.meta.url)) });
+const [{ code }] = (await bundle.generate()).output;
+const generator = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+
+const counts = {};
+for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
+  const { model, twin } = make(generator, seed);
+  const expected = runTlc(model);
+  const results = [await runEverystep(model, "reference"), await runEverystep(model, "generated")];
+  const outcome = outcomeOf(results, expected, twin);
+  counts[outcome] = (counts[outcome] ?? 0) + 1;
+  if (!outcome.startsWith("equal")) console.log(`seed ${seed}: ${outcome}`, JSON.stringify({ expected, results }));
+  if (outcome === "different") console.log(Object.values(model).join("\n"));
+}
+console.log(counts);
+process.exitCode = counts.different === undefined ? 0 : 1;
+
+/** If TLC has no result or another one, its result for the twin decides. The twin has no names to substitute. */
+function outcomeOf(results, expected, twin) {
+  const agree = ({ status, states, violated = [] }) =>
+    results.every(
+      (found) =>
+        found.status === status && found.states === states && violated.every((name) => found.violated.includes(name)),
+    );
+  const isRefused = expected.status === "error";
+  if (agree(expected)) return isRefused ? "equal: an error" : `equal: ${expected.status}`;
+  const ofTwin = twin && runTlc(twin);
+  if (ofTwin && agree(ofTwin)) return `as TLC on the twin, and TLC ${isRefused ? "refuses" : "differs on"} the model`;
+  return isRefused && (ofTwin ?? expected).status === "error" ? "refused by TLC" : "different";
+}
+
+function runTlc(files) {
+  const cwd = mkdtempSync(join(tmpdir(), "everystep-tlc-"));
+  try {
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+    const absolute = entries.map((entry) => resolve(entry)).join(delimiter);
+    const java = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", `-Djava.io.tmpdir=${cwd}`, "-cp", absolute];
+    const args = [...java, "tlc2.TLC", "-continue", "-lncheck", "final", "M.tla"];
+    const { status, stdout, stderr, error } = spawnSync("java", args, { cwd, encoding: "utf8", maxBuffer: 2 ** 26 });
+    if (error !== undefined) throw error;
+    if (!stdout.includes("TLC2 Version")) throw new Error(`TLC did not start:\n${stdout}${stderr}`);
+    const errors = stdout.match(/^Error: (?!The (following )?behavior).*/gm) ?? [];
+    const reason = errors.find((line) => !/ (is|was|were) violated/.test(line));
+    if (reason !== undefined || ![0, 12, 13].includes(status)) return { status: "error", reason };
+    const violated = errors.flatMap((line) => /(\w+) (?:is|was) violated/.exec(line)?.[1] ?? []);
+    const states = Number(/^\d+ states generated, (\d+) distinct/m.exec(stdout)?.[1]);
+    return { status: errors.length === 0 ? "holds" : "fails", states, violated: [...new Set(violated)] };
+  } finally {
+    rmSync(cwd, { recursive: true, force: true });
+  }
+}
+
+async function runEverystep(files, engine) {
+  const file = (name) => files[name] && { name, text: files[name] };
+  const findModule = (name) => file(`${name}.tla`);
+  const options = { name: "M.tla", config: file("M.cfg"), findModule, staysInConstraints: true };
+  const { model, diagnostics } = compileTla(files["M.tla"], options);
+  if (model === undefined) return { status: "error", reason: diagnostics[0].message };
+  const { status, faults, counts, claims } = await check(model, { engine, continue: true });
+  if (faults.length > 0) return { status: "error", reason: faults[0].fault.message };
+  const violated = claims.filter((claim) => claim.status === "fails").map(({ name }) => name);
+  return { status, states: counts.states, violated };
+}
