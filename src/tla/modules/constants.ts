@@ -66,7 +66,16 @@ export class Constants {
       target && (entry.kind === "override" ? this.#override(entry, target, all) : this.#value(entry, target, cases));
     if (target === undefined || meaning === undefined) this.#failed.add(entry.name.text);
     else if (entry.module !== undefined && target.kind === "definition") this.#inModules.set(target, meaning);
-    else this.#inRoot.set(target, meaning);
+    else this.#replace(target, meaning);
+  }
+
+  /** An extended definition is one definition, even if `EXTENDS` has copied it. */
+  #replace(target: Target, meaning: Meaning): void {
+    this.#inRoot.set(target, meaning);
+    const original = this.context.loader.originals.get(target);
+    if (original === undefined) return;
+    this.replaced.set(original, this.replaced.get(target) ?? Level.constant);
+    this.#replace(original, meaning);
   }
 
   #findTarget(entry: ast.ConfigConstant): Target | undefined {
@@ -187,7 +196,7 @@ export class Constants {
       problems.report(codes.constant, expr.span, `the value of ${quote(name.text)} is not constant`);
     } else if (expr !== undefined) {
       this.replaced.set(target, Level.constant);
-      this.#inRoot.set(target, () => expr);
+      this.#replace(target, () => expr);
     }
   }
 

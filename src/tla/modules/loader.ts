@@ -45,6 +45,8 @@ export class Loader {
   readonly theorems = new Set<Expr>();
   /** For an entry of an imported module, the optional entry whose name it has taken. */
   readonly hidden = new Map<Entry, Entry>();
+  /** For a definition that `EXTENDS` copies to join two declarations, the original. Its own module calls that. */
+  readonly originals = new Map<Entry, Definition>();
   /** If true, no more files are read. */
   isSealed = false;
   readonly #homes = new Map<Definition, Module>();

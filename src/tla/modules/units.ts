@@ -68,6 +68,7 @@ function extend(context: Context, name: ast.Name): void {
     const isNew = module.names.get(entry.name) !== entry;
     const isOptional = base.isOptional(entry) || (areOptional && !isDeclaration(entry));
     const own = isCopied && isNew ? copyDefinition(context, entry, unified) : entry;
+    if (isCopied && isNew) loader.originals.set(own, entry);
     merge(context, { entry: own, isOptional }, name, false);
   }
   for (const [inner, each] of base.inner) module.inner.set(inner, each);

@@ -113,6 +113,16 @@ I == INSTANCE Parts WITH c <- 7`,
     facts: ["I!F(3) = 4", "I!Use = 2", "I!Value = 5", "~L!Has(3)", "3 \\notin Nat"],
   },
   {
+    title: "a replacement reaches the uses in an extended module that declares a variable again",
+    bodies: {
+      M: "EXTENDS A, B\nTwo == 2\nSame(n) == n\nInit == x = 0\nNext == x' = x",
+      A: "VARIABLE x",
+      B: "VARIABLE x\nOne == 1\nValue == 0\nF(n) == 0\nUse == <<One, Value, F(7)>>",
+    },
+    config: "INIT Init NEXT Next CONSTANTS One <- Two  Value = 5  F <- Same",
+    facts: ["Use = <<2, 5, 7>>", "<<One, Value, F(7)>> = Use"],
+  },
+  {
     title: "the first of two definitions stays",
     bodies: { M: "EXTENDS A, B\nINSTANCE C", A: "X == 1", B: "X == 2\nY == X", C: "X == 3" },
     facts: ["X = 1", "Y = 2"],
