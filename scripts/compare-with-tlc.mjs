@@ -45,11 +45,9 @@ process.exitCode = counts.different === undefined ? 0 : 1;
 
 /** If TLC has no result or another one, its result for the twin decides. The twin has no names to substitute. */
 function outcomeOf(results, expected, twin) {
-  const agree = ({ status, states, violated = [] }) =>
-    results.every(
-      (found) =>
-        found.status === status && found.states === states && violated.every((name) => found.violated.includes(name)),
-    );
+  // A module without a twin has one property, and TLC names its parts by their lines.
+  const keyOf = ({ status, states, violated }) => [status, states, twin && violated?.toSorted()].join();
+  const agree = (other) => results.every((found) => keyOf(found) === keyOf(other));
   const isRefused = expected.status === "error";
   if (agree(expected)) return isRefused ? "equal: an error" : `equal: ${expected.status}`;
   const ofTwin = twin && runTlc(twin);
@@ -70,9 +68,10 @@ function runTlc(files) {
     const errors = stdout.match(/^Error: (?!The (following )?behavior).*/gm) ?? [];
     const reason = errors.find((line) => !/ (is|was|were) violated/.test(line));
     if (reason !== undefined || ![0, 12, 13].includes(status)) return { status: "error", reason };
-    const violated = errors.flatMap((line) => /(\w+) (?:is|was) violated/.exec(line)?.[1] ?? []);
+    const names = [...files["M.cfg"].matchAll(/^(?:INVARIANT|PROPERTY) (\w+)/gm)].map(([, name]) => name);
+    const violated = names.filter((name) => errors.some((line) => line.split(/\W+/).includes(name)));
     const states = Number(/^\d+ states generated, (\d+) distinct/m.exec(stdout)?.[1]);
-    return { status: errors.length === 0 ? "holds" : "fails", states, violated: [...new Set(violated)] };
+    return { status: errors.length === 0 ? "holds" : "fails", states, violated };
   } finally {
     rmSync(cwd, { recursive: true, force: true });
   }
