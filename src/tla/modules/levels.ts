@@ -93,7 +93,9 @@ export class Levels {
     const summary = this.#summarise(definition.body);
     this.#open.delete(definition);
     for (const each of this.loader.recursive.has(definition) ? definition.parameters : []) {
-      if (((summary.uses.get(each) ?? ANY) & MAX) >= Level.action) continue;
+      // A parameter that replaces a variable of an instance cannot be an action either, but it is not primed.
+      const use = summary.uses.get(each) ?? ANY;
+      if ((use & MAX) >= Level.action || (use & OPAQUE) === 0) continue;
       this.#report(
         each.span,
         `the recursive operator ${quote(definition.name)} primes its parameter ${quote(each.name)}`,

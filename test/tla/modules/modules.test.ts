@@ -43,6 +43,14 @@ describe("meanings", () => {
     expect(errorsOf(optionsOf(bodies, "CONSTANT c = 1"))).toEqual([]);
   });
 
+  test("a parameter of a recursive operator may replace a variable of an instance", () => {
+    const bodies = {
+      M: "I(p) == INSTANCE Cell WITH v <- p\nRECURSIVE F(_)\nF(k) == IF k THEN I(k)!Now ELSE F(TRUE)",
+      Cell: "VARIABLE v\nNow == v",
+    };
+    expect(errorsOf(optionsOf(bodies))).toEqual([]);
+  });
+
   test("the assumptions are those of the root and of what it extends", () => {
     const bodies = {
       M: "EXTENDS A, B\nINSTANCE C\nASSUME Own == TRUE\nAXIOM FALSE",
@@ -147,6 +155,9 @@ describe("errors", () => {
     ["F(G(_)) == G(1)\nX == F(LAMBDA a : 1)\nY == X!1", "E0907 at 1: this part of `X` is an operator"],
     ["F(a) == a\nX == F(LAMBDA a : a)", "`LAMBDA` makes an operator"],
     ["RECURSIVE F(_)", "declared `RECURSIVE`, but not defined"],
+    ["RECURSIVE F(_)\nF(a) == a' = 1 \\/ F(1)", "primes its parameter `a`"],
+    ["RECURSIVE F(_)\nF(a) == UNCHANGED a \\/ F(1)", "primes its parameter `a`"],
+    ["RECURSIVE F(_)\nF(a) == [TRUE]_a \\/ F(1)", "primes its parameter `a`"],
     ["X == \\E a \\in {} : l:: a", "must have the parameters `a`"],
   ];
   test.each(modules)("%j", (bodies, expected) => {
