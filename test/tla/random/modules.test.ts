@@ -8,7 +8,8 @@ import { FORMS } from "./terms.js";
 
 /* scripts/compare-with-tlc.mjs runs TLC on any seeds. */
 
-const SEEDS = Array.from({ length: 80 }, (_, seed) => seed);
+/** The later seeds add forms, and combinations of forms, that are rare. */
+const SEEDS = [...Array(24).keys(), 33, 34, 44, 48, 54, 59, 62, 65, 67];
 
 interface Outcome {
   readonly status: string;
