@@ -39,6 +39,8 @@ export interface BranchVisitor {
   fault(fault: Fault, transition: number): boolean;
   /** Called before each instance of an action runs. */
   begin?(transition: number): void;
+  /** True to leave out the branches of one of `Machine.instances`. */
+  readonly isSkipped?: (instance: number) => boolean;
 }
 
 /** Evaluates a predicate in `now`, or on the step from `now` to `next`. Throws `EvaluationFault`. */
@@ -122,11 +124,12 @@ export class Machine {
     this.effects.beginState();
     const disabled = this.#disabled;
     const { isPlain } = this.evaluator;
+    const { isSkipped } = visitor;
     disabled.look();
     for (let at = 0; at < actions.length; at++) {
       const transition = this.#transitionOf[at] as number;
       visitor.begin?.(transition);
-      if (disabled.has(at) && !isPlain) continue;
+      if ((disabled.has(at) && !isPlain) || isSkipped?.(at)) continue;
       const action = actions[at] as WholeAction;
       this.instance = at;
       this.#transition = transition;

@@ -118,15 +118,16 @@ function expansion(host: Host, parameters: SearchedParts & Addresses): Operation
   const run = profile === undefined ? () => machine.successors(visitor) : profiled(host, visitor, profile);
   let isFirst = true;
   let record: (() => void) | undefined;
-  let agrees: (() => boolean) | undefined;
+  let agrees: ((number: number) => boolean) | undefined;
   return (state) => {
     if (isFirst) views.words.fill(1, tried >>> 2, (tried >>> 2) + transitions);
     isFirst = false;
     host.load(state);
     const { recorder, sampling } = host;
-    if (sampling !== undefined && isSampled(sampling.numberOf(state))) {
+    const number = sampling?.numberOf(state);
+    if (number !== undefined && isSampled(number)) {
       agrees ??= memoCheck(machine, invariants, stepInvariants);
-      if (!agrees()) sampling.onDifference();
+      if (!agrees(number)) sampling?.onDifference();
     }
     if (recorder?.begin(state)) {
       record ??= recording(host, recorder, onStep);

@@ -15,7 +15,6 @@ interface Node {
  * depend on the order of calls, but their marks are the same in every thread.
  */
 export class Actors {
-  readonly #evaluator: Machine["evaluator"];
   readonly #now: Int32Array;
   readonly #next: Int32Array;
   readonly #atoms: readonly { readonly mark: number; readonly code: Predicate }[];
@@ -23,8 +22,7 @@ export class Actors {
   readonly #root: Node = { marks: [], children: [], actor: 0 };
   readonly #marks: (readonly number[])[] = [[]];
 
-  constructor({ evaluator, now, next }: Machine, atoms: Atoms) {
-    this.#evaluator = evaluator;
+  constructor({ now, next }: Machine, atoms: Atoms) {
     this.#now = now;
     this.#next = next;
     this.#atoms = atoms.all.flatMap(({ index, isStep }) =>
@@ -52,7 +50,7 @@ export class Actors {
   }
 
   #nodeTogether(): Node | undefined {
-    const together = this.#evaluator.isPlain ? undefined : this.#together;
+    const together = this.#together;
     const count = together?.evaluate();
     if (together === undefined || count === undefined) return undefined;
     let node = this.#root;
