@@ -57,7 +57,7 @@ export function formatFinding(finding: Finding): string {
     case "view assumed":
       return `only the first state with each value of the view ${sanitize(finding.name)} was checked and expanded`;
     case "class not used":
-      return `${sanitize(finding.name)} was not used: the definitions in its module were checked, which TLC may replace`;
+      return `${sanitize(finding.name)} was not used, but TLC would replace definitions of its module with it`;
     case "cut off by a constraint":
       return `constraint ${sanitize(finding.name)} cut off ${formatCutOff(finding.outside)}`;
   }

@@ -16,6 +16,8 @@ export interface Walker {
   checkDeadlock(): Ending;
   /** See `TransitionSystem.save`. */
   save?(): (() => void) | undefined;
+  /** True if the spec has asked for no further walk. */
+  isExitRequested?(): boolean;
 }
 
 export interface WalkSettings {

@@ -3,7 +3,6 @@ import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
 import type { Source, Span } from "../source.js";
 import { locateDiagnostic } from "../sources/locate.js";
-import type { Spec } from "./core.js";
 import { checkAssumptions } from "./engine/conditions.js";
 import { incompleteSubscript, mixedVariables, unknownClaim } from "./engine/errors.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";
@@ -63,7 +62,7 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
     refuseMixtures(machine);
     machine.effects.onPrint = options.onPrint;
     const assumption = checkAssumptions(machine);
-    const classes = javaClassesOf(spec, options);
+    const classes = javaClassesOf(machine, options);
     if (assumption !== undefined) {
       const { error, span, isFalse } = assumption;
       const notes = [...error.notes, ...classes.map(({ name }) => ({ message: `${name} was not used` }))];
@@ -100,7 +99,7 @@ function subscriptWarnings({ spec, evaluator, behaviour }: Machine): readonly Di
   return missing.length === 0 ? [] : [incompleteSubscript(subscript.expr.span, missing)];
 }
 
-function javaClassesOf({ name, input, source }: Spec, { findJavaClass }: CompileTlaOptions) {
+function javaClassesOf({ spec: { name, input, source } }: Machine, { findJavaClass }: CompileTlaOptions) {
   return [{ module: name, name: input.name }, ...input.modules].flatMap(
     (file): (Finding & { readonly name: string })[] => {
       const found = findJavaClass?.(file.module);

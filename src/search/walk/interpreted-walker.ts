@@ -34,6 +34,10 @@ export class InterpretedWalker<S> implements Walker {
     return this.#system.save?.();
   }
 
+  isExitRequested(): boolean {
+    return this.#system.isExitRequested?.() === true;
+  }
+
   restart(): void {
     this.verdicts = new Verdicts(this.#system);
     this.#path = [];

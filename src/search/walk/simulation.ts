@@ -39,6 +39,7 @@ export class Simulation {
   readonly #known = new Set<string | number>([0]);
   /** The start of the current walk, or of the next one. */
   #position = 0;
+  #hasExited = false;
   #walk: Walk | undefined;
   #ahead: WalksAhead | undefined;
 
@@ -51,7 +52,7 @@ export class Simulation {
 
   get isComplete(): boolean {
     const { runs, isEndedByViolation = false } = this.#settings;
-    return !(this.runs < runs) || (isEndedByViolation && this.failing.length > 0);
+    return !(this.runs < runs) || this.#hasExited || (isEndedByViolation && this.failing.length > 0);
   }
 
   /** Lets each worker draw about this many numbers. Returns false at the end. */
@@ -127,6 +128,7 @@ export class Simulation {
     const known = this.#known.size;
     for (const violation of walk.walker.violations) this.#known.add(violation);
     if (this.#known.size > known) this.failing.push(walk);
+    this.#hasExited = walk.walker.isExitRequested?.() === true;
     this.#count(walk);
     return left;
   }

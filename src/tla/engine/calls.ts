@@ -13,6 +13,7 @@ import { cached, present } from "../../values/value.js";
 import type { TrailEntry } from "../evaluate/index.js";
 import { Heap, toDatum, type Value } from "../values/index.js";
 import type { NamedAction } from "./actions.js";
+import { checkAssumptions } from "./conditions.js";
 import { attempt, namedValues } from "./explain/parts.js";
 import type { StepDescriber } from "./explain/steps.js";
 import { effectsInSearch } from "./findings.js";
@@ -73,7 +74,10 @@ export function callsOf(
     renew(states) {
       renewAt ??= MAX_HEAP_BYTES + 2 * heap.bytes;
       if (heap.bytes < renewAt) return undefined;
-      const engine = engineOn(new Machine(spec, Heap.create(spec.order), machine.options));
+      const renewed = new Machine(spec, Heap.create(spec.order), machine.options);
+      // The assumptions give the registers their values.
+      checkAssumptions(renewed);
+      const engine = engineOn(renewed);
       const move = ({ values, level }: State) => ({ ...engine.stateOf(Array.from(values, convert)), level });
       return { engine, states: states.map(move) };
     },

@@ -56,7 +56,7 @@ export class Effects {
   volatileReads = 0;
   /** As in TLC, a successor counts as `generated` in its constraints, and a new state as `found` in its invariants. */
   pending: "generated" | "found" | undefined;
-  /** True after `TLCSet("exit", TRUE)`. */
+  /** True if `TLCSet("exit", TRUE)` was evaluated in this search or walk. */
   isExitRequested = false;
 
   readonly #machine: Machine;
@@ -86,7 +86,6 @@ export class Effects {
     this.#initialBranches = 0;
     this.#startTime = Date.now();
     this.#written.clear();
-    this.isExitRequested = false;
   }
 
   /** True while a search runs. A simulation is none. */
@@ -135,6 +134,7 @@ export class Effects {
   }
 
   beginInitial(): void {
+    this.isExitRequested = false;
     this.state = undefined;
     this.beginState();
   }

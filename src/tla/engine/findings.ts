@@ -1,9 +1,11 @@
 import type { Finding } from "../../engine/result.js";
 import type { ExprNode, Named } from "../core.js";
+import type { Term } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
 import { STABLE_KEYS } from "./effects.js";
 import type { Machine } from "./machine.js";
 import { bodyOf, reachedFrom } from "./reach.js";
+import { MAX_DEPTH, partOf, unfolded } from "./terms.js";
 
 /** Adapts the findings of a check to TLA+, and adds the warnings of the evaluator. */
 export function findingsOf(machine: Machine, found: readonly Finding[]): readonly Finding[] {
@@ -58,8 +60,34 @@ export function unrepeatableCall(machine: Machine): ExprNode<"call"> | undefined
 
 /** True if it matters when and how often the constraints of a state are evaluated. */
 export function hasVolatileConstraints(machine: Machine): boolean {
-  const isStable = ({ args: [key] }: ExprNode<"call">) => key?.kind === "string" && STABLE_KEYS.includes(key.value);
-  return effectsIn(machine.spec.constraints, machine).some((call) => !isPrint(call) && !isStable(call));
+  const { spec, evaluator } = machine;
+  const keysIn = (named: readonly Named[]) =>
+    effectsIn(named, machine)
+      .filter((call) => !isPrint(call))
+      .map(({ args: [key] }) => (key?.kind === "string" ? key.value : ""));
+  // An action constraint runs only on steps to states inside.
+  if (spec.constraints.length > 0 && keysIn(spec.actionConstraints).some((key) => !STABLE_KEYS.includes(key)))
+    return true;
+  return spec.constraints.some(
+    (each) => keysIn([each]).some((key) => key !== "config") && !boundsLevel(machine, evaluator.term(each.expr)),
+  );
+}
+
+/** True for `TLCGet("level") < n` and the like. The least level of a state decides, and it comes first. */
+function boundsLevel(machine: Machine, given: Term, depth = 0): boolean {
+  const { evaluator } = machine;
+  if (!evaluator.hasEffect(given)) return true;
+  const term = unfolded(evaluator, given);
+  const { expr } = term;
+  if (expr.kind === "and" || expr.kind === "or")
+    return depth < MAX_DEPTH && expr.items.every((item) => boundsLevel(machine, partOf(term, item), depth + 1));
+  if (expr.kind !== "native" || expr.module !== "Naturals" || !/^[<>]=?$/.test(expr.name)) return false;
+  const [less, greater] = (expr.name.startsWith("<") ? expr.args : [...expr.args].reverse()).map((each) =>
+    partOf(term, each),
+  );
+  const level = less && unfolded(evaluator, less).expr;
+  const [key] = level?.kind === "native" && level.name === "TLCGet" ? level.args : [];
+  return key?.kind === "string" && key.value === "level" && greater !== undefined && !evaluator.hasEffect(greater);
 }
 
 function isPrint({ target }: ExprNode<"call">): boolean {

@@ -17,8 +17,8 @@ import type { State } from "./state.js";
  * VIEW. Only the key identifies a state, and a search keeps the first state with each key. That of a state inside the
  * constraints is its view. A state outside must not hide one inside, so its key is the whole state.
  *
- * A CONSTRAINT that counts, or uses registers or random values. As in TLC, it is evaluated each time that a state is
- * generated, before all else. If it is not true then, the step leads to a marked copy.
+ * A CONSTRAINT that reads more than the state: see `hasVolatileConstraints`. As in TLC, it is evaluated each time that
+ * a state is generated, before all else. If it is not true then, the step leads to a marked copy.
  */
 
 /** True if states are identified by keys. */

@@ -1,3 +1,4 @@
+import { resultOrFault } from "../../engine/transition-system.js";
 import { cached } from "../../values/value.js";
 import type { Expr } from "../core.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
@@ -8,7 +9,7 @@ import { constantCases, isConstant, MAX_DEPTH, partOf, unfolded } from "./terms.
 
 /*
  * An action that draws a random value, or reads a register that it writes, need not be true of its own step if it is
- * evaluated again. So a disjunct of `Next` with such an effect counts as true of the steps that it has made.
+ * evaluated again. So a disjunct of `Next` with such an effect is also true of all steps that it has made.
  */
 
 /** Tests the step from `now` to `next`. `instances`: those of `Machine.instances` that have made this step. */
@@ -34,13 +35,16 @@ function negated(test: OriginTest | undefined): OriginTest | undefined {
 }
 
 class Origins {
+  readonly #machine: Machine;
   readonly #evaluator: Evaluator;
   readonly #numbers = new Map<Expr, number>();
   /** Indices into `Machine.instances`, by their meaning. */
   readonly #instances = new Map<string, number[]>();
   readonly #truths = new Map<Term, OriginTest | null>();
 
-  constructor({ evaluator, instances }: Machine) {
+  constructor(machine: Machine) {
+    const { evaluator, instances } = machine;
+    this.#machine = machine;
     this.#evaluator = evaluator;
     for (const [index, { term }] of instances.entries())
       cached(this.#instances, this.#meaningOf(term), () => []).push(index);
@@ -64,7 +68,10 @@ class Origins {
 
   #ofDisjunct(given: Term, depth: number): OriginTest | undefined {
     const own = this.#instances.get(this.#meaningOf(given));
-    if (own !== undefined) return (instances) => own.some((index) => instances.has(index));
+    if (own !== undefined) {
+      const code = this.#machine.predicate([given]);
+      return (instances) => own.some((index) => instances.has(index)) || resultOrFault(code) === true;
+    }
     const evaluator = this.#evaluator;
     const term = unfolded(evaluator, given);
     if (term.expr.kind !== "and" || !evaluator.hasEffect(term) || depth > MAX_DEPTH) return undefined;

@@ -6,6 +6,7 @@ import { lazy, truth, value } from "./compile.js";
 import { type Context, located, type Test } from "./context.js";
 import { is, part, type Term } from "./scope.js";
 import { isLazy } from "./sets.js";
+import { Trait } from "./summary.js";
 import { resolve } from "./unfold.js";
 
 /* `\in` and `\subseteq`. A union, difference or filter on the right side is tested part by part, and not built. */
@@ -28,7 +29,7 @@ function byParts(given: Term, context: Context, isNamed: boolean): Member | unde
   const term = resolve(given, context);
   if (!is(term, "filter") && !is(term, "binary")) return undefined;
   // The name has one value, but its parts would draw again.
-  if (term !== given && context.run.analysis.hasEffect(given)) return undefined;
+  if (term !== given && (context.run.analysis.facts(term).traits & Trait.anew) !== 0) return undefined;
   const of = (each: Expr): Member => memberOf(part(term, each), context, isNamed || term !== given);
   // A name keeps its value, which is cheaper unless the set is huge.
   const base = is(term, "filter") ? part(term, term.expr.binder.set ?? term.expr) : term;

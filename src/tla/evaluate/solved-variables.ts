@@ -119,5 +119,6 @@ export function mixtureIn(root: Term, run: Runtime): Mixture | undefined {
 }
 
 export function describeMixture({ own, outer }: Mixture): string {
-  return `this \`ENABLED\` or fairness condition primes \`${own.name}\` of its instance and \`${outer.name}\` from outside`;
+  const both = `\`${own.name}\` of its instance and \`${outer.name}\` from outside`;
+  return `this \`ENABLED\` or fairness condition primes ${both}`;
 }

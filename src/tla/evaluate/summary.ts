@@ -8,9 +8,9 @@ export type Level = (typeof Level)[keyof typeof Level];
 
 /**
  * Bits. `once`: prints or draws a random value. `registers`: any other effect. `primes`: has a prime or an `ENABLED`.
- * `enabled`: has an `ENABLED` or a fairness condition.
+ * `enabled`: has an `ENABLED` or a fairness condition. `anew`: like `once`, but not only in constant definitions.
  */
-export const Trait = { once: 1, registers: 2, primes: 4, enabled: 8 } as const;
+export const Trait = { once: 1, registers: 2, primes: 4, enabled: 8, anew: 16 } as const;
 
 export type FreeName = Parameter | Declaration;
 
@@ -131,8 +131,10 @@ export class Summaries {
     if (target.kind !== "definition") return this.#all(args, { ...NOTHING, free: new Map([[target, Level.temporal]]) });
     // Its definition does not use the key, on which its value depends.
     if (isTlcCache(target)) return this.#all(args);
+    const inner = this.#ofDefinition(target);
+    const isDrawnOnce = (inner.traits & Trait.anew) !== 0 && isConstantDefinition(target, inner);
     return this.#substituted(
-      this.#ofDefinition(target),
+      isDrawnOnce ? { ...inner, traits: inner.traits & ~Trait.anew } : inner,
       target.parameters.map((parameter, at) => [parameter, args[at]]),
     );
   }
@@ -160,7 +162,7 @@ export class Summaries {
       case "lambda":
         return without(this.of(expr.body), expr.parameters);
       case "native": {
-        const effect = ONCE.test(expr.name) ? Trait.once : Trait.registers;
+        const effect = ONCE.test(expr.name) ? Trait.once | Trait.anew : Trait.registers;
         return this.#all(expr.args, {
           ...NOTHING,
           size: -1 - expr.args.length,
@@ -215,6 +217,11 @@ export class Summaries {
         return this.#all([expr.action, expr.subscript], PRIME, { ...TEMPORAL, traits: Trait.enabled });
     }
   }
+}
+
+function isConstantDefinition({ parameters, isInLet }: Definition, { level, traits, free }: Summary): boolean {
+  const isClosed = parameters.length === 0 && !isInLet && [...free.keys()].every(({ kind }) => kind === "constant");
+  return isClosed && level === Level.constant && (traits & Trait.registers) === 0;
 }
 
 /** True for `TLCCache` of the module TLCExt, unless the configuration has replaced it. */

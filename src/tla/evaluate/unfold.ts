@@ -86,7 +86,8 @@ function isDrawnOnce(term: TermOf<"call">, { analysis }: Runtime): boolean {
   const definition = term.expr.args.length === 0 ? definitionOf(term) : undefined;
   if (definition === undefined || definition.isInLet || analysis.isInCycle(definition)) return false;
   const { level, traits, hasCells } = analysis.facts(term);
-  return level === Level.constant && !hasCells && traits === Trait.once;
+  if (level !== Level.constant || hasCells || (traits & (Trait.once | Trait.registers)) !== Trait.once) return false;
+  return (analysis.facts({ expr: definition.body, scope: homeOf(term) }).traits & Trait.anew) !== 0;
 }
 
 /** True for a `TLCCache` of an expression that has an effect and names no variable. Any other is that expression. */

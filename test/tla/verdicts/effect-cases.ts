@@ -250,4 +250,50 @@ Live == <>(x = N)`,
 Next == LET depth == TLCGet("level") IN depth < 4 /\ x' = depth' - depth
 Inv == x = 0`,
   ),
+  row(
+    "a constraint admits a state at a later level",
+    "fails",
+    `${INV} CONSTRAINT Late`,
+    r`Init == x = 0
+Next == (x < 9 /\ x' \in {1, 9}) \/ (x = 9 /\ x' = 10)
+Late == x = 9 => TLCGet("level") > 2
+Inv == x # 10`,
+  ),
+  row(
+    "an action constraint runs only on steps to states inside",
+    "holds",
+    `${INV} CONSTRAINT Low ACTION_CONSTRAINT Mark POSTCONDITION Post`,
+    r`ASSUME TLCSet(1, 0)
+${CYCLE}
+Low == x < 5
+Mark == TLCSet(1, x')
+Post == TLCGet(1) = 4
+Inv == TRUE`,
+  ),
+  ...[
+    ["fails", r`~(Reset /\ Timeout)`],
+    ["holds", "x' < x => Reset"],
+  ].map(([verdict = "", claim]) =>
+    row(
+      `two actions that count make the same step: ${claim}`,
+      verdict,
+      LIVE,
+      r`ASSUME TLCSet(1, 0)
+Count == TLCSet(1, TLCGet(1) + 1)
+Reset == x = 1 /\ x' = 0 /\ Count
+Timeout == x > 0 /\ x' = x - 1 /\ Count
+Spec == x = 1 /\ [][Reset \/ Timeout]_x
+Live == [][${claim}]_x`,
+    ),
+  ),
+  row(
+    "a huge set of a drawn size is not built",
+    "holds",
+    INV,
+    r`N == RandomElement(8..9)
+Tables == [1..N -> 0..9] \cup {<<>>}
+Init == x = [k \in 1..N |-> 0]
+Next == UNCHANGED x
+Inv == x \in Tables`,
+  ),
 ];

@@ -71,6 +71,13 @@ Inv == TLCGet(1) < 5`;
   expect([status, claims[0]?.trace?.states.length]).toEqual(["fails", 2]);
 });
 
+test("a simulation ends after the run that asks for an exit", async () => {
+  const body = String.raw`Init == x = 0
+Next == x < 2 /\ x' = x + 1 /\ TLCSet("exit", TRUE)`;
+  const { model } = compile(body, "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
+  expect(await simulate(present(model), { runs: 9 })).toMatchObject({ runs: 1, steps: 2 });
+});
+
 test("a claim is undecided if its graph has other states than the search", async () => {
   const model = present(compile(`${COUNTED}\nSpec == Init /\\ [][Next]_x`, LIVE).model);
   const language = present(model.language);
