@@ -8,7 +8,7 @@ import { declareState, inferDeclaration } from "./typing/declarations.js";
 import { orderFields } from "./typing/field-order.js";
 import { nextLateMaps } from "./typing/maps.js";
 import { settleOrdered } from "./typing/order.js";
-import { namesLikeVariants, withPatternVariants } from "./typing/pattern-variants.js";
+import { namesLikeVariants } from "./typing/pattern-variants.js";
 import { keyUses } from "./typing/shared-keys.js";
 import { inferTemplate } from "./typing/statements.js";
 import { BOOL } from "./typing/unify.js";
@@ -26,11 +26,6 @@ export function inferTypes(
   readonly typed: TypedSpec;
   readonly diagnostics: readonly Diagnostic[];
 } {
-  const t = withPatternVariants(inferPasses(resolved, numbers), (changed) => inferPasses(changed, numbers));
-  return { typed: toTypedSpec(t), diagnostics: [...t.diagnostics, ...namesLikeVariants(t)] };
-}
-
-function inferPasses(resolved: ResolvedSpec, numbers: GivenNumbers | undefined): Inference {
   let t = inferPass(new Inference(resolved, [], numbers));
   // Each pass opens a further definition, gives a literal its keys, or makes a part optional. There are finitely many.
   for (;;) {
@@ -42,7 +37,7 @@ function inferPasses(resolved: ResolvedSpec, numbers: GivenNumbers | undefined):
     else if (lateOptionals.length === 0 || t.diagnostics.some(isError)) break;
     else t = inferPass(new Inference(resolved, [...knownOptionals, ...lateOptionals], numbers, open, lateMaps));
   }
-  return t;
+  return { typed: toTypedSpec(t), diagnostics: [...t.diagnostics, ...namesLikeVariants(t)] };
 }
 
 function inferPass(t: Inference): Inference {

@@ -62,6 +62,21 @@ export interface BindingSymbol {
   readonly node: ast.Node;
 }
 
+/** A variant that is not in scope under its own name. */
+export interface HiddenVariant {
+  readonly symbol: VariantSymbol;
+  /** Its name with the alias. Undefined if only other files import it. */
+  readonly written: string | undefined;
+  readonly file: string;
+}
+
+/** A name in a pattern that may be meant as a variant. */
+export interface DoubtfulName {
+  readonly namesakes: readonly HiddenVariant[];
+  /** True if it is never read, and is a part of a pattern, an arm of a `match` or the pattern of a `receive`. */
+  readonly isTest: boolean;
+}
+
 /**
  * A spec with all names resolved.
  *
@@ -75,8 +90,7 @@ export interface ResolvedSpec {
   readonly recursion: ReadonlyMap<ast.Declaration, readonly DefinitionSymbol[]>;
   readonly spec: ast.Spec;
   readonly symbolOf: ReadonlyMap<ast.Node, AnySymbol>;
-  /** Names in patterns that may be meant as variants, each with its namesakes that are not in scope. */
-  readonly doubtfulNames: ReadonlyMap<BindingSymbol, readonly VariantSymbol[]>;
+  readonly doubtfulNames: ReadonlyMap<BindingSymbol, DoubtfulName>;
   readonly globals: ReadonlyMap<string, AnySymbol>;
   readonly processes: ReadonlyMap<ast.ProcessDeclaration, ProcessSymbol>;
   /** Type declarations, constants, definitions and macros, each after those that it uses. */

@@ -1,8 +1,15 @@
-import { type Diagnostic, didYouMean, error, suggestionHint } from "../../diagnostic.js";
+import { type Diagnostic, didYouMean, error, suggestionHint, warning } from "../../diagnostic.js";
 import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import type { Withheld } from "../modules/exports.js";
-import { type AnySymbol, declarationNote, declarationSpan, describeKind, firstNote } from "../symbols.js";
+import {
+  type AnySymbol,
+  declarationNote,
+  declarationSpan,
+  describeKind,
+  firstNote,
+  type HiddenVariant,
+} from "../symbols.js";
 
 export function unreadableImport(span: Span, file: string, reason: string): Diagnostic {
   const hint = /^[^.]+$/.test(file) ? `write the whole name of the file: \`"${file}.steps"\`` : undefined;
@@ -104,4 +111,20 @@ export function differentFieldOrder(span: Span, first: Span, file: string, order
     notes: [{ message: "the other order is here", span: first }],
     hint: `to compare the records of both files alike, write \`{${fields}}\` here; to keep both orders, rename a field`,
   });
+}
+
+export function hiddenVariant(span: Span, name: string, variant: HiddenVariant): Diagnostic {
+  return error("E0222", span, `the variant \`${name}\` is not in scope, so this name would match every value`, {
+    hint: `${howToName(variant)}. For any value, write \`_\``,
+  });
+}
+
+export function nameOfHiddenVariant(span: Span, name: string, variant: HiddenVariant): Diagnostic {
+  return warning("W0105", span, `\`${name}\` is a new name that matches every value, not the variant \`${name}\``, {
+    hint: `${howToName(variant)}. For any value, choose another name`,
+  });
+}
+
+function howToName({ written, file }: HiddenVariant): string {
+  return written === undefined ? `for the variant, import \`${file}\`` : `for the variant, write \`${written}\``;
 }

@@ -2,7 +2,7 @@ import type { Span } from "../../source.js";
 import type * as ast from "../../syntax/ast.js";
 import { aliasClash, importClash } from "../errors/imports.js";
 import { type NameResolver, Scope } from "../names/scope.js";
-import { type AnySymbol, declarationSpan } from "../symbols.js";
+import { type AnySymbol, declarationSpan, type HiddenVariant } from "../symbols.js";
 import { type Part, rename } from "./flatten.js";
 
 /* Each file sees its own names and those of the files that it imports directly, as it writes them. */
@@ -51,24 +51,29 @@ export function checkAliases(r: NameResolver, { module }: Part, scope: Scope): v
   }
 }
 
-/**
- * Finds the names in patterns that only their types can tell from variants (typing/pattern-variants.ts). A name that is
- * read is a name, unless it is a part of a pattern that selects.
- */
+/** Finds the names in patterns that may be meant as variants. Their types decide: see typing/pattern-variants.ts. */
 export function findDoubtfulNames(r: NameResolver, parts: readonly Part[]): void {
-  for (const [name, isSelecting] of r.patternNames) {
-    if (!isSelecting && r.read.has(name)) continue;
+  for (const [name, place] of r.patternNames) {
+    const isRead = r.read.has(name);
+    if (place === "type binder" || (place === "binder" && isRead)) continue;
     // Queries and constants from outside are in no file, and belong to the root.
     const own = parts.find(({ module }) => isIn(name.node.span, module.spec)) ?? parts.at(-1);
-    const reached = new Set(own?.module.imports.map(({ module }) => module));
-    for (const { imports } of reached) for (const { module } of imports) reached.add(module);
-    const variants = parts.flatMap(({ module, names }) => {
-      const symbol = reached.has(module) ? r.globals.get(names.get(name.name) ?? "") : undefined;
-      return symbol?.kind === "variant" && symbol.declaration.fields.length === 0 ? [symbol] : [];
-    });
-    if (variants.length > 0 || (isSelecting && !r.read.has(name) && own === parts.at(-1)))
-      r.doubtfulNames.set(name, variants);
+    const namesakes = own === undefined ? [] : hiddenVariants(r, name.name, own, parts);
+    if (namesakes.length > 0 || (place === "selecting part" && !isRead && own === parts.at(-1)))
+      r.doubtfulNames.set(name, { namesakes, isTest: !isRead && place !== "let" && place !== "binder" });
   }
+}
+
+/** Returns the variants of this name in the files that `own` imports, directly or not. */
+function hiddenVariants(r: NameResolver, name: string, own: Part, parts: readonly Part[]): readonly HiddenVariant[] {
+  const reached = new Set(own.module.imports.map(({ module }) => module));
+  for (const { imports } of reached) for (const { module } of imports) reached.add(module);
+  return parts.flatMap(({ module, names }) => {
+    const symbol = reached.has(module) ? r.globals.get(names.get(name) ?? "") : undefined;
+    if (symbol?.kind !== "variant") return [];
+    const alias = own.module.imports.find((each) => each.module === module)?.declaration.alias;
+    return [{ symbol, written: alias && `${alias.text}.${name}`, file: module.path }];
+  });
 }
 
 /** True if a span is in the text of a file. */

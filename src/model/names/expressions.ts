@@ -61,7 +61,7 @@ export function resolveExpression(r: NameResolver, context: NameContext, e: ast.
     }
     case "let":
       resolveExpression(r, context, e.value);
-      resolveExpression(r, withPattern(r, context, e.pattern), e.body);
+      resolveExpression(r, withPattern(r, context, e.pattern, "let"), e.body);
       return;
     case "fold":
       resolveFold(r, context, e);
@@ -72,7 +72,7 @@ export function resolveExpression(r: NameResolver, context: NameContext, e: ast.
       return;
     case "match":
       resolveExpression(r, context, e.subject);
-      for (const arm of e.arms) resolveExpression(r, withPattern(r, context, arm.pattern), arm.body);
+      for (const arm of e.arms) resolveExpression(r, withPattern(r, context, arm.pattern, "arm"), arm.body);
       return;
     case "typeSet":
       resolveType(r, context, e.type);
@@ -87,7 +87,7 @@ export function resolveBinders(r: NameResolver, context: NameContext, binders: r
   const within = nestedContext(context);
   for (const binder of binders) {
     resolveExpression(r, within, binder.set);
-    for (const pattern of binder.patterns) resolveSelectingPattern(r, within, pattern);
+    for (const pattern of binder.patterns) resolveSelectingPattern(r, within, pattern, binder.set);
     if (binder.condition !== undefined) resolveExpression(r, within, binder.condition);
   }
   return within;
@@ -97,7 +97,7 @@ function resolveFold(r: NameResolver, context: NameContext, e: ast.ExprNode<"fol
   resolveExpression(r, context, e.initial);
   resolveExpression(r, context, e.set);
   const within = nestedContext(context);
-  resolveSelectingPattern(r, within, e.pattern);
+  resolveSelectingPattern(r, within, e.pattern, e.set);
   // The elements are chosen before the first one is added, so the condition cannot use the accumulator.
   if (e.condition !== undefined) resolveExpression(r, within, e.condition);
   bind(r, within, e.accumulator, e.accumulator.text);

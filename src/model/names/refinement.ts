@@ -147,7 +147,8 @@ function resolveLabels(
       return;
     case "match":
       resolveExpression(r, context, e.subject);
-      for (const arm of e.arms) resolveLabels(r, withPattern(r, context, arm.pattern), arm.body, process, abstract);
+      for (const arm of e.arms)
+        resolveLabels(r, withPattern(r, context, arm.pattern, "arm"), arm.body, process, abstract);
       return;
     default:
       r.report(notALabelMapping(e.span, abstract.spec.name.text));

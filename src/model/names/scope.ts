@@ -1,7 +1,13 @@
 import type { Diagnostic } from "../../diagnostic.js";
 import type * as ast from "../../syntax/ast.js";
 import { nameShadows } from "../errors/names.js";
-import type { AnySymbol, BindingSymbol, ProcessSymbol, VariantSymbol } from "../symbols.js";
+import type { AnySymbol, BindingSymbol, DoubtfulName, ProcessSymbol } from "../symbols.js";
+
+/**
+ * Where a pattern stands. A `part` is inside another pattern, and a `selecting part` inside that of a binder or a
+ * `receive`. An `arm` is the whole pattern of an arm or a `receive`. A `type binder` ranges over a whole type.
+ */
+export type PatternPlace = "part" | "selecting part" | "arm" | "let" | "binder" | "type binder";
 
 /** The names visible in one scope: its own, and those of the surrounding scopes. */
 export class Scope {
@@ -43,9 +49,8 @@ export class NameResolver {
   readonly boundBefore = new Map<AnySymbol, number>();
   /** Patterns that a `forall` or an `exists` binds. */
   readonly quantified = new Set<ast.Node>();
-  /** The names that patterns bind. True for those in a part of a pattern that selects. */
-  readonly patternNames = new Map<BindingSymbol, boolean>();
-  readonly doubtfulNames = new Map<BindingSymbol, readonly VariantSymbol[]>();
+  readonly patternNames = new Map<BindingSymbol, PatternPlace>();
+  readonly doubtfulNames = new Map<BindingSymbol, DoubtfulName>();
   /** Symbols that share their name with another one. That is reported, and a use may mean either of them. */
   readonly #ambiguous = new Set<AnySymbol>();
 

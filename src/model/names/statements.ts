@@ -38,7 +38,7 @@ function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statemen
       return;
     case "let":
       resolveExpression(r, context, s.value);
-      resolvePattern(r, context, s.pattern);
+      resolvePattern(r, context, s.pattern, "let");
       return;
     case "if":
       for (const branch of s.branches) {
@@ -77,7 +77,7 @@ function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statemen
       return;
     case "match":
       resolveExpression(r, context, s.subject);
-      for (const arm of s.arms) resolveBlock(r, withinStep(withPattern(r, context, arm.pattern)), arm.body);
+      for (const arm of s.arms) resolveBlock(r, withinStep(withPattern(r, context, arm.pattern, "arm")), arm.body);
       return;
     case "macro":
       resolveMacro(r, context, s);

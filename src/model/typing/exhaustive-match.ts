@@ -37,7 +37,7 @@ export function checkExhaustive(t: Inference, match: MatchNode, subject: Type): 
     const groups = new Map<string, Row[]>();
     patterns.forEach((pattern, i) => {
       const isAny = isWildcard(t, pattern);
-      const group = isAny ? wildcards : groupOf(t, pattern, groups);
+      const group = isAny ? wildcards : groupOf(pattern, groups);
       // Patterns of other constructors match other values.
       const earlier = isAny ? patterns.slice(0, i).map((each) => [each]) : [...wildcards, ...group];
       group.push([pattern]);
@@ -71,8 +71,7 @@ function findUncovered(t: Inference, rows: readonly Row[], types: readonly Type[
   const groups = new Map(constructors.map(({ name }): [string, Row[]] => [name, []]));
   for (const row of rows) {
     const [pattern] = row;
-    const groupsOfRow =
-      pattern === undefined || isWildcard(t, pattern) ? groups.values() : [groupOf(t, pattern, groups)];
+    const groupsOfRow = pattern === undefined || isWildcard(t, pattern) ? groups.values() : [groupOf(pattern, groups)];
     for (const group of groupsOfRow) group.push(row);
   }
   return constructors.flatMap((shape) => {
@@ -83,8 +82,8 @@ function findUncovered(t: Inference, rows: readonly Row[], types: readonly Type[
 }
 
 /** Returns the rows that begin with a pattern of the same constructor. */
-function groupOf(t: Inference, pattern: ast.Pattern, groups: Map<string, Row[]>): Row[] {
-  const name = constructorName(t, pattern);
+function groupOf(pattern: ast.Pattern, groups: Map<string, Row[]>): Row[] {
+  const name = constructorName(pattern);
   const group = groups.get(name) ?? [];
   groups.set(name, group);
   return group;
@@ -95,7 +94,7 @@ function isUseful(t: Inference, rows: readonly Row[], row: Row, types: readonly 
   const [first, ...others] = types;
   if (first === undefined) return rows.length === 0;
   const constructors = constructorsOf(t, first, [...rows, row]) ?? integersIn(t, [...rows, row]);
-  const chosen = isWildcard(t, row[0]) ? constructors : constructors.filter((c) => isOfConstructor(t, row[0], c));
+  const chosen = isWildcard(t, row[0]) ? constructors : constructors.filter((c) => isOfConstructor(row[0], c));
   const isSplit = rows.some((other) => !isWildcard(t, other[0])) || !isWildcard(t, row[0]);
   if (!isSplit) return isUseful(t, withoutFirst(t, rows), row.slice(1), others);
   return chosen.some((c) => {
@@ -111,7 +110,7 @@ function withoutFirst(t: Inference, rows: readonly Row[]): readonly Row[] {
 
 function specialise(t: Inference, rows: readonly Row[], shape: Constructor): readonly Row[] {
   return rows
-    .filter((row) => isWildcard(t, row[0]) || isOfConstructor(t, row[0], shape))
+    .filter((row) => isWildcard(t, row[0]) || isOfConstructor(row[0], shape))
     .map((row) => [...partsOfPattern(t, row[0], shape), ...row.slice(1)]);
 }
 
@@ -121,14 +120,14 @@ function isWildcard(t: Inference, pattern: ast.Pattern | undefined): boolean {
   return pattern.kind === "name" && t.symbol(pattern)?.kind !== "variant" && !pattern.text.includes(".");
 }
 
-function isOfConstructor(t: Inference, pattern: ast.Pattern | undefined, shape: Constructor): boolean {
-  return pattern !== undefined && constructorName(t, pattern) === shape.name;
+function isOfConstructor(pattern: ast.Pattern | undefined, shape: Constructor): boolean {
+  return pattern !== undefined && constructorName(pattern) === shape.name;
 }
 
-function constructorName(t: Inference, pattern: ast.Pattern): string {
+function constructorName(pattern: ast.Pattern): string {
   switch (pattern.kind) {
     case "name":
-      return t.symbol(pattern)?.name ?? pattern.text;
+      return pattern.text;
     case "variant":
       return pattern.name.text;
     case "bool":
@@ -197,7 +196,7 @@ function variantConstructors(t: Inference, type: Extract<Type, { kind: "variants
 /** Returns the integers in the first column, and one that is not there. */
 function integersIn(t: Inference, rows: readonly Row[]): readonly Constructor[] {
   const names = rows.flatMap(([first]) =>
-    first === undefined || isWildcard(t, first) ? [] : [constructorName(t, first)],
+    first === undefined || isWildcard(t, first) ? [] : [constructorName(first)],
   );
   return [...[...new Set(names)].map(constant), { name: "another", parts: [], write: () => "_" }];
 }
