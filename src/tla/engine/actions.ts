@@ -85,7 +85,7 @@ function disjunctsOf(evaluator: Evaluator, action: NamedAction, room: number): r
   const { expr } = term;
   if (expr.kind === "or") return expr.items.map((item) => ({ ...action, term: partOf(term, item) }));
   if (expr.kind === "exists") {
-    const cases = constantCases(evaluator, term) ?? [];
+    const cases = constantCases(evaluator, term, room + 1) ?? [];
     if (cases.length === 0 || cases.length > room) return undefined;
     return cases.map((each) => ({ ...action, term: each.term, bindings: [...bindings, ...each.bindings] }));
   }

@@ -52,11 +52,11 @@ export function isConstant(evaluator: Evaluator, term: Term): boolean {
 }
 
 /** Returns the cases of a quantifier; undefined if a set depends on the state, or cannot be enumerated. */
-export function constantCases(evaluator: Evaluator, term: Term): readonly Conjunct[] | undefined {
+export function constantCases(evaluator: Evaluator, term: Term, most?: number): readonly Conjunct[] | undefined {
   const { binders } = term.expr as ExprNode<"forall" | "exists">;
   if (!binders.every(({ set }) => set !== undefined && isConstant(evaluator, partOf(term, set)))) return undefined;
   return catchFault(
-    () => evaluator.cases(term),
+    () => evaluator.cases(term, most),
     () => undefined,
   );
 }

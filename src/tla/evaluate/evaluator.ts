@@ -9,7 +9,7 @@ import { type Heap, UNSET, type Value } from "../values/index.js";
 import { action, MISS_COST } from "./actions.js";
 import type { AsymmetryWatch } from "./asymmetry.js";
 import { loops } from "./binders.js";
-import { type Compile, keptTruth, value } from "./compile.js";
+import { type Compile, keptTruth, truth, value } from "./compile.js";
 import { stateTruth } from "./conjuncts.js";
 import { type Context, deferred, Frame, fault, type Runtime, type StateCells, type Step } from "./context.js";
 import { Analysis } from "./facts.js";
@@ -156,8 +156,12 @@ export class Evaluator {
     return unfold(term, this.#run)?.term;
   }
 
-  /** Returns the cases of a `\A` or `\E`, the first binder fastest. Its sets are evaluated in `now` and `next`. */
-  cases(term: Term): Case[] {
+  /**
+   * Returns the first cases of a `\A` or `\E`, the first binder fastest. Its sets are evaluated in `now` and `next`.
+   *
+   * @param wanted if given, only the cases in which the body has this truth
+   */
+  cases(term: Term, most = Number.POSITIVE_INFINITY, wanted?: boolean): Case[] {
     if (!is(term, "forall") && !is(term, "exists")) return [];
     const { binders, body } = term.expr;
     const names = binders.flatMap((binder) => binder.names);
@@ -167,10 +171,12 @@ export class Evaluator {
         const codes = names.map((target) =>
           value({ expr: { kind: "call", target, args: [], span: target.span }, scope }, context),
         );
+        const test = deferred(() => truth({ expr: body, scope }, context));
         return () => {
+          if (wanted !== undefined && test() !== wanted) return true;
           const bound = names.map((name, at) => [name, { kind: "value", value: codes[at]?.() as Value }] as const);
           const bindings = bound.map(([{ name }, binding]) => ({ name, value: binding.value }));
-          return cases.push({ term: { expr: body, scope: term.scope.with(bound) }, bindings }) > 0;
+          return cases.push({ term: { expr: body, scope: term.scope.with(bound) }, bindings }) < most;
         };
       }),
     )();

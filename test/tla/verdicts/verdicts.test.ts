@@ -4,6 +4,7 @@ import { simulate } from "../../../src/check/simulate.js";
 import { plain } from "../../../src/report/style.js";
 import { formatHeadline, formatVerdictLines } from "../../../src/report/verdict.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/tla/compile.js";
+import { Evaluator } from "../../../src/tla/evaluate/index.js";
 import { Memo } from "../../../src/tla/memo/index.js";
 import { FALSE, TRUE } from "../../../src/tla/values/index.js";
 import { present } from "../../../src/values/value.js";
@@ -87,6 +88,21 @@ test("a claim is undecided if its graph has other states than the search", async
   };
   const { claims } = await check({ ...model, language: { ...language, engine } }, { engine: "reference" });
   expect(claims.at(-1)).toMatchObject({ status: "undecided", reason: expect.stringContaining("search has found 4") });
+});
+
+test("an explanation finds the last of many cases without compiling each", async () => {
+  const body = "Init == x = 1\nNext == x' = x\nInv == \\A i \\in 1..300000 : i # 300000 * x";
+  const compiled = vi.spyOn(Evaluator.prototype, "truth");
+  const { claims } = await checked(body, "INIT Init NEXT Next INVARIANT Inv");
+  expect(claims.at(-1)?.why?.bindings).toEqual([{ name: "i", value: 300_000 }]);
+  expect(compiled.mock.calls.length).toBeLessThan(100);
+  compiled.mockRestore();
+});
+
+test("the explanation of a deadlock has one bound for all actions", async () => {
+  const body = "Init == x = 0\nNext == \\E i \\in 1..100 : \\E j \\in 1..500 : i + j = x /\\ x' = 1";
+  const { claims } = await checked(body, "INIT Init NEXT Next");
+  expect(claims[0]?.waits?.[0]?.untold).toBeLessThan(10_000);
 });
 
 describe("the verdict line", () => {

@@ -3,7 +3,7 @@ import { partOf } from "../terms.js";
 import { attempt, truthOf } from "./parts.js";
 
 /** The most terms that one ranking evaluates. */
-const MAX_EVALUATIONS = 5000;
+export const MAX_EVALUATIONS = 5000;
 
 /**
  * Sorts false actions by the share of their conjuncts that are true of the step. The first one is most likely the
@@ -19,7 +19,10 @@ export function closestFirst<T extends { readonly term: Term }>(evaluator: Evalu
       return expr.items.reduce((sum, item) => sum + shareOf(partOf(term, item)), 0) / expr.items.length;
     if (evaluator.level(term) === Level.action) {
       if (expr.kind === "or") return best(expr.items.map((item) => partOf(term, item)));
-      if (expr.kind === "exists") return best(attempt(() => evaluator.cases(term).map((each) => each.term)) ?? []);
+      if (expr.kind === "exists") {
+        const cases = attempt(() => evaluator.cases(term, left)) ?? [];
+        return best(cases.map((each) => each.term));
+      }
       if (expr.kind === "if")
         return shareOf(partOf(term, truthOf(evaluator, partOf(term, expr.condition)) ? expr.then : expr.else));
       const inner = evaluator.unfold(term);

@@ -3,7 +3,7 @@ import type { Part } from "../../../engine/transition-system.js";
 import type { Expr, ExprNode } from "../../core.js";
 import { type Evaluator, Level, type Term } from "../../evaluate/index.js";
 import { type Binding, type Conjunct, calledDefinition, MAX_DEPTH, partOf, unfolded } from "../terms.js";
-import { closestFirst } from "./closest.js";
+import { closestFirst, MAX_EVALUATIONS } from "./closest.js";
 import { explainMembership } from "./membership.js";
 import { attempt, datumOf, namedValues, Parts, truthOf, valueIn } from "./parts.js";
 import { oneLine, textOf } from "./text.js";
@@ -137,10 +137,10 @@ class Explainer {
   }
 
   #explainQuantifier(term: Term, truth: boolean): boolean {
-    const cases = attempt(() => this.evaluator.cases(term)) ?? [];
+    const cases = attempt(() => this.evaluator.cases(term, MAX_EVALUATIONS)) ?? [];
     const isDecidedByOne = truth === (term.expr.kind === "exists") || cases.length === 1;
     if (!isDecidedByOne && !truth && this.evaluator.level(term) === Level.action) return this.#explainClosest(cases);
-    const found = isDecidedByOne ? cases.find((each) => this.#truth(each.term) === truth) : undefined;
+    const found = isDecidedByOne ? attempt(() => this.evaluator.cases(term, 1, truth)[0]) : undefined;
     if (found === undefined || !this.#tryBind(found.bindings)) return false;
     this.explain(found.term);
     return true;

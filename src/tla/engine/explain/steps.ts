@@ -14,6 +14,7 @@ import { Node, type Trail, Walk } from "./walk.js";
 import { witnessesOf } from "./witnesses.js";
 
 const MAX_BLOCKED_BRANCHES = 3;
+const MAX_BLOCKED_VISITS = 10_000;
 
 /** Describes the steps of a machine, and why there are none. */
 export class StepDescriber {
@@ -53,10 +54,9 @@ export class StepDescriber {
       return true;
     };
     load(this.#machine, state);
-    for (const [index, action] of instances.entries()) {
-      if (only?.includes(action) === false) continue;
-      new Walk(evaluator, false, { end: () => true, blocked }).run([this.#nodeOf(index)], action);
-    }
+    const walk = new Walk(evaluator, false, { end: () => true, blocked }, MAX_BLOCKED_VISITS);
+    for (const [index, action] of instances.entries())
+      if (only?.includes(action) !== false) walk.run([this.#nodeOf(index)], action);
     return [...waits.values()];
   }
 

@@ -30,8 +30,9 @@ export interface WalkVisitor {
 
 type Rest = (trail: Trail) => boolean;
 
-/** The most parts that one walk visits. */
+/** The most parts that a walker visits in all its runs. Each run gets at least the second number. */
 const MAX_VISITS = 50_000;
+const MIN_VISITS = 32;
 /** The most cases of one quantifier that keep their code. */
 const MAX_KEPT_CASES = 1024;
 
@@ -59,10 +60,11 @@ export class Node {
     return term && term.expr.kind !== "native" ? this.#kept("inner", term) : undefined;
   }
 
-  cases(): readonly { readonly node: Node; readonly bindings: readonly Binding[] }[] {
+  /** See `Evaluator.cases`. */
+  cases(most: number, wanted?: boolean): readonly { readonly node: Node; readonly bindings: readonly Binding[] }[] {
     if (this.#parts.size > MAX_KEPT_CASES) this.#parts.clear();
     return this.evaluator
-      .cases(this.term)
+      .cases(this.term, most, wanted)
       .map(({ term, bindings }) => ({ node: this.#kept(bindings.map(({ value }) => value).join(), term), bindings }));
   }
 
@@ -91,9 +93,10 @@ export class Walk {
   readonly #visitor: WalkVisitor;
   /** The variables that it assigns. */
   readonly #assigned: Int32Array;
-  #visits = 0;
+  #left: number;
 
-  constructor(evaluator: Evaluator, isInitial: boolean, visitor: WalkVisitor) {
+  constructor(evaluator: Evaluator, isInitial: boolean, visitor: WalkVisitor, visits = MAX_VISITS) {
+    this.#left = visits;
     this.#evaluator = evaluator;
     this.#isInitial = isInitial;
     this.#visitor = visitor;
@@ -103,6 +106,7 @@ export class Walk {
   /** Walks a conjunction. Returns false if an error ended the walk. */
   run(nodes: readonly Node[], action: NamedAction): boolean {
     this.#assigned.fill(UNSET);
+    this.#left = Math.max(this.#left, MIN_VISITS);
     const trail = { action, mayRename: action.path.length <= 1, isInConjunction: false, passed: 0, guards: [] };
     try {
       this.#all(nodes, trail, (end) => this.#visitor.end(end), 0);
@@ -122,7 +126,7 @@ export class Walk {
 
   #walk(node: Node, trail: Trail, rest: Rest, depth: number): boolean {
     this.latest = trail;
-    if (++this.#visits > MAX_VISITS || depth > MAX_DEPTH) return false;
+    if (--this.#left < 0 || depth > MAX_DEPTH) return false;
     const { expr } = node.term;
     const walk = (inner: Expr, here = trail): boolean => this.#walk(node.part(inner), here, rest, depth + 1);
     const chosen = { ...trail, mayRename: false };
@@ -137,7 +141,7 @@ export class Walk {
       case "exists":
         return this.#exists(node, expr, trail, rest, depth);
       case "forall": {
-        const cases = node.cases().map((each) => each.node);
+        const cases = node.cases(this.#left + 1).map((each) => each.node);
         return this.#all(cases, chosen, rest, depth);
       }
       case "if":
@@ -178,7 +182,7 @@ export class Walk {
   }
 
   #exists(node: Node, { binders }: ExprNode<"exists">, trail: Trail, rest: Rest, depth: number): boolean {
-    const cases = node.cases();
+    const cases = node.cases(this.#left + 1);
     if (cases.length === 0) {
       const isEmpty = (set: Expr | undefined) =>
         set && forEach(this.#evaluator.heap, node.part(set).value(), () => false);
@@ -199,7 +203,7 @@ export class Walk {
     const visit = (value: Value): boolean => {
       isEmpty = false;
       this.#assigned[index] = force(heap, value);
-      const goesOn = ++this.#visits <= MAX_VISITS && rest({ ...trail, passed: trail.passed + 1 });
+      const goesOn = --this.#left >= 0 && rest({ ...trail, passed: trail.passed + 1 });
       this.#assigned[index] = UNSET;
       return goesOn;
     };

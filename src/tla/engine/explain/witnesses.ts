@@ -26,7 +26,7 @@ function foundBy(guard: Node, depth: number): readonly NamedValue[] {
     case "or":
       return within(expr.items.map((item) => guard.part(item)).find((item) => item.truth()));
     case "exists": {
-      const first = guard.cases().find(({ node }) => node.truth());
+      const [first] = guard.cases(1, true);
       const set = expr.binders.map((binder) => binder.set).find(isOfState);
       const own = set && first?.bindings.map(({ value }) => ({ name: oneLine(evaluator, set), value }));
       return [...namedValues(evaluator, own ?? []), ...within(first?.node)];
