@@ -113,6 +113,12 @@ test.each([
   ["rising(x' - x)", ["x' - x"]],
   ["outer(x' > x) and outer(x < 2)", ["x' > x", "x < 2"]],
   ["named(taken Tick)", ["taken Tick"]],
+  ["let p = x' > x: always (p or x' == x)", ["x' > x"]],
+  ["let p = taken Tick: let q = not p: always (q or x' == x)", ["taken Tick"]],
+  ["match x' > x { q: always (q or x' == x) }", ["x' > x"]],
+  ["matched(x' > x) and quantified(x' < x)", ["x' > x", "x' < x"]],
+  ["always (let p = x' > x: p or x' <= x) and always (let n = x': eventually x == n)", []],
+  ["(let p = x == 0: always (p or x == 1)) and (let first = x' > x: often(first))", []],
   ["rising(x) and outer(true) and (let first = x' > x: eachChange(first))", []],
 ])("W0104 names the arguments of %s that are evaluated once", (formula, expected) => {
   const text = `spec T
@@ -122,6 +128,9 @@ test.each([
     def rising(d) = always (d > 0 or x' == x)
     def outer(q) = eachChange(not q)
     def named(r) = let s = r: eachChange(s)
+    def matched(p) = match p { q: always (q or x' == x) }
+    def quantified(p) = forall q in {p}: always (q or x' == x)
+    def often(p) = always eventually p
     property P: ${formula}`;
   const warned = compile(text).diagnostics.map(({ code, span }) => `${code} ${text.slice(span?.start, span?.end)}`);
   expect(warned).toEqual(expected.map((argument) => `W0104 ${argument}`));

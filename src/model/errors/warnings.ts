@@ -38,6 +38,12 @@ export function evaluatedOnce(span: Span, parameter: string, definition: string)
   });
 }
 
+export function stepEvaluatedOnce(span: Span, name: string): Diagnostic {
+  return warning("W0104", span, `this is evaluated once: \`${name}\` keeps its value in all later steps`, {
+    hint: "to evaluate it in each step, write the condition in place of the name, or name it with `def`",
+  });
+}
+
 /** `variables`: the variables that one step uses, as the spec writes them. */
 export function stepNotAtomic(label: ast.Name, variables: readonly string[], spans: readonly Span[]): Diagnostic {
   const list = variables.map((variable) => `\`${variable}\``).join(", ");

@@ -9,7 +9,7 @@ import { lowerBuiltin } from "./builtins.js";
 import { asKind, type Context } from "./context.js";
 import { asCompared, emptyMap, functionNode, lowerEntries } from "./maps.js";
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
-import { passByName } from "./primed-parameters.js";
+import { passByName, warnOfKeptStep } from "./primed-parameters.js";
 import { isAlwaysInType, mayHoldNone, withAnyBounds, withoutNone } from "./range-checks.js";
 import { lowerCallOfRecursive } from "./recursion.js";
 import { elementTypeOf, lowerAt, lowerDefinition, lowerName, lowerStepReference } from "./references.js";
@@ -57,7 +57,7 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
     case "the":
       return { kind: "the", ...node, binder: lowerBinder(expr, context), body: value(expr.body) };
     case "let":
-      return { kind: "let", ...node, ...lowerLet(expr, context), body: lower(expr.body) };
+      return warnOfKeptStep({ kind: "let", ...node, ...lowerLet(expr, context), body: lower(expr.body) }, context);
     case "if":
       return { kind: "if", ...node, condition: value(expr.condition), then: lower(expr.then), else: lower(expr.else) };
     case "fold":
@@ -80,13 +80,11 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
       return lowerRecord(expr, node, context);
     case "tuple":
       return { kind: "tuple", ...node, items: expr.items.map(lower) };
-    case "match":
-      return {
-        kind: "match",
-        ...node,
-        subject: lower(expr.subject),
-        arms: expr.arms.map((arm) => ({ pattern: lowerPattern(arm.pattern, context), body: lower(arm.body) })),
-      };
+    case "match": {
+      const subject = lower(expr.subject);
+      const arms = expr.arms.map((arm) => ({ pattern: lowerPattern(arm.pattern, context), body: lower(arm.body) }));
+      return warnOfKeptStep({ kind: "match", ...node, subject, arms }, context);
+    }
     case "typeSet":
       return { kind: "domain", ...node, of: elementTypeOf(type) };
   }

@@ -1,5 +1,6 @@
+import { isInside } from "../../source.js";
 import { ownLevelOf } from "../analysis/levels.js";
-import { evaluatedOnce } from "../errors/warnings.js";
+import { evaluatedOnce, stepEvaluatedOnce } from "../errors/warnings.js";
 import type * as ir from "../ir.js";
 import { eachBinding, eachChild, eachExpr, hasPart, withChildren } from "../visit.js";
 import { type Context, readBinding } from "./context.js";
@@ -14,7 +15,7 @@ import { type Context, readBinding } from "./context.js";
 interface Uses {
   readonly byName: Set<number>;
   readonly primed: Set<number>;
-  /** Those below `'` or a temporal operator, also through a `let` or a call. */
+  /** Those below `'` or a temporal operator, also through a `let`, a `match`, a quantifier or a call. */
   readonly later: Set<number>;
 }
 
@@ -61,6 +62,37 @@ export function passByName(call: ir.ExprNode<"call">, context: Context): ir.Expr
   );
 }
 
+/**
+ * Warns if a `let` or a `match` names a condition on a step, and a temporal operator in its text reads the name. As the
+ * argument of a definition, the name is the way to keep a value on purpose.
+ */
+export function warnOfKeptStep(expr: ir.ExprNode<"let"> | ir.ExprNode<"match">, context: Context): ir.Expr {
+  const value = expr.kind === "let" ? expr.value : expr.subject;
+  if (value.type.kind !== "bool" || !hasPart(value, context.definitions, isOfStep)) return expr;
+  const later = new Set<number>();
+  eachExpr(expr, (part) => {
+    if (ownLevelOf(part) === "temporal" && isInside(part.span, expr.span)) addBindings(part, later);
+  });
+  addSources(expr, later, []);
+  for (const { pattern } of namingsOf(expr))
+    eachBinding(pattern, ({ number, name }) => {
+      if (later.has(number)) context.warnings.set(value.span.start, stepEvaluatedOnce(value.span, name));
+    });
+  return expr;
+}
+
+/** Returns the patterns of an expression, each with the expression from which its names get their values. */
+function namingsOf(expr: ir.Expr): readonly { readonly pattern: ir.Pattern; readonly value: ir.Expr }[] {
+  if (expr.kind === "let") return [expr];
+  if (expr.kind === "match") return expr.arms.map(({ pattern }) => ({ pattern, value: expr.subject }));
+  if (expr.kind !== "quantifier") return [];
+  return expr.binders.flatMap(({ patterns, set }) => patterns.map((pattern) => ({ pattern, value: set })));
+}
+
+function addBindings(expr: ir.Expr, numbers: Set<number>): void {
+  eachExpr(expr, (part) => part.kind === "binding" && numbers.add(part.binding.number));
+}
+
 function isPrime({ kind }: ir.Expr): boolean {
   return kind === "prime";
 }
@@ -82,13 +114,12 @@ function usesOf(definition: ir.Definition, definitions: readonly ir.Definition[]
 /** Adds to `later` the names from which the others there are computed. */
 function addSources(expr: ir.Expr, later: Set<number>, definitions: readonly ir.Definition[]): void {
   eachChild(expr, (child) => addSources(child, later, definitions));
-  const add = (value: ir.Expr): void =>
-    eachExpr(value, (part) => part.kind === "binding" && later.add(part.binding.number));
-  if (expr.kind === "let") eachBinding(expr.pattern, ({ number }) => later.has(number) && add(expr.value));
+  for (const { pattern, value } of namingsOf(expr).toReversed())
+    eachBinding(pattern, ({ number }) => later.has(number) && addBindings(value, later));
   const called = expr.kind === "call" ? definitions[expr.definition] : undefined;
   if (expr.kind !== "call" || called === undefined) return;
   for (const [at, value] of expr.arguments.entries())
-    if (usesOf(called, definitions).later.has(called.parameters[at]?.number ?? -1)) add(value);
+    if (usesOf(called, definitions).later.has(called.parameters[at]?.number ?? -1)) addBindings(value, later);
 }
 
 function usesIn(body: ir.Expr, definitions: readonly ir.Definition[]): Uses {
