@@ -65,6 +65,48 @@ describe("functions with equal entries are equal", () => {
   });
 });
 
+describe("a function beside a total one has the same entries wherever its text stands", () => {
+  const declared = "var t: 1..3 -> 0..1 = [k in 1..3: 0]\ninvariant I:";
+
+  test.each([
+    "t != [k in {1, 2}: 0] and t == [k in {1, 2, 3}: 0] and t != [k in {1, 2, 3}: 1]",
+    "t not in {[k in 1..2: i] for i in 0..1} and t in {[k in 1..3: i] for i in 0..1}",
+    "t != (let v = t[1]: [k in 1..2: v])",
+    "size({t, [k in {1, 2}: 0]}) == 2 and size({t, [k in {1, 2, 3}: 0]}) == 1",
+  ])("%s", (claim) => expectOutcome(`${declared} ${claim}`, "holds"));
+
+  test.each([
+    "size({t, [k in 1..2: 0]}) == 2 and size({[k in 1..2: 0], t}) == 2",
+    "not ({t} subset of {[k in 1..2: 0]}) and {t} subset of {[k in 1..3: 0]}",
+    "size({t} union {[k in 1..4: 0]}) == 2",
+    "exists f in {t, [k in 1..2: 0]}: domain(f) == {1, 2}",
+    "t != (if t[1] == 0 then [k in 1..2: 0] else t) and t == (if t[1] == 1 then [k in 1..2: 0] else t)",
+    "t != (match t[1] { 0: [k in 1..2: 0], _: t })",
+  ])("%s", async (claim) => {
+    expect(await outcomeOf(`${declared} ${claim}`)).toBe("holds");
+    expect(await outcomeOf(`${declared} not (${claim})`)).toBe("fails");
+  });
+
+  test("a set cannot store one that lacks a key", async () => {
+    const text = `${declared} true\nvar s: set of (1..3 -> 0..1) = {}  action A { s := {t, [k in 1..2: 0]} }`;
+    expect(await outcomeOf(text)).toBe("range error");
+  });
+});
+
+test.each([
+  ["[1: 0, 2: 0]", "invariant I: g[m] and pairs[m, 1]", "holds"],
+  ["[1: 1, 2: 0]", "invariant I: g[m]", "fails"],
+  ["[1: 1, 2: 0]", "init { g[m] := true }  invariant I: g[[1: 1, 2: 0]] and not g[[1: 1, 2: 1]]", "holds"],
+  ["[1: 0]", "invariant I: g[m]", "range error"],
+  ["[1: 0, 2: 0, 3: 0]", "invariant I: g[m]", "range error"],
+])("the map %s as a key that is a total function: %s", (value, text, expected) => {
+  const declared = `type T = 1..2 -> 0..1
+    var m: 1..3 -> (0..1)? = ${value}
+    var g: T -> bool = [h in T: h[1] == 0]
+    def pairs = [h in T, i in 1..2: h[1] < i]`;
+  return expectOutcome(`${declared}\n${text}`, expected);
+});
+
 describe("a stored function gets the keys of its place", () => {
   test.each([
     ["init { m := []  m := start  m[3] := 1 }  invariant I: m == [1: 0, 2: 0, 3: 1]", "holds"],

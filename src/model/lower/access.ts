@@ -3,19 +3,28 @@ import { rangeIn } from "../../syntax/visit.js";
 import type * as ir from "../ir.js";
 import { isLiteralType } from "../typing/unify.js";
 import { type Context, INT, lookUp, readBinding } from "./context.js";
-import { lowerArgument, lowerPart, lowerValue, type NodeBase } from "./expressions.js";
+import { asArgument, lowerArgument, lowerExpr, lowerPart, lowerValue, type NodeBase } from "./expressions.js";
+import { withKeysOf } from "./range-checks.js";
 import { lowerLocal, processOf } from "./references.js";
 
 export function lowerKey(keys: readonly ast.Expr[], type: ir.Type, context: Context): ir.Expr {
   const whole = type.kind === "option" ? type.of : type;
   const items = keys.length > 1 && whole.kind === "tuple" ? whole.items : [type];
-  const lowered = keys.map((key, i) => lowerArgument(key, items[i] ?? type, context));
+  const lowered = keys.map((key, i) => lowerKeyItem(key, items[i] ?? type, context));
   const [first, ...others] = lowered;
   const final = others.at(-1);
   if (first === undefined) throw new Error("lower: an index without a key");
   if (final === undefined) return first;
   const span = { start: first.span.start, end: final.span.end };
   return { kind: "tuple", type: { kind: "tuple", items: lowered.map((key) => key.type) }, span, items: lowered };
+}
+
+/** A map that is a key must have the entries of the total function that the key type names, and no others. */
+function lowerKeyItem(key: ast.Expr, type: ir.Type, context: Context): ir.Expr {
+  const lowered = lowerExpr(key, context);
+  const argument = asArgument(lowered, type);
+  const isChecked = argument !== lowered && argument.kind === "check";
+  return isChecked ? { ...argument, type: withKeysOf(argument.type, type) } : argument;
 }
 
 export function lowerPosition(keys: readonly ast.Expr[], context: Context): ir.Expr {

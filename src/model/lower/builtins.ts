@@ -2,6 +2,7 @@ import type * as ast from "../../syntax/ast.js";
 import type * as ir from "../ir.js";
 import { BOOL, type Context, INT, readBinding } from "./context.js";
 import { lowerExpr, lowerValue, type NodeBase, requireValue } from "./expressions.js";
+import { asCompared } from "./maps.js";
 import { lowerBinders, lowerCountingBinders } from "./patterns.js";
 import { elementTypeOf } from "./references.js";
 import { byPosition } from "./sequence-binders.js";
@@ -22,6 +23,7 @@ export function lowerBuiltin(name: string, expr: ast.ExprNode<"call">, node: Nod
     return lowerSum([binder], requireValue(element), node, context);
   }
   const builtin = builtinName(name, expr);
+  if (builtin === "size") return { kind: "builtin", ...node, name: builtin, arguments: values.map(asCompared) };
   if (builtin !== "least" && builtin !== "greatest")
     return { kind: "builtin", ...node, name: builtin, arguments: values };
   if (values.every(({ type }) => type.kind === "int" || type.kind === "range"))

@@ -7,7 +7,7 @@ import { hasPart } from "../visit.js";
 import { lowerField, lowerIndex, lowerWith } from "./access.js";
 import { lowerBuiltin } from "./builtins.js";
 import { asKind, type Context } from "./context.js";
-import { asCompared, emptyMap, functionNode, lowerEntries } from "./maps.js";
+import { asCompared, emptyMap, functionNode, lowerEntries, withOwnKeys } from "./maps.js";
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
 import { passByName, warnOfKeptStep } from "./primed-parameters.js";
 import { isAlwaysInType, mayHoldNone, withAnyBounds, withoutNone } from "./range-checks.js";
@@ -71,6 +71,8 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
     case "set":
     case "seq":
       if (type.kind === "function") return emptyMap(node);
+      if (expr.kind === "set" && expr.elements.length > 1)
+        return withOwnKeys({ kind: "set", ...node, elements: expr.elements.map(lower) });
       return { kind: expr.kind, ...node, elements: expr.elements.map(lower) };
     case "function":
       return functionNode(lowerBinders(expr.binders, context), lower(expr.body), node);
@@ -275,7 +277,7 @@ function lowerBinary(expr: ast.ExprNode<"binary">, node: NodeBase, context: Cont
     case ">=":
       return { kind: "compare", ...sides, operator };
     case "subset of":
-      return { kind: "subset", ...sides };
+      return { kind: "subset", ...node, left: asCompared(left), right: asCompared(right) };
     case "\\":
       return { kind: "difference", ...sides };
     case "..":

@@ -33,12 +33,44 @@ export function functionNode(binders: readonly ir.Binder[], body: ir.Expr, node:
 }
 
 /**
- * Returns an operand that is only compared. A `[k in S: e]` in it has taken the keys of the other side. If S is a range
- * that these keys would make an error, it keeps its own, as it does in a `def`.
+ * A `[k in S: e]` takes the keys of the functions beside it. If S is a range that these keys would make an error, it
+ * keeps its own, as it does in a `def`.
  */
+export function withOwnKeys(expr: ir.Expr): ir.Expr {
+  return mapFunctions(expr, keepOwnKeys);
+}
+
+/** Returns an operand that is only compared. There, a `[k in S: e]` over any set S may lack keys of the other side. */
 export function asCompared(expr: ir.Expr): ir.Expr {
-  if (["tuple", "record", "set", "seq"].includes(expr.kind)) return withChildren(expr, asCompared);
-  if (expr.kind !== "function") return expr;
+  return mapFunctions(expr, (each) => {
+    const type = asKind(each.type, "function");
+    if (type.value.kind === "option" || each.binders.every(({ set }) => isWholeType(set))) return keepOwnKeys(each);
+    return { ...each, type: { ...type, value: { kind: "option", of: type.value } } };
+  });
+}
+
+/** Changes each `[k in S: e]` that can be the value of an expression, or a part of that value. */
+function mapFunctions(expr: ir.Expr, change: (each: ir.ExprNode<"function">) => ir.Expr): ir.Expr {
+  const inner = (part: ir.Expr): ir.Expr => mapFunctions(part, change);
+  switch (expr.kind) {
+    case "function":
+      return change(expr);
+    case "if":
+      return { ...expr, then: inner(expr.then), else: inner(expr.else) };
+    case "match":
+      return { ...expr, arms: expr.arms.map((arm) => ({ ...arm, body: inner(arm.body) })) };
+    case "let":
+      return { ...expr, body: inner(expr.body) };
+    case "map":
+      return { ...expr, element: inner(expr.element) };
+    default:
+      return COLLECTIONS.includes(expr.kind) ? withChildren(expr, inner) : expr;
+  }
+}
+
+const COLLECTIONS: readonly ir.Expr["kind"][] = ["tuple", "record", "set", "seq", "union", "intersect", "difference"];
+
+function keepOwnKeys(expr: ir.ExprNode<"function">): ir.Expr {
   const type = asKind(expr.type, "function");
   const sets = expr.binders.flatMap(({ patterns, set }) => patterns.map(() => set));
   if (!sets.every(isWholeType) || sizeOf(type.key) === Number.POSITIVE_INFINITY) return expr;

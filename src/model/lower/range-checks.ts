@@ -1,3 +1,4 @@
+import { sizeOf } from "../ir/sizes.js";
 import * as ir from "../ir.js";
 
 /**
@@ -80,4 +81,13 @@ export function withoutNone(from: ir.Type, to: ir.Type): ir.Type {
   if (from.kind !== "option" && to.kind === "option") return withoutNone(from, to.of);
   const parts = [...ir.componentsOf(to)];
   return ir.mapComponents(from, (part) => withoutNone(part, parts.shift() ?? part));
+}
+
+/** Returns `from` with the keys that the total functions in `to` have. */
+export function withKeysOf(from: ir.Type, to: ir.Type): ir.Type {
+  if (from.kind !== "option" && to.kind === "option") return withKeysOf(from, to.of);
+  const parts = [...ir.componentsOf(to)];
+  const inner = ir.mapComponents(from, (part) => withKeysOf(part, parts.shift() ?? part));
+  const isTotal = to.kind === "function" && to.value.kind !== "option" && sizeOf(to.key) < Number.POSITIVE_INFINITY;
+  return isTotal && inner.kind === "function" ? { ...inner, key: to.key } : inner;
 }
