@@ -12,6 +12,7 @@ import { engineFactoryOf, languageOf } from "../steps/language.js";
 import { buildResult } from "./build-result.js";
 import { chooseEngine, isCompiledEngineRequired, startReference, startReferenceFor } from "./choose-engine.js";
 import { checkInductiveSteps, type InductOptions, isBaseCaseCut } from "./induction.js";
+import { violatedInSearch } from "./outcome/claim-outcome.js";
 import { type Profile, profileOf } from "./outcome/profile.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { findPointsOfNoReturn, NO_CHOICES } from "./point-of-no-return.js";
@@ -133,8 +134,8 @@ interface FinishedSearch<S> extends StartedSearch<S> {
 }
 
 export interface InternalOptions extends CheckOptions {
-  /** Called if the check has ended by itself, before its traces are explained. */
-  readonly onDecided?: (() => void) | undefined;
+  /** Called if the check has ended by itself, before its traces are replayed. `violated`: see `violatedInSearch`. */
+  readonly onDecided?: ((violated: readonly string[]) => void) | undefined;
   /** Looks for no violation of a temporal claim during the search. */
   readonly isTemporalAtEnd?: boolean | undefined;
 }
@@ -265,7 +266,7 @@ export async function checkWith<S>(
     states: search.counters.states,
     failure: outcomes.failure ?? search.counters.failure,
   });
-  if (cut === undefined) options.onDecided?.();
+  if (cut === undefined) options.onDecided?.(violatedInSearch(engine, searchResult));
   const choices = options.why ? await findPointsOfNoReturn(make(model, claims), searchResult, stop) : NO_CHOICES;
   const claimsDecided = elapsed();
   const hasNamedClaims = options.claims !== undefined;

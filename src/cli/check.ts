@@ -157,6 +157,10 @@ async function search(
           }
         : undefined,
       onProgress: (now: Progress) => progress?.show(now),
+      onDecided: (violated: readonly string[]): void => {
+        if (progress !== undefined && violated.length > 0)
+          showPhase(`Fails: ${sanitize(violated.join(", "))}. Replaying the trace`);
+      },
     };
     const cluster = isForCluster(command) ? await import("./cluster/check.js") : undefined;
     const result = await check.search(compilation.model, options, cluster?.checkerFor(compilation, command));

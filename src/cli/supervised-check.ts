@@ -9,7 +9,7 @@ import { send, type Termination, termination } from "./supervisor-messages.js";
 /** Runs a check and informs the main thread. Returns at once if that has terminated the same check before. */
 export async function checkSupervised(
   model: Outline,
-  options: CheckOptions,
+  options: InternalOptions,
   resources: Resources,
   check = checkWithin,
 ): Promise<CheckResult> {
@@ -21,7 +21,11 @@ export async function checkSupervised(
     send({ kind: "progress", progress });
     options.onProgress?.(progress);
   };
-  const supervised: InternalOptions = { ...options, onProgress, onDecided: () => send({ kind: "decided" }) };
+  const onDecided = (violated: readonly string[]): void => {
+    send({ kind: "decided" });
+    options.onDecided?.(violated);
+  };
+  const supervised: InternalOptions = { ...options, onProgress, onDecided };
   return check(model, supervised, resources);
 }
 

@@ -1,5 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { checkWith } from "../../src/check/check.js";
+import type { EngineFactory } from "../../src/engine/engine.js";
 import { check, createStepper, simulate } from "../../src/index.js";
+import { languageOf } from "../../src/steps/language.js";
 import { modelOf } from "../support/spec.js";
 
 /* The interpreter alone needs about a minute for `kept`, so these tests would run out of time. */
@@ -46,6 +49,20 @@ test.each([
   const [{ claims, faults }, compiled] = [await check(model, { engine: "reference" }), await check(model)];
   expect(claims.some(({ trace }) => trace !== undefined)).toBe(true);
   expect(compiled).toMatchObject({ claims, faults });
+});
+
+test("the violated claims are known before any step is described", async () => {
+  const model = modelOf("spec T var n: 0..1 = 0  action A { when n == 0  n := 1 }  invariant I: n == 0");
+  const events: string[] = [];
+  const make: EngineFactory<unknown> = (own, claims) => {
+    const engine = languageOf(model).engine(own, claims);
+    const { describeStep } = engine;
+    return Object.assign(engine, {
+      describeStep: (state: unknown, branch: number) => events.push("step") && describeStep.call(engine, state, branch),
+    });
+  };
+  await checkWith(make, model, { continue: true, onDecided: (violated) => events.push(...violated) });
+  expect(events.slice(0, 3)).toEqual(["deadlock", "I", "step"]);
 });
 
 test("values that only explain are left out if they take too long", async () => {

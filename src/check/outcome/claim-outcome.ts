@@ -34,6 +34,16 @@ export function claimResults<S>(
   return [claimResult("deadlock", deadlockOutcome(engine, search)), ...claims];
 }
 
+/** Returns the names of the safety claims that a search has found violated. That needs no trace. */
+export function violatedInSearch<S>(engine: Engine<S>, { verdicts }: SearchResult<S>): readonly string[] {
+  const claims = [
+    ...engine.invariants.filter((_, index) => verdicts.violations[index] !== undefined),
+    ...engine.stepInvariants.filter((_, index) => verdicts.violatingSteps[index] !== undefined),
+  ];
+  const names = claims.map((claim) => claimOf(claim, engine.model).name);
+  return verdicts.deadlock === undefined ? names : ["deadlock", ...names];
+}
+
 function deadlockOutcome<S>(engine: Engine<S>, search: SearchResult<S>): Outcome {
   if (engine.model.isDeadlockAllowed) return { status: "not selected" };
   const found = search.verdicts.deadlock;
