@@ -43,7 +43,12 @@ const texts = [
   "test/language/maps.test.ts",
   "test/check/temporal/properties.test.ts",
   "test/check/{costly-steps,evaluated-once}.test.ts",
-  "test/soundness/functions.test.ts",
+  "test/soundness/{functions,loops,simulation,symmetry,types}.test.ts",
+  "test/compiler/{recursion,size-limits}.test.ts",
+  "test/check/induction.test.ts",
+  "test/language/{selecting,taken}.test.ts",
+  "test/service/completion.test.ts",
+  "test/tla/verdicts/verdicts.test.ts",
 ];
 
 /** What needs `dist/`: the command, its threads, the package, and the files of earlier releases. */
