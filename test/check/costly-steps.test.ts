@@ -65,6 +65,13 @@ test("the violated claims are known before any step is described", async () => {
   expect(events.slice(0, 3)).toEqual(["deadlock", "I", "step"]);
 });
 
+test("the search for a witness has a bound", async () => {
+  const model = modelOf(`spec T
+    var n: 0..1 = 0
+    invariant I: forall a, b, c in 1..101: a + b + c < 303 + n`);
+  expect((await check(model)).claims.at(-1)).toMatchObject({ status: "fails", why: { bindings: [] } });
+});
+
 test("values that only explain are left out if they take too long", async () => {
   const endless = "(exists s in powerset(1..40): size(s) < n - 5)";
   const model = modelOf(`spec T

@@ -131,16 +131,21 @@ property P: eventually x > 600000
     begun: /600,001 states, 0 a second, /,
   },
   "the explanation of a violation": {
-    // The interpreter explains, and takes far longer than compiled code to go through the triples.
+    // The interpreter replays the last step, and takes far longer than compiled code to go through the pairs.
     spec: `spec Late
 var x: 0..40000 = 0
-action Up { when x < 40000  x := x + 1 }
+var y: 0..6 = 0
+action Up {
+  when x < 40000
+  x := x + 1
+  if x == 40000 { for a in 1..5000 { for b in 1..5000 { y := (y + a + b) mod 7 } } }
+}
 done when x == 40000
-invariant I: x < 40000 or (exists a, b, c in 1..400: a + b + c > 1200)
+invariant I: x < 40000
 // This makes the search last until its first checkpoint.
 invariant Slow: forall a in 1..10000: a + x > 0
 `,
-    begun: /(\d states, .*), [\d.]+ s\n.*\1/,
+    begun: /Fails: I\. Replaying the trace/,
   },
 };
 
@@ -172,6 +177,14 @@ describe.each(Object.entries(phases))("during %s", (_, { spec, begun }) => {
     expect(await once(child, "close")).toEqual([3, null]);
     expect(JSON.parse(stdout())).toMatchObject({ status: "incomplete", cut: { kind: "interrupted" } });
     expect(everystep(["trace", "a.run"], { cwd }).stdout).toContain("Incomplete: interrupted");
+    if (begun.test("Fails: I. Replaying the trace")) {
+      // A time limit does not end a check whose verdict is known.
+      const decided = start(["check", "--resume", "a.saved", "--progress"], cwd);
+      await shows(textOf(decided.stderr), "Fails: I. Replaying the trace");
+      decided.kill("SIGINT");
+      expect(await once(decided, "close")).toEqual([3, null]);
+      return;
+    }
     const resumed = everystep(["check", "--resume", "a.saved", "--time", "1s"], { cwd });
     expect([resumed.status, resumed.stdout]).toEqual([3, expect.stringContaining("Incomplete: cut off after 1 s")]);
   });

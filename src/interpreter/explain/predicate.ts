@@ -36,6 +36,9 @@ export function withoutWhole(whole: Expr, parts: readonly Part[], frame: Frame):
   return others.length === 0 ? parts : others;
 }
 
+/** The most cases of a quantifier that are searched for a witness. */
+const MAX_CASES = 1_000_000;
+
 class PredicateExplainer {
   readonly parts = new InformativeParts();
   readonly #bound: { readonly name: string; readonly value: Value }[] = [];
@@ -107,8 +110,10 @@ class PredicateExplainer {
 
   #explainQuantifier(expr: ExprNode<"quantifier">, isAlone: boolean): void {
     const isExists = expr.quantifier === "exists";
-    const isUndecided = forEachChoice(expr.binders, this.frame, () => holds(expr.body, this.frame) !== isExists);
-    if (!isUndecided && this.#tryBind(namesOfBinders(expr.binders))) this.explain(expr.body, isAlone);
+    let left = MAX_CASES;
+    const goesOn = (): boolean => --left >= 0 && holds(expr.body, this.frame) !== isExists;
+    const hasWitness = !forEachChoice(expr.binders, this.frame, goesOn) && left >= 0;
+    if (hasWitness && this.#tryBind(namesOfBinders(expr.binders))) this.explain(expr.body, isAlone);
     else this.#addLeaf(expr);
   }
 
