@@ -68,8 +68,7 @@ export async function* readLog(log: LogSource): AsyncGenerator<Iterable<Entry>> 
       rest = lines.pop() ?? "";
       yield entriesOf(lines);
     }
-    if (rest.length > limit() && (isItf || rest.length > limit() + Number(rest.endsWith("\r"))))
-      throw tooLong(number + 1);
+    if (rest.length > limit() + Number(!isItf && rest.endsWith("\r"))) throw tooLong(number + 1);
   }
   yield isItf ? parseItf(rest, log) : entriesOf(rest.split(/\r\n|\n|\r/));
 }
