@@ -4,8 +4,8 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Slow tests of the engines: random specs, mistakes put into one engine on purpose, every spec, large searches. */
 const random = [
-  "test/random/**/*.test.ts",
-  "test/metamorphic/**/*.test.ts",
+  "test/steps/random/**/*.test.ts",
+  "test/steps/metamorphic/**/*.test.ts",
   "test/specs/**/*.test.ts",
   "test/conformance/{oracle,specs}.test.ts",
   "test/liveness/liveness.test.ts",
@@ -15,39 +15,39 @@ const random = [
   "test/search/packed/{random-walk,rebuild,search,stop}.test.ts",
   "test/search/visited/disk-runs.test.ts",
   "test/soundness/orbits.test.ts",
-  "test/symmetry/{errors,many-permutations,random,temporal}.test.ts",
+  "test/typed/symmetry/{errors,many-permutations,random,temporal}.test.ts",
 ];
 
 /** Slow tests of random, long and deeply nested texts, and of TLA+ modules against their twins. */
 const texts = [
   "test/conformance/{failures,tla}.test.ts",
-  "test/diagnostics/{advice,fuzz}.test.ts",
+  "test/steps/diagnostics/{advice,fuzz}.test.ts",
   "test/lab/labs.test.ts",
-  "test/language/{growth,lists}.test.ts",
-  "test/model/mutated.test.ts",
+  "test/steps/language/{growth,lists}.test.ts",
+  "test/steps/mutated.test.ts",
   "test/report/long.test.ts",
-  "test/service/{editing,typing}.test.ts",
-  "test/syntax/{nesting,print}.test.ts",
+  "test/steps/service/{editing,typing}.test.ts",
+  "test/steps/syntax/{nesting,print}.test.ts",
   "test/tla/{temporal-random,twins}.test.ts",
   "test/tla/random/modules.test.ts",
   "test/tla/packed/{far-values,kept-results,memo,reductions,step-log,step-tests}.test.ts",
   "test/check/temporal/early-refutation.test.ts",
-  "test/compiler/sets.test.ts",
+  "test/typed/compiler/sets.test.ts",
   "test/explore/{picture-layout,state-graph}.test.ts",
-  "test/model/right.test.ts",
+  "test/steps/right.test.ts",
   "test/search/packed/initial-states.test.ts",
   "test/search/visited/shard.test.ts",
-  "test/syntax/mistake-tables.test.ts",
+  "test/steps/syntax/mistake-tables.test.ts",
   "test/soundness/properties.test.ts",
   "test/soundness/refinement-values.test.ts",
-  "test/language/maps.test.ts",
+  "test/steps/language/maps.test.ts",
   "test/check/temporal/properties.test.ts",
   "test/check/{costly-steps,evaluated-once}.test.ts",
   "test/soundness/{functions,loops,simulation,symmetry,types}.test.ts",
-  "test/compiler/{recursion,size-limits}.test.ts",
+  "test/typed/compiler/{recursion,size-limits}.test.ts",
   "test/check/induction.test.ts",
-  "test/language/{selecting,taken}.test.ts",
-  "test/service/completion.test.ts",
+  "test/steps/language/{selecting,taken}.test.ts",
+  "test/steps/service/completion.test.ts",
   "test/tla/verdicts/verdicts.test.ts",
 ];
 
@@ -56,12 +56,12 @@ const built = [
   "test/cli/**/*.test.ts",
   "test/compat/**/*.test.ts",
   "test/project/**/*.test.ts",
-  "test/diagnostics/golden.test.ts",
+  "test/steps/diagnostics/golden.test.ts",
   "test/{search,tla}/**/workers.test.ts",
 ];
 
 /** The search on several machines, with real servers for its queue and its store. */
-const cluster = ["test/cluster/**/*.test.ts"];
+const cluster = ["test/cli/cluster/**/*.test.ts"];
 
 /** Starts the files that take minutes first, so that no core is idle at the end. */
 class LongestFirst extends BaseSequencer {

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
-import { resolvePath } from "../src/sources/paths.js";
-import { otherFiles } from "../src/syntax/spec-graph.js";
-import type { MenuGroup, MenuItem } from "./page/menu.js";
+import { resolvePath } from "../src/base/sources/paths.js";
+import { otherFiles } from "../src/steps/syntax/spec-graph.js";
+import type { MenuGroup, MenuItem } from "./page/files/menu.js";
 
 /*
  * Makes the module `virtual:menu`, a list of all specs of the repository, and puts the specs beside the page. The line

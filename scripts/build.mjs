@@ -14,7 +14,7 @@ import { oneFile } from "./one-file.mjs";
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const require = createRequire(import.meta.url);
-const generated = join(root, "src/syntax/generated");
+const generated = join(root, "src/steps/syntax/generated");
 const validators = "node/validators.cjs";
 const bundle = ["everystep.ohm-bundle.js", "everystep.ohm-bundle.d.ts"];
 
@@ -42,7 +42,7 @@ async function buildPackage() {
   const dist = join(workshop, "dist");
   const tsc = join(dirname(require.resolve("typescript/package.json")), "bin/tsc");
   run([tsc, "-p", "tsconfig.build.json", "--outDir", dist], root, "inherit");
-  cpSync(generated, join(dist, "syntax/generated"), { recursive: true });
+  cpSync(generated, join(dist, "steps/syntax/generated"), { recursive: true });
   copyFileSync(join(root, "package.json"), join(workshop, "package.json"));
   await bundleCommand(join(dist, "cli"), workshop);
   writeFileSync(join(dist, validators), run([join(root, "scripts/schema.mjs"), "validators"], root, "pipe"));

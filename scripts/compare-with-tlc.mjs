@@ -14,7 +14,7 @@ CLASSPATH is tla2tools.jar, or a list of jars and folders. \`instances\` also ne
 
 /** The file of each generator in test/tla/, and how it makes the model of a seed. */
 const GENERATORS = new Map([
-  ["temporal", ["random-temporal.ts", (generator, seed) => ({ model: generator.randomTemporalModel(seed) })]],
+  ["temporal", ["temporal/random-temporal.ts", (generator, seed) => ({ model: generator.randomTemporalModel(seed) })]],
   ["instances", ["random/modules.ts", (generator, seed) => generator.randomTwins(seed)]],
 ]);
 

@@ -10,7 +10,7 @@ import { licence } from "./licences.mjs";
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
 const printed = {
-  check: () => documentSchema("src/report/json.ts", "CheckDocument"),
+  check: () => documentSchema("src/report/formats/json.ts", "CheckDocument"),
   diagnostics: () => documentSchema("src/report/diagnostics.ts", "DiagnosticsDocument"),
   validators,
 };

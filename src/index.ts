@@ -8,20 +8,21 @@
 
 import type { Outline } from "./engine/outline.js";
 import type { Stepper as AnyStepper } from "./explore/stepper.js";
-import type { Model } from "./model/ir.js";
+import type { Model } from "./typed/ir/ir.js";
 
+export type { Diagnostic, Note, Severity } from "./base/diagnostic.js";
+export type { WarningOptions } from "./base/option-warnings.js";
+export { type Position, Source, type Span } from "./base/source.js";
 export type { CheckOptions, Progress } from "./check/check.js";
 export { compareExpectations, type ExpectationOutcome } from "./check/expectations.js";
 export type { InductionProgress, InductOptions } from "./check/induction.js";
 export type { Profile, StepProfile, WorkerProfile } from "./check/outcome/profile.js";
 export type { SimulateOptions } from "./check/simulate.js";
-export type { Compilation, CompileOptions } from "./compile.js";
-export { Unsupported } from "./compiler/abi/unsupported.js";
-export type { Diagnostic, Note, Severity } from "./diagnostic.js";
+export { Unsupported } from "./engine/abi/unsupported.js";
 export type * from "./engine/result.js";
 export type { SimulationResult } from "./engine/simulation-result.js";
 export type { Fault, FaultKind } from "./engine/transition-system.js";
-export { causalFuture, causalPast, concurrentWith } from "./explore/causal-order.js";
+export { causalFuture, causalPast, concurrentWith } from "./explore/causality/causal-order.js";
 export {
   type CausalArrow,
   type CausalEvent,
@@ -29,9 +30,7 @@ export {
   type CausalityOptions,
   type CausalOrder,
   causality,
-} from "./explore/causality.js";
-export { type GraphLayout, graphSvg, type LayoutEngine, layoutGraph } from "./explore/graph-svg.js";
-export { graphDot, graphMermaid } from "./explore/graph-text.js";
+} from "./explore/causality/causality.js";
 export {
   findIndistinguishable,
   type Indistinguishable,
@@ -39,7 +38,6 @@ export {
   type ViewChange,
 } from "./explore/indistinguishable.js";
 export { type Replay, type ReplayedStep, type ReplayOptions, replay } from "./explore/replay.js";
-export { formatSpaceTimeSvg, type SpaceTimeSvgOptions } from "./explore/space-time-svg.js";
 export {
   type GraphEdge,
   type GraphNode,
@@ -69,9 +67,10 @@ export {
   formatReport,
   formatTrace,
 } from "./library-reports.js";
-export type { Model } from "./model/ir.js";
-export type { WarningOptions } from "./option-warnings.js";
-export type { ReportFormat } from "./report/format-result.js";
+export { type GraphLayout, graphSvg, type LayoutEngine, layoutGraph } from "./pictures/graph-svg.js";
+export { graphDot, graphMermaid } from "./pictures/graph-text.js";
+export { formatSpaceTimeSvg, type SpaceTimeSvgOptions } from "./pictures/space-time/space-time-svg.js";
+export type { ReportFormat } from "./report/formats/format-result.js";
 export { formatValue } from "./report/values.js";
 export type {
   Checkpoint,
@@ -85,15 +84,16 @@ export type {
 } from "./search/packed/checkpoint.js";
 export type { Threads } from "./search/runtime/team.js";
 export { type Disk, DiskError, type DiskFile } from "./search/storage/disk.js";
-export type * from "./service/protocol.js";
-export type { Renaming } from "./service/rename.js";
-export { semanticTokensLegend } from "./service/semantic-tokens.js";
-export { createLanguageService, type LanguageService, type LanguageServiceOptions } from "./service/service.js";
-export { type Position, Source, type Span } from "./source.js";
-export { type StateLayout, stateLayout, type VariableLayout } from "./steps/describe-layout.js";
-export { type Formatted, format } from "./syntax/print.js";
+export type { Compilation, CompileOptions } from "./steps/compile.js";
+export type * from "./steps/service/protocol.js";
+export type { Renaming } from "./steps/service/rename.js";
+export { semanticTokensLegend } from "./steps/service/semantic-tokens.js";
+export { createLanguageService, type LanguageService, type LanguageServiceOptions } from "./steps/service/service.js";
+export { type Formatted, format } from "./steps/syntax/print.js";
 export { loadEvaluator, serve, type ThreadSetup } from "./threads.js";
-export type { Datum } from "./values/datum.js";
+export { type StateLayout, stateLayout, type VariableLayout } from "./typed/describe-layout.js";
+export type { Model } from "./typed/ir/ir.js";
+export type { Datum } from "./typed/values/datum.js";
 export type { Outline };
 
 export type Stepper<M extends Outline = Model> = AnyStepper<M>;

@@ -1,9 +1,10 @@
-import type { Diagnostic } from "./diagnostic.js";
+import type { Diagnostic } from "./base/diagnostic.js";
+import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./base/option-warnings.js";
+import type { Source } from "./base/source.js";
 import type { Outline } from "./engine/outline.js";
 import type { CheckResult, Trace } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
-import { formatFigure } from "./explore/figures.js";
-import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./option-warnings.js";
+import { formatFigure } from "./pictures/figures.js";
 import { formatDiagnostics as formatAsText, formatDiagnosticsJson } from "./report/diagnostics.js";
 import {
   describeGrowth,
@@ -12,16 +13,15 @@ import {
   isFigureFormat,
   type ReportFormat,
   selectionOf,
-} from "./report/format-result.js";
-import { formatItf } from "./report/itf.js";
-import { formatSimulationJson } from "./report/json.js";
-import { formatMermaid } from "./report/mermaid.js";
+} from "./report/formats/format-result.js";
+import { formatItf } from "./report/formats/itf.js";
+import { formatSimulationJson } from "./report/formats/json.js";
+import { formatMermaid } from "./report/formats/mermaid.js";
 import { formatSimulation } from "./report/simulation.js";
 import { coloured, plain } from "./report/style.js";
 import { type Figure, figureOf } from "./report/titled-traces.js";
 import { formatTraceLines } from "./report/trace.js";
 import { inLanguage } from "./report/values.js";
-import type { Source } from "./source.js";
 
 /* The formatters that the package exports. Each returns what the command prints. */
 

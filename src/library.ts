@@ -1,11 +1,11 @@
+import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./base/option-warnings.js";
 import { type CheckOptions, check as checkModel } from "./check/check.js";
 import { type SimulateOptions, simulate as simulateModel } from "./check/simulate.js";
-import { type Compilation, type CompileOptions, compile as compileText } from "./compile.js";
 import type { Outline } from "./engine/outline.js";
 import type { CheckResult } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
 import { type GraphOptions, type GraphResult, stateGraph as graphOf } from "./explore/state-graph.js";
-import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./option-warnings.js";
+import { type Compilation, type CompileOptions, compile as compileText } from "./steps/compile.js";
 
 /* The exported functions with options. An option without effect gets a warning: earlier releases accepted it. */
 

@@ -1,4 +1,4 @@
-import type { EvaluatorFactory } from "./compiler/abi/hosted.js";
+import type { EvaluatorFactory } from "./engine/abi/hosted.js";
 import { loadTla } from "./languages.js";
 import { hostedLanguageOf, type ThreadSetup } from "./search/serve-thread.js";
 

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import type { Session } from "../page/session.js";
+import type { Session } from "../page/session/session.js";
 import type { SpecInput, Walk } from "../types.js";
 import { SpaceTime } from "./space-time.jsx";
 import { useStory } from "./space-time-walk.jsx";

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { pluralize } from "../../src/report/phrases.js";
-import { moveFocus, rovingItem } from "../page/roving-focus.js";
+import { moveFocus, rovingItem } from "../page/widgets/roving-focus.js";
 import type { DrawnGraph } from "../worker/graph.js";
 
 /* Limits of the initial zoom. Labels need more space than dots to be readable. */

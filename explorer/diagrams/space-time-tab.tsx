@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
-import { downloadFile, stemOf } from "../page/local-files.js";
-import type { Session, Shown } from "../page/session.js";
+import { downloadFile, stemOf } from "../page/files/local-files.js";
+import type { Session, Shown } from "../page/session/session.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
 import "./diagram.css";
 import { ExampleRun } from "./example-run.jsx";

@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect } from "preact/hooks";
-import { formatFailure } from "../../src/explore/picture/failure.js";
-import type { Story } from "../../src/explore/picture/layout.js";
-import type { Session } from "../page/session.js";
+import { formatFailure } from "../../src/explore/failure.js";
+import type { Story } from "../../src/pictures/space-time/layout.js";
+import type { Session } from "../page/session/session.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
 import { SpaceTime } from "./space-time.jsx";
 

@@ -2,8 +2,8 @@ import { useSignal } from "@preact/signals";
 import type { CausalArrow, Causality } from "everystep";
 import { type ComponentChildren, h, type RefObject, type VNode } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { causalFuture, causalPast } from "../../src/explore/causal-order.js";
-import { type Layout, layOut, type PlacedRow, type Room, type Story } from "../../src/explore/picture/layout.js";
+import { causalFuture, causalPast } from "../../src/explore/causality/causal-order.js";
+import { type Layout, layOut, type PlacedRow, type Room, type Story } from "../../src/pictures/space-time/layout.js";
 import {
   drawArrow,
   drawEvent,
@@ -13,8 +13,8 @@ import {
   type Palette,
   SAMPLE,
   type Shape,
-} from "../../src/explore/picture/shapes.js";
-import { moveFocus, rovingItem } from "../page/roving-focus.js";
+} from "../../src/pictures/space-time/shapes.js";
+import { moveFocus, rovingItem } from "../page/widgets/roving-focus.js";
 import "./space-time.css";
 
 /*

@@ -1,7 +1,7 @@
 import { effect, signal } from "@preact/signals";
-import { type Compared, earlierRun, runOf } from "../page/earlier-run.js";
-import { Prose } from "../page/prose.jsx";
-import { messageOf, type Session, type Shown } from "../page/session.js";
+import { type Compared, earlierRun, runOf } from "../page/session/earlier-run.js";
+import { messageOf, type Session, type Shown } from "../page/session/session.js";
+import { Prose } from "../page/widgets/prose.jsx";
 import type { Comparison, SpecRun } from "../worker/two-runs.js";
 import { SideBySide } from "./side-by-side.jsx";
 import "./two-runs.css";

@@ -4,7 +4,7 @@ import { bracketMatching } from "@codemirror/language";
 import { lintGutter, lintKeymap } from "@codemirror/lint";
 import { EditorState } from "@codemirror/state";
 import { drawSelection, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
-import type { Session } from "../page/session.js";
+import type { Session } from "../page/session/session.js";
 import { isTla } from "../spec-texts.js";
 import { expectationMarks } from "./expectation-marks.js";
 import { highlighting } from "./highlighting.js";

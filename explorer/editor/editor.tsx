@@ -3,7 +3,7 @@ import { EditorView } from "@codemirror/view";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { openTab } from "../page/layout.js";
 import { isSourceVisible } from "../page/panels.js";
-import type { Session } from "../page/session.js";
+import type { Session } from "../page/session/session.js";
 import { editableFiles, isConfig, textOf } from "../spec-texts.js";
 import { createEditorState } from "./editor-state.js";
 import { markState } from "./walk-markers.js";

@@ -1,6 +1,6 @@
 import { RangeSetBuilder, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
-import type { Session } from "../page/session.js";
+import type { Session } from "../page/session/session.js";
 import { isConfig, isTla } from "../spec-texts.js";
 
 /* Colours the tokens of the language service, or those of TLA+. Until they arrive, colours move along with the text. */

@@ -9,7 +9,7 @@ import type { EditorState } from "@codemirror/state";
 import { type EditorView, hoverTooltip } from "@codemirror/view";
 import type { CodeAction, CompletionItem, TextEdit } from "everystep";
 import { isSameDatum } from "../../src/report/plain-data.js";
-import type { Session } from "../page/session.js";
+import type { Session } from "../page/session/session.js";
 import { isTla, withText } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { markdownNodes } from "./markdown.js";

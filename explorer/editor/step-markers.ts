@@ -1,5 +1,5 @@
 import { EditorView, ViewPlugin } from "@codemirror/view";
-import type { Session } from "../page/session.js";
+import type { Session } from "../page/session/session.js";
 
 /** Lets a click on the marker of a process take its step. If it has several, the focus moves to them in the list. */
 export function stepMarkers(session: Session) {

@@ -1,8 +1,8 @@
 import { RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, GutterMarker, gutter } from "@codemirror/view";
-import { Source, type Span } from "../../src/source.js";
-import { actorClass } from "../page/actors.js";
-import type { Shown } from "../page/session.js";
+import { Source, type Span } from "../../src/base/source.js";
+import type { Shown } from "../page/session/session.js";
+import { actorClass } from "../page/trace/actors.js";
 import { isTla, textOf } from "../spec-texts.js";
 
 /* Shows a state in the source: each process in the gutter at its label, and the statements of the last step. */

@@ -1,20 +1,20 @@
-import { EditNotices } from "./edit-notices.jsx";
+import { EditNotices } from "./files/edit-notices.jsx";
+import { ShareDialog } from "./files/share.jsx";
+import { SpecMenu } from "./files/spec-menu.jsx";
 import { Header } from "./header.jsx";
 import { Help } from "./help.jsx";
 import { activeTab, isNarrow, isTabVisible } from "./layout.js";
-import { NextSteps } from "./next-steps.jsx";
+import { NextSteps } from "./next-steps/next-steps.jsx";
 import { isVisible, sizeOf } from "./panels.js";
-import { Prose } from "./prose.jsx";
-import { ReplayOffer } from "./replay-offer.jsx";
-import { Result } from "./result.jsx";
-import type { Session } from "./session.js";
-import { ShareDialog } from "./share.jsx";
-import { SpecMenu } from "./spec-menu.jsx";
-import { Splitter } from "./splitter.jsx";
-import { StateView } from "./state-view.jsx";
-import { StepControls } from "./step-controls.jsx";
+import { ReplayOffer } from "./result/replay-offer.jsx";
+import { Result } from "./result/result.jsx";
+import type { Session } from "./session/session.js";
+import { StateView } from "./state/state-view.jsx";
 import { SourcePanel, TabBar, TabPanel } from "./tabs.jsx";
-import { TraceList } from "./trace-list.jsx";
+import { StepControls } from "./trace/step-controls.jsx";
+import { TraceList } from "./trace/trace-list.jsx";
+import { Prose } from "./widgets/prose.jsx";
+import { Splitter } from "./widgets/splitter.jsx";
 
 /** The whole page: the spec, the result of its check, and a walk through it. */
 export function App({ session }: { readonly session: Session }) {

@@ -1,13 +1,13 @@
 import { isTla } from "../spec-texts.js";
-import { openDialog } from "./dialog.jsx";
-import { isEmbedded } from "./embedded.js";
+import { nameOf } from "./files/local-files.js";
+import { CopyLink, SHARE } from "./files/share.jsx";
+import { MENU } from "./files/spec-menu.jsx";
 import { HELP } from "./keys.js";
 import { openRun } from "./layout.js";
-import { nameOf } from "./local-files.js";
-import type { Session } from "./session.js";
-import { CopyLink, SHARE } from "./share.jsx";
-import { MENU } from "./spec-menu.jsx";
+import { isEmbedded } from "./session/embedded.js";
+import type { Session } from "./session/session.js";
 import { toggleTheme } from "./theme.js";
+import { openDialog } from "./widgets/dialog.jsx";
 
 export function Header({ session }: { readonly session: Session }) {
   const { file } = session.spec.value;

@@ -1,5 +1,5 @@
-import { Dialog } from "./dialog.jsx";
 import { HELP, keys } from "./keys.js";
+import { Dialog } from "./widgets/dialog.jsx";
 
 const names: Readonly<Record<string, string>> = { ArrowLeft: "←", ArrowRight: "→" };
 

@@ -1,11 +1,11 @@
-import { openDialog } from "./dialog.jsx";
-import { isEmbedded } from "./embedded.js";
+import { MENU } from "./files/spec-menu.jsx";
 import { openRun, openTab } from "./layout.js";
+import { stepNumbers } from "./next-steps/step-keys.js";
 import { togglePanel } from "./panels.js";
-import { takeRandomStep, togglePlay } from "./playback.js";
-import type { Session, Shown } from "./session.js";
-import { MENU } from "./spec-menu.jsx";
-import { stepNumbers } from "./step-keys.js";
+import { isEmbedded } from "./session/embedded.js";
+import type { Session, Shown } from "./session/session.js";
+import { takeRandomStep, togglePlay } from "./trace/playback.js";
+import { openDialog } from "./widgets/dialog.jsx";
 
 /** The title of the dialog that lists the keys. */
 export const HELP = "Keys";

@@ -1,5 +1,5 @@
 import { computed, signal } from "@preact/signals";
-import { isEmbedded } from "./embedded.js";
+import { isEmbedded } from "./session/embedded.js";
 
 /* A wide screen shows the active tab beside the run. A narrow screen shows one of the two. */
 

@@ -3,10 +3,10 @@ import "../theme.css";
 import "./page.css";
 import "./layout.css";
 import "./small-screens.css";
-import "./dialog.css";
+import "./widgets/dialog.css";
 import "./run.css";
-import "./next-steps.css";
-import "./state.css";
+import "./next-steps/next-steps.css";
+import "./state/state.css";
 
 /* The checker takes longest to start, so it starts before the page. */
 

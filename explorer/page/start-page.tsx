@@ -2,11 +2,11 @@ import { effect } from "@preact/signals";
 import { render } from "preact";
 import { createWorkers } from "../worker/workers.js";
 import { App } from "./app.jsx";
-import { followHost, isEmbedded } from "./embedded.js";
+import { stemOf } from "./files/local-files.js";
 import { listenToKeys } from "./keys.js";
-import { stemOf } from "./local-files.js";
-import { startNavigation } from "./navigation.js";
-import { Session } from "./session.js";
+import { followHost, isEmbedded } from "./session/embedded.js";
+import { startNavigation } from "./session/navigation.js";
+import { Session } from "./session/session.js";
 import { restoreTheme } from "./theme.js";
 
 /** Renders the page and opens its spec. `worker` is already starting. */

@@ -2,12 +2,12 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
 import { isTla, textOf } from "../spec-texts.js";
-import { Constants } from "./constants.jsx";
-import { UnsavedEdits } from "./edit-notices.jsx";
-import { FileTabs } from "./file-tabs.jsx";
+import { UnsavedEdits } from "./files/edit-notices.jsx";
+import { FileTabs } from "./files/file-tabs.jsx";
 import { activeTab, isNarrow, isRunVisible, isTabVisible, openRun, openTab, TABS, type Tab } from "./layout.js";
 import { PanelMenu } from "./panel-menu.jsx";
-import type { Session } from "./session.js";
+import { Constants } from "./result/constants.jsx";
+import type { Session } from "./session/session.js";
 
 interface TabProps {
   readonly session: Session;

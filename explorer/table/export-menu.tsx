@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
-import { formatCsv } from "../../src/report/table-csv.js";
-import { formatMarkdown } from "../../src/report/table-markdown.js";
+import { formatCsv } from "../../src/report/formats/table-csv.js";
+import { formatMarkdown } from "../../src/report/formats/table-markdown.js";
 import type { TraceTable } from "../../src/report/trace-table.js";
-import { downloadFile } from "../page/local-files.js";
+import { downloadFile } from "../page/files/local-files.js";
 import { DropDown } from "./drop-down.jsx";
 
 /** `start` begins a file. Without a byte order mark, Excel does not read CSV as UTF-8. */

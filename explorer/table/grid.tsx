@@ -5,8 +5,8 @@ import { sanitize } from "../../src/report/printable-text.js";
 import { formatStep } from "../../src/report/step.js";
 import type { Column, ColumnGroup } from "../../src/report/trace-columns.js";
 import { cellOf, markerOf, type Row, type TraceTable } from "../../src/report/trace-table.js";
-import { moveFocus, rovingItem } from "../page/roving-focus.js";
-import { StepName } from "../page/step-name.jsx";
+import { StepName } from "../page/trace/step-name.jsx";
+import { moveFocus, rovingItem } from "../page/widgets/roving-focus.js";
 
 /** The browser lays out the whole table after each step, so a large one is drawn in part. */
 const MAX_CELLS = 1200;

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it } from "vitest";
-import type { Story } from "../../src/explore/picture/layout.js";
-import { formatStorySvg } from "../../src/explore/picture/svg-file.js";
-import { storyOf } from "../../src/explore/space-time-svg.js";
 import { check, formatSpaceTimeSvg, type Model, type Trace } from "../../src/index.js";
+import type { Story } from "../../src/pictures/space-time/layout.js";
+import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
+import { formatStorySvg } from "../../src/pictures/svg-file.js";
 import type {} from "../../test/support/build.js";
 import { compileSpec, modelsOf, specsIn, textOf } from "../../test/support/models.js";
 import { type Inspection, inspectDiagram } from "./inspect-diagram.js";

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { compile, createStepper, type Model, type StepperStep } from "../../src/index.js";
 import { checksumsOf, stateFingerprint, stepFingerprint, UP_TO_0_3 } from "../fingerprints.js";
-import { readLink, type Snapshot } from "../page/link.js";
+import { readLink, type Snapshot } from "../page/session/link.js";
 import type { SpecInput } from "../types.js";
 import { stepperOf } from "../worker/compile.js";
 import { findLinkedTrace, replayLink } from "../worker/walks.js";

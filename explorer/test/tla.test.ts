@@ -1,8 +1,8 @@
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { mergeFile } from "../page/edits.js";
-import { linkTo } from "../page/link.js";
-import { modelOfFiles, modelsOfFolder } from "../page/tla-files.js";
+import { modelOfFiles, modelsOfFolder } from "../page/files/tla-files.js";
+import { mergeFile } from "../page/session/edits.js";
+import { linkTo } from "../page/session/link.js";
 import { withText } from "../spec-texts.js";
 import { tlaTokens } from "../tla-tokens.js";
 import { chromium, expectState, expectText, expectVerdict, openBrowser, poll } from "./open-browser.js";

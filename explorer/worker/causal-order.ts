@@ -1,5 +1,5 @@
 import { type Causality, type CausalOrder, causality, formatSpaceTimeSvg } from "everystep";
-import type { Failure } from "../../src/explore/picture/failure.js";
+import type { Failure } from "../../src/explore/failure.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
 

@@ -1,7 +1,8 @@
 import type { CheckResult, ClaimResult, Explanation, Trace } from "everystep";
+import type { Source, Span } from "../../src/base/source.js";
 import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
-import type { Failure } from "../../src/explore/picture/failure.js";
+import type { Failure } from "../../src/explore/failure.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { formatClaimName, formatOutcome, wholeClaims } from "../../src/report/claims.js";
 import { findSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
@@ -13,7 +14,6 @@ import { formatFaultTitle } from "../../src/report/runtime-errors.js";
 import { plain } from "../../src/report/style.js";
 import { formatBindings, formatDatum, useLanguage } from "../../src/report/values.js";
 import { formatBasis, formatHeadline } from "../../src/report/verdict.js";
-import type { Source, Span } from "../../src/source.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import { compileSpec, specError } from "./compile.js";

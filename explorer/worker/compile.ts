@@ -1,10 +1,10 @@
 import { compile, createStepper, type Diagnostic, type Compilation as StepsCompilation } from "everystep";
+import type { Source } from "../../src/base/source.js";
+import { locateDiagnostic } from "../../src/base/sources/locate.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Stepper } from "../../src/explore/stepper.js";
 import { languageOfFile } from "../../src/languages.js";
 import { formatDatum, useLanguage } from "../../src/report/values.js";
-import type { Source } from "../../src/source.js";
-import { locateDiagnostic } from "../../src/sources/locate.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { SpecError } from "./check.js";

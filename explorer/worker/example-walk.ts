@@ -1,5 +1,5 @@
 import type { StepperState, StepperStep } from "everystep";
-import { Random } from "../../src/search/random-walk.js";
+import { Random } from "../../src/search/walk/random-walk.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
 

@@ -10,9 +10,9 @@ import {
 } from "everystep";
 import type { Outline, ProcessOutline } from "../../src/engine/outline.js";
 import { engineOf } from "../../src/explore/engine-of.js";
-import { layoutDots, MAX_LABELLED } from "../../src/explore/graph-dots.js";
-import { formatNodeLines } from "../../src/explore/graph-text.js";
 import { stateGraph } from "../../src/explore/state-graph.js";
+import { layoutDots, MAX_LABELLED } from "../../src/pictures/graph-dots.js";
+import { formatNodeLines } from "../../src/pictures/graph-text.js";
 import type { SpecInput, Walk } from "../types.js";
 import type { Context } from "./calls.js";
 import { diagnosticText, modelOf } from "./compile.js";

@@ -1,11 +1,11 @@
 import type { Trace } from "everystep";
+import type { Source } from "../../src/base/source.js";
 import { headingOf, replaceSpans } from "../../src/lab/declarations.js";
 import type { Grade, Lab } from "../../src/lab/lab.js";
 import { isSameDatum } from "../../src/report/plain-data.js";
-import type { Source } from "../../src/source.js";
-import type { Declaration, ModelDeclaration } from "../../src/syntax/ast.js";
-import { parse } from "../../src/syntax/parse.js";
-import { declarationsOf } from "../../src/syntax/visit.js";
+import type { Declaration, ModelDeclaration } from "../../src/steps/syntax/ast.js";
+import { parse } from "../../src/steps/syntax/parse.js";
+import { declarationsOf } from "../../src/steps/syntax/visit.js";
 import type { SpecInput } from "../types.js";
 import { type Outcome, outcomesOf } from "./check.js";
 import { compileSpec, readSettings, type Settings, stepperOf } from "./compile.js";

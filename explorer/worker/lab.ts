@@ -1,11 +1,11 @@
 import type { Diagnostic } from "everystep";
+import { Source } from "../../src/base/source.js";
+import { locateDiagnostic } from "../../src/base/sources/locate.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
 import { handoutOf } from "../../src/lab/handout.js";
 import type { Grade, Lab } from "../../src/lab/lab.js";
 import { marksIn } from "../../src/lab/marks.js";
 import { readLab } from "../../src/lab/read-lab.js";
-import { Source } from "../../src/source.js";
-import { locateDiagnostic } from "../../src/sources/locate.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import { MEMORY, type SpecError } from "./check.js";

@@ -1,6 +1,6 @@
 import { findIndistinguishable, replay, type Trace } from "everystep";
+import type { Failure } from "../../src/explore/failure.js";
 import { firstRunOf } from "../../src/explore/first-run.js";
-import type { Failure } from "../../src/explore/picture/failure.js";
 import type { Stepper } from "../../src/explore/stepper.js";
 import { describeIndistinguishable, describeReplay, type FirstRun, type TwoRuns } from "../../src/explore/two-runs.js";
 import { walkResult } from "../../src/explore/walk-result.js";

@@ -1,5 +1,5 @@
-import type { CompiledModel } from "../compiler/abi/abi.js";
-import { asUnsupported, Unsupported } from "../compiler/abi/unsupported.js";
+import type { CompiledModel } from "../engine/abi/abi.js";
+import { asUnsupported, Unsupported } from "../engine/abi/unsupported.js";
 import type { Counters, Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
@@ -12,7 +12,7 @@ import { Tracer } from "../search/cluster/trace.js";
 import type { SearchEvent } from "../search/packed/checkpoint.js";
 import type { Arrival, PathState } from "../search/path.js";
 import { engineFactoryOf, languageOf } from "../steps/language.js";
-import { present } from "../values/value.js";
+import { present } from "../typed/values/value.js";
 import { type CheckOptions, checkWith, type Search, type SearchOptions } from "./check.js";
 import { ReplayedEvents } from "./replayed-events.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";

@@ -1,4 +1,4 @@
-import type { CompiledModel } from "../compiler/abi/abi.js";
+import type { CompiledModel } from "../engine/abi/abi.js";
 import type { Counters, Engine } from "../engine/engine.js";
 import type { SearchCounters } from "../engine/search-counters.js";
 import type { RefinedSpec, TemporalSemantics, ViewChange, ViewPart } from "../engine/temporal.js";
@@ -16,7 +16,7 @@ import {
   VerifiedCheckpoint,
 } from "../search/packed/snapshot.js";
 import type { Arrival, PathState } from "../search/path.js";
-import { present } from "../values/value.js";
+import { present } from "../typed/values/value.js";
 import { hasSamePaths } from "./compare-paths.js";
 import type { Effort } from "./outcome/profile.js";
 import type { AbstractSteps, GraphWithPredicates } from "./outcome/search-result.js";

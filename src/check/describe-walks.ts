@@ -4,11 +4,11 @@ import type { ClaimResult, FaultResult, Trace, TraceState } from "../engine/resu
 import type { SimulationResult } from "../engine/simulation-result.js";
 import type { TimeSliced } from "../engine/time-slices.js";
 import type { PathState } from "../search/path.js";
-import { Walk, type WalkSettings } from "../search/random-walk.js";
 import { locationOf, type Verdicts } from "../search/verdicts.js";
 import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
+import { Walk, type WalkSettings } from "../search/walk/random-walk.js";
 import type { Simulation, WalkSummary } from "../search/walk/simulation.js";
-import { present } from "../values/value.js";
+import { present } from "../typed/values/value.js";
 import { claimResult, type Outcome } from "./outcome/claim-outcome.js";
 import { faultResult, traceStateOf } from "./outcome/trace.js";
 

@@ -1,6 +1,6 @@
-import type { ChosenModel, Expectation } from "../claims.js";
+import type { ChosenModel, Expectation } from "../base/claims.js";
+import type { Span } from "../base/source.js";
 import type { CheckResult, ClaimResult, Trace } from "../engine/result.js";
-import type { Span } from "../source.js";
 import type { CheckOptions } from "./check.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { DISABLED, isAboutSteps } from "./symmetry-reduction.js";

@@ -1,4 +1,4 @@
-import { isRefinement } from "../claims.js";
+import { isRefinement } from "../base/claims.js";
 import type { Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";

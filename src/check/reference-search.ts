@@ -4,7 +4,7 @@ import { Exploration } from "../liveness/explore.js";
 import { BreadthFirst, type BreadthOptions } from "../search/breadth-first.js";
 import { nextInSample } from "../search/storage/state-sample.js";
 import type { FoundStep } from "../search/verdicts.js";
-import { present } from "../values/value.js";
+import { present } from "../typed/values/value.js";
 import type { GraphWithPredicates, SearchResult } from "./outcome/search-result.js";
 import { graphClaims } from "./temporal/graph-claims.js";
 import { InterpretedPredicates } from "./temporal/interpreted-predicates.js";

@@ -1,4 +1,4 @@
-import { claimKinds, FALSE, FAULT } from "../compiler/abi/abi.js";
+import { claimKinds, FALSE, FAULT } from "../engine/abi/abi.js";
 import type { Engine } from "../engine/engine.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
 import { OrbitSystem } from "../search/orbit-system.js";

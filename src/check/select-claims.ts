@@ -1,4 +1,4 @@
-import type { ClaimKind } from "../claims.js";
+import type { ClaimKind } from "../base/claims.js";
 import type { Outline } from "../engine/outline.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 

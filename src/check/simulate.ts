@@ -1,5 +1,5 @@
-import type { ClaimKind } from "../claims.js";
-import { asUnsupported } from "../compiler/abi/unsupported.js";
+import type { ClaimKind } from "../base/claims.js";
+import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { EngineFactory } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import type { SimulationResult } from "../engine/simulation-result.js";

@@ -11,23 +11,23 @@ import { findStep, OrbitMismatch, OrbitSystem, unpermuted } from "../search/orbi
 import type { Checkpoint, SymmetryNote } from "../search/packed/checkpoint.js";
 import { type PathState, stepTo } from "../search/path.js";
 import type { FoundFault, Verdicts } from "../search/verdicts.js";
-import { cached, present } from "../values/value.js";
+import { cached, present } from "../typed/values/value.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { isFinished, type SearchResult } from "./outcome/search-result.js";
 import { propertyOrbits } from "./temporal/orbit-claims.js";
 import { findAsymmetry } from "./verify-symmetry.js";
 
 /*
- * Searches one state of each orbit (symmetry/orbits.ts), if that is sufficient. A predicate of single states has the
- * same value in all states of an orbit. A step is checked before its successor is permuted. Claims about behaviours
+ * Searches one state of each orbit (typed/symmetry/orbits.ts), if that is sufficient. A predicate of single states has
+ * the same value in all states of an orbit. A step is checked before its successor is permuted. Claims about behaviours
  * follow members along the steps (temporal/orbit-claims.ts). Inductive steps are counted from type-correct states, so a
  * check of one visits every state.
  *
  * Everything that a search finds is reported with a trace of the spec itself. The trace follows the orbits that the
  * search visited, and the finding is confirmed in its last state.
  *
- * If an error may depend on the order of symmetric values, the eager model (symmetry/eager-evaluation.ts) is searched.
- * As soon as that has an error, all states are searched with the original model.
+ * If an error may depend on the order of symmetric values, the eager model (typed/symmetry/eager-evaluation.ts) is
+ * searched. As soon as that has an error, all states are searched with the original model.
  */
 
 export interface Reduction<S> {

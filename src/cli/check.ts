@@ -7,7 +7,7 @@ import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check
 import { isSameFile, refuseUnwritable } from "../node/files.js";
 import type { ResumableCheck } from "../node/resumable-check.js";
 import { formatSurprises } from "../report/expected-result.js";
-import { formatResult, isFigureFormat, selectionOf } from "../report/format-result.js";
+import { formatResult, isFigureFormat, selectionOf } from "../report/formats/format-result.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatProfile, type TimedProfile } from "../report/profile.js";
 import { figureOf } from "../report/titled-traces.js";
@@ -20,12 +20,12 @@ import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec } from "./explorer-spec.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
-import { Interrupt } from "./interrupt.js";
 import type { Format } from "./options.js";
 import { ProgressLine, showPhase } from "./progress.js";
 import { readSpec } from "./read-spec.js";
-import { checkSupervised } from "./supervised-check.js";
-import { send, termination } from "./supervisor-messages.js";
+import { Interrupt } from "./supervisor/interrupt.js";
+import { checkSupervised } from "./supervisor/supervised-check.js";
+import { send, termination } from "./supervisor/supervisor-messages.js";
 import { quoteForShell, styleFor, writeError, writeOut } from "./terminal.js";
 
 export interface CheckCommand extends FileCheckSettings, TraceDisplay, ColumnOptions, ClusterFlags {

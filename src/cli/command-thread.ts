@@ -1,6 +1,6 @@
 import { workerData } from "node:worker_threads";
 import { launch } from "./bytecode-cache.js";
-import { type CommandData, send } from "./supervisor-messages.js";
+import { type CommandData, send } from "./supervisor/supervisor-messages.js";
 
 // All output of the command goes through the main thread, so that it stays in order with other messages.
 const { isTerminal }: CommandData = workerData;

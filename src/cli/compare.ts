@@ -12,9 +12,9 @@ import { loadRun } from "../node/saved-run.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { loadFile, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { Interrupt } from "./interrupt.js";
 import { compileAnySaved, savedSpec } from "./saved-model.js";
-import { termination } from "./supervisor-messages.js";
+import { Interrupt } from "./supervisor/interrupt.js";
+import { termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
 export interface CompareCommand extends SpecOptions {

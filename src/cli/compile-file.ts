@@ -1,4 +1,4 @@
-import { isError } from "../diagnostic.js";
+import { isError } from "../base/diagnostic.js";
 import type { Outline } from "../engine/outline.js";
 import type { Model } from "../index.js";
 import { languageOfFile } from "../languages.js";
@@ -7,7 +7,7 @@ import { formatDiagnostics, formatDiagnosticsJson } from "../report/diagnostics.
 import { sanitize } from "../report/printable-text.js";
 import { useLanguage } from "../report/values.js";
 import { readSpec } from "./read-spec.js";
-import { send, termination } from "./supervisor-messages.js";
+import { send, termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
 /** Compiles a file of any language, and prints its diagnostics. The command then prints values in that language. */

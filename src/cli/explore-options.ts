@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError } from "commander";
-import { readLinkBase } from "../report/html-page.js";
+import { readLinkBase } from "../report/formats/html-page.js";
 import { parsePort } from "./options.js";
 
 export function addExploreOptions(command: Command): Command {

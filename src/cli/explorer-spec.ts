@@ -1,5 +1,6 @@
 import { readdirSync } from "node:fs";
 import { basename, dirname, relative, sep } from "node:path";
+import { type Read, ReadLog, type StoredFile } from "../base/sources/read-log.js";
 import type { Outline } from "../engine/outline.js";
 import { attempt } from "../node/attempt.js";
 import {
@@ -10,8 +11,7 @@ import {
   type SpecOptions,
 } from "../node/compile-file.js";
 import { createFileReader, readSpec } from "../node/files.js";
-import { type Read, ReadLog, type StoredFile } from "../sources/read-log.js";
-import { type NamedFiles, otherFiles, withShortNames } from "../syntax/spec-graph.js";
+import { type NamedFiles, otherFiles, withShortNames } from "../steps/syntax/spec-graph.js";
 
 /** A spec with the files that it imports or refines, as the explorer takes it. */
 export interface ExplorerSpec extends NamedFiles {

@@ -1,9 +1,9 @@
 import type { Outline } from "../engine/outline.js";
-import { formatFigure } from "../explore/figures.js";
 import { ColumnError, refuseWrongColumns } from "../explore/tabulate.js";
 import { refuseTla } from "../node/compile-file.js";
+import { formatFigure } from "../pictures/figures.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
-import type { FigureFormat } from "../report/format-result.js";
+import type { FigureFormat } from "../report/formats/format-result.js";
 import type { Figure } from "../report/titled-traces.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { CheckResult } from "../index.js";
-import { embedRun, readLinkBase } from "../report/html-page.js";
+import { embedRun, readLinkBase } from "../report/formats/html-page.js";
 import type { ExplorerSpec } from "./explorer-spec.js";
 import { writeError } from "./terminal.js";
 

@@ -1,19 +1,19 @@
 import { createRequire } from "node:module";
-import { MAX_LABELLED } from "../explore/graph-dots.js";
-import { graphSlide } from "../explore/graph-slide.js";
-import { graphSvg, type LayoutEngine } from "../explore/graph-svg.js";
-import { excessForMermaid, graphDot, graphMermaid } from "../explore/graph-text.js";
 import { type StateGraph, stateGraph } from "../explore/state-graph.js";
 import type { SpecOptions } from "../node/compile-file.js";
 import { tooManyNodes } from "../node/errors.js";
 import { countCores } from "../node/free-memory.js";
 import { NodeThreads } from "../node/search-threads.js";
+import { MAX_LABELLED } from "../pictures/graph-dots.js";
+import { graphSlide } from "../pictures/graph-slide.js";
+import { graphSvg, type LayoutEngine } from "../pictures/graph-svg.js";
+import { excessForMermaid, graphDot, graphMermaid } from "../pictures/graph-text.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { Interrupt } from "./interrupt.js";
 import type { GraphFormat } from "./options.js";
-import { termination } from "./supervisor-messages.js";
+import { Interrupt } from "./supervisor/interrupt.js";
+import { termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
 export interface GraphCommand extends SpecOptions {

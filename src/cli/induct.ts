@@ -3,14 +3,14 @@ import type { InductionProgress } from "../index.js";
 import type { SpecOptions } from "../node/compile-file.js";
 import { refuseTla } from "../node/compile-file.js";
 import { unknownClaim } from "../node/errors.js";
+import { formatJson } from "../report/formats/json.js";
 import { formatInduction } from "../report/induction.js";
-import { formatJson } from "../report/json.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { loadModel } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { Interrupt } from "./interrupt.js";
 import { InductionLine } from "./progress.js";
-import { checkSupervised } from "./supervised-check.js";
+import { Interrupt } from "./supervisor/interrupt.js";
+import { checkSupervised } from "./supervisor/supervised-check.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 /** Default limit on reachable states: there may be infinitely many, and the inductive step needs none. */

@@ -1,8 +1,8 @@
 import { realpathSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { importGraph } from "../base/sources/import-graph.js";
 import { attempt } from "../node/attempt.js";
-import { importGraph } from "../sources/import-graph.js";
-import { referencesIn } from "../syntax/references.js";
+import { referencesIn } from "../steps/syntax/references.js";
 
 interface FoundSpec {
   readonly path: string;

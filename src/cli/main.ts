@@ -5,9 +5,9 @@ import { isAddressSpaceTooSmall, isRestarted, isRestartNeeded, restartWithFewerA
 import { launch } from "./bytecode-cache.js";
 import { status } from "./exit-status.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
-import { runPoolProcess } from "./pool-process.js";
-import { POOL_PROCESS } from "./pool-protocol.js";
-import { supervise } from "./supervise.js";
+import { runPoolProcess } from "./pool/pool-process.js";
+import { POOL_PROCESS } from "./pool/pool-protocol.js";
+import { supervise } from "./supervisor/supervise.js";
 
 /** Commands with long computations. The others start faster without a second thread. */
 const SUPERVISED = ["check", "test", "simulate", "induct", "graph", "compare", "mutate", "tlc", EDITOR_CHECK];

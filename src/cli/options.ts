@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from "commander";
-import { limits } from "../limits.js";
+import { limits } from "../base/limits.js";
 import { constantTwice, malformedConstant } from "../node/errors.js";
 import { MIN_MEMORY } from "../node/free-memory.js";
 

@@ -17,10 +17,8 @@ import {
 } from "./command-parts.js";
 import { conform, paths, types } from "./conformance-commands.js";
 import { addExploreOptions } from "./explore-options.js";
-import { grade } from "./grade-command.js";
 import { formatExamples, formatStatuses } from "./help-text.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
-import { mutate } from "./mutate-command.js";
 import {
   collect,
   collectNames,
@@ -33,7 +31,9 @@ import {
   parseWorkers,
   simulationFormats,
 } from "./options.js";
-import { POOL_PROCESS } from "./pool-protocol.js";
+import { grade } from "./pool/grade-command.js";
+import { mutate } from "./pool/mutate-command.js";
+import { POOL_PROCESS } from "./pool/pool-protocol.js";
 import { tlc } from "./tlc/command.js";
 
 /* The commands and their options. The code of a command is imported when it runs, so that help appears at once. */
@@ -342,5 +342,5 @@ function poolProcess(): Command {
   return new Command(POOL_PROCESS)
     .description("Run the jobs of another command.")
     .argument("<kind>")
-    .action(run(async () => (await import("./pool-jobs.js")).serveJobs));
+    .action(run(async () => (await import("./pool/pool-jobs.js")).serveJobs));
 }

@@ -1,7 +1,7 @@
 import type { InductionProgress, Progress } from "../index.js";
 import { formatTypeCorrect } from "../report/induction.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
-import { send } from "./supervisor-messages.js";
+import { send } from "./supervisor/supervisor-messages.js";
 
 /** Decides when the progress line changes. The main thread shows it. */
 export class ThrottledLine {

@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { readSpec as readFile, refuseEmpty } from "../node/files.js";
-import { send, termination } from "./supervisor-messages.js";
+import { send, termination } from "./supervisor/supervisor-messages.js";
 
 let openTexts: ReadonlyMap<string, string> = new Map();
 

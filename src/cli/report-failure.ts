@@ -1,13 +1,13 @@
 import { CommanderError } from "commander";
-import type { Diagnostic } from "../diagnostic.js";
+import type { Diagnostic } from "../base/diagnostic.js";
+import { isStackOverflow } from "../base/limits.js";
 import type { DiskError } from "../index.js";
-import { isStackOverflow } from "../limits.js";
 import { CallError, errorCode, systemError, usageError } from "../node/errors.js";
 import { readAddressLimit } from "../node/free-memory.js";
 import { formatDiagnostic, formatDiagnosticsJson } from "../report/diagnostics.js";
 import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
-import { stackTooSmall } from "../syntax/errors.js";
+import { stackTooSmall } from "../steps/syntax/errors.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { hasWritten, styleFor, writeError, writeOut } from "./terminal.js";
 

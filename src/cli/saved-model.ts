@@ -1,8 +1,8 @@
+import type { Source } from "../base/source.js";
 import type { Outline } from "../engine/outline.js";
 import { createFileCompiler, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
 import { runWithoutModules } from "../node/errors.js";
 import type { Run } from "../node/saved-run.js";
-import type { Source } from "../source.js";
 import { splitConstants } from "./explorer-spec.js";
 
 /** Like `compileSaved`, for a run of any language. */

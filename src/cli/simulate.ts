@@ -2,17 +2,17 @@ import { simulate } from "../check/simulate.js";
 import { refuseUnknownClaims, type SpecOptions, unsupported } from "../node/compile-file.js";
 import { affordableWorkers, checkResources } from "../node/resource-limits.js";
 import { NodeThreads } from "../node/search-threads.js";
-import { isFigureFormat } from "../report/format-result.js";
-import { formatSimulationJson } from "../report/json.js";
+import { isFigureFormat } from "../report/formats/format-result.js";
+import { formatSimulationJson } from "../report/formats/json.js";
 import { formatSimulation, formatVerdict, hasNoInitialState } from "../report/simulation.js";
 import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { limitAssumptions, loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
-import { Interrupt } from "./interrupt.js";
 import type { EngineName, simulationFormats } from "./options.js";
-import { send, termination } from "./supervisor-messages.js";
+import { Interrupt } from "./supervisor/interrupt.js";
+import { send, termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
 export interface SimulateCommand extends SpecOptions, TraceDisplay, ColumnOptions {

@@ -1,9 +1,9 @@
-import { type Compilation, declaredModels } from "../compile.js";
-import { isError } from "../diagnostic.js";
+import { isError } from "../base/diagnostic.js";
 import { createFileCompiler, type FileCompilation, refuseTla } from "../node/compile-file.js";
 import { CallError, noModels, orCallError } from "../node/errors.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { plain } from "../report/style.js";
+import { type Compilation, declaredModels } from "../steps/compile.js";
 import { withoutLibraries } from "./libraries.js";
 import type { Shard } from "./options.js";
 import { readSpec } from "./read-spec.js";

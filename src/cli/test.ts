@@ -7,11 +7,11 @@ import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatJunit, formatOutcome, formatSummary, measureNames, type TestOutcome } from "../report/test-results.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { Interrupt } from "./interrupt.js";
 import type { EngineName, Shard } from "./options.js";
 import { showPhase } from "./progress.js";
-import { checkSupervised } from "./supervised-check.js";
-import { continueAfterReport, send, termination } from "./supervisor-messages.js";
+import { Interrupt } from "./supervisor/interrupt.js";
+import { checkSupervised } from "./supervisor/supervised-check.js";
+import { continueAfterReport, send, termination } from "./supervisor/supervisor-messages.js";
 import { quoteForShell, styleFor, writeError, writeOut } from "./terminal.js";
 import { errorsIn, errorText, lineOf, type TestCase, TestFile } from "./test-cases.js";
 

@@ -1,8 +1,8 @@
+import { isStackOverflow } from "../base/limits.js";
 import type { Outline } from "../engine/outline.js";
-import { isStackOverflow } from "../limits.js";
 import { damagedRun, noTrace } from "../node/errors.js";
 import { loadRun, type Run } from "../node/saved-run.js";
-import { type FigureFormat, formatResult, isFigureFormat } from "../report/format-result.js";
+import { type FigureFormat, formatResult, isFigureFormat } from "../report/formats/format-result.js";
 import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { useLanguage } from "../report/values.js";

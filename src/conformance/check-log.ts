@@ -6,7 +6,7 @@ import { sanitize, truncate } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
 import { formatArguments, inLanguage } from "../report/values.js";
 import { languageOf } from "../steps/language.js";
-import { present } from "../values/value.js";
+import { present } from "../typed/values/value.js";
 import { formatDifferences, nearestFirst } from "./differences.js";
 import { emptyLog, listSome } from "./errors.js";
 import { type Line, LogMatcher, MAX_POSSIBLE_STATES, type MatchOptions, TooManyStates } from "./log-matcher.js";

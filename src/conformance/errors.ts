@@ -1,9 +1,9 @@
-import { didYouMean } from "../diagnostic.js";
-import { limits } from "../limits.js";
+import { didYouMean } from "../base/diagnostic.js";
+import { limits } from "../base/limits.js";
+import { suggest } from "../base/suggest.js";
 import { type CallError, callError } from "../node/errors.js";
 import { groupDigits, joinWords } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";
-import { suggest } from "../suggest.js";
 
 /* Errors in logs, and models that cannot test a program: E079x. */
 

@@ -4,7 +4,7 @@ import { sanitize } from "../report/printable-text.js";
 import { plain } from "../report/style.js";
 import { formatTraceLines } from "../report/trace.js";
 import { formatBindings } from "../report/values.js";
-import { present } from "../values/value.js";
+import { present } from "../typed/values/value.js";
 import { formatDifferences, nearestFirst } from "./differences.js";
 import type { Edge } from "./graph.js";
 import { type Members, toPlain } from "./plain-values.js";

@@ -1,6 +1,6 @@
-import { limits } from "../limits.js";
+import { limits } from "../base/limits.js";
 import { sanitize, truncate } from "../report/printable-text.js";
-import type { Datum } from "../values/datum.js";
+import type { Datum } from "../typed/values/datum.js";
 
 /*
  * Values of a spec in two forms. A driver receives the plain form, with `Set` and `Map`. Observed and logged values are

@@ -1,4 +1,4 @@
-import { cached } from "../values/value.js";
+import { cached } from "../typed/values/value.js";
 import type { Edge, Node } from "./graph.js";
 
 /*

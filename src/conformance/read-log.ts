@@ -1,4 +1,4 @@
-import { limits } from "../limits.js";
+import { limits } from "../base/limits.js";
 import { groupDigits } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";
 import { hintFor, malformedLog, quote, unknownInLog } from "./errors.js";

@@ -1,4 +1,4 @@
-import { cached, present } from "../values/value.js";
+import { cached, present } from "../typed/values/value.js";
 import type { Edge, Graph, Node } from "./graph.js";
 import { GIVEN_UP, type Plan, plan, type Reply, TAKEN } from "./planner.js";
 

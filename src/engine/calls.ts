@@ -1,8 +1,8 @@
-import type { Type } from "../model/ir/types.js";
-import type { Datum } from "../values/datum.js";
+import type { Datum } from "../typed/values/datum.js";
 import type { Engine } from "./engine.js";
 import type { NamedValue, TraceStep, Wait } from "./result.js";
 import type { Fault } from "./transition-system.js";
+import type { Type } from "./types.js";
 
 /**
  * The steps of a model as calls with named arguments, for comparison with a program. A step has several names, the

@@ -1,8 +1,7 @@
-import type { Diagnostic } from "../diagnostic.js";
-import type { Type } from "../model/ir/types.js";
-import type { Span } from "../source.js";
-import type { Datum } from "../values/datum.js";
-import type { Permutation } from "../values/permute.js";
+import type { Diagnostic } from "../base/diagnostic.js";
+import type { Span } from "../base/source.js";
+import type { Datum } from "../typed/values/datum.js";
+import type { Permutation } from "../typed/values/permute.js";
 import type { Calls } from "./calls.js";
 import type { Language } from "./language.js";
 import type { Outline } from "./outline.js";
@@ -11,6 +10,7 @@ import type { SearchCounters } from "./search-counters.js";
 import type { StepCode } from "./step-code.js";
 import type { TemporalSemantics } from "./temporal.js";
 import type { Fault, TransitionSystem } from "./transition-system.js";
+import type { Type } from "./types.js";
 
 /** A model with some of its claims, ready to run. `system` is for the search; the rest describes its states. */
 export interface Engine<S> {

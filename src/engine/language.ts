@@ -1,5 +1,5 @@
-import type { CompiledModel } from "../compiler/abi/abi.js";
-import type { InductionCode } from "../compiler/abi/induction.js";
+import type { CompiledModel } from "./abi/abi.js";
+import type { InductionCode } from "./abi/induction.js";
 import type { Engine } from "./engine.js";
 import type { Outline } from "./outline.js";
 import type { Finding, LanguageName } from "./result.js";

@@ -1,4 +1,4 @@
-import { cached, present } from "../values/value.js";
+import { cached, present } from "../typed/values/value.js";
 /*
  * Temporal formulas in negation normal form, built from literals by `and`, `or`, `until` and its dual `release`. Equal
  * formulas have the same number. `always p` is `false release p`; `eventually p` is `true until p`.

@@ -1,5 +1,5 @@
-import type { ChosenModel, ClaimKind, Site } from "../claims.js";
-import type { Source, Span } from "../source.js";
+import type { ChosenModel, ClaimKind, Site } from "../base/claims.js";
+import type { Source, Span } from "../base/source.js";
 import type { Language } from "./language.js";
 
 /** The parts of a model that the check and the reports read, in any language. Indices of claims refer to `claims`. */

@@ -1,5 +1,5 @@
-import type { Permutation } from "../values/permute.js";
-import { cached, present } from "../values/value.js";
+import type { Permutation } from "../typed/values/permute.js";
+import { cached, present } from "../typed/values/value.js";
 
 interface SymmetricType {
   readonly name: string;

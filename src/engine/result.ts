@@ -1,12 +1,12 @@
-import type { ClaimKind } from "../claims.js";
-import type { Type } from "../model/ir/types.js";
-import type { Span } from "../source.js";
-import type { Count, Datum } from "../values/datum.js";
-import type { LanguageName } from "../values/notation.js";
+import type { ClaimKind } from "../base/claims.js";
+import type { Span } from "../base/source.js";
+import type { Count, Datum } from "../typed/values/datum.js";
 import type { Finding, UnplacedFinding } from "./finding.js";
+import type { LanguageName } from "./notation.js";
 import type { Fault, Part } from "./transition-system.js";
+import type { Type } from "./types.js";
 
-export type { FieldType, Type, VariantType } from "../model/ir/types.js";
+export type { FieldType, Type, VariantType } from "./types.js";
 export type { Finding, LanguageName, UnplacedFinding };
 
 /* The result of a run, as plain data that survives JSON and msgpack. The API returns it, and report/ formats it. */

@@ -1,7 +1,7 @@
-import type { Atom, RefinedSpec, ViewPart } from "../compiler/abi/parts.js";
-import type { Span } from "../source.js";
-import type { Permutation } from "../values/permute.js";
-import type { Value } from "../values/value.js";
+import type { Span } from "../base/source.js";
+import type { Permutation } from "../typed/values/permute.js";
+import type { Value } from "../typed/values/value.js";
+import type { Atom, RefinedSpec, ViewPart } from "./abi/parts.js";
 import type { Engine } from "./engine.js";
 import type { Formula, Formulas } from "./ltl.js";
 import type { Explanation, NamedValue } from "./result.js";

@@ -4,7 +4,7 @@ import { groupDigits, joinWords } from "../report/phrases.js";
 import { formatCaveat } from "../report/point-of-no-return.js";
 import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
-import { present } from "../values/value.js";
+import { present } from "../typed/values/value.js";
 import type { Stepper, StepperState, StepperStep } from "./stepper.js";
 
 /* Reports whether violations and deadlocks can still be avoided. */

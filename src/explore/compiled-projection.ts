@@ -1,5 +1,5 @@
 import { CompiledSearch } from "../check/compiled-search.js";
-import { Unsupported } from "../compiler/abi/unsupported.js";
+import { Unsupported } from "../engine/abi/unsupported.js";
 import type { Outline } from "../engine/outline.js";
 import type { TraceStep } from "../engine/result.js";
 import type { ViewChange } from "../engine/temporal.js";
@@ -7,7 +7,7 @@ import { inTimeSlices } from "../engine/time-slices.js";
 import { isInConstraints } from "../search/traversal.js";
 import { compileGrouping } from "../steps/grouping.js";
 import { engineFactoryOf, isStepsModel, languageOf } from "../steps/language.js";
-import { present } from "../values/value.js";
+import { present } from "../typed/values/value.js";
 import { engineOf } from "./engine-of.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
 import type { GraphOptions, StateGraph } from "./state-graph.js";

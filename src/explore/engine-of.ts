@@ -3,7 +3,7 @@ import type { Outline } from "../engine/outline.js";
 import type { TraceState, TraceStep, Wait } from "../engine/result.js";
 import type { Transition } from "../engine/transition-system.js";
 import { engineFactoryOf } from "../steps/language.js";
-import { cached } from "../values/value.js";
+import { cached } from "../typed/values/value.js";
 
 const engines = new WeakMap<Outline, Engine<unknown>>();
 

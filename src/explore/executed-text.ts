@@ -1,7 +1,7 @@
+import type { Span } from "../base/source.js";
 import type { Branch } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import { isSameDatum } from "../report/plain-data.js";
-import type { Span } from "../source.js";
 import { engineOf, valuesOf } from "./engine-of.js";
 import type { StepperState, StepperStep } from "./stepper.js";
 

@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../diagnostic.js";
+import type { Diagnostic } from "../base/diagnostic.js";
 import type { Query } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import { formatOneLine } from "../report/explain-violation.js";
@@ -8,7 +8,7 @@ import { formatStateLines } from "../report/state.js";
 import { formatDatum, inLanguage } from "../report/values.js";
 import { compileGrouping, labelsIn } from "../steps/grouping.js";
 import { isStepsModel, languageOf } from "../steps/language.js";
-import type { Datum } from "../values/datum.js";
+import type { Datum } from "../typed/values/datum.js";
 import { engineOf } from "./engine-of.js";
 
 /** The expressions by which the states of a graph are grouped. They are about the states of `engineOf(model)`. */

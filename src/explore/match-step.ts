@@ -6,7 +6,7 @@ import { groupBy, hasForm, isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatActor, formatStep } from "../report/step.js";
 import { formatBrief, formatKey } from "../report/values.js";
-import type { Datum } from "../values/datum.js";
+import type { Datum } from "../typed/values/datum.js";
 import { actionsOf, engineOf, waitsOf } from "./engine-of.js";
 import { LabelMapping } from "./label-mapping.js";
 import { countWaits, OtherBranches, type RecordedStep, waitsBeyond } from "./other-branches.js";

@@ -4,7 +4,7 @@ import { groupDigits } from "../report/phrases.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatActor } from "../report/step.js";
-import { present } from "../values/value.js";
+import { present } from "../typed/values/value.js";
 import { engineOf } from "./engine-of.js";
 import { type Mismatch, mismatch, StepMatcher } from "./match-step.js";
 import type { RecordedStep } from "./other-branches.js";

@@ -1,8 +1,8 @@
 import { initialStates } from "../check/point-of-no-return.js";
 import type { Outline } from "../engine/outline.js";
 import type { TransitionSystem } from "../engine/transition-system.js";
-import { Random } from "../search/random-walk.js";
 import { isInConstraints } from "../search/traversal.js";
+import { Random } from "../search/walk/random-walk.js";
 import { engineOf, plainState } from "./engine-of.js";
 import type { StepperState } from "./stepper.js";
 

@@ -1,7 +1,7 @@
+import type { Diagnostic } from "../base/diagnostic.js";
 import { headOf } from "../check/build-result.js";
 import { initialStates } from "../check/point-of-no-return.js";
-import { asUnsupported } from "../compiler/abi/unsupported.js";
-import type { Diagnostic } from "../diagnostic.js";
+import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Signal } from "../engine/time-slices.js";

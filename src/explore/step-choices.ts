@@ -1,3 +1,5 @@
+import type { Span } from "../base/source.js";
+import { lineAt } from "../base/sources/locate.js";
 import type { Outline } from "../engine/outline.js";
 import type { MessageEvent, TraceStep } from "../engine/result.js";
 import { formatOneLine } from "../report/explain-violation.js";
@@ -7,9 +9,7 @@ import { sanitize } from "../report/printable-text.js";
 import { formatLine } from "../report/source-excerpt.js";
 import { formatMailbox } from "../report/step.js";
 import { formatDatum } from "../report/values.js";
-import type { Span } from "../source.js";
-import { lineAt } from "../sources/locate.js";
-import type { Datum } from "../values/datum.js";
+import type { Datum } from "../typed/values/datum.js";
 import { engineOf } from "./engine-of.js";
 import { isSameValue, type ValueDifference, valueKey } from "./state-differences.js";
 

@@ -5,7 +5,7 @@ import { withSameKeys } from "../report/sparse-maps.js";
 import { partsOf } from "../report/state.js";
 import { findChanges, formatChange } from "../report/state-changes.js";
 import { formatDatum } from "../report/values.js";
-import type { Datum } from "../values/datum.js";
+import type { Datum } from "../typed/values/datum.js";
 import { engineOf } from "./engine-of.js";
 
 /* A step without a `says` sentence is only a name. Its row in a diagram therefore lists what it assigns. */

@@ -1,7 +1,7 @@
+import type { ClaimKind } from "../base/claims.js";
+import type { Diagnostic } from "../base/diagnostic.js";
 import { headOf } from "../check/build-result.js";
 import { forbiddenDeadlock, initialStates } from "../check/point-of-no-return.js";
-import type { ClaimKind } from "../claims.js";
-import type { Diagnostic } from "../diagnostic.js";
 import type { Branch, Engine } from "../engine/engine.js";
 import { languageMember, type Outline } from "../engine/outline.js";
 import type {
@@ -25,8 +25,8 @@ import { formatChoices, formatMessageLines, formatMessages, formatSentence, form
 import { formatArguments, formatDatum, inLanguage } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import { languageOf } from "../steps/language.js";
-import type { Datum } from "../values/datum.js";
-import { present } from "../values/value.js";
+import type { Datum } from "../typed/values/datum.js";
+import { present } from "../typed/values/value.js";
 import { engineOf, plainState } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
 

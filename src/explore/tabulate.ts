@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../diagnostic.js";
+import type { Diagnostic } from "../base/diagnostic.js";
 import type { Outline } from "../engine/outline.js";
 import type { Shown, Trace } from "../engine/result.js";
 import type { Figure } from "../report/titled-traces.js";

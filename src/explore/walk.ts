@@ -1,11 +1,11 @@
-import type { Diagnostic } from "../diagnostic.js";
+import type { Diagnostic } from "../base/diagnostic.js";
+import { suggest } from "../base/suggest.js";
 import type { Signal } from "../engine/time-slices.js";
 import { formatDiagnostic } from "../report/diagnostics.js";
 import { formatPartLines, formatWhyLines } from "../report/explain-violation.js";
 import { groupDigits, joinWords, pluralize } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
-import { suggest } from "../suggest.js";
 import { formatAvoidability } from "./avoidability-text.js";
 import type { ClaimValue, Stepper, StepperState, StepperStep } from "./stepper.js";
 import { formatChoiceLines, formatCodeLines, formatInitialLines, formatVisitLines, type Visit } from "./walk-text.js";

@@ -1,7 +1,7 @@
-import type { Diagnostic } from "../diagnostic.js";
-import { hidesBuiltin, takesArguments } from "../model/names/builtin-names.js";
-import type { Declaration, VariantDeclaration } from "../syntax/ast.js";
-import { expressionsIn, variantsIn } from "../syntax/visit.js";
+import type { Diagnostic } from "../base/diagnostic.js";
+import { hidesBuiltin, takesArguments } from "../steps/names/builtin-names.js";
+import type { Declaration, VariantDeclaration } from "../steps/syntax/ast.js";
+import { expressionsIn, variantsIn } from "../steps/syntax/visit.js";
 import { keptDeclarations } from "./declarations.js";
 import * as errors from "./errors.js";
 import type { Lab } from "./lab.js";

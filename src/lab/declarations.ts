@@ -1,8 +1,8 @@
-import type { AnySymbol, ResolvedSpec } from "../model/symbols.js";
-import { isOverlapping, type Source, type Span } from "../source.js";
-import type { Declaration, Name } from "../syntax/ast.js";
-import { scan } from "../syntax/tokens.js";
-import { variantsIn } from "../syntax/visit.js";
+import { isOverlapping, type Source, type Span } from "../base/source.js";
+import type { AnySymbol, ResolvedSpec } from "../steps/names/symbols.js";
+import type { Declaration, Name } from "../steps/syntax/ast.js";
+import { scan } from "../steps/syntax/tokens.js";
+import { variantsIn } from "../steps/syntax/visit.js";
 import type { Answerable, Lab } from "./lab.js";
 
 /** Returns the global names that a declaration introduces. */

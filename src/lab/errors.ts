@@ -1,5 +1,5 @@
-import { type Diagnostic, error, joinCode, suggestionHint } from "../diagnostic.js";
-import type { Span } from "../source.js";
+import { type Diagnostic, error, joinCode, suggestionHint } from "../base/diagnostic.js";
+import type { Span } from "../base/source.js";
 
 /* E080x: errors of a lab. E081x: errors of an answer. */
 

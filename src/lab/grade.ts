@@ -1,11 +1,11 @@
+import type { Diagnostic } from "../base/diagnostic.js";
+import type { Source } from "../base/source.js";
 import { type CheckOptions, check } from "../check/check.js";
 import { compareExpectations, unreducedOptions } from "../check/expectations.js";
-import { type Compiler, createTreeCompiler } from "../compile.js";
-import type { Diagnostic } from "../diagnostic.js";
 import type { CheckResult } from "../engine/result.js";
-import type { ChosenModel, Model } from "../model/ir.js";
-import type { Source } from "../source.js";
-import { declarationsOf } from "../syntax/visit.js";
+import { type Compiler, createTreeCompiler } from "../steps/compile.js";
+import { declarationsOf } from "../steps/syntax/visit.js";
+import type { ChosenModel, Model } from "../typed/ir/ir.js";
 import { checkQuickly } from "./check-quickly.js";
 import { compareRuns } from "./exact.js";
 import { findHint } from "./hint.js";

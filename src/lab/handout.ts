@@ -1,5 +1,13 @@
-import { isInside, type Source, type Span } from "../source.js";
-import { findOpenBracket, isFirstOnLine, lineBefore, lineEnd, lineStart, nestingOf, scan } from "../syntax/tokens.js";
+import { isInside, type Source, type Span } from "../base/source.js";
+import {
+  findOpenBracket,
+  isFirstOnLine,
+  lineBefore,
+  lineEnd,
+  lineStart,
+  nestingOf,
+  scan,
+} from "../steps/syntax/tokens.js";
 import { type Replacement, replaceSpans } from "./declarations.js";
 import type { Exercise, Lab } from "./lab.js";
 import { marksIn } from "./marks.js";

@@ -1,7 +1,7 @@
-import type { AnySymbol } from "../model/symbols.js";
-import { filesBehind, isOwn, namesFrom } from "../service/imports.js";
-import type { Source } from "../source.js";
-import { declarationsOf } from "../syntax/visit.js";
+import type { Source } from "../base/source.js";
+import type { AnySymbol } from "../steps/names/symbols.js";
+import { filesBehind, isOwn, namesFrom } from "../steps/service/imports.js";
+import { declarationsOf } from "../steps/syntax/visit.js";
 import { type Replacement, wordsIn } from "./declarations.js";
 import type { Lab } from "./lab.js";
 

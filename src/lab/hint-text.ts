@@ -1,3 +1,4 @@
+import type { Source } from "../base/source.js";
 import type { CheckResult } from "../engine/result.js";
 import { quote } from "../report/explain-violation.js";
 import { joinBlocks } from "../report/phrases.js";
@@ -5,7 +6,6 @@ import { formatFaultLines } from "../report/runtime-errors.js";
 import type { Style } from "../report/style.js";
 import { formatClaimBlock } from "../report/text.js";
 import { formatTraceLines } from "../report/trace.js";
-import type { Source } from "../source.js";
 import type { Hint } from "./lab.js";
 
 /** Formats a hint for a terminal or a file: its first paragraph, the run, and the rest. It ends in a line break. */

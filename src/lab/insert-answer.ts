@@ -1,13 +1,13 @@
-import { type Compilation, type Compiler, createTreeCompiler } from "../compile.js";
-import { type Diagnostic, inExcerpt, isError } from "../diagnostic.js";
-import { UNKNOWN_NAME } from "../model/errors/names.js";
-import { inferTypes } from "../model/infer-types.js";
-import { resolveNames } from "../model/resolve-names.js";
-import type { ResolvedSpec } from "../model/symbols.js";
-import { occurrencesIn } from "../service/occurrences.js";
-import { isInside, isOverlapping, Source, type Span } from "../source.js";
-import type { Declaration } from "../syntax/ast.js";
-import { parse } from "../syntax/parse.js";
+import { type Diagnostic, inExcerpt, isError } from "../base/diagnostic.js";
+import { isInside, isOverlapping, Source, type Span } from "../base/source.js";
+import { type Compilation, type Compiler, createTreeCompiler } from "../steps/compile.js";
+import { UNKNOWN_NAME } from "../steps/errors/names.js";
+import { resolveNames } from "../steps/names/resolve-names.js";
+import type { ResolvedSpec } from "../steps/names/symbols.js";
+import { occurrencesIn } from "../steps/service/occurrences.js";
+import type { Declaration } from "../steps/syntax/ast.js";
+import { parse } from "../steps/syntax/parse.js";
+import { inferTypes } from "../steps/typing/infer-types.js";
 import {
   declarationOf,
   headingOf,

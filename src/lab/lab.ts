@@ -1,9 +1,9 @@
-import type { CompileOptions } from "../compile.js";
-import type { Diagnostic } from "../diagnostic.js";
+import type { Diagnostic } from "../base/diagnostic.js";
+import type { Source } from "../base/source.js";
 import type { CheckResult } from "../engine/result.js";
-import type { ResolvedSpec } from "../model/symbols.js";
-import type { Source } from "../source.js";
-import type { Declaration, Spec } from "../syntax/ast.js";
+import type { CompileOptions } from "../steps/compile.js";
+import type { ResolvedSpec } from "../steps/names/symbols.js";
+import type { Declaration, Spec } from "../steps/syntax/ast.js";
 
 /** A spec with marks in comments, such as `// @answer`. `docs/teaching/grading.md` describes them. */
 export interface Lab {

@@ -1,5 +1,5 @@
-import type { Span } from "../source.js";
-import { MARK, scan } from "../syntax/tokens.js";
+import type { Span } from "../base/source.js";
+import { MARK, scan } from "../steps/syntax/tokens.js";
 
 /** A comment such as `// @answer uses cars`. */
 export interface Mark {

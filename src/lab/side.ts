@@ -1,11 +1,11 @@
 import type { Engine } from "../engine/engine.js";
 import type { Trace, TraceState } from "../engine/result.js";
-import { interpret } from "../interpreter/engine.js";
-import type { State } from "../interpreter/semantics/frame.js";
-import type { Claim, Expr, Model, Process } from "../model/ir.js";
 import type { PathState } from "../search/path.js";
-import type { Datum } from "../values/datum.js";
-import { present } from "../values/value.js";
+import { interpret } from "../steps/engine.js";
+import type { State } from "../typed/interpreter/semantics/frame.js";
+import type { Claim, Expr, Model, Process } from "../typed/ir/ir.js";
+import type { Datum } from "../typed/values/datum.js";
+import { present } from "../typed/values/value.js";
 import type { Lab } from "./lab.js";
 
 /** One model of a lab, with the answer or with the solution. */

@@ -1,9 +1,9 @@
-import { type Diagnostic, inExcerpt } from "../diagnostic.js";
-import { Source, type Span } from "../source.js";
-import type { Declaration, Parameter } from "../syntax/ast.js";
-import { importedMacros, macrosIn } from "../syntax/grammar.js";
-import { parse } from "../syntax/parse.js";
-import { scan } from "../syntax/tokens.js";
+import { type Diagnostic, inExcerpt } from "../base/diagnostic.js";
+import { Source, type Span } from "../base/source.js";
+import type { Declaration, Parameter } from "../steps/syntax/ast.js";
+import { importedMacros, macrosIn } from "../steps/syntax/grammar.js";
+import { parse } from "../steps/syntax/parse.js";
+import { scan } from "../steps/syntax/tokens.js";
 import { changedCalls } from "./builtin-calls.js";
 import { headingOf, isHelper, namesOf, reachedFrom, wordsIn } from "./declarations.js";
 import * as errors from "./errors.js";

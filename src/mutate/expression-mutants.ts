@@ -1,10 +1,10 @@
-import { hidesBuiltin } from "../model/names/builtin-names.js";
-import { processNamedBy } from "../model/symbols.js";
-import type { Span } from "../source.js";
-import type { BinaryOperator, Expr, ExprNode, Node } from "../syntax/ast.js";
-import { AT_LEVEL, isNonAssociative, levelOf, prefixLevelOf } from "../syntax/operator-precedence.js";
-import { scan } from "../syntax/tokens.js";
-import { patternsOf, subexpressions } from "../syntax/visit.js";
+import type { Span } from "../base/source.js";
+import { hidesBuiltin } from "../steps/names/builtin-names.js";
+import { processNamedBy } from "../steps/names/symbols.js";
+import type { BinaryOperator, Expr, ExprNode, Node } from "../steps/syntax/ast.js";
+import { AT_LEVEL, isNonAssociative, levelOf, prefixLevelOf } from "../steps/syntax/operator-precedence.js";
+import { scan } from "../steps/syntax/tokens.js";
+import { patternsOf, subexpressions } from "../steps/syntax/visit.js";
 import { type Mutant, quoted, replaced } from "./mutant.js";
 import { adjacentLabels, type Context, otherNames, withBound } from "./other-names.js";
 

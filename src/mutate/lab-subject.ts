@@ -1,14 +1,14 @@
+import { isOverlapping, Source } from "../base/source.js";
 import { compareExpectations } from "../check/expectations.js";
-import { type Compilation, createTreeCompiler } from "../compile.js";
 import type { CheckResult } from "../engine/result.js";
 import { compareRuns } from "../lab/exact.js";
 import { gradeAnswer } from "../lab/grade.js";
 import { insertAnswer } from "../lab/insert-answer.js";
 import type { Lab } from "../lab/lab.js";
 import { takeAnswer } from "../lab/take-answer.js";
-import { isOverlapping, Source } from "../source.js";
-import type { Declaration } from "../syntax/ast.js";
-import { declarationsOf } from "../syntax/visit.js";
+import { type Compilation, createTreeCompiler } from "../steps/compile.js";
+import type { Declaration } from "../steps/syntax/ast.js";
+import { declarationsOf } from "../steps/syntax/visit.js";
 import { type Baseline, checkMutant } from "./check-mutant.js";
 import { applyMutant, type Mutant } from "./mutant.js";
 import type { Outcome, Unnoticed } from "./outcome.js";

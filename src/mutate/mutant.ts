@@ -1,5 +1,5 @@
+import type { Source, Span } from "../base/source.js";
 import { truncate } from "../report/printable-text.js";
-import type { Source, Span } from "../source.js";
 
 /** A small change of the text of a spec. The changed text need not compile. */
 export interface Mutant {

@@ -1,9 +1,8 @@
-import type { CompileOptions } from "../compile.js";
-import { inferTypes } from "../model/infer-types.js";
-import { resolveNames } from "../model/resolve-names.js";
-import { isVarParameter, varArgumentsOf } from "../model/symbols.js";
-import { characterAt, type Source, type Span } from "../source.js";
-import type * as ast from "../syntax/ast.js";
+import { characterAt, type Source, type Span } from "../base/source.js";
+import type { CompileOptions } from "../steps/compile.js";
+import { resolveNames } from "../steps/names/resolve-names.js";
+import { isVarParameter, varArgumentsOf } from "../steps/names/symbols.js";
+import type * as ast from "../steps/syntax/ast.js";
 import {
   binderExpressions,
   blocksOf,
@@ -14,7 +13,8 @@ import {
   patternsBoundBy,
   rootOf,
   statementExpressions,
-} from "../syntax/visit.js";
+} from "../steps/syntax/visit.js";
+import { inferTypes } from "../steps/typing/infer-types.js";
 import { expressionMutants, fixedConditions, nameMutants } from "./expression-mutants.js";
 import { applyMutant, type Mutant, quoted, replaced } from "./mutant.js";
 import { adjacentLabels, type Context, otherNames, withBound } from "./other-names.js";

@@ -1,8 +1,8 @@
-import type { AnySymbol, ProcessSymbol } from "../model/symbols.js";
-import type { Type, TypedSpec } from "../model/typed-spec.js";
-import type { Source } from "../source.js";
-import type * as ast from "../syntax/ast.js";
-import { namesIn, variantsIn } from "../syntax/visit.js";
+import type { Source } from "../base/source.js";
+import type { AnySymbol, ProcessSymbol } from "../steps/names/symbols.js";
+import type * as ast from "../steps/syntax/ast.js";
+import { namesIn, variantsIn } from "../steps/syntax/visit.js";
+import type { Type, TypedSpec } from "../steps/typing/typed-spec.js";
 
 /** What the mutants of a piece of a spec depend on. */
 export interface Context {

@@ -1,8 +1,8 @@
+import type { Source } from "../base/source.js";
 import { groupDigits, joinBlocks, joinWords, pluralize } from "../report/phrases.js";
 import { formatTable, sanitize } from "../report/printable-text.js";
 import { formatLocatedLines, formatPosition } from "../report/source-excerpt.js";
 import type { Style } from "../report/style.js";
-import type { Source } from "../source.js";
 import type { Baseline } from "./check-mutant.js";
 import type { Effect, Notice, Outcome, Tried, Unnoticed } from "./outcome.js";
 

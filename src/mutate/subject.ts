@@ -1,6 +1,6 @@
 import { type CheckOptions, check } from "../check/check.js";
-import { type Compilation, type CompileOptions, compile, createCompiler } from "../compile.js";
-import { parseOnce } from "../model/modules/load.js";
+import { type Compilation, type CompileOptions, compile, createCompiler } from "../steps/compile.js";
+import { parseOnce } from "../steps/modules/load.js";
 import { type Baseline, baselineOf, checkMutant, describeCut } from "./check-mutant.js";
 import { applyMutant, type Mutant } from "./mutant.js";
 import type { Outcome } from "./outcome.js";

@@ -1,12 +1,12 @@
-import type { ResolvedSpec } from "../model/symbols.js";
-import type * as ast from "../syntax/ast.js";
+import type { ResolvedSpec } from "../steps/names/symbols.js";
+import type * as ast from "../steps/syntax/ast.js";
 import {
   allExpressions,
   binderExpressions,
   declarationExpressions,
   statementExpressions,
   statementsIn,
-} from "../syntax/visit.js";
+} from "../steps/syntax/visit.js";
 
 const SYSTEM: readonly ast.Declaration["kind"][] = ["var", "init", "action", "process", "fairness"];
 

@@ -1,13 +1,13 @@
 import { setTimeout } from "node:timers/promises";
+import { limits } from "../base/limits.js";
+import type { StoredFile } from "../base/sources/read-log.js";
+import { suggest } from "../base/suggest.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult, Compilation, Diagnostic, Model, Source } from "../index.js";
-import { limits } from "../limits.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
-import { selectionOf } from "../report/format-result.js";
+import { selectionOf } from "../report/formats/format-result.js";
 import { plain } from "../report/style.js";
 import { formatCheck } from "../report/text.js";
-import type { StoredFile } from "../sources/read-log.js";
-import { suggest } from "../suggest.js";
 import { compileFile as compileSpec, filesOf, refuseTla } from "./compile-file.js";
 import { differentOptions } from "./errors.js";
 import { FileCheck, type FileCheckSettings } from "./file-check.js";

@@ -1,7 +1,7 @@
-import { type Diagnostic, didYouMean } from "../diagnostic.js";
+import { type Diagnostic, didYouMean } from "../base/diagnostic.js";
+import { suggest } from "../base/suggest.js";
 import type { LanguageName } from "../engine/result.js";
 import { languageOfFile } from "../languages.js";
-import { suggest } from "../suggest.js";
 
 /* Errors about files and the command line: E07xx. */
 

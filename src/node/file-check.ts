@@ -1,6 +1,6 @@
 import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult } from "../index.js";
-import { describeGrowth } from "../report/format-result.js";
+import { describeGrowth } from "../report/formats/format-result.js";
 import type { CheckFlags } from "./checkpoint-settings.js";
 import { compileAnyFile, type FileCompilation, refuseUnknownClaims } from "./compile-file.js";
 import { checkpointMissing } from "./errors.js";

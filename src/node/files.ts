@@ -12,9 +12,9 @@ import {
   statSync,
 } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
-import { limits } from "../limits.js";
-import type { Read } from "../sources/read-log.js";
-import { suggest } from "../suggest.js";
+import { limits } from "../base/limits.js";
+import type { Read } from "../base/sources/read-log.js";
+import { suggest } from "../base/suggest.js";
 import { isOpenAs, replaceFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
 import {

@@ -1,8 +1,8 @@
+import { limits } from "../base/limits.js";
 import { type CheckOptions, check } from "../check/check.js";
 import { graphClaims, selectClaims } from "../check/select-claims.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../index.js";
-import { limits } from "../limits.js";
 import { unsupported } from "./compile-file.js";
 import { unsupportedOption } from "./errors.js";
 import { refuseUnwritableFolder } from "./files.js";

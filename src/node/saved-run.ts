@@ -1,9 +1,9 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { Packr } from "msgpackr";
+import { limits } from "../base/limits.js";
+import { Source, type SourceFile } from "../base/source.js";
+import type { StoredFile } from "../base/sources/read-log.js";
 import type { CheckResult, Trace } from "../engine/result.js";
-import { limits } from "../limits.js";
-import { Source, type SourceFile } from "../source.js";
-import type { StoredFile } from "../sources/read-log.js";
 import type { SpecInput } from "../tla/core.js";
 import { damagedRun, newerRun, notARun } from "./errors.js";
 import { readBytes, writeOutput } from "./files.js";

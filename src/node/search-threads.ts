@@ -1,7 +1,7 @@
 import { fstatSync } from "node:fs";
 import { Worker } from "node:worker_threads";
+import { MAX_STACK_ROOM } from "../base/limits.js";
 import type { Threads } from "../index.js";
-import { MAX_STACK_ROOM } from "../limits.js";
 import type { ThreadSetup } from "../threads.js";
 import { attempt } from "./attempt.js";
 

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join } from "node:path";
-import { didYouMean } from "../diagnostic.js";
+import { didYouMean } from "../base/diagnostic.js";
+import { suggest } from "../base/suggest.js";
 import type { Outline } from "../engine/outline.js";
 import { type CompileTlaOptions, loadTla } from "../languages.js";
-import { suggest } from "../suggest.js";
 import type { SpecInput } from "../tla/core.js";
 import { attempt } from "./attempt.js";
 import type { FileCompilation, SpecOptions } from "./compile-file.js";

@@ -1,5 +1,5 @@
-import { type Diagnostic, isError, type Note } from "../diagnostic.js";
-import type { Source, Span } from "../source.js";
+import { type Diagnostic, isError, type Note } from "../base/diagnostic.js";
+import type { Source, Span } from "../base/source.js";
 import { pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import { type ExcerptOptions, formatLocatedLines, marginOf } from "./source-excerpt.js";

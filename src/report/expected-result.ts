@@ -1,5 +1,5 @@
+import type { Expectation } from "../base/claims.js";
 import { compareExpectations } from "../check/expectations.js";
-import type { Expectation } from "../claims.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { joinWords } from "./phrases.js";

@@ -1,5 +1,5 @@
+import type { Source } from "../base/source.js";
 import type { CheckResult, Finding } from "../engine/result.js";
-import type { Source } from "../source.js";
 import { quote } from "./explain-violation.js";
 import { formatAfterSteps, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";

@@ -1,5 +1,5 @@
-import type { Source, Span } from "../source.js";
-import type { Line } from "../sources/locate.js";
+import type { Source, Span } from "../base/source.js";
+import type { Line } from "../base/sources/locate.js";
 import { sanitize, widthOf, widthOfCharacter } from "./printable-text.js";
 import type { Style } from "./style.js";
 

@@ -1,4 +1,4 @@
-import { isRefinement } from "../claims.js";
+import { isRefinement } from "../base/claims.js";
 import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines } from "./blocked-steps.js";

@@ -1,6 +1,6 @@
+import type { Source } from "../base/source.js";
 import type { Choices, Shown, Trace, TraceState, TraceStep } from "../engine/result.js";
-import type { Source } from "../source.js";
-import { type Lanes, lanesOf } from "./message-lanes.js";
+import { type Lanes, lanesOf } from "./messages/message-lanes.js";
 import { pluralize } from "./phrases.js";
 import { hasForm, isSameDatum } from "./plain-data.js";
 import { formatAlternativeLines } from "./point-of-no-return.js";

@@ -1,4 +1,4 @@
-import { type EvaluatorFactory, provideEvaluator } from "../compiler/abi/hosted.js";
+import { type EvaluatorFactory, provideEvaluator } from "../engine/abi/hosted.js";
 import { GraphWorker, type GraphWorkerSetup } from "./graph/worker.js";
 import { type InductionThreadSetup, inductionThread } from "./induction/worker.js";
 import { type SearchThreadSetup, searchThread } from "./packed/worker/worker.js";

@@ -1,11 +1,11 @@
-import type { Diagnostic } from "../diagnostic.js";
+import type { Diagnostic } from "../base/diagnostic.js";
 import type { Query } from "../engine/engine.js";
 import type { ViewPart } from "../engine/temporal.js";
-import { queryOf } from "../interpreter/queries.js";
-import { evaluateConstants } from "../interpreter/semantics/abstract-program.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import { compileQueries, type Queries } from "../model/compile-queries.js";
-import type { Model } from "../model/ir.js";
+import { evaluateConstants } from "../typed/interpreter/semantics/abstract-program.js";
+import { programOf } from "../typed/interpreter/semantics/program.js";
+import type { Model } from "../typed/ir/ir.js";
+import { compileQueries, type Queries } from "./compile-queries.js";
+import { queryOf } from "./queries.js";
 
 /*
  * What the states of a graph are grouped by. A process is no value of the language, but here `P(1)` stands for its

@@ -1,22 +1,22 @@
-import type { CompileProgramOptions } from "../compiler/compile.js";
-import { compileModel } from "../compiler/compile.js";
-import { compileInduction } from "../compiler/induction.js";
 import type { EngineFactory } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
-import { engineOf, interpret } from "../interpreter/engine.js";
-import { programOf } from "../interpreter/semantics/program.js";
-import { findStutteringBranches } from "../model/analysis/stuttering-branches.js";
-import type { Claim, Model, Refinement, Type } from "../model/ir.js";
-import { hasPart } from "../model/visit.js";
-import type { ExprChoices, RefinedModel } from "../program/atoms.js";
-import type { Program } from "../program/program.js";
-import { magnitudeOf } from "../values/domain.js";
-import { cached, present } from "../values/value.js";
-import { evaluateCompiled } from "./compiled-loops.js";
-import { findUnrelated } from "./cone-of-influence.js";
-import { findMergedSums } from "./sums-over-sets.js";
+import { evaluateCompiled } from "../typed/compiled-loops.js";
+import type { CompileProgramOptions } from "../typed/compiler/compile.js";
+import { compileModel } from "../typed/compiler/compile.js";
+import { compileInduction } from "../typed/compiler/induction.js";
+import { programOf } from "../typed/interpreter/semantics/program.js";
+import type { Claim, Model, Refinement, Type } from "../typed/ir/ir.js";
+import { hasPart } from "../typed/ir/visit.js";
+import type { ExprChoices, RefinedModel } from "../typed/program/atoms.js";
+import type { Program } from "../typed/program/program.js";
+import { magnitudeOf } from "../typed/values/domain.js";
+import { cached, present } from "../typed/values/value.js";
+import { engineOf, interpret } from "./engine.js";
+import { findUnrelated } from "./findings/cone-of-influence.js";
+import { findStutteringBranches } from "./findings/stuttering-branches.js";
+import { findMergedSums } from "./findings/sums-over-sets.js";
 
 const replayPrograms = new WeakMap<Model, Program>();
 

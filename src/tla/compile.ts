@@ -1,8 +1,8 @@
-import { type Diagnostic, isError } from "../diagnostic.js";
+import { type Diagnostic, isError } from "../base/diagnostic.js";
+import type { Source, Span } from "../base/source.js";
+import { locateDiagnostic } from "../base/sources/locate.js";
 import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
-import type { Source, Span } from "../source.js";
-import { locateDiagnostic } from "../sources/locate.js";
 import { checkAssumptions } from "./engine/conditions.js";
 import { incompleteSubscript, mixedVariables, unknownClaim } from "./engine/errors.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";

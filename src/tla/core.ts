@@ -1,4 +1,4 @@
-import type { Source, Span } from "../source.js";
+import type { Source, Span } from "../base/source.js";
 
 /*
  * A root module with its configuration, after names are resolved. Each use of a name points to its declaration, so the

@@ -1,5 +1,5 @@
-import type { EvaluatorFactory } from "../compiler/abi/hosted.js";
-import { present } from "../values/value.js";
+import type { EvaluatorFactory } from "../engine/abi/hosted.js";
+import { present } from "../typed/values/value.js";
 import { graphProgram } from "./packed/graph.js";
 import { evaluatorOf, type Program } from "./packed/host.js";
 import { searchProgram } from "./packed/search.js";

@@ -1,5 +1,5 @@
-import { provideEvaluator } from "../compiler/abi/hosted.js";
-import { Unsupported } from "../compiler/abi/unsupported.js";
+import { provideEvaluator } from "../engine/abi/hosted.js";
+import { Unsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
 import { engineOf } from "./engine/engine.js";

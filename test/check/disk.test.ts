@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { checkWith, type Search } from "../../src/check/check.js";
 import { CompiledSearch } from "../../src/check/compiled-search.js";
-import { compileModel } from "../../src/compiler/compile.js";
 import { compile } from "../../src/index.js";
-import { interpret } from "../../src/interpreter/engine.js";
-import { programOf } from "../../src/interpreter/semantics/program.js";
 import { DiskError } from "../../src/search/storage/disk.js";
+import { interpret } from "../../src/steps/engine.js";
+import { compileModel } from "../../src/typed/compiler/compile.js";
+import { programOf } from "../../src/typed/interpreter/semantics/program.js";
 
 /* What a search has put on disk, and cannot be read any more when the search is done. */
 

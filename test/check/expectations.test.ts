@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { checkWith } from "../../src/check/check.js";
 import { compareExpectations } from "../../src/check/expectations.js";
-import type { Expectation } from "../../src/model/ir.js";
+import type { Expectation } from "../../src/typed/ir/ir.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
 
 const span = { start: 0, end: 1 };

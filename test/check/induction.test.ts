@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type CheckOptions, type ClaimResult, check, compile, type InductionProgress } from "../../src/index.js";
-import { interpret } from "../../src/interpreter/engine.js";
+import { interpret } from "../../src/steps/engine.js";
 import { textOf } from "../support/models.js";
 
 /** Checks a claim with both engines, which must agree. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { limits } from "../../src/base/limits.js";
 import { createLanguageService } from "../../src/index.js";
-import { limits } from "../../src/limits.js";
 import { everystep } from "../support/command.js";
 import { folderWith } from "./specs.js";
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { workerExpander } from "../../src/check/cluster-search.js";
 import { fingerprintOf, modelOf, readRun, type SearchFile, searchName } from "../../src/cli/cluster/run-files.js";
 import { readJson } from "../../src/search/cluster/files.js";
-import { present } from "../../src/values/value.js";
+import { present } from "../../src/typed/values/value.js";
 import { root } from "../support/command.js";
 import { checkOnLocalCluster, MemoryStore } from "../support/local-cluster.js";
 import { checkLocally, expectSameResult } from "../support/same-on-cluster.js";

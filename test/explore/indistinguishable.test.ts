@@ -8,7 +8,7 @@ import {
   type StepperState,
   type Trace,
 } from "../../src/index.js";
-import { present } from "../../src/values/value.js";
+import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 
 const stepperOf = (text: string, model?: string): Stepper => createStepper(modelOf(text, model));

@@ -6,7 +6,7 @@ import { Walk } from "../../src/explore/walk.js";
 import type { Visit } from "../../src/explore/walk-text.js";
 import { check, createStepper, type Replay, replay, type Stepper, type Trace } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
-import { present } from "../../src/values/value.js";
+import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 import { peterson } from "./peterson.js";
 

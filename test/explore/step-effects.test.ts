@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { wrap } from "../../src/explore/picture/text.js";
 import { formatSpaceTimeSvg } from "../../src/index.js";
+import { wrap } from "../../src/pictures/text.js";
 import { walker } from "./diagram-lines.js";
 
 const philosophers = `spec Dining

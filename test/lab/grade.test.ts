@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { Source } from "../../src/base/source.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
 import { handoutOf } from "../../src/lab/handout.js";
 import type { Lab } from "../../src/lab/lab.js";
 import { readLab } from "../../src/lab/read-lab.js";
-import { Source } from "../../src/source.js";
 
 const PARK = `/// A car park.
 spec Park

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { Source } from "../../src/base/source.js";
 import { check } from "../../src/check/check.js";
-import { compile } from "../../src/compile.js";
 import { compareRuns } from "../../src/lab/exact.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
 import { handoutOf } from "../../src/lab/handout.js";
@@ -9,8 +9,8 @@ import type { Lab } from "../../src/lab/lab.js";
 import { readLab } from "../../src/lab/read-lab.js";
 import { plain } from "../../src/report/style.js";
 import { listTraces } from "../../src/report/titled-traces.js";
-import { Source } from "../../src/source.js";
-import { present } from "../../src/values/value.js";
+import { compile } from "../../src/steps/compile.js";
+import { present } from "../../src/typed/values/value.js";
 
 /* Every name that must stay secret contains `secret`, and every such number is 777. */
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { Source } from "../../src/base/source.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
 import { handoutOf } from "../../src/lab/handout.js";
 import { formatHint } from "../../src/lab/hint-text.js";
@@ -6,7 +7,6 @@ import { readLab } from "../../src/lab/read-lab.js";
 import { solutionOf } from "../../src/mutate/lab-subject.js";
 import { mutantsOf } from "../../src/mutate/mutants.js";
 import { plain } from "../../src/report/style.js";
-import { Source } from "../../src/source.js";
 
 const files: Readonly<Record<string, string>> = {
   "lib/room.steps": `spec Room

@@ -1,12 +1,12 @@
 import { basename } from "node:path";
 import { describe, expect, it } from "vitest";
+import { Source } from "../../src/base/source.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
 import { handoutOf } from "../../src/lab/handout.js";
 import type { Grade, Lab } from "../../src/lab/lab.js";
 import { readLab } from "../../src/lab/read-lab.js";
 import { applyMutant, mutantsOf } from "../../src/mutate/mutants.js";
-import { Source } from "../../src/source.js";
-import { format } from "../../src/syntax/print.js";
+import { format } from "../../src/steps/syntax/print.js";
 import { specsIn, textOf } from "../support/models.js";
 import { answers } from "./lab-answers.js";
 

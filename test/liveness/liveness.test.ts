@@ -8,8 +8,8 @@ import { nearestWithout } from "../../src/liveness/reachability.js";
 import { isFair, refute } from "../../src/liveness/refute.js";
 import type { Graph } from "../../src/liveness/state-graph.js";
 import { demandsProgress, isImmediate } from "../../src/liveness/vacuity.js";
-import { Random } from "../../src/search/random-walk.js";
 import { Arena, Bytes, Numbers } from "../../src/search/storage/paged-list.js";
+import { Random } from "../../src/search/walk/random-walk.js";
 import { fairTo, graphOf, resultOf, truthsOf } from "./graphs.js";
 
 const formulas = new Formulas();

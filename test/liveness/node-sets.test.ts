@@ -7,8 +7,8 @@ import type { PredicateTable } from "../../src/liveness/product.js";
 import { mayAccept } from "../../src/liveness/reached-nodes.js";
 import { type RefuteOptions, refute } from "../../src/liveness/refute.js";
 import { type MappedGroups, starvedGroups } from "../../src/liveness/starvation.js";
-import { Random } from "../../src/search/random-walk.js";
 import { Arena, Bytes } from "../../src/search/storage/paged-list.js";
+import { Random } from "../../src/search/walk/random-walk.js";
 import { fairTo, graphOf, resultOf, truthsOf } from "./graphs.js";
 
 const STATES = 8;

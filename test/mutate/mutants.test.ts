@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { Source } from "../../src/base/source.js";
 import { applyMutant, mutantsOf } from "../../src/mutate/mutants.js";
-import { Source } from "../../src/source.js";
-import { parse } from "../../src/syntax/parse.js";
+import { parse } from "../../src/steps/syntax/parse.js";
 
 const HEAD = `spec M
 const N = 3

@@ -68,7 +68,7 @@ describe("the repository", () => {
       [...text.matchAll(/`((?:src|test|specs|examples|docs|bench|grammar|scripts|explorer|editors)\/[\w./-]+)`/g)]
         .map(([, path = ""]) => path)
         .filter((path) => !existsSync(join(root, path)));
-    expect(missing("`src/compile.ts`, `src/model/`, `src/nowhere.ts`")).toEqual(["src/nowhere.ts"]);
+    expect(missing("`src/steps/compile.ts`, `src/steps/`, `src/nowhere.ts`")).toEqual(["src/nowhere.ts"]);
     const pages = files.filter((path) => /^(README\.md|docs\/(?!errors\/).*\.md)$/.test(path));
     expect(pages.flatMap((path) => missing(readFileSync(join(root, path), "utf8")))).toEqual([]);
   });

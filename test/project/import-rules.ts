@@ -4,7 +4,7 @@ import { type Row, rows } from "./edges.js";
 
 const TEXTS = ["source", "claims", "diagnostic", "limits", "suggest", "crc32"];
 
-/** One import: the file (`src/model/ir.ts`), and what it names (`../source.js`, `immutable`). */
+/** One import: the file (`src/typed/ir/ir.ts`), and what it names (`../source.js`, `immutable`). */
 export interface Edge {
   readonly from: string;
   readonly to: string;
@@ -61,7 +61,7 @@ function folderOf(path: string): string | undefined {
   const [top, ...parts] = path.replace(/\.(js|ts)$/, "").split("/");
   const file = parts.pop();
   if (top !== "src" || file === undefined) return undefined;
-  if (path.startsWith("src/model/ir/types.")) return "types";
+  if (path.startsWith("src/typed/ir/types.")) return "types";
   if (parts[0] === "sources") return "texts";
   if (path.startsWith("src/tla/core.")) return "tla/core";
   if (path.startsWith("src/languages.")) return "languages";

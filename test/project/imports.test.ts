@@ -23,23 +23,23 @@ describe("imports", () => {
   });
 
   it.each([
-    ["src/source.ts", "./syntax/ast.js"],
-    ["src/syntax/parse.ts", "../model/ir.js"],
-    ["src/syntax/parse.ts", "node:fs"],
-    ["src/model/ir.ts", "../engine/transition-system.js"],
-    ["src/model/ir.ts", "immutable"],
+    ["src/base/source.ts", "./syntax/ast.js"],
+    ["src/steps/syntax/parse.ts", "../model/ir.js"],
+    ["src/steps/syntax/parse.ts", "node:fs"],
+    ["src/typed/ir/ir.ts", "../engine/transition-system.js"],
+    ["src/typed/ir/ir.ts", "immutable"],
     ["src/engine/transition-system.ts", "../interpreter/engine.js"],
     ["src/search/path.ts", "../values/value.js"],
     ["src/search/path.ts", "../model/ir.js"],
     ["src/search/packed/batch.ts", "../../compiler/steps/successors.js"],
     ["src/search/storage/disk.ts", "../packed/search.js"],
-    ["src/interpreter/engine.ts", "../compiler/layout/state-layout.js"],
-    ["src/interpreter/semantics/deep/value.ts", "../../../compiler/compile.js"],
-    ["src/compiler/steps/enabled.ts", "../../interpreter/engine.js"],
+    ["src/steps/engine.ts", "../compiler/layout/state-layout.js"],
+    ["src/typed/interpreter/semantics/deep/value.ts", "../../../compiler/compile.js"],
+    ["src/typed/compiler/steps/enabled.ts", "../../interpreter/engine.js"],
     ["src/engine/result.ts", "../report/text.js"],
     ["src/report/text.ts", "../cli/main.js"],
     ["src/report/text.ts", "node:process"],
-    ["src/compile.ts", "./cli/main.js"],
+    ["src/steps/compile.ts", "./cli/main.js"],
     ["src/cli/main.ts", "../search/visited-set.js"],
     ["src/cli/main.ts", "../../test/support/graph.js"],
     ["src/elsewhere/new.ts", "../source.js"],
@@ -48,11 +48,11 @@ describe("imports", () => {
   });
 
   it.each([
-    ["src/diagnostic.ts", "./source.js"],
-    ["src/model/names/scope.ts", "../../syntax/ast.js"],
+    ["src/base/diagnostic.ts", "./source.js"],
+    ["src/steps/names/scope.ts", "../../syntax/ast.js"],
     ["src/search/visited-set.ts", "../engine/transition-system.js"],
-    ["src/interpreter/semantics/sets.ts", "immutable"],
-    ["src/compiler/layout/state-layout.ts", "../../values/value.js"],
+    ["src/typed/interpreter/semantics/sets.ts", "immutable"],
+    ["src/typed/compiler/layout/state-layout.ts", "../../values/value.js"],
     ["src/cli/main.ts", "node:fs/promises"],
     ["src/cli/main.ts", "../index.js"],
   ])("%s may import %s", (from, to) => {

@@ -82,7 +82,7 @@ describe("a clone of the project", { timeout: 240_000 }, () => {
       expect([...tops].sort()).toEqual(
         ["CHANGELOG.md", "LICENSE", "README.md", "dist", "docs", "examples", "grammar", "package.json", "specs"].sort(),
       );
-      expect(paths).toContain("dist/syntax/generated/everystep.ohm-bundle.js");
+      expect(paths).toContain("dist/steps/syntax/generated/everystep.ohm-bundle.js");
       expect(paths.filter((path) => path.includes(".cache"))).toEqual([]);
       write("package.json", '{ "private": true, "type": "module" }\n');
       succeed(context, elsewhere, "npm", "install", ...fromCache, join(clone, packed[0].filename));

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { check, compile } from "../../src/index.js";
 import { createFileReader } from "../../src/node/files.js";
 import { loadRun, saveRun } from "../../src/node/saved-run.js";
-import { formatJson } from "../../src/report/json.js";
+import { formatJson } from "../../src/report/formats/json.js";
 import { root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { violations } from "../support/schema.js";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { check, compile } from "../../src/index.js";
 import { formatBlockedLines } from "../../src/report/blocked-steps.js";
-import { formatJson } from "../../src/report/json.js";
-import { formatMermaid } from "../../src/report/mermaid.js";
+import { formatJson } from "../../src/report/formats/json.js";
+import { formatMermaid } from "../../src/report/formats/mermaid.js";
 import { plain } from "../../src/report/style.js";
 import { listTraces } from "../../src/report/titled-traces.js";
 import { formatVerdictLines } from "../../src/report/verdict.js";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { Diagnostic } from "../../src/diagnostic.js";
+import type { Diagnostic } from "../../src/base/diagnostic.js";
+import { Source } from "../../src/base/source.js";
 import { formatDiagnostics, toDiagnosticJson } from "../../src/report/diagnostics.js";
 import { plain } from "../../src/report/style.js";
-import { Source } from "../../src/source.js";
 
 /** The text with one `«…»` around what the diagnostic is about. */
 function marked(text: string): { source: Source; diagnostic: Diagnostic } {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { formatLayout } from "../../src/report/state-layout.js";
 import { plain } from "../../src/report/style.js";
-import { stateLayout } from "../../src/steps/describe-layout.js";
+import { stateLayout } from "../../src/typed/describe-layout.js";
 import { modelOf } from "../support/spec.js";
 
 const layoutOf = (declarations: string): string =>

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { Source } from "../../src/base/source.js";
 import type { Cut } from "../../src/engine/result.js";
 import { formatDuration, groupDigits, joinWords } from "../../src/report/phrases.js";
 import { coloured, plain } from "../../src/report/style.js";
 import { formatCheck, type ReportOptions } from "../../src/report/text.js";
-import { Source } from "../../src/source.js";
 import { claim, generalsResult, generalsTrace, mutexTrace, result, step } from "../support/results.js";
 
 const options: ReportOptions = {

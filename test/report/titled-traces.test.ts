@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { type CheckOptions, type CheckResult, check, compile, Source } from "../../src/index.js";
+import { formatItf } from "../../src/report/formats/itf.js";
+import { formatJson } from "../../src/report/formats/json.js";
+import { formatMermaid } from "../../src/report/formats/mermaid.js";
 import { formatInduction } from "../../src/report/induction.js";
-import { formatItf } from "../../src/report/itf.js";
-import { formatJson } from "../../src/report/json.js";
-import { formatMermaid } from "../../src/report/mermaid.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
 import { listTraces } from "../../src/report/titled-traces.js";

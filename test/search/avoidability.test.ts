@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type Avoidable, Avoidance, type Forbidden } from "../../src/search/avoidability.js";
-import { Random } from "../../src/search/random-walk.js";
+import { Random } from "../../src/search/walk/random-walk.js";
 import { type Graph, graph } from "../support/graph.js";
 
 function verdictOf(avoidance: Avoidance<number>, node: number): Avoidable {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { BreadthFirst } from "../../src/search/breadth-first.js";
 import { pathTo } from "../../src/search/path.js";
-import { Random } from "../../src/search/random-walk.js";
+import { Random } from "../../src/search/walk/random-walk.js";
 import { type Graph, graph } from "../support/graph.js";
 
 const SEED = Number(process.env.SEED ?? 20_240_607);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../src/check/check.js";
-import { isIndependent, stepsOf } from "../../src/compiler/steps/independence.js";
-import { findUnrelated } from "../../src/steps/cone-of-influence.js";
-import { present } from "../../src/values/value.js";
+import { findUnrelated } from "../../src/steps/findings/cone-of-influence.js";
+import { isIndependent, stepsOf } from "../../src/typed/compiler/steps/independence.js";
+import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 
 const engines = ["reference", "generated"] as const;

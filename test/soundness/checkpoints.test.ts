@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { type CheckOptions, checkWith } from "../../src/check/check.js";
 import { chooseEngine } from "../../src/check/choose-engine.js";
-import { type CompileOptions, compile } from "../../src/compile.js";
-import { interpret } from "../../src/interpreter/engine.js";
-import type { Model } from "../../src/model/ir.js";
 import type { SearchHead, Snapshot } from "../../src/search/packed/checkpoint.js";
-import { present } from "../../src/values/value.js";
+import { type CompileOptions, compile } from "../../src/steps/compile.js";
+import { interpret } from "../../src/steps/engine.js";
+import type { Model } from "../../src/typed/ir/ir.js";
+import { present } from "../../src/typed/values/value.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 
 const modelOf = (text: string, options?: CompileOptions): Model => present(compile(text, options).model);

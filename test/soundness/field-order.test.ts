@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
+import { Source } from "../../src/base/source.js";
 import { check, compile, stateGraph } from "../../src/index.js";
-import { interpret } from "../../src/interpreter/engine.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
 import { readLab } from "../../src/lab/read-lab.js";
-import type { Model } from "../../src/model/ir.js";
 import { specSubject } from "../../src/mutate/subject.js";
 import { stepTo } from "../../src/search/path.js";
-import { Source } from "../../src/source.js";
-import { present } from "../../src/values/value.js";
+import { interpret } from "../../src/steps/engine.js";
+import type { Model } from "../../src/typed/ir/ir.js";
+import { present } from "../../src/typed/values/value.js";
 import { verdict } from "../conformance/support.js";
 
 /* The first record in a spec sets the order of its fields. No tool that changes the text may change that order. */

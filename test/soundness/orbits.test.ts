@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { check } from "../../src/check/check.js";
-import { interpret } from "../../src/interpreter/engine.js";
 import { BreadthFirst } from "../../src/search/breadth-first.js";
+import { interpret } from "../../src/steps/engine.js";
 import { haveSameRepresentatives, orbitOf } from "../support/orbits.js";
 import { expectOutcome } from "../support/outcome.js";
 import { modelOf } from "../support/spec.js";

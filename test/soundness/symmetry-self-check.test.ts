@@ -2,9 +2,9 @@ import { describe, expect, test } from "vitest";
 import { checkWith } from "../../src/check/check.js";
 import { chooseEngine } from "../../src/check/choose-engine.js";
 import type { EngineFactory } from "../../src/engine/engine.js";
-import { interpret } from "../../src/interpreter/engine.js";
-import type { State } from "../../src/interpreter/semantics/frame.js";
-import type { Model } from "../../src/model/ir.js";
+import { interpret } from "../../src/steps/engine.js";
+import type { State } from "../../src/typed/interpreter/semantics/frame.js";
+import type { Model } from "../../src/typed/ir/ir.js";
 import { specOf } from "../support/outcome.js";
 import { modelOf } from "../support/spec.js";
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../src/check/check.js";
-import { compile } from "../../src/compile.js";
-import { interpret } from "../../src/interpreter/engine.js";
-import type { Expr, Model } from "../../src/model/ir.js";
-import { isEquivariant } from "../../src/symmetry/expression-order.js";
-import { present } from "../../src/values/value.js";
+import { compile } from "../../src/steps/compile.js";
+import { interpret } from "../../src/steps/engine.js";
+import type { Expr, Model } from "../../src/typed/ir/ir.js";
+import { isEquivariant } from "../../src/typed/symmetry/expression-order.js";
+import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 
 /*

@@ -6,7 +6,7 @@ const path = (file: string): string => fileURLToPath(new URL(`../../${file}`, im
 
 /** Generates the parser again if the grammar is newer. */
 export default function generateParser(): void {
-  const parser = path("src/syntax/generated/everystep.ohm-bundle.js");
+  const parser = path("src/steps/syntax/generated/everystep.ohm-bundle.js");
   if (existsSync(parser) && statSync(parser).mtimeMs >= statSync(path("grammar/everystep.ohm")).mtimeMs) return;
   const { status, stdout, stderr } = spawnSync(process.execPath, [path("scripts/build.mjs"), "--grammar-only"], {
     encoding: "utf8",

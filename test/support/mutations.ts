@@ -1,4 +1,4 @@
-import { scan } from "../../src/syntax/tokens.js";
+import { scan } from "../../src/steps/syntax/tokens.js";
 
 /** A number in 0..bound-1. */
 export type Random = (bound: number) => number;

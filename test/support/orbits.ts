@@ -1,11 +1,11 @@
 import { CompiledSearch } from "../../src/check/compiled-search.js";
-import { compileModel } from "../../src/compiler/compile.js";
 import type { Engine } from "../../src/engine/engine.js";
-import { interpret } from "../../src/interpreter/engine.js";
-import { programOf } from "../../src/interpreter/semantics/program.js";
-import type { Model } from "../../src/model/ir.js";
-import type { Datum } from "../../src/values/datum.js";
-import { present } from "../../src/values/value.js";
+import { interpret } from "../../src/steps/engine.js";
+import { compileModel } from "../../src/typed/compiler/compile.js";
+import { programOf } from "../../src/typed/interpreter/semantics/program.js";
+import type { Model } from "../../src/typed/ir/ir.js";
+import type { Datum } from "../../src/typed/values/datum.js";
+import { present } from "../../src/typed/values/value.js";
 
 /*
  * What an orbit is, by brute force: a state as text, with the members of symmetric types renamed in every

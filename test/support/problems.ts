@@ -1,10 +1,10 @@
-import type { Diagnostic } from "../../src/diagnostic.js";
-import { inferTypes } from "../../src/model/infer-types.js";
-import { resolveNames } from "../../src/model/resolve-names.js";
-import type { TypedSpec } from "../../src/model/typed-spec.js";
-import { Source } from "../../src/source.js";
-import type * as ast from "../../src/syntax/ast.js";
-import { parse } from "../../src/syntax/parse.js";
+import type { Diagnostic } from "../../src/base/diagnostic.js";
+import { Source } from "../../src/base/source.js";
+import { resolveNames } from "../../src/steps/names/resolve-names.js";
+import type * as ast from "../../src/steps/syntax/ast.js";
+import { parse } from "../../src/steps/syntax/parse.js";
+import { inferTypes } from "../../src/steps/typing/infer-types.js";
+import type { TypedSpec } from "../../src/steps/typing/typed-spec.js";
 
 /** The tree of a text that has no mistake of grammar. */
 export function treeOf(text: string): ast.Spec {

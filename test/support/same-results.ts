@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
-import type { Model } from "../../src/model/ir.js";
-import { difference } from "../random/compare.js";
+import type { Model } from "../../src/typed/ir/ir.js";
+import { difference } from "../steps/random/compare.js";
 
 /** Expects the same result from both engines, and returns it. The compiled engine has three shards. */
 export async function sameResults(model: Model, options: CheckOptions = {}): Promise<CheckResult> {

@@ -1,14 +1,14 @@
 import { expect, it } from "vitest";
 import { matches } from "../../src/conformance/match-value.js";
+import { notationOf } from "../../src/engine/notation.js";
 import { check, formatReport, formatTrace, formatValue, type Trace } from "../../src/index.js";
-import { escapeForFlowchart } from "../../src/report/mermaid.js";
+import { escapeForFlowchart } from "../../src/report/formats/mermaid.js";
 import { joinBlocks } from "../../src/report/phrases.js";
 import { escapeDot } from "../../src/report/printable-text.js";
 import { compileTla } from "../../src/tla/index.js";
 import { textFrom } from "../../src/tla/values/scalars.js";
-import type { Datum } from "../../src/values/datum.js";
-import { notationOf } from "../../src/values/notation.js";
-import { present } from "../../src/values/value.js";
+import type { Datum } from "../../src/typed/values/datum.js";
+import { present } from "../../src/typed/values/value.js";
 import { step } from "../support/results.js";
 
 const string = (text: string): Datum => ({ string: text });

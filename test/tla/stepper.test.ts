@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
-import { causality } from "../../src/explore/causality.js";
+import { causality } from "../../src/explore/causality/causality.js";
 import { executedText } from "../../src/explore/executed-text.js";
 import { replay } from "../../src/explore/replay.js";
 import { graphPlaces, stateGraph } from "../../src/explore/state-graph.js";
@@ -11,7 +11,7 @@ import { StateTables } from "../../src/report/state-tables/state-tables.js";
 import { plain } from "../../src/report/style.js";
 import { inLanguage } from "../../src/report/values.js";
 import { compileTla } from "../../src/tla/index.js";
-import { present } from "../../src/values/value.js";
+import { present } from "../../src/typed/values/value.js";
 
 const DOORS = `---- MODULE Doors ----
 EXTENDS Naturals

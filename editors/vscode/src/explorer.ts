@@ -9,9 +9,9 @@ import {
   window,
   workspace,
 } from "vscode";
+import { isAbsolutePath, relativePath, resolvePath } from "../../../src/base/sources/paths.js";
 import type { CheckState } from "../../../src/cli/lsp/protocol.js";
-import { isAbsolutePath, relativePath, resolvePath } from "../../../src/sources/paths.js";
-import { fetchTexts, type Texts } from "../../../src/syntax/spec-graph.js";
+import { fetchTexts, type Texts } from "../../../src/steps/syntax/spec-graph.js";
 import { type Marked, Markers, toPosition } from "./markers.js";
 import type { Reports } from "./reports.js";
 
@@ -31,7 +31,7 @@ interface Shown {
   readonly model: string | undefined;
 }
 
-/** Shows the explorer beside a spec, and its processes in the text. explorer/page/embedded.ts has the messages. */
+/** Shows the explorer beside a spec, and its processes in the text. explorer/page/session/embedded.ts has the messages. */
 export class Explorer implements Disposable {
   readonly #extension: Uri;
   readonly #reports: Reports;

@@ -3,7 +3,7 @@ import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { ClaimResult, ClaimStatus } from "../../engine/result.js";
 import type { PathState } from "../../search/path.js";
 import { languageOf } from "../../steps/language.js";
-import { present } from "../../values/value.js";
+import { present } from "../../typed/values/value.js";
 import { coverageOf, type Granted, grantHolds } from "./grant-holds.js";
 import type { SearchResult } from "./search-result.js";
 import { pathOfStep, traceOf } from "./trace.js";

@@ -8,7 +8,7 @@ import type { PredicateTable } from "../../liveness/product.js";
 import type { GrowingGraph } from "../../liveness/state-graph.js";
 import type { PathState } from "../../search/path.js";
 import type { FoundStep, Verdicts } from "../../search/verdicts.js";
-import type { Permutation } from "../../values/permute.js";
+import type { Permutation } from "../../typed/values/permute.js";
 import type { Effort } from "./profile.js";
 
 /** The predicates of claims, evaluated in the states and along the steps of a graph. */

@@ -1,10 +1,10 @@
 import type { Engine } from "../../engine/engine.js";
+import { notationOf } from "../../engine/notation.js";
 import { languageMember } from "../../engine/outline.js";
 import type { FaultResult, LanguageName, Trace, TraceState, TraceStep } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { type PathState, stepTo } from "../../search/path.js";
 import type { During, FoundFault } from "../../search/verdicts.js";
-import { notationOf } from "../../values/notation.js";
 
 /** Describes a path for people. Each step is run again to record its events. */
 export function traceOf<S>(engine: Engine<S>, path: readonly PathState<S>[]): Trace {

@@ -7,7 +7,7 @@ import { refute } from "../../liveness/refute.js";
 import { starvedGroups } from "../../liveness/starvation.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
 import { VisitedSet } from "../../search/visited-set.js";
-import { present } from "../../values/value.js";
+import { present } from "../../typed/values/value.js";
 import type { Outcome } from "../outcome/claim-outcome.js";
 import type { AbstractSteps } from "../outcome/search-result.js";
 import { MappedFairness } from "./mapped-fairness.js";

@@ -1,3 +1,4 @@
+import type { Source } from "../../base/source.js";
 import type { Finding } from "../../engine/result.js";
 import type { Property } from "../../engine/temporal.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
@@ -6,7 +7,6 @@ import { AssumedBehaviours } from "../../liveness/assumptions.js";
 import { AutomatonTooLarge } from "../../liveness/buchi.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import type { Graph, StateGraph } from "../../liveness/state-graph.js";
-import type { Source } from "../../source.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { evaluateAtom } from "./interpreted-predicates.js";
 

@@ -1,5 +1,5 @@
-import { type CompiledModel, FAULT, TRUE } from "../../compiler/abi/abi.js";
-import { Unsupported } from "../../compiler/abi/unsupported.js";
+import { type CompiledModel, FAULT, TRUE } from "../../engine/abi/abi.js";
+import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { Engine } from "../../engine/engine.js";
 import {
   type Atom,
@@ -18,7 +18,7 @@ import { StepPredicateTable } from "../../search/graph/step-predicates.js";
 import type { RetainedStates } from "../../search/packed/retained-states.js";
 import type { PathState } from "../../search/path.js";
 import { Arena, type Bytes, Numbers, type PagedList } from "../../search/storage/paged-list.js";
-import { cached, present } from "../../values/value.js";
+import { cached, present } from "../../typed/values/value.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { evaluateAtom } from "./interpreted-predicates.js";
 import type { StepLabels } from "./step-labels.js";

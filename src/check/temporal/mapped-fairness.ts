@@ -5,7 +5,7 @@ import type { PredicateTable } from "../../liveness/product.js";
 import type { MappedGroups } from "../../liveness/starvation.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
 import { Numbers } from "../../search/storage/paged-list.js";
-import { cached } from "../../values/value.js";
+import { cached } from "../../typed/values/value.js";
 import type { AbstractSteps } from "../outcome/search-result.js";
 import { isFault } from "./refinement.js";
 

@@ -1,5 +1,5 @@
 import type { TraceStep, TraceVariable } from "../../engine/result.js";
-import { briefText, type Datum, datumText, keyText } from "../../values/datum.js";
+import { briefText, type Datum, datumText, keyText } from "../../typed/values/datum.js";
 import { stepName } from "../outcome/trace.js";
 
 /* Compares a step that breaks a refinement with the most similar step of the abstract spec. */

@@ -1,3 +1,4 @@
+import type { Span } from "../../base/source.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Formula } from "../../engine/ltl.js";
 import type { Outline } from "../../engine/outline.js";
@@ -19,7 +20,6 @@ import { isValid, refute, treatment } from "../../liveness/refute.js";
 import type { Graph, StateGraph } from "../../liveness/state-graph.js";
 import { demandsProgress, isImmediate, isTautology } from "../../liveness/vacuity.js";
 import type { PathState } from "../../search/path.js";
-import type { Span } from "../../source.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { traceOf } from "../outcome/trace.js";

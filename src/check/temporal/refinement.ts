@@ -1,4 +1,4 @@
-import { isRefinement } from "../../claims.js";
+import { isRefinement } from "../../base/claims.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Trace, TraceState, TraceStep } from "../../engine/result.js";
 import type { RefinementMapping } from "../../engine/temporal.js";

@@ -1,4 +1,4 @@
-import { FAULT, labelWords, TRUE } from "../../compiler/abi/abi.js";
+import { FAULT, labelWords, TRUE } from "../../engine/abi/abi.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
 import { Permutations } from "../../engine/permutations.js";
 import type { Atom, Fairness, Property, TemporalSemantics } from "../../engine/temporal.js";

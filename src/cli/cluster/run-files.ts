@@ -1,13 +1,13 @@
 import { createHash } from "node:crypto";
-import { createCompiler } from "../../compile.js";
-import type { StoredLayout } from "../../compiler/abi/stored-layout.js";
+import { type StoredFile, storedReader } from "../../base/sources/read-log.js";
+import type { StoredLayout } from "../../engine/abi/stored-layout.js";
 import type { Outline } from "../../engine/outline.js";
 import { crc32 } from "../../node/crc32.js";
 import type { Expander } from "../../search/cluster/expander.js";
 import { damaged, readJson, SearchFiles } from "../../search/cluster/files.js";
 import type { SearchPlan } from "../../search/cluster/job.js";
 import type { Store } from "../../search/cluster/store.js";
-import { type StoredFile, storedReader } from "../../sources/read-log.js";
+import { createCompiler } from "../../steps/compile.js";
 import type { SpecInput } from "../../tla/core.js";
 
 /* The files that say what a store is for: see docs/internals/cluster.md. */

@@ -1,6 +1,6 @@
 import { type MessagePort, workerData } from "node:worker_threads";
+import { isStackOverflow } from "../../base/limits.js";
 import { workerExpander } from "../../check/cluster-search.js";
-import { isStackOverflow } from "../../limits.js";
 import { SpillFiles } from "../../node/spill-files.js";
 import { type JobRequest, type JobResult, JobRunner, PartitionFull } from "../../search/cluster/job.js";
 import { StoreError } from "../../search/cluster/store.js";

@@ -2,8 +2,8 @@ import { randomBytes } from "node:crypto";
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
 import type { Resources } from "../../node/resource-limits.js";
 import type { JobRequest } from "../../search/cluster/job.js";
-import { STACK_MIB } from "../supervise.js";
-import type { CommandMessage } from "../supervisor-messages.js";
+import { STACK_MIB } from "../supervisor/supervise.js";
+import type { CommandMessage } from "../supervisor/supervisor-messages.js";
 import { CLUSTER_THREAD } from "./commands.js";
 import type { Answer, JobAnswer, Request, ThreadSetup } from "./thread.js";
 

@@ -13,9 +13,9 @@ import {
   type TextDocumentContentChangeEvent,
   type WorkDoneProgressServerReporter,
 } from "vscode-languageserver/node";
+import { relativePath } from "../../base/sources/paths.js";
 import type { LanguageService, TextRange } from "../../index.js";
-import { relativePath } from "../../sources/paths.js";
-import { referencesIn } from "../../syntax/references.js";
+import { referencesIn } from "../../steps/syntax/references.js";
 import { CheckProcess, type CheckRequest } from "./check-process.js";
 import type { Documents } from "./documents.js";
 import { type CheckReport, type CheckState, commands, stateNotification } from "./protocol.js";

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import type { TextDocumentContentChangeEvent } from "vscode-languageserver/node";
 import { attempt } from "../../node/attempt.js";
 import { isInside, readSpec } from "../../node/files.js";
-import { createLanguageService, type LanguageService } from "../../service/service.js";
+import { createLanguageService, type LanguageService } from "../../steps/service/service.js";
 import type { CheckRequest } from "./check-process.js";
 import { normalizeUri, pathOf, uriOf } from "./uris.js";
 

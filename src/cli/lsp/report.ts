@@ -1,11 +1,12 @@
 import type { Diagnostic, DiagnosticRelatedInformation, Range } from "vscode-languageserver/node";
+import type { Span } from "../../base/source.js";
 import { type CheckResult, compareExpectations, type Model, type Trace, type TraceStep } from "../../index.js";
 import { formatBlocked } from "../../report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../report/claims.js";
 import { formatPartLines } from "../../report/explain-violation.js";
 import { formatFinding } from "../../report/findings.js";
-import { expectedToFail } from "../../report/format-result.js";
-import { formatJson } from "../../report/json.js";
+import { expectedToFail } from "../../report/formats/format-result.js";
+import { formatJson } from "../../report/formats/json.js";
 import { formatDuration, pluralize } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
 import { formatStateLines } from "../../report/state.js";
@@ -14,10 +15,9 @@ import { formatSentence, formatStep } from "../../report/step.js";
 import { plain } from "../../report/style.js";
 import { formatBindings } from "../../report/values.js";
 import { formatHeadline } from "../../report/verdict.js";
-import { resolveUri } from "../../service/document.js";
-import { importOf } from "../../service/imports.js";
-import { rangeOf } from "../../service/positions.js";
-import type { Span } from "../../source.js";
+import { resolveUri } from "../../steps/service/document.js";
+import { importOf } from "../../steps/service/imports.js";
+import { rangeOf } from "../../steps/service/positions.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
 import type { CheckedModel } from "./protocol.js";
 

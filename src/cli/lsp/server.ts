@@ -8,8 +8,8 @@ import {
   TextDocumentSyncKind,
 } from "vscode-languageserver/node";
 import { readVersion } from "../../node/version.js";
-import type { EditorDiagnostic } from "../../service/protocol.js";
-import { semanticTokensLegend } from "../../service/semantic-tokens.js";
+import type { EditorDiagnostic } from "../../steps/service/protocol.js";
+import { semanticTokensLegend } from "../../steps/service/semantic-tokens.js";
 import { serveAnswers, toClientEdit, toMutable } from "./answers.js";
 import { actionsFor, FIX, needsFix } from "./basic-forms.js";
 import { CheckCommands, type Client } from "./check-commands.js";

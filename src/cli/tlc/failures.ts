@@ -1,7 +1,7 @@
-import { error } from "../../diagnostic.js";
+import { error } from "../../base/diagnostic.js";
+import { notationOf } from "../../engine/notation.js";
 import type { CheckResult, ClaimResult, FaultResult, Trace } from "../../engine/result.js";
 import type { TlcTrace } from "../../languages.js";
-import { notationOf } from "../../values/notation.js";
 import { writeTraceFiles } from "./dumps.js";
 import { describe, type Job } from "./load.js";
 import { codes, formatLocation, locationOf } from "./messages.js";

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join, resolve } from "node:path";
-import { type Diagnostic, isError } from "../../diagnostic.js";
+import { type Diagnostic, isError } from "../../base/diagnostic.js";
+import type { Source } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
 import { loadTla, type TlaCompilation, type TlcView } from "../../languages.js";
 import { cannotWrite, orCallError } from "../../node/errors.js";
@@ -9,7 +10,6 @@ import { javaClassFinder, readConfig } from "../../node/tla-files.js";
 import { formatDiagnostic } from "../../report/diagnostics.js";
 import { sanitize } from "../../report/printable-text.js";
 import { plain } from "../../report/style.js";
-import type { Source } from "../../source.js";
 import { readSpec } from "../read-spec.js";
 import type { TlcFlags } from "./flags.js";
 import { codes, formatLocation, formatNow, locationOf, type Messages } from "./messages.js";

@@ -1,6 +1,6 @@
 import { basename } from "node:path";
+import type { Source, Span } from "../../base/source.js";
 import { sanitize } from "../../report/printable-text.js";
-import type { Source, Span } from "../../source.js";
 import type { TlcFlags } from "./flags.js";
 
 /** The codes by which `-tool` identifies messages. */

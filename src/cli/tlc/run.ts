@@ -3,7 +3,7 @@ import { writeOutput } from "../../node/files.js";
 import { readVersion } from "../../node/version.js";
 import { useLanguage } from "../../report/values.js";
 import { reportFailure } from "../report-failure.js";
-import { termination } from "../supervisor-messages.js";
+import { termination } from "../supervisor/supervisor-messages.js";
 import { writeOut } from "../terminal.js";
 import { FlagError, parseFlags, type TlcFlags } from "./flags.js";
 import { describe, loadJob } from "./load.js";

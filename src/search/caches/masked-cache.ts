@@ -1,5 +1,5 @@
-import type { Code, Local } from "../../compiler/wasm/function-builder.js";
-import type { Module } from "../../compiler/wasm/module-builder.js";
+import type { Code, Local } from "../../wasm/function-builder.js";
+import type { Module } from "../../wasm/module-builder.js";
 import { differ, highestOf, inLocals, inMemory, type Load, mixOf, storeWords } from "../visited/hash.js";
 
 /** The result of a lookup. */

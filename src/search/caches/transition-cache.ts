@@ -1,6 +1,6 @@
-import { type CacheableMember, MAX_ASLEEP, MAX_CACHED_MEMBERS } from "../../compiler/abi/abi.js";
-import type { Callee, Code, Global, Label, Local } from "../../compiler/wasm/function-builder.js";
-import type { Module } from "../../compiler/wasm/module-builder.js";
+import { type CacheableMember, MAX_ASLEEP, MAX_CACHED_MEMBERS } from "../../engine/abi/abi.js";
+import type { Callee, Code, Global, Label, Local } from "../../wasm/function-builder.js";
+import type { Module } from "../../wasm/module-builder.js";
 import { inLocals, inMemory, type Load, loadPacked } from "../visited/hash.js";
 import { type Lookup, MaskedCache } from "./masked-cache.js";
 

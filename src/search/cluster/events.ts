@@ -1,4 +1,4 @@
-import { type CompiledModel, claimKinds, FAULT } from "../../compiler/abi/abi.js";
+import { type CompiledModel, claimKinds, FAULT } from "../../engine/abi/abi.js";
 import type { Happening } from "./expander.js";
 import type { ClusterEvent } from "./files.js";
 

@@ -1,7 +1,7 @@
-import { type CompiledModel, type EmittedFunctions, TRUE } from "../../compiler/abi/abi.js";
-import { importEvaluate } from "../../compiler/abi/hosted.js";
-import type { Callee, Code, Local } from "../../compiler/wasm/function-builder.js";
-import { Module } from "../../compiler/wasm/module-builder.js";
+import { type CompiledModel, type EmittedFunctions, TRUE } from "../../engine/abi/abi.js";
+import { importEvaluate } from "../../engine/abi/hosted.js";
+import type { Callee, Code, Local } from "../../wasm/function-builder.js";
+import { Module } from "../../wasm/module-builder.js";
 import { CELLS_END } from "../runtime/barrier.js";
 import { addressAfter, type Loadable } from "../runtime/instance.js";
 import { differ, highestOf, inLocals, inMemory, loadPacked, mixOf, storeWords } from "../visited/hash.js";
@@ -69,7 +69,7 @@ function planOf({ words, transitions }: CompiledModel): ExpanderPlan {
  * Writes a module that checks and expands batches. It exports `initial`, and `search(first, end, isExpanded)`,
  * which returns the index at which it stopped. A record is a successor, the index of its predecessor and its branch.
  *
- * Besides `fault` and `verdict` of compiler/abi/abi.ts, it imports `drain() → stop`, which has to take the records. A
+ * Besides `fault` and `verdict` of engine/abi/abi.ts, it imports `drain() → stop`, which has to take the records. A
  * state without branches that may not terminate is a verdict of the kind `STUCK`.
  *
  * @throws Unsupported

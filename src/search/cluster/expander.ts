@@ -1,12 +1,12 @@
-import { type CompiledModel, STEP_INVARIANT, type Warning } from "../../compiler/abi/abi.js";
-import { type FlatForm, FlatReader, FlatWriter } from "../../compiler/abi/flat-form.js";
-import type { Sampling } from "../../compiler/abi/hosted.js";
+import { type CompiledModel, STEP_INVARIANT, type Warning } from "../../engine/abi/abi.js";
+import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
+import type { Sampling } from "../../engine/abi/hosted.js";
+import { FlatState, needsFlatForm } from "../runtime/flat-state.js";
 import { createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
 import { cell, type ExpanderCode, expanderCode, STUCK } from "./expander-code.js";
-import { FlatState, needsFlatForm } from "./flat-state.js";
 import { bytesOf, sizeAt } from "./words.js";
 
-/** What compiled code reports about a state. For the numbers, see compiler/abi/abi.ts. */
+/** What compiled code reports about a state. For the numbers, see engine/abi/abi.ts. */
 export type Happening =
   | { readonly what: "verdict"; readonly kind: number; readonly index: number; readonly truth: number }
   | { readonly what: "step"; readonly index: number; readonly truth: number; readonly branch: number }

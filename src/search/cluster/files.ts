@@ -1,4 +1,4 @@
-import { computeCrc32 } from "../../crc32.js";
+import { computeCrc32 } from "../../base/crc32.js";
 import type { Flags, Happening } from "./expander.js";
 import { type Store, StoreError } from "./store.js";
 

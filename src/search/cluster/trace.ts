@@ -1,4 +1,4 @@
-import { FAULT } from "../../compiler/abi/abi.js";
+import { FAULT } from "../../engine/abi/abi.js";
 import { isOfState } from "./events.js";
 import type { Expander, Happening, Receiver } from "./expander.js";
 import type { ClusterEvent, Place, SearchFiles } from "./files.js";

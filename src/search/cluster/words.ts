@@ -1,4 +1,4 @@
-import { copyRange } from "../../compiler/wasm/memory.js";
+import { copyRange } from "../../wasm/memory.js";
 
 /** A list of 32-bit words that grows. */
 export class Words {

@@ -1,8 +1,8 @@
-import type { CompiledStatePredicates, HostFunctions, Instances } from "../../compiler/abi/abi.js";
-import { importEvaluate, type MayBeHosted } from "../../compiler/abi/hosted.js";
-import type { Callee, Code, Label, Local } from "../../compiler/wasm/function-builder.js";
-import { type DefinedFunction, Module } from "../../compiler/wasm/module-builder.js";
-import type { ValueType } from "../../compiler/wasm/opcodes.js";
+import type { CompiledStatePredicates, HostFunctions, Instances } from "../../engine/abi/abi.js";
+import { importEvaluate, type MayBeHosted } from "../../engine/abi/hosted.js";
+import type { Callee, Code, Label, Local } from "../../wasm/function-builder.js";
+import { type DefinedFunction, Module } from "../../wasm/module-builder.js";
+import type { ValueType } from "../../wasm/opcodes.js";
 import { MAX_CACHED_RECORDS, TransitionCache } from "../caches/transition-cache.js";
 import type { Loadable } from "../runtime/instance.js";
 import { differ, highestOf, inLocals, inMemory, loadPacked, mixOf, storeWords } from "../visited/hash.js";
@@ -22,7 +22,7 @@ import { LOG_WORDS } from "./sparse-actors.js";
  *                                  and returns its index plus one; returns 0 at the end
  *   truthInN(state) → truth        the truth of predicate N in the state at an address
  *   truthN(count)                  writes a byte for each of the first `count` states: the truth of predicate N
- *                                  (compiler/abi/abi.ts); any error is 2
+ *                                  (engine/abi/abi.ts); any error is 2
  *   rehash()                       grows the hash table of interned values; only exported if the code interns values
  *
  * A branch is two words: its target, from 1 on, and its actor. If several branches of the block lead to the same state,

@@ -1,4 +1,4 @@
-import { type CompiledStatePredicates, FAULT } from "../../compiler/abi/abi.js";
+import { type CompiledStatePredicates, FAULT } from "../../engine/abi/abi.js";
 import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
 import { Instance } from "../runtime/instance.js";
 import {

@@ -1,4 +1,4 @@
-import { type CompiledStatePredicates, FAULT } from "../../compiler/abi/abi.js";
+import { type CompiledStatePredicates, FAULT } from "../../engine/abi/abi.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
 import { entry } from "../packed/step-log.js";
@@ -129,7 +129,7 @@ export class GraphBuilder {
     this.#numbers.copyStates(numbers, into);
   }
 
-  /** Returns the truth of a predicate in each state, as in compiler/abi/abi.ts, with 2 for any error. */
+  /** Returns the truth of a predicate in each state, as in engine/abi/abi.ts, with 2 for any error. */
   truths(predicate: number): Bytes {
     const truths = this.#truths[predicate];
     if (truths === undefined) throw new Error("internal error: no such predicate");

@@ -1,6 +1,6 @@
-import type { Code, Local } from "../../compiler/wasm/function-builder.js";
-import type { Memory } from "../../compiler/wasm/memory.js";
-import { Module } from "../../compiler/wasm/module-builder.js";
+import type { Code, Local } from "../../wasm/function-builder.js";
+import type { Memory } from "../../wasm/memory.js";
+import { Module } from "../../wasm/module-builder.js";
 import { Instance } from "../runtime/instance.js";
 import { copyWords, hash, inMemory, sameWords } from "../visited/hash.js";
 

@@ -1,5 +1,5 @@
-import { labelWords } from "../../compiler/abi/abi.js";
-import { NODE_HEADER } from "../../compiler/abi/heap-layout.js";
+import { labelWords } from "../../engine/abi/abi.js";
+import { NODE_HEADER } from "../../engine/abi/heap-layout.js";
 import type { LoadedCode } from "../packed/retained-states.js";
 import { type ActorOf, GraphBlock, type StateSource } from "./batch.js";
 import { BRANCH, type GraphCode } from "./batch-code.js";

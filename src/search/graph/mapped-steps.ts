@@ -1,7 +1,7 @@
-import { type CompiledMappedSteps, type EmittedMappedSteps, FAULT, TRUE } from "../../compiler/abi/abi.js";
-import { NODE_HEADER } from "../../compiler/abi/heap-layout.js";
-import type { Code } from "../../compiler/wasm/function-builder.js";
-import type { Permutation } from "../../values/permute.js";
+import { type CompiledMappedSteps, type EmittedMappedSteps, FAULT, TRUE } from "../../engine/abi/abi.js";
+import { NODE_HEADER } from "../../engine/abi/heap-layout.js";
+import type { Permutation } from "../../typed/values/permute.js";
+import type { Code } from "../../wasm/function-builder.js";
 import type { RetainedStates } from "../packed/retained-states.js";
 import type { GraphMemory } from "../storage/graph-memory.js";
 import { type Arena, Numbers } from "../storage/paged-list.js";

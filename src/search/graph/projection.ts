@@ -1,6 +1,6 @@
-import type { CompiledView, EmittedView } from "../../compiler/abi/abi.js";
-import type { Code } from "../../compiler/wasm/function-builder.js";
+import type { CompiledView, EmittedView } from "../../engine/abi/abi.js";
 import type { ViewChange } from "../../engine/temporal.js";
+import type { Code } from "../../wasm/function-builder.js";
 import type { RetainedStates } from "../packed/retained-states.js";
 import { Block, loadBlock } from "./batch.js";
 import {

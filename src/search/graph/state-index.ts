@@ -1,4 +1,4 @@
-import type { Memory } from "../../compiler/wasm/memory.js";
+import type { Memory } from "../../wasm/memory.js";
 import { createTableMemory } from "../runtime/instance.js";
 import { bytesOf, instantiate, MAX_PAGES, plansOf, type Segment, type StateIndexShape } from "./index-code.js";
 

@@ -1,12 +1,12 @@
-import type { CompiledStepPredicates, EmittedPredicates } from "../../compiler/abi/abi.js";
-import type { Callee, Code, Local } from "../../compiler/wasm/function-builder.js";
+import type { CompiledStepPredicates, EmittedPredicates } from "../../engine/abi/abi.js";
+import type { Callee, Code, Local } from "../../wasm/function-builder.js";
 import type { RetainedStates } from "../packed/retained-states.js";
 import { Instance } from "../runtime/instance.js";
 import { Bytes } from "../storage/paged-list.js";
 import { BLOCK, BRANCHES, blockModule, type PlannedCode } from "./batch-code.js";
 import type { GraphBuilder } from "./build-graph.js";
 
-/** Evaluates predicates on all steps of a graph. Truths are those of compiler/abi/abi.ts, with 2 for any error. */
+/** Evaluates predicates on all steps of a graph. Truths are those of engine/abi/abi.ts, with 2 for any error. */
 export class StepPredicateTable {
   /** The truths by predicate: for each state if no further step is taken, and for each step. */
   readonly stateTruths: readonly Bytes[];

@@ -1,4 +1,4 @@
-import { type Memory, MemoryViews } from "../../compiler/wasm/memory.js";
+import { type Memory, MemoryViews } from "../../wasm/memory.js";
 import type { LoadedCode } from "../packed/retained-states.js";
 import type { TaggedSetup } from "../runtime/team.js";
 import { GraphBlock } from "./batch.js";

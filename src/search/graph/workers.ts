@@ -1,5 +1,5 @@
-import { heap } from "../../compiler/abi/heap-layout.js";
-import { MemoryViews } from "../../compiler/wasm/memory.js";
+import { heap } from "../../engine/abi/heap-layout.js";
+import { MemoryViews } from "../../wasm/memory.js";
 import { CACHE_BYTES } from "../caches/transition-cache.js";
 import type { LoadedCode } from "../packed/retained-states.js";
 import { createMemory } from "../runtime/instance.js";

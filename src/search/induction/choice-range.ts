@@ -1,4 +1,4 @@
-import { RANGE_HEAD_BYTES, rangeBytes, rangeField, rangeStatus } from "../../compiler/abi/induction.js";
+import { RANGE_HEAD_BYTES, rangeBytes, rangeField, rangeStatus } from "../../engine/abi/induction.js";
 
 /**
  * Consecutive type-correct states, as the stack of a depth-first search over the values of cells. It consists of bytes

@@ -1,6 +1,6 @@
-import { type InductionCode, rangeBytes } from "../../compiler/abi/induction.js";
-import { MemoryViews } from "../../compiler/wasm/memory.js";
+import { type InductionCode, rangeBytes } from "../../engine/abi/induction.js";
 import type { Induction } from "../../engine/temporal.js";
+import { MemoryViews } from "../../wasm/memory.js";
 import { createMemory } from "../runtime/instance.js";
 import { type MoreThreads, Team } from "../runtime/team.js";
 import { ChoiceRange } from "./choice-range.js";

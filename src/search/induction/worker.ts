@@ -1,5 +1,5 @@
-import { type InductionCode, STOPPED } from "../../compiler/abi/induction.js";
-import { MemoryViews } from "../../compiler/wasm/memory.js";
+import { type InductionCode, STOPPED } from "../../engine/abi/induction.js";
+import { MemoryViews } from "../../wasm/memory.js";
 import { CELLS_END } from "../runtime/barrier.js";
 import { createMemory, Instance } from "../runtime/instance.js";
 import type { RunPhase, TaggedSetup } from "../runtime/team.js";

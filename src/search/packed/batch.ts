@@ -1,5 +1,5 @@
+import { isStackOverflow } from "../../base/limits.js";
 import { isExhaustion } from "../../engine/time-slices.js";
-import { isStackOverflow } from "../../limits.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";
 import type { FoundStates } from "./found-states.js";

@@ -1,10 +1,10 @@
-import type { CompiledModel } from "../../compiler/abi/abi.js";
-import { heap } from "../../compiler/abi/heap-layout.js";
-import { endOf, loadStore, saveStore } from "../../compiler/abi/node-store.js";
-import type { StoredLayout } from "../../compiler/abi/stored-layout.js";
+import type { CompiledModel } from "../../engine/abi/abi.js";
+import { heap } from "../../engine/abi/heap-layout.js";
+import { endOf, loadStore, saveStore } from "../../engine/abi/node-store.js";
+import type { StoredLayout } from "../../engine/abi/stored-layout.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
-import type { Count, Integer } from "../../values/datum.js";
-import { cached } from "../../values/value.js";
+import type { Count, Integer } from "../../typed/values/datum.js";
+import { cached } from "../../typed/values/value.js";
 import { checksumOf } from "../storage/checksum.js";
 import type { Rows } from "../storage/row-file.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";

@@ -21,7 +21,7 @@ interface PendingStates {
 /**
  * All states found, by number: the predecessor of each, and the packed state until it is expanded. With constraints, a
  * byte for each state is not zero if the state is excluded, that is, not expanded. With sleep sets
- * (compiler/steps/sleep-sets.ts), another byte holds the sleep set.
+ * (typed/compiler/steps/sleep-sets.ts), another byte holds the sleep set.
  *
  * The states accepted last may still be in the memory of the workers. Every getter of a list copies them first.
  */

@@ -1,5 +1,5 @@
-import type { CompiledModel } from "../../compiler/abi/abi.js";
-import { Module } from "../../compiler/wasm/module-builder.js";
+import type { CompiledModel } from "../../engine/abi/abi.js";
+import { Module } from "../../wasm/module-builder.js";
 import type { Loadable } from "../runtime/instance.js";
 import { loadPacked, storeWords } from "../visited/hash.js";
 import { HOST_SIGNATURE } from "./worker/emit.js";

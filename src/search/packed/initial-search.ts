@@ -1,5 +1,5 @@
-import type { CompiledModel } from "../../compiler/abi/abi.js";
-import type { HostEvaluator } from "../../compiler/abi/hosted.js";
+import type { CompiledModel } from "../../engine/abi/abi.js";
+import type { HostEvaluator } from "../../engine/abi/hosted.js";
 import { Instance } from "../runtime/instance.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import { initialCode } from "./initial-code.js";

@@ -1,6 +1,6 @@
-import { NODE_HEADER, WORD_COUNT } from "../../compiler/abi/heap-layout.js";
-import { NODE_LENGTH, NODE_WORDS, type NodeStore, NodeWriter, UNIT_WORDS } from "../../compiler/abi/node-store.js";
-import type { Nodes, StoredLayout } from "../../compiler/abi/stored-layout.js";
+import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
+import { NODE_LENGTH, NODE_WORDS, type NodeStore, NodeWriter, UNIT_WORDS } from "../../engine/abi/node-store.js";
+import type { Nodes, StoredLayout } from "../../engine/abi/stored-layout.js";
 import type { Workers } from "./workers.js";
 
 /** Returns the interned values of a search. They must be used between batches. */

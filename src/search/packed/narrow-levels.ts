@@ -1,4 +1,4 @@
-import { copyRange } from "../../compiler/wasm/memory.js";
+import { copyRange } from "../../wasm/memory.js";
 import type { SearchContext, SlowPath } from "./slow-path.js";
 import { block, cell, own } from "./worker/memory-map.js";
 

@@ -1,4 +1,4 @@
-import { type Nodes, noNodes, type Recode, Unreadable } from "../../compiler/abi/stored-layout.js";
+import { type Nodes, noNodes, type Recode, Unreadable } from "../../engine/abi/stored-layout.js";
 import {
   loadValues,
   type RelieveMemory,

@@ -1,4 +1,4 @@
-import type { Memory } from "../../compiler/wasm/memory.js";
+import type { Memory } from "../../wasm/memory.js";
 import type { Loadable } from "../runtime/instance.js";
 import type { MoreThreads } from "../runtime/team.js";
 import type { GraphMemory } from "../storage/graph-memory.js";

@@ -1,6 +1,6 @@
 /** Receives the events of a search in its order. A method that returns true ends the search. */
 export interface SearchListener {
-  /** For `kind` and `truth`, see compiler/abi/abi.ts. `number` is the state's. */
+  /** For `kind` and `truth`, see engine/abi/abi.ts. `number` is the state's. */
   onVerdict(kind: number, index: number, truth: number, number: number): boolean;
   /** Reports a step on which a step invariant is not true. */
   onStepVerdict(index: number, truth: number, from: number, branch: number): boolean;

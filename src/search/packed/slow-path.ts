@@ -1,4 +1,4 @@
-import { STEP_INVARIANT } from "../../compiler/abi/abi.js";
+import { STEP_INVARIANT } from "../../engine/abi/abi.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import type { Shard } from "../visited/shard.js";

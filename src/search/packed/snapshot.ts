@@ -1,4 +1,4 @@
-import type { CompiledModel } from "../../compiler/abi/abi.js";
+import type { CompiledModel } from "../../engine/abi/abi.js";
 import type { Engine } from "../../engine/engine.js";
 import { Checksum, checksumOf } from "../storage/checksum.js";
 import type { Checkpoint, Names, SavedBytes, SearchEvent, SearchHead, Snapshot } from "./checkpoint.js";

@@ -1,8 +1,8 @@
-import { COST_ROW_BYTES, costColumns } from "../../compiler/abi/abi.js";
+import { COST_ROW_BYTES, costColumns } from "../../engine/abi/abi.js";
 
 /** The cost of one transition, summed over all workers. */
 export interface Cost {
-  /** See `costColumns` in compiler/abi/abi.ts. */
+  /** See `costColumns` in engine/abi/abi.ts. */
   readonly tried: number;
   readonly taken: number;
   /** Milliseconds for all its branches, estimated from those that were timed. Undefined if none was. */

@@ -1,6 +1,6 @@
-import type { CompiledModel } from "../../compiler/abi/abi.js";
-import { heap } from "../../compiler/abi/heap-layout.js";
-import { createStore, type NodeStore, share } from "../../compiler/abi/node-store.js";
+import type { CompiledModel } from "../../engine/abi/abi.js";
+import { heap } from "../../engine/abi/heap-layout.js";
+import { createStore, type NodeStore, share } from "../../engine/abi/node-store.js";
 import { CELLS_END } from "../runtime/barrier.js";
 import { addressAfter, createMemory, type Loadable, MAX_PAGES, PAGE } from "../runtime/instance.js";
 import { type MoreThreads, Team, type Threads } from "../runtime/team.js";

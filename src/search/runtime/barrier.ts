@@ -1,4 +1,4 @@
-import type { MemoryViews } from "../../compiler/wasm/memory.js";
+import type { MemoryViews } from "../../wasm/memory.js";
 
 /*
  * The barrier between the phases of the workers. The first worker starts a phase, and the phase ends when no worker is

@@ -1,7 +1,7 @@
-import { HEAP_BYTES, heap, initializeHeap, MAX_ADDRESS } from "../../compiler/abi/heap-layout.js";
-import { createEvaluator, type HostEvaluator, type HostedCode } from "../../compiler/abi/hosted.js";
-import { bytesIn, createStore, type NodeStore, rehash, reopen } from "../../compiler/abi/node-store.js";
-import { type Memory, MemoryViews } from "../../compiler/wasm/memory.js";
+import { HEAP_BYTES, heap, initializeHeap, MAX_ADDRESS } from "../../engine/abi/heap-layout.js";
+import { createEvaluator, type HostEvaluator, type HostedCode } from "../../engine/abi/hosted.js";
+import { bytesIn, createStore, type NodeStore, rehash, reopen } from "../../engine/abi/node-store.js";
+import { type Memory, MemoryViews } from "../../wasm/memory.js";
 
 export const PAGE = 65536;
 
@@ -10,7 +10,7 @@ export const MAX_PAGES = 65536;
 
 export type ExportedFunction = (...numbers: number[]) => number;
 
-/** The functions that a module may import besides the clock: see `HostFunctions` in compiler/abi/abi.ts. */
+/** The functions that a module may import besides the clock: see `HostFunctions` in engine/abi/abi.ts. */
 export interface HostImports {
   readonly verdict?: (kind: number, index: number, truth: number, number: number) => void;
   readonly fault?: (transition: number, location: number) => number;

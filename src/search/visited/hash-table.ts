@@ -1,4 +1,4 @@
-import type { Code, Local } from "../../compiler/wasm/function-builder.js";
+import type { Code, Local } from "../../wasm/function-builder.js";
 import { copyWords, highHashOf, inMemory, sameWords } from "./hash.js";
 import { cell, load, loadLocal, store } from "./memory-map.js";
 

@@ -1,4 +1,4 @@
-import type { Code, Local } from "../../compiler/wasm/function-builder.js";
+import type { Code, Local } from "../../wasm/function-builder.js";
 
 const MULTIPLIERS = [
   0x9e3779b97f4a7c15n,

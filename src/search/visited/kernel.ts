@@ -1,5 +1,5 @@
-import type { Memory } from "../../compiler/wasm/memory.js";
-import { Module } from "../../compiler/wasm/module-builder.js";
+import type { Memory } from "../../wasm/memory.js";
+import { Module } from "../../wasm/module-builder.js";
 import { Instance, MAX_PAGES } from "../runtime/instance.js";
 import { writeGrowth } from "./growth.js";
 import { writeLookUps } from "./lookup.js";

@@ -1,5 +1,5 @@
-import type { Callee, Code, Local } from "../../compiler/wasm/function-builder.js";
-import type { Module } from "../../compiler/wasm/module-builder.js";
+import type { Callee, Code, Local } from "../../wasm/function-builder.js";
+import type { Module } from "../../wasm/module-builder.js";
 import { copyWords, highHashOf } from "./hash.js";
 import {
   BUCKET,

@@ -1,4 +1,4 @@
-import type { Code, Local } from "../../compiler/wasm/function-builder.js";
+import type { Code, Local } from "../../wasm/function-builder.js";
 
 /*
  * The memory of a shard, from low to high addresses:

@@ -1,5 +1,5 @@
-import type { Code, Local } from "../../compiler/wasm/function-builder.js";
-import type { Module } from "../../compiler/wasm/module-builder.js";
+import type { Code, Local } from "../../wasm/function-builder.js";
+import type { Module } from "../../wasm/module-builder.js";
 import { hash } from "./hash.js";
 import { isUnmarked, slotBytes, slotsOf } from "./hash-table.js";
 import { BATCH, cell, loadLocal, NOTES, store } from "./memory-map.js";

@@ -1,4 +1,4 @@
-import type { Memory } from "../../compiler/wasm/memory.js";
+import type { Memory } from "../../wasm/memory.js";
 import { cell } from "./memory-map.js";
 
 export const PAGE = 65536;

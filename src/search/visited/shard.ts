@@ -1,4 +1,4 @@
-import { copyRange, type Memory } from "../../compiler/wasm/memory.js";
+import { copyRange, type Memory } from "../../wasm/memory.js";
 import { createTableMemory } from "../runtime/instance.js";
 import {
   asideBytes,

@@ -1,9 +1,9 @@
-import { FALSE, STEP_INVARIANT, TRUE } from "../../compiler/abi/abi.js";
-import { NODE_HEADER, WORD_COUNT } from "../../compiler/abi/heap-layout.js";
-import { copyRange, type Memory } from "../../compiler/wasm/memory.js";
-import type { Ending, Walker } from "../random-walk.js";
+import { FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
+import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
+import { copyRange, type Memory } from "../../wasm/memory.js";
 import { clearMemory, createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
 import { detachState } from "./detached-state.js";
+import type { Ending, Walker } from "./random-walk.js";
 import { STORED_BRANCHES, type WalkCode } from "./walk-code.js";
 
 /** Bytes of interned values of earlier states at which the heap is cleared. */

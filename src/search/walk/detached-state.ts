@@ -1,8 +1,8 @@
-import type { Form, Nodes, StoredLayout } from "../../compiler/abi/stored-layout.js";
+import type { Form, Nodes, StoredLayout } from "../../engine/abi/stored-layout.js";
 
 /*
  * Moves a packed state to another heap. It needs only the description of the layout, so any thread can do it. No
- * encoding depends on the order of node numbers (compiler/layout/value-encoding.ts), so replacing them is enough.
+ * encoding depends on the order of node numbers (typed/compiler/layout/value-encoding.ts), so replacing them is enough.
  */
 
 /** Interns the nodes that a copied value refers to, and returns its words. */

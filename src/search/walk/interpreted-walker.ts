@@ -1,7 +1,7 @@
 import type { Fault, TransitionSystem } from "../../engine/transition-system.js";
 import type { PathState } from "../path.js";
-import type { Ending, Walker } from "../random-walk.js";
 import { locationOf, Verdicts } from "../verdicts.js";
+import type { Ending, Walker } from "./random-walk.js";
 
 /** Walks through a transition system. Reachables are not evaluated. */
 export class InterpretedWalker<S> implements Walker {

@@ -1,6 +1,6 @@
-import { type Ending, Walk, type Walker, type WalkSettings } from "../random-walk.js";
 import type { MoreThreads } from "../runtime/team.js";
 import type { CompiledWalker } from "./compiled-walker.js";
+import { type Ending, Walk, type Walker, type WalkSettings } from "./random-walk.js";
 import { LOGGED_WALKS, WalksAhead } from "./walks-ahead.js";
 
 /** Threads start after this many draws. */

@@ -1,8 +1,8 @@
-import type { CompiledModel, EmitTarget, EmittedFunctions, HostFunctions } from "../../compiler/abi/abi.js";
-import { importEvaluate } from "../../compiler/abi/hosted.js";
-import type { StoredLayout } from "../../compiler/abi/stored-layout.js";
-import type { Code } from "../../compiler/wasm/function-builder.js";
-import { Module } from "../../compiler/wasm/module-builder.js";
+import type { CompiledModel, EmitTarget, EmittedFunctions, HostFunctions } from "../../engine/abi/abi.js";
+import { importEvaluate } from "../../engine/abi/hosted.js";
+import type { StoredLayout } from "../../engine/abi/stored-layout.js";
+import type { Code } from "../../wasm/function-builder.js";
+import { Module } from "../../wasm/module-builder.js";
 import { CELLS_END } from "../runtime/barrier.js";
 import type { Loadable } from "../runtime/instance.js";
 import { copyWords } from "../visited/hash.js";
@@ -33,7 +33,7 @@ export interface WalkCode extends Loadable {
  * Writes a module that counts the branches of a state, and stores some of the successors.
  *
  * It imports `env.memory`, `env.fault(transition, location)` and `env.verdict`, and exports `initial`, `expand`,
- * `checkState` and `mayTerminate` of compiler/abi/abi.ts. If it has a heap, it exports `intern` and `rehash`, too.
+ * `checkState` and `mayTerminate` of engine/abi/abi.ts. If it has a heap, it exports `intern` and `rehash`, too.
  *
  * @throws Unsupported
  */

@@ -1,9 +1,9 @@
-import { MemoryViews } from "../../compiler/wasm/memory.js";
-import { type Ending, endings, Walk, type WalkSettings } from "../random-walk.js";
+import { MemoryViews } from "../../wasm/memory.js";
 import { CELLS_END } from "../runtime/barrier.js";
 import { createMemory } from "../runtime/instance.js";
 import { type MoreThreads, type RunPhase, type TaggedSetup, Team } from "../runtime/team.js";
 import { CompiledWalker } from "./compiled-walker.js";
+import { type Ending, endings, Walk, type WalkSettings } from "./random-walk.js";
 import type { WalkCode } from "./walk-code.js";
 
 /*

@@ -1,5 +1,5 @@
+import { cover, type Span } from "../../base/source.js";
 import type { Transition } from "../../engine/transition-system.js";
-import { cover, type Span } from "../../source.js";
 import type { Definition, ExprNode } from "../core.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
 import type { Behaviour } from "./behaviour.js";

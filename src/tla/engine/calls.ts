@@ -9,7 +9,7 @@ import {
 import type { Engine } from "../../engine/engine.js";
 import type { NamedValue, TraceStep } from "../../engine/result.js";
 import { catchFault, type Fault } from "../../engine/transition-system.js";
-import { cached, present } from "../../values/value.js";
+import { cached, present } from "../../typed/values/value.js";
 import type { TrailEntry } from "../evaluate/index.js";
 import { Heap, toDatum, type Value } from "../values/index.js";
 import type { NamedAction } from "./actions.js";

@@ -1,7 +1,7 @@
-import type { Diagnostic } from "../../diagnostic.js";
+import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
 import type { CheckResult, Explanation, FaultResult } from "../../engine/result.js";
 import { type Fault, type Part, resultOrFault } from "../../engine/transition-system.js";
-import type { Span } from "../../source.js";
 import type { Named } from "../core.js";
 import { Level } from "../evaluate/index.js";
 import { termAtMost } from "./behaviour.js";

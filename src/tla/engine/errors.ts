@@ -1,7 +1,7 @@
-import { type Diagnostic, error, joinCode, type Note, suggestionHint, warning } from "../../diagnostic.js";
+import { type Diagnostic, error, joinCode, type Note, suggestionHint, warning } from "../../base/diagnostic.js";
+import { isInside, type Span } from "../../base/source.js";
+import { notationOf } from "../../engine/notation.js";
 import type { Fault } from "../../engine/transition-system.js";
-import { isInside, type Span } from "../../source.js";
-import { notationOf } from "../../values/notation.js";
 import type { Named, Spec } from "../core.js";
 import { describeMixture, type Mixture } from "../evaluate/index.js";
 

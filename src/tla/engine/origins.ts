@@ -1,5 +1,5 @@
 import { resultOrFault } from "../../engine/transition-system.js";
-import { cached } from "../../values/value.js";
+import { cached } from "../../typed/values/value.js";
 import type { Expr } from "../core.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
 import { splitNext } from "./actions.js";

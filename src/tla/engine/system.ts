@@ -6,7 +6,7 @@ import {
   type TransitionSystem,
   type Truth,
 } from "../../engine/transition-system.js";
-import { cached, present } from "../../values/value.js";
+import { cached, present } from "../../typed/values/value.js";
 import type { Term } from "../evaluate/index.js";
 import { UNSET } from "../values/index.js";
 import { unrepeatableCall } from "./findings.js";

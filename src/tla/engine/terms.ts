@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../diagnostic.js";
+import type { Diagnostic } from "../../base/diagnostic.js";
 import { catchFault } from "../../engine/transition-system.js";
 import type { Definition, Expr, ExprNode } from "../core.js";
 import { type Evaluator, Level, type Term } from "../evaluate/index.js";

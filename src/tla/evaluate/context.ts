@@ -1,5 +1,5 @@
+import type { Span } from "../../base/source.js";
 import { EvaluationFault, type FaultKind, type Part } from "../../engine/transition-system.js";
-import type { Span } from "../../source.js";
 import type { Declaration, Expr, Spec } from "../core.js";
 import type { NativeContext } from "../library/index.js";
 import type { Branches, Memo, Patches, Probe } from "../memo/index.js";

@@ -1,7 +1,7 @@
-import { joinCode } from "../../diagnostic.js";
+import { joinCode } from "../../base/diagnostic.js";
+import { isStackOverflow } from "../../base/limits.js";
+import type { Span } from "../../base/source.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
-import { isStackOverflow } from "../../limits.js";
-import type { Span } from "../../source.js";
 import type { Declaration, Expr, Spec } from "../core.js";
 import type { NativeContext } from "../library/index.js";
 import { Branches, Memo, Patches, Site } from "../memo/index.js";

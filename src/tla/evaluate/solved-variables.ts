@@ -1,4 +1,4 @@
-import type { Span } from "../../source.js";
+import type { Span } from "../../base/source.js";
 import type { Declaration } from "../core.js";
 import { traverse } from "./children.js";
 import type { Runtime, StateCells } from "./context.js";

@@ -1,5 +1,5 @@
+import { isStackOverflow } from "../../base/limits.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
-import { isStackOverflow } from "../../limits.js";
 import type { Branches, Site } from "../memo/index.js";
 import type { Step } from "./context.js";
 

@@ -1,6 +1,6 @@
-import { suggestionHint } from "../../diagnostic.js";
-import type { Span } from "../../source.js";
-import { suggest } from "../../suggest.js";
+import { suggestionHint } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
+import { suggest } from "../../base/suggest.js";
 import type { Declaration, Definition, Expr, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { builtIns } from "./built-ins.js";

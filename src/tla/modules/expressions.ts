@@ -1,5 +1,5 @@
-import { joinCode } from "../../diagnostic.js";
-import type { Span } from "../../source.js";
+import { joinCode } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
 import type { Binder, Expr, Field, Name, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { builtIns, unsupported } from "./built-ins.js";

@@ -1,5 +1,5 @@
-import { Source, type SourceFile } from "../../source.js";
-import { normalizePath, relativePath } from "../../sources/paths.js";
+import { Source, type SourceFile } from "../../base/source.js";
+import { normalizePath, relativePath } from "../../base/sources/paths.js";
 
 export interface TextFile {
   /** Its name in messages, usually its path. */

@@ -1,6 +1,6 @@
-import { type Diagnostic, inTextOrder } from "../../diagnostic.js";
-import { isStackOverflow } from "../../limits.js";
-import { Source } from "../../source.js";
+import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
+import { isStackOverflow } from "../../base/limits.js";
+import { Source } from "../../base/source.js";
 import type { Declaration, Definition, Expr, Name, Spec, SpecInput } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { parseConfig } from "../syntax/config.js";

@@ -1,4 +1,4 @@
-import type { Span } from "../../source.js";
+import type { Span } from "../../base/source.js";
 import type { Binder, Definition, Expr, ExprNode, Instance, Name } from "../core.js";
 import { insides, spellingOf } from "./built-ins.js";
 import type { Loader } from "./loader.js";

@@ -1,7 +1,7 @@
-import { type Diagnostic, isError, joinCode, suggestionHint } from "../../diagnostic.js";
-import { limits } from "../../limits.js";
-import { isInside, type Span } from "../../source.js";
-import { MAX_FILES } from "../../sources/import-graph.js";
+import { type Diagnostic, isError, joinCode, suggestionHint } from "../../base/diagnostic.js";
+import { limits } from "../../base/limits.js";
+import { isInside, type Span } from "../../base/source.js";
+import { MAX_FILES } from "../../base/sources/import-graph.js";
 import type { Definition, Expr, Instance, SpecInput } from "../core.js";
 import { isStandardModule, libraryModule } from "../library/index.js";
 import type * as ast from "../syntax/ast.js";

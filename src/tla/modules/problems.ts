@@ -1,5 +1,5 @@
-import { type Diagnostic, type Extra, error, isError, warning } from "../../diagnostic.js";
-import type { Span } from "../../source.js";
+import { type Diagnostic, type Extra, error, isError, warning } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
 
 export const codes = {
   module: "E0901",

@@ -1,5 +1,5 @@
-import { suggestionHint } from "../../diagnostic.js";
-import type { Span } from "../../source.js";
+import { suggestionHint } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
 import type { Declaration, Definition, Named, Spec } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { CONFIG_KEYWORDS } from "../syntax/config.js";

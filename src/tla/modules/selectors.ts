@@ -1,4 +1,4 @@
-import { cover, type Span } from "../../source.js";
+import { cover, type Span } from "../../base/source.js";
 import type { Binder, Definition, Expr, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { insides } from "./built-ins.js";

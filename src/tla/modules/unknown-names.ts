@@ -1,4 +1,4 @@
-import { type Extra, suggestionHint } from "../../diagnostic.js";
+import { type Extra, suggestionHint } from "../../base/diagnostic.js";
 import { libraryModule } from "../library/index.js";
 import type * as ast from "../syntax/ast.js";
 import { parseModules } from "../syntax/parse.js";

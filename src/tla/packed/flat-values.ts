@@ -1,5 +1,5 @@
-import type { FlatForm, FlatReader, FlatWriter } from "../../compiler/abi/flat-form.js";
-import type { MemoryViews } from "../../compiler/wasm/memory.js";
+import type { FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
+import type { MemoryViews } from "../../wasm/memory.js";
 import {
   domainOf,
   elementAt,

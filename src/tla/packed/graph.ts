@@ -1,6 +1,6 @@
-import type { CompiledStatePredicates } from "../../compiler/abi/abi.js";
-import type { StepRecorder } from "../../compiler/abi/hosted.js";
-import type { Atom } from "../../compiler/abi/parts.js";
+import type { CompiledStatePredicates } from "../../engine/abi/abi.js";
+import type { StepRecorder } from "../../engine/abi/hosted.js";
+import type { Atom } from "../../engine/abi/parts.js";
 import type { Predicate } from "../engine/machine.js";
 import type { TlaAtom } from "../temporal/atoms.js";
 import { livenessOf } from "../temporal/liveness.js";

@@ -1,10 +1,10 @@
-import { FALSE, FAULT, TRUE } from "../../compiler/abi/abi.js";
-import { heap as cells } from "../../compiler/abi/heap-layout.js";
-import type { HostEvaluator, HostedInstance } from "../../compiler/abi/hosted.js";
-import { MemoryViews } from "../../compiler/wasm/memory.js";
+import { FALSE, FAULT, TRUE } from "../../engine/abi/abi.js";
+import { heap as cells } from "../../engine/abi/heap-layout.js";
+import type { HostEvaluator, HostedInstance } from "../../engine/abi/hosted.js";
 import { EvaluationFault, type Fault } from "../../engine/transition-system.js";
-import type { Datum } from "../../values/datum.js";
-import { cached } from "../../values/value.js";
+import type { Datum } from "../../typed/values/datum.js";
+import { cached } from "../../typed/values/value.js";
+import { MemoryViews } from "../../wasm/memory.js";
 import type { Spec, SpecInput } from "../core.js";
 import { machineOf } from "../engine/checked-machine.js";
 import { Identifier, type Identity } from "../engine/identity.js";
@@ -98,7 +98,7 @@ export class Host {
     };
   }
 
-  /** Evaluates a predicate to a truth of compiler/abi/abi.ts. */
+  /** Evaluates a predicate to a truth of engine/abi/abi.ts. */
   truth(predicate: Predicate): number {
     try {
       return predicate() ? TRUE : FALSE;

@@ -1,6 +1,6 @@
-import { MIN_KEYED_WORDS, type StateStorage } from "../../compiler/abi/abi.js";
-import { NODE_HEADER, WORD_COUNT } from "../../compiler/abi/heap-layout.js";
-import { type Nodes, type StoredLayout, Unreadable } from "../../compiler/abi/stored-layout.js";
+import { MIN_KEYED_WORDS, type StateStorage } from "../../engine/abi/abi.js";
+import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
+import { type Nodes, type StoredLayout, Unreadable } from "../../engine/abi/stored-layout.js";
 import type { Spec } from "../core.js";
 import { hasKeys } from "../engine/identity.js";
 import type { MachineOptions } from "../engine/machine.js";

@@ -7,7 +7,7 @@ import {
   FALSE,
   STEP_INVARIANT,
   TRUE,
-} from "../../compiler/abi/abi.js";
+} from "../../engine/abi/abi.js";
 import { checksumOf } from "../../search/storage/checksum.js";
 import { fingerprintOf } from "../engine/fingerprint.js";
 import type { Predicate } from "../engine/machine.js";
@@ -18,7 +18,7 @@ import { isSampled, memoCheck } from "./memo-check.js";
 import { profiled } from "./profile.js";
 import { type PackedSpec, Stubs } from "./stubs.js";
 
-/* `initial`, `expand`, `checkState` and `mayTerminate` of compiler/abi/abi.ts, as hosted code. */
+/* `initial`, `expand`, `checkState` and `mayTerminate` of engine/abi/abi.ts, as hosted code. */
 
 export interface SearchedParts {
   readonly transitions: number;

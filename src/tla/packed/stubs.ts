@@ -1,6 +1,6 @@
-import type { EmitTarget, EmittedCode } from "../../compiler/abi/abi.js";
-import type { Callee } from "../../compiler/wasm/function-builder.js";
-import { present } from "../../values/value.js";
+import type { EmitTarget, EmittedCode } from "../../engine/abi/abi.js";
+import { present } from "../../typed/values/value.js";
+import type { Callee } from "../../wasm/function-builder.js";
 import type { SpecInput } from "../core.js";
 import type { Machine, MachineOptions } from "../engine/machine.js";
 import { layoutOf } from "./layout.js";
@@ -30,7 +30,7 @@ export interface ProgramData {
 /** The origin of the code that this thread has written. */
 export const written = new WeakMap<ProgramData, PackedSpec>();
 
-/** Writes the functions of hosted code (compiler/abi/hosted.ts), and lays out its memory. */
+/** Writes the functions of hosted code (engine/abi/hosted.ts), and lays out its memory. */
 export class Stubs {
   readonly #target: EmitTarget;
   readonly #packed: PackedSpec;

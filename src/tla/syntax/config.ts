@@ -1,6 +1,6 @@
 /* The configuration of a model: a `.cfg` file, or a CONFIG block in a `.tla` file. It has the tokens of TLA+. */
-import { didYouMean } from "../../diagnostic.js";
-import { suggest } from "../../suggest.js";
+import { didYouMean } from "../../base/diagnostic.js";
+import { suggest } from "../../base/suggest.js";
 import type { Config, ConfigConstant, ConfigValue, Name, ParsedConfig } from "./ast.js";
 import { Cursor, isWord, nameOf } from "./cursor.js";
 import { attempt, checkSize, configError, Refusal } from "./errors.js";

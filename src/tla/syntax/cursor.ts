@@ -1,6 +1,6 @@
-import type { Diagnostic } from "../../diagnostic.js";
-import { limits } from "../../limits.js";
-import type { Span } from "../../source.js";
+import type { Diagnostic } from "../../base/diagnostic.js";
+import { limits } from "../../base/limits.js";
+import type { Span } from "../../base/source.js";
 import type { Name } from "./ast.js";
 import { tooDeep } from "./errors.js";
 import type { Token } from "./lexer.js";

@@ -1,6 +1,6 @@
-import { type Diagnostic, type Extra, error } from "../../diagnostic.js";
-import { limits } from "../../limits.js";
-import type { Span } from "../../source.js";
+import { type Diagnostic, type Extra, error } from "../../base/diagnostic.js";
+import { limits } from "../../base/limits.js";
+import type { Span } from "../../base/source.js";
 
 /** Ends parsing at the first error. Only `attempt` catches it. */
 export class Refusal extends Error {

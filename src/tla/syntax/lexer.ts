@@ -1,5 +1,5 @@
-import type { Span } from "../../source.js";
-import { formatCodePoint } from "../../suggest.js";
+import type { Span } from "../../base/source.js";
+import { formatCodePoint } from "../../base/suggest.js";
 import { type Refusal, syntaxError } from "./errors.js";
 import { SPELLINGS } from "./operators.js";
 

@@ -1,7 +1,7 @@
 /* Messages for a token that the grammar does not allow, with a hint for each typical mistake. */
-import { didYouMean, type Note, warning } from "../../diagnostic.js";
-import type { Span } from "../../source.js";
-import { suggest } from "../../suggest.js";
+import { didYouMean, type Note, warning } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
+import { suggest } from "../../base/suggest.js";
 import type { Cursor } from "./cursor.js";
 import { precedenceError, type Refusal, syntaxError } from "./errors.js";
 import type { Token } from "./lexer.js";

@@ -1,11 +1,11 @@
-import type { Diagnostic } from "../../diagnostic.js";
+import type { Diagnostic } from "../../base/diagnostic.js";
+import { findAlgorithm } from "../pluscal/algorithm.js";
 import type { Interned, Module, ParsedExpression, ParsedModules, UnparsedModule } from "./ast.js";
 import { Cursor } from "./cursor.js";
 import { attempt, checkSize, Refusal, syntaxError } from "./errors.js";
 import { parseExpression as parseAnyExpression } from "./expressions.js";
 import { tokenize } from "./lexer.js";
 import { unexpected } from "./mistakes.js";
-import { findAlgorithm } from "./pluscal/algorithm.js";
 import { HEADER_HINT, parseModule } from "./units.js";
 
 const NOTHING: Interned = { tokens: [], strings: [] };

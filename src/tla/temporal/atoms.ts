@@ -1,4 +1,4 @@
-import { cached, present } from "../../values/value.js";
+import { cached, present } from "../../typed/values/value.js";
 import type { Expr } from "../core.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import type { Term } from "../evaluate/index.js";

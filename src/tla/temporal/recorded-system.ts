@@ -5,7 +5,7 @@ import {
   type StepVisitor,
   type Truth,
 } from "../../engine/transition-system.js";
-import { cached, present } from "../../values/value.js";
+import { cached, present } from "../../typed/values/value.js";
 import { oneLine } from "../engine/explain/text.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import { mayDisagreeWithNext, type OriginTest, originsOf } from "../engine/origins.js";

@@ -1,6 +1,6 @@
+import { isStackOverflow } from "../../base/limits.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
-import { isStackOverflow } from "../../limits.js";
-import { cached } from "../../values/value.js";
+import { cached } from "../../typed/values/value.js";
 import type { Expr, ExprNode } from "../core.js";
 import { partOf } from "../engine/terms.js";
 import { type Evaluator, Outcome, type StepTest, type StepTests, type Term } from "../evaluate/index.js";

@@ -1,6 +1,6 @@
+import type { Span } from "../../base/source.js";
 import type { NamedValue } from "../../engine/result.js";
-import type { Span } from "../../source.js";
-import { present } from "../../values/value.js";
+import { present } from "../../typed/values/value.js";
 import { datumOf } from "../engine/explain/parts.js";
 import type { Machine } from "../engine/machine.js";
 import { calledDefinition, isConstant, unfolded } from "../engine/terms.js";

@@ -1,4 +1,4 @@
-import { type Diagnostic, isError } from "../../diagnostic.js";
+import { type Diagnostic, isError } from "../../base/diagnostic.js";
 import { tlcStatusOf } from "../modules/index.js";
 import { TLC_STATUS_OF_REFUSALS } from "../temporal/tlc-status.js";
 

@@ -1,4 +1,4 @@
-import { bytesIn, createStore, type NodeStore, NodeWriter, type StoreUse } from "../../compiler/abi/node-store.js";
+import { bytesIn, createStore, type NodeStore, NodeWriter, type StoreUse } from "../../engine/abi/node-store.js";
 import { headerIn, SET, UNSET, type Value } from "./nodes.js";
 import { ValueError } from "./value-error.js";
 

@@ -3,12 +3,12 @@ import { check } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { EarlyRefutation, refutable } from "../../../src/check/temporal/early-refutation.js";
-import { compile } from "../../../src/compile.js";
-import { compileModel } from "../../../src/compiler/compile.js";
 import { inTimeSlices } from "../../../src/engine/time-slices.js";
-import { interpret } from "../../../src/interpreter/engine.js";
-import { programOf } from "../../../src/interpreter/semantics/program.js";
-import type { Model } from "../../../src/model/ir.js";
+import { compile } from "../../../src/steps/compile.js";
+import { interpret } from "../../../src/steps/engine.js";
+import { compileModel } from "../../../src/typed/compiler/compile.js";
+import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import type { Model } from "../../../src/typed/ir/ir.js";
 import { textOf } from "../../support/models.js";
 import { modelOf } from "../../support/spec.js";
 

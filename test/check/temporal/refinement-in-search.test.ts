@@ -3,8 +3,8 @@ import { chooseEngine } from "../../../src/check/choose-engine.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { inTimeSlices } from "../../../src/engine/time-slices.js";
 import { check, compile } from "../../../src/index.js";
-import { interpret } from "../../../src/interpreter/engine.js";
-import type { State } from "../../../src/interpreter/semantics/frame.js";
+import { interpret } from "../../../src/steps/engine.js";
+import type { State } from "../../../src/typed/interpreter/semantics/frame.js";
 import { readerFor, textOf } from "../../support/models.js";
 
 const FILE = "specs/bakery_distributed.steps";

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
-import * as masks from "../../../src/compiler/steps/footprint-masks.js";
 import { check } from "../../../src/index.js";
+import * as masks from "../../../src/typed/compiler/steps/footprint-masks.js";
 import { sameResults } from "../../support/same-results.js";
 import { modelOf } from "../../support/spec.js";
 

@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
-import type { CompiledModel } from "../../../src/compiler/abi/abi.js";
-import { heap, MAX_ADDRESS } from "../../../src/compiler/abi/heap-layout.js";
-import { compileModel } from "../../../src/compiler/compile.js";
-import { interpret } from "../../../src/interpreter/engine.js";
-import { programOf } from "../../../src/interpreter/semantics/program.js";
-import type { Model } from "../../../src/model/ir.js";
+import type { CompiledModel } from "../../../src/engine/abi/abi.js";
+import { heap, MAX_ADDRESS } from "../../../src/engine/abi/heap-layout.js";
 import type { GraphWorkerSetup } from "../../../src/search/graph/worker.js";
 import { barrierCell } from "../../../src/search/runtime/barrier.js";
 import type { Threads } from "../../../src/search/runtime/team.js";
 import type { ThreadSetup } from "../../../src/search/serve-thread.js";
-import { present } from "../../../src/values/value.js";
+import { interpret } from "../../../src/steps/engine.js";
+import { compileModel } from "../../../src/typed/compiler/compile.js";
+import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import type { Model } from "../../../src/typed/ir/ir.js";
+import { present } from "../../../src/typed/values/value.js";
 import { modelOf } from "../../support/spec.js";
 import { DyingThreads, ReadyThreads } from "../../support/threads.js";
 

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { compileInduction } from "../../../src/compiler/induction.js";
 import type { Induction } from "../../../src/engine/temporal.js";
-import { interpret } from "../../../src/interpreter/engine.js";
-import type { State } from "../../../src/interpreter/semantics/frame.js";
-import { programOf } from "../../../src/interpreter/semantics/program.js";
 import { CompiledInduction } from "../../../src/search/induction/compiled-induction.js";
-import { valuesOf } from "../../../src/values/domain.js";
-import { present, same } from "../../../src/values/value.js";
+import { interpret } from "../../../src/steps/engine.js";
+import { compileInduction } from "../../../src/typed/compiler/induction.js";
+import type { State } from "../../../src/typed/interpreter/semantics/frame.js";
+import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import { valuesOf } from "../../../src/typed/values/domain.js";
+import { present, same } from "../../../src/typed/values/value.js";
 import { modelOf } from "../../support/spec.js";
 import { ReadyThreads } from "../../support/threads.js";
 

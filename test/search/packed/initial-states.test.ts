@@ -7,7 +7,7 @@ import { formatReport } from "../../../src/index.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import { languageOf } from "../../../src/steps/language.js";
-import { present } from "../../../src/values/value.js";
+import { present } from "../../../src/typed/values/value.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
 import { modelOf } from "../../support/spec.js";

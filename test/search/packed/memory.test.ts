@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { CompiledModel } from "../../../src/compiler/abi/abi.js";
+import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import { PackedSearch } from "../../../src/search/packed/search.js";
 import { type Disk, DiskError, type DiskFile } from "../../../src/search/storage/disk.js";

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { type CheckOptions, checkWith } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
-import { compileModel } from "../../../src/compiler/compile.js";
 import type { CheckResult } from "../../../src/engine/result.js";
-import { interpret } from "../../../src/interpreter/engine.js";
-import { programOf } from "../../../src/interpreter/semantics/program.js";
-import type { Model } from "../../../src/model/ir.js";
 import type { Sizes } from "../../../src/search/packed/worker/memory-map.js";
 import type { ThreadSetup } from "../../../src/search/serve-thread.js";
+import { interpret } from "../../../src/steps/engine.js";
+import { compileModel } from "../../../src/typed/compiler/compile.js";
+import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import type { Model } from "../../../src/typed/ir/ir.js";
 import { projectFiles } from "../../support/files.js";
 import { compileSpec } from "../../support/models.js";
 import { counters, searched } from "../../support/packed.js";

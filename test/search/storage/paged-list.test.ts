@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { Random } from "../../../src/search/random-walk.js";
 import { type Disk, DiskError } from "../../../src/search/storage/disk.js";
 import { PAGE_BYTES, PagePool } from "../../../src/search/storage/page-pool.js";
 import { Arena, Bytes, Numbers } from "../../../src/search/storage/paged-list.js";
+import { Random } from "../../../src/search/walk/random-walk.js";
 import { Shelf } from "../../support/shelf.js";
 
 /** Its memory is not zero, like that of a visited set. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { Module } from "../../../src/compiler/wasm/module-builder.js";
 import { hash } from "../../../src/search/visited/hash.js";
 import { Shard } from "../../../src/search/visited/shard.js";
+import { Module } from "../../../src/wasm/module-builder.js";
 import { type Random, seeded } from "../../support/mutations.js";
 import { moved, Plain, probed, putBatch, type State, saved, shardOf, stateOf } from "../../support/shard.js";
 

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { compileModel } from "../../../src/compiler/compile.js";
-import { interpret } from "../../../src/interpreter/engine.js";
-import { programOf } from "../../../src/interpreter/semantics/program.js";
 import type { MoreThreads } from "../../../src/search/runtime/team.js";
 import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../../src/search/walk/interpreted-walker.js";
 import { Simulation } from "../../../src/search/walk/simulation.js";
 import { walkCode } from "../../../src/search/walk/walk-code.js";
+import { interpret } from "../../../src/steps/engine.js";
+import { compileModel } from "../../../src/typed/compiler/compile.js";
+import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
 import { modelOf } from "../../support/spec.js";
 import { DyingThreads, ReadyThreads } from "../../support/threads.js";
 

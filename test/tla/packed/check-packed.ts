@@ -1,13 +1,13 @@
 import { expect } from "vitest";
 import { type CheckOptions, checkWith } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
-import { provideEvaluator } from "../../../src/compiler/abi/hosted.js";
-import type { NodeStore } from "../../../src/compiler/abi/node-store.js";
+import { provideEvaluator } from "../../../src/engine/abi/hosted.js";
+import type { NodeStore } from "../../../src/engine/abi/node-store.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import { createTlaEvaluator } from "../../../src/tla/hosted.js";
-import { present } from "../../../src/values/value.js";
+import { present } from "../../../src/typed/values/value.js";
 import type { Saved } from "../../support/checkpoints.js";
 
 /** Changes the store of a search before it has values. */

@@ -4,7 +4,7 @@ import type { Profile } from "../../../src/check/outcome/profile.js";
 import { simulate } from "../../../src/check/simulate.js";
 import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
 import { walkCode } from "../../../src/search/walk/walk-code.js";
-import { present } from "../../../src/values/value.js";
+import { present } from "../../../src/typed/values/value.js";
 import { restored } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
 import { skipTo } from "../far-heap.js";

@@ -8,7 +8,7 @@ import { GraphBlock } from "../../../src/search/graph/batch.js";
 import { GraphBuilder } from "../../../src/search/graph/build-graph.js";
 import { stepLogSizes } from "../../../src/search/packed/step-log.js";
 import { languageOf } from "../../../src/steps/language.js";
-import { present } from "../../../src/values/value.js";
+import { present } from "../../../src/typed/values/value.js";
 import { comparable, modelOf } from "./modules.js";
 
 const defaults = { ...stepLogSizes };

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/check/check.js";
 import { compileTla } from "../../../src/tla/compile.js";
-import { present } from "../../../src/values/value.js";
-import type { RandomModel } from "../random-temporal.js";
+import { present } from "../../../src/typed/values/value.js";
+import type { RandomModel } from "../temporal/random-temporal.js";
 import { randomTwins } from "./modules.js";
 import { FORMS } from "./terms.js";
 

@@ -1,6 +1,6 @@
 import { oneOf, type Random, seeded } from "../../support/mutations.js";
 import { moduleText } from "../modules/support.js";
-import type { RandomModel } from "../random-temporal.js";
+import type { RandomModel } from "../temporal/random-temporal.js";
 import { Expressions, type Features } from "./expressions.js";
 import { exportsOf, isTemporal, type Module, type Scope, type Visible, visible } from "./scope.js";
 import {

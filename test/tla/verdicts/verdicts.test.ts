@@ -7,7 +7,7 @@ import { type CompileTlaOptions, compileTla } from "../../../src/tla/compile.js"
 import { Evaluator } from "../../../src/tla/evaluate/index.js";
 import { Memo } from "../../../src/tla/memo/index.js";
 import { FALSE, TRUE } from "../../../src/tla/values/index.js";
-import { present } from "../../../src/values/value.js";
+import { present } from "../../../src/typed/values/value.js";
 import { comparable } from "../packed/modules.js";
 import { ACCEPTED, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText } from "./cases.js";
 import { EFFECTS } from "./effect-cases.js";

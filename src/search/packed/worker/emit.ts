@@ -1,6 +1,6 @@
-import type { SleepSetCells } from "../../../compiler/abi/abi.js";
-import type { Callee, Code, Local } from "../../../compiler/wasm/function-builder.js";
-import type { DefinedFunction, Module } from "../../../compiler/wasm/module-builder.js";
+import type { SleepSetCells } from "../../../engine/abi/abi.js";
+import type { Callee, Code, Local } from "../../../wasm/function-builder.js";
+import type { DefinedFunction, Module } from "../../../wasm/module-builder.js";
 import {
   differ,
   highestOf,

@@ -1,4 +1,4 @@
-import { MAX_ASLEEP } from "../../../compiler/abi/abi.js";
+import { MAX_ASLEEP } from "../../../engine/abi/abi.js";
 import { MAX_CACHED_RECORDS } from "../../caches/transition-cache.js";
 import { barrierCell, CELLS_END } from "../../runtime/barrier.js";
 
@@ -63,7 +63,7 @@ export const own = {
   inside: 36,
   /** Not zero if a branch index did not fit a row of predecessors. */
   hasWideBranch: 40,
-  /** See `SleepSetCells` (compiler/abi/abi.ts). */
+  /** See `SleepSetCells` (engine/abi/abi.ts). */
   sleepSet: 44,
   successorSleepSet: 48,
   isCountOnly: 52,

@@ -1,5 +1,5 @@
-import type { Code, Local } from "../../../compiler/wasm/function-builder.js";
-import type { DefinedFunction } from "../../../compiler/wasm/module-builder.js";
+import type { Code, Local } from "../../../wasm/function-builder.js";
+import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import { branchIndexOf } from "./emit.js";
 import { block, type Plan } from "./memory-map.js";
 

@@ -1,6 +1,6 @@
-import { FAULT } from "../../../compiler/abi/abi.js";
-import type { HostEvaluator, StepRecorder } from "../../../compiler/abi/hosted.js";
-import type { MemoryViews } from "../../../compiler/wasm/memory.js";
+import { FAULT } from "../../../engine/abi/abi.js";
+import type { HostEvaluator, StepRecorder } from "../../../engine/abi/hosted.js";
+import type { MemoryViews } from "../../../wasm/memory.js";
 import { cell, type Plan } from "./memory-map.js";
 
 /*

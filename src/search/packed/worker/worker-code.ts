@@ -1,7 +1,7 @@
-import type { CompiledModel, EmittedFunctions } from "../../../compiler/abi/abi.js";
-import { importEvaluate } from "../../../compiler/abi/hosted.js";
-import type { Callee, Code, Label, Local } from "../../../compiler/wasm/function-builder.js";
-import { type DefinedFunction, Module } from "../../../compiler/wasm/module-builder.js";
+import type { CompiledModel, EmittedFunctions } from "../../../engine/abi/abi.js";
+import { importEvaluate } from "../../../engine/abi/hosted.js";
+import type { Callee, Code, Label, Local } from "../../../wasm/function-builder.js";
+import { type DefinedFunction, Module } from "../../../wasm/module-builder.js";
 import { MaskedCache } from "../../caches/masked-cache.js";
 import { CACHE_BYTES, type Expansion, TransitionCache } from "../../caches/transition-cache.js";
 import { MAX_PAGES } from "../../runtime/instance.js";
@@ -34,7 +34,7 @@ function writeShardOf({ code }: DefinedFunction<["i32"]>, { keyWords64, shards }
  * Writes the module of the worker whose area begins at the address `start`.
  *
  * It imports `env.memory`, `env.verdict`, and `env.now` if the model is profiled. It exports `initial`, `expand`,
- * `checkState` and `mayTerminate` (compiler/abi/abi.ts), `expandBlock`, `acceptBlock`, `shardOf(state)`, and `put`,
+ * `checkState` and `mayTerminate` (engine/abi/abi.ts), `expandBlock`, `acceptBlock`, `shardOf(state)`, and `put`,
  * `merge` and `count` (search-order.ts).
  */
 export function workerCode(model: CompiledModel, plan: Plan, start: number): WorkerCode {

@@ -1,5 +1,5 @@
-import type { Memory } from "../../../compiler/wasm/memory.js";
-import { MemoryViews } from "../../../compiler/wasm/memory.js";
+import type { Memory } from "../../../wasm/memory.js";
+import { MemoryViews } from "../../../wasm/memory.js";
 import { Instance, PAGE } from "../../runtime/instance.js";
 import type { RunPhase, TaggedSetup } from "../../runtime/team.js";
 import { Shard, type ShardPlan } from "../../visited/shard.js";

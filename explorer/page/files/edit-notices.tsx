@@ -1,0 +1,102 @@
+import { changedFiles } from "../../spec-texts.js";
+import { deleteDraft, formatTime, unstored } from "../session/drafts.js";
+import { isDisconnected } from "../session/live.js";
+import { openDraft, revert } from "../session/navigation.js";
+import type { Session } from "../session/session.js";
+import { download, nameOf } from "./local-files.js";
+
+/** The notices above the page that keep edits from being lost. */
+export function EditNotices({ session }: { readonly session: Session }) {
+  const { edits } = session;
+  const offered = edits.offered.value;
+  const name = <code>{nameOf(session.spec.value.file)}</code>;
+  const refused = [...unstored.value.values()];
+  return (
+    <>
+      {edits.origin.value?.hasConflict && edits.isUnsaved.value && (
+        <div class="notice conflict" role="alert">
+          <span>
+            {name} has changed outside this page. The page still shows your edits. Either choice keeps both texts.
+          </span>
+          <button type="button" onClick={() => edits.update({ hasConflict: false })}>
+            Keep my edits
+          </button>
+          <button type="button" onClick={() => revert(session)}>
+            Show the file
+          </button>
+          <button type="button" onClick={() => download(session.spec.value, session.edits.unsaved.value)}>
+            Download my edits
+          </button>
+        </div>
+      )}
+      {offered && (
+        <div class="notice offer" role="status">
+          <span>
+            This browser has unsaved edits of {name}
+            {offered.time > 0 && ` from ${formatTime(offered.time)}`}.
+          </span>
+          <button type="button" onClick={() => openDraft(session, offered)}>
+            Restore
+          </button>
+          <button
+            type="button"
+            onClick={() => {
+              deleteDraft(offered.origin.draftId);
+              edits.offered.value = undefined;
+            }}
+          >
+            Delete them
+          </button>
+          <button type="button" title="The menu of specs lists them" onClick={() => (edits.offered.value = undefined)}>
+            Later
+          </button>
+        </div>
+      )}
+      {refused.length > 0 && (
+        <div class="notice unstored" role="alert">
+          <span>The storage of this browser is full or forbidden. Download your edits before you close the page.</span>
+          {refused.map(({ spec, origin }) => (
+            <button
+              key={origin.draftId}
+              type="button"
+              onClick={() => download(spec, changedFiles(spec, origin.original))}
+            >
+              Download {nameOf(spec.file)}
+            </button>
+          ))}
+        </div>
+      )}
+      {isDisconnected.value && (
+        <div class="notice ended" role="alert">
+          <span>
+            <code>everystep explore</code> has ended. Start it again, and this page follows the file again.
+          </span>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** The line below the editor while its text differs from the original. */
+export function UnsavedEdits({ session }: { readonly session: Session }) {
+  if (!session.edits.isUnsaved.value) return null;
+  return (
+    <div class="unsaved">
+      <span role="status">
+        <b>Unsaved edits.</b> The page never writes <code>{session.edits.unsaved.value.map(nameOf).join(", ")}</code>.
+      </span>
+      <button type="button" onClick={() => download(session.spec.value, session.edits.unsaved.value)}>
+        Download
+      </button>
+      {session.edits.origin.value?.original.text !== "" && (
+        <button
+          type="button"
+          title="Show the original text, and keep the edits as a draft"
+          onClick={() => revert(session)}
+        >
+          Revert
+        </button>
+      )}
+    </div>
+  );
+}

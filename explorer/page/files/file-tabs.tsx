@@ -1,0 +1,22 @@
+import { editableFiles } from "../../spec-texts.js";
+import type { Session } from "../session/session.js";
+
+/** The files of a TLA+ model, of which the editor shows one. */
+export function FileTabs({ session }: { readonly session: Session }) {
+  const names = editableFiles(session.spec.value);
+  if (names.length === 1) return null;
+  return (
+    <nav class="tabs files" aria-label="Files">
+      {names.map((name) => (
+        <button
+          key={name}
+          type="button"
+          aria-pressed={session.edits.file.value === name}
+          onClick={() => session.edits.showFile(name)}
+        >
+          {name}
+        </button>
+      ))}
+    </nav>
+  );
+}

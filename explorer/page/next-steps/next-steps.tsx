@@ -1,0 +1,146 @@
+import { useSignal } from "@preact/signals";
+import type { Ending, StepperStep } from "everystep";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { isVisible, sizeOf } from "../panels.js";
+import type { Session, Shown } from "../session/session.js";
+import { colourByParticipant } from "../trace/actors.js";
+import { takeRandomStep } from "../trace/playback.js";
+import { textWithoutActor } from "../trace/step-text.js";
+import { Prose } from "../widgets/prose.jsx";
+import { Avoidability } from "./avoidability.jsx";
+import { stepNumbers } from "./step-keys.js";
+
+/** More steps than these are shown on request. */
+const MAX_LISTED = 60;
+/** Except in a deadlock, a longer list of blocked steps starts collapsed, as does any beside a diagram or violation. */
+const MAX_BLOCKED = 4;
+
+/** The steps that are enabled, by process, and the conditions that block the others. */
+export function NextSteps({ session }: { readonly session: Session }) {
+  const shown = session.shown.value;
+  return shown === undefined ? null : <Steps session={session} shown={shown} />;
+}
+
+function Steps({ session, shown: { view, walk } }: { readonly session: Session; readonly shown: Shown }) {
+  const all = useSignal(false);
+  const { steps, blocked, processes, ending, claims } = view;
+  const colourOf = colourByParticipant(walk, view);
+  const violated = claims.filter(({ kind, value }) => kind !== "reachable" && value === false).map(({ name }) => name);
+  const listed = all.value ? steps : steps.slice(0, MAX_LISTED);
+  const groups = new Map<string, { readonly step: StepperStep; readonly number: number }[]>();
+  const numbers = stepNumbers(view);
+  for (const [at, step] of listed.entries())
+    groups.set(step.actor, [...(groups.get(step.actor) ?? []), { step, number: numbers[at] ?? 0 }]);
+  const list = useRef<HTMLElement>(null);
+  // Taking a step can remove its button. The focus then stays in the list.
+  const hadFocus = list.current?.contains(document.activeElement);
+  useLayoutEffect(() => {
+    if (!hadFocus || document.activeElement !== document.body) return;
+    list.current?.querySelector<HTMLElement>(".step:enabled, summary")?.focus({ preventScroll: true });
+  });
+  return (
+    <section class="next" aria-labelledby="next-title" ref={list} style={sizeOf("next")}>
+      <div class="title">
+        <h3 id="next-title">Next steps</h3>
+        {steps.length > 1 && (
+          <button
+            type="button"
+            class="link"
+            onClick={() => session.enqueue((at) => takeRandomStep(session, at))}
+            title="Take a random step (r)"
+          >
+            Random step
+          </button>
+        )}
+      </div>
+      {ending && (
+        <p class={ending === "deadlock" ? "ending bad" : "ending"}>
+          <Prose text={endingText(ending)} />
+        </p>
+      )}
+      {[...groups].map(([actor, group]) => (
+        <div key={actor} class="group" data-actor={actor}>
+          <h4 class={processes.includes(actor) && group[0] ? colourOf(group[0].step.step) : undefined}>{actor}</h4>
+          <ol>
+            {group.map(({ step, number }) => (
+              <li key={number} class={colourOf(step.step)}>
+                <Step session={session} step={step} number={number} violated={violated} />
+              </li>
+            ))}
+          </ol>
+        </div>
+      ))}
+      {listed.length < steps.length && (
+        <button type="button" onClick={() => (all.value = true)}>
+          Show {steps.length - listed.length} more
+        </button>
+      )}
+      {blocked.length > 0 && (
+        <details
+          class="blocked"
+          open={
+            steps.length === 0 || (blocked.length <= MAX_BLOCKED && violated.length === 0 && isVisible("Steps so far"))
+          }
+        >
+          <summary>Waiting</summary>
+          <ul>
+            {blocked.map(({ text, values }) => (
+              <li key={text + values}>
+                {text} <span class="change">{values}</span>
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+      {session.verdict.value !== "hidden" && <Avoidability session={session} />}
+    </section>
+  );
+}
+
+interface StepProps {
+  readonly session: Session;
+  readonly step: StepperStep;
+  readonly number: number;
+  /** Invariants that are false before the step. */
+  readonly violated: readonly string[];
+}
+
+function Step({ session, step, number, violated }: StepProps) {
+  const breaks = step.breaks.filter((name) => !violated.includes(name));
+  const [name = "", ...sentence] = textWithoutActor(step).split(" — ");
+  return (
+    <button
+      type="button"
+      class={step.step.says ? "step has-sentence" : "step"}
+      title={step.changes.join("\n")}
+      disabled={step.state === undefined}
+      onClick={() => session.take(step)}
+    >
+      <span class="number">{number}</span>{" "}
+      <span class="what">
+        {sentence.length === 0 ? (
+          name || step.actor
+        ) : (
+          <>
+            {sentence.join(" — ")} <span class="muted">{name}</span>
+          </>
+        )}
+        {step.changes.map((change) => (
+          <span key={change} class="change">
+            {change}
+          </span>
+        ))}
+        {breaks.length > 0 && <span class="breaks">✗ breaks {breaks.join(", ")}</span>}
+        {step.fault && <span class="breaks">✗ ends in an error: {step.fault.message}</span>}
+      </span>
+    </button>
+  );
+}
+
+function endingText(ending: Ending): string {
+  if (ending === "done") return "The run may stop here.";
+  if (ending === "deadlock") return "Deadlock: no step is enabled, and the run may not stop here.";
+  if ("outside" in ending)
+    return `This state is outside the constraint ${ending.outside}. A check takes no steps from here.`;
+  return `\`done when\` has no value here: ${ending.fault.message}`;
+}

@@ -1,0 +1,43 @@
+import type { Session } from "../session/session.js";
+import { Prose } from "../widgets/prose.jsx";
+
+/** The constants of the spec. A value that is typed in replaces that of the model. */
+export function Constants({ session }: { readonly session: Session }) {
+  const hint = session.shownHint.value;
+  const { constants: typed } = hint?.spec ?? session.spec.value;
+  const { constants, errors } = hint?.settings ?? session.settings.value;
+  // With an error there, the spec has no constants; those that were typed in can still be corrected.
+  const listed = constants.length > 0 ? constants : Object.entries(typed).map(([name, value]) => ({ name, value }));
+  if (listed.length === 0) return null;
+  const set = (name: string, value: string): void => {
+    if (value === listed.find((each) => each.name === name)?.value) return;
+    const { [name]: _, ...others } = typed;
+    void session.configure({ constants: value.trim() === "" ? others : { ...others, [name]: value } });
+  };
+  return (
+    <form class="constants" aria-label="Constants" onSubmit={(event) => event.preventDefault()}>
+      {listed.map(({ name, value }) => (
+        <label key={name}>
+          {name} ={" "}
+          <input
+            value={typed[name] ?? value}
+            size={Math.min(24, Math.max(3, (typed[name] ?? value).length))}
+            spellcheck={false}
+            autocomplete="off"
+            onChange={({ currentTarget }) => set(name, currentTarget.value)}
+          />
+        </label>
+      ))}
+      {Object.keys(typed).length > 0 && (
+        <button type="button" onClick={() => session.configure({ constants: {} })}>
+          Reset
+        </button>
+      )}
+      {errors.map((error) => (
+        <p key={error} class="error" role="alert">
+          <Prose text={error} />
+        </p>
+      ))}
+    </form>
+  );
+}

@@ -1,0 +1,96 @@
+import { joinWords } from "../../../src/report/phrases.js";
+import type { SpecInput } from "../../types.js";
+import type { LabReport } from "../../worker/lab.js";
+import { openRun } from "../layout.js";
+import type { Session } from "../session/session.js";
+import { Prose } from "../widgets/prose.jsx";
+import { SpecErrors } from "./spec-errors.jsx";
+
+interface LabProps {
+  readonly session: Session;
+  /** The spec that was graded. */
+  readonly spec: SpecInput;
+  readonly report: LabReport;
+}
+
+const TONES = { right: "good", wrong: "bad", invalid: "bad", broken: "bad", limit: "warn" } as const;
+
+/** Says whether a lab is solved, and if not, why. */
+export function LabResult({ session, spec, report }: LabProps) {
+  const { status, cause, errors = [], comment, hint, ignored = [], exercises = [] } = report;
+  if (session.spec.value.text !== spec.text) {
+    return (
+      <div class="verdict concealed">
+        <strong role="status">Edited, not checked yet</strong>
+        <button type="button" onClick={() => session.check()} title="Ctrl+Enter">
+          Check my answer
+        </button>
+      </div>
+    );
+  }
+  const headline = status === "right" ? "Solved" : status === "broken" ? "The lab has errors" : "Not solved";
+  return (
+    <div class="lab">
+      <div class={`verdict ${TONES[status]}`} role="status">
+        <strong>{headline}</strong>
+        {errors.length === 0 && <Sentence text={`${cause.charAt(0).toUpperCase()}${cause.slice(1)}.`} />}
+        {errors.length > 0 && <SpecErrors session={session} errors={errors} />}
+        {comment && <Sentence text={comment} kind="comment" />}
+        {hint?.split(/\n+/).map((line, at) => (
+          <Sentence key={at} text={line} kind={line.startsWith(" ") ? "comment indented" : "comment"} />
+        ))}
+        {status === "wrong" && (
+          <button type="button" class="link to-run" onClick={openRun}>
+            See why
+          </button>
+        )}
+      </div>
+      <div class="footnotes">
+        {report.run && <HintRun session={session} run={report.run} />}
+        {ignored.length > 0 && (
+          <p class="ignored">
+            <Prose text={`Your edits of ${listOf(ignored)} are ignored.`} />
+          </p>
+        )}
+        {exercises.length > 0 && (
+          <p class="task">
+            <Prose
+              text={`You write ${listOf(exercises)}, and any helpers. Edits of other declarations and of marks are ignored.`}
+            />
+          </p>
+        )}
+        {report.isHandout && (
+          <p>This file is a handout, so Solved covers its visible models only. The teacher may have more.</p>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function listOf(names: readonly string[]): string {
+  return joinWords(names.map((name) => `\`${name}\``));
+}
+
+function Sentence({ text, kind = "surprise" }: { readonly text: string; readonly kind?: string }) {
+  return (
+    <p class={kind}>
+      <Prose text={text} />
+    </p>
+  );
+}
+
+function HintRun({ session, run }: { readonly session: Session; readonly run: NonNullable<LabReport["run"]> }) {
+  const isShown = session.shown.value?.outcome === run.outcome;
+  const where = `in the ${run.isModelHidden ? "hidden " : ""}model \`${run.spec.model}\``;
+  return (
+    <p class="hint-run">
+      {isShown ? (
+        <Prose text={`The steps show this run ${where}.`} />
+      ) : (
+        <button type="button" class="link" onClick={() => session.showOutcome(run.spec, run.outcome)}>
+          <Prose text={`Show this run ${where}`} />
+        </button>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,233 @@
+import { signal } from "@preact/signals";
+import { formatDuration, pluralize } from "../../../src/report/phrases.js";
+import type { SpecInput } from "../../types.js";
+import type { CheckReport, Outcome } from "../../worker/check.js";
+import type { LabReport } from "../../worker/lab.js";
+import { isLow } from "../panels.js";
+import { labOf } from "../session/lab.js";
+import type { Session } from "../session/session.js";
+import { Prose } from "../widgets/prose.jsx";
+import { LabResult } from "./lab-result.jsx";
+import { SpecErrors } from "./spec-errors.jsx";
+
+const hasDetails = signal(!isLow);
+
+/** The result of the check: the verdict, its basis, and each claim with its trace. */
+export function Result({ session }: { readonly session: Session }) {
+  const run = session.run.value;
+  return (
+    <section class="result" aria-labelledby="result-title">
+      <h2 id="result-title" class="hidden">
+        Result
+      </h2>
+      {run.kind === "running" && <Running run={run} />}
+      {run.kind === "failed" && (
+        <p class="verdict bad" role="alert">
+          The check has no result. {run.message}
+        </p>
+      )}
+      {run.kind === "done" && run.lab === undefined && session.isStale.value && (
+        <p class="stale">
+          The spec has changed since this check. <kbd>Ctrl</kbd> <kbd>Enter</kbd> checks it again.
+        </p>
+      )}
+      {run.kind === "done" && run.lab === undefined && <Done session={session} {...run} />}
+      {run.kind === "done" && run.lab !== undefined && <Graded session={session} {...run} lab={run.lab} />}
+    </section>
+  );
+}
+
+/** The grade of a lab, above the check of the chosen model. */
+function Graded({ session, spec, report, lab }: DoneProps & { readonly lab: LabReport }) {
+  const isChecked = report.errors?.length !== 0;
+  if (session.verdict.value === "hidden" && report.errors === undefined) return <Hidden session={session} />;
+  const model = spec.model ?? session.settings.value.models[0];
+  return (
+    <>
+      <LabResult session={session} spec={spec} report={lab} />
+      {isChecked && !session.isStale.value && (
+        <details class="one-model">
+          <summary>This text in the model {model}</summary>
+          <Done session={session} spec={spec} report={report} />
+        </details>
+      )}
+    </>
+  );
+}
+
+function Hidden({ session }: { readonly session: Session }) {
+  return (
+    <div class="verdict concealed">
+      <strong role="status">The verdict is hidden</strong>
+      <button
+        type="button"
+        onClick={() => session.setVerdict("revealed").catch(session.reportError)}
+        title="Reveal (v)"
+      >
+        Reveal
+      </button>
+    </div>
+  );
+}
+
+function Running({ run }: { readonly run: Extract<Session["run"]["value"], { kind: "running" }> }) {
+  const { progress } = run;
+  return (
+    <div class="verdict running">
+      <strong role="status">Checking …</strong>
+      {progress && (
+        <p class="basis">
+          {pluralize(progress.states, "state")}, depth {progress.depth}, {formatDuration(progress.seconds)}
+        </p>
+      )}
+    </div>
+  );
+}
+
+interface DoneProps {
+  readonly session: Session;
+  readonly spec: SpecInput;
+  readonly report: CheckReport;
+}
+
+function Done({ session, spec, report }: DoneProps) {
+  if (report.errors !== undefined) {
+    return (
+      <div class="verdict bad" role="status">
+        <strong>{report.errors.length === 1 ? "The spec has an error" : "The spec has errors"}</strong>
+        <SpecErrors session={session} errors={report.errors} />
+        {spec.model !== undefined && !session.settings.value.models.includes(spec.model) && (
+          <button type="button" onClick={() => session.configure({ model: undefined, constants: {} })}>
+            Use the default model
+          </button>
+        )}
+      </div>
+    );
+  }
+  if (session.verdict.value === "hidden") return <Hidden session={session} />;
+  const { status, isTimedOut, noStart, headline, surprises, caveat, comment, basis, outcomes, findings } = report;
+  const isExpected = surprises === undefined ? status === "holds" : surprises.length === 0;
+  const tones = isExpected ? { holds: "good", fails: "expected" } : { holds: "warn", fails: "bad" };
+  // Only the grade of a lab has a colour.
+  const tone = labOf(spec) !== undefined ? "expected" : status === "incomplete" ? "warn" : tones[status];
+  const selected = outcomes.filter((outcome) => outcome.status !== "not selected");
+  const omitted = outcomes.filter((outcome) => outcome.status === "not selected").map(({ name }) => name);
+  const hasOmitted = omitted.some((name) => name !== "no deadlock");
+  const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");
+  return (
+    <>
+      <button
+        type="button"
+        class="fold"
+        aria-expanded={hasDetails.value}
+        title="Show or hide the claims and the counts"
+        onClick={() => (hasDetails.value = !hasDetails.value)}
+      >
+        Claims <span aria-hidden="true">{hasDetails.value ? "▴" : "▾"}</span>
+      </button>
+      <div class={`verdict ${tone}`} role="status">
+        <div class="headline">
+          <strong>{headline}</strong> {report.remark && <span class="remark">{report.remark}</span>}
+        </div>
+        {[...(surprises ?? []), ...(caveat ? [caveat] : []), ...noStart].map((line) => (
+          <p key={line} class="surprise">
+            <Prose text={line} />
+          </p>
+        ))}
+        {comment && (
+          <p class="comment">
+            <Prose text={comment} />
+          </p>
+        )}
+      </div>
+      <ul class="outcomes" aria-label="Claims" hidden={!hasDetails.value}>
+        {mergeUndecided(selected).map((outcome) => (
+          <OutcomeLine key={outcome.name + outcome.reasons[0]} session={session} spec={spec} outcome={outcome} />
+        ))}
+      </ul>
+      <div class="footnotes" hidden={!hasDetails.value}>
+        <p class="basis">{basis}</p>
+        {omitted.length > 0 && <p class="omitted">Not checked in this model: {omitted.join(", ")}.</p>}
+        {(spec.allClaims || hasOmitted || isStoppedEarly) && (
+          <button type="button" class="link" onClick={() => session.configure({ allClaims: !spec.allClaims })}>
+            {spec.allClaims ? "Return to the default check" : "Check all claims"}
+          </button>
+        )}
+        {isTimedOut && (
+          <p>
+            <b>Check</b> searches without a time limit.
+          </p>
+        )}
+        {findings.length > 0 && (
+          <details class="notes">
+            <summary>{pluralize(findings.length, "finding")}</summary>
+            <ul>
+              {findings.map((finding) => (
+                <li key={finding}>
+                  <Prose text={finding} />
+                </li>
+              ))}
+            </ul>
+          </details>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** Joins the claims that are undecided for the same reason into one line. */
+function mergeUndecided(outcomes: readonly Outcome[]): readonly Outcome[] {
+  return outcomes.flatMap((outcome) => {
+    if (outcome.status !== "undecided") return [outcome];
+    const same = outcomes.filter(({ text }) => text === outcome.text);
+    return same[0] === outcome ? [{ ...outcome, name: same.map(({ name }) => name).join(", ") }] : [];
+  });
+}
+
+const signs = {
+  holds: ["✓", "good"],
+  "holds within": ["✓", "good"],
+  fails: ["✗", "bad"],
+  undecided: ["?", "warn"],
+  "not checked yet": ["?", "warn"],
+  "not selected": ["–", "muted"],
+} as const;
+
+interface OutcomeProps {
+  readonly session: Session;
+  readonly spec: SpecInput;
+  readonly outcome: Outcome;
+}
+
+function OutcomeLine({ session, spec, outcome }: OutcomeProps) {
+  const [sign, tone] = signs[outcome.status];
+  const content = (
+    <>
+      <span class={`sign ${tone}`} aria-hidden="true">
+        {sign}
+      </span>
+      <span>
+        <span class="name">{outcome.name}</span>{" "}
+        <span class={outcome.status === "holds" ? "text brief" : "text"}>{outcome.text}</span>
+      </span>
+    </>
+  );
+  const isShown = session.shown.value?.outcome === outcome;
+  return (
+    <li title={outcome.text}>
+      {outcome.trace === undefined ? (
+        <div class="outcome">{content}</div>
+      ) : (
+        <button
+          type="button"
+          class="outcome"
+          aria-pressed={isShown}
+          title={`Show the trace: ${outcome.text}`}
+          onClick={() => session.showOutcome(spec, outcome)}
+        >
+          {content}
+        </button>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,111 @@
+import { computed, type ReadonlySignal, signal } from "@preact/signals";
+import { isSameDatum } from "../../../src/report/plain-data.js";
+import { changedFiles, editableFiles, textOf, withText } from "../../spec-texts.js";
+import type { SpecInput } from "../../types.js";
+import { type Draft, deleteDraft, type Origin, readDraft, readDrafts, saveDraft } from "./drafts.js";
+
+/** The difference between the text in the page and the spec that was opened, and the draft that keeps it. */
+export class Edits {
+  /** Undefined until a spec is open, and in a page without an editor. */
+  readonly origin = signal<Origin | undefined>(undefined);
+  /** An earlier draft of the same file, which the page offers to restore. */
+  readonly offered = signal<Draft | undefined>(undefined);
+  /** The names of the files with edits. */
+  readonly unsaved = computed(() => {
+    const original = this.origin.value?.original;
+    return original === undefined ? [] : changedFiles(this.spec.value, original);
+  });
+  readonly isUnsaved = computed(() => this.unsaved.value.length > 0);
+
+  readonly #chosenFile = signal("");
+  /** The name of the file that the editor shows. */
+  readonly file = computed(() => {
+    const spec = this.spec.value;
+    return editableFiles(spec).includes(this.#chosenFile.value) ? this.#chosenFile.value : spec.file;
+  });
+
+  /** The draft when this page last wrote or opened it. */
+  #stored: SpecInput | undefined;
+
+  constructor(private readonly spec: ReadonlySignal<SpecInput>) {}
+
+  /** Starts on a text. Its draft, if the origin names one, is expected to have this text. */
+  start(origin: Origin, spec: SpecInput): void {
+    this.origin.value = origin;
+    this.offered.value = undefined;
+    this.#stored = spec;
+  }
+
+  showFile(name: string): void {
+    this.#chosenFile.value = name;
+  }
+
+  update(change: Partial<Origin>): void {
+    const origin = this.origin.peek();
+    if (origin !== undefined) this.origin.value = { ...origin, ...change };
+  }
+
+  /** Offers the latest draft of the open file that has another text. */
+  offerDraft(): void {
+    const spec = this.spec.peek();
+    this.offered.value = readDrafts().find((draft) => this.isOfOpenFile(draft) && !isSameText(draft.spec, spec));
+  }
+
+  isOfOpenFile({ spec, origin }: Pick<Draft, "spec"> & { readonly origin: Origin }): boolean {
+    const open = this.origin.peek();
+    return open !== undefined && origin.fileId === open.fileId && spec.file === open.original.file;
+  }
+
+  /** Brings the draft up to date. If another tab has changed it meanwhile, this page starts a draft of its own. */
+  store(): void {
+    const [origin, spec] = [this.origin.peek(), this.spec.peek()];
+    if (origin === undefined) return;
+    const stored = origin.draftId === undefined ? undefined : readDraft(origin.draftId);
+    const ownId = stored && this.#stored && isSameText(stored.spec, this.#stored) ? stored.origin.draftId : undefined;
+    if (!this.isUnsaved.peek()) {
+      if (ownId !== undefined) deleteDraft(ownId);
+      if (origin.draftId !== undefined) this.update({ draftId: undefined, hasConflict: false });
+      return;
+    }
+    const draftId = ownId ?? crypto.getRandomValues(new Uint32Array(2)).join("-");
+    const time = stored && isSameText(stored.spec, spec) ? stored.time : Date.now();
+    saveDraft({ spec, origin: { ...origin, draftId }, time });
+    this.#stored = spec;
+    if (draftId !== origin.draftId) this.update({ draftId });
+  }
+}
+
+/**
+ * Returns the spec of the page after its file was read again. Edits stay, and so do the model and the constants that
+ * were chosen in the page, unless the command names others now.
+ */
+export function mergeFile(
+  page: SpecInput,
+  { original, hasConflict = false }: Origin,
+  file: SpecInput,
+): { readonly spec: SpecInput; readonly hasConflict: boolean } {
+  const isOtherCommand = original.model !== file.model || !isSameDatum(original.constants, file.constants);
+  const { model, constants } = isOtherCommand ? file : page;
+  const [differing, saved] = [changedFiles(page, file), changedFiles(original, file)];
+  const edited = changedFiles(page, original).filter((name) => differing.includes(name));
+  const lab = page.lab === file.lab ? {} : { lab: file.lab };
+  const same = page.sameFiles === file.sameFiles ? {} : { sameFiles: file.sameFiles };
+  const followed: SpecInput = {
+    ...page,
+    ...lab,
+    ...same,
+    file: file.file,
+    text: file.text,
+    model,
+    constants,
+    files: file.files,
+  };
+  return {
+    spec: edited.reduce((spec, name) => withText(spec, name, textOf(page, name)), followed),
+    hasConflict: edited.some((name) => hasConflict || saved.includes(name)),
+  };
+}
+
+function isSameText(one: SpecInput, other: SpecInput): boolean {
+  return changedFiles(one, other).length === 0;
+}

@@ -1,0 +1,145 @@
+import type { SpecInput } from "../../types.js";
+import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
+
+/*
+ * A link keeps its content after `#`, so that no server sees it: either the path of a bundled spec, such as
+ * `#specs/bakery.steps`, or a version, a full stop, and a snapshot as compressed JSON. Links are untrusted data.
+ */
+
+const VERSION = "1";
+/** Maximum number of characters of a spec. */
+export const MAX_TEXT = 1_000_000;
+
+export interface LinkedWalk {
+  /** The fingerprints of the first state and of each step. */
+  readonly names: readonly number[];
+  /** A second checksum for each of `names`. Links of releases up to 0.3.0 have none. */
+  readonly details?: readonly number[] | undefined;
+  /** The name of the outcome whose trace this is. Two outcomes can have the same steps and different loops. */
+  readonly outcome?: string | undefined;
+  /** Index of the current state. */
+  readonly position: number;
+}
+
+/** Everything that is needed to restore the page. */
+export interface Snapshot {
+  readonly spec: SpecInput;
+  readonly walk?: LinkedWalk | undefined;
+  readonly tab?: string | undefined;
+  readonly expressions?: readonly string[] | undefined;
+  readonly groupBy?: readonly string[] | undefined;
+  readonly verdict?: VerdictMode | undefined;
+}
+
+/** Returns a link to the explorer at an address. */
+export async function linkTo(snapshot: Snapshot, address: string): Promise<string> {
+  return new URL(`#${await pack(snapshot)}`, address).href;
+}
+
+/** Returns the reason why an address works only on this computer; undefined if it may work on others. */
+export function whyLocal(address: string): string | undefined {
+  const { protocol, hostname } = new URL(address);
+  if (protocol !== "http:" && protocol !== "https:") return "it points to a file on your disk";
+  const isLoopback = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|(.+\.)?localhost\.?)$/.test(hostname);
+  return isLoopback ? `every computer takes ${hostname} to mean itself` : undefined;
+}
+
+/** Returns the path of a bundled spec, or a snapshot; undefined for an empty fragment. */
+export async function readLink(hash: string): Promise<string | Snapshot | undefined> {
+  const text = hash.replace(/^#/, "");
+  if (text === "") return undefined;
+  if (text.endsWith(".steps")) return decodeURIComponent(text);
+  const [version, packed] = text.split(".");
+  if (version !== VERSION || packed === undefined) throw new Error("This version of Everystep cannot open this link.");
+  try {
+    return parseSnapshot(JSON.parse(await unpack(packed)));
+  } catch {
+    throw new Error("This link is damaged. A part of it may be missing.");
+  }
+}
+
+async function pack(snapshot: Snapshot): Promise<string> {
+  const stream = new Blob([JSON.stringify(snapshot)]).stream().pipeThrough(new CompressionStream("deflate-raw"));
+  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
+  const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
+  return `${VERSION}.${btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+}
+
+/** Decompresses no more than a lab and its answer can have: a short link could hold gigabytes. */
+async function unpack(text: string): Promise<string> {
+  const bytes = Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (each) => each.charCodeAt(0));
+  const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw")).getReader();
+  const decoder = new TextDecoder();
+  let result = "";
+  for (;;) {
+    const { done, value } = await reader.read();
+    if (done) return result + decoder.decode();
+    result += decoder.decode(value, { stream: true });
+    if (result.length > 3 * MAX_TEXT) throw new RangeError("too long");
+  }
+}
+
+/** @throws TypeError if the data is not a snapshot */
+export function parseSnapshot(data: unknown): Snapshot {
+  const { spec, walk, tab, expressions, groupBy, verdict } = record(data);
+  return {
+    spec: parseSpec(spec),
+    walk: optional(walk, parseWalk),
+    tab: optional(tab, string),
+    expressions: optional(expressions, strings),
+    groupBy: optional(groupBy, strings),
+    verdict: VERDICT_MODES.find((mode) => mode === verdict),
+  };
+}
+
+/** @throws TypeError if the data is not a spec */
+export function parseSpec(data: unknown): SpecInput {
+  const { file, text, lab, model, constants = {}, allClaims, files, sameFiles } = record(data);
+  return {
+    file: string(file),
+    text: string(text),
+    ...(lab === undefined ? {} : { lab: string(lab) }),
+    model: optional(model, string),
+    constants: stringsByName(constants),
+    allClaims: allClaims === true,
+    files: optional(files, stringsByName),
+    ...(sameFiles === undefined ? {} : { sameFiles: stringsByName(sameFiles) }),
+  };
+}
+
+function parseWalk(data: unknown): LinkedWalk {
+  const { names, details, outcome, position } = record(data);
+  if (!isCount(position)) throw new TypeError("not a walk");
+  return { names: counts(names), details: optional(details, counts), outcome: optional(outcome, string), position };
+}
+
+function counts(value: unknown): readonly number[] {
+  if (!Array.isArray(value) || !value.every(isCount)) throw new TypeError("not a list of counts");
+  return value;
+}
+
+export function optional<Value>(value: unknown, parse: (value: unknown) => Value): Value | undefined {
+  return value === undefined ? undefined : parse(value);
+}
+
+export function string(value: unknown): string {
+  if (typeof value !== "string" || value.length > MAX_TEXT) throw new TypeError("not a string");
+  return value;
+}
+
+function strings(value: unknown): readonly string[] {
+  return Object.values(stringsByName(value));
+}
+
+function stringsByName(value: unknown): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(record(value)).map(([name, each]) => [name, string(each)]));
+}
+
+export function record(value: unknown): Readonly<Record<string, unknown>> {
+  if (typeof value !== "object" || value === null) throw new TypeError("not a record");
+  return value as Record<string, unknown>;
+}
+
+function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && Number(value) >= 0;
+}

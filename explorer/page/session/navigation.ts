@@ -1,0 +1,200 @@
+import { effect } from "@preact/signals";
+import { isSameDatum } from "../../../src/report/plain-data.js";
+import { withTextsOf } from "../../spec-texts.js";
+import type { SpecInput } from "../../types.js";
+import { bundledText } from "../../worker/spec-files.js";
+import { activeTab, TABS } from "../layout.js";
+import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
+import { mergeFile } from "./edits.js";
+import { firstExerciseLine, withHandout } from "./lab.js";
+import { optional, parseSnapshot, readLink, type Snapshot } from "./link.js";
+import { linkBase } from "./link-base.js";
+import { followFile } from "./live.js";
+import { type GivenFile, savedResultOf, savedRun } from "./saved-run.js";
+import { messageOf, type Session } from "./session.js";
+
+/*
+ * Connects the session to the browser's history. Each opened spec has an entry with a snapshot of the page, so that
+ * reloading and going back lose nothing. The entry of a given file is merged with that file whenever it is read.
+ */
+
+interface Entry extends Snapshot {
+  readonly origin?: Origin | undefined;
+}
+
+/** A short spec that fails. */
+const DEFAULT_SPEC = "examples/01-counter.steps";
+/** Safari allows 100 changes of the history in 30 seconds. */
+const SAVE_DELAY_MS = 400;
+
+const hasGivenFile = savedRun !== undefined || location.search === "?live";
+let stopFollowing: (() => void) | undefined;
+/** False while the session still has the spec of another history entry. */
+let maySave = false;
+/** Counts the entries and files that were to be opened. Making a handout takes time, and only the latest is shown. */
+let lastRequest = 0;
+
+/** Opens the current history entry, and keeps it up to date. */
+export function startNavigation(session: Session): void {
+  addEventListener("popstate", () => openEntry(session).catch(session.reportError));
+  addEventListener("beforeunload", (event) => {
+    save(session);
+    if (unstored.peek().size > 0) event.preventDefault();
+  });
+  // A phone closes a page in the background without another event.
+  addEventListener("visibilitychange", () => save(session));
+  let isScheduled = false;
+  effect(() => {
+    takeEntry(session); // subscribes to its signals
+    if (isScheduled) return;
+    isScheduled = true;
+    setTimeout(() => {
+      isScheduled = false;
+      save(session);
+    }, SAVE_DELAY_MS);
+  });
+  openEntry(session).catch(session.reportError);
+}
+
+/** Opens a spec, or the bundled spec with this path, in a new history entry. */
+export function navigate(session: Session, spec: SpecInput | string, origin?: Origin): void {
+  save(session);
+  if (typeof spec === "string") history.pushState(null, "", `#${spec}`);
+  else history.pushState({ spec, origin }, "", "#draft");
+  openEntry(session).catch(session.reportError);
+}
+
+/** Opens a draft. One of the given file takes the place of the text, so that the page still follows the file. */
+export function openDraft(session: Session, draft: Draft): void {
+  const open = session.edits.origin.peek();
+  if (open !== undefined && draft.origin.draftId === open.draftId) return;
+  if (open === undefined || !isFileEntry() || !session.edits.isOfOpenFile(draft)) {
+    navigate(session, draft.spec, draft.origin);
+    return;
+  }
+  save(session);
+  const { spec, hasConflict } = mergeFile(draft.spec, draft.origin, open.original);
+  session.edits.start({ ...open, draftId: draft.origin.draftId, hasConflict }, spec);
+  session.open(spec).catch(session.reportError);
+}
+
+/** Returns to the original text. The edits stay as a draft, which the page offers to restore. */
+export function revert(session: Session): void {
+  const origin = session.edits.origin.peek();
+  if (origin === undefined) return;
+  save(session);
+  const spec = withTextsOf(session.spec.peek(), origin.original);
+  session.edits.start({ original: origin.original, fileId: origin.fileId }, spec);
+  session.open(spec).catch(session.reportError);
+  session.edits.offerDraft();
+}
+
+export function takeSnapshot({ spec, linkedWalk, expressions, groupBy, verdict }: Session): Snapshot {
+  return {
+    spec: spec.value,
+    walk: linkedWalk.value,
+    tab: activeTab.value,
+    expressions: expressions.value,
+    groupBy: groupBy.value,
+    verdict: verdict.value,
+  };
+}
+
+/** True if the page shows the file of `everystep explore` or the run of `--format html`. A reload reads it again. */
+export function isFileEntry(): boolean {
+  return location.hash === "" && hasGivenFile;
+}
+
+function takeEntry(session: Session): Entry {
+  return { ...takeSnapshot(session), origin: session.edits.origin.value };
+}
+
+function save(session: Session): void {
+  session.edits.store();
+  if (maySave) history.replaceState(takeEntry(session), "");
+}
+
+async function openEntry(session: Session): Promise<void> {
+  const request = ++lastRequest;
+  stopFollowing?.();
+  maySave = false;
+  session.edits.store();
+  if (isFileEntry()) return openGivenFile(session);
+  const { hash } = location;
+  try {
+    const read = await readEntry();
+    // An entry with an origin is the page's own. Marks in its text were typed into the editor.
+    const entry = read.origin === undefined ? await withHandout(read, session.workers) : read;
+    if (request !== lastRequest) return;
+    show(session, entry);
+    if (read.origin === undefined && entry.spec.lab !== undefined) session.edits.offerDraft();
+  } catch (error) {
+    if (!hasGivenFile || hash !== location.hash) throw error;
+    history.replaceState(null, "", location.pathname + location.search);
+    openGivenFile(session, `${messageOf(error)} The page shows its own file instead.`);
+  }
+}
+
+function openGivenFile(session: Session, notice?: string): void {
+  const stored = attempt(() => parseEntry(history.state));
+  let isFirst = true;
+  const open = async (given: GivenFile): Promise<void> => {
+    const request = ++lastRequest;
+    const file = await withHandout(given, session.workers);
+    if (request !== lastRequest) return;
+    if (!isFirst) save(session);
+    showFile(session, file, isFirst ? stored : takeEntry(session), isFirst);
+    if (isFirst && notice !== undefined) session.notice.value = notice;
+    isFirst = false;
+  };
+  const receive = (file: GivenFile): void => void open(file).catch(session.reportError);
+  if (savedRun === undefined) stopFollowing = followFile(receive);
+  else receive(savedRun);
+}
+
+/** Shows the given file with the edits and the walk of an entry, if that is about the same file. */
+function showFile(session: Session, file: GivenFile, entry: Entry | undefined, isFirst: boolean): void {
+  const { spec: original, fileId } = file;
+  if (file.linkBase !== undefined) linkBase.value = file.linkBase;
+  if (entry?.origin === undefined || entry.origin.fileId !== fileId || entry.spec.file !== original.file) {
+    show(session, { ...file, origin: { original, fileId } });
+    session.edits.offerDraft();
+    return;
+  }
+  const { spec, hasConflict } = mergeFile(entry.spec, entry.origin, original);
+  const isSame = isSameDatum(spec, entry.spec);
+  if (isFirst) {
+    const origin = { ...entry.origin, original, hasConflict };
+    show(session, { ...entry, spec, walk: isSame ? entry.walk : undefined, origin });
+    if (!session.edits.isUnsaved.peek()) session.edits.offerDraft();
+    return;
+  }
+  session.edits.update({ original, hasConflict });
+  if (!isSame) session.open(spec).catch(session.reportError);
+}
+
+function show(session: Session, { spec, walk, tab, expressions = [], groupBy, verdict, origin }: Entry): void {
+  activeTab.value = TABS.find((name) => name === tab) ?? "Spec";
+  session.expressions.value = expressions;
+  session.groupBy.value = groupBy;
+  session.edits.start(origin ?? { original: spec }, spec);
+  maySave = true;
+  session.open(spec, { walk, verdict, result: savedResultOf(spec) }).catch(session.reportError);
+  const line = spec.lab === undefined || activeTab.peek() !== "Spec" ? undefined : firstExerciseLine(spec.text);
+  session.line.value = line === undefined ? undefined : { line, isAtEnd: true };
+}
+
+async function readEntry(): Promise<Entry> {
+  if (history.state !== null) return parseEntry(history.state);
+  if (location.hash === "#draft")
+    throw new Error("This address does not contain the spec. To share one, use Copy link.");
+  const linked = (await readLink(location.hash)) ?? DEFAULT_SPEC;
+  if (typeof linked !== "string") return linked;
+  const text = await bundledText(linked);
+  if (text === undefined) throw new Error(`There is no spec ${linked}.`);
+  return { spec: { file: linked, text, model: undefined, constants: {} } };
+}
+
+function parseEntry(data: { readonly origin?: unknown }): Entry {
+  return { ...parseSnapshot(data), origin: optional(data.origin, parseOrigin) };
+}

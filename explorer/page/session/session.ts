@@ -1,0 +1,372 @@
+import { batch, computed, signal } from "@preact/signals";
+import type { CheckResult, Progress, StepperState, StepperStep, Trace } from "everystep";
+import { languageOfFile } from "../../../src/languages.js";
+import { isSameDatum } from "../../../src/report/plain-data.js";
+import { useLanguage } from "../../../src/report/values.js";
+import { checksumsOf } from "../../fingerprints.js";
+import { isTla, withText } from "../../spec-texts.js";
+import type { SpecInput, Walk } from "../../types.js";
+import type { CheckReport, Outcome } from "../../worker/check.js";
+import type { Settings } from "../../worker/compile.js";
+import type { View } from "../../worker/describe-state.js";
+import type { LabReport } from "../../worker/lab.js";
+import type { Workers } from "../../worker/workers.js";
+import { type VerdictMode, withoutSpoilers } from "../result/hidden-verdict.js";
+import { Edits } from "./edits.js";
+import { grade, labOf } from "./lab.js";
+import type { LinkedWalk } from "./link.js";
+
+/* The state of the page. Components read the signals and call the methods. */
+
+export type Run =
+  | { readonly kind: "none" }
+  | { readonly kind: "running"; readonly progress: Progress | undefined; readonly cancel: () => void }
+  | { readonly kind: "done"; readonly spec: SpecInput; readonly report: CheckReport; readonly lab?: LabReport }
+  | { readonly kind: "failed"; readonly message: string };
+
+/** A walk with the state that is shown. */
+export interface Shown {
+  readonly spec: SpecInput;
+  readonly walk: Walk;
+  readonly position: number;
+  readonly view: View;
+  /** The outcome whose trace this is, until another step is taken. */
+  readonly outcome: Outcome | undefined;
+}
+
+/** The time limit of a check that starts by itself, in seconds. */
+const AUTOMATIC_CHECK_SECONDS = 10;
+/** Milliseconds after which the page shows an initial state, although the check has not ended. */
+const LONG_CHECK_MS = 1500;
+
+interface OpenOptions {
+  /** The walk to show instead of the first failure. */
+  readonly walk?: LinkedWalk | Trace | undefined;
+  /** True to show an initial state without a check. */
+  readonly isUnchecked?: boolean;
+  /** A saved result, which replaces the check. */
+  readonly result?: CheckResult | undefined;
+  readonly verdict?: VerdictMode | undefined;
+}
+
+export class Session {
+  readonly spec = signal<SpecInput>({ file: "new.steps", text: "", model: undefined, constants: {} });
+  readonly settings = signal<Settings>({ models: [], constants: [], errors: [] });
+  readonly run = signal<Run>({ kind: "none" });
+  readonly shown = signal<Shown | undefined>(undefined);
+  /** An error message above the page. */
+  readonly notice = signal<string | undefined>(undefined);
+  /** Expressions whose values are shown in every state. */
+  readonly expressions = signal<readonly string[]>([]);
+  /** The projection of the state graph; undefined until the user chooses one. */
+  readonly groupBy = signal<readonly string[] | undefined>(undefined);
+  /** The line that the editor has to show. 0 only moves the focus there. */
+  readonly line = signal<{ readonly line: number; readonly isAtEnd?: boolean } | undefined>(undefined);
+  readonly verdict = signal<VerdictMode>("shown");
+  readonly edits = new Edits(this.spec);
+
+  readonly #walk = computed(() => this.shown.value?.walk);
+  /** The states of the walk. */
+  readonly path = computed<readonly StepperState[]>(() => {
+    const walk = this.#walk.value;
+    return walk === undefined ? [] : [walk.start, ...walk.steps.flatMap(({ state }) => state ?? [])];
+  });
+  /** True if the text, model or constants changed since the run. */
+  readonly isStale = computed(() => {
+    const run = this.run.value;
+    const of = run.kind === "done" ? run.spec : this.shown.value?.spec;
+    return of !== undefined && !isSameDatum(of, this.spec.value);
+  });
+
+  /** The run of a lab's hint. It may be in another model than the chosen one, so it has a spec of its own. */
+  readonly #hintRun = computed(() => (this.run.value.kind === "done" ? this.run.value.lab?.run : undefined));
+  /** That run, while the page shows one of its states. */
+  readonly shownHint = computed(() =>
+    this.#hintRun.value?.spec === this.shown.value?.spec ? this.#hintRun.value : undefined,
+  );
+
+  readonly #checksums = computed(() => {
+    const walk = this.#walk.value;
+    return walk === undefined ? { names: [], details: [] } : checksumsOf(walk.start, walk.steps);
+  });
+  /** The walk as a link stores it; undefined if it belongs to an earlier text. */
+  readonly linkedWalk = computed<LinkedWalk | undefined>(() => {
+    const shown = this.shown.value;
+    if (shown === undefined || !isSameDatum(shown.spec, this.spec.value)) return undefined;
+    return { ...this.#checksums.value, outcome: shown.outcome?.name, position: shown.position };
+  });
+
+  /** The spec of the latest check. Late replies about other specs are dropped. */
+  #checkedSpec: SpecInput | undefined;
+  /** Aborts the calls about that spec when another one is checked. */
+  #specCalls = new AbortController();
+  /** False after the user has chosen a model or a constant. The page then shows that model instead of a hint. */
+  #isHintWanted = true;
+  #lastViewId = 0;
+  #moves: Promise<unknown> = Promise.resolve();
+
+  constructor(readonly workers: Workers) {}
+
+  readonly reportError = (error: unknown): void => {
+    this.notice.value = messageOf(error);
+  };
+
+  /** Opens a spec, checks it, and shows its first failure. */
+  async open(spec: SpecInput, { walk, result, isUnchecked, verdict }: OpenOptions = {}): Promise<void> {
+    useLanguage(languageOfFile(spec.file));
+    batch(() => {
+      this.#switchTo(spec);
+      if (verdict !== undefined) this.verdict.value = verdict;
+      this.spec.value = spec;
+      this.shown.value = undefined;
+      this.notice.value = undefined;
+    });
+    this.#isHintWanted = true;
+    if (isUnchecked) {
+      this.run.value = { kind: "none" };
+      return this.#showStart(spec);
+    }
+    if (walk === undefined) return this.check(AUTOMATIC_CHECK_SECONDS, result);
+    // If the spec has errors, the replay throws, and the check reports them.
+    const [outcomes, early] = await Promise.all([
+      this.#runCheck(spec, AUTOMATIC_CHECK_SECONDS, result),
+      this.#replay(spec, walk, []).catch(() => undefined),
+    ]);
+    if (outcomes === undefined) return;
+    const starts = outcomes.flatMap(({ trace }) => trace?.states[0] ?? []);
+    const replayed = early ?? (await this.#replay(spec, walk, starts));
+    const isAsLinked = !("states" in walk) && replayed === this.#walk.peek() && this.verdict.peek() !== "hidden";
+    if (replayed !== undefined) return this.#attachOutcome(spec, outcomes, isAsLinked ? walk : undefined);
+    this.notice.value = "The link starts in a state that was not found among the initial states of this spec.";
+    await this.#showResult(spec, outcomes);
+  }
+
+  focusEditor(): void {
+    this.line.value = { line: 0 };
+  }
+
+  /** Replaces the text of a file. The result for the old text stays until the next check. */
+  edit(file: string, text: string): void {
+    this.spec.value = withText(this.spec.peek(), file, text);
+  }
+
+  async configure(change: Partial<Pick<SpecInput, "model" | "constants" | "allClaims">>): Promise<void> {
+    this.spec.value = { ...this.spec.peek(), ...change };
+    await this.check(AUTOMATIC_CHECK_SECONDS, undefined, false);
+  }
+
+  /** Checks the spec and shows its first failure. */
+  async check(seconds?: number, result?: CheckResult, isHintWanted = true): Promise<void> {
+    const spec = this.spec.peek();
+    this.#isHintWanted = isHintWanted;
+    // If the spec has errors, the check reports them.
+    const showStart = (): unknown => labOf(spec) === undefined && this.#showStart(spec).catch(() => {});
+    const timer = setTimeout(showStart, LONG_CHECK_MS);
+    const outcomes = await this.#runCheck(spec, seconds, result);
+    clearTimeout(timer);
+    if (outcomes !== undefined) await this.#showResult(spec, outcomes).catch(this.reportError);
+  }
+
+  /** Hides or shows the verdict. A walk of the user stays. The trace of the check comes and goes with the verdict. */
+  async setVerdict(mode: VerdictMode): Promise<void> {
+    const [shown, run] = [this.shown.peek(), this.run.peek()];
+    const wasHidden = this.verdict.peek() === "hidden";
+    this.verdict.value = mode;
+    if (shown === undefined || wasHidden === (mode === "hidden")) return;
+    const { spec, walk, position, outcome } = shown;
+    if (mode === "hidden") {
+      if (outcome === undefined) return this.#show(spec, walk, position);
+      this.shown.value = undefined;
+      return this.#showStart(this.#checkedSpec ?? spec);
+    }
+    // A replay restores the marks of the steps.
+    await this.#replay(spec, { ...this.#checksums.peek(), position }, [walk.start]);
+    const outcomes = run.kind === "done" && run.report.errors === undefined ? run.report.outcomes : [];
+    await (walk.steps.length === 0 ? this.#showResult(spec, outcomes) : this.#attachOutcome(spec, outcomes));
+  }
+
+  /** Stops a running check, which then reports its partial result. */
+  cancel(): void {
+    const run = this.run.peek();
+    if (run.kind === "running") run.cancel();
+  }
+
+  /** Runs a move after the earlier ones, so that each of several quick key presses starts from the right state. */
+  enqueue(move: (shown: Shown) => unknown): void {
+    this.#moves = this.#moves.then(() => this.shown.value && move(this.shown.value)).catch(this.reportError);
+  }
+
+  /** Shows the trace of an outcome at its last state. */
+  async showOutcome(spec: SpecInput, outcome: Outcome): Promise<void> {
+    if (outcome.trace === undefined) return;
+    const walk = await this.workers.stepper.call("replayTrace", { spec, trace: outcome.trace });
+    await this.#show(spec, walk, walk.steps.length, outcome);
+  }
+
+  /** Shows another state of the walk. */
+  async go(to: number): Promise<void> {
+    const shown = this.shown.peek();
+    const position = to === this.path.peek().length ? (shown?.walk.back?.to ?? to) : to;
+    if (shown === undefined || position < 0 || position >= this.path.peek().length) return;
+    await this.#show(shown.spec, shown.walk, position, shown.outcome);
+  }
+
+  /** Takes a step out of the state that is shown. A new branch replaces the rest of the walk. */
+  async take(step: StepperStep): Promise<void> {
+    const shown = this.shown.peek();
+    if (shown === undefined || step.state === undefined) return;
+    const { spec, walk, position } = shown;
+    const next = walk.steps[position];
+    if (next?.description === step.description && isSameDatum(next.state?.values, step.state.values))
+      return this.go(position + 1);
+    const steps = [...walk.steps.slice(0, position), step];
+    await this.#show(spec, { start: walk.start, steps }, steps.length);
+  }
+
+  /** Takes several steps out of the state that is shown. */
+  async extend(next: readonly StepperStep[]): Promise<void> {
+    const shown = this.shown.peek();
+    if (shown === undefined) return;
+    const steps = [...shown.walk.steps.slice(0, shown.position), ...next];
+    await this.#show(shown.spec, { start: shown.walk.start, steps }, steps.length);
+  }
+
+  /** Replaces the walk, and shows its last state. */
+  async show(walk: Walk): Promise<void> {
+    const spec = this.shown.peek()?.spec ?? this.spec.peek();
+    await this.#show(spec, walk, walk.steps.length);
+  }
+
+  /** Returns undefined if the spec has errors, or if a later check has replaced this one. */
+  async #runCheck(spec: SpecInput, seconds?: number, result?: CheckResult): Promise<readonly Outcome[] | undefined> {
+    this.#switchTo(spec);
+    const controller = new AbortController();
+    const cancel = (): void => controller.abort();
+    const isCurrent = (): boolean => {
+      const run = this.run.peek();
+      return run.kind === "running" && run.cancel === cancel;
+    };
+    const onProgress = (progress: Progress): void => {
+      if (isCurrent()) this.run.value = { kind: "running", progress, cancel };
+    };
+    this.run.value = { kind: "running", progress: undefined, cancel };
+    // If compiling throws, the check reports it.
+    this.#readSettings(spec).catch(() => {});
+    try {
+      const lab = await grade(spec, this.workers, controller.signal);
+      if (!isCurrent()) return undefined;
+      const options = { signal: controller.signal, onProgress };
+      const request = { spec, seconds: lab === undefined ? seconds : AUTOMATIC_CHECK_SECONDS, result };
+      const isGraded = lab === undefined || lab.status === "right" || lab.status === "wrong";
+      const report = isGraded ? await this.workers.search.call("checkSpec", request, options) : { errors: [] };
+      if (!isCurrent()) return undefined;
+      this.run.value = { kind: "done", spec, report, ...(lab && { lab }) };
+      if (report.errors === undefined) return report.outcomes;
+      if (lab?.run !== undefined && this.verdict.peek() !== "hidden") return [lab.run.outcome];
+      this.shown.value = undefined;
+    } catch (error) {
+      if (isCurrent()) this.run.value = { kind: "failed", message: messageOf(error) };
+    }
+    return undefined;
+  }
+
+  /** Stops the check, and the calls about any other spec. */
+  #switchTo(spec: SpecInput): void {
+    this.cancel();
+    const question = (of: SpecInput | undefined) => [of?.text, of?.model, of?.constants, of && isTla(of) && of.files];
+    if (this.verdict.peek() === "revealed" && !isSameDatum(question(spec), question(this.#checkedSpec)))
+      this.verdict.value = "hidden";
+    if (spec !== this.#checkedSpec) {
+      this.#specCalls.abort();
+      this.#specCalls = new AbortController();
+    }
+    this.#checkedSpec = spec;
+  }
+
+  async #readSettings(spec: SpecInput): Promise<void> {
+    const settings = await this.workers.stepper.call("readSettings", spec, this.#specCalls);
+    if (spec === this.#checkedSpec) this.settings.value = settings;
+  }
+
+  async #showResult(spec: SpecInput, outcomes: readonly Outcome[]): Promise<void> {
+    const failure = outcomes.find(({ status, trace }) => status === "fails" && trace !== undefined);
+    const isHidden = this.verdict.peek() === "hidden";
+    const hint = this.#hintRun.peek();
+    if (hint !== undefined && !isHidden && (this.#isHintWanted || failure === hint.outcome))
+      return this.showOutcome(hint.spec, hint.outcome);
+    await (failure === undefined || isHidden ? this.#showStart(spec) : this.showOutcome(spec, failure));
+  }
+
+  /** Shows an initial state, unless the page already shows a state of this spec. */
+  async #showStart(spec: SpecInput): Promise<void> {
+    const viewId = this.#lastViewId;
+    const start = await this.workers.stepper.call("firstState", spec, this.#specCalls);
+    if (spec !== this.#checkedSpec || spec === this.shown.peek()?.spec || viewId !== this.#lastViewId) return;
+    if (start === undefined) this.shown.value = undefined;
+    else await this.#show(spec, { start, steps: [] }, 0);
+  }
+
+  /** Shows a stored walk as far as its steps are enabled. Returns undefined if its first state is not found. */
+  async #replay(
+    spec: SpecInput,
+    stored: LinkedWalk | Trace,
+    starts: readonly StepperState[],
+  ): Promise<Walk | undefined> {
+    const { stepper } = this.workers;
+    const isTrace = "states" in stored;
+    const walk = isTrace
+      ? await stepper.call("replayTrace", { spec, trace: stored })
+      : await stepper.call("replayLink", { spec, fingerprints: stored.names, details: stored.details, starts });
+    if (walk === undefined) return undefined;
+    const last = walk.steps.length;
+    await this.#show(spec, walk, isTrace ? last : Math.min(stored.position, last));
+    const notices = [];
+    if ("isAmbiguous" in walk && walk.isAmbiguous)
+      notices.push("This link of an earlier release fits several traces. Its author may have seen another one.");
+    if (last + 1 < (isTrace ? stored.states : stored.names).length)
+      notices.push(`This spec has no such step after state ${last + 1}, so the rest of the trace is left out.`);
+    if (notices.length > 0) this.notice.value = notices.join(" ");
+    return walk;
+  }
+
+  /**
+   * If the walk is the trace of an outcome, adds its explanation and its loop.
+   *
+   * @param link the link that gave the walk. If it fits several traces, that of an outcome replaces the walk.
+   */
+  async #attachOutcome(spec: SpecInput, all: readonly Outcome[], link?: LinkedWalk): Promise<void> {
+    const shown = this.shown.peek();
+    if (shown?.spec !== spec) return;
+    const { names: fingerprints, details } = link !== undefined && !link.details ? link : this.#checksums.peek();
+    const outcomes = [...all.filter(({ name }) => name === link?.outcome), ...all];
+    const traces = outcomes.map(({ trace }) => (trace?.states.length === fingerprints.length ? trace : undefined));
+    const found = await this.workers.stepper.call("findLinkedTrace", { spec, fingerprints, details, traces });
+    if (found === undefined) return;
+    this.enqueue((now) => now.walk === shown.walk && this.#show(spec, found.walk, now.position, outcomes[found.index]));
+  }
+
+  async #show(spec: SpecInput, walk: Walk, position: number, outcome?: Outcome): Promise<void> {
+    const isCurrent = (): boolean => spec === this.#checkedSpec || spec === this.#hintRun.peek()?.spec;
+    if (!isCurrent()) return;
+    const viewId = ++this.#lastViewId;
+    const step = walk.steps[position - 1];
+    const state = step?.state ?? walk.start;
+    const before = position < 2 ? walk.start : walk.steps[position - 2]?.state;
+    try {
+      const view = await this.workers.stepper.call(
+        "describeState",
+        { spec, state, before: step && before, step },
+        this.#specCalls,
+      );
+      if (viewId !== this.#lastViewId || !isCurrent()) return;
+      const shown = { spec, walk, position, view, outcome };
+      this.shown.value = this.verdict.peek() === "hidden" ? withoutSpoilers(shown) : shown;
+    } catch (error) {
+      if (isCurrent()) this.reportError(error);
+    }
+  }
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,0 +1,30 @@
+import { useEffect, useRef } from "preact/hooks";
+import type { Session } from "../session/session.js";
+import { ClaimValues } from "./claim-values.jsx";
+import { Expressions } from "./expressions.jsx";
+import { FindState } from "./find-state.jsx";
+import { InitialStates } from "./initial-states.jsx";
+import { StateValues } from "./state-values.jsx";
+import { Why } from "./why.jsx";
+
+/** The state that is shown, and where to go from it. */
+export function StateView({ session }: { readonly session: Session }) {
+  const shown = session.shown.value;
+  const section = useRef<HTMLElement>(null);
+  // Another trace is read from its top.
+  useEffect(() => {
+    if (shown?.outcome !== undefined) section.current?.parentElement?.scrollTo(0, 0);
+  }, [shown?.outcome]);
+  if (shown === undefined) return <section class="state empty" aria-label="State" />;
+  const { position, view } = shown;
+  return (
+    <section class="state" aria-labelledby="state-title" ref={section}>
+      {position === 0 && <InitialStates session={session} spec={shown.spec} />}
+      <Why session={session} />
+      <StateValues session={session} shown={shown} />
+      <ClaimValues claims={view.claims} />
+      <Expressions session={session} />
+      <FindState session={session} />
+    </section>
+  );
+}

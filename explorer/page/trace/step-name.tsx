@@ -1,0 +1,26 @@
+import type { TraceStep } from "everystep";
+import { formatBriefStep } from "../../../src/report/messages/message-label.js";
+import { sanitize } from "../../../src/report/printable-text.js";
+import { formatActor, formatMergedChoices, formatStep } from "../../../src/report/step.js";
+
+/** A step that was taken: the sentence of the spec first, then its name in the colour of its participant. */
+export function StepName({ step, hasChoices }: { readonly step: TraceStep; readonly hasChoices: boolean }) {
+  const text = formatBriefStep(step, hasChoices);
+  const isBrief = text !== formatStep(step);
+  const action = isBrief ? sanitize(step.name) : text;
+  const actor = step.kind === "label" ? formatActor(step) : step.kind === "action" ? action : "lose";
+  const rest = text.slice(actor.length).replace(/^:/, "");
+  const name = (
+    <>
+      <span class="actor">{actor}</span>
+      {isBrief ? <span class="message">{rest}</span> : rest}
+      {(hasChoices || !(step.says || isBrief)) && formatMergedChoices(step)}
+    </>
+  );
+  if (!step.says) return name;
+  return (
+    <>
+      {sanitize(step.says)} <span class="step-name">{name}</span>
+    </>
+  );
+}

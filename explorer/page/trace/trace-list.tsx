@@ -1,0 +1,165 @@
+import type { StepperStep, TraceStep } from "everystep";
+import { useEffect, useMemo, useRef } from "preact/hooks";
+import { truncate } from "../../../src/report/printable-text.js";
+import type { Session } from "../session/session.js";
+import { moveFocus, rovingItem } from "../widgets/roving-focus.js";
+import { colourByParticipant } from "./actors.js";
+import { StepName } from "./step-name.jsx";
+import { endOf } from "./trace-end.js";
+import "./trace-list.css";
+
+/** Steps per chunk. A move along a long trace renders only the chunks that change. */
+const CHUNK_SIZE = 20;
+/** The browser paints the whole list after each step, so it has only this many chunks around the current state. */
+const MAX_CHUNKS = 7;
+/** Changes below a step that is not selected. */
+const MAX_CHANGES = 2;
+const MAX_CHANGE_LENGTH = 80;
+
+/** Scrolls the list. If it has no scroll bar of its own, the page stays where it is. */
+function keepInView(list: HTMLElement | null, isAtEnd: boolean): void {
+  if (list === null || list.scrollHeight <= list.clientHeight) return;
+  if (isAtEnd) list.scrollTop = list.scrollHeight;
+  list.querySelector("[aria-current]")?.parentElement?.scrollIntoView({ block: "nearest" });
+}
+
+/** The steps so far. Each is a place to return to. */
+export function TraceList({ session }: { readonly session: Session }) {
+  const shown = session.shown.value;
+  const list = useRef<HTMLElement>(null);
+  const isAtEnd = shown?.position === shown?.walk.steps.length;
+  useEffect(() => keepInView(list.current, isAtEnd), [shown, session.run.value.kind]);
+  if (shown === undefined) return null;
+  const { walk, position, view, outcome } = shown;
+  const { failure, loop, failing } = endOf(shown);
+  const colourOf = colourByParticipant(walk, view);
+  const last = walk.steps.length;
+  const all = Array.from({ length: Math.ceil(last / CHUNK_SIZE) }, (_, at) => at * CHUNK_SIZE);
+  const skipped = Math.max(0, Math.min(Math.ceil(position / CHUNK_SIZE - MAX_CHUNKS / 2 - 1), all.length - MAX_CHUNKS));
+  const chunks = all.slice(skipped, skipped + MAX_CHUNKS);
+  const [start, end] = [skipped * CHUNK_SIZE, (skipped + MAX_CHUNKS) * CHUNK_SIZE];
+  const jump = (sign: string, text: string, to: number) => (
+    <li>
+      <button type="button" {...rovingItem(false)} onClick={() => session.go(to)}>
+        <span class="number">{sign}</span> <span class="what more">{text}</span>
+      </button>
+    </li>
+  );
+  return (
+    <section class="trace" aria-labelledby="trace-title" ref={list}>
+      <h2 id="trace-title">Steps so far</h2>
+      <ol onKeyDown={moveFocus}>
+        <li>
+          <button type="button" {...rovingItem(position === 0)} onClick={() => session.go(0)}>
+            <span class="number">1</span>{" "}
+            <span class="what">{outcome?.trace?.arbitrary ? "Arbitrary state" : "Initial state"}</span>
+          </button>
+        </li>
+        {start > 0 && jump("↑", `${start} earlier`, start)}
+        {chunks.map((first) => (
+          <Steps
+            key={first}
+            session={session}
+            steps={walk.steps.slice(first, first + CHUNK_SIZE)}
+            first={first}
+            current={first < position && position <= first + CHUNK_SIZE ? position : undefined}
+            colourOf={colourOf}
+            failure={loop === undefined && failing === undefined && first === all.at(-1) ? failure : undefined}
+          />
+        ))}
+        {end < last && jump("↓", `${last - end} later`, end + 1)}
+        {end >= last && (loop || failing) && (
+          <li class={colourOfEnd(failing ?? loop?.back, colourOf)}>
+            <button type="button" {...rovingItem(false)} onClick={() => session.go(loop?.start ?? last)}>
+              <span class="number">{failing ? "✗" : "↺"}</span>{" "}
+              <span class="what">
+                {failing ? (
+                  <>
+                    <StepName step={failing} hasChoices />
+                    <span class="breaks"> {failure}</span>
+                  </>
+                ) : loop?.back ? (
+                  <>
+                    <StepName step={loop.back} hasChoices={false} />
+                    <span class="loop"> back to state {loop.start + 1}, for ever</span>
+                  </>
+                ) : (
+                  <span class="loop">stays here for ever</span>
+                )}
+              </span>
+            </button>
+          </li>
+        )}
+      </ol>
+    </section>
+  );
+}
+
+function colourOfEnd(step: TraceStep | undefined, colourOf: StepsProps["colourOf"]): string {
+  return step === undefined ? "" : colourOf(step);
+}
+
+interface StepsProps {
+  readonly session: Session;
+  readonly steps: readonly StepperStep[];
+  /** Index of the first of them in the walk. */
+  readonly first: number;
+  readonly current: number | undefined;
+  readonly colourOf: (step: TraceStep) => string;
+  /** The claim that the last of them violates. */
+  readonly failure: string | undefined;
+}
+
+function Steps({ session, steps, first, current, colourOf, failure }: StepsProps) {
+  const colours = steps.map(({ step }) => colourOf(step));
+  // A step by hand replaces the rest of the walk, so the last step identifies a chunk.
+  return useMemo(
+    () => (
+      <>
+        {steps.map((step, index) => {
+          const at = first + index + 1;
+          const isFailure = step === steps.at(-1) && failure !== undefined && !step.breaks.includes(failure);
+          const breaks = isFailure ? [...step.breaks, failure] : step.breaks;
+          return (
+            // A step is identified by its index.
+            <li key={at} class={colours[index]}>
+              <button type="button" {...rovingItem(at === current)} onClick={() => session.go(at)}>
+                <span class="number">{at + 1}</span>{" "}
+                <span class="what">
+                  <StepName step={step.step} hasChoices={at === current} />
+                  {breaks.length > 0 && <span class="breaks"> ✗ {breaks.join(", ")}</span>}
+                  <Changes step={step} isWhole={at === current} />
+                </span>
+              </button>
+            </li>
+          );
+        })}
+      </>
+    ),
+    [session, steps.at(-1), first, current, colours.join(), failure],
+  );
+}
+
+/** Returns the changes of a step that is not selected. A sentence describes the messages better than their values. */
+function firstChanges({ step, changes }: StepperStep): readonly string[] {
+  const variables = step.kind === "lose" ? changes : changes.slice(step.messages.length);
+  if (step.says && variables.length > 0) return variables.slice(0, MAX_CHANGES);
+  return changes.length <= MAX_CHANGES + 1 ? changes : changes.slice(0, MAX_CHANGES);
+}
+
+function Changes({ step, isWhole }: { readonly step: StepperStep; readonly isWhole: boolean }) {
+  const { changes } = step;
+  const listed = isWhole ? changes : firstChanges(step);
+  const more = changes.length - listed.length;
+  return (
+    <>
+      {listed.map((change, at) => (
+        // A step can send the same message twice.
+        <span key={at} class="change">
+          {` ${isWhole ? change : truncate(change, MAX_CHANGE_LENGTH)}`}
+          {at === listed.length - 1 && more > 0 && <span class="more">{` and ${more} more`}</span>}
+        </span>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,103 @@
+import type { Grade, Hint } from "../../lab/lab.js";
+import { pathInCheckout } from "../../node/files.js";
+import type { DiagnosticJson } from "../../report/diagnostics.js";
+import type { CheckDocument } from "../../report/formats/json.js";
+import { formatCsvRow } from "../../report/formats/table-csv.js";
+import { joinWords } from "../../report/phrases.js";
+import { padToWidth, sanitize, truncate, widthOf } from "../../report/printable-text.js";
+import { plain, type Style } from "../../report/style.js";
+import { formatJunit } from "../../report/test-results.js";
+import type { Absence } from "./grade-answers.js";
+import type { GradeFormat } from "./grade-command.js";
+
+/** A `Grade` as plain data. `crashed`: a bug of Everystep, or a signal, ended the process that graded the answer. */
+export interface Verdict extends Pick<Grade, "cause" | "ignored" | "model"> {
+  readonly status: Grade["status"] | Absence["status"] | "crashed";
+  readonly diagnostics?: readonly DiagnosticJson[];
+  readonly hint?: Pick<Hint, "kind" | "text"> & { readonly result: CheckDocument | undefined };
+  /** The diagnostics and the hint for people. */
+  readonly details?: string;
+}
+
+/** The row of one student. */
+export interface GradeRow extends Verdict {
+  readonly name: string;
+  readonly file: string;
+  /** Processor time. */
+  readonly seconds: number;
+}
+
+const STATUSES = ["right", "wrong", "invalid", "limit", "missing", "misnamed", "unreadable", "crashed"] as const;
+
+/** A longer name does not widen the column of a table. */
+const MAX_NAME_WIDTH = 40;
+
+/** Characters of a cause in a row. An answer chooses the names in it. */
+const MAX_CAUSE = 300;
+
+/** Number of ignored declarations that a table names. */
+const MAX_IGNORED = 3;
+
+export function formatGrades(lab: string, rows: readonly GradeRow[], format: GradeFormat): string {
+  switch (format) {
+    case "table": {
+      const column = measureColumn(rows);
+      return rows.map((row) => formatRow(row, column, plain)).join("") + formatTally(rows, plain);
+    }
+    case "csv":
+      return [["name", "score", "status", "model", "cause", "ignored", "file"], ...rows.map(toCells)]
+        .map(formatCsvRow)
+        .join("");
+    case "json":
+      return `${JSON.stringify({ format: "everystep-grades", version: 1, lab, answers: rows }, undefined, 2)}\n`;
+    case "junit":
+      return formatJunit(
+        rows.map((row) => ({
+          file: pathInCheckout(row.file),
+          model: row.name,
+          failures: row.status === "right" ? [] : [[`${row.status}: ${remarkOf(row)}`, row.details ?? ""].join("\n")],
+          counts: undefined,
+          seconds: row.seconds,
+        })),
+      );
+  }
+}
+
+function toCells({ name, status, model = "", cause, ignored, file }: GradeRow): string[] {
+  // A spreadsheet reads these two words as truth values.
+  const text = /^(true|false)$/i.test(name) ? `'${name}` : name;
+  return [text, status === "right" ? "1" : "0", status, model, truncate(cause, MAX_CAUSE), ignored.join(", "), file];
+}
+
+/** Returns the width of the names, for `formatRow`. */
+export function measureColumn(rows: readonly { readonly name: string }[]): number {
+  return rows.reduce((max, { name }) => Math.max(max, Math.min(MAX_NAME_WIDTH, widthOf(sanitize(name)))), 0);
+}
+
+/** Formats a row of the table, with its details below it. */
+export function formatRow(row: GradeRow, column: number, style: Style): string {
+  const [mark, paint] = row.status === "right" ? ["✓", style.good] : ["✗", style.bad];
+  const remark = remarkOf(row);
+  const status = remark === "" ? paint(row.status) : `${paint(row.status.padEnd("unreadable".length))}  ${remark}`;
+  const details = row.details === undefined ? "" : `\n${row.details.replace(/^(?=.)/gm, "    ")}\n\n`;
+  return `${paint(mark)} ${padToWidth(sanitize(row.name), column)}  ${status}\n${details}`;
+}
+
+/** Returns the cause, and the changes that had no effect, on one line. */
+function remarkOf({ cause, ignored }: Verdict): string {
+  const listed = ignored.slice(0, MAX_IGNORED);
+  if (ignored.length > MAX_IGNORED) listed.push(`${ignored.length - MAX_IGNORED} more`);
+  const note = listed.length === 0 ? "" : `ignored changes to ${joinWords(listed)}`;
+  const parts = [cause, note].filter((part) => part !== "");
+  return sanitize(parts.map((part) => truncate(part, MAX_CAUSE)).join("; "));
+}
+
+/** Formats the end of the table: `2 right, 1 wrong, 1 missing`. A single row needs none. */
+export function formatTally(rows: readonly GradeRow[], style: Style): string {
+  if (rows.length === 1) return "";
+  const parts = STATUSES.flatMap((status) => {
+    const count = rows.filter((row) => row.status === status).length;
+    return count === 0 && status !== "right" ? [] : [`${count} ${status}`];
+  });
+  return `${rows.at(-1)?.details === undefined ? "\n" : ""}${style.strong(parts.join(", "))}\n`;
+}

@@ -1,0 +1,271 @@
+import { closeSync, fstatSync } from "node:fs";
+import { Worker } from "node:worker_threads";
+import type { Progress } from "../../index.js";
+import { attempt } from "../../node/attempt.js";
+import { formatDuration } from "../../report/phrases.js";
+import { status } from "../exit-status.js";
+import type { CommandData, CommandMessage, ShownLine, SupervisorRequest, Termination } from "./supervisor-messages.js";
+
+/*
+ * The main thread of a command with long computations. It does no computation itself: it prints the command's output,
+ * shows progress, and handles signals. The first SIGINT, SIGTERM or SIGHUP asks the command to stop. In the middle of
+ * one long evaluation the command cannot answer. The main thread then terminates it and reports its progress. A second
+ * signal ends the process at once.
+ */
+
+/** Stack of the command's thread in MiB, enough for long chains of definitions. Unused pages take no memory. */
+export const STACK_MIB = 64;
+
+/** Milliseconds for the command to answer a request to stop, and then for its report. */
+const ANSWER_MS = 1200;
+const REPORT_MS = 10_000;
+
+/** Milliseconds for the command to notice a time limit, and then to answer. */
+const NOTICE_MS = 100;
+const OVERTIME_MS = 2000;
+
+/** `setTimeout` takes at most 2^31 - 1 milliseconds. */
+const MAX_TIMER_SECONDS = 2_000_000;
+
+/** Windows raises SIGBREAK for Ctrl-Break. Other systems never raise it. */
+const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"] as const;
+
+/** Milliseconds in which one key press can arrive twice: from the terminal, and again from npx. */
+const SAME_PRESS_MS = 100;
+
+/** Milliseconds without news after which the line is repeated with the current time: on a terminal, and elsewhere. */
+const STALE_MS = { terminal: 1000, elsewhere: 4000 };
+
+export function supervise(script: URL): void {
+  new Supervisor(script).run(undefined);
+}
+
+/** Does not create the stream for a file or a pipe, so that the command's thread starts earlier. */
+function isTerminalStream(name: "stdout" | "stderr", descriptor: number): boolean {
+  const stats = attempt(() => fstatSync(descriptor));
+  return !stats?.isFile() && !stats?.isFIFO() && process[name].isTTY === true;
+}
+
+/** Node aborts when it exits and one of these is a terminal that has been closed. */
+function closeStreams(): void {
+  for (const stream of [0, 1, 2]) attempt(() => closeSync(stream));
+}
+
+class Supervisor {
+  readonly #script: URL;
+  readonly #line = new StatusLine();
+  #worker: Worker | undefined;
+  /** Data from the command for the report, in case it has to be terminated. */
+  #startTime: number | undefined;
+  #progress: Progress | undefined;
+  #hasSaved = false;
+  readonly #texts = new Map<string, string>();
+  readonly #tested: unknown[] = [];
+  /** Time of the request to stop. */
+  #stopRequestTime: number | undefined;
+  #isRestoring = false;
+  #isSaving = false;
+  /** True if the command was terminated. Another thread then reports. */
+  #isTerminated = false;
+  #terminationTimer: NodeJS.Timeout | undefined;
+  #timeLimitTimer: NodeJS.Timeout | undefined;
+
+  constructor(script: URL) {
+    this.#script = script;
+    for (const signal of SIGNALS) process.on(signal, () => this.#stop(signal));
+    // On Windows, a signal from another process kills at once. So an editor sends a message.
+    process.on("message", (message) => message === "stop" && this.#stop("SIGTERM"));
+    process.channel?.unref();
+  }
+
+  run(termination: Termination | undefined): void {
+    const isTerminal = { stdout: isTerminalStream("stdout", 1), stderr: isTerminalStream("stderr", 2) };
+    const workerData: CommandData = { isTerminal, termination };
+    const worker = new Worker(this.#script, {
+      argv: process.argv.slice(2),
+      workerData,
+      resourceLimits: { stackSizeMb: STACK_MIB },
+      // The thread sends its output as messages. Without these, Node would create both streams before it starts.
+      stdout: true,
+      stderr: true,
+    });
+    this.#worker = worker;
+    worker.on("message", (message: CommandMessage) => {
+      // A terminated command may have sent its report already, and another thread reports now.
+      if (worker === this.#worker) this.#receive(message);
+    });
+    worker.on("error", (error) => this.#onError(error));
+    worker.on("exit", (code) => {
+      if (worker !== this.#worker) return;
+      clearTimeout(this.#terminationTimer);
+      this.#line.set(undefined, false);
+      process.exitCode ??= code;
+      // A terminated thread that is deep in one evaluation may not end.
+      if (termination !== undefined) process.exit();
+      for (const signal of SIGNALS) process.removeAllListeners(signal);
+    });
+  }
+
+  #receive(message: CommandMessage): void {
+    switch (message.kind) {
+      case "print":
+        this.#line.clear();
+        process[message.stream].write(message.text);
+        if (message.stream === "stdout") this.#onReport();
+        return;
+      case "progress":
+        this.#progress = message.progress;
+        return;
+      case "line":
+        this.#line.set(message.line, message.isImmediate);
+        return;
+      case "read":
+        this.#texts.set(message.path, message.text);
+        return;
+      case "begun":
+        this.#startTime = performance.now();
+        this.#progress = undefined;
+        this.#isRestoring = message.isResumed;
+        // The thread that reported for a terminated check continues with the next one.
+        this.#isTerminated = false;
+        this.#clearTimeLimit();
+        if (message.seconds !== undefined) this.#setTimeLimit(message.seconds);
+        return;
+      case "assuming":
+        this.#setTimeLimit(message.seconds);
+        return;
+      case "restored":
+        this.#isRestoring = false;
+        return;
+      case "decided":
+        this.#clearTimeLimit();
+        return;
+      case "answer":
+        // A command that answers observes the time limit itself.
+        if (this.#stopRequestTime === undefined) clearTimeout(this.#terminationTimer);
+        else this.#terminateAfter(REPORT_MS, "interrupted");
+        return;
+      case "saving":
+        this.#isSaving = message.isSaved === undefined;
+        this.#hasSaved ||= message.isSaved === true;
+        if (!this.#isSaving && this.#stopRequestTime !== undefined) this.#terminateAfter(REPORT_MS, "interrupted");
+        return;
+      case "tested":
+        this.#clearTimeLimit();
+        this.#tested.push(message.outcome);
+    }
+  }
+
+  #stop(signal: NodeJS.Signals): void {
+    if (signal === "SIGHUP") {
+      // With `nohup` and the like, the terminal is closed but the command continues. Windows ends it soon.
+      if (!process.stdout.isTTY && process.platform !== "win32") return;
+      process.once("exit", closeStreams);
+    }
+    const now = performance.now();
+    if (this.#stopRequestTime === undefined) {
+      this.#stopRequestTime = now;
+      this.#request("stop");
+      this.#terminateAfter(ANSWER_MS, "interrupted");
+    } else if (now - this.#stopRequestTime > SAME_PRESS_MS) {
+      this.#line.clear();
+      process.removeAllListeners(signal);
+      process.kill(process.pid, process.platform === "win32" ? "SIGKILL" : signal);
+    }
+  }
+
+  #request(request: SupervisorRequest): void {
+    this.#worker?.postMessage(request);
+  }
+
+  /** Terminates a search that does not observe the time limit. Reading a checkpoint may take longer than the limit. */
+  #setTimeLimit(seconds: number): void {
+    const onTimeout = (): void => {
+      if (this.#isRestoring) {
+        this.#setTimeLimit(1);
+      } else if (this.#stopRequestTime === undefined) {
+        this.#request("time");
+        this.#terminateAfter(OVERTIME_MS, "time");
+      }
+    };
+    const later = (): void => this.#setTimeLimit(seconds - MAX_TIMER_SECONDS);
+    const [act, delay] = seconds > MAX_TIMER_SECONDS ? [later, MAX_TIMER_SECONDS] : [onTimeout, seconds];
+    this.#timeLimitTimer = setTimeout(act, 1000 * delay + NOTICE_MS).unref();
+  }
+
+  /** A command that reports has finished its computation: it is no longer terminated for the time limit. */
+  #onReport(): void {
+    this.#clearTimeLimit();
+    if (this.#stopRequestTime !== undefined && !this.#isTerminated) this.#terminateAfter(REPORT_MS, "interrupted");
+  }
+
+  #clearTimeLimit(): void {
+    clearTimeout(this.#timeLimitTimer);
+    if (this.#stopRequestTime === undefined) clearTimeout(this.#terminationTimer);
+  }
+
+  #terminateAfter(milliseconds: number, cut: Termination["cut"]): void {
+    clearTimeout(this.#terminationTimer);
+    this.#terminationTimer = setTimeout(() => {
+      if (!this.#isSaving && !this.#isTerminated) this.#terminate(cut);
+    }, milliseconds);
+  }
+
+  /** Terminates the command, and reports its progress instead. */
+  #terminate(cut: Termination["cut"]): void {
+    this.#isTerminated = true;
+    void this.#worker?.terminate();
+    this.#worker = undefined;
+    this.#line.set(undefined, false);
+    if (this.#startTime === undefined) {
+      const what = cut === "time" ? "The time limit was reached" : "Interrupted";
+      process.stderr.write(`${what} before the search began, so there is no result.\n`);
+      process.exit(status.incomplete);
+    }
+    const seconds = (performance.now() - this.#startTime) / 1000;
+    const known = { progress: this.#progress, isSaved: this.#hasSaved, texts: this.#texts, tested: this.#tested };
+    this.run({ cut, seconds, ...known });
+  }
+
+  async #onError(error: Error & { readonly code?: string }): Promise<void> {
+    if (error.code === "ERR_WORKER_OUT_OF_MEMORY" && this.#startTime !== undefined && !this.#isTerminated) {
+      this.#terminate("memory");
+    } else {
+      this.#line.clear();
+      const { reportFailure } = await import("../report-failure.js");
+      process.exit(reportFailure(error));
+    }
+  }
+}
+
+/** The progress line: rewritten on a terminal, and elsewhere a new line at intervals. */
+class StatusLine {
+  #line: ShownLine | undefined;
+  #since = 0;
+  #timer: NodeJS.Timeout | undefined;
+  #isVisible = false;
+
+  set(line: ShownLine | undefined, isImmediate: boolean): void {
+    this.#line = line;
+    this.#since = performance.now();
+    clearInterval(this.#timer);
+    if (line === undefined) {
+      this.clear();
+    } else {
+      this.#timer = setInterval(() => this.#write(), process.stderr.isTTY ? STALE_MS.terminal : STALE_MS.elsewhere);
+      if (isImmediate) this.#write();
+    }
+  }
+
+  clear(): void {
+    if (this.#isVisible) process.stderr.write("\r\u001b[K");
+    this.#isVisible = false;
+  }
+
+  #write(): void {
+    const { text, seconds } = this.#line ?? { text: "", seconds: undefined };
+    const time = seconds === undefined ? "" : `, ${formatDuration(seconds + (performance.now() - this.#since) / 1000)}`;
+    process.stderr.write(process.stderr.isTTY ? `\r${text}${time}\u001b[K` : `${text}${time}\n`);
+    this.#isVisible = process.stderr.isTTY;
+  }
+}

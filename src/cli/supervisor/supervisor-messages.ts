@@ -1,0 +1,89 @@
+import { isMainThread, parentPort, workerData } from "node:worker_threads";
+import type { Progress } from "../../index.js";
+
+/*
+ * A command with long computations runs in a thread of its own, so that the main thread can always handle signals and
+ * show progress (supervise.ts). These are the messages between the two.
+ */
+
+/** Messages of the command's thread. */
+export type CommandMessage =
+  | { readonly kind: "print"; readonly stream: "stdout" | "stderr"; readonly text: string | Uint8Array }
+  | { readonly kind: "read"; readonly path: string; readonly text: string }
+  /**
+   * A check begins, with a time limit in seconds. If `isResumed`, it first reads a checkpoint, and then sends
+   * `restored`.
+   */
+  | { readonly kind: "begun"; readonly seconds: number | undefined; readonly isResumed: boolean }
+  /** The assumptions of a TLA+ model are evaluated, which has the same time limit as the check. */
+  | { readonly kind: "assuming"; readonly seconds: number }
+  | { readonly kind: "restored" }
+  /** The verdicts are known, so the time limit has been met. */
+  | { readonly kind: "decided" }
+  | { readonly kind: "progress"; readonly progress: Progress }
+  /** The progress line. `isImmediate`: shown at once, not only after a while without other output. */
+  | { readonly kind: "line"; readonly line: ShownLine | undefined; readonly isImmediate: boolean }
+  /** A request has arrived. */
+  | { readonly kind: "answer" }
+  /** A checkpoint is being written, or was written: `isSaved` is true if it is complete. */
+  | { readonly kind: "saving"; readonly isSaved: boolean | undefined }
+  /** `test` has checked one of several models. */
+  | { readonly kind: "tested"; readonly outcome: unknown };
+
+/** Requests of the main thread: to stop now, or to answer because the time limit has passed. */
+export type SupervisorRequest = "stop" | "time";
+
+/** `seconds`: the time so far. It continues while the line is shown. */
+export interface ShownLine {
+  readonly text: string;
+  readonly seconds: number | undefined;
+}
+
+/** What the thread gets when it starts. */
+export interface CommandData {
+  readonly isTerminal: { readonly stdout: boolean; readonly stderr: boolean };
+  readonly termination: Termination | undefined;
+}
+
+/**
+ * The command was terminated in the middle of a computation. It runs again only to report: a check returns this result
+ * at once instead of searching.
+ */
+export interface Termination {
+  readonly cut: "interrupted" | "time" | "memory";
+  readonly progress: Progress | undefined;
+  /** Duration of the check. */
+  readonly seconds: number;
+  readonly isSaved: boolean;
+  /** The texts of the specs by path, because a pipe can be read only once, and a file may have changed. */
+  readonly texts: ReadonlyMap<string, string>;
+  readonly tested: readonly unknown[];
+}
+
+/** Sends a message to the main thread. Does nothing if the command runs there itself. */
+export function send(message: CommandMessage): void {
+  parentPort?.postMessage(message);
+}
+
+/** Answers the main thread, and calls `stop` on its request. Returns a function that ends this. */
+export function onStop(stop: () => void): () => void {
+  const answer = (request: SupervisorRequest): void => {
+    send({ kind: "answer" });
+    if (request === "stop") stop();
+  };
+  parentPort?.on("message", answer);
+  return () => void parentPort?.off("message", answer);
+}
+
+let hasReported = false;
+
+/** Returns the result to report if the command was terminated in the middle of a computation. */
+export function termination(): Termination | undefined {
+  const data: CommandData | undefined = isMainThread || hasReported ? undefined : workerData;
+  return data?.termination;
+}
+
+/** Continues with the next check after the terminated one is reported. */
+export function continueAfterReport(): void {
+  hasReported = true;
+}

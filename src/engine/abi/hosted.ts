@@ -1,0 +1,93 @@
+import type { Callee } from "../../wasm/function-builder.js";
+import type { Memory } from "../../wasm/memory.js";
+import type { Module } from "../../wasm/module-builder.js";
+import type { FlatForm } from "./flat-form.js";
+import type { NodeStore } from "./node-store.js";
+
+/*
+ * A language without a compiler can run in the packed search. Its functions (abi.ts) are stubs that call the import
+ *
+ *   evaluate(operation, first, second) → result
+ *
+ * Each instance of the module, in any thread, has an evaluator of its own behind that import. The evaluator reads and
+ * writes the memory, and calls `emit`, `fault` and `verdict` through exports of the module.
+ */
+
+/** The data from which an instance builds its evaluator. It can be cloned. */
+export interface HostedCode {
+  readonly language: string;
+  readonly data: unknown;
+  /** The interned values. Without it, each instance has a store of its own. */
+  readonly store?: NodeStore | undefined;
+}
+
+/** Code that may need an evaluator. */
+export interface MayBeHosted {
+  /** True if the code calls `HostFunctions.evaluate`. Then `write` returns `hosted`. */
+  readonly isHosted?: boolean | undefined;
+}
+
+/** The instance that an evaluator works for. A factory must not use it yet: a checkpoint may replace its heap. */
+export interface HostedInstance {
+  readonly memory: Memory;
+  /** If it is full, the evaluator sets `heap.full` in the memory and throws. */
+  readonly store: NodeStore;
+  function(name: string): (...numbers: number[]) => number;
+}
+
+/** Takes the steps of a state while a search expands it, so that the graph of temporal claims need not repeat them. */
+export interface StepRecorder {
+  /** See `CompiledStatePredicates.atomNumbers`. */
+  readonly atoms: readonly number[];
+  /** Begins with the packed state at an address. If it returns false, the other methods must not be called. */
+  begin(state: number): boolean;
+  /** Adds a branch: the address of its target, and its actor as in `EmittedStatePredicates`. */
+  addStep(target: number, actor: number): void;
+  /** Follows the last branch. `truthOf` evaluates one of the `atoms` in the state. */
+  end(truthOf: (index: number) => number): void;
+}
+
+/** Lets an evaluator that memoises compare some of its results with a plain evaluation. */
+export interface Sampling {
+  /** Returns the number of the state at an address that is being expanded. The sample depends on nothing else. */
+  numberOf(state: number): number;
+  onDifference(): void;
+}
+
+export interface HostEvaluator {
+  readonly evaluate: (operation: number, first: number, second: number) => number;
+  /**
+   * If set, the evaluator calls it after each branch, and stops if it returns false. It may run `checkState`. So a
+   * search can take any number of branches from one enumeration.
+   */
+  afterBranch?: (() => boolean) | undefined;
+  /** If set, the evaluator gives it the steps of `expand`. */
+  recorder?: StepRecorder | undefined;
+  sampling?: Sampling | undefined;
+  /** Copies the packed state at an address, with its interned values. The copy stays valid if the heap is cleared. */
+  detach(address: number): unknown;
+  /** Packs a copy that `detach` has made, also one of another instance. */
+  attach(copy: unknown, address: number): void;
+  flatForm(): FlatForm;
+}
+
+export type EvaluatorFactory = (data: unknown, instance: HostedInstance) => HostEvaluator;
+
+const factories = new Map<string, EvaluatorFactory>();
+
+/** Lets this thread instantiate the hosted code of a language. */
+export function provideEvaluator(language: string, factory: EvaluatorFactory): void {
+  factories.set(language, factory);
+}
+
+export function createEvaluator({ language, data }: HostedCode, instance: HostedInstance): HostEvaluator {
+  const factory = factories.get(language);
+  if (factory === undefined) throw new Error("this thread needs `serve(setup, await loadEvaluator(setup))`");
+  return factory(data, instance);
+}
+
+/** Imports `evaluate` if the code needs it. */
+export function importEvaluate(module: Module, { isHosted }: MayBeHosted): Callee | undefined {
+  if (isHosted !== true) return undefined;
+  return module.import("env", "evaluate", { parameters: ["i32", "i32", "i32"], results: ["i32"] });
+}

@@ -1,0 +1,119 @@
+import type { Outline } from "../../engine/outline.js";
+import type { Trace, TraceStep, TraceVariable } from "../../engine/result.js";
+import type { ExecutedBranch } from "../../engine/step-code.js";
+import { hasForm, isSameDatum } from "../../report/plain-data.js";
+import { sanitize } from "../../report/printable-text.js";
+import { formatArguments, formatDatum, formatKey } from "../../report/values.js";
+import type { Datum } from "../../typed/values/datum.js";
+import { present } from "../../typed/values/value.js";
+import { engineOf, valuesOf } from "../engine-of.js";
+
+/** A variable, one element of it, or the label of a process, which a step of a trace reads or writes. */
+export interface SharedAccess {
+  readonly kind: "read" | "write" | "message";
+  readonly variable: string;
+  /** The element; undefined for the whole variable. */
+  readonly key: string | undefined;
+  /** `flag[1]`, `turn`, `P(2).unchecked`, `label of P(1)` */
+  readonly text: string;
+  /** The process, if this is its label: `P(1)`. */
+  readonly process: string | undefined;
+  /** Its value in the state before the step. Few values are needed, so they are looked up on demand. */
+  valueBefore(): Datum;
+  valueAfter(): Datum;
+}
+
+/**
+ * Returns what each step of a trace reads and writes: one list for each state after the first, then one for the step
+ * after the last state. The steps are taken again by the reference interpreter.
+ *
+ * @throws RangeError if the trace does not belong to this model
+ */
+export function findSharedAccesses(
+  trace: Trace,
+  model: Outline,
+  failing: TraceStep | undefined,
+): readonly (readonly SharedAccess[])[] {
+  const engine = engineOf(model);
+  const [code, { variables }] = [present(engine.code), engine];
+  const after = trace.loop?.back ?? failing;
+  const steps = [...trace.states.slice(1).map(({ step }) => step), ...(after === undefined ? [] : [after])];
+  let state: unknown;
+  return steps.map((step, at) => {
+    const values = trace.states[at]?.values ?? [];
+    state ??= engine.stateOf(values);
+    const next = trace.states[at + 1]?.values ?? (trace.loop && trace.states[trace.loop.start]?.values);
+    const wanted = step && identityOf(step);
+    const branches = (step ? code.branches(state, step) : []).filter((branch) => identityOf(branch.step) === wanted);
+    // Each state follows from the one before it, so comparing the last one checks them all.
+    const isCertain = branches.length === 1 && at < steps.length - 1;
+    const branch = isCertain ? branches[0] : branches.find((each) => isSameDatum(valuesOf(engine, each.next), next));
+    if (branch === undefined || step === undefined) throw new RangeError(`step ${at + 1} is none of ${model.name}`);
+    state = branch.next;
+    return accessesOf(branch, step, variables).map((access) =>
+      describeAccess(access, values, next ?? values, variables),
+    );
+  });
+}
+
+/** Equal for steps with the same arguments, bindings and messages. */
+function identityOf({ kind, name, arguments: values, bindings, messages }: TraceStep): string {
+  return JSON.stringify([kind, name, values, bindings, messages]);
+}
+
+interface SlotAccess {
+  readonly kind: SharedAccess["kind"];
+  readonly slot: number;
+  readonly key: Datum | undefined;
+}
+
+function accessesOf(
+  branch: ExecutedBranch<unknown>,
+  step: TraceStep,
+  variables: readonly TraceVariable[],
+): readonly SlotAccess[] {
+  const messages = step.messages.map(({ channel, key }): SlotAccess => {
+    return {
+      kind: "message",
+      slot: variables.findIndex(({ name, role }) => role === "channel" && name === channel),
+      key,
+    };
+  });
+  const slot = variables.findIndex(({ role, process }) => role === "pc" && process === step.name);
+  const label: SlotAccess[] = step.kind === "label" ? [{ kind: "write", slot, key: step.arguments[0] }] : [];
+  return [...branch.accesses(), ...messages, ...label];
+}
+
+export function describeAccess(
+  { kind, slot, key }: SlotAccess,
+  before: readonly Datum[],
+  after: readonly Datum[],
+  variables: readonly TraceVariable[],
+): SharedAccess {
+  const valueIn = (values: readonly Datum[]): Datum => {
+    const whole = values[slot] ?? null;
+    if (key === undefined || !hasForm(whole, "function")) return whole;
+    const isKey = (each: Datum): boolean => (typeof key === "object" ? isSameDatum(each, key) : each === key);
+    return whole.function.find(([each]) => isKey(each))?.[1] ?? null;
+  };
+  const path = formatPath(variables[slot], key);
+  const isLabel = variables[slot]?.role === "pc";
+  return {
+    kind,
+    variable: sanitize(variables[slot]?.name ?? ""),
+    key: key === undefined ? undefined : formatDatum(key),
+    text: isLabel ? `label of ${path}` : path,
+    process: isLabel ? path : undefined,
+    valueBefore: () => valueIn(before),
+    valueAfter: () => valueIn(after),
+  };
+}
+
+function formatPath(variable: TraceVariable | undefined, key: Datum | undefined): string {
+  const name = sanitize(variable?.name ?? "");
+  const role = variable?.role;
+  if (role !== "pc" && role !== "local") return name + (key === undefined ? "" : `[${formatKey(key)}]`);
+  const process = sanitize(variable?.process ?? "");
+  const member = process + (key === undefined ? "" : formatArguments([key]));
+  return role === "pc" ? member : member + name.slice(process.length);
+}

@@ -1,0 +1,17 @@
+import type { TraceStep } from "../engine/result.js";
+
+/** What goes wrong at the end of a trace. */
+export interface Failure {
+  /** Name of the claim that the trace violates, or `deadlock`. */
+  readonly violated?: string | undefined;
+  /** The error of the spec in which the trace ends. */
+  readonly error?: string | undefined;
+  /** What has that error, if it is no step: `invariant Safe`. */
+  readonly errorIn?: string | undefined;
+  /** A step that began in the last state and ended in that error. */
+  readonly failing?: TraceStep | undefined;
+}
+
+export function formatFailure({ violated, error }: Failure): string | undefined {
+  return error ?? (violated === undefined || violated === "deadlock" ? violated : `${violated} is violated`);
+}

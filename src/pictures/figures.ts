@@ -1,0 +1,40 @@
+import type { Outline } from "../engine/outline.js";
+import { tabulate } from "../explore/tabulate.js";
+import type { FigureFormat } from "../report/formats/format-result.js";
+import { formatCsv } from "../report/formats/table-csv.js";
+import { formatMarkdown } from "../report/formats/table-markdown.js";
+import type { Figure } from "../report/titled-traces.js";
+import { formatSpaceTimeSvg } from "./space-time/space-time-svg.js";
+
+/**
+ * Formats a trace for a document, a spreadsheet or a slide. `loadModel` is called only if the trace is not enough.
+ *
+ * @throws ColumnError
+ * @throws RangeError if the trace does not belong to the model
+ */
+export function formatFigure(
+  figure: Figure,
+  format: FigureFormat,
+  columns: readonly string[],
+  loadModel: () => Outline,
+): string {
+  switch (format) {
+    case "markdown":
+      return formatMarkdown(tabulate(figure, columns, loadModel));
+    case "csv":
+      return formatCsv(tabulate(figure, columns, loadModel));
+    case "svg":
+      return formatPicture(figure, loadModel());
+  }
+}
+
+function formatPicture({ title, trace, failing, violated, error }: Figure, model: Outline): string {
+  // The default title names a violation or an error, but no witness, and no counterexample to induction.
+  const isNamed = title === undefined || error !== undefined || (violated !== undefined && !trace.arbitrary);
+  return formatSpaceTimeSvg(trace, model, {
+    title: isNamed ? undefined : `${model.name}: ${title}`,
+    failing,
+    violated,
+    error,
+  });
+}

@@ -1,0 +1,47 @@
+import type { Outline } from "../../engine/outline.js";
+import type { Trace } from "../../engine/result.js";
+import { type CausalityOptions, causality } from "../../explore/causality/causality.js";
+import { type Failure, formatFailure } from "../../explore/failure.js";
+import { formatStorySvg } from "../svg-file.js";
+import type { Story } from "./layout.js";
+
+export interface SpaceTimeSvgOptions extends CausalityOptions, Failure {
+  /** Default: the names of the spec and the model, and the violation. */
+  readonly title?: string | undefined;
+  /** Paragraphs below the title. Default: the comments of the model and of the violated claim. */
+  readonly captions?: readonly string[] | undefined;
+}
+
+/**
+ * Returns the space-time diagram of a trace as an SVG document, with the sentence of each step. It has no script, style
+ * sheet or link.
+ *
+ * @throws RangeError if the trace does not belong to this model
+ */
+export function formatSpaceTimeSvg(trace: Trace, model: Outline, options: SpaceTimeSvgOptions = {}): string {
+  const story = storyOf(trace, model, options);
+  const name = model.chosen === undefined ? model.name : `${model.name} (${model.chosen.name})`;
+  const title = options.title ?? (story.failure === undefined ? name : `${name}: ${story.failure}`);
+  return formatStorySvg(story, title, options.captions ?? commentsOf(model, options.violated));
+}
+
+/** Returns the content of a trace's diagram. */
+export function storyOf(trace: Trace, model: Outline, options: CausalityOptions & Failure): Story {
+  const { states, loop, omitted: first = 0 } = trace;
+  const found = causality(trace, model, options);
+  const steps = [...states.map(({ step }) => step), loop?.back ?? options.failing];
+  return {
+    causality: { ...found, events: found.events.map((event) => ({ ...event, state: first + event.state })) },
+    sentences: found.events.map(({ state, label, text }) => steps[state]?.says ?? label ?? text),
+    first,
+    loop: loop?.back && first + loop.start,
+    stays: loop !== undefined && loop.back === undefined,
+    failure: formatFailure(options),
+  };
+}
+
+function commentsOf({ chosen, claims }: Outline, violated: string | undefined): readonly string[] {
+  const claim = claims.find(({ name }) => name === violated)?.doc;
+  const comments = [chosen?.doc, claim && `${violated}: ${claim}`];
+  return comments.flatMap((comment) => (comment ? [comment.replace(/\s+/g, " ")] : []));
+}

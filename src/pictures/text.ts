@@ -1,0 +1,124 @@
+import { sanitize, widthOfCharacter } from "../report/printable-text.js";
+
+/*
+ * Measures and wraps text without a browser. The widths are those of DejaVu Sans, rounded up. It is the widest of the
+ * usual sans-serif fonts, so a text fits its box in the others too.
+ */
+
+export interface Font {
+  /** In pixels. */
+  readonly size: number;
+  readonly lineHeight: number;
+  readonly isBold: boolean;
+}
+
+export interface Text {
+  readonly lines: readonly string[];
+  readonly font: Font;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** In units of the font size. */
+const WIDTHS: ReadonlyMap<string, number> = new Map(
+  Object.entries({
+    "'ijlIJ": 0.3,
+    " \u00a0,.": 0.32,
+    "/:;\\|-f": 0.36,
+    "!()[]tr": 0.41,
+    '"*_`s?z': 0.53,
+    LcFkPvxy: 0.6,
+    TYaeo: 0.62,
+    "$0123456789ESbdghnpqu{}": 0.64,
+    KABCRVXZ: 0.7,
+    "UHN&DGOQ": 0.79,
+    "w#+<=>^~M→←✗↺": 0.87,
+    "%m@W": 1,
+  }).flatMap(([characters, width]) => [...characters].map((character) => [character, width] as const)),
+);
+const OTHER_LETTER = 1.1;
+/** Emoji, long arrows and East Asian characters. */
+const OTHER_SIGN = 1.45;
+const BOLD_EXTRA = 0.11;
+/** A longer word is broken, unless the line has room for it. In units of the font size. */
+const LONGEST_WORD = 13;
+
+function measure(text: string, { size, isBold }: Font): number {
+  let sum = 0;
+  for (const character of text) sum += (WIDTHS.get(character) ?? widthOfOther(character)) + (isBold ? BOLD_EXTRA : 0);
+  return sum * size;
+}
+
+function widthOfOther(character: string): number {
+  if (widthOfCharacter(character) === 0) return 0;
+  return /\p{L}/u.test(character) ? OTHER_LETTER : OTHER_SIGN;
+}
+
+/** Breaks each paragraph into lines of at most this width. Only a single word can be wider. */
+export function wrap(paragraphs: readonly string[], font: Font, width: number): Text {
+  const lines = paragraphs.flatMap((paragraph) => wrapParagraph(sanitize(paragraph), font, width));
+  const widest = lines.reduce((most, line) => Math.max(most, measure(line, font)), 0);
+  return { lines, font, width: Math.ceil(widest), height: lines.length * font.lineHeight };
+}
+
+/** Like `wrap`, but as narrow as the same number of lines allows. */
+export function wrapEvenly(paragraphs: readonly string[], font: Font, width: number): Text {
+  let text = wrap(paragraphs, font, width);
+  while (text.lines.length > paragraphs.length) {
+    const narrower = wrap(paragraphs, font, text.width - font.size);
+    if (narrower.height > text.height || narrower.width >= text.width) break;
+    text = narrower;
+  }
+  return text;
+}
+
+function wrapParagraph(text: string, font: Font, width: number): readonly string[] {
+  if (measure(text, font) <= width) return text.trim() === "" ? [] : [text.trim().replace(/ +/g, " ")];
+  const lines: string[] = [];
+  const space = measure(" ", font);
+  let used = Number.POSITIVE_INFINITY;
+  for (const word of wordsOf(text, font, width)) {
+    const own = measure(word, font);
+    const isJoined = used + space + own <= width;
+    lines.push(isJoined ? `${lines.pop()} ${word}` : word);
+    used = isJoined ? used + space + own : own;
+  }
+  return lines;
+}
+
+/** A short quotation, `not granted`, `log := [1, 2]`, `flag[0] = false`, `time: 3`, `term 1,`, or a single word. */
+const PHRASE = new RegExp(
+  [
+    /“[^”]{1,40}”[^ ]*/,
+    /not [^ ]+/,
+    /[^ ]+ :?= (?:[[{][^\]}]{0,40}[\]}][^ ]*|[^ ]+)/,
+    /[^ ]+: [^ “]{1,8}(?![^ ])/,
+    /\w+ (?:[a-z]?\d+|\[\])(?:,(?= )|$)/,
+    /[^ ]+/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "g",
+);
+
+/** A phrase counts as one word if it fits a line. */
+function wordsOf(text: string, font: Font, width: number): readonly string[] {
+  const longest = Math.max(width, LONGEST_WORD * font.size);
+  return (text.match(PHRASE) ?? [])
+    .flatMap((phrase) => (measure(phrase, font) <= width ? [phrase] : phrase.split(/ +/)))
+    .flatMap((word) => (measure(word, font) <= longest ? [word] : breakWord(word, font, longest)));
+}
+
+/** Breaks after a parenthesis or between the words of a name, if these fit. */
+function breakWord(word: string, font: Font, width: number): readonly string[] {
+  const pieces: string[] = [];
+  let used = Number.POSITIVE_INFINITY;
+  const parts = word.split(/(?<=[(_])|(?<=\p{Ll})(?=\p{Lu})/u);
+  for (const part of parts.flatMap((each) => (measure(each, font) <= width ? [each] : [...each]))) {
+    const own = measure(part, font);
+    const isJoined = used + own <= width;
+    pieces.push(isJoined ? pieces.pop() + part : part);
+    used = isJoined ? used + own : own;
+  }
+  return pieces;
+}

@@ -1,0 +1,180 @@
+import type { Source, Span } from "../../base/source.js";
+import type { Profile } from "../../check/outcome/profile.js";
+import type {
+  CheckResult,
+  Choices,
+  ClaimResult,
+  EngineUsed,
+  FaultResult,
+  OtherChoice,
+  StateChoices,
+  Trace,
+  TraceState,
+  TraceVariable,
+  UnplacedFinding,
+} from "../../engine/result.js";
+import type { SimulationResult } from "../../engine/simulation-result.js";
+import type { Fault } from "../../engine/transition-system.js";
+import type { Count, Datum } from "../../typed/values/datum.js";
+import { type SpanJson, toSpanJson } from "../diagnostics.js";
+import type { StartupTimes } from "../profile.js";
+
+/*
+ * A result for programs. docs/json.md describes it, and docs/check.schema.json is generated from the types here (`npm
+ * run schema`). A change that breaks existing readers increases `version`. Members that are undefined are omitted.
+ */
+
+export const version = 1;
+
+/** What `everystep check --format json` writes. Members that are unknown or do not apply are omitted. */
+export interface CheckDocument
+  extends Omit<CheckResult, "claims" | "faults" | "findings" | "constraints" | "engine" | "spilled"> {
+  readonly format: "everystep-check";
+  readonly version: 1;
+  readonly claims: readonly ClaimJson[];
+  readonly faults: readonly FaultJson[];
+  readonly findings: readonly (UnplacedFinding & At)[];
+  readonly constraints: readonly {
+    readonly name: string;
+    readonly outside: Count;
+    readonly example: TraceJson | undefined;
+  }[];
+  readonly engine: EngineUsed["name"];
+  readonly refused: EngineUsed["refused"];
+  readonly interpreted: EngineUsed["interpreted"];
+  /** True if the search was repeated without memoisation, because a memoised result was wrong. */
+  readonly unmemoised?: boolean | undefined;
+  /** Bytes written to disk because memory did not hold them. */
+  readonly spilled: Count | undefined;
+  /** The symmetric types, if every state was visited. */
+  readonly unreduced: readonly string[];
+  /** With `--profile`, times in seconds. */
+  readonly profile: (Profile & StartupTimes) | undefined;
+}
+
+/** What `everystep simulate --format json` writes. */
+interface SimulationDocument
+  extends Omit<SimulationResult, "claims" | "faults" | "sample">,
+    Pick<CheckDocument, "version" | "claims" | "faults"> {
+  readonly format: "everystep-simulate";
+  readonly sample: TraceJson | undefined;
+}
+
+interface At {
+  readonly at: SpanJson | undefined;
+}
+
+export interface ClaimJson extends Omit<ClaimResult, "span" | "trace" | "choices">, At {
+  readonly trace: TraceJson | undefined;
+  readonly choices: ChoicesJson | undefined;
+}
+
+export interface FaultJson extends Omit<Fault, "span">, At, Omit<FaultResult, "fault" | "trace" | "choices"> {
+  readonly trace: TraceJson;
+  readonly choices: ChoicesJson | undefined;
+}
+
+export interface ChoicesJson extends Omit<Choices, "states"> {
+  readonly states: readonly StateChoicesJson[];
+}
+
+interface StateChoicesJson extends Omit<StateChoices, "others"> {
+  readonly others: readonly AlternativeJson[];
+}
+
+interface AlternativeJson extends Omit<OtherChoice, "values"> {
+  readonly values: Values | undefined;
+}
+
+export interface TraceJson extends Omit<Trace, "language" | "states" | "variables"> {
+  readonly variables: readonly Omit<TraceVariable, "type">[];
+  readonly states: readonly StateJson[];
+}
+
+interface StateJson extends Omit<TraceState, "values"> {
+  readonly values: Values;
+}
+
+/** The values of the variables, by name. */
+type Values = Readonly<Record<string, Datum>>;
+
+/** Returns a run of `check` as JSON text. Without a source there are no source positions. */
+export function formatJson(result: CheckResult, source: Source | undefined, profile?: Profile & StartupTimes): string {
+  const { engine, symmetry } = result;
+  const document: CheckDocument = {
+    format: "everystep-check",
+    version,
+    ...result,
+    ...toClaimsAndFaults(result, source),
+    findings: result.findings.map(({ span, ...finding }) => ({ ...finding, at: positionOf(span, source) })),
+    constraints: result.constraints.map(({ example, ...constraint }) => ({
+      ...constraint,
+      example: example && toTraceJson(example),
+    })),
+    engine: engine.name,
+    refused: engine.refused,
+    interpreted: engine.interpreted,
+    unmemoised: engine.isUnmemoised,
+    spilled: result.spilled === 0 ? undefined : result.spilled,
+    unreduced: symmetry?.unreduced === undefined ? [] : symmetry.types,
+    profile,
+  };
+  return `${JSON.stringify(document, undefined, 2)}\n`;
+}
+
+/** Returns the result of `simulate` as JSON text. */
+export function formatSimulationJson(result: SimulationResult, source: Source | undefined): string {
+  const document: SimulationDocument = {
+    format: "everystep-simulate",
+    version,
+    ...result,
+    ...toClaimsAndFaults(result, source),
+    sample: result.sample && toTraceJson(result.sample),
+  };
+  return `${JSON.stringify(document, undefined, 2)}\n`;
+}
+
+function positionOf(span: Span | undefined, source: Source | undefined): SpanJson | undefined {
+  return span && source && toSpanJson(span, source);
+}
+
+function toClaimsAndFaults(
+  result: CheckResult | SimulationResult,
+  source: Source | undefined,
+): Pick<CheckDocument, "claims" | "faults"> {
+  return {
+    claims: result.claims.map(({ span, trace, choices, ...claim }) => ({
+      ...claim,
+      at: positionOf(span, source),
+      trace: trace && toTraceJson(trace),
+      choices: trace && choices && toChoicesJson(choices, trace),
+    })),
+    faults: result.faults.map(({ fault: { span, ...fault }, trace, choices, ...place }) => ({
+      ...fault,
+      at: positionOf(span, source),
+      ...place,
+      trace: toTraceJson(trace),
+      choices: choices && toChoicesJson(choices, trace),
+    })),
+  };
+}
+
+function toChoicesJson({ states, ...choices }: Choices, trace: Trace): ChoicesJson {
+  const alternative = ({ values, ...other }: OtherChoice): AlternativeJson => ({
+    ...other,
+    values: values && toValues(trace, values),
+  });
+  return { ...choices, states: states.map((state) => ({ ...state, others: state.others.map(alternative) })) };
+}
+
+function toTraceJson({ language: _, ...trace }: Trace): TraceJson {
+  return {
+    ...trace,
+    variables: trace.variables.map(({ name, role, process }) => ({ name, role, process })),
+    states: trace.states.map((state) => ({ ...state, values: toValues(trace, state.values) })),
+  };
+}
+
+function toValues({ variables }: Trace, values: readonly Datum[]): Values {
+  return Object.fromEntries(variables.map(({ name }, slot) => [name, values[slot] ?? null]));
+}

@@ -1,0 +1,55 @@
+import { padToWidth, sanitize, widthOf } from "../printable-text.js";
+import { formatMergedChoices, formatStep } from "../step.js";
+import { type Cell, cellOf, markerOf, type Row, type TraceTable } from "../trace-table.js";
+
+/** Cells are padded up to this width, so that the table is also readable as plain text. */
+const MAX_PADDED = 60;
+
+/** Formats a table in GitHub Flavored Markdown. Changed cells are bold. */
+export function formatMarkdown({ title, rows, groups, unchanged }: TraceTable): string {
+  const columns = groups.flatMap((group) => group.columns);
+  const head = ["state", "step", ...columns.map(({ name }) => escapeMarkdown(name))];
+  const body = rows.map((row) => [
+    markerOf(row),
+    formatStepCell(row),
+    ...columns.map((column) => formatCell(cellOf(column, row))),
+  ]);
+  const widths = head.map((name, at) =>
+    body.reduce(
+      (most, cells) => Math.max(most, Math.min(MAX_PADDED, widthOf(cells[at] ?? ""))),
+      Math.max(3, widthOf(name)),
+    ),
+  );
+  const lines = [head, widths.map((width) => "-".repeat(width)), ...body].map(
+    (cells) => `| ${cells.map((text, at) => padToWidth(text, widths[at] ?? 0)).join(" | ")} |`,
+  );
+  const blocks = [
+    ...(title === undefined ? [] : [`**${escapeMarkdown(title)}**`]),
+    lines.join("\n"),
+    ...(unchanged.length === 0 ? [] : [`In every state: ${escapeMarkdown(unchanged.join("; "))}`]),
+  ];
+  return `${blocks.join("\n\n")}\n`;
+}
+
+function formatStepCell({ step, text, note }: Row): string {
+  const says = step?.says?.trim();
+  const what =
+    step === undefined ? text : says ? `${says} — ${formatStep(step)}` : formatStep(step) + formatMergedChoices(step);
+  return escapeMarkdown(what) + (note === "" ? "" : ` ← *${note}*`);
+}
+
+function formatCell({ lines, isChanged }: Cell): string {
+  const text = escapeMarkdown(lines.join(", "));
+  return isChanged && text !== "" ? `**${text}**` : text;
+}
+
+/**
+ * Escapes text within a line. Renderers find addresses, mentions and emoji after they have removed the backslashes, so
+ * an invisible word joiner breaks these.
+ */
+function escapeMarkdown(text: string): string {
+  return sanitize(text)
+    .trim()
+    .replace(/[\\`*[<&|~$^]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/gu, "\\$&")
+    .replace(/[:@#](?=\S)|www(?=\.)|(?<!\/)\/(?=\/)/gi, "$&&#8288;");
+}

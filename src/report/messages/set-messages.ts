@@ -1,0 +1,311 @@
+import { isNameOfData, wordsOf } from "../../base/words.js";
+import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
+import type { Datum } from "../../typed/values/datum.js";
+import { hasForm, isEqual } from "../plain-data.js";
+import { withSameKeys } from "../sparse-maps.js";
+import { formatActor, formatMailbox } from "../step.js";
+import { currentLanguage, formatDatum } from "../values.js";
+import { addressOf, type End, fieldsOf, mayBeParticipant } from "./message-fields.js";
+import { type Change, findMessageVariables, hasFields, type MessageVariable, type Move } from "./message-variables.js";
+
+/*
+ * Reads the steps of a spec that keeps its messages in variables as sends, receives and losses, and finds the
+ * participant of each step. A step sends the messages that it adds. It receives those that it removes, binds to a name,
+ * or finds by a condition. A message that stays can be received many times.
+ *
+ * The participant of an action is the first of these: the receiver of the message that it takes, its first argument
+ * that is not data, the sender of the messages that it adds, and the index at which it writes.
+ */
+
+/** An event of a message in a variable. Its sender and receiver are those that its fields or its box name. */
+export interface SetEvent extends MessageEvent, Readonly<Record<End, Datum | undefined>> {
+  /** True if it is received and stays in the variable. */
+  readonly isKept?: boolean;
+}
+
+export interface StepMeaning {
+  /** The value that names the participant of an action; undefined for `system`. */
+  readonly participant: Datum | undefined;
+  /** True if the step is nothing but the loss of a message. */
+  readonly isLoss: boolean;
+  readonly events: readonly SetEvent[];
+  /** Messages of which the network makes another copy. */
+  readonly duplicates: readonly SetEvent[];
+}
+
+export interface SetMessages {
+  /** The variables that hold messages. */
+  readonly slots: readonly number[];
+  readonly initial: readonly SetEvent[];
+  /** One for each move. */
+  readonly steps: readonly StepMeaning[];
+}
+
+export function findSetMessages(trace: Trace, moves: readonly Move[]): SetMessages {
+  const variables = findMessageVariables(trace, moves);
+  if (variables.length === 0) {
+    const steps = moves.map(({ step }) => ({
+      participant: participantsIn(step)[0],
+      isLoss: false,
+      events: [],
+      duplicates: [],
+    }));
+    return { slots: [], initial: [], steps };
+  }
+  const reader = new StepReader(variables, moves);
+  const initial = reader.initial.flatMap(({ letter, count }) => repeat(count, eventOf("send", letter)));
+  return { slots: variables.map(({ slot }) => slot), initial, steps: moves.map((move, at) => reader.read(move, at)) };
+}
+
+/** Returns the arguments that can name a participant. */
+export function participantsIn({ kind, arguments: values, dataArguments }: TraceStep): readonly Datum[] {
+  return kind === "label"
+    ? values
+    : values.filter((value, at) => mayBeParticipant(value) && !dataArguments?.includes(at));
+}
+
+/** A message in a box, with all its copies. */
+interface Letter extends Omit<SetEvent, "kind"> {
+  count: number;
+  /** The participant that added it last; undefined for an initial message. */
+  author: string | undefined;
+  /** The participants that have received it since. */
+  readonly readers: Set<string>;
+}
+
+interface LetterChange {
+  readonly letter: Letter;
+  readonly count: number;
+}
+
+const RECEIVES = /^(receive|recv|rcv|deliver|handle|process|on|get|read|ignore|stale|reject|consume)s?$/;
+const LOSES = /^(drop|lose|loss|lost|discard|omit|crash|restart|reboot|partition|disconnect|network|fault)s?$/;
+const DUPLICATES = /^(dup|duplicate|duplicates|duplication)$/;
+
+function hasWord({ name, from }: TraceStep, pattern: RegExp): boolean {
+  return wordsOf(`${name} ${from ?? ""}`).some((word) => pattern.test(word));
+}
+
+/** Reads the steps in their order, and keeps track of the messages. */
+class StepReader {
+  readonly initial: readonly LetterChange[];
+  readonly #moves: readonly Move[];
+  readonly #slots: ReadonlySet<number>;
+  /** By their text. Several boxes can hold the same message. */
+  readonly #letters = new Map<string, Letter[]>();
+  readonly #changes: readonly (readonly LetterChange[])[];
+  readonly #isIdle = new Map<string, boolean>();
+  readonly #indexNames = new Map<string, string | undefined>();
+
+  constructor(variables: readonly MessageVariable[], moves: readonly Move[]) {
+    this.#moves = moves;
+    this.#slots = new Set(variables.map(({ slot }) => slot));
+    const readers = variables.map((variable) => {
+      const receiverAt = findReceiverKey(variable, moves);
+      const read = (change: Change) => ({
+        letter: this.#letterOf(variable.name, change, receiverAt),
+        count: change.count,
+      });
+      return { variable, read };
+    });
+    this.initial = readers.flatMap(({ variable, read }) => variable.initial.map(read));
+    this.#changes = moves.map((_, at) =>
+      readers.flatMap(({ variable, read }) => (variable.changes[at] ?? []).map(read)),
+    );
+    for (const { letter, count } of this.initial) letter.count = count;
+  }
+
+  read(move: Move, at: number): StepMeaning {
+    const changes = this.#changes[at] ?? [];
+    const meaning = this.#readDuplicate(move, changes) ?? this.#readStep(move, changes);
+    for (const { letter, count } of changes) letter.count += count;
+    return meaning;
+  }
+
+  #readDuplicate(move: Move, changes: readonly LetterChange[]): StepMeaning | undefined {
+    const { step } = move;
+    if (changes.some(({ letter, count }) => count < 0 || letter.count === 0)) return undefined;
+    const bound = this.#findBound(step);
+    const [participant] = this.#participantsIn(step);
+    const isCopy =
+      participant === undefined && changes.length > 0 && changes.every(({ letter }) => bound.includes(letter));
+    if (!isCopy && !(hasWord(step, DUPLICATES) && !hasWord(step, RECEIVES))) return undefined;
+    const duplicates = changes.flatMap(({ letter, count }) => repeat(count, eventOf("send", letter)));
+    return { participant, isLoss: false, events: [], duplicates };
+  }
+
+  #readStep(move: Move, changes: readonly LetterChange[]): StepMeaning {
+    const { step } = move;
+    const removed = changes.flatMap(({ letter, count }) => repeat(-count, letter));
+    const added = changes.flatMap(({ letter, count }) => repeat(count, letter));
+    const [own] = this.#participantsIn(step);
+    if (added.length === 0 && removed.length > 0 && this.#isDrop(step)) {
+      const isLoss =
+        step.kind === "action" && removed.length === 1 && (own === undefined || this.#changesNothingElse(move));
+      return { participant: own, isLoss, events: removed.map((letter) => eventOf("lose", letter)), duplicates: [] };
+    }
+    const bound = this.#findBound(step).filter((letter) => !removed.includes(letter));
+    const found = this.#findLetters((step.witnesses ?? []).map(({ value }) => value));
+    const participant =
+      step.kind === "label" ? own : this.#findParticipant(move, removed.length > 0 ? removed : bound, found, added);
+    const actor = step.kind === "label" ? formatActor(step) : formatDatum(participant ?? null);
+    const isForOther = ({ receiver }: Letter): boolean =>
+      receiver !== undefined && participant !== undefined && !isEqual(receiver, participant);
+    const isToSelf = (letter: Letter): boolean => letter.receiver !== undefined && !isForOther(letter);
+    // A condition can find the same message in every step, which is news only once.
+    const news = found.filter((letter) => !letter.readers.has(actor) && !removed.includes(letter));
+    const kept = [...new Set([...bound, ...news])].filter(
+      (letter) => !isForOther(letter) && (letter.author !== actor || isToSelf(letter)),
+    );
+    const events = [
+      ...removed.map((letter) => eventOf(step.kind === "action" && isForOther(letter) ? "lose" : "receive", letter)),
+      ...kept.map((letter) => ({ ...eventOf("receive", letter), isKept: true })),
+      ...added.map((letter) => eventOf("send", letter)),
+    ];
+    for (const letter of kept) letter.readers.add(actor);
+    for (const letter of added) {
+      letter.author = actor;
+      letter.readers.clear();
+    }
+    return { participant, isLoss: false, events, duplicates: [] };
+  }
+
+  #findParticipant(move: Move, taken: readonly Letter[], found: readonly Letter[], added: readonly Letter[]) {
+    const named = this.#participantsIn(move.step);
+    const isNamed = (value: Datum | undefined): boolean => named.some((each) => isEqual(each, value));
+    const [first, ...others] = named;
+    const receiver = commonEnd(taken.length > 0 ? taken : found, "receiver");
+    const sender = commonEnd(added, "sender");
+    if (first === undefined)
+      return (taken.length > 0 ? (receiver ?? sender) : (sender ?? receiver)) ?? this.#findWrittenIndex(move);
+    if (taken.length > 0 && isNamed(receiver)) return receiver;
+    if (taken.length === 0 && isNamed(sender) && isEqual(first, commonEnd(added, "receiver"))) return sender;
+    // In `ReceivePrepared(r)`, the argument is the sender.
+    const used = [...taken, ...found];
+    const isSender = used.length > 0 && used.every(({ author }) => author === formatDatum(first));
+    if (!isSender || isEqual(sender, first) || isEqual(receiver, first)) return first;
+    if (receiver !== undefined && (taken.length > 0 || isNamed(receiver))) return receiver;
+    const written = this.#findWrittenKeys(move);
+    if (written.some((key) => isEqual(key, first)) && !hasWord(move.step, RECEIVES)) return first;
+    return others.find((other) => written.some((key) => isEqual(key, other)));
+  }
+
+  /** Returns the index at which the action writes, if in all its steps that is the same name or field of a message. */
+  #findWrittenIndex(move: Move): Datum | undefined {
+    const { name: action } = move.step;
+    if (!this.#indexNames.has(action)) {
+      const [names = [], ...others] = this.#moves.flatMap((other) => {
+        const keys = other.step.name === action ? this.#findWrittenKeys(other) : [];
+        const matching = namedValuesOf(other.step).filter(([, value]) => keys.some((key) => isEqual(key, value)));
+        return keys.length === 0 ? [] : [matching.map(([name]) => name)];
+      });
+      const common = names.filter((name) => others.every((each) => each.includes(name)));
+      const isKey = common.some((name) => /^(k|key)$/.test(name));
+      this.#indexNames.set(action, isKey ? undefined : common.find((name) => !isNameOfData(name)));
+    }
+    return namedValuesOf(move.step).find(([name]) => name === this.#indexNames.get(action))?.[1];
+  }
+
+  /** Returns the keys at which the step changes functions that hold no messages. */
+  #findWrittenKeys({ before, after }: Move): readonly Datum[] {
+    return after.flatMap((now, slot) => {
+      const [old, value] = withSameKeys(before[slot] ?? null, now);
+      if (this.#slots.has(slot) || !hasForm(value, "function") || !hasForm(old, "function")) return [];
+      const changed = value.function.filter(([, each], at) => !isEqual(each, old.function[at]?.[1]));
+      return changed.map(([key]) => (hasForm(key, "tuple") ? (key.tuple[0] ?? key) : key));
+    });
+  }
+
+  /** Without a telling name, an action drops messages if it has no participant and never does anything else. */
+  #isDrop(step: TraceStep): boolean {
+    if (hasWord(step, RECEIVES)) return false;
+    if (hasWord(step, LOSES)) return true;
+    if (step.kind !== "action" || this.#participantsIn(step).length > 0) return false;
+    const isIdle =
+      this.#isIdle.get(step.name) ??
+      this.#moves.every(
+        (move, at) =>
+          move.step.name !== step.name ||
+          (this.#changesNothingElse(move) && !this.#changes[at]?.some(({ count }) => count > 0)),
+      );
+    this.#isIdle.set(step.name, isIdle);
+    return isIdle;
+  }
+
+  #changesNothingElse({ before, after }: Move): boolean {
+    return after.every((value, slot) => this.#slots.has(slot) || isEqual(value, before[slot]));
+  }
+
+  #participantsIn(step: TraceStep): readonly Datum[] {
+    const isMessage = (value: Datum): boolean => hasFields(value) && this.#letters.has(formatDatum(value));
+    return participantsIn(step).filter((value) => step.kind === "label" || !isMessage(value));
+  }
+
+  /** A number or a plain name in a box could be equal to an argument by chance, so it does not count. */
+  #findBound(step: TraceStep): readonly Letter[] {
+    const messages = step.arguments.filter(
+      (value, at) => hasFields(value) || (hasForm(value, "variant") && step.dataArguments?.includes(at)),
+    );
+    return this.#findLetters([...messages, ...step.bindings.map(({ value }) => value).filter(hasFields)]);
+  }
+
+  /** Returns those of the values that are in a box before the step. */
+  #findLetters(values: readonly Datum[]): readonly Letter[] {
+    return values.flatMap((value) => this.#letters.get(formatDatum(value)) ?? []).filter(({ count }) => count > 0);
+  }
+
+  #letterOf(channel: string, { keys, path, message, text }: Change, receiverAt: number | undefined): Letter {
+    const written = currentLanguage() === "tla" ? path : keys;
+    const key = written.length > 1 ? { tuple: written } : written[0];
+    const equal = this.#letters.get(text) ?? [];
+    const known = equal.find((other) => formatMailbox(other.channel, other.key) === formatMailbox(channel, key));
+    if (known !== undefined) return known;
+    const receiver = keys[receiverAt ?? -1] ?? addressOf(message, "receiver");
+    const sender = keys.find((_, at) => at !== receiverAt) ?? addressOf(message, "sender");
+    const letter = { channel, key, message, sender, receiver, count: 0, author: undefined, readers: new Set<string>() };
+    this.#letters.set(text, [...equal, letter]);
+    return letter;
+  }
+}
+
+/** Returns the position of the key that names the receiver of a box: the last one that is not always the sender. */
+function findReceiverKey({ name, initial, changes }: MessageVariable, moves: readonly Move[]): number | undefined {
+  const all = [...initial, ...changes.flat()];
+  const positions = [...(all[0]?.keys.keys() ?? [])];
+  const addressed = all.map(({ keys, message }) => ({ keys, receiver: addressOf(message, "receiver") }));
+  if (addressed.every(({ receiver }) => receiver !== undefined))
+    return positions.findLast((at) => addressed.every(({ keys, receiver }) => isEqual(keys[at], receiver)));
+  if (/inbox|mailbox/i.test(name)) return positions[0];
+  const sends = changes.flatMap((own, at) => {
+    const step = moves[at]?.step;
+    const [sender] = step === undefined ? [] : participantsIn(step);
+    return sender === undefined || own.some(({ count }) => count < 0) ? [] : own.map(({ keys }) => ({ keys, sender }));
+  });
+  return positions.findLast(
+    (at) => sends.length === 0 || !sends.every(({ keys, sender }) => isEqual(keys[at], sender)),
+  );
+}
+
+/** Returns the names that a step binds, and the fields of its messages, as far as they can be participants. */
+function namedValuesOf({ arguments: values, bindings, witnesses = [] }: TraceStep) {
+  const fields = [...values, ...[...bindings, ...witnesses].map(({ value }) => value)].flatMap(fieldsOf);
+  const named = [...bindings.map(({ name, value }) => [name, value] as const), ...fields];
+  return named.filter(([, value]) => mayBeParticipant(value) && !hasFields(value));
+}
+
+/** Returns the sender or the receiver that all these messages name. */
+function commonEnd(letters: readonly Letter[], end: End): Datum | undefined {
+  const first = letters[0]?.[end];
+  return letters.every((letter) => isEqual(letter[end], first)) ? first : undefined;
+}
+
+function eventOf(kind: SetEvent["kind"], { channel, key, message, sender, receiver }: Letter): SetEvent {
+  return { kind, channel, key, message, sender, receiver };
+}
+
+/** A count can be any number, so a diagram shows a limited number of the copies that one step adds or removes. */
+const MAX_COPIES = 20;
+
+function repeat<T>(count: number, item: T): T[] {
+  return Array.from({ length: Math.min(count, MAX_COPIES) }, () => item);
+}

@@ -1,0 +1,203 @@
+import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
+import { hasForm } from "../plain-data.js";
+import { partsOf } from "../state.js";
+import { formatMailbox } from "../step.js";
+import { formatDatum } from "../values.js";
+import { Actors, keysOf, SYSTEM } from "./diagram-actors.js";
+import { labelMessage } from "./message-label.js";
+import { findSetMessages, type SetEvent } from "./set-messages.js";
+
+/*
+ * The space-time diagram of a trace (Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM
+ * 21(7), 1978): a line for each participant, and arrows for messages.
+ *
+ * A spec sends to mailboxes, not to participants, so the ends of an arrow are derived. The sender took the step that
+ * sent the message, and the receiver the step that received it. Of equal messages in a mailbox, the oldest is received
+ * first. `set-messages.ts` finds the messages that a spec keeps in variables, and `diagram-actors.ts` names the ends.
+ */
+
+export interface Arrow {
+  readonly kind: MessageEvent["kind"];
+  readonly from: string;
+  readonly to: string;
+  readonly mailbox: string;
+  readonly message: string;
+  /** The message in few words, without the sender and the receiver. */
+  readonly label: string;
+  /** Number of the state after the sending step, from 1; undefined for an initial message. */
+  readonly sent: number | undefined;
+  /** True if a message in a variable is received and stays there. */
+  readonly isKept: boolean;
+}
+
+/** A step of the trace in the diagram. */
+export interface DiagramStep {
+  readonly step: TraceStep;
+  /** Undefined for the loss of a message. */
+  readonly actor: string | undefined;
+  /** Those of `step.messages`, then those of messages in variables. */
+  readonly arrows: readonly Arrow[];
+}
+
+export interface SpaceTimeDiagram {
+  /** Processes and other actors. They are ordered as the keys of the spec's functions, with `system` last. */
+  readonly participants: readonly string[];
+  /**
+   * One for each state of the trace, undefined for the first; then one for the step after the last state, if there is
+   * one.
+   */
+  readonly steps: readonly (DiagramStep | undefined)[];
+  /** Messages that are neither received nor lost. */
+  readonly inTransit: readonly Arrow[];
+  /** The variables that hold messages, apart from channels, as indices into `Trace.variables`. */
+  readonly slots: readonly number[];
+}
+
+export { SYSTEM };
+
+/**
+ * `failing`: a step that began in the last state and ended in an error. `groups`: participants for actions that name
+ * none, by the name of the action.
+ */
+export function drawSpaceTime(
+  trace: Trace,
+  failing?: TraceStep,
+  groups?: ReadonlyMap<string, string>,
+): SpaceTimeDiagram {
+  const moves = listMoves(trace, failing);
+  const { slots, initial, steps: meanings } = findSetMessages(trace, moves);
+  const actors = new Actors(trace, moves, meanings, groups);
+  const messages = new Messages([...listInitialMessages(trace), ...initial]);
+  const transfers = moves.map(({ step, state }, at) => {
+    const { events = [], duplicates = [] } = meanings[at] ?? {};
+    for (const event of duplicates) messages.duplicate(event);
+    return [...step.messages, ...events].map((event) => messages.transfer(event, actors.ofStep[at], state + 1));
+  });
+  const steps: (DiagramStep | undefined)[] = trace.states.map(() => undefined);
+  for (const [at, { step, state }] of moves.entries())
+    steps[state] = {
+      step,
+      actor: actors.ofStep[at],
+      arrows: (transfers[at] ?? []).map((each) => arrowOf(each, actors)),
+    };
+  const inTransit = messages.inTransit().map((message) => arrowOf({ kind: "send", message }, actors));
+  const taken = steps.filter((step) => step !== undefined);
+  const ends = [...taken.flatMap(({ arrows }) => arrows), ...inTransit].flatMap(({ from, to }) => [from, to]);
+  const names = new Set([...taken.flatMap(({ actor }) => actor ?? []), ...ends]);
+  return { participants: actors.sort(names.size === 0 ? [SYSTEM] : [...names]), steps, inTransit, slots };
+}
+
+/** Returns the steps, each with the index of the state after it. */
+function listMoves({ states, loop }: Trace, failing: TraceStep | undefined) {
+  const last = { step: loop?.back ?? failing, values: (loop?.back ? states[loop.start] : states.at(-1))?.values ?? [] };
+  return [...states, last].flatMap(({ step, values }, state) =>
+    step === undefined ? [] : [{ step, state, before: states[state - 1]?.values ?? values, after: values }],
+  );
+}
+
+function listInitialMessages(trace: Trace): readonly MessageEvent[] {
+  return trace.variables.flatMap((variable, slot) => {
+    if (variable.role !== "channel") return [];
+    const value = trace.states[0]?.values[slot] ?? null;
+    const keys = keysOf(value);
+    return partsOf(variable, value, trace).flatMap(({ value: mailbox }, at) => {
+      const messages = hasForm(mailbox, "seq") ? mailbox.seq : [];
+      return messages.map(
+        (message): MessageEvent => ({ kind: "send", channel: variable.name, key: keys[at], message }),
+      );
+    });
+  });
+}
+
+/** A message, and the participants that sent and first received it. */
+interface SentMessage {
+  readonly event: MessageEvent | SetEvent;
+  readonly sender: string | undefined;
+  /** Number of the state after the sending step, from 1. */
+  readonly sent: number | undefined;
+  receiver: string | undefined;
+  isLost: boolean;
+}
+
+interface MessageTransfer {
+  readonly kind: MessageEvent["kind"];
+  readonly message: SentMessage;
+  /** The participant that has just received it. A copy can have another receiver than the original. */
+  readonly receiver?: string | undefined;
+  readonly isKept?: boolean;
+}
+
+/** The messages of a trace. Each event sends, receives or loses one of them. */
+class Messages {
+  readonly #all: SentMessage[] = [];
+  /** By mailbox and text. */
+  readonly #equal = new Map<string, SentMessage[]>();
+
+  constructor(initial: readonly MessageEvent[]) {
+    for (const event of initial) this.#add(createMessage(event));
+  }
+
+  transfer(event: MessageEvent | SetEvent, actor: string | undefined, state: number): MessageTransfer {
+    const { kind } = event;
+    if (kind === "send") {
+      const message = createMessage(event, actor, state);
+      this.#add(message);
+      return { kind, message };
+    }
+    const message = this.#findOldest(event);
+    if (kind === "lose") {
+      message.isLost = true;
+      return { kind, message };
+    }
+    message.receiver ??= actor;
+    return { kind, message, receiver: actor, isKept: "isKept" in event };
+  }
+
+  /** Adds a copy that the same step has sent as the original. */
+  duplicate(event: MessageEvent): void {
+    const { sender, sent } = this.#findOldest(event);
+    this.#add(createMessage(event, sender, sent));
+  }
+
+  inTransit(): readonly SentMessage[] {
+    return this.#all.filter(isInTransit);
+  }
+
+  #add(message: SentMessage): void {
+    this.#all.push(message);
+    const name = identify(message.event);
+    const equal = this.#equal.get(name);
+    if (equal === undefined) this.#equal.set(name, [message]);
+    else equal.push(message);
+  }
+
+  /** Returns the oldest of several equal messages. If none is in transit, a copy of a received one. */
+  #findOldest(event: MessageEvent): SentMessage {
+    const equal = this.#equal.get(identify(event)) ?? [];
+    return equal.find(isInTransit) ?? equal.at(-1) ?? createMessage(event);
+  }
+}
+
+function identify({ channel, key, message }: MessageEvent): string {
+  return `${formatMailbox(channel, key)}: ${formatDatum(message)}`;
+}
+
+function createMessage(event: MessageEvent, sender?: string, sent?: number): SentMessage {
+  return { event, sender, sent, receiver: undefined, isLost: false };
+}
+
+function isInTransit({ receiver, isLost }: SentMessage): boolean {
+  return receiver === undefined && !isLost;
+}
+
+function arrowOf(
+  { kind, message, receiver = message.receiver, isKept = false }: MessageTransfer,
+  actors: Actors,
+): Arrow {
+  const { event, sender, sent } = message;
+  const from = sender ?? actors.senderOf(event);
+  const to = receiver ?? actors.receiverOf(event, from);
+  const label = labelMessage(event.message, (end, name) => actors.isNamedBy(end === "sender" ? from : to, name));
+  const mailbox = formatMailbox(event.channel, event.key);
+  return { kind, from, to, mailbox, message: formatDatum(event.message), label, sent, isKept };
+}

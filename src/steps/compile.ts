@@ -1,0 +1,182 @@
+import { type Diagnostic, inTextOrder, isError } from "../base/diagnostic.js";
+import { isStackOverflow } from "../base/limits.js";
+import { isOverlapping, Source } from "../base/source.js";
+import { locateDiagnostic } from "../base/sources/locate.js";
+import type { Read } from "../base/sources/read-log.js";
+import { evaluateConstants, examineRefinements } from "../typed/interpreter/semantics/abstract-program.js";
+import { examineConstants } from "../typed/interpreter/semantics/program.js";
+import type { Model } from "../typed/ir/ir.js";
+import { errorsInRepairedSpec } from "./check-repaired-spec.js";
+import { type Chosen, chooseModel, type ModelChoice } from "./choose-model.js";
+import { noClaims } from "./errors/claims.js";
+import { boundErrors, lowerToIr } from "./lower/lower-to-ir.js";
+import { resolveNames } from "./names/resolve-names.js";
+import { findNonAtomicSteps } from "./processes/atomicity.js";
+import type { Spec } from "./syntax/ast.js";
+import { stackTooSmall } from "./syntax/errors.js";
+import { parse } from "./syntax/parse.js";
+import { scan } from "./syntax/tokens.js";
+import { inferTypes } from "./typing/infer-types.js";
+import type { TypedSpec } from "./typing/typed-spec.js";
+
+export interface CompileOptions extends ModelChoice {
+  readonly name?: string;
+  /**
+   * Returns the text of a file that an `import` or a `refines` names. The path is relative to this spec, whichever file
+   * names it. Throws an `Error` with the reason if there is none. If one file can have several paths, as with links,
+   * give the function a member `identify` that returns one key for all of them.
+   */
+  readonly read?: Read;
+  /** Also warns about steps that touch several shared variables at once. */
+  readonly atomicity?: boolean;
+}
+
+export interface Compilation {
+  /** Present exactly if no diagnostic is an error. */
+  readonly model: Model | undefined;
+  /** The names of the spec's models, in order. Empty if the text has syntax errors. */
+  readonly models: readonly string[];
+  /** Errors in the order of the text. If there are none, warnings: an error might have caused them. */
+  readonly diagnostics: readonly Diagnostic[];
+  /** The file table that the spans refer to: the spec, the constants that were passed in, and imported files. */
+  readonly source: Source;
+}
+
+/** Compiles a text to a model, with the constants of one of its models, or returns all errors in it. */
+export function compile(text: string, options: CompileOptions = {}): Compilation {
+  return createCompiler(text, options)(options);
+}
+
+/** Returns the names of the models in a text without compiling it. Exact if the text has no syntax errors. */
+export function declaredModels(text: string): readonly string[] {
+  const { tokens } = scan(text);
+  return tokens.flatMap(({ kind, text: name }, at) => {
+    const [before, after] = [tokens[at - 1]?.text, tokens[at + 1]?.text];
+    return kind === "word" && before === "model" && (after === "{" || after === "with") ? [name] : [];
+  });
+}
+
+/**
+ * Compiles one spec for several of its models. What is the same for all of them is done once.
+ *
+ * @param original see `Spec.original`
+ */
+export function createCompiler(
+  text: string,
+  { name, read }: Pick<CompileOptions, "name" | "read">,
+  original?: Spec["original"],
+): Compiler {
+  const file = new Source(name ?? "spec", text);
+  let compileFor: Compiler | undefined;
+  return (options) => {
+    try {
+      compileFor ??= createSourceCompiler(file, read, original);
+      return compileFor(options);
+    } catch (problem) {
+      if (!isStackOverflow(problem)) throw problem;
+      return toCompilation(undefined, [], file, [stackTooSmall()]);
+    }
+  };
+}
+
+function createSourceCompiler(file: Source, read: CompileOptions["read"], original: Spec["original"]): Compiler {
+  const parsed = parse(file);
+  if (parsed.spec === undefined) {
+    const { repaired, diagnostics } = parsed;
+    const errors = repaired === undefined ? diagnostics : errorsInRepairedSpec(repaired, file, diagnostics);
+    const wrong = toCompilation(undefined, [], file, errors);
+    return () => wrong;
+  }
+  return createTreeCompiler({ ...parsed.spec, original }, file, read);
+}
+
+export type Compiler = (options: Pick<CompileOptions, "model" | "constants" | "atomicity">) => Compilation;
+
+export function compileTree(spec: Spec, file: Source, options: CompileOptions = {}): Compilation {
+  return createTreeCompiler(spec, file, options.read)(options);
+}
+
+/** `examined`: the names and types of the spec, if they are known. */
+export function createTreeCompiler(
+  spec: Spec,
+  file: Source,
+  read?: CompileOptions["read"],
+  examined?: Examined,
+): Compiler {
+  const models = spec.declarations.flatMap((each) => (each.kind === "model" ? [each.name.text] : []));
+  let latest = examined;
+  return (options) => {
+    const chosen = chooseModel(spec, file, options);
+    if (latest?.spec !== chosen.spec) latest = examine(chosen, read);
+    return compileChosen(chosen, latest, models, options);
+  };
+}
+
+/** A spec with its names and types, which do not depend on the model. */
+export interface Examined {
+  readonly spec: Spec;
+  readonly resolved: ReturnType<typeof resolveNames>;
+  readonly typed: ReturnType<typeof inferTypes>;
+}
+
+function examine({ spec, source }: Chosen, read: CompileOptions["read"]): Examined {
+  const resolved = resolveNames(spec, read, source);
+  return { spec, resolved, typed: inferTypes(resolved.resolved) };
+}
+
+function compileChosen(
+  chosen: Chosen,
+  { resolved, typed }: Examined,
+  models: readonly string[],
+  options: Pick<CompileOptions, "atomicity">,
+): Compilation {
+  // Without imports, names may have been resolved without the text.
+  const source = resolved.resolved.source.others.length > 0 ? resolved.resolved.source : chosen.source;
+  if (resolved.isIncomplete) return toCompilation(undefined, models, source, resolved.diagnostics);
+  const found = [...chosen.diagnostics, ...resolved.diagnostics, ...typed.diagnostics];
+  const errors = found.filter(isError);
+  if (errors.length > 0) {
+    const isNew = ({ span }: Diagnostic) => !errors.some((each) => span && each.span && isOverlapping(span, each.span));
+    const bounds = boundErrors(typed.typed, chosen.model).filter(isNew);
+    return toCompilation(undefined, models, source, [...errors, ...bounds]);
+  }
+  const lowered = lowerToIr(typed.typed, chosen.model, source, evaluateConstants);
+  const constants = lowered.model === undefined ? [] : examineConstants(lowered.model);
+  const refinements = lowered.model === undefined || constants.length > 0 ? [] : examineRefinements(lowered.model);
+  // Too many uses of macros are refused above, and would take too long here.
+  const steps = options.atomicity && lowered.model !== undefined ? findNonAtomicSteps(resolved.resolved) : [];
+  return toCompilation(lowered.model, models, source, [
+    ...found,
+    ...steps,
+    ...missingClaims(typed.typed),
+    ...lowered.diagnostics,
+    ...constants,
+    ...refinements,
+  ]);
+}
+
+/** Warns about a spec without claims that has definitions that look like claims. */
+function missingClaims({ resolved: { spec, imported }, signature }: TypedSpec): readonly Diagnostic[] {
+  if (spec.declarations.some(({ kind }) => kind === "claim" || kind === "refines")) return [];
+  const candidates = [...signature].filter(
+    ([symbol, { parameters, result }]) =>
+      symbol.kind === "definition" &&
+      !imported.has(symbol.declaration) &&
+      parameters.length === 0 &&
+      result.kind === "bool",
+  );
+  const names = candidates.map(([{ name }]) => name);
+  return names.length === 0 ? [] : [noClaims(spec.name.span, spec.name.text, names)];
+}
+
+function toCompilation(
+  model: Model | undefined,
+  models: readonly string[],
+  source: Source,
+  diagnostics: readonly Diagnostic[],
+): Compilation {
+  const errors = diagnostics.filter(isError);
+  const reported = errors.length > 0 ? errors : diagnostics;
+  const ordered = inTextOrder(reported).map((each) => locateDiagnostic(each, source));
+  return { model: errors.length > 0 ? undefined : model, models, diagnostics: ordered, source };
+}

@@ -1,0 +1,116 @@
+import type { Engine, Symmetry } from "../engine/engine.js";
+import type { TraceVariable } from "../engine/result.js";
+import { callsOf } from "../typed/interpreter/calls.js";
+import { blockedAtStart, blockedIn } from "../typed/interpreter/explain/deadlock.js";
+import { explainPredicate } from "../typed/interpreter/explain/predicate.js";
+import { linesOf } from "../typed/interpreter/explain/shows.js";
+import { describeBranch, describeBranches } from "../typed/interpreter/explain/step.js";
+import { stepCodeOf } from "../typed/interpreter/explain/step-code.js";
+import { abstractProgramOf } from "../typed/interpreter/semantics/abstract-program.js";
+import { permuteState, representative, toRepresentative } from "../typed/interpreter/semantics/canonicalize.js";
+import { decodeState } from "../typed/interpreter/semantics/decode-state.js";
+import type { State } from "../typed/interpreter/semantics/frame.js";
+import { Interpreter } from "../typed/interpreter/semantics/interpreter.js";
+import { programOf } from "../typed/interpreter/semantics/program.js";
+import { InterpretedSemantics } from "../typed/interpreter/temporal/semantics.js";
+import type { Model, Type, Variable } from "../typed/ir/ir.js";
+import type { Program } from "../typed/program/program.js";
+import { eagerModel } from "../typed/symmetry/eager-evaluation.js";
+import { countPermutations, hasOldMailboxMarks, stateSymmetryOf } from "../typed/symmetry/orbits.js";
+import {
+  isReducedInFirstRelease,
+  obstacleInAbstract,
+  obstacleTo,
+  orderDependentSites,
+} from "../typed/symmetry/order-dependence.js";
+import { toDatum } from "../typed/values/datum.js";
+import { symmetricIn } from "../typed/values/permute.js";
+import { present } from "../typed/values/value.js";
+import { QueryCompiler } from "./queries.js";
+
+/** The engine of a `.steps` model. */
+export interface InterpretedEngine extends Engine<State> {
+  readonly model: Model;
+  temporal(): InterpretedSemantics;
+}
+
+/** Makes the reference interpreter, which defines the language. The model's constants have been checked. */
+export function interpret(model: Model, claims: readonly number[]): InterpretedEngine {
+  return engineOf(programOf(model), claims);
+}
+
+export function engineOf(program: Program, claims: readonly number[]): InterpretedEngine {
+  const { model } = program;
+  const kinds = (...among: readonly string[]): readonly number[] =>
+    claims.filter((claim) => among.includes(present(model.claims[claim]).kind));
+  const invariants = kinds("invariant", "inductive invariant");
+  const reachables = kinds("reachable");
+  const stepInvariants = kinds("step invariant");
+  const system = new Interpreter(program, { invariants, reachables, stepInvariants });
+  const queries = new QueryCompiler(program);
+  return {
+    model,
+    system,
+    invariants,
+    reachables,
+    stepInvariants,
+    constants: program.constants.map(toDatum),
+    variables: model.variables.map((variable) => traceVariable(variable, model)),
+    values: (state) => state.values.map(toDatum),
+    stateOf: (values) => decodeState(values, model),
+    shows: (state) => model.shows.flatMap((show) => linesOf(show, system.frame(state))),
+    describeStep: (state, branch) => describeBranch(system, state, branch),
+    branches: (state) => describeBranches(system, state),
+    calls: () => callsOf(system),
+    query: (text, kind) => queries.compile(text, kind),
+    code: stepCodeOf(system),
+    explain: (claim, state) => explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state)),
+    blocked: (state) => blockedIn(system.frame(state)),
+    whyNoInitialState: () => blockedAtStart(program),
+    temporal: () => new InterpretedSemantics(system, engineOf),
+    symmetry: (selected = claims) => symmetryOf(program, selected),
+    counters: { tried: system.tried, ...system.siteCounters },
+    identity: () => identityOf(program),
+  };
+}
+
+/** Constants from outside follow the text in any order, so their values count. */
+function identityOf({ model, constants }: Program): readonly unknown[] {
+  const text = model.source.text.slice(0, model.tree.spec.span.end);
+  const refined = model.claims.map(({ refinement }) => refinement?.abstract.source.text);
+  const sources = [model.source, ...model.claims.map(({ refinement }) => refinement?.abstract.source)];
+  const imported = sources.flatMap((each) => each?.others ?? []).filter(({ path }) => path !== undefined);
+  return [text, constants.map(toDatum), refined, ...imported.map(({ source }) => source.text)];
+}
+
+function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State> | undefined {
+  const symmetry = stateSymmetryOf(program);
+  if (symmetry === undefined) return undefined;
+  const { types } = symmetry;
+  const hasSymmetricValues = (type: Type): boolean => types.some(({ name }) => symmetricIn(type).has(name));
+  const hasFairness = claims.some((claim) => ["property", "refines"].includes(program.model.claims[claim]?.kind ?? ""));
+  const evaluated = { program, claims, hasFairness, hasSymmetricValues };
+  const model = eagerModel(evaluated);
+  const inAbstractSpecs = claims.flatMap((index) => {
+    const claim = present(program.model.claims[index]);
+    const abstract = claim.refinement && abstractProgramOf(claim.refinement, program);
+    return (abstract && obstacleInAbstract(symmetry, claim, abstract, evaluated)) ?? [];
+  });
+  return {
+    types,
+    permutations: countPermutations(symmetry),
+    obstacle: obstacleTo(symmetry, evaluated) ?? inAbstractSpecs[0],
+    eager: model && engineOf({ ...program, model }, claims),
+    hasOtherRepresentativesInFirstRelease: () => hasOldMailboxMarks(program),
+    isReducedInFirstRelease: () => isReducedInFirstRelease(symmetry, evaluated),
+    orderDependentSites: orderDependentSites(program.model),
+    representative: (state) => representative(state, symmetry, program),
+    toRepresentative: (state) => toRepresentative(state, symmetry, program),
+    permute: (state, by) => permuteState(state, by, symmetry.slots, program),
+  };
+}
+
+function traceVariable({ name, role, type }: Variable, model: Model): TraceVariable {
+  const process = "process" in role ? present(model.processes[role.process]).name : undefined;
+  return { name, role: role.kind, process, type };
+}

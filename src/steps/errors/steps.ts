@@ -1,0 +1,94 @@
+import { type Diagnostic, error } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
+import {
+  type AnySymbol,
+  declarationNote,
+  describeKind,
+  firstNote,
+  type LabelName,
+  type ProcessSymbol,
+} from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
+import { unknownLabel } from "./names.js";
+
+/* E05xx: labels, goto, while. */
+
+export function noFirstLabel(span: Span, process: ast.Name): Diagnostic {
+  return error("E0501", span, `the first statement of \`${process.text}\` needs a label: a process starts at a label`, {
+    hint: "write a label before it, such as `start:`",
+  });
+}
+
+export function noSteps(process: ast.Name): Diagnostic {
+  return error("E0501", process.span, `\`${process.text}\` has no steps: a process goes from label to label`, {
+    hint: "give it at least one: `start: skip`",
+  });
+}
+
+/** `where`: "a `pick`", "an action". */
+export function labelNotAllowed(label: ast.Name, where: string): Diagnostic {
+  return error("E0502", label.span, `${where} cannot contain labels: it runs within one step`, {
+    hint: "labels are allowed in the body of a process, and in its `if`, `either` and `while`",
+  });
+}
+
+export function labelTwice(label: ast.Name, first: Span): Diagnostic {
+  return error("E0503", label.span, `the label \`${label.text}\` appears twice`, { notes: firstNote(first) });
+}
+
+export function labelTaken(label: ast.Name, other: AnySymbol | LabelName): Diagnostic {
+  const kind = other.kind === "binding" ? "the parameter of the process" : describeKind(other);
+  return error("E0504", label.span, `the label \`${label.text}\` has the name of ${kind}`, {
+    notes: declarationNote(other),
+    hint: "choose another name: a name cannot shadow another",
+  });
+}
+
+export function gotoUnknown(label: ast.Name, process: ProcessSymbol, owner: ProcessSymbol | undefined): Diagnostic {
+  if (owner === undefined) return { ...unknownLabel(label, process, owner), code: "E0505" };
+  const message = `\`${label.text}\` is a label of \`${owner.name}\`, and \`goto\` stays inside \`${process.name}\``;
+  return error("E0505", label.span, message, {
+    hint: "a process can only affect another one through shared variables and channels",
+  });
+}
+
+export function gotoOutside(span: Span, where: string): Diagnostic {
+  return error("E0506", span, `${where} is one step: \`goto\` is allowed only in processes`, {
+    hint: "to restart a process from outside, let it choose at its labels: `either { … } or { goto start }`",
+  });
+}
+
+export function afterGoto(span: Span, goto: Span): Diagnostic {
+  return error("E0507", span, "this is never reached: `goto` ends the step", {
+    notes: [{ message: "the step ends here", span: goto }],
+    hint: "if another `goto` leads here, put a label before it",
+  });
+}
+
+/** `path`: the part of the loop that passes no label; undefined if the loop contains no label. */
+export function loopWithoutLabel(span: Span, path: Span | undefined): Diagnostic {
+  const message =
+    path === undefined
+      ? "this loop has no label, so its step might never end"
+      : "this loop has a path without a label, so its step might never end";
+  return error("E0508", span, message, {
+    notes: path === undefined ? [] : [{ message: "this path has none", span: path }],
+    hint: "put a label before `while`, or inside it on every path",
+  });
+}
+
+export function loopInStep(span: Span, where: string): Diagnostic {
+  const message = `${where} is one step, and a \`while\` needs a label at which one step ends and the next begins`;
+  return error("E0510", span, message, {
+    hint:
+      "to iterate within a step, write `for x in S { … }` or a `fold`; " +
+      "a loop over several steps needs a `process`",
+  });
+}
+
+export function nameAcrossLabel(span: Span, symbol: AnySymbol, label: ast.Name): Diagnostic {
+  return error("E0511", span, `\`${symbol.name}\` goes out of scope at the label \`${label.text}\``, {
+    notes: [...declarationNote(symbol), { message: "a new step starts here", span: label.span }],
+    hint: "only variables keep their values from step to step: use a local `var` of the process",
+  });
+}

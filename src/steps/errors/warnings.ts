@@ -1,0 +1,56 @@
+import { type Diagnostic, warning } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
+import type * as ast from "../syntax/ast.js";
+
+/* W01xx: valid specs that are probably not what the author means. */
+
+export function neverRead(name: ast.Name, what: "variable" | "local variable"): Diagnostic {
+  return warning("W0101", name.span, `the ${what} \`${name.text}\` is never read`, {
+    hint: "if only traces need it, use it in a `show`",
+  });
+}
+
+export function neverReceived(name: ast.Name): Diagnostic {
+  return warning("W0101", name.span, `nothing ever receives or reads from the channel \`${name.text}\``);
+}
+
+export function labelNeverReached(label: ast.Name): Diagnostic {
+  return warning("W0102", label.span, `no path leads to the label \`${label.text}\``, {
+    hint: `no statement continues to it, and no reachable \`goto ${label.text}\` leads to it`,
+  });
+}
+
+export function statementNeverReached(span: Span): Diagnostic {
+  return warning("W0102", span, "this is never reached: every path before it ends in `goto`");
+}
+
+export function nameNeverUsed(span: Span, name: string, variant?: string): Diagnostic {
+  const needless = "write `_` for a value that is not needed";
+  return warning("W0103", span, `\`${name}\` is bound here and never used`, {
+    hint: variant === undefined ? needless : `it matches every value. Write \`${variant}\` for that variant, or \`_\``,
+  });
+}
+
+export function evaluatedOnce(span: Span, parameter: string, definition: string): Diagnostic {
+  const message = `this is evaluated once: \`${parameter}\` keeps its value in all states of \`${definition}\``;
+  return warning("W0104", span, message, {
+    hint: "write the condition into the definition, or give its value a name with `let`",
+  });
+}
+
+export function stepEvaluatedOnce(span: Span, name: string): Diagnostic {
+  return warning("W0104", span, `this is evaluated once: \`${name}\` keeps its value in all later steps`, {
+    hint: "to evaluate it in each step, write the condition in place of the name, or name it with `def`",
+  });
+}
+
+/** `variables`: the variables that one step uses, as the spec writes them. */
+export function stepNotAtomic(label: ast.Name, variables: readonly string[], spans: readonly Span[]): Diagnostic {
+  const list = variables.map((variable) => `\`${variable}\``).join(", ");
+  const notes = spans.map((span, i) => ({ message: `\`${variables[i] ?? ""}\` is accessed here`, span }));
+  const message = `one step from \`${label.text}\` reads or writes ${variables.length} shared places: ${list}`;
+  return warning("W0110", label.span, message, {
+    notes,
+    hint: "if these are separate memory operations in the algorithm, put a label between them",
+  });
+}

@@ -1,0 +1,268 @@
+import type { Span } from "../../base/source.js";
+import { withoutAlias } from "../../engine/types.js";
+import * as ir from "../../typed/ir/ir.js";
+import { isSparse } from "../../typed/ir/sizes.js";
+import { BOOL, type Context, INT, readBinding } from "./context.js";
+import { withAnyBounds } from "./range-checks.js";
+
+/*
+ * How a value of one spec becomes a value of another. This is the only such rule: it serves the variables, channels,
+ * labels, locals, constants and process members of a refinement. A conversion is an ordinary expression, so both
+ * engines evaluate the same one.
+ *
+ * Fields, variants and symmetric types correspond by name, variants without their alias. Functions correspond by their
+ * entries. Ranges, lengths and `none` are checked. The conversion of any other value ends in an error.
+ */
+
+type TypeOf<K extends ir.Type["kind"]> = Extract<ir.Type, { kind: K }>;
+
+/** @param isSorted true if `to` is the type of an unordered channel, whose messages are in canonical order */
+export function conversionOf(
+  from: ir.Type,
+  to: ir.Type,
+  span: Span,
+  context: Context,
+  isSorted = false,
+): ir.Conversion {
+  const converter = new Converter(span, context);
+  const parameter = context.newBinding("value", from);
+  const checked = converter.check(converter.convert(readBinding(parameter, span), to), to);
+  return { parameter, body: isSorted ? converter.sortMailboxes(checked) : checked };
+}
+
+export function isSameType(left: ir.Type, right: ir.Type): boolean {
+  return JSON.stringify(left) === JSON.stringify(right);
+}
+
+/** Returns the type with the fields of its records in alphabetical order. */
+export function withSortedFields(type: ir.Type): ir.Type {
+  const sorted = ir.mapComponents(type, withSortedFields);
+  return sorted.kind === "record" ? { ...sorted, fields: sorted.fields.toSorted(compareNames) } : sorted;
+}
+
+function compareNames(left: { readonly name: string }, right: { readonly name: string }): number {
+  return left.name < right.name ? -1 : 1;
+}
+
+/** Returns one type for all types whose values correspond one to one. */
+function normalForm(type: ir.Type): ir.Type {
+  const inner = ir.mapComponents(type, normalForm);
+  if (inner.kind !== "variants") return withSortedFields(inner);
+  const variants = inner.variants.map(({ name, fields }) => ({
+    name: withoutAlias(name),
+    fields: fields.toSorted(compareNames),
+  }));
+  return { kind: "variants", name: "", variants: variants.toSorted(compareNames) };
+}
+
+/** Drops what a `check` handles: ranges, lengths and `?`. The encoding of variants depends on all of their type. */
+function withoutBounds(type: ir.Type): ir.Type {
+  if (type.kind === "option") return withoutBounds(type.of);
+  if (type.kind === "range") return INT;
+  if (type.kind === "variants") return type;
+  return ir.mapComponents(type.kind === "seq" ? { ...type, max: undefined } : type, withoutBounds);
+}
+
+/** Returns the position in `from` of each field of `to`; undefined unless both have the same names. */
+function positionsOf(from: readonly ir.FieldType[], to: readonly ir.FieldType[]): readonly number[] | undefined {
+  const positions = to.map(({ name }) => from.findIndex((field) => field.name === name));
+  return from.length === to.length && !positions.includes(-1) ? positions : undefined;
+}
+
+/** A spec writes the fields of a variant by position. So fields that are renamed, but not moved, correspond too. */
+function variantPositionsOf(from: readonly ir.FieldType[], to: readonly ir.FieldType[]): readonly number[] | undefined {
+  const isMoved = to.some(({ name }, at) => from.some((field, other) => field.name === name && other !== at));
+  return isMoved || from.length !== to.length ? positionsOf(from, to) : [...to.keys()];
+}
+
+function patternOf(binding: ir.Binding): ir.Pattern {
+  return { kind: "binding", binding };
+}
+
+class Converter {
+  constructor(
+    readonly span: Span,
+    readonly context: Context,
+  ) {}
+
+  check(operand: ir.Expr, type: ir.Type): ir.Expr {
+    return { kind: "check", type, span: this.span, operand };
+  }
+
+  /** Returns a value that belongs to `to` if it passes a `check`. It may evaluate `value` several times. */
+  convert(value: ir.Expr, to: ir.Type): ir.Expr {
+    const from = value.type;
+    if (isSameType(withoutBounds(from), withoutBounds(to))) return value;
+    if (from.kind === "option") return this.#convertOptional(value, from, to);
+    if (to.kind === "option") return this.convert(value, to.of);
+    if (from.kind === "record" && to.kind === "record") return this.#convertRecord(value, from, to);
+    if (from.kind === "tuple" && to.kind === "tuple") return this.#convertTuple(value, from, to);
+    if (from.kind === "variants" && to.kind === "variants") return this.#convertVariant(value, from, to);
+    if (from.kind === "set" && to.kind === "set") return this.#map(value, to, (each) => this.convert(each, to.of));
+    if (from.kind === "seq" && to.kind === "seq") {
+      return this.#fold(this.#positions(value), this.#empty(to), (converted, index) =>
+        this.#append(converted, this.convert(this.#element(value, from, index), to.of)),
+      );
+    }
+    if (from.kind === "function" && to.kind === "function") return this.#convertFunction(value, from, to);
+    return this.#fail(to);
+  }
+
+  /** Sorts a mailbox, or each one of a channel with keys: appends the copies of each distinct message in turn. */
+  sortMailboxes(value: ir.Expr): ir.Expr {
+    const { span } = this;
+    const { type } = value;
+    const binding = this.context.newBinding("messages", type);
+    const whole = readBinding(binding, span);
+    const node = { kind: "let", type, span, pattern: patternOf(binding), value } as const;
+    if (type.kind === "function")
+      return { ...node, body: this.#tabulate(type, (key) => this.sortMailboxes(this.#apply(whole, type, key))) };
+    if (type.kind !== "seq") return this.#fail(type);
+    const at = (index: ir.Expr): ir.Expr => this.#element(whole, type, index);
+    const messages = this.#map(this.#positions(whole), { kind: "set", of: type.of }, at);
+    const body = this.#fold(messages, this.#empty(type), (earlier, message) =>
+      this.#fold(this.#positions(whole), earlier, (sorted, index) => {
+        const condition: ir.Expr = { kind: "equal", type: BOOL, span, negated: false, left: at(index), right: message };
+        return { kind: "if", type, span, condition, then: this.#append(sorted, message), else: sorted };
+      }),
+    );
+    return { ...node, body };
+  }
+
+  #convertOptional(value: ir.Expr, from: TypeOf<"option">, to: ir.Type): ir.Expr {
+    const { span } = this;
+    const body = this.convert({ kind: "require", type: from.of, span, operand: value }, to);
+    if (to.kind !== "option") return body;
+    const ofNone = { pattern: { kind: "literal", value: null }, body: this.#none(to.of) } as const;
+    return { kind: "match", type: to, span, subject: value, arms: [ofNone, { pattern: { kind: "wildcard" }, body }] };
+  }
+
+  /** An argument may have other keys than the type of its parameter. So the keys are checked first. */
+  #convertFunction(value: ir.Expr, from: TypeOf<"function">, to: TypeOf<"function">): ir.Expr {
+    const { span } = this;
+    const checked = this.check(value, withAnyBounds(from));
+    const binding = this.context.newBinding("table", checked.type);
+    const table = readBinding(binding, span);
+    const held: ir.Expr = {
+      kind: "builtin",
+      type: { kind: "set", of: from.key },
+      span,
+      name: "domain",
+      arguments: [table],
+    };
+    const keys =
+      isSparse(to) || !isSameType(normalForm(from.key), normalForm(to.key))
+        ? this.#map(held, { kind: "set", of: to.key }, (key) => this.check(this.convert(key, to.key), to.key))
+        : undefined;
+    const valueAt = (key: ir.Expr) => this.convert(this.#apply(table, from, this.convert(key, from.key)), to.value);
+    const body = this.#tabulate(to, valueAt, keys);
+    return { kind: "let", type: to, span, pattern: patternOf(binding), value: checked, body };
+  }
+
+  #convertRecord(value: ir.Expr, from: TypeOf<"record">, to: TypeOf<"record">): ir.Expr {
+    const positions = positionsOf(from.fields, to.fields);
+    if (positions === undefined) return this.#fail(to);
+    const { span } = this;
+    const own = from.fields.map(({ type }, field): ir.Expr => ({ kind: "field", type, span, target: value, field }));
+    return { kind: "record", type: to, span, fields: this.#convertItems(own, positions, ir.componentsOf(to)) };
+  }
+
+  #convertTuple(value: ir.Expr, from: TypeOf<"tuple">, to: TypeOf<"tuple">): ir.Expr {
+    if (from.items.length !== to.items.length) return this.#fail(to);
+    const { patterns, values } = this.#nameItems(from.items);
+    const node = { type: to, span: this.span };
+    const body: ir.Expr = { kind: "tuple", ...node, items: this.#convertItems(values, [...values.keys()], to.items) };
+    return { kind: "let", ...node, pattern: { kind: "tuple", items: patterns }, value, body };
+  }
+
+  #convertVariant(subject: ir.Expr, from: TypeOf<"variants">, to: TypeOf<"variants">): ir.Expr {
+    const node = { type: to, span: this.span };
+    const arms = from.variants.map(({ name, fields }, own): ir.ExprOf["match"]["arms"][number] => {
+      const { patterns, values } = this.#nameItems(fields.map(({ type }) => type));
+      const pattern: ir.Pattern = { kind: "variant", variant: own, arguments: patterns };
+      const variant = to.variants.findIndex((each) => withoutAlias(each.name) === withoutAlias(name));
+      const theirs = to.variants[variant]?.fields;
+      const positions = theirs && variantPositionsOf(fields, theirs);
+      if (theirs === undefined || positions === undefined) return { pattern, body: this.#fail(to) };
+      const types = theirs.map(({ type }) => type);
+      const items = this.#convertItems(values, positions, types);
+      return { pattern, body: { kind: "variant", ...node, variant, arguments: items } };
+    });
+    return { kind: "match", ...node, subject, arms };
+  }
+
+  #convertItems(items: readonly ir.Expr[], positions: readonly number[], types: readonly ir.Type[]): ir.Expr[] {
+    return types.map((type, at) => {
+      const item = items[positions[at] ?? -1];
+      if (item === undefined) throw new Error("lower: a field without a counterpart");
+      return this.check(this.convert(item, type), type);
+    });
+  }
+
+  #nameItems(types: readonly ir.Type[]): { readonly patterns: ir.Pattern[]; readonly values: ir.Expr[] } {
+    const bindings = types.map((type) => this.context.newBinding("item", type));
+    return { patterns: bindings.map(patternOf), values: bindings.map((each) => readBinding(each, this.span)) };
+  }
+
+  /** Returns an expression that always ends in an error. `type` is not optional. */
+  #fail(type: ir.Type): ir.Expr {
+    return this.check(this.#none(type), type);
+  }
+
+  #none(of: ir.Type): ir.Expr {
+    return { kind: "literal", type: { kind: "option", of }, span: this.span, value: null };
+  }
+
+  #binderOver(set: ir.Expr): readonly [ir.Binder, ir.Expr] {
+    const { patterns, values } = this.#nameItems(ir.componentsOf(set.type));
+    const [element] = values;
+    if (element === undefined) throw new Error("lower: a binder without a set");
+    return [{ patterns, set }, element];
+  }
+
+  #map(set: ir.Expr, type: ir.Type, image: (element: ir.Expr) => ir.Expr): ir.Expr {
+    const [binder, element] = this.#binderOver(set);
+    return { kind: "map", type, span: this.span, binders: [binder], element: image(element) };
+  }
+
+  #fold(set: ir.Expr, initial: ir.Expr, next: (accumulated: ir.Expr, element: ir.Expr) => ir.Expr): ir.Expr {
+    const { type, span } = initial;
+    const [binder, element] = this.#binderOver(set);
+    const accumulator = this.context.newBinding("result", type);
+    const body = next(readBinding(accumulator, span), element);
+    return { kind: "fold", type, span, accumulator, initial, binder, body };
+  }
+
+  #tabulate(type: TypeOf<"function">, valueAt: (key: ir.Expr) => ir.Expr, keys?: ir.Expr): ir.Expr {
+    const { span } = this;
+    const [binder, key] = this.#binderOver(
+      keys ?? { kind: "domain", type: { kind: "set", of: type.key }, span, of: type.key },
+    );
+    return { kind: "function", type, span, binders: [binder], body: valueAt(key) };
+  }
+
+  #apply(target: ir.Expr, { value }: TypeOf<"function">, key: ir.Expr): ir.Expr {
+    return { kind: "apply", type: value, span: this.span, target, key };
+  }
+
+  #positions(sequence: ir.Expr): ir.Expr {
+    const node = { type: INT, span: this.span };
+    const low: ir.Expr = { kind: "literal", ...node, value: 1 };
+    const high: ir.Expr = { kind: "builtin", ...node, name: "len", arguments: [sequence] };
+    return { kind: "interval", type: { kind: "set", of: INT }, span: this.span, low, high };
+  }
+
+  #element(target: ir.Expr, { of }: TypeOf<"seq">, index: ir.Expr): ir.Expr {
+    return { kind: "element", type: of, span: this.span, target, index };
+  }
+
+  #empty(type: ir.Type): ir.Expr {
+    return { kind: "seq", type, span: this.span, elements: [] };
+  }
+
+  #append(sequence: ir.Expr, element: ir.Expr): ir.Expr {
+    const { type, span } = sequence;
+    const longer = { ...type, max: undefined };
+    return this.check({ kind: "builtin", type: longer, span, name: "append", arguments: [sequence, element] }, type);
+  }
+}

@@ -1,0 +1,86 @@
+import type * as ir from "../../typed/ir/ir.js";
+import type * as ast from "../syntax/ast.js";
+import { BOOL, type Context, INT, readBinding } from "./context.js";
+import { lowerExpr, lowerValue, type NodeBase, requireValue } from "./expressions.js";
+import { asCompared } from "./maps.js";
+import { lowerBinders, lowerCountingBinders } from "./patterns.js";
+import { elementTypeOf } from "./references.js";
+import { byPosition } from "./sequence-binders.js";
+
+/** Lowers a call of a built-in function. `sum(e for …)` and `union(…)` become other forms of the model. */
+export function lowerBuiltin(name: string, expr: ast.ExprNode<"call">, node: NodeBase, context: Context): ir.Expr {
+  const [first] = expr.arguments;
+  if (name === "union" && first !== undefined) return lowerUnion(first, node, context);
+  if (name === "sum" && first?.kind === "map" && !first.hasBraces)
+    return lowerSum(lowerCountingBinders(first.binders, context), lowerValue(first.element, context), node, context);
+  const values = expr.arguments.map((argument, i) =>
+    // An appended element may be `none`. Every other argument is a value.
+    name === "append" && i === 1 ? lowerExpr(argument, context) : lowerValue(argument, context),
+  );
+  const [added] = values;
+  if (name === "sum" && added?.type.kind === "seq") {
+    const { binder, element } = byPosition(added, added.type.of, context);
+    return lowerSum([binder], requireValue(element), node, context);
+  }
+  const builtin = builtinName(name, expr);
+  if (builtin === "size") return { kind: "builtin", ...node, name: builtin, arguments: values.map(asCompared) };
+  if (builtin !== "least" && builtin !== "greatest")
+    return { kind: "builtin", ...node, name: builtin, arguments: values };
+  if (values.every(({ type }) => type.kind === "int" || type.kind === "range"))
+    return { kind: "builtin", ...node, type: INT, name: builtin, arguments: values };
+  return lowerChoice(builtin === "least" ? "<=" : ">=", values, node, context);
+}
+
+/** Lowers `min(a, b)` and `max(a, b)` of values other than ints to a comparison and an `if`. */
+function lowerChoice(operator: ir.Comparison, values: readonly ir.Expr[], node: NodeBase, context: Context): ir.Expr {
+  const named = values.map((value) => ({ value, binding: context.newBinding("", value.type) }));
+  const [left, right] = named.map(({ value, binding }) => readBinding(binding, value.span));
+  if (left === undefined || right === undefined) throw new Error("lower: a choice without two values");
+  const condition: ir.Expr = { kind: "compare", type: BOOL, span: node.span, operator, left, right };
+  return named.reduceRight<ir.Expr>(
+    (body, { value, binding }) => ({ kind: "let", ...node, pattern: { kind: "binding", binding }, value, body }),
+    { kind: "if", ...node, condition, then: left, else: right },
+  );
+}
+
+function builtinName(name: string, expr: ast.ExprNode<"call">): ir.Builtin {
+  if (expr.arguments.length === 2 && name === "min") return "least";
+  if (expr.arguments.length === 2 && name === "max") return "greatest";
+  // Only the names of `builtins` resolve to built-in functions.
+  return name as ir.Builtin;
+}
+
+/** Lowers `sum(e for x in S, y in T)` to a `fold` for each name. Equal values count each time, so there is no set. */
+function lowerSum(all: readonly ir.Binder[], value: ir.Expr, { span }: NodeBase, context: Context): ir.Expr {
+  const binders = all.flatMap(({ patterns, set }) =>
+    patterns.map((pattern): ir.Binder => ({ patterns: [pattern], set })),
+  );
+  const addAll = (index: number, total: ir.Expr): ir.Expr => {
+    const binder = binders[index];
+    if (binder === undefined) return { kind: "arithmetic", type: INT, span, operator: "+", left: value, right: total };
+    const accumulator = context.newBinding("total", INT);
+    // With the span of the value, an explanation that quotes the operands shows the value alone.
+    const before: ir.Expr = { kind: "binding", type: INT, span: value.span, binding: accumulator };
+    return { kind: "fold", type: INT, span, accumulator, initial: total, binder, body: addAll(index + 1, before) };
+  };
+  return addAll(0, { kind: "literal", type: INT, span, value: 0 });
+}
+
+/** Lowers `union(e for x in S)` and `union(S)` to the set of the elements of all these sets. */
+function lowerUnion(sets: ast.Expr, node: NodeBase, context: Context): ir.Expr {
+  if (sets.kind === "map") {
+    const binders = lowerBinders(sets.binders, context);
+    return elementsOf(lowerValue(sets.element, context), binders, node, context);
+  }
+  const all = lowerValue(sets, context);
+  const binding = context.newBinding("set", elementTypeOf(all.type));
+  const one = readBinding(binding, sets.span);
+  return elementsOf(requireValue(one), [{ patterns: [{ kind: "binding", binding }], set: all }], node, context);
+}
+
+function elementsOf(set: ir.Expr, binders: readonly ir.Binder[], { type, span }: NodeBase, context: Context): ir.Expr {
+  const binding = context.newBinding("element", elementTypeOf(set.type));
+  const element = readBinding(binding, span);
+  const all = [...binders, { patterns: [{ kind: "binding" as const, binding }], set }];
+  return { kind: "map", type, span, binders: all, element };
+}

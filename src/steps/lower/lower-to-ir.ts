@@ -1,0 +1,209 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Source } from "../../base/source.js";
+import type * as ir from "../../typed/ir/ir.js";
+import type * as ast from "../syntax/ast.js";
+import { declarationsOf } from "../syntax/visit.js";
+import type { TypedSpec } from "../typing/typed-spec.js";
+import { checkBounds, reportConstantErrors } from "./bounds.js";
+import { Context, lookUp } from "./context.js";
+import { lowerExpr, lowerTemplate, lowerValue } from "./expressions.js";
+import type { EvaluateConstants } from "./interpreted-bounds.js";
+import { requireSameKeys } from "./maps.js";
+import { lowerBinders } from "./patterns.js";
+import { lowerProcess } from "./processes.js";
+import { lowerConstant, lowerStepReference } from "./references.js";
+import { giveNumbers, lowerRefinement } from "./refinement.js";
+import { lowerBlock } from "./statements.js";
+import { assignSlots, lowerChannel, lowerInitialisations, programCounterOf } from "./variables.js";
+
+export interface Lowered {
+  /** Undefined if the values of the constants make the spec invalid; the diagnostics give the reasons. */
+  readonly model: ir.Model | undefined;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/**
+ * Lowers a spec with the constants of one of its models. `chosen` is a model declaration of the spec, or undefined for
+ * the defaults of the constants.
+ */
+export function lowerToIr(
+  typed: TypedSpec,
+  chosen: ast.ModelDeclaration | undefined,
+  source: Source,
+  evaluate: EvaluateConstants,
+): Lowered {
+  const modelOf = (part: Context, text: Source): ir.Model => lowerSpec(undefined, text, part, []);
+  const context = new Context(typed, valuesOf(typed, chosen), { source, evaluate, modelOf });
+  checkBounds(context);
+  const declared = typed.resolved.spec.declarations;
+  for (const declaration of declarationsOf(declared, "const"))
+    reportConstantErrors(context, () => lowerConstant(declaration, declaration.name, context));
+  if (context.diagnostics.length > 0) return { model: undefined, diagnostics: context.diagnostics };
+  // The type of `1..N` in an expression also has bounds.
+  const model = reportConstantErrors(context, () => {
+    if (typed.resolved.abstracts.size > 0) giveNumbers(evaluate(lowerSpec(chosen, source, context, [])), context);
+    return lowerSpec(chosen, source, context);
+  });
+  return { model, diagnostics: [...context.diagnostics, ...context.warnings.values()] };
+}
+
+/** Returns the errors in the values of arithmetic bounds, for a spec with other errors. */
+export function boundErrors(typed: TypedSpec, chosen: ast.ModelDeclaration | undefined): readonly Diagnostic[] {
+  const context = new Context(typed, valuesOf(typed, chosen));
+  checkBounds(context);
+  return context.diagnostics;
+}
+
+function valuesOf(typed: TypedSpec, chosen: ast.ModelDeclaration | undefined): Map<ast.ConstDeclaration, ast.Expr> {
+  const values = new Map<ast.ConstDeclaration, ast.Expr>();
+  for (const { name, value } of chosen?.constants ?? []) {
+    const symbol = typed.resolved.globals.get(name.text);
+    if (symbol?.kind === "const") values.set(symbol.declaration, value);
+  }
+  return values;
+}
+
+/** Without declarations, the model has only the constants and definitions that are already lowered. */
+function lowerSpec(
+  chosen: ast.ModelDeclaration | undefined,
+  source: Source,
+  context: Context,
+  declared = context.typed.resolved.spec.declarations,
+): ir.Model {
+  const { spec, imported, files } = context.typed.resolved;
+  if (declared.length > 0) requireSameKeys(context);
+  const processes = declarationsOf(declared, "process").map((declaration) => context.process(declaration));
+  for (const [i, action] of declarationsOf(declared, "action").entries()) context.actionOf.set(action, i);
+  for (const [i, process] of processes.entries()) context.processOf.set(process.declaration, i);
+  const variables = assignSlots(declared, processes, context);
+  const claims = lowerClaims(declared, variables, context);
+  return {
+    name: spec.name.text,
+    doc: spec.doc,
+    source,
+    chosen: chosen === undefined ? undefined : lowerChosen(chosen),
+    assumptions: declarationsOf(declared, "assume").map((assume) => ({
+      condition: lowerValue(assume.condition, context),
+      span: assume.condition.span,
+    })),
+    variables,
+    claims,
+    initialisations: lowerInitialisations(declared, processes, context),
+    init: declarationsOf(declared, "init").flatMap((init) => lowerBlock(init.body, 0, undefined, context)),
+    channels: declarationsOf(declared, "channel").map((channel) => lowerChannel(channel, context)),
+    actions: declarationsOf(declared, "action").map((action) => lowerAction(action, context)),
+    processes: processes.map(({ declaration }, index) =>
+      lowerProcess(declaration, programCounterOf(index, variables), context),
+    ),
+    steppers: lowerSteppers(declared, context),
+    fairness: declarationsOf(declared, "fairness").map((fairness) => ({
+      strength: fairness.strength,
+      binders: lowerBinders(fairness.binders, context),
+      group: fairness.group.map((step) => lowerStepReference(step, context)),
+      condition: fairness.condition && lowerValue(fairness.condition, context),
+      span: fairness.span,
+    })),
+    done: declarationsOf(declared, "done").map((done) => lowerValue(done.condition, context))[0],
+    constraints: declarationsOf(declared, "constraint").map((constraint) => ({
+      name: constraint.name.text,
+      doc: constraint.doc,
+      predicate: lowerValue(constraint.predicate, context),
+      span: constraint.span,
+    })),
+    shows: declarationsOf(declared, "show").map((show) => ({
+      name: show.name.text,
+      parameters: lowerBinders(show.parameters, context),
+      value: show.value === undefined ? undefined : lowerExpr(show.value, context),
+      says: lowerTemplate(show.says, context),
+      span: show.span,
+    })),
+    symmetric: declarationsOf(declared, "type")
+      .filter((type) => type.definition.kind === "symmetricType")
+      .map((type) => type.name.text),
+    constants: context.constants,
+    definitions: context.definitions,
+    sites: context.sites,
+    bindings: context.bindingCount,
+    tree: { spec, chosen, imported, files },
+  };
+}
+
+/** Claims are lowered before steps, so that a definition used by both has its sites in the claim. */
+function lowerClaims(
+  declared: readonly ast.Declaration[],
+  variables: readonly ir.Variable[],
+  context: Context,
+): readonly ir.Claim[] {
+  const claims = declared.filter((each) => each.kind === "claim" || each.kind === "refines");
+  const named = namedByModels(declared);
+  return claims.map((claim, index): ir.Claim => {
+    const isUnnamed = named !== undefined && !named.has(claim.name.text);
+    const base = { name: claim.name.text, doc: claim.doc, span: claim.span, ...(isUnnamed ? { unnamed: true } : {}) };
+    if (claim.kind === "refines") {
+      const refinement = lowerRefinement(claim, variables, context, lowerSpec);
+      return { kind: claim.isOfSteps ? "step refines" : "refines", ...base, predicate: undefined, refinement };
+    }
+    context.claim = index;
+    const predicate = lowerValue(claim.predicate, context);
+    context.claim = undefined;
+    return { kind: claim.claim, ...base, predicate };
+  });
+}
+
+/** Returns the claims that some model names. Undefined if a model checks all of them, or if there are no models. */
+function namedByModels(declared: readonly ast.Declaration[]): ReadonlySet<string> | undefined {
+  const models = declarationsOf(declared, "model");
+  if (models.length === 0 || models.some(({ expectations }) => expectations.length === 0)) return undefined;
+  const claims = models.flatMap(({ expectations }) =>
+    expectations.flatMap((each) => (each.kind === "holds" || each.kind === "fails" ? each.claims : [])),
+  );
+  return new Set(claims.map(({ text }) => text));
+}
+
+function lowerAction(action: ast.ActionDeclaration, context: Context): ir.Action {
+  return {
+    name: action.name.text,
+    doc: action.doc,
+    fairness: action.fairness,
+    parameters: lowerBinders(action.parameters, context),
+    body: lowerBlock(action.body, 0, undefined, context),
+    says: lowerTemplate(action.says, context),
+    span: action.span,
+  };
+}
+
+function lowerSteppers(declared: readonly ast.Declaration[], context: Context): readonly ir.Stepper[] {
+  const steppers = declared.flatMap((declaration): ir.Stepper[] => {
+    if (declaration.kind === "action") return [{ kind: "action", action: lookUp(declaration, context.actionOf) }];
+    if (declaration.kind === "process") return [{ kind: "process", process: lookUp(declaration, context.processOf) }];
+    return [];
+  });
+  const losses = declarationsOf(declared, "channel").flatMap((declaration): ir.Stepper[] =>
+    declaration.lossy ? [{ kind: "lose", channel: lookUp(declaration, context.channelOf) }] : [],
+  );
+  return [...steppers, ...losses];
+}
+
+function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
+  const expectations = chosen.expectations.flatMap((expectation): ir.Expectation[] => {
+    const { span } = expectation;
+    switch (expectation.kind) {
+      case "holds": {
+        const within = expectation.within.map((name) => name.text);
+        return expectation.claims.map((claim) => ({ kind: "holds", claim: claim.text, within, span: claim.span }));
+      }
+      case "fails":
+        return expectation.claims.map((claim) => ({
+          kind: "fails",
+          claim: claim.text,
+          steps: expectation.steps,
+          span: claim.span,
+        }));
+      case "deadlock":
+        return [{ kind: "deadlock", span }];
+      default:
+        return [{ kind: expectation.kind, count: expectation.count, span }];
+    }
+  });
+  return { name: chosen.name.text, doc: chosen.doc, expectations, span: chosen.span };
+}

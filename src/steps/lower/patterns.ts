@@ -1,0 +1,154 @@
+import { cover, type Span } from "../../base/source.js";
+import type * as ir from "../../typed/ir/ir.js";
+import { componentsOf } from "../../typed/ir/ir.js";
+import { subpatternsOf } from "../../typed/ir/visit.js";
+import type * as ast from "../syntax/ast.js";
+import { namesIn } from "../syntax/visit.js";
+import { asKind, BOOL, type Context } from "./context.js";
+import { lowerExpr, lowerValue } from "./expressions.js";
+import { asSet, byPosition } from "./sequence-binders.js";
+
+/** A part of a value that has to equal an expression. */
+export interface ComparedPart {
+  readonly part: ir.Binding;
+  readonly pattern: Extract<ast.Pattern, { kind: "equal" }>;
+}
+
+/**
+ * Lowers a pattern. It adds each part with `==` to `compared`. Without this list, the value is known to match, and
+ * these parts are ignored.
+ */
+export function lowerPattern(pattern: ast.Pattern, context: Context, compared?: ComparedPart[]): ir.Pattern {
+  switch (pattern.kind) {
+    case "wildcard":
+      return { kind: "wildcard" };
+    case "none":
+      return { kind: "literal", value: null };
+    case "bool":
+    case "int":
+      return { kind: "literal", value: pattern.value };
+    case "equal": {
+      if (compared === undefined) return { kind: "wildcard" };
+      const part = context.newBinding("", context.patternType(pattern));
+      compared.push({ part, pattern });
+      return { kind: "binding", binding: part };
+    }
+    case "name": {
+      const symbol = context.symbol(pattern);
+      if (symbol.kind === "variant") return { kind: "variant", variant: symbol.index, arguments: [] };
+      return { kind: "binding", binding: context.bindingOf(pattern) };
+    }
+    case "variant": {
+      const symbol = asKind(context.symbol(pattern.name), "variant");
+      const inner = pattern.arguments.map((argument) => lowerPattern(argument, context, compared));
+      return { kind: "variant", variant: symbol.index, arguments: inner };
+    }
+    case "record": {
+      const { fields } = asKind(context.typed.patternType.get(pattern), "record");
+      const lowered = pattern.fields.map((each) => ({
+        field: fields.findIndex(({ name }) => name === each.name.text),
+        pattern: lowerPattern(each.pattern, context, compared),
+      }));
+      return { kind: "record", fields: lowered };
+    }
+    case "tuple":
+      return { kind: "tuple", items: pattern.items.map((item) => lowerPattern(item, context, compared)) };
+  }
+}
+
+/*
+ * Binders of the text may select: elements that do not match a pattern are skipped, and so are those for which the
+ * `when` is false. Patterns of the model always match. So a binder that selects ranges over a filter of its set.
+ */
+
+export function lowerBinders(binders: readonly ast.Binder[], context: Context): readonly ir.Binder[] {
+  return binders.flatMap((binder) => lowerBinderOver(asSet(lowerValue(binder.set, context), context), binder, context));
+}
+
+/** Like `lowerBinders`, but a name that ranges over a sequence has a value for each position. */
+export function lowerCountingBinders(binders: readonly ast.Binder[], context: Context): readonly ir.Binder[] {
+  return binders.flatMap((binder) => {
+    const values = lowerValue(binder.set, context);
+    const { type, span } = values;
+    if (type.kind !== "seq") return lowerBinderOver(values, binder, context);
+    return binder.patterns.flatMap((pattern, index) => {
+      const { binder: positions, element } = byPosition(values, type.of, context);
+      const set: ir.Expr = { kind: "set", type: { kind: "set", of: type.of }, span, elements: [element] };
+      const condition = index === binder.patterns.length - 1 ? binder.condition : undefined;
+      return [positions, lowerSelectingBinder({ pattern, set, condition }, context)];
+    });
+  });
+}
+
+/** Returns one binder for each pattern if any of them selects, and otherwise one for all. */
+export function lowerBinderOver(set: ir.Expr, binder: ast.Binder, context: Context): readonly ir.Binder[] {
+  const last = binder.patterns.length - 1;
+  const all = binder.patterns.map((pattern, index) =>
+    lowerSelectingBinder({ pattern, set, condition: index === last ? binder.condition : undefined }, context),
+  );
+  return all.every((each) => each.set === set) ? [{ set, patterns: all.flatMap(({ patterns }) => patterns) }] : all;
+}
+
+/** Lowers a binder with one pattern: `the x in S: p`. */
+export function lowerBinder(e: ast.ExprNode<"fold" | "the" | "filter">, context: Context): ir.Binder {
+  const condition = e.kind === "fold" ? e.condition : undefined;
+  return lowerSelectingBinder({ pattern: e.pattern, set: lowerValue(e.set, context), condition }, context);
+}
+
+interface SelectingBinder {
+  readonly pattern: ast.Pattern;
+  readonly set: ir.Expr;
+  readonly condition: ast.Expr | undefined;
+}
+
+export function lowerSelectingBinder({ pattern, set, condition }: SelectingBinder, context: Context): ir.Binder {
+  const type = asKind(set.type, "set");
+  // The names are bound twice: to an element that may be skipped, and to one that is taken.
+  const selected = context.withRebound(namesIn(pattern), () => {
+    const compared: ComparedPart[] = [];
+    const tested = lowerPattern(pattern, context, compared);
+    const tests = compared.map((each) => lowerComparison(each, context));
+    if (condition !== undefined) tests.push(lowerValue(condition, context));
+    const span = cover(pattern.span, (condition ?? set).span);
+    const predicate = tests.reduceRight<ir.Expr | undefined>(
+      (right, left) => (right === undefined ? left : { kind: "and", type: BOOL, span, left, right }),
+      undefined,
+    );
+    if (isIrrefutable(tested, type.of)) {
+      if (predicate === undefined) return set;
+      return filter(set, tested, predicate, span);
+    }
+    const element = context.newBinding("", type.of);
+    const subject: ir.Expr = { kind: "binding", type: type.of, span: pattern.span, binding: element };
+    const arms = [
+      { pattern: tested, body: predicate ?? booleanLiteral(true, span) },
+      { pattern: { kind: "wildcard" as const }, body: booleanLiteral(false, span) },
+    ];
+    const match: ir.Expr = { kind: "match", type: BOOL, span, subject, arms };
+    return filter(set, { kind: "binding", binding: element }, match, span);
+  });
+  return { set: selected, patterns: [lowerPattern(pattern, context)] };
+}
+
+function filter(set: ir.Expr, pattern: ir.Pattern, predicate: ir.Expr, span: Span): ir.Expr {
+  return { kind: "filter", type: set.type, span, binder: { patterns: [pattern], set }, predicate };
+}
+
+function booleanLiteral(isTrue: boolean, span: Span): ir.Expr {
+  return { kind: "literal", type: BOOL, span, value: isTrue };
+}
+
+/** Lowers the test that a part of a value equals an expression. */
+export function lowerComparison({ part, pattern }: ComparedPart, context: Context): ir.Expr {
+  const left: ir.Expr = { kind: "binding", type: part.type, span: pattern.span, binding: part };
+  const right = lowerExpr(pattern.value, context);
+  return { kind: "equal", type: BOOL, span: pattern.span, negated: false, left, right };
+}
+
+/** True if the pattern matches every value of the type. */
+function isIrrefutable(pattern: ir.Pattern, type: ir.Type): boolean {
+  if (pattern.kind === "wildcard" || pattern.kind === "binding") return true;
+  if (type.kind === "variants" ? type.variants.length > 1 : type.kind !== pattern.kind) return false;
+  const parts = componentsOf(type);
+  return [...subpatternsOf(pattern)].every(([index, inner]) => isIrrefutable(inner, parts[index] ?? type));
+}

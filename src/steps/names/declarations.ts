@@ -1,0 +1,183 @@
+import { listedTwice, unknownConstant, unknownInModel } from "../errors/claims.js";
+import { nameShadows, repeatedName } from "../errors/names.js";
+import { labelTaken } from "../errors/steps.js";
+import { varParameterOfDefinition } from "../errors/var-parameters.js";
+import { controlFlowOf, findUnreachable } from "../processes/control-flow.js";
+import { checkProcess, checkSingleStep } from "../processes/labels.js";
+import type * as ast from "../syntax/ast.js";
+import { localNamedAt } from "../syntax/errors.js";
+import {
+  declarationExpressions,
+  labelsIn,
+  namesIn,
+  patternsBoundBy,
+  repeatedNames,
+  statementsIn,
+  templateExpressions,
+  typesIn,
+} from "../syntax/visit.js";
+import { resolveBinders, resolveExpression } from "./expressions.js";
+import { resolveStep } from "./processes.js";
+import { bind, globalContext, type NameContext, type NameResolver, nestedContext, type Scope } from "./scope.js";
+import { resolveBlock } from "./statements.js";
+import type { ProcessSymbol } from "./symbols.js";
+import { resolveType } from "./types.js";
+
+export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Declaration): void {
+  const context = globalContext(globals);
+  switch (d.kind) {
+    case "init":
+      r.diagnostics.push(...checkSingleStep(d.body, "`init`"));
+      resolveBlock(r, context, d.body);
+      return;
+    case "def":
+      resolveDefinition(r, context, d);
+      return;
+    case "macro":
+      r.diagnostics.push(...checkSingleStep(d.body, "a `def` with statements"));
+      resolveBlock(r, resolveParameters(r, context, d.parameters), d.body);
+      return;
+    case "action":
+      resolveAction(r, context, d);
+      return;
+    case "process": {
+      const symbol = r.processes.get(d);
+      if (symbol !== undefined) resolveProcessBody(r, globals, symbol);
+      return;
+    }
+    case "fairness": {
+      const within = resolveBinders(r, context, d.binders);
+      for (const step of d.group) resolveStep(r, within, step);
+      if (d.condition !== undefined) resolveExpression(r, within, d.condition);
+      return;
+    }
+    case "show": {
+      const within = resolveBinders(r, context, d.parameters);
+      for (const e of declarationExpressions({ ...d, parameters: [] })) resolveExpression(r, within, e);
+      return;
+    }
+    case "refines":
+    case "model":
+      return;
+    default:
+      resolveParts(r, context, d);
+  }
+}
+
+/** Resolves a declaration that binds no names. */
+function resolveParts(r: NameResolver, context: NameContext, d: ast.Declaration): void {
+  for (const type of typesIn(d)) resolveType(r, context, type);
+  for (const e of declarationExpressions(d)) resolveExpression(r, context, e);
+}
+
+function resolveDefinition(r: NameResolver, context: NameContext, d: ast.DefDeclaration): void {
+  const within = resolveParameters(r, context, d.parameters);
+  for (const parameter of d.parameters) if (parameter.isVariable) r.report(varParameterOfDefinition(parameter));
+  if (d.result !== undefined) resolveType(r, context, d.result);
+  resolveExpression(r, within, d.body);
+}
+
+/** Returns the context of a definition's body, in which its parameters are visible. */
+function resolveParameters(r: NameResolver, context: NameContext, parameters: readonly ast.Parameter[]): NameContext {
+  const within = nestedContext(context);
+  for (const parameter of parameters) {
+    if (parameter.type !== undefined) resolveType(r, context, parameter.type);
+    bind(r, within, parameter, parameter.name.text);
+  }
+  return within;
+}
+
+function resolveAction(r: NameResolver, context: NameContext, d: ast.ActionDeclaration): void {
+  r.diagnostics.push(...checkSingleStep(d.body, "an action"));
+  const within = resolveBinders(r, context, d.parameters);
+  resolveBlock(r, within, d.body);
+  if (d.says !== undefined) resolveSays(r, within, d.says, statementsIn(d.body));
+}
+
+function resolveProcessBody(r: NameResolver, globals: Scope, process: ProcessSymbol): void {
+  const { declaration: d } = process;
+  const outside = globalContext(globals);
+  if (d.parameter !== undefined) resolveExpression(r, outside, d.parameter.set);
+  const within = { ...nestedContext(outside), process };
+  declareParameter(r, globals, process);
+  if (process.parameter !== undefined) within.scope.add(process.parameter);
+  declareLocals(r, within);
+  for (const local of d.locals) resolveParts(r, within, local);
+  const structure = checkProcess(d);
+  r.diagnostics.push(...(structure.length > 0 ? structure : findUnreachable(d)));
+  for (const label of process.labels) {
+    const other = within.scope.find(label.text);
+    if (other !== undefined) r.report(labelTaken(label, other));
+  }
+  resolveBlock(r, within, d.body);
+  resolveLabelSays(r, { ...within, passed: { latest: undefined } }, d);
+}
+
+function declareParameter(r: NameResolver, globals: Scope, process: ProcessSymbol): void {
+  if (process.parameter === undefined) return;
+  const other = globals.find(process.parameter.name);
+  if (other !== undefined) r.reportClash(process.parameter, nameShadows(process.parameter.node.span, other));
+  r.symbolOf.set(process.parameter.node, process.parameter);
+}
+
+function declareLocals(r: NameResolver, context: NameContext): void {
+  for (const local of context.process?.locals ?? []) {
+    if (local.name === "at") r.report(localNamedAt(local.declaration.name.span));
+    const other = context.scope.find(local.name);
+    if (other?.kind === "local")
+      r.reportClash(local, repeatedName("local variable", local.declaration.name, other.declaration.name.span));
+    else if (other !== undefined) r.reportClash(local, nameShadows(local.declaration.name.span, other));
+    context.scope.add(local);
+  }
+}
+
+function resolveLabelSays(r: NameResolver, context: NameContext, d: ast.ProcessDeclaration): void {
+  const flow = controlFlowOf(d);
+  for (const { name, says } of labelsIn(d.body))
+    if (says !== undefined) resolveSays(r, context, says, flow.statements.get(name.text) ?? []);
+}
+
+/** A `says` sentence may use the names visible at `context`, and those that its step binds. */
+function resolveSays(r: NameResolver, context: NameContext, says: ast.Template, step: Iterable<ast.Statement>): void {
+  const within = nestedContext(context);
+  for (const statement of step) {
+    for (const name of patternsBoundBy(statement).flatMap(namesIn)) {
+      const symbol = r.symbolOf.get(name);
+      if (symbol?.kind === "binding" && within.scope.find(symbol.name) === undefined) within.scope.add(symbol);
+    }
+  }
+  for (const part of templateExpressions(says)) resolveExpression(r, within, part);
+}
+
+export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDeclaration): void {
+  for (const { name, value } of model.constants) {
+    // `--const` can also name a constant of an indirect import, as reports print it.
+    const symbol = globals.find(name.text) ?? r.globals.get(name.text);
+    if (symbol?.kind === "const") {
+      r.symbolOf.set(name, symbol);
+      r.read.add(symbol);
+    } else if (!r.isAmbiguous(globals.find(name.text))) {
+      r.report(unknownConstant(name, symbol, r.namesOf("const")));
+    }
+    resolveExpression(r, globalContext(globals), value);
+  }
+  for (const expectation of model.expectations) {
+    if (expectation.kind !== "holds" && expectation.kind !== "fails") continue;
+    for (const name of expectation.claims) resolveInModel(r, globals, name, "claim");
+    if (expectation.kind === "holds")
+      for (const name of expectation.within) resolveInModel(r, globals, name, "constraint");
+  }
+  const constants = model.constants.map(({ name }) => name);
+  const claims = model.expectations.flatMap((each) =>
+    each.kind === "holds" || each.kind === "fails" ? each.claims : [],
+  );
+  for (const { name, first } of [...repeatedNames(constants), ...repeatedNames(claims)])
+    r.report(listedTwice(name, first.span));
+}
+
+function resolveInModel(r: NameResolver, globals: Scope, name: ast.Name, kind: "claim" | "constraint"): void {
+  const symbol = r.globals.get(name.text);
+  if (r.isAmbiguous(globals.find(name.text))) return;
+  if (symbol?.kind === kind) r.symbolOf.set(name, symbol);
+  else r.report(unknownInModel(kind, name, symbol, r.namesOf(kind)));
+}

@@ -1,0 +1,250 @@
+import { suggest } from "../../base/suggest.js";
+import {
+  argumentCount,
+  comparedProcess,
+  labelAsValue,
+  macroAsValue,
+  notAProcess,
+  notAValue,
+  notCallable,
+  stepCalled,
+} from "../errors/names.js";
+import { quote, shortText } from "../errors/quote-expression.js";
+import { nameAcrossLabel } from "../errors/steps.js";
+import { processUse } from "../errors/suggested-uses.js";
+import type * as ast from "../syntax/ast.js";
+import { subexpressions } from "../syntax/visit.js";
+import { calleeOf } from "./builtin-names.js";
+import { reportRepeatedFields, resolveSelectingPattern, withPattern } from "./patterns.js";
+import { checkLabel, labelIn, processIn, resolveLocal, resolveProcess, resolveStep } from "./processes.js";
+import { bind, labelSinceBinding, type NameContext, type NameResolver, nestedContext } from "./scope.js";
+import { type AnySymbol, builtins, isValue, type ProcessSymbol } from "./symbols.js";
+import { resolveType } from "./types.js";
+import { reportUnknownFunction, reportUnknownValue } from "./unknown-names.js";
+
+export function resolveExpression(r: NameResolver, context: NameContext, e: ast.Expr): void {
+  switch (e.kind) {
+    case "name":
+      resolveName(r, context, e);
+      return;
+    case "call":
+      resolveCall(r, context, e);
+      return;
+    case "enabled":
+    case "taken":
+      resolveStep(r, context, e.step);
+      return;
+    case "field":
+      resolveField(r, context, e);
+      return;
+    case "binary":
+      resolveBinary(r, context, e);
+      return;
+    case "at":
+      resolveAt(r, context, e);
+      return;
+    case "quantifier":
+      for (const pattern of e.binders.flatMap(({ patterns }) => patterns)) r.quantified.add(pattern);
+      resolveExpression(r, resolveBinders(r, context, e.binders), e.body);
+      return;
+    case "function":
+      resolveExpression(r, resolveBinders(r, context, e.binders), e.body);
+      return;
+    case "map":
+      resolveExpression(r, resolveBinders(r, context, e.binders), e.element);
+      return;
+    case "the":
+    case "filter": {
+      const binder = { patterns: [e.pattern], set: e.set, condition: undefined, span: e.span };
+      resolveExpression(r, resolveBinders(r, context, [binder]), e.kind === "the" ? e.body : e.predicate);
+      return;
+    }
+    case "let":
+      resolveExpression(r, context, e.value);
+      resolveExpression(r, withPattern(r, context, e.pattern, "let"), e.body);
+      return;
+    case "fold":
+      resolveFold(r, context, e);
+      return;
+    case "record":
+      reportRepeatedFields(r, e.fields);
+      for (const field of e.fields) resolveExpression(r, context, field.value);
+      return;
+    case "match":
+      resolveExpression(r, context, e.subject);
+      for (const arm of e.arms) resolveExpression(r, withPattern(r, context, arm.pattern, "arm"), arm.body);
+      return;
+    case "typeSet":
+      resolveType(r, context, e.type);
+      return;
+    default:
+      for (const part of subexpressions(e)) resolveExpression(r, context, part);
+  }
+}
+
+/** Resolves binders from left to right. In the returned context, their names are visible. */
+export function resolveBinders(r: NameResolver, context: NameContext, binders: readonly ast.Binder[]): NameContext {
+  const within = nestedContext(context);
+  for (const binder of binders) {
+    resolveExpression(r, within, binder.set);
+    for (const pattern of binder.patterns) resolveSelectingPattern(r, within, pattern, binder.set);
+    if (binder.condition !== undefined) resolveExpression(r, within, binder.condition);
+  }
+  return within;
+}
+
+function resolveFold(r: NameResolver, context: NameContext, e: ast.ExprNode<"fold">): void {
+  resolveExpression(r, context, e.initial);
+  resolveExpression(r, context, e.set);
+  const within = nestedContext(context);
+  resolveSelectingPattern(r, within, e.pattern, e.set);
+  // The elements are chosen before the first one is added, so the condition cannot use the accumulator.
+  if (e.condition !== undefined) resolveExpression(r, within, e.condition);
+  bind(r, within, e.accumulator, e.accumulator.text);
+  resolveExpression(r, within, e.body);
+}
+
+function resolveName(r: NameResolver, context: NameContext, e: ast.ExprNode<"name">): void {
+  const symbol = context.scope.find(e.text);
+  if (symbol === undefined) {
+    const process = labelIn(r, context, e.text);
+    if (process === undefined) reportUnknownValue(r, context, e);
+    else r.report(labelAsValue(e.span, e.text, process));
+    return;
+  }
+  if (r.isAmbiguous(symbol)) return;
+  const label = labelSinceBinding(r, context, symbol);
+  if (label !== undefined) r.report(nameAcrossLabel(e.span, symbol, label));
+  else if (symbol.kind === "macro") r.report(macroAsValue(e.span, symbol));
+  else if (!isValue(symbol)) r.report(notAValue(e.span, symbol));
+  else if (parametersOf(symbol).length > 0) checkArgumentCount(r, { span: e.span, arguments: [] }, symbol);
+  else {
+    r.symbolOf.set(e, symbol);
+    r.read.add(symbol);
+  }
+}
+
+function parametersOf(symbol: AnySymbol): readonly { readonly name: ast.Name }[] {
+  if (symbol.kind === "variant") return symbol.declaration.fields;
+  return symbol.kind === "definition" || symbol.kind === "macro" ? symbol.declaration.parameters : [];
+}
+
+function countText(count: number): string {
+  return count === 0 ? "no arguments" : count === 1 ? "one argument" : `${count} arguments`;
+}
+
+function resolveCall(r: NameResolver, context: NameContext, e: ast.ExprNode<"call">): void {
+  for (const argument of e.arguments) resolveExpression(r, context, argument);
+  const symbol = calleeOf(e, context.scope.find(e.callee.text));
+  if (symbol === undefined) {
+    reportUnknownFunction(r, context, e);
+    return;
+  }
+  if (r.isAmbiguous(symbol)) return;
+  switch (symbol.kind) {
+    case "definition":
+    case "variant":
+      r.symbolOf.set(e.callee, symbol);
+      r.read.add(symbol);
+      checkArgumentCount(r, e, symbol);
+      return;
+    case "builtin":
+      r.symbolOf.set(e.callee, symbol);
+      checkBuiltinCount(r, e, symbol);
+      return;
+    case "macro":
+      r.report(macroAsValue(e.span, symbol));
+      return;
+    case "action":
+    case "process":
+      r.report(stepCalled(e.callee, symbol));
+      return;
+    default:
+      r.report(notCallable(e.callee, symbol));
+  }
+}
+
+/** Reports a use with more or fewer arguments than names. */
+export function checkArgumentCount(
+  r: NameResolver,
+  e: Pick<ast.ExprNode<"call">, "span" | "arguments">,
+  symbol: AnySymbol,
+): void {
+  const names = parametersOf(symbol).map(({ name }) => name.text);
+  if (e.arguments.length === names.length) return;
+  const use = names.length === 0 ? symbol.name : `${symbol.name}(${names.join(", ")})`;
+  r.report(argumentCount(e.span, symbol, use, countText(names.length), e.arguments.length));
+}
+
+function checkBuiltinCount(r: NameResolver, e: ast.ExprNode<"call">, symbol: AnySymbol): void {
+  const builtin = builtins.get(symbol.name);
+  if (builtin === undefined) throw new Error(`no built-in ${symbol.name}`);
+  if (e.arguments.length >= builtin.min && e.arguments.length <= builtin.max) return;
+  const expected = builtin.min === builtin.max ? countText(builtin.min) : "one or two arguments";
+  r.report(argumentCount(e.span, symbol, builtin.usage, expected, e.arguments.length));
+}
+
+function resolveField(r: NameResolver, context: NameContext, e: ast.ExprNode<"field">): void {
+  const process = processIn(context, e.target);
+  if (process === undefined) {
+    resolveExpression(r, context, e.target);
+    return;
+  }
+  resolveProcess(r, context, e.target, process);
+  const local = resolveLocal(r, e.name, process, shortText(e.target));
+  if (local !== undefined) r.read.add(local);
+}
+
+function resolveAt(r: NameResolver, context: NameContext, e: ast.ExprNode<"at">): void {
+  const process = processIn(context, e.process);
+  if (process === undefined) {
+    reportNoProcess(r, context, e);
+    return;
+  }
+  resolveProcess(r, context, e.process, process);
+  for (const label of e.labels) checkLabel(r, label, process);
+}
+
+function reportNoProcess(r: NameResolver, context: NameContext, at: ast.ExprNode<"at">): void {
+  const e = at.process;
+  const processes = [...r.processes.values()];
+  const name = e.kind === "name" ? e.text : e.kind === "call" ? e.callee.text : undefined;
+  const named = name === undefined ? undefined : context.scope.find(name);
+  if (name !== undefined && named === undefined) {
+    r.report(notAProcess(e.span, `\`${name}\``, suggestProcess(name, processes)));
+    return;
+  }
+  const before = r.diagnostics.length;
+  resolveExpression(r, context, e);
+  if (r.diagnostics.length > before || r.isAmbiguous(named)) return;
+  const label = at.labels[0]?.text;
+  const owner = processes.find((p) => p.parameter !== undefined && p.labelIndices.has(label ?? ""));
+  const hint =
+    owner !== undefined && shortText(e) !== undefined
+      ? `write \`${owner.name}(${shortText(e)}) at ${label}\``
+      : undefined;
+  r.report(notAProcess(e.span, quote(e), hint));
+}
+
+function suggestProcess(name: string, processes: readonly ProcessSymbol[]): string | undefined {
+  const found = suggest(
+    name,
+    processes.map((p) => p.name),
+  );
+  const process = processes.find((p) => p.name === found);
+  return process === undefined ? undefined : `did you mean \`${processUse(process)}\`?`;
+}
+
+function resolveBinary(r: NameResolver, context: NameContext, e: ast.ExprNode<"binary">): void {
+  const process = ["==", "!=", "in", "not in"].includes(e.operator) ? processIn(context, e.left) : undefined;
+  if (process === undefined) {
+    resolveExpression(r, context, e.left);
+    resolveExpression(r, context, e.right);
+    return;
+  }
+  const names = e.right.kind === "set" ? e.right.elements : [e.right];
+  const isEachLabel = names.every((name) => process.labelIndices.has(shortText(name) ?? ""));
+  const isNegated = e.operator === "!=" || e.operator === "not in";
+  const label = isEachLabel ? shortText(e.right) : undefined;
+  r.report(comparedProcess(e.span, process, shortText(e.left) ?? processUse(process), label, isNegated));
+}

@@ -1,0 +1,61 @@
+import { suggest } from "../../base/suggest.js";
+import { notAVariant } from "../errors/imports.js";
+import { repeatedField, unknownName } from "../errors/names.js";
+import type * as ast from "../syntax/ast.js";
+import { repeatedNames, subpatterns } from "../syntax/visit.js";
+import { resolveExpression } from "./expressions.js";
+import { bind, type NameContext, type NameResolver, nestedContext, type PatternPlace } from "./scope.js";
+
+/** Resolves the variants in a pattern and adds its new names to the scope of `context`. */
+export function resolvePattern(r: NameResolver, context: NameContext, pattern: ast.Pattern, place: PatternPlace): void {
+  const mayCompare = place === "selecting part";
+  if (pattern.kind === "name") {
+    const symbol = context.scope.find(pattern.text);
+    if (symbol?.kind === "variant") r.symbolOf.set(pattern, symbol);
+    else if (pattern.text.includes(".")) r.report(notAVariant(pattern, symbol, r.namesOf("variant")));
+    else r.patternNames.set(bind(r, context, pattern, pattern.text, mayCompare), place);
+  }
+  if (pattern.kind === "equal") resolveExpression(r, context, pattern.value);
+  if (pattern.kind === "variant") resolveVariant(r, context, pattern.name);
+  if (pattern.kind === "record") reportRepeatedFields(r, pattern.fields);
+  for (const part of subpatterns(pattern)) resolvePattern(r, context, part, mayCompare ? place : "part");
+}
+
+/** Resolves a pattern, and returns a nested context in which its names are visible. */
+export function withPattern(
+  r: NameResolver,
+  context: NameContext,
+  pattern: ast.Pattern,
+  place: PatternPlace,
+): NameContext {
+  const within = nestedContext(context);
+  resolvePattern(r, within, pattern, place);
+  return within;
+}
+
+/** Resolves the pattern of a binder or a `receive`, which selects the values that match. Only a binder has a `set`. */
+export function resolveSelectingPattern(
+  r: NameResolver,
+  context: NameContext,
+  pattern: ast.Pattern,
+  set?: ast.Expr,
+): void {
+  const whole = set === undefined ? "arm" : isType(r, set) ? "type binder" : "binder";
+  resolvePattern(r, context, pattern, pattern.kind === "name" ? whole : "selecting part");
+}
+
+function isType(r: NameResolver, set: ast.Expr): boolean {
+  return set.kind === "paren" ? isType(r, set.inner) : r.symbolOf.get(set)?.kind === "type";
+}
+
+function resolveVariant(r: NameResolver, context: NameContext, name: ast.Name): void {
+  const symbol = context.scope.find(name.text);
+  if (r.isAmbiguous(symbol)) return;
+  if (symbol?.kind === "variant") r.symbolOf.set(name, symbol);
+  else r.report(unknownName(name.span, name.text, suggest(name.text, r.namesOf("variant"))));
+}
+
+export function reportRepeatedFields(r: NameResolver, fields: readonly { readonly name: ast.Name }[]): void {
+  for (const { name, first } of repeatedNames(fields.map((field) => field.name)))
+    r.report(repeatedField(name, first.span));
+}

@@ -1,0 +1,224 @@
+import { suggest } from "../../base/suggest.js";
+import { unknownMacro } from "../errors/imports.js";
+import { assignedFromOutside, notAChannel, notAssignable, targetNotAssignable, unknownName } from "../errors/names.js";
+import { quote, shortText } from "../errors/quote-expression.js";
+import { gotoUnknown } from "../errors/steps.js";
+import { processUse } from "../errors/suggested-uses.js";
+import { argumentNotAssignable, valueParameterAssigned } from "../errors/var-parameters.js";
+import { pathsOf, pathsThrough } from "../processes/labels.js";
+import type * as ast from "../syntax/ast.js";
+import { declarationsOf } from "../syntax/visit.js";
+import { checkArgumentCount, resolveBinders, resolveExpression } from "./expressions.js";
+import { resolvePattern, resolveSelectingPattern, withPattern } from "./patterns.js";
+import { checkLabel, processIn, resolveProcess } from "./processes.js";
+import { type NameContext, type NameResolver, nestedContext, passLabel } from "./scope.js";
+import { type AnySymbol, isVarParameter, type MacroSymbol } from "./symbols.js";
+
+/** Resolves a block in a scope of its own. */
+export function resolveBlock(r: NameResolver, context: NameContext, block: ast.Block): void {
+  const within = nestedContext(context);
+  for (const statement of block.statements) resolveStatement(r, within, statement);
+}
+
+function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statement): void {
+  switch (s.kind) {
+    case "label":
+      endStepAt(r, context, s.name);
+      // The sentence of a label may use names that its step binds, which are declared further on.
+      return;
+    case "skip":
+      return;
+    case "assign":
+      resolveExpression(r, context, s.value);
+      resolveTarget(r, context, s.target);
+      return;
+    case "when":
+    case "assert":
+      resolveExpression(r, context, s.condition);
+      return;
+    case "let":
+      resolveExpression(r, context, s.value);
+      resolvePattern(r, context, s.pattern, "let");
+      return;
+    case "if":
+      for (const branch of s.branches) {
+        resolveExpression(r, context, branch.condition);
+        resolveBranch(r, context, branch.body);
+      }
+      if (s.else !== undefined) resolveBranch(r, context, s.else);
+      endStepWithin(r, context, s);
+      return;
+    case "either":
+      for (const branch of s.branches) resolveBranch(r, context, branch);
+      endStepWithin(r, context, s);
+      return;
+    case "pick":
+    case "for":
+      resolveBlock(r, withinStep(resolveBinders(r, context, s.binders)), s.body);
+      return;
+    case "while": {
+      // The condition is tested again after each iteration, and the iteration may have passed a label.
+      const { label } = pathsThrough(s.body);
+      if (label !== undefined) endStepAt(r, context, label);
+      resolveExpression(r, context, s.condition);
+      resolveBranch(r, context, s.body);
+      return;
+    }
+    case "goto":
+      if (context.process !== undefined) checkLabel(r, s.label, context.process, gotoUnknown);
+      return;
+    case "send":
+      resolveExpression(r, context, s.message);
+      resolveChannel(r, context, s.channel, "send");
+      return;
+    case "receive":
+      resolveChannel(r, context, s.channel, "receive");
+      resolveSelectingPattern(r, context, s.pattern);
+      return;
+    case "match":
+      resolveExpression(r, context, s.subject);
+      for (const arm of s.arms) resolveBlock(r, withinStep(withPattern(r, context, arm.pattern, "arm")), arm.body);
+      return;
+    case "macro":
+      resolveMacro(r, context, s);
+      return;
+  }
+}
+
+/** Resolves a block that may contain labels. Names become unavailable after a label, but only within this block. */
+function resolveBranch(r: NameResolver, context: NameContext, block: ast.Block): void {
+  resolveBlock(r, { ...context, passed: { ...context.passed } }, block);
+}
+
+/** Returns a context where labels are not allowed. One that occurs is reported, and begins no step. */
+function withinStep(context: NameContext): NameContext {
+  return { ...context, isWithinStep: true };
+}
+
+/** Ends the step at a label. Misplaced labels, which are reported elsewhere, end none. */
+function endStepAt(r: NameResolver, context: NameContext, label: ast.Name): void {
+  if (!context.isWithinStep && context.process !== undefined) passLabel(r, context, label);
+}
+
+function endStepWithin(r: NameResolver, context: NameContext, s: ast.Statement): void {
+  const { label } = pathsOf(s);
+  if (label !== undefined) endStepAt(r, context, label);
+}
+
+/** Resolves the left side of `:=`: a variable or a local of the process, with a path of keys and fields. */
+function resolveTarget(r: NameResolver, context: NameContext, target: ast.Expr): void {
+  switch (target.kind) {
+    case "index":
+      resolveTarget(r, context, target.target);
+      for (const key of target.keys) resolveExpression(r, context, key);
+      return;
+    case "field": {
+      const process = processIn(context, target.target);
+      if (process === undefined) {
+        resolveTarget(r, context, target.target);
+      } else {
+        resolveProcess(r, context, target.target, process);
+        const isOwn = process === context.process && shortText(target.target) === processUse(process);
+        r.report(assignedFromOutside(target.span, process, target.name.text, isOwn));
+      }
+      return;
+    }
+    case "name":
+      resolveAssigned(r, context, target);
+      return;
+    case "paren":
+      resolveTarget(r, context, target.inner);
+      return;
+    default:
+      r.report(targetNotAssignable(target.span));
+  }
+}
+
+function resolveAssigned(r: NameResolver, context: NameContext, target: ast.ExprNode<"name">): void {
+  const symbol = context.scope.find(target.text);
+  if (r.isAmbiguous(symbol)) return;
+  if (symbol !== undefined && isAssignable(symbol)) {
+    r.symbolOf.set(target, symbol);
+  } else if (symbol !== undefined) {
+    const declared = macroParameterOf(r, symbol);
+    r.report(declared ? valueParameterAssigned(target.span, ...declared) : notAssignable(target.span, symbol));
+  } else {
+    const owner = [...r.processes.values()].find((p) => p.locals.some((l) => l.name === target.text));
+    if (owner === undefined) {
+      const assignable = [...context.scope.visible()].filter(isAssignable);
+      const candidates = assignable.map(({ name }) => name);
+      r.report(unknownName(target.span, target.text, suggest(target.text, candidates)));
+    } else {
+      r.report(assignedFromOutside(target.span, owner, target.text, false));
+    }
+  }
+}
+
+function isAssignable(symbol: AnySymbol): boolean {
+  return symbol.kind === "variable" || symbol.kind === "local" || isVarParameter(symbol);
+}
+
+function macroParameterOf(r: NameResolver, symbol: AnySymbol): [ast.Parameter, ast.MacroDeclaration] | undefined {
+  for (const macro of declarationsOf(r.spec.declarations, "macro"))
+    for (const parameter of macro.parameters) if (r.symbolOf.get(parameter) === symbol) return [parameter, macro];
+  return undefined;
+}
+
+function resolveChannel(r: NameResolver, context: NameContext, channel: ast.Expr, use: "send" | "receive"): void {
+  const root = channel.kind === "index" ? channel.target : channel;
+  if (channel.kind === "index") for (const key of channel.keys) resolveExpression(r, context, key);
+  const symbol = root.kind === "name" ? context.scope.find(root.text) : undefined;
+  if (r.isAmbiguous(symbol)) return;
+  if (symbol?.kind === "channel") {
+    r.symbolOf.set(root, symbol);
+    if (use === "receive") r.read.add(symbol);
+    return;
+  }
+  const similar = root.kind === "name" && symbol === undefined ? suggest(root.text, r.namesOf("channel")) : undefined;
+  r.report(notAChannel(root.span, quote(root), symbol, similar));
+}
+
+/** Resolves `Crash(s)` as a statement. Without imports, the parser takes only names that are declared as macros. */
+function resolveMacro(r: NameResolver, context: NameContext, use: ast.StatementNode<"macro">): void {
+  const symbol = context.scope.find(use.name.text);
+  for (const [i, argument] of use.arguments.entries()) {
+    const parameter = symbol?.kind === "macro" ? symbol.declaration.parameters[i] : undefined;
+    if (symbol?.kind === "macro" && parameter?.isVariable) resolveVarArgument(r, context, argument, symbol, parameter);
+    else resolveExpression(r, context, argument);
+  }
+  // A name that is declared twice is already reported.
+  if (r.isAmbiguous(symbol)) return;
+  if (symbol?.kind !== "macro") {
+    const similar = symbol === undefined ? suggest(use.name.text, [...r.namesOf("macro"), "skip"]) : undefined;
+    if (r.spec.declarations.some(({ kind }) => kind === "import")) r.report(unknownMacro(use.name, symbol, similar));
+    return;
+  }
+  r.symbolOf.set(use.name, symbol);
+  checkArgumentCount(r, use, symbol);
+}
+
+/** Resolves the argument of a `var` parameter like the left side of `:=`. */
+function resolveVarArgument(
+  r: NameResolver,
+  context: NameContext,
+  argument: ast.Expr,
+  macro: MacroSymbol,
+  parameter: ast.Parameter,
+): void {
+  let root = argument;
+  while (root.kind === "index" || root.kind === "field") root = root.target;
+  const symbol = root.kind === "name" ? context.scope.find(root.text) : undefined;
+  if (symbol !== undefined && isAssignable(symbol)) {
+    r.passed.set(parameter, [...(r.passed.get(parameter) ?? []), symbol]);
+    resolveTarget(r, context, argument);
+  } else if ((root.kind === "name" && symbol === undefined) || (root !== argument && processIn(context, root))) {
+    resolveTarget(r, context, argument);
+  } else if (!r.isAmbiguous(symbol)) {
+    const declared = symbol && macroParameterOf(r, symbol);
+    r.report(
+      declared
+        ? valueParameterAssigned(root.span, ...declared)
+        : argumentNotAssignable(argument, symbol, macro, parameter),
+    );
+  }
+}

@@ -1,0 +1,206 @@
+import type { Diagnostic, Note } from "../../base/diagnostic.js";
+import type { Source, Span } from "../../base/source.js";
+import type { StoredFile } from "../../base/sources/read-log.js";
+import type { Type as IrType } from "../../engine/types.js";
+import type { Part } from "../modules/flatten.js";
+import type * as ast from "../syntax/ast.js";
+
+/* Symbols: the meaning of names. Each thing that the spec declares or binds is one object, compared by identity. */
+
+interface Declared<Kind, Declaration> {
+  readonly kind: Kind;
+  readonly name: string;
+  readonly declaration: Declaration;
+}
+
+export type AnySymbol =
+  | Declared<"const", ast.ConstDeclaration>
+  | Declared<"type", ast.TypeDeclaration>
+  | VariantSymbol
+  | Declared<"variable", ast.VarDeclaration>
+  | ChannelSymbol
+  | DefinitionSymbol
+  | MacroSymbol
+  | ActionSymbol
+  | ProcessSymbol
+  | LocalSymbol
+  | Declared<"claim", ast.ClaimDeclaration | ast.RefinesDeclaration>
+  | Declared<"constraint", ast.ConstraintDeclaration>
+  | { readonly kind: "builtin"; readonly name: string }
+  | BindingSymbol;
+
+/** `index`: its index among the variants of its type. */
+export interface VariantSymbol extends Declared<"variant", ast.VariantDeclaration> {
+  readonly type: ast.TypeDeclaration;
+  readonly index: number;
+}
+
+export type ChannelSymbol = Declared<"channel", ast.ChannelDeclaration>;
+export type DefinitionSymbol = Declared<"definition", ast.DefDeclaration>;
+export type MacroSymbol = Declared<"macro", ast.MacroDeclaration>;
+export type ActionSymbol = Declared<"action", ast.ActionDeclaration>;
+
+export interface ProcessSymbol extends Declared<"process", ast.ProcessDeclaration> {
+  /** Its labels in source order, without `done`. */
+  readonly labels: readonly ast.Name[];
+  /** Maps the text of each label to its index, the first one if there are several. */
+  readonly labelIndices: ReadonlyMap<string, number>;
+  readonly locals: readonly LocalSymbol[];
+  /** Undefined for a single process. */
+  readonly parameter: BindingSymbol | undefined;
+}
+
+export interface LocalSymbol extends Declared<"local", ast.VarDeclaration> {
+  readonly process: ast.ProcessDeclaration;
+}
+
+/** A name bound by a binder, a parameter (of a definition, an action, a process), `let`, a pattern, or `fold`. */
+export interface BindingSymbol {
+  readonly kind: "binding";
+  readonly name: string;
+  /** The pattern, parameter or name that binds it. */
+  readonly node: ast.Node;
+}
+
+/** A variant that is not in scope under its own name. */
+export interface HiddenVariant {
+  readonly symbol: VariantSymbol;
+  /** Its name with the alias. Undefined if only other files import it. */
+  readonly written: string | undefined;
+  readonly file: string;
+}
+
+/** A name in a pattern that may be meant as a variant. */
+export interface DoubtfulName {
+  readonly namesakes: readonly HiddenVariant[];
+  /** True if it is never read, and is a part of a pattern, an arm of a `match` or the pattern of a `receive`. */
+  readonly isTest: boolean;
+}
+
+/**
+ * A spec with all names resolved.
+ *
+ * The keys of `symbolOf` are nodes, by identity: every `name` expression; the callee (`ast.Name`) of every `call`; the
+ * `ast.Name` of every variant pattern, step reference, `namedType`, process in a `Mapping`, claim and constraint in an
+ * expectation; every pattern of kind `name` (a binding or a variant); and the node that introduces each binding
+ * (`ast.Parameter`, `ast.Name` of a process's parameter or a fold's accumulator).
+ */
+export interface ResolvedSpec {
+  /** For each recursive definition, all that it calls and that call it in turn, itself included. */
+  readonly recursion: ReadonlyMap<ast.Declaration, readonly DefinitionSymbol[]>;
+  readonly spec: ast.Spec;
+  readonly symbolOf: ReadonlyMap<ast.Node, AnySymbol>;
+  readonly doubtfulNames: ReadonlyMap<BindingSymbol, DoubtfulName>;
+  readonly globals: ReadonlyMap<string, AnySymbol>;
+  readonly processes: ReadonlyMap<ast.ProcessDeclaration, ProcessSymbol>;
+  /** Type declarations, constants, definitions and macros, each after those that it uses. */
+  readonly order: readonly (ast.TypeDeclaration | ast.ConstDeclaration | ast.DefDeclaration | ast.MacroDeclaration)[];
+  /** The specs that `refines` declarations name. Absent if reading or compiling one failed, which is reported. */
+  readonly abstracts: ReadonlyMap<ast.RefinesDeclaration, ResolvedSpec>;
+  /** The file table: the text of the spec, and those of the files that it imports. */
+  readonly source: Source;
+  /** The declarations in `spec` that come from other files. Their names are those of modules/flatten.ts. */
+  readonly imported: ReadonlySet<ast.Declaration>;
+  /** The imported files, and last the spec itself. */
+  readonly parts: readonly Part[];
+  /** All files that were read for it and for its abstract specs. */
+  readonly files: readonly StoredFile[];
+  /** In an abstract spec, the constants that take their types from the spec that refines it. */
+  readonly retyped?: ReadonlyMap<ast.ConstDeclaration, IrType>;
+}
+
+/** The name of a label. Labels are no symbols, because only `at` and `goto` can refer to them. */
+export interface LabelName {
+  readonly kind: "label";
+  readonly name: string;
+  readonly span: Span;
+}
+
+/** Returns the kind of a name: "a variable", "a constant". */
+export function describeKind(named: AnySymbol | LabelName): string {
+  switch (named.kind) {
+    case "const":
+      return "a constant";
+    case "variant":
+      return `a variant of \`${named.type.name.text}\``;
+    case "action":
+      return "an action";
+    case "local":
+      return `a local variable of \`${named.process.name.text}\``;
+    case "builtin":
+      return "a built-in function";
+    case "binding":
+      return "a name bound here";
+    default:
+      return `a ${named.kind}`;
+  }
+}
+
+export function declarationSpan(named: AnySymbol | LabelName): Span | undefined {
+  switch (named.kind) {
+    case "builtin":
+      return undefined;
+    case "label":
+      return named.span;
+    case "binding":
+      return named.node.span;
+    default:
+      return named.declaration.name.span;
+  }
+}
+
+export function declarationNote(named: AnySymbol | LabelName | undefined): readonly Note[] {
+  const span = named && declarationSpan(named);
+  if (named === undefined || span === undefined) return [];
+  return [{ message: `\`${named.name}\` is ${named.kind === "binding" ? "bound" : "declared"} here`, span }];
+}
+
+/** The note of an error about something that occurs twice. */
+export function firstNote(span: Span): readonly Note[] {
+  return [{ message: "the first one is here", span }];
+}
+
+/** Returns the process that `P` or `P(i)` names. */
+export function processNamedBy(e: ast.Expr, { symbolOf }: Pick<ResolvedSpec, "symbolOf">): ProcessSymbol | undefined {
+  const symbol = symbolOf.get(e.kind === "call" ? e.callee : e);
+  return symbol?.kind === "process" ? symbol : undefined;
+}
+
+/** True for a `var` parameter of a macro. */
+export function isVarParameter(symbol: AnySymbol | undefined): boolean {
+  return symbol?.kind === "binding" && "isVariable" in symbol.node;
+}
+
+/** Returns the arguments of the use of a macro that are given for `var` parameters. */
+export function varArgumentsOf(use: ast.StatementNode<"macro">, macro: AnySymbol | undefined): readonly ast.Expr[] {
+  return macro?.kind === "macro" ? use.arguments.filter((_, i) => macro.declaration.parameters[i]?.isVariable) : [];
+}
+
+export function isValue({ kind }: AnySymbol): boolean {
+  return !["macro", "action", "process", "claim", "constraint", "builtin"].includes(kind);
+}
+
+/** The number of arguments of each built-in function, and its use as messages show it. */
+export const builtins: ReadonlyMap<string, { readonly min: number; readonly max: number; readonly usage: string }> =
+  new Map([
+    ["size", { min: 1, max: 1, usage: "size(set)" }],
+    ["len", { min: 1, max: 1, usage: "len(seq)" }],
+    ["min", { min: 1, max: 2, usage: "min(set)` or `min(a, b)" }],
+    ["max", { min: 1, max: 2, usage: "max(set)` or `max(a, b)" }],
+    ["sum", { min: 1, max: 1, usage: "sum(set)" }],
+    ["union", { min: 1, max: 1, usage: "union(set of sets)` or `a union b" }],
+    ["head", { min: 1, max: 1, usage: "head(seq)" }],
+    ["tail", { min: 1, max: 1, usage: "tail(seq)" }],
+    ["last", { min: 1, max: 1, usage: "last(seq)" }],
+    ["append", { min: 2, max: 2, usage: "append(seq, element)" }],
+    ["range", { min: 1, max: 1, usage: "range(function)` or `range(seq)" }],
+    ["domain", { min: 1, max: 1, usage: "domain(function)` or `domain(seq)" }],
+    ["powerset", { min: 1, max: 1, usage: "powerset(set)" }],
+  ]);
+
+export interface Resolution {
+  readonly resolved: ResolvedSpec;
+  /** True if an import has failed. Then `diagnostics` say only why, and other errors mean nothing. */
+  readonly isIncomplete: boolean;
+  readonly diagnostics: readonly Diagnostic[];
+}

@@ -1,0 +1,98 @@
+import { suggest } from "../../base/suggest.js";
+import { bareLocal, notAValue, unknownName } from "../errors/names.js";
+import { shortText } from "../errors/quote-expression.js";
+import type * as ast from "../syntax/ast.js";
+import { builtinNamed } from "./builtin-names.js";
+import type { NameContext, NameResolver } from "./scope.js";
+import { type AnySymbol, builtins, isValue } from "./symbols.js";
+
+export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast.ExprNode<"name">): void {
+  for (const process of r.processes.values()) {
+    const local = process.locals.find((l) => l.name === e.text);
+    if (local !== undefined) {
+      r.report(bareLocal(e.span, local, process));
+      return;
+    }
+  }
+  const builtin = builtinNamed(e.text);
+  if (builtin !== undefined && outOfScopeHint(r, context, e.text) === undefined) {
+    r.report(notAValue(e.span, builtin));
+    return;
+  }
+  const candidates = [...context.scope.visible()].filter(isValue).map((symbol) => symbol.name);
+  const suggestion = foreignValue(e.text) ?? suggest(e.text, [...candidates, "true", "false", "none"]);
+  const advice = outOfScopeHint(r, context, e.text) ?? parameterHint(r, context, e.text) ?? valueHint(e.text);
+  r.report(unknownName(e.span, e.text, suggestion, advice));
+}
+
+export function reportUnknownFunction(r: NameResolver, context: NameContext, e: ast.ExprNode<"call">): void {
+  const isFunction = ({ kind }: AnySymbol) => kind === "definition" || kind === "variant";
+  const own = [...context.scope.visible()].filter(isFunction).map((symbol) => symbol.name);
+  const candidates = [...builtins.keys(), ...own];
+  const { span, text } = e.callee;
+  r.report(unknownName(span, text, foreignFunction(text) ?? suggest(text, candidates), functionHint(text)));
+}
+
+/** Returns what to write for a function of other languages that has no name here. */
+function functionHint(name: string): string | undefined {
+  if (/^(subseq|slice|take|drop)$/i.test(name))
+    return "for the elements at positions a to b, write `s[a..b]`; positions start at 1";
+  if (name === "taken") return "write `taken A` without parentheses, and `taken A or taken B` for several actions";
+  return /^abs$/i.test(name) ? "for the distance of two numbers, write `max(a - b, b - a)`" : undefined;
+}
+
+/** Returns what to do if an earlier block of the same process binds the name. */
+function outOfScopeHint(r: NameResolver, context: NameContext, name: string): string | undefined {
+  const { start, end } = context.process?.declaration.span ?? { start: 0, end: 0 };
+  for (const symbol of r.boundBefore.keys()) {
+    if (symbol.kind !== "binding" || symbol.name !== name) continue;
+    const { span } = symbol.node;
+    if (span.start > start && span.end < end)
+      return `\`${name}\` ends with the block that binds it: to keep its value, use a local \`var\` of the process`;
+  }
+  return undefined;
+}
+
+/** Returns how to bind the parameter of a process outside all processes. Other hints write it, as in `P(i) at cs`. */
+function parameterHint(r: NameResolver, context: NameContext, name: string): string | undefined {
+  const owner = [...r.processes.values()].find(({ parameter }) => parameter?.name === name);
+  if (owner?.declaration.parameter === undefined || context.process !== undefined) return undefined;
+  const set = shortText(owner.declaration.parameter.set) ?? "S";
+  return `it is the parameter of \`${owner.name}\`: bind it here, as in \`forall ${name} in ${set}: …\``;
+}
+
+/** Returns what to write for a name of other languages. */
+function valueHint(name: string): string | undefined {
+  if (/^(null|nil|undefined)$/i.test(name)) return "for a missing value, write `none`, and declare the type as `T?`";
+  if (name === "taken") return "`taken` needs an action or a process after it: `taken A(p, _)`";
+  if (["Nat", "Int"].includes(name)) return "a set of numbers must be finite: write a range, such as `0..9`";
+  return ["self", "pid", "_pid", "this"].includes(name)
+    ? "a process refers to itself by its parameter: `i` in `process P(i in S)`"
+    : undefined;
+}
+
+function foreignValue(name: string): string | undefined {
+  if (/^nothing$/i.test(name)) return "none";
+  return name === "BOOLEAN" ? "bool" : undefined;
+}
+
+function foreignFunction(name: string): string | undefined {
+  const equivalents: Readonly<Record<string, string>> = {
+    Cardinality: "size",
+    card: "size",
+    count: "size",
+    length: "len",
+    Len: "len",
+    Append: "append",
+    Head: "head",
+    Tail: "tail",
+    first: "head",
+    SUBSET: "powerset",
+    F: "eventually",
+    G: "always",
+    DOMAIN: "domain",
+    keys: "domain",
+    values: "range",
+  };
+  return Object.hasOwn(equivalents, name) ? equivalents[name] : undefined;
+}

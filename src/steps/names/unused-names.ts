@@ -1,0 +1,57 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import { suggest } from "../../base/suggest.js";
+import { almostVariant } from "../errors/names.js";
+import { nameNeverUsed, neverRead, neverReceived } from "../errors/warnings.js";
+import type * as ast from "../syntax/ast.js";
+import { expressionsIn, namesIn, patternsOf, statementsIn } from "../syntax/visit.js";
+import type { NameResolver, Scope } from "./scope.js";
+
+/**
+ * Reports variables that are never read and pattern names that are never used. The latter are usually misspelt
+ * variants. `scope` is the outermost one of the file that has the declarations.
+ */
+export function findUnusedNames(
+  r: NameResolver,
+  declarations: readonly ast.Declaration[],
+  scope: Scope,
+): readonly Diagnostic[] {
+  // Iteration over a set includes the elements added meanwhile.
+  for (const symbol of r.read)
+    if (symbol.kind === "binding") for (const variable of r.passed.get(symbol.node) ?? []) r.read.add(variable);
+  const variants = scope.namesOf("variant");
+  return [
+    ...declarations.flatMap((d) => unreadState(r, d)),
+    ...declarations.flatMap((d) => unusedNames(r, d, variants)),
+  ];
+}
+
+function unreadState(r: NameResolver, d: ast.Declaration): readonly Diagnostic[] {
+  if (d.kind === "process") {
+    const locals = r.processes.get(d)?.locals ?? [];
+    return locals
+      .filter((local) => !r.read.has(local))
+      .map((local) => neverRead(local.declaration.name, "local variable"));
+  }
+  if (d.kind !== "var" && d.kind !== "channel") return [];
+  const symbol = r.globals.get(d.name.text);
+  if (symbol === undefined || r.read.has(symbol)) return [];
+  return [d.kind === "var" ? neverRead(d.name, "variable") : neverReceived(d.name)];
+}
+
+function unusedNames(r: NameResolver, d: ast.Declaration, variants: readonly string[]): readonly Diagnostic[] {
+  const patterns: ast.Pattern[] = [];
+  if (d.kind === "action" || d.kind === "process" || d.kind === "init" || d.kind === "macro") {
+    for (const statement of statementsIn(d.body)) {
+      if (statement.kind === "let" || statement.kind === "receive") patterns.push(statement.pattern);
+      if (statement.kind === "match") patterns.push(...statement.arms.map((arm) => arm.pattern));
+    }
+  }
+  for (const e of expressionsIn(d)) if (e.kind === "let" || e.kind === "match") patterns.push(...patternsOf(e));
+  return patterns.flatMap(namesIn).flatMap((name) => {
+    const symbol = r.symbolOf.get(name);
+    if (symbol?.kind !== "binding" || r.read.has(symbol)) return [];
+    if (r.doubtfulNames.get(symbol)?.namesakes.length === 0) r.doubtfulNames.delete(symbol);
+    const variant = suggest(name.text, variants);
+    return [variant === undefined ? nameNeverUsed(name.span, name.text) : almostVariant(name.span, name.text, variant)];
+  });
+}

@@ -1,0 +1,153 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
+import { boundText } from "../errors/quote-expression.js";
+import { stepNotAtomic } from "../errors/warnings.js";
+import { StateUses } from "../names/state-uses.js";
+import {
+  type AnySymbol,
+  isVarParameter,
+  type ProcessSymbol,
+  type ResolvedSpec,
+  varArgumentsOf,
+} from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
+import { keysOf, namesIn, patternsOf, rootOf, subexpressions } from "../syntax/visit.js";
+import { followSteps } from "./control-flow.js";
+
+/** Maps the text of each shared variable to its first use. */
+type SharedVariables = ReadonlyMap<string, Span>;
+
+interface AtomicityAnalysis {
+  readonly label: string;
+  readonly variables: SharedVariables;
+}
+
+/**
+ * Warns about steps that read or write more than one shared variable on one branch. Such a step is atomic in the spec,
+ * but perhaps not in the algorithm. Variables and channels count together with their keys, as written. One with a bound
+ * name among its keys counts as several. The process's own locals are not shared.
+ */
+export function findNonAtomicSteps(resolved: ResolvedSpec): readonly Diagnostic[] {
+  return [...resolved.processes.values()].flatMap((process) => checkProcess(resolved, process));
+}
+
+function checkProcess(resolved: ResolvedSpec, process: ProcessSymbol): readonly Diagnostic[] {
+  const reader = new SharedAccessReader(resolved.symbolOf, process, resolved.recursion);
+  const worst = new Map<string, SharedVariables>();
+  followSteps<AtomicityAnalysis>(process.declaration, {
+    start: (label) => ({ label, variables: new Map() }),
+    transfer: ({ label, variables }, statement, parts) => {
+      // Passing a variable evaluates only its keys.
+      const passed = statement.kind === "macro" ? varArgumentsOf(statement, resolved.symbolOf.get(statement.name)) : [];
+      const evaluated = parts.flatMap((part) => (passed.includes(part) ? keysOf(part) : [part]));
+      return { label, variables: reader.withAccessesOf(evaluated, variables) };
+    },
+    enter: (use) => reader.enter(use),
+    arrive: ({ label, variables }) => {
+      if (variables.size > (worst.get(label)?.size ?? 1)) worst.set(label, variables);
+    },
+    key: ({ label, variables }) => `${label}: ${[...variables.keys()].toSorted().join("; ")}`,
+  });
+  return process.labels.flatMap((label) => {
+    const variables = worst.get(label.text);
+    return variables === undefined ? [] : [stepNotAtomic(label, [...variables.keys()], [...variables.values()])];
+  });
+}
+
+class SharedAccessReader {
+  readonly #uses: StateUses;
+  readonly #binders = new Set<ast.Node>();
+  /** The arguments of the macros that are being followed, by parameter. */
+  readonly #arguments = new Map<AnySymbol, ast.Expr>();
+
+  constructor(
+    readonly symbolOf: ReadonlyMap<ast.Node, AnySymbol>,
+    readonly process: ProcessSymbol,
+    recursion: ResolvedSpec["recursion"],
+  ) {
+    this.#uses = new StateUses(symbolOf, recursion);
+  }
+
+  enter(use: ast.StatementNode<"macro">): ast.Block | undefined {
+    const symbol = this.symbolOf.get(use.name);
+    if (symbol?.kind !== "macro") return undefined;
+    const given = use.arguments.map((argument) => this.#inCaller(argument));
+    symbol.declaration.parameters.forEach((parameter, i) => {
+      const [bound, argument] = [this.symbolOf.get(parameter), given[i]];
+      if (bound !== undefined && argument !== undefined) this.#arguments.set(bound, argument);
+    });
+    return symbol.declaration.body;
+  }
+
+  /** Replaces parameters by their arguments, so that accesses to one variable have one text. */
+  #inCaller(e: ast.Expr): ast.Expr {
+    switch (e.kind) {
+      case "name":
+        return this.#argumentOf(e) ?? e;
+      case "index":
+        return { ...e, target: this.#inCaller(e.target), keys: e.keys.map((key) => this.#inCaller(key)) };
+      case "field":
+        return { ...e, target: this.#inCaller(e.target) };
+      default:
+        return e;
+    }
+  }
+
+  #argumentOf(name: ast.Node): ast.Expr | undefined {
+    const symbol = this.symbolOf.get(name);
+    return symbol && this.#arguments.get(symbol);
+  }
+
+  withAccessesOf(parts: readonly ast.Expr[], before: SharedVariables): SharedVariables {
+    const variables = new Map(before);
+    for (const part of parts) this.#collect(part, variables);
+    return variables;
+  }
+
+  #collect(e: ast.Expr, variables: Map<string, Span>): void {
+    const add = (text: string) => {
+      if (!variables.has(text)) variables.set(text, e.span);
+    };
+    const root = rootOf(e);
+    if (root !== undefined && this.#isShared(root)) {
+      const text = boundText(this.#inCaller(e));
+      add(text);
+      for (const key of keysOf(e)) {
+        this.#collect(key, variables);
+        if (this.#isBoundInExpression(key)) add(`${text} for other ${boundText(key)}`);
+      }
+      return;
+    }
+    for (const use of this.#uses.directUses(e)) {
+      const { subject } = use;
+      if (subject.kind === "local" && !subject.isOwn && !this.#isSelf(e)) add(boundText(e));
+      if (subject.kind === "label" && !this.#isSelf(e)) add(`where ${subject.process.name} is`);
+      if (use.via !== undefined && (subject.kind === "variable" || subject.kind === "channel"))
+        add(subject.symbol.name);
+    }
+    for (const name of patternsOf(e).flatMap(namesIn))
+      if (e.kind !== "let" && e.kind !== "match") this.#binders.add(name);
+    for (const part of subexpressions(e)) this.#collect(part, variables);
+  }
+
+  #isShared(root: ast.ExprNode<"name">): boolean {
+    const own = this.symbolOf.get(root);
+    const symbol = isVarParameter(own) ? this.symbolOf.get(rootOf(this.#inCaller(root)) ?? root) : own;
+    return symbol?.kind === "variable" || symbol?.kind === "channel";
+  }
+
+  /** True if a quantifier or a comprehension binds the key, so that it has several values within the step. */
+  #isBoundInExpression(key: ast.Expr): boolean {
+    const symbol = this.symbolOf.get(key);
+    return symbol?.kind === "binding" && this.#binders.has(symbol.node);
+  }
+
+  /** `P(i)` inside `P(i)` itself. */
+  #isSelf(e: ast.Expr): boolean {
+    const target = e.kind === "field" ? e.target : e.kind === "at" ? e.process : undefined;
+    if (target?.kind === "name") return this.symbolOf.get(target) === this.process;
+    if (target?.kind !== "call" || this.symbolOf.get(target.callee) !== this.process) return false;
+    const [argument] = target.arguments;
+    return argument !== undefined && this.symbolOf.get(argument) === this.process.parameter;
+  }
+}

@@ -1,0 +1,186 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import { labelNeverReached, statementNeverReached } from "../errors/warnings.js";
+import type * as ast from "../syntax/ast.js";
+import { binderExpressions, blocksOf, statementExpressions, statementsIn } from "../syntax/visit.js";
+
+/** The callbacks of a data-flow analysis over the steps of a process; `S` is the state of the analysis. */
+export interface FlowAnalysis<S> {
+  /** Returns the state at the start of the step from a label. */
+  readonly start: (label: string) => S;
+  /**
+   * Returns the state after a statement whose expressions `parts` are evaluated. Nested blocks are followed separately.
+   */
+  readonly transfer: (state: S, statement: ast.Statement, parts: readonly ast.Expr[]) => S;
+  /** Returns the body of a macro, which is followed before the next use is entered. */
+  readonly enter?: (use: ast.StatementNode<"macro">) => ast.Block | undefined;
+  /** Called at the end of the step, when it reaches `label`. */
+  readonly arrive: (state: S, label: string) => void;
+  /** Returns a key that is equal for equal states. */
+  readonly key: (state: S) => string;
+}
+
+type States<S> = ReadonlyMap<string, S>;
+
+/**
+ * Follows the control flow of a process through every branch of every step. Every condition is assumed to be either
+ * true or false. Of more than a hundred different states at one point, the rest is dropped.
+ */
+export function followSteps<S>(process: ast.ProcessDeclaration, analysis: FlowAnalysis<S>): void {
+  const solver = new FlowSolver(analysis);
+  solver.arrive(solver.followBlock(process.body, new Map()), "done");
+}
+
+const MAX_STATES = 100;
+
+class FlowSolver<S> {
+  constructor(readonly analysis: FlowAnalysis<S>) {}
+
+  arrive(from: States<S>, label: string): void {
+    for (const state of from.values()) this.analysis.arrive(state, label);
+  }
+
+  /** `from`: the states at the start of the block. Returns those at its end. */
+  followBlock(block: ast.Block, from: States<S>): States<S> {
+    let here = from;
+    block.statements.forEach((statement, index) => {
+      here = this.followStatement(statement, here, block.statements[index - 1]);
+    });
+    return here;
+  }
+
+  followStatement(s: ast.Statement, from: States<S>, before: ast.Statement | undefined): States<S> {
+    switch (s.kind) {
+      case "label":
+        this.arrive(from, s.name.text);
+        return this.collect([this.analysis.start(s.name.text)]);
+      case "goto":
+        this.arrive(this.transfer(from, s, []), s.label.text);
+        return new Map();
+      case "if": {
+        let here = from;
+        const ends = s.branches.map((branch) => {
+          here = this.transfer(here, s, [branch.condition]);
+          return this.followBlock(branch.body, here);
+        });
+        return this.union([...ends, s.else === undefined ? here : this.followBlock(s.else, here)]);
+      }
+      case "either": {
+        const here = this.transfer(from, s, []);
+        return this.union(s.branches.map((branch) => this.followBlock(branch, here)));
+      }
+      case "match": {
+        const here = this.transfer(from, s, [s.subject]);
+        return this.union(s.arms.map((arm) => this.followBlock(arm.body, here)));
+      }
+      case "pick":
+      case "for": {
+        const here = this.transfer(from, s, s.binders.flatMap(binderExpressions));
+        const end = this.followBlock(s.body, here);
+        return s.kind === "pick" ? end : this.union([here, end]);
+      }
+      case "while":
+        return this.followLoop(s, from, before);
+      case "macro": {
+        const here = this.transfer(from, s, s.arguments);
+        const body = this.analysis.enter?.(s);
+        return body === undefined ? here : this.followBlock(body, here);
+      }
+      case "assign":
+      case "when":
+      case "assert":
+      case "let":
+      case "send":
+      case "receive":
+      case "skip":
+        return this.transfer(from, s, statementExpressions(s));
+    }
+  }
+
+  followLoop(s: ast.StatementNode<"while">, from: States<S>, before: ast.Statement | undefined): States<S> {
+    const tested = this.transfer(from, s, [s.condition]);
+    const afterBody = this.followBlock(s.body, tested);
+    if (before?.kind === "label") {
+      this.arrive(afterBody, before.name.text);
+      return tested;
+    }
+    const repeated = this.union([tested, this.transfer(afterBody, s, [s.condition])]);
+    return this.union([repeated, this.transfer(this.followBlock(s.body, repeated), s, [s.condition])]);
+  }
+
+  transfer(from: States<S>, s: ast.Statement, parts: readonly ast.Expr[]): States<S> {
+    return this.collect([...from.values()].map((state) => this.analysis.transfer(state, s, parts)));
+  }
+
+  union(all: readonly States<S>[]): States<S> {
+    return this.collect(all.flatMap((states) => [...states.values()]));
+  }
+
+  collect(states: readonly S[]): States<S> {
+    const found = new Map<string, S>();
+    for (const state of states) if (found.size < MAX_STATES) found.set(this.analysis.key(state), state);
+    return found;
+  }
+}
+
+/** The control flow of a process, by the label at which each step starts. */
+export interface ControlFlow {
+  /** The labels at which a step from a label may end. `done` is no key. */
+  readonly next: ReadonlyMap<string, ReadonlySet<string>>;
+  /** The statements that a step from a label may run. */
+  readonly statements: ReadonlyMap<string, ReadonlySet<ast.Statement>>;
+}
+
+export function controlFlowOf(process: ast.ProcessDeclaration): ControlFlow {
+  const next = new Map<string, Set<string>>();
+  const statements = new Map<string, Set<ast.Statement>>();
+  followSteps<string>(process, {
+    start: (label) => label,
+    transfer: (label, statement) => {
+      entryOf(statements, label).add(statement);
+      return label;
+    },
+    arrive: (label, end) => entryOf(next, label).add(end),
+    key: (label) => label,
+  });
+  return { next, statements };
+}
+
+function entryOf<T>(map: Map<string, Set<T>>, key: string): Set<T> {
+  const found = map.get(key) ?? new Set<T>();
+  map.set(key, found);
+  return found;
+}
+
+function reachableLabels(flow: ControlFlow, first: string): ReadonlySet<string> {
+  const found = new Set([first]);
+  // Iteration over a set includes the elements added meanwhile.
+  for (const label of found) for (const next of flow.next.get(label) ?? []) found.add(next);
+  return found;
+}
+
+export function findUnreachable(process: ast.ProcessDeclaration): readonly Diagnostic[] {
+  const first = process.body.statements[0];
+  if (first?.kind !== "label") return [];
+  const flow = controlFlowOf(process);
+  const labels = reachableLabels(flow, first.name.text);
+  const reached = new Set([...labels].flatMap((label) => [...(flow.statements.get(label) ?? [])]));
+  const isReached = (s: ast.Statement) => (s.kind === "label" ? labels.has(s.name.text) : reached.has(s));
+  const found = statementsIn(process.body).flatMap((s) =>
+    s.kind === "label" && !isReached(s)
+      ? [labelNeverReached(s.name)]
+      : blocksOf(s).flatMap((block) => unreachableStatements(block, isReached)),
+  );
+  return [...found, ...unreachableStatements(process.body, isReached)];
+}
+
+/**
+ * Reports unreachable statements directly after a reachable one. After a `goto`, that is an error which is reported
+ * elsewhere.
+ */
+function unreachableStatements(block: ast.Block, isReached: (s: ast.Statement) => boolean): readonly Diagnostic[] {
+  return block.statements.flatMap((statement, index) => {
+    const before = block.statements[index - 1];
+    if (before === undefined || before.kind === "goto" || statement.kind === "label") return [];
+    return isReached(before) && !isReached(statement) ? [statementNeverReached(statement.span)] : [];
+  });
+}

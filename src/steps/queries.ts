@@ -1,0 +1,62 @@
+import type { Diagnostic } from "../base/diagnostic.js";
+import type { Query } from "../engine/engine.js";
+import { EvaluationFault } from "../engine/transition-system.js";
+import { evaluateConstants } from "../typed/interpreter/semantics/abstract-program.js";
+import { evaluate } from "../typed/interpreter/semantics/expressions.js";
+import type { State } from "../typed/interpreter/semantics/frame.js";
+import { Frame, newEnvironment } from "../typed/interpreter/semantics/frame.js";
+import { programOf } from "../typed/interpreter/semantics/program.js";
+import type { Expr } from "../typed/ir/ir.js";
+import type { Program } from "../typed/program/program.js";
+import { toDatum } from "../typed/values/datum.js";
+import { present } from "../typed/values/value.js";
+import { compileConditions, compileQueries } from "./compile-queries.js";
+
+export type CompiledQuery = Query<State> | { readonly diagnostics: readonly Diagnostic[] };
+
+/** Compiles expressions in the terms of one model, each text once. */
+export class QueryCompiler {
+  readonly #program: Program;
+  readonly #compiled = new Map<string, CompiledQuery>();
+
+  constructor(program: Program) {
+    this.#program = program;
+  }
+
+  /** A condition has to be true or false. */
+  compile(text: string, kind: "value" | "condition"): CompiledQuery {
+    const key = `${kind} ${text}`;
+    const query = this.#compiled.get(key) ?? this.#compile(text, kind === "value" ? compileQueries : compileConditions);
+    this.#compiled.set(key, query);
+    return query;
+  }
+
+  #compile(text: string, compile: typeof compileQueries): CompiledQuery {
+    const { model, constants } = this.#program;
+    const { model: copy, expressions, diagnostics } = compile(model, [text], evaluateConstants);
+    if (copy === undefined) return { diagnostics };
+    // The expression may be the first to decide a type: `[]` is a sequence unless it meets a map.
+    const types = new Map(copy.constants.map(({ name, type }) => [name, JSON.stringify(type)]));
+    const known = new Map(
+      model.constants.flatMap(({ name, type }, at) =>
+        types.get(name) === JSON.stringify(type) ? [[name, present(constants[at])] as const] : [],
+      ),
+    );
+    return queryOf(present(expressions[0]), programOf(copy, known));
+  }
+}
+
+/** `expr` belongs to the model of the program. */
+export function queryOf(expr: Expr, program: Program): Query<State> {
+  return {
+    type: expr.type,
+    valueIn: (state) => {
+      try {
+        return { value: toDatum(evaluate(expr, new Frame(program, state.values, newEnvironment(program)))) };
+      } catch (error) {
+        if (error instanceof EvaluationFault) return { fault: error.fault };
+        throw error;
+      }
+    },
+  };
+}

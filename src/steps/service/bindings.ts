@@ -1,0 +1,80 @@
+import type { Span } from "../../base/source.js";
+import type * as ast from "../syntax/ast.js";
+import { blocksOf, expressionsIn, namesIn, patternsBoundBy, patternsOf, statementsIn } from "../syntax/visit.js";
+
+/** Returns the names that are bound at an offset: parameters, locals, and those of `let`, binders and patterns. */
+export function boundAt(d: ast.Declaration, offset: number): readonly string[] {
+  const names = [...parametersOf(d), ...("body" in d && "statements" in d.body ? inBlock(d.body, offset) : [])];
+  for (const e of expressionsIn(d)) {
+    if (!hasOffset(e.span, offset)) continue;
+    if (e.kind === "fold") names.push(e.accumulator.text);
+    names.push(...textsIn(e.kind === "match" ? armAt(e.arms, offset) : patternsOf(e)));
+  }
+  return [...new Set(names)];
+}
+
+/** Returns the names that a declaration binds in any of its steps. */
+export function boundIn(d: ast.Declaration): readonly string[] {
+  const statements = "body" in d && "statements" in d.body ? statementsIn(d.body) : [];
+  return [...new Set([...parametersOf(d), ...textsIn(statements.flatMap(patternsBoundBy))])];
+}
+
+function parametersOf(d: ast.Declaration): readonly string[] {
+  switch (d.kind) {
+    case "def":
+    case "macro":
+      return d.parameters.map(({ name }) => name.text);
+    case "action":
+    case "show":
+      return textsIn(d.parameters.flatMap(({ patterns }) => patterns));
+    case "fairness":
+      return textsIn(d.binders.flatMap(({ patterns }) => patterns));
+    case "refines":
+      return d.mappings.flatMap((mapping) => (mapping.kind === "variable" ? [] : (mapping.parameter?.text ?? [])));
+    case "process":
+      return [...(d.parameter === undefined ? [] : [d.parameter.name.text]), ...d.locals.map(({ name }) => name.text)];
+    default:
+      return [];
+  }
+}
+
+/** A label ends the step, and with it what the statements before it bind. */
+function inBlock({ statements }: ast.Block, offset: number): readonly string[] {
+  let names: readonly string[] = [];
+  for (const s of statements) {
+    if (s.span.start >= offset) break;
+    if (s.kind === "label") names = [];
+    else if (!hasOffset(s.span, offset))
+      names = s.kind === "let" || s.kind === "receive" ? [...names, ...textsIn([s.pattern])] : names;
+    else names = [...names, ...inStatement(s, offset)];
+  }
+  return names;
+}
+
+function inStatement(s: ast.Statement, offset: number): readonly string[] {
+  switch (s.kind) {
+    case "pick":
+    case "for":
+      return [...textsIn(s.binders.flatMap(({ patterns }) => patterns)), ...inBlock(s.body, offset)];
+    case "while":
+      return inBlock(s.body, offset);
+    case "match": {
+      const arms = s.arms.filter(({ span }) => hasOffset(span, offset));
+      return arms.flatMap(({ pattern, body }) => [...textsIn([pattern]), ...inBlock(body, offset)]);
+    }
+    default:
+      return blocksOf(s).flatMap((block) => (hasOffset(block.span, offset) ? inBlock(block, offset) : []));
+  }
+}
+
+function armAt(arms: readonly ast.Arm<ast.Expr>[], offset: number): readonly ast.Pattern[] {
+  return arms.filter(({ span }) => hasOffset(span, offset)).map(({ pattern }) => pattern);
+}
+
+function textsIn(patterns: readonly ast.Pattern[]): readonly string[] {
+  return patterns.flatMap(namesIn).map(({ text }) => text);
+}
+
+function hasOffset({ start, end }: Span, offset: number): boolean {
+  return start <= offset && offset <= end;
+}

@@ -1,0 +1,308 @@
+import { hidesBuiltin } from "../names/builtin-names.js";
+import { type AnySymbol, builtins, type ProcessSymbol, processNamedBy, type ResolvedSpec } from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
+import { isReserved } from "../syntax/errors.js";
+import type { Token } from "../syntax/tokens.js";
+import { expressionsIn, variantsIn } from "../syntax/visit.js";
+import type { Type } from "../typing/typed-spec.js";
+import { boundAt, boundIn } from "./bindings.js";
+import { closersOf } from "./brackets.js";
+import type { Analysis, SpecDocument } from "./document.js";
+import { type Expected, expectedAt, expectedInSentence } from "./expected.js";
+import { fittingFirst } from "./expected-values.js";
+import { docOf, kindText } from "./hover.js";
+import { aliasBefore, visibleNames } from "./imports.js";
+import { NAME_KINDS } from "./occurrences.js";
+import type { CompletionItem } from "./protocol.js";
+import { withoutConditions } from "./sentences.js";
+
+/** Values of `CompletionItemKind` in the protocol. */
+const KIND = { function: 3, field: 5, variable: 6, class: 7, keyword: 14, enumMember: 20, constant: 21, event: 23 };
+
+const DECLARATIONS =
+  "const assume type var init def action fair process channel fairness invariant inductive step property reachable " +
+  "always done constraint show refines model import";
+const STATEMENTS = "when if either pick for while match let goto skip assert send receive";
+const EXPRESSIONS =
+  "not forall exists if let match fold the enabled taken true false none always eventually and or in union intersect " +
+  "subset div mod with until at";
+const TYPES = "bool int set seq symmetric";
+const EXPECTATIONS = "holds fails deadlock states steps depth within in and";
+
+const OPERATORS = "and or in not union intersect subset div mod until at with then else for when says from to of max";
+const PATTERNS = "none true false _";
+
+/** A name that no spec has. It stands where the next name will, so that the text around it has a tree. */
+const PLACEHOLDER = "zzz9";
+
+/** What can follow a sentence: the rest of an action, or of a statement with a label. */
+const SENTENCE_ENDS = ["", ": skip"];
+
+/** Returns what can stand at an offset. The editor selects from it by the letters that are already there. */
+export function completionAt(document: SpecDocument, offset: number): readonly CompletionItem[] {
+  const { text } = document.source;
+  const start = offset - (/[\p{L}\d_\p{M}]*$/u.exec(text.slice(0, offset))?.[0].length ?? 0);
+  const end = offset + (/^[\p{L}\d_\p{M}]*/u.exec(text.slice(offset))?.[0].length ?? 0);
+  const alias = text[start - 1] === "." ? aliasBefore(text, start, document.analysis.parsed.spec) : "";
+  // `Q.x` is one name, so it can stand wherever a name can.
+  const prefix = alias.normalize();
+  return itemsFor(document, start - alias.length, end)
+    .filter(({ label }) => label.startsWith(prefix))
+    .map((item) => ({ ...item, label: item.label.slice(prefix.length) }));
+}
+
+/** Returns what can replace a word, which may be empty. */
+function itemsFor(document: SpecDocument, start: number, end: number): readonly CompletionItem[] {
+  const { text } = document.source;
+  const analysis = document.probe(text.slice(0, start) + PLACEHOLDER + text.slice(end));
+  const { tokens, pieces, spec } = analysis.parsed;
+  if (spec.comments.some(({ span }) => span.start < start && start <= span.end)) return [];
+  const piece = pieces.findLast((each) => each.start < start) ?? { start: 0, end: start };
+  const written = tokens.filter(({ span, kind }) => span.start < start && span.start >= piece.start && kind !== "end");
+  const { tokens: before, condition } = withoutConditions(written);
+  const last = written.at(-1);
+  const isInString = last?.kind === "open string" || (last?.kind === "string" && last.span.end > start);
+  const isInCondition = condition !== undefined && text[start - 1] !== "\n";
+  const hole = isInString ? holeBefore(text, start) : isInCondition ? text.slice(condition, start) : undefined;
+  if (isInString && hole === undefined) return [];
+  const expected = hole === undefined ? expectedAt(before, analysis.source, start) : expectedInSentence(hole);
+  if (expected === "declaration" || hasTree(analysis, start)) {
+    const items = new Completion(analysis, start, []).items(expected);
+    // The tree of a text with errors may lack the part around the name.
+    if (items.length > 0 || analysis.parsed.diagnostics.length === 0) return items;
+  }
+  const rest = analysis.source.text.slice(piece.end);
+  const ends = SENTENCE_ENDS.map((each) => (isInString ? `}"${each}` : each));
+  for (const filler of hole === undefined ? fillers(expected) : ends) {
+    const closed = document.probe(text.slice(0, start) + PLACEHOLDER + filler + closersOf(before) + rest);
+    if (hasTree(closed, start)) return new Completion(closed, start, []).items(expected);
+  }
+  // The line itself has no tree yet. That of the lines above it has the other names.
+  const line = text.lastIndexOf("\n", start - 1) + 1;
+  const above = before.filter(({ span }) => span.end <= line);
+  const without = document.probe(`${text.slice(0, line)}${" ".repeat(start - line)}${closersOf(above)}${rest}`);
+  const unread = hasTree(without, start) ? before.slice(above.length) : before;
+  return new Completion(without, start, writtenNames(unread)).items(expected);
+}
+
+/** What makes a name a whole field, mapping or statement. */
+function fillers(expected: Expected): readonly string[] {
+  if (expected === "updated field" || (typeof expected === "object" && "fieldBeside" in expected)) return [": 0"];
+  if (expected === "mapped name" || (typeof expected === "object" && "mapped" in expected)) return ["", " = 0"];
+  return expected === "field" ? ["", " := 0"] : [""];
+}
+
+function hasTree({ parsed }: Analysis, offset: number): boolean {
+  return parsed.spec.declarations.some(({ span }) => span.start < offset && offset <= span.end);
+}
+
+/**
+ * Returns the names that tokens bind: the parameters of a `def`, those in front of each `in`, and those between `let`
+ * or `fold` and `=`.
+ */
+function writtenNames(tokens: readonly Token[]): readonly string[] {
+  const names = tokens.flatMap(({ text }, index) => {
+    if (text === "let" || text === "fold") {
+      const end = tokens.findIndex((each, at) => at > index && each.text === "=");
+      return tokens.slice(index + 1, Math.max(end, index + 1));
+    }
+    if (text === "def" && tokens[index + 2]?.text === "(") {
+      const parameters = tokens.slice(index + 3);
+      return parameters.slice(
+        0,
+        parameters.findIndex((each) => each.text === ")"),
+      );
+    }
+    return text === "in" ? tokens.slice(patternStart(tokens, index), index) : [];
+  });
+  return names.filter(({ kind, text }) => kind === "word" && !isReserved(text)).map(({ text }) => text);
+}
+
+/** Returns the index of the first token of the patterns in front of an `in`: `forall (p, n), q in`. */
+function patternStart(tokens: readonly Token[], end: number): number {
+  let open = 0;
+  for (let index = end - 1; index >= 0; index--) {
+    const { kind, text } = tokens[index] as Token;
+    if (text === ")") open += 1;
+    else if (text === "(" && open > 0) open -= 1;
+    else if ((kind !== "word" || isReserved(text)) && text !== "," && text !== "_") return index + 1;
+  }
+  return 0;
+}
+
+/** Returns what stands in front of an offset in the braces of a `says` sentence; undefined outside of them. */
+function holeBefore(text: string, offset: number): string | undefined {
+  const line = text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset);
+  let depth = 0;
+  for (let index = line.length - 1; index >= 0; index--) {
+    if (line[index] === '"') return undefined;
+    if (line[index] === "}") depth += 1;
+    else if (line[index] === "{" && --depth < 0) return line.slice(index + 1);
+  }
+  return undefined;
+}
+
+class Completion {
+  constructor(
+    readonly analysis: Analysis,
+    readonly start: number,
+    /** Names that the line seems to bind, if it has no tree. */
+    readonly written: readonly string[],
+  ) {}
+
+  items(expected: Expected): readonly CompletionItem[] {
+    if (typeof expected === "object") {
+      if ("words" in expected) return keywords(expected.words);
+      if ("labelOf" in expected) return this.#labels(this.#process(expected.labelOf));
+      if ("fieldBeside" in expected) return this.#recordFields(expected.fieldBeside);
+      const process = this.#abstract()?.globals.get(expected.of);
+      if (process?.kind !== "process") return [];
+      return expected.mapped === "local"
+        ? process.locals.map(itemOf)
+        : [...this.#labels(process), ...keywords("if match")];
+    }
+    switch (expected) {
+      case "new name":
+        return [];
+      case "declaration":
+        return keywords(this.analysis.parsed.tokens[0]?.text === "spec" ? DECLARATIONS : `spec ${DECLARATIONS}`);
+      case "operator or declaration":
+        return keywords(`${OPERATORS} ${DECLARATIONS}`);
+      case "initial value":
+        return [...this.items("expression"), ...keywords("any")];
+      case "expectation":
+        return keywords(EXPECTATIONS);
+      case "type":
+        return [...this.#symbols("type", "const"), ...keywords(TYPES)];
+      case "claim":
+      case "constraint":
+      case "channel":
+        return this.#symbols(expected);
+      case "constant":
+        return this.#symbols("const");
+      case "step":
+        return this.#symbols("action", "process");
+      case "step or operator":
+        return [...this.items("step"), ...(this.analysis.resolved.globals.has("taken") ? this.items("operator") : [])];
+      case "label of this process": {
+        const around = this.#declaration();
+        return this.#labels(around?.kind === "process" ? this.analysis.resolved.processes.get(around) : undefined);
+      }
+      case "field":
+      case "updated field":
+        return this.#fields();
+      case "pattern":
+        return fittingFirst([...this.#symbols("variant"), ...keywords(PATTERNS)], this.analysis, this.start);
+      case "mapped name":
+        return mappedNames(this.#abstract());
+      case "operator":
+        return keywords(OPERATORS);
+      case "operator or statement":
+        return [...keywords(OPERATORS), ...this.items("statement")];
+      case "local or statement":
+        return [...keywords("var"), ...this.items("statement")];
+      case "branch or statement":
+        return [...keywords("else or"), ...this.items("statement")];
+      case "statement":
+        return [...this.#bound(boundAt), ...this.#symbols("variable", "macro"), ...keywords(STATEMENTS)];
+      case "element":
+        return [...this.items("expression"), ...this.#recordFields([])];
+      case "sentence":
+      case "expression": {
+        const all = [
+          ...this.#bound(boundAt),
+          ...(expected === "sentence" ? this.#bound(boundIn) : []),
+          ...this.#symbols("variable", "const", "variant", "definition", "type", "channel", "process"),
+          ...[...builtins.keys()]
+            .filter((name) => !hidesBuiltin(this.analysis.resolved.globals.get(name)))
+            .map((name) => itemOf({ kind: "builtin", name })),
+          ...keywords(EXPRESSIONS),
+        ];
+        return fittingFirst(all, this.analysis, this.start);
+      }
+    }
+  }
+
+  /** The spec that the `refines` around the place names. */
+  #abstract(): ResolvedSpec | undefined {
+    const around = this.#declaration();
+    return around?.kind === "refines" ? this.analysis.resolved.abstracts.get(around) : undefined;
+  }
+
+  #symbols(...kinds: readonly AnySymbol["kind"][]): readonly CompletionItem[] {
+    const globals = visibleNames(this.analysis.resolved).filter(({ name }) => name !== PLACEHOLDER);
+    return kinds.flatMap((kind) => globals.filter((symbol) => symbol.kind === kind).map(itemOf));
+  }
+
+  #declaration(): ast.Declaration | undefined {
+    return this.analysis.parsed.spec.declarations.findLast(({ span }) => span.start <= this.start);
+  }
+
+  #bound(names: typeof boundAt): readonly CompletionItem[] {
+    const around = this.#declaration();
+    return [...new Set([...this.written, ...(around === undefined ? [] : names(around, this.start))])]
+      .filter((name) => name !== PLACEHOLDER && !this.analysis.resolved.globals.has(name))
+      .map((label) => ({ label, kind: KIND.variable, detail: "a name of this declaration" }));
+  }
+
+  #process(name: string): ProcessSymbol | undefined {
+    const symbol = this.analysis.resolved.globals.get(name);
+    return symbol?.kind === "process" ? symbol : undefined;
+  }
+
+  #labels(process: ProcessSymbol | undefined): readonly CompletionItem[] {
+    const names = process?.labels.map(({ text }) => text).filter((name) => name !== PLACEHOLDER) ?? [];
+    return [...new Set([...names, "done"])].map((label) => ({ label, kind: KIND.constant, detail: "a label" }));
+  }
+
+  /** The locals of a process, or the fields of a record or of every variant. */
+  #fields(): readonly CompletionItem[] {
+    let target: ast.Expr | undefined;
+    const isHere = ({ span }: ast.Name): boolean => span.start === this.start;
+    for (const e of this.analysis.parsed.spec.declarations.flatMap(expressionsIn)) {
+      if (e.kind === "field" && isHere(e.name)) target = e.target;
+      if (e.kind === "with" && e.updates.some((each) => each.kind === "field" && isHere(each.name))) target = e.target;
+    }
+    if (target === undefined) return [];
+    const process = processNamedBy(target, this.analysis.resolved);
+    if (process !== undefined) return process.locals.map(itemOf);
+    const type = this.analysis.typed.typeOf.get(target);
+    return (type === undefined ? [] : fieldsOf(type)).map(fieldItem);
+  }
+
+  /** The other fields of all written record types that have these. */
+  #recordFields(beside: readonly string[]): readonly CompletionItem[] {
+    const names = [...this.analysis.typed.writtenType.keys()].flatMap((type) => {
+      const fields = type.kind === "recordType" ? type.fields.map(({ name }) => name.text) : [];
+      return beside.every((name) => fields.includes(name)) ? fields : [];
+    });
+    return [...new Set(names)].filter((name) => !beside.includes(name)).map(fieldItem);
+  }
+}
+
+function mappedNames(abstract: ResolvedSpec | undefined): readonly CompletionItem[] {
+  const parts = [...(abstract?.globals.values() ?? [])];
+  return parts.filter(({ kind }) => ["variable", "channel", "process"].includes(kind)).map(itemOf);
+}
+
+function fieldItem(label: string): CompletionItem {
+  return { label, kind: KIND.field, detail: "a field" };
+}
+
+function fieldsOf(type: Type): readonly string[] {
+  if (type.kind === "option") return fieldsOf(type.of);
+  if (type.kind === "record") return type.fields.map(({ name }) => name);
+  if (type.kind !== "variants") return [];
+  const [first, ...others] = variantsIn(type.declaration).map(({ fields }) => fields.map(({ name }) => name.text));
+  return (first ?? []).filter((name) => others.every((fields) => fields.includes(name)));
+}
+
+function keywords(words: string): readonly CompletionItem[] {
+  return words.split(" ").map((label) => ({ label, kind: KIND.keyword }));
+}
+
+function itemOf(symbol: AnySymbol): CompletionItem {
+  const documentation = docOf(symbol);
+  const item = { label: symbol.name, kind: KIND[NAME_KINDS[symbol.kind].item], detail: kindText(symbol) };
+  return documentation === undefined ? item : { ...item, documentation };
+}

@@ -1,0 +1,112 @@
+import { type Diagnostic, isError } from "../../base/diagnostic.js";
+import type { Source, Span } from "../../base/source.js";
+import { type Analysis, resolveUri, type SpecDocument } from "./document.js";
+import { importOf } from "./imports.js";
+import { rangeOf } from "./positions.js";
+import type { CodeAction, EditorDiagnostic, Location } from "./protocol.js";
+
+const START: Span = { start: 0, end: 0 };
+
+/**
+ * Returns diagnostics as an editor shows them. One of an imported file stands at the `import` that leads to it. Those
+ * of a refined spec are left out, because another one stands at its `refines`.
+ */
+export function editorDiagnostics(
+  found: readonly Diagnostic[],
+  table: Source,
+  uri: string,
+): readonly EditorDiagnostic[] {
+  return found.flatMap((diagnostic) => {
+    const { source, span = START } = diagnostic;
+    if (source === undefined) return [inOwnFile(diagnostic, table, uri)];
+    const path = pathOf(source, table);
+    if (path === undefined) return [];
+    const shown = inOwnFile(diagnostic, table, uri);
+    const cause = { location: { uri: resolveUri(uri, path), range: shown.range }, message: diagnostic.message };
+    return {
+      ...shown,
+      range: rangeOf(table, importOf(path, table) ?? START),
+      message: `${path}:${source.lineOf(span.start)}: ${shown.message}`,
+      relatedInformation: [cause, ...(shown.relatedInformation ?? [])],
+    };
+  });
+}
+
+/** Returns the diagnostics that are in imported files, by the URIs of these. */
+export function importedDiagnostics(
+  found: readonly Diagnostic[],
+  table: Source,
+  uri: string,
+): Readonly<Record<string, readonly EditorDiagnostic[]>> {
+  const byFile = table.others.flatMap(({ source, path = "" }) => {
+    const own = found.filter((each) => each.source === source).map((each) => inOwnFile(each, table, uri));
+    return own.length === 0 ? [] : [[resolveUri(uri, path), own]];
+  });
+  return Object.fromEntries(byFile);
+}
+
+/** Returns the path of an imported file; undefined for another source. */
+function pathOf(source: Source, table: Source): string | undefined {
+  return table.others.find((each) => each.source === source)?.path;
+}
+
+/** Returns a diagnostic with its range in the file that has it. */
+function inOwnFile(diagnostic: Diagnostic, table: Source, uri: string): EditorDiagnostic {
+  const { code, severity, message, hint, span = START, notes, source = table } = diagnostic;
+  const locate = (file: Source, at: Span): Location => {
+    const path = pathOf(file, table);
+    return { uri: path === undefined ? uri : resolveUri(uri, path), range: rangeOf(file, at) };
+  };
+  const related = notes.map((note) => {
+    const file = note.source ?? source;
+    const isKnown = file.text === table.text || pathOf(file, table) !== undefined;
+    return { location: note.span && isKnown ? locate(file, note.span) : locate(source, span), message: note.message };
+  });
+  return {
+    range: rangeOf(source, span),
+    severity: severity === "error" ? 1 : 2,
+    code,
+    source: "everystep",
+    message: hint === undefined ? message : `${message}\n${hint}`,
+    ...(related.length === 0 ? {} : { relatedInformation: related }),
+  };
+}
+
+/** Returns the corrections that the diagnostics in a part of the text propose, if they remove the error. */
+export function fixesIn(document: SpecDocument, { start, end }: Span): readonly CodeAction[] {
+  const { analysis, source, uri } = document;
+  return analysis.compilation.diagnostics.flatMap((diagnostic) => {
+    const { span } = diagnostic;
+    const newText = diagnostic.source === undefined ? proposedCode(diagnostic) : undefined;
+    if (span === undefined || newText === undefined || span.start > end || span.end < start) return [];
+    const text = source.text.slice(0, span.start) + newText + source.text.slice(span.end);
+    if (!isBetter(document.analyse(text), analysis, diagnostic)) return [];
+    return {
+      title: `Replace with \`${newText}\``,
+      kind: "quickfix",
+      diagnostics: editorDiagnostics([diagnostic], analysis.resolved.source, uri),
+      edit: { changes: { [uri]: [{ range: rangeOf(source, span), newText }] } },
+    };
+  });
+}
+
+/** Returns the code that a hint or message proposes in place of the marked text. */
+function proposedCode({ hint = "", message }: Diagnostic): string | undefined {
+  const [, code] = /^(?:did you mean|write) `([^`…]+)`/.exec(hint) ?? /^write `([^`…]+)`, not /.exec(message) ?? [];
+  return code;
+}
+
+/**
+ * True if a text has fewer diagnostics of the kind that is corrected. A phase of the compiler runs only if the earlier
+ * ones find no error, so the first phase that differs decides. Warnings come last.
+ */
+function isBetter(after: Analysis, before: Analysis, corrected: Diagnostic): boolean {
+  const phases = [
+    ({ parsed }: Analysis) => parsed.diagnostics.length,
+    (analysis: Analysis) => analysis.nameAndTypeErrors.length,
+    ({ compilation }: Analysis) => compilation.diagnostics.filter(isError).length,
+    ({ compilation }: Analysis) => (isError(corrected) ? 0 : compilation.diagnostics.length),
+  ];
+  const count = phases.find((each) => each(after) !== each(before));
+  return count !== undefined && count(after) < count(before);
+}

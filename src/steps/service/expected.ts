@@ -1,0 +1,211 @@
+import { Source } from "../../base/source.js";
+import { isReserved } from "../syntax/errors.js";
+import { DECLARING, findOpenBracket, isFirstOnLine, SECOND_WORDS, scan, type Token } from "../syntax/tokens.js";
+import { type Bracket, bracketAt, OPEN } from "./brackets.js";
+import { WORDS } from "./semantic-tokens.js";
+
+/** What can stand at a place after the words before it. */
+export type Expected =
+  | "declaration"
+  /** An indented line can continue the declaration above it. */
+  | "operator or declaration"
+  | "initial value"
+  | "statement"
+  /** A statement, or a local variable of the process. */
+  | "local or statement"
+  /** After `}`, an `if` or `either` can go on. */
+  | "branch or statement"
+  | "expression"
+  /** An element of a set, or the name of a field. */
+  | "element"
+  /** What goes on after a value: an operator, or the next statement of a block. */
+  | "operator"
+  | "operator or statement"
+  /** The braces of a `says` sentence may use the names of its step. */
+  | "sentence"
+  | "pattern"
+  | "type"
+  | "field"
+  | "updated field"
+  | "label of this process"
+  | "claim"
+  | "constraint"
+  | "constant"
+  | "expectation"
+  | "step"
+  /** After `taken`, which may also be a name. */
+  | "step or operator"
+  | "channel"
+  | "new name"
+  /** The left side of a mapping in a `refines`. */
+  | "mapped name"
+  | { readonly words: string }
+  | { readonly labelOf: string }
+  /** A field of a record that has these fields already. */
+  | { readonly fieldBeside: readonly string[] }
+  /** The names of a process of the refined spec. */
+  | { readonly mapped: "label" | "local"; readonly of: string };
+
+const MODIFIERS = ["fair", "strongly", "inductive", "step"];
+const NAMING: ReadonlySet<string> = new Set([...DECLARING, "spec", "refines"]);
+const MAY_USE_TAKEN = ["property", "invariant", "def", "fairness"];
+const LITERALS = ["true", "false", "none", "bool", "int"];
+
+/**
+ * @param before the tokens of the declaration in front of the place
+ * @param start where the word begins that is being written
+ */
+export function expectedAt(before: readonly Token[], source: Source, start: number): Expected {
+  const last = before.at(-1)?.text ?? "";
+  const kind = before.find(({ text }) => !MODIFIERS.includes(text))?.text ?? "";
+  const isFirst = isFirstOnLine(source, start);
+  const open = findOpenBracket(before);
+  const isDeclarationStart = !isFirst && source.text[(before.at(-1)?.span.start ?? 0) - 1] === "\n";
+  const words = isDeclarationStart ? SECOND_WORDS.get(last)?.join(" ") : undefined;
+  if (words !== undefined) return { words };
+  if (before.length === 0) return "declaration";
+  if (open < 0 && isFirst && !OPEN.has(last))
+    return source.text[start - 1] === "\n" ? "declaration" : "operator or declaration";
+  if (kind === "import") return before.length === 2 ? { words: "as" } : "new name";
+  const bracket = open < 0 ? "other" : bracketAt(before, open, kind);
+  if (kind === "refines" && bracket === "mappings") return expectedInMapping(before.slice(open + 1));
+  if (last === "." && before.at(-1)?.span.end === start) return "field";
+  if (NAMING.has(last) && (open < 0 || last === "var")) return "new name";
+  const isInBody = before[open]?.text === "{" && !OPEN.has(before[open - 1]?.text ?? "");
+  if (kind === "model" && (open < 0 || isInBody)) return expectedInModel(before, open < 0);
+  if (kind === "channel" && open < 0 && last === ",") return { words: "fifo lossy duplicating max" };
+  if (["seq", "set", "subset"].includes(last)) return { words: "of" };
+  if (last === "goto") return "label of this process";
+  const process = processBeforeAt(before);
+  if (process !== undefined) return { labelOf: process };
+  if (last === "enabled" || (kind === "fairness" && open < 0 && [":", "or"].includes(last))) return "step";
+  if (last === "taken" && !isFirst && MAY_USE_TAKEN.includes(kind) && !NAMING.has(before.at(-2)?.text ?? ""))
+    return "step or operator";
+  if (isMailbox(before)) return "channel";
+  if (isType(before, kind)) return "type";
+  const item = before.length - 1 === open || last === "," ? expectedItem(bracket, before.slice(open + 1)) : undefined;
+  if (item !== undefined) return item;
+  if (last === "receive" || last === "let") return "pattern";
+  const isNext = isFirst && !OPEN.has(last);
+  if (bracket === "block" && last === "}" && isBlockEnd(before, kind)) return "branch or statement";
+  if (bracket === "block" && (["{", ";", "skip"].includes(last) || isNext || isLabel(before, source)))
+    return kind === "process" && !hasLabel(before, source) ? "local or statement" : "statement";
+  if (!isNext && isValueEnd(before.at(-1))) return bracket === "block" ? "operator or statement" : "operator";
+  const binder = before.findLast(({ text }) => text === "var" || text === "let" || text === "fold");
+  return last === "=" && binder?.text === "var" ? "initial value" : "expression";
+}
+
+/** Returns what can stand in the braces of a sentence, after a part of an expression. */
+export function expectedInSentence(text: string): Expected {
+  // The bracket keeps the expression from being taken for a declaration.
+  const hole = `(${text}`;
+  const tokens = scan(hole).tokens.filter(({ kind }) => kind !== "end");
+  const expected = expectedAt(tokens, new Source("", hole), hole.length);
+  return expected === "expression" ? "sentence" : expected;
+}
+
+function expectedItem(bracket: Bracket, inside: readonly Token[]): Expected | undefined {
+  switch (bracket) {
+    case "arms":
+      return "pattern";
+    case "updates":
+      return "updated field";
+    case "record":
+      return { fieldBeside: inside.filter((_, index) => inside[index + 1]?.text === ":").map(({ text }) => text) };
+    case "brace":
+      return "element";
+    default:
+      return undefined;
+  }
+}
+
+/** @param tokens those after the brace of the mappings */
+function expectedInMapping(tokens: readonly Token[]): Expected {
+  const start = tokens.findLastIndex(({ text }, index) => text === "," && findOpenBracket(tokens.slice(0, index)) < 0);
+  const mapping = tokens.slice(start + 1).map(({ text }) => text);
+  const last = mapping.at(-1) ?? "";
+  const of = mapping[0] ?? "";
+  const equals = mapping.indexOf("=");
+  if (mapping.length === 0) return "mapped name";
+  if (equals < 0) return last === "." ? { mapped: "local", of } : { words: "at" };
+  if (mapping[equals - 1] === "at" && ["=", "then", "else"].includes(last)) return { mapped: "label", of };
+  const process = processBeforeAt(tokens);
+  if (process !== undefined) return { labelOf: process };
+  if (last === ".") return "field";
+  return isValueEnd(tokens.at(-1)) ? "operator" : "expression";
+}
+
+function expectedInModel(before: readonly Token[], isHead: boolean): Expected {
+  const word = before.findLast(({ text }) => ["holds", "fails", "within", "with", "{"].includes(text))?.text;
+  const last = before.at(-1)?.text ?? "";
+  if (isHead && (last === "with" || last === ",")) return "constant";
+  if (isHead) return isValueEnd(before.at(-1)) ? { words: "with" } : "expression";
+  if (last === "," || last === word) {
+    if (word === "holds" || word === "fails") return "claim";
+    if (word === "within") return last === "," ? "claim" : "constraint";
+  }
+  return last === "and" ? "constraint" : "expectation";
+}
+
+function isBlockEnd(before: readonly Token[], declaration: string): boolean {
+  const opener = findOpenBracket(before.slice(0, -1));
+  return ["block", "arms"].includes(bracketAt(before, opener, declaration));
+}
+
+/** Returns the name of the process in `P at`, `P(i) at {A,`. */
+function processBeforeAt(before: readonly Token[]): string | undefined {
+  let index = before.length - 1;
+  if (before[index]?.text !== "at") {
+    while (before[index]?.kind === "word" || before[index]?.text === ",") index -= 1;
+    if (before[index]?.text !== "{") return undefined;
+    index -= 1;
+  }
+  if (before[index]?.text !== "at") return undefined;
+  const end = before[index - 1]?.text === ")" ? findOpenBracket(before.slice(0, index - 1)) : index;
+  return before[end - 1]?.text;
+}
+
+function isMailbox(before: readonly Token[]): boolean {
+  const last = before.at(-1)?.text;
+  if (last !== "to" && last !== "from") return false;
+  return (
+    before.findLast(({ text }) => text === "send" || text === "receive")?.text === (last === "to" ? "send" : "receive")
+  );
+}
+
+/** True after `:` in a declaration with a type, and after the words and signs of types. */
+function isType(before: readonly Token[], kind: string): boolean {
+  const start = before.findLastIndex(({ text }) => ["var", "const", "def", "channel", "type"].includes(text));
+  const part = before.slice(Math.max(start, 0)).map(({ text }) => text);
+  if (start < 0 || (kind !== "type" && part.some((text) => text === "=" || text === "in"))) return false;
+  if (part[0] === "def" && part.includes("{")) return false;
+  return [":", "of", "->"].includes(part.at(-1) ?? "") || (kind === "type" && ["=", "("].includes(part.at(-1) ?? ""));
+}
+
+/** True after `L1:` or `L1 says "…":`. */
+function isLabel(before: readonly Token[], source: Source): boolean {
+  if (before.at(-1)?.text !== ":") return false;
+  const index = before.at(-2)?.kind === "string" ? -4 : -2;
+  const name = before.at(index);
+  if (name?.kind !== "word") return false;
+  return isFirstOnLine(source, name.span.start) || ["{", "}", ";"].includes(before.at(index - 1)?.text ?? "");
+}
+
+/** True if a label of the process stands in front of the place. Only locals without labels can stand before it. */
+function hasLabel(before: readonly Token[], source: Source): boolean {
+  return before.some(
+    ({ text }, index) =>
+      text === ":" &&
+      findOpenBracket(before.slice(0, findOpenBracket(before.slice(0, index)))) < 0 &&
+      isLabel(before.slice(0, index + 1), source),
+  );
+}
+
+/** True if a value can end with a token. */
+function isValueEnd(token: Token | undefined): boolean {
+  if (token === undefined) return false;
+  if (token.kind === "int") return true;
+  if (token.kind === "symbol") return [")", "]", "}", "'"].includes(token.text);
+  if (token.kind !== "word" || OPEN.has(token.text)) return false;
+  return LITERALS.includes(token.text) || !(isReserved(token.text) || WORDS.has(token.text));
+}

@@ -1,0 +1,49 @@
+import type { Source, Span } from "../../base/source.js";
+import { resolvePath } from "../../base/sources/paths.js";
+import { storedReader } from "../../base/sources/read-log.js";
+import type { AnySymbol, ResolvedSpec } from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
+import { referencesIn } from "../syntax/references.js";
+import { otherFiles } from "../syntax/spec-graph.js";
+
+/* A resolved spec has the declarations of all its files in one list. These functions tell the files apart. */
+
+/** Returns the global names that an import of the spec itself adds, as the spec writes them. */
+export function namesFrom({ parts, globals }: ResolvedSpec, d: ast.Declaration): readonly AnySymbol[] {
+  const module = parts.at(-1)?.module.imports.find(({ declaration }) => declaration === d)?.module;
+  const names = parts.find((part) => part.module === module)?.names.values() ?? [];
+  return [...names].flatMap((name) => globals.get(name) ?? []);
+}
+
+/** Returns the global names that a spec can write: its own, and those of the files that it imports itself. */
+export function visibleNames(resolved: ResolvedSpec): readonly AnySymbol[] {
+  const { globals, source, spec } = resolved;
+  const own = [...globals.values()].filter((each) => "declaration" in each && isOwn(each.declaration.span, source));
+  return [...own, ...spec.declarations.filter((d) => d.kind === "import").flatMap((d) => namesFrom(resolved, d))];
+}
+
+/** True if a span is in the main text of a file table. */
+export function isOwn({ start }: Span, table: Source): boolean {
+  return start <= table.text.length;
+}
+
+/** Returns the paths of the files in a table that an import of the main text leads to, its own file first. */
+export function filesBehind(path: string, table: Source): readonly string[] {
+  const files = table.others.flatMap(({ path, source }) => (path === undefined ? [] : [{ path, text: source.text }]));
+  return otherFiles({ name: table.name, text: `import "${path}"` }, { read: storedReader(files) }).map((f) => f.path);
+}
+
+/** Returns the span of the path in the `import` of the main text that leads to a file. */
+export function importOf(path: string, table: Source): Span | undefined {
+  const imports = referencesIn(table.text).filter(({ kind }) => kind === "import");
+  const direct = imports.find((each) => resolvePath("", each.path) === path);
+  return (direct ?? imports.find((each) => filesBehind(each.path, table).includes(path)) ?? imports[0])?.span;
+}
+
+/** Returns the alias and its dot if they stand directly before an offset, or else an empty text. */
+export function aliasBefore(text: string, offset: number, { declarations }: ast.Spec): string {
+  const line = text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset);
+  if (!line.endsWith(".")) return "";
+  const [, word = ""] = /(?:^|[^\p{L}\d_\p{M}.]|\.\.)([\p{L}\d_\p{M}]+)\.$/u.exec(line) ?? [];
+  return declarations.some((d) => d.kind === "import" && d.alias?.text === word.normalize()) ? `${word}.` : "";
+}

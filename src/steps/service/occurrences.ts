@@ -1,0 +1,263 @@
+import type { Source, Span } from "../../base/source.js";
+import {
+  type AnySymbol,
+  declarationSpan,
+  type ProcessSymbol,
+  processNamedBy,
+  type ResolvedSpec,
+} from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
+import { declarationsOf, expressionsIn, mappedLabels, statementsIn, variantsIn } from "../syntax/visit.js";
+import type { Type, TypedSpec } from "../typing/typed-spec.js";
+import { isOwn } from "./imports.js";
+
+/** A label of a process. There is one object for each. */
+export interface LabelSymbol {
+  readonly kind: "label";
+  readonly name: string;
+  readonly process: ProcessSymbol;
+  readonly declaration: { readonly name: ast.Name };
+}
+
+/** The `Q` of `import "a.steps" as Q`. */
+export interface AliasSymbol {
+  readonly kind: "alias";
+  readonly name: string;
+  readonly declaration: ast.ImportDeclaration & { readonly name: ast.Name };
+}
+
+export type Named = AnySymbol | LabelSymbol | FieldSymbol | AliasSymbol;
+
+/** How an editor shows each kind of name: as a semantic token, and as an item of a completion. */
+export const NAME_KINDS = {
+  type: { token: "type", item: "class" },
+  variant: { token: "enumMember", item: "enumMember" },
+  const: { token: "variable", item: "constant" },
+  variable: { token: "variable", item: "variable" },
+  channel: { token: "variable", item: "variable" },
+  local: { token: "variable", item: "variable" },
+  binding: { token: "parameter", item: "variable" },
+  definition: { token: "function", item: "function" },
+  builtin: { token: "function", item: "function" },
+  claim: { token: "function", item: "function" },
+  constraint: { token: "function", item: "function" },
+  macro: { token: "macro", item: "function" },
+  action: { token: "event", item: "event" },
+  process: { token: "class", item: "class" },
+  label: { token: "label" },
+  field: { token: "property" },
+  alias: { token: "namespace" },
+} as const;
+
+export interface Occurrence {
+  readonly span: Span;
+  /** What the name means. All occurrences of one name share the object. */
+  readonly named: Named;
+  readonly isDeclaration: boolean;
+}
+
+/** Returns the occurrences of all names in a spec's own text, in its order. `Q.x` is two: the alias and the name. */
+export function occurrencesIn(resolved: ResolvedSpec): readonly Occurrence[] {
+  const { source } = resolved;
+  const all = [...usesIn(resolved), ...declarationsIn(resolved), ...new LabelOccurrences(resolved).occurrences];
+  const aliases = aliasesIn(resolved);
+  const own = all.filter(({ span }) => isOwn(span, source));
+  const found = aliases.length === 0 ? own : [...aliases, ...own.flatMap((each) => splitAtDot(each, aliases, source))];
+  return found.toSorted((left, right) => left.span.start - right.span.start);
+}
+
+function aliasesIn({ spec }: ResolvedSpec): readonly Occurrence[] {
+  return declarationsOf(spec.declarations, "import").flatMap((d): readonly Occurrence[] => {
+    if (d.alias === undefined) return [];
+    const named: AliasSymbol = { kind: "alias", name: d.alias.text, declaration: { ...d, name: d.alias } };
+    return [{ span: d.alias.span, named, isDeclaration: true }];
+  });
+}
+
+function splitAtDot(use: Occurrence, aliases: readonly Occurrence[], source: Source): readonly Occurrence[] {
+  const [prefix = "", name] = source.slice(use.span).split(".");
+  const alias = name === undefined ? undefined : aliases.find(({ named }) => named.name === prefix.normalize());
+  if (alias === undefined) return [use];
+  const { start, end } = use.span;
+  return [
+    { span: { start, end: start + prefix.length }, named: alias.named, isDeclaration: false },
+    { ...use, span: { start: start + prefix.length + 1, end } },
+  ];
+}
+
+function usesIn({ symbolOf }: ResolvedSpec): readonly Occurrence[] {
+  return [...symbolOf].map(([node, named]) => ({
+    span: nameSpan(node),
+    named,
+    isDeclaration: named.kind === "binding" && named.node === node,
+  }));
+}
+
+/** Returns the span of a name where it is declared; undefined for a built-in function. */
+export function spanOfDeclaration(named: Named): Span | undefined {
+  if (named.kind === "label" || named.kind === "field" || named.kind === "alias") return named.declaration.name.span;
+  return named.kind === "binding" ? nameSpan(named.node) : declarationSpan(named);
+}
+
+/** Returns the span of the name. A parameter also has a type. */
+function nameSpan(node: ast.Node): Span {
+  return isParameter(node) ? node.name.span : node.span;
+}
+
+function isParameter(node: ast.Node): node is ast.Parameter {
+  return "name" in node && "type" in node;
+}
+
+function declarationsIn({ globals, processes }: ResolvedSpec): readonly Occurrence[] {
+  const locals = [...processes.values()].flatMap((process) => process.locals);
+  return [...globals.values(), ...locals].flatMap((named) =>
+    "declaration" in named ? [{ span: named.declaration.name.span, named, isDeclaration: true }] : [],
+  );
+}
+
+/** Labels, and locals that are read from outside, are resolved by their process and not by a scope. */
+class LabelOccurrences {
+  readonly occurrences: Occurrence[] = [];
+  readonly #labels = new Map<ast.Name, LabelSymbol>();
+
+  constructor(readonly resolved: ResolvedSpec) {
+    for (const process of resolved.processes.values()) {
+      for (const statement of statementsIn(process.declaration.body)) {
+        if (statement.kind === "label") this.#add(statement.name, process, true);
+        else if (statement.kind === "goto") this.#add(statement.label, process, false);
+      }
+    }
+    for (const [{ mappings }, abstract] of resolved.abstracts)
+      for (const mapping of mappings) this.#addMapping(mapping, abstract);
+    for (const e of resolved.spec.declarations.flatMap(expressionsIn)) this.#addExpression(e);
+  }
+
+  /** The labels and locals of an abstract process: `P(i) at = L`, `P(i).v = 0`. */
+  #addMapping(mapping: ast.Mapping, abstract: ResolvedSpec): void {
+    if (mapping.kind === "variable") return;
+    const process = abstract.globals.get(mapping.process.text);
+    if (process?.kind !== "process") return;
+    if (mapping.kind === "at") for (const label of mappedLabels(mapping.value)) this.#add(label, process, false);
+    else this.#addLocal(mapping.name, process);
+  }
+
+  #addExpression(e: ast.Expr): void {
+    if (e.kind === "at") {
+      const process = processNamedBy(e.process, this.resolved);
+      if (process !== undefined) for (const label of e.labels) this.#add(label, process, false);
+    } else if (e.kind === "field") {
+      this.#addLocal(e.name, processNamedBy(e.target, this.resolved));
+    }
+  }
+
+  #addLocal({ text, span }: ast.Name, process: ProcessSymbol | undefined): void {
+    const named = process?.locals.find(({ name }) => name === text);
+    if (named !== undefined) this.occurrences.push({ span, named, isDeclaration: false });
+  }
+
+  #add({ text, span }: ast.Name, process: ProcessSymbol, isDeclaration: boolean): void {
+    const name = process.labels[process.labelIndices.get(text) ?? -1];
+    if (name === undefined) return;
+    const known = this.#labels.get(name);
+    const named: LabelSymbol = known ?? { kind: "label", name: name.text, process, declaration: { name } };
+    this.#labels.set(name, named);
+    this.occurrences.push({ span, named, isDeclaration });
+  }
+}
+
+/**
+ * A field. Records with the same field names have the same type, so they share their fields. Variants share a field if
+ * the spec reads it without `match`, as in `m.from`.
+ */
+export interface FieldSymbol {
+  readonly kind: "field";
+  readonly name: string;
+  /** The first place in a type, or in a record if no type is written. Imported files come first. */
+  readonly declaration: { readonly name: ast.Name; readonly span: Span };
+}
+
+interface FieldUse {
+  readonly name: ast.Name;
+  /** Equal for the uses of one field. */
+  readonly key: string;
+  readonly declaration?: ast.FieldDeclaration;
+}
+
+/** Returns the occurrences of all fields in the order of the text. */
+export function fieldsIn(typed: TypedSpec): readonly Occurrence[] {
+  const read = readFields(typed);
+  const uses = [...read, ...writtenFields(typed, new Set(read.map(({ key }) => key)))].toSorted(
+    (one, other) => one.name.span.start - other.name.span.start,
+  );
+  const symbols = new Map<string, FieldSymbol>();
+  const declared = uses.filter(({ declaration }) => declaration !== undefined);
+  const imported = declared.filter(({ name }) => !isOwn(name.span, typed.resolved.source));
+  for (const { name, key, declaration } of [...imported, ...declared, ...uses]) {
+    if (symbols.has(key)) continue;
+    symbols.set(key, { kind: "field", name: name.text, declaration: declaration ?? { name, span: name.span } });
+  }
+  return uses.flatMap(({ name, key, declaration }) => {
+    const named = symbols.get(key);
+    const isDeclaration = declaration !== undefined || named?.declaration.name === name;
+    return named === undefined ? [] : [{ span: name.span, named, isDeclaration }];
+  });
+}
+
+/** `r.f`, `r with {f: 1}` and the pattern `{f: x}` */
+function readFields({ typeOf, patternType }: TypedSpec): readonly FieldUse[] {
+  const uses: FieldUse[] = [];
+  const add = (name: ast.Name, type: Type | undefined): void => {
+    const key = keyIn(type, name.text);
+    if (key !== undefined) uses.push({ name, key });
+  };
+  for (const e of typeOf.keys()) {
+    if (e.kind === "field") add(e.name, typeOf.get(e.target));
+    else if (e.kind === "with")
+      for (const update of e.updates) if (update.kind === "field") add(update.name, typeOf.get(e.target));
+  }
+  for (const [pattern, type] of patternType)
+    if (pattern.kind === "record") for (const { name } of pattern.fields) add(name, type);
+  return uses;
+}
+
+/** The fields of written types and of records. */
+function writtenFields({ resolved, typeOf, writtenType }: TypedSpec, read: ReadonlySet<string>): readonly FieldUse[] {
+  const uses: FieldUse[] = [];
+  for (const e of typeOf.keys()) {
+    if (e.kind !== "record") continue;
+    const names = e.fields.map(({ name }) => name.text);
+    for (const { name } of e.fields) uses.push({ name, key: recordKey(names, name.text) });
+  }
+  for (const type of writtenType.keys()) {
+    if (type.kind !== "recordType") continue;
+    const names = type.fields.map(({ name }) => name.text);
+    for (const field of type.fields)
+      uses.push({ name: field.name, key: recordKey(names, field.name.text), declaration: field });
+  }
+  for (const d of declarationsOf(resolved.spec.declarations, "type")) {
+    for (const variant of variantsIn(d)) {
+      for (const field of variant.fields) {
+        const shared = sharedKey(d.name.text, field.name.text);
+        const key = read.has(shared) ? shared : `${shared} of ${variant.name.text}`;
+        uses.push({ name: field.name, key, declaration: field });
+      }
+    }
+  }
+  return uses;
+}
+
+function keyIn(type: Type | undefined, name: string): string | undefined {
+  if (type?.kind === "option") return keyIn(type.of, name);
+  if (type?.kind === "variants") return sharedKey(type.declaration.name.text, name);
+  if (type?.kind !== "record") return undefined;
+  const names = type.fields.map((field) => field.name);
+  return names.includes(name) ? recordKey(names, name) : undefined;
+}
+
+function recordKey(names: readonly string[], name: string): string {
+  return `{${names.toSorted().join()}}.${name}`;
+}
+
+function sharedKey(type: string, name: string): string {
+  return `${type}.${name}`;
+}

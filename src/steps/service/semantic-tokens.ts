@@ -1,0 +1,127 @@
+import type { Source, Span } from "../../base/source.js";
+import { isVarParameter } from "../names/symbols.js";
+import { isReserved } from "../syntax/errors.js";
+import type { Token } from "../syntax/tokens.js";
+import type { Analysis } from "./document.js";
+import { NAME_KINDS, type Occurrence } from "./occurrences.js";
+import { positionAt } from "./positions.js";
+import type { SemanticTokens } from "./protocol.js";
+
+/** The legend of semantic tokens, for the capabilities of a server. */
+export const semanticTokensLegend = {
+  tokenTypes: [
+    "comment",
+    "keyword",
+    "string",
+    "number",
+    "operator",
+    "type",
+    "enumMember",
+    "variable",
+    "parameter",
+    "property",
+    "function",
+    "event",
+    "class",
+    "macro",
+    "label",
+    "namespace",
+  ],
+  tokenModifiers: ["declaration", "readonly", "defaultLibrary"],
+} as const;
+
+type TokenType = (typeof semanticTokensLegend.tokenTypes)[number];
+
+interface Piece {
+  readonly span: Span;
+  readonly type: TokenType;
+  readonly modifiers: number;
+}
+
+const [DECLARATION, READONLY, BUILT_IN] = [1, 2, 4];
+
+/** Words of the language that can also be names. */
+export const WORDS: ReadonlySet<string> = new Set(
+  (
+    "spec const assume type var init def strongly fair action process fairness weak strong channel fifo lossy " +
+    "duplicating max invariant inductive step property reachable possible constraint show refines from model holds " +
+    "fails within deadlock states steps depth seq symmetric at to always taken"
+  ).split(" "),
+);
+
+export function semanticTokensOf({ parsed, occurrences, source }: Analysis): SemanticTokens {
+  const names = new Map(occurrences.map((each) => [each.span.start, each]));
+  const words = parsed.tokens.flatMap((token, index): readonly Piece[] => {
+    if (token.kind === "string") return stringPieces(token, occurrences);
+    const name = names.get(token.span.start);
+    if (name !== undefined) return [pieceOf(name)];
+    const type = typeOf(token, parsed.tokens[index - 1]?.text, parsed.tokens[index + 1]?.text);
+    return type === undefined ? [] : [{ span: token.span, type, modifiers: 0 }];
+  });
+  const comments = parsed.spec.comments.map(({ span }): Piece => ({ span, type: "comment", modifiers: 0 }));
+  const all = [...words, ...comments].toSorted((one, other) => one.span.start - other.span.start);
+  return { data: encode(all, source) };
+}
+
+/** True if a token that is no name of the spec is a word of the language, and not a field. */
+export function isKeyword(tokens: readonly Token[], index: number): boolean {
+  const token = tokens[index];
+  return token !== undefined && typeOf(token, tokens[index - 1]?.text, tokens[index + 1]?.text) === "keyword";
+}
+
+function typeOf({ kind, text }: Token, before: string | undefined, after: string | undefined): TokenType | undefined {
+  switch (kind) {
+    case "word":
+      if (before === ".") return "property";
+      if (isReserved(text)) return "keyword";
+      if ((text === "import" && after?.startsWith('"')) || (text === "as" && before?.startsWith('"'))) return "keyword";
+      if (after === ":" && before !== "done" && before !== "fairness") return "property";
+      return WORDS.has(text) ? "keyword" : undefined;
+    case "int":
+      return "number";
+    case "open string":
+      return "string";
+    case "symbol":
+      return "()[]{},;:.".includes(text) ? undefined : "operator";
+    default:
+      return undefined;
+  }
+}
+
+/** Names in the braces of a `says` sentence stand out from it. */
+function stringPieces({ text, span: { start, end } }: Token, occurrences: readonly Occurrence[]): readonly Piece[] {
+  const inside = !text.includes("{") ? [] : occurrences.filter(({ span }) => span.start > start && span.end < end);
+  const pieces: Piece[] = [];
+  let from = start;
+  for (const name of inside) {
+    if (name.span.start < from) continue;
+    pieces.push({ span: { start: from, end: name.span.start }, type: "string", modifiers: 0 }, pieceOf(name));
+    from = name.span.end;
+  }
+  return [...pieces, { span: { start: from, end }, type: "string", modifiers: 0 }];
+}
+
+function pieceOf({ span, named, isDeclaration }: Occurrence): Piece {
+  const readonly = named.kind === "const" || (named.kind === "binding" && !isVarParameter(named)) ? READONLY : 0;
+  const builtIn = named.kind === "builtin" ? BUILT_IN : 0;
+  return {
+    span,
+    type: NAME_KINDS[named.kind].token,
+    modifiers: (isDeclaration ? DECLARATION : 0) | readonly | builtIn,
+  };
+}
+
+/** Tokens lie on one line each, as strings and comments end on theirs. */
+function encode(pieces: readonly Piece[], source: Source): readonly number[] {
+  const data: number[] = [];
+  let before = { line: 0, character: 0 };
+  for (const { span, type, modifiers } of pieces) {
+    if (span.end <= span.start) continue;
+    const at = positionAt(source, span.start);
+    const lines = at.line - before.line;
+    const column = lines === 0 ? at.character - before.character : at.character;
+    data.push(lines, column, span.end - span.start, semanticTokensLegend.tokenTypes.indexOf(type), modifiers);
+    before = at;
+  }
+  return data;
+}

@@ -1,0 +1,285 @@
+import type { Span } from "../../base/source.js";
+import type {
+  Arm,
+  Binder,
+  Comment,
+  Expr,
+  Name,
+  Node,
+  Pattern,
+  StepReference,
+  Template,
+  TypeExpr,
+} from "./ast/expressions.js";
+
+/*
+ * The syntax tree of a spec. Every node has its span. Names are not resolved: `name` may be a variable, a constant, a
+ * definition, a variant, a type used as a set or a bound name. `call` may be a definition, a built-in, a variant or,
+ * left of `.` and `at`, a process.
+ */
+
+export type * from "./ast/expressions.js";
+
+export interface Spec extends Node {
+  readonly name: Name;
+  readonly doc: string | undefined;
+  readonly declarations: readonly Declaration[];
+  /** All comments in source order, including documentation comments. `fmt` prints them. */
+  readonly comments: readonly Comment[];
+  /** In a copy that a tool has changed: the declarations that the author wrote. They settle the order of fields. */
+  readonly original?: readonly Declaration[] | undefined;
+}
+
+export type Declaration =
+  | ImportDeclaration
+  | ConstDeclaration
+  | AssumeDeclaration
+  | TypeDeclaration
+  | VarDeclaration
+  | InitDeclaration
+  | DefDeclaration
+  | MacroDeclaration
+  | ActionDeclaration
+  | ProcessDeclaration
+  | FairnessDeclaration
+  | ChannelDeclaration
+  | ClaimDeclaration
+  | DoneDeclaration
+  | ConstraintDeclaration
+  | ShowDeclaration
+  | RefinesDeclaration
+  | ModelDeclaration;
+
+interface Declared extends Node {
+  /** The text of the `///` lines above, without the slashes and one leading blank, joined by line breaks. */
+  readonly doc: string | undefined;
+}
+
+/** `import "quorums.steps" as Q`. A use such as `Q.size` is one name, with the dot in its text. */
+export interface ImportDeclaration extends Declared {
+  readonly kind: "import";
+  readonly file: { readonly text: string; readonly span: Span };
+  readonly alias: Name | undefined;
+}
+
+export interface ConstDeclaration extends Declared {
+  readonly kind: "const";
+  readonly name: Name;
+  readonly type: TypeExpr | undefined;
+  readonly value: Expr;
+}
+
+export interface AssumeDeclaration extends Declared {
+  readonly kind: "assume";
+  readonly condition: Expr;
+}
+
+export interface TypeDeclaration extends Declared {
+  readonly kind: "type";
+  readonly name: Name;
+  readonly definition: TypeExpr;
+}
+
+/** A state variable, or a local of a process. */
+export interface VarDeclaration extends Declared {
+  readonly kind: "var";
+  readonly name: Name;
+  readonly type: TypeExpr;
+  readonly initial: Initial;
+}
+
+export type Initial =
+  | { readonly kind: "value"; readonly value: Expr }
+  | { readonly kind: "any"; readonly span: Span }
+  | { readonly kind: "in"; readonly set: Expr };
+
+export interface InitDeclaration extends Declared {
+  readonly kind: "init";
+  readonly body: Block;
+}
+
+export interface DefDeclaration extends Declared {
+  readonly kind: "def";
+  readonly name: Name;
+  readonly parameters: readonly Parameter[];
+  readonly result: TypeExpr | undefined;
+  readonly body: Expr;
+}
+
+/** `def Crash(s: S) { up[s] := false }`: statements that `Crash(s)` runs within its step. */
+export interface MacroDeclaration extends Declared {
+  readonly kind: "macro";
+  readonly name: Name;
+  readonly parameters: readonly Parameter[];
+  readonly body: Block;
+}
+
+export interface Parameter extends Node {
+  /** Present for `var a`: the parameter stands for a variable, or a part of one. */
+  readonly isVariable?: true;
+  readonly name: Name;
+  readonly type: TypeExpr | undefined;
+}
+
+export type Fairness = "none" | "weak" | "strong";
+
+export interface ActionDeclaration extends Declared {
+  readonly kind: "action";
+  readonly fairness: Fairness;
+  readonly name: Name;
+  readonly parameters: readonly Binder[];
+  readonly says: Template | undefined;
+  readonly body: Block;
+}
+
+export interface ProcessDeclaration extends Declared {
+  readonly kind: "process";
+  readonly fairness: Fairness;
+  readonly name: Name;
+  /** At most one name in one set: `P(i in S)`. */
+  readonly parameter: { readonly name: Name; readonly set: Expr } | undefined;
+  readonly locals: readonly VarDeclaration[];
+  readonly body: Block;
+}
+
+/** `fairness weak(p in S): A(p, _) or B(p) when q` */
+export interface FairnessDeclaration extends Declared {
+  readonly kind: "fairness";
+  readonly strength: "weak" | "strong";
+  readonly binders: readonly Binder[];
+  readonly group: readonly StepReference[];
+  /** Steps count from states in which it is true. */
+  readonly condition: Expr | undefined;
+}
+
+export interface ChannelDeclaration extends Declared {
+  readonly kind: "channel";
+  readonly name: Name;
+  readonly key: TypeExpr | undefined;
+  readonly message: TypeExpr;
+  readonly max: Expr | undefined;
+  readonly fifo: boolean;
+  readonly lossy: boolean;
+  readonly duplicating: boolean;
+}
+
+export type ClaimKind =
+  | "invariant"
+  | "inductive invariant"
+  | "step invariant"
+  | "property"
+  | "reachable"
+  | "always possible";
+
+export interface ClaimDeclaration extends Declared {
+  readonly kind: "claim";
+  readonly claim: ClaimKind;
+  readonly name: Name;
+  readonly predicate: Expr;
+}
+
+/** `done when p` */
+export interface DoneDeclaration extends Declared {
+  readonly kind: "done";
+  readonly condition: Expr;
+}
+
+export interface ConstraintDeclaration extends Declared {
+  readonly kind: "constraint";
+  readonly name: Name;
+  readonly predicate: Expr;
+}
+
+/** `show x = e` or `show x says "…"`: either a value or a sentence. */
+export interface ShowDeclaration extends Declared {
+  readonly kind: "show";
+  readonly name: Name;
+  readonly parameters: readonly Binder[];
+  readonly value: Expr | undefined;
+  readonly says: Template | undefined;
+}
+
+/** `refines A from "mutex.steps" with { inside = e, P(i) at = L, P(i).v = e }` */
+export interface RefinesDeclaration extends Declared {
+  readonly kind: "refines";
+  /** `step refines`: fairness does not count. */
+  readonly isOfSteps: boolean;
+  readonly name: Name;
+  readonly file: { readonly text: string; readonly span: Span };
+  readonly mappings: readonly Mapping[];
+}
+
+export type Mapping =
+  | { readonly kind: "variable"; readonly span: Span; readonly name: Name; readonly value: Expr }
+  /** The value is a label of the abstract process, or an `if` or `match` whose branches are labels. */
+  | {
+      readonly kind: "at";
+      readonly span: Span;
+      readonly process: Name;
+      readonly parameter: Name | undefined;
+      readonly value: Expr;
+    }
+  | {
+      readonly kind: "local";
+      readonly span: Span;
+      readonly process: Name;
+      readonly parameter: Name | undefined;
+      readonly name: Name;
+      readonly value: Expr;
+    };
+
+export interface ModelDeclaration extends Declared {
+  readonly kind: "model";
+  readonly name: Name;
+  readonly constants: readonly { readonly name: Name; readonly value: Expr }[];
+  readonly expectations: readonly Expectation[];
+}
+
+export type Expectation =
+  /** `holds I, J`, `holds I within C` (several constraints: `within C and D`). */
+  | { readonly kind: "holds"; readonly span: Span; readonly claims: readonly Name[]; readonly within: readonly Name[] }
+  /** `fails I, J`, `fails I in 7 steps`. */
+  | {
+      readonly kind: "fails";
+      readonly span: Span;
+      readonly claims: readonly Name[];
+      readonly steps: number | undefined;
+    }
+  | { readonly kind: "deadlock"; readonly span: Span }
+  | { readonly kind: "states" | "steps" | "depth"; readonly span: Span; readonly count: number };
+
+export interface Block extends Node {
+  readonly statements: readonly Statement[];
+}
+
+export interface StatementOf {
+  /** A label belongs to the next statement of its block. Another label or the end of the block may follow it. */
+  label: { readonly name: Name; readonly says: Template | undefined };
+  /** `target` is a name, or indices and fields of one. */
+  assign: { readonly target: Expr; readonly value: Expr };
+  skip: object;
+  when: { readonly condition: Expr };
+  assert: { readonly condition: Expr };
+  let: { readonly pattern: Pattern; readonly value: Expr };
+  if: {
+    readonly branches: readonly { readonly condition: Expr; readonly body: Block }[];
+    readonly else: Block | undefined;
+  };
+  either: { readonly branches: readonly Block[] };
+  pick: { readonly binders: readonly Binder[]; readonly body: Block };
+  for: { readonly binders: readonly Binder[]; readonly body: Block };
+  while: { readonly condition: Expr; readonly body: Block };
+  /** `goto done` has the label name `done`. */
+  goto: { readonly label: Name };
+  /** `channel` is a name or a name with an index. */
+  send: { readonly message: Expr; readonly channel: Expr };
+  receive: { readonly pattern: Pattern; readonly channel: Expr };
+  match: { readonly subject: Expr; readonly arms: readonly Arm<Block>[] };
+  /** The use of a `MacroDeclaration`. */
+  macro: { readonly name: Name; readonly arguments: readonly Expr[] };
+}
+
+export type Statement = {
+  [K in keyof StatementOf]: { readonly kind: K; readonly span: Span } & StatementOf[K];
+}[keyof StatementOf];
+export type StatementNode<K extends Statement["kind"]> = Extract<Statement, { kind: K }>;

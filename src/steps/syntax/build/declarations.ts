@@ -1,0 +1,284 @@
+import type { Node } from "ohm-js";
+import { cover } from "../../../base/source.js";
+import type {
+  ClaimKind,
+  Declaration,
+  Expectation,
+  Fairness,
+  Initial,
+  Mapping,
+  ModelDeclaration,
+  Name,
+  Parameter,
+  VarDeclaration,
+} from "../ast.js";
+import type { EverystepActionDict } from "../generated/everystep.ohm-bundle.js";
+import { conditionOf, templateOf } from "./expressions.js";
+import {
+  bindersOf,
+  blockOf,
+  exprOf,
+  listOf,
+  nameOf,
+  optional,
+  spanOf,
+  statementOf,
+  stepReferenceOf,
+  typeOf,
+} from "./ohm-nodes.js";
+
+/** `attachComments` adds the documentation later. */
+function baseOf(source: Node) {
+  return { span: spanOf(source), doc: undefined };
+}
+
+function fairnessOf(phrase: Node): Fairness {
+  const strengthOf = (form: Node): Fairness => (form.child(0).ctorName === "Fairness_weak" ? "weak" : "strong");
+  return optional(phrase, strengthOf) ?? "none";
+}
+
+function initialOf(phrase: Node): Initial {
+  const form = phrase.child(0);
+  switch (form.ctorName) {
+    case "Initial_any":
+      return { kind: "any", span: spanOf(form.child(1)) };
+    case "Initial_in":
+      return { kind: "in", set: exprOf(form.child(1)) };
+    default:
+      return { kind: "value", value: exprOf(form.child(1)) };
+  }
+}
+
+function varOf(phrase: Node): VarDeclaration {
+  const [, name, type, initial] = phrase.children;
+  if (name === undefined || type === undefined || initial === undefined) throw new Error("a variable has three parts");
+  return { kind: "var", name: nameOf(name), type: typeOf(type), initial: initialOf(initial), ...baseOf(phrase) };
+}
+
+function parametersOf(phrase: Node): readonly Parameter[] {
+  const parameterOf = (parameter: Node): Parameter => ({
+    ...(parameter.child(0).numChildren > 0 && { isVariable: true }),
+    name: nameOf(parameter.child(1)),
+    type: optional(parameter.child(2), typeOf),
+    span: spanOf(parameter),
+  });
+  return optional(phrase, (list) => listOf(list.child(1)).map(parameterOf)) ?? [];
+}
+
+/** A kind of claim is named by its keywords. */
+function claimKindOf(phrase: Node): ClaimKind {
+  const words = phrase.child(0).children.map((word) => word.sourceString);
+  return words.join(" ") as ClaimKind;
+}
+
+function mappedProcess(phrase: Node): { readonly process: Name; readonly parameter: Name | undefined } {
+  return {
+    process: nameOf(phrase.child(0)),
+    parameter: optional(phrase.child(1), (parameter) => nameOf(parameter.child(1))),
+  };
+}
+
+function mappingOf(mapping: Node): Mapping {
+  const form = mapping.child(0);
+  const span = spanOf(form);
+  switch (form.ctorName) {
+    case "Mapping_at":
+      return { kind: "at", ...mappedProcess(form.child(0)), value: exprOf(form.child(3)), span };
+    case "Mapping_local": {
+      const name = nameOf(form.child(2));
+      return { kind: "local", ...mappedProcess(form.child(0)), name, value: exprOf(form.child(4)), span };
+    }
+    default:
+      return { kind: "variable", name: nameOf(form.child(0)), value: exprOf(form.child(2)), span };
+  }
+}
+
+type Holds = Extract<Expectation, { kind: "holds" }>;
+
+/** Splits `holds A, B within C, D` into two: `within` applies to the claims before it, up to another `within`. */
+function holdsOf(form: Node): readonly Holds[] {
+  const found: Holds[] = [];
+  let claims: Name[] = [];
+  let { start } = spanOf(form);
+  const close = (within: readonly Name[], end: number): void => {
+    const before = found.at(-1);
+    const isContinued = before !== undefined && textOf(before.within) === textOf(within);
+    if (isContinued) found.pop();
+    const all = isContinued ? [...before.claims, ...claims] : claims;
+    found.push({ kind: "holds", claims: all, within, span: { start: isContinued ? before.span.start : start, end } });
+    claims = [];
+  };
+  for (const claim of listOf(form.child(1))) {
+    if (claims.length === 0 && found.length > 0) start = spanOf(claim).start;
+    claims.push(nameOf(claim.child(0)));
+    const within = optional(claim.child(1), (phrase) => listOf(phrase.child(1)).map(nameOf));
+    if (within !== undefined) close(within, spanOf(claim).end);
+  }
+  if (claims.length > 0) close([], spanOf(form).end);
+  return found;
+}
+
+function textOf(names: readonly Name[]): string {
+  return names.map(({ text }) => text).join(" and ");
+}
+
+function expectationsOf(expectation: Node): readonly Expectation[] {
+  const form = expectation.child(0);
+  return form.ctorName === "Expectation_holds" ? holdsOf(form) : [expectationOf(form)];
+}
+
+function expectationOf(form: Node): Expectation {
+  const span = spanOf(form);
+  switch (form.ctorName) {
+    case "Expectation_failsIn":
+      return { kind: "fails", claims: [nameOf(form.child(1))], steps: Number(form.child(3).sourceString), span };
+    case "Expectation_fails":
+      return { kind: "fails", claims: listOf(form.child(1)).map(nameOf), steps: undefined, span };
+    case "Expectation_deadlock":
+      return { kind: "deadlock", span };
+    default: {
+      const word = form.child(0).sourceString;
+      const kind = word === "states" || word === "steps" ? word : "depth";
+      return { kind, count: Number(form.child(1).sourceString), span };
+    }
+  }
+}
+
+function modelConstantOf(constant: Node): ModelDeclaration["constants"][number] {
+  return { name: nameOf(constant.child(0)), value: exprOf(constant.child(2)) };
+}
+
+export const declarations: EverystepActionDict<Declaration> = {
+  Import(_import, file, alias) {
+    return {
+      kind: "import",
+      file: { text: file.sourceString.slice(1, -1), span: spanOf(file) },
+      alias: optional(alias, (phrase) => nameOf(phrase.child(1))),
+      ...baseOf(this),
+    };
+  },
+  Const(_const, name, type, _equals, value) {
+    return { kind: "const", name: nameOf(name), type: optional(type, typeOf), value: exprOf(value), ...baseOf(this) };
+  },
+  Assume(_assume, condition) {
+    return { kind: "assume", condition: exprOf(condition), ...baseOf(this) };
+  },
+  TypeDefinition(_type, name, _equals, definition) {
+    return { kind: "type", name: nameOf(name), definition: typeOf(definition), ...baseOf(this) };
+  },
+  Var(_var, _name, _type, _initial) {
+    return varOf(this);
+  },
+  Init(_init, body) {
+    return { kind: "init", body: blockOf(body), ...baseOf(this) };
+  },
+  Def(_def, name, parameters, result, _equals, body) {
+    return {
+      kind: "def",
+      name: nameOf(name),
+      parameters: parametersOf(parameters),
+      result: optional(result, typeOf),
+      body: exprOf(body),
+      ...baseOf(this),
+    };
+  },
+  Macro(_def, name, parameters, body) {
+    return {
+      kind: "macro",
+      name: nameOf(name),
+      parameters: parametersOf(parameters),
+      body: blockOf(body),
+      ...baseOf(this),
+    };
+  },
+  Action(fairness, _action, name, parameters, says, body) {
+    return {
+      kind: "action",
+      fairness: fairnessOf(fairness),
+      name: nameOf(name),
+      parameters: optional(parameters, bindersOf) ?? [],
+      says: optional(says, templateOf),
+      body: blockOf(body),
+      ...baseOf(this),
+    };
+  },
+  Process(fairness, _process, name, parameter, open, locals, _semicolons, statements, _separators, close) {
+    return {
+      kind: "process",
+      fairness: fairnessOf(fairness),
+      name: nameOf(name),
+      parameter: optional(parameter, (phrase) => ({ name: nameOf(phrase.child(1)), set: exprOf(phrase.child(3)) })),
+      locals: locals.children.map(varOf),
+      body: { statements: statements.children.map(statementOf), span: cover(spanOf(open), spanOf(close)) },
+      ...baseOf(this),
+    };
+  },
+  FairnessGroup(_fairness, strength, binders, _colon, group, condition) {
+    return {
+      kind: "fairness",
+      strength: strength.sourceString === "weak" ? "weak" : "strong",
+      binders: optional(binders, bindersOf) ?? [],
+      group: listOf(group).map(stepReferenceOf),
+      condition: optional(condition, conditionOf),
+      ...baseOf(this),
+    };
+  },
+  Channel(_channel, name, key, _of, message, options) {
+    const forms = options.children.map((option) => option.child(0));
+    const words = forms.map((form) => form.child(1).sourceString);
+    const bound = forms.find((form) => form.ctorName === "ChannelOption_max");
+    return {
+      kind: "channel",
+      name: nameOf(name),
+      key: optional(key, typeOf),
+      message: typeOf(message),
+      max: bound === undefined ? undefined : exprOf(bound.child(2)),
+      fifo: words.includes("fifo"),
+      lossy: words.includes("lossy"),
+      duplicating: words.includes("duplicating"),
+      ...baseOf(this),
+    };
+  },
+  Claim(claim, name, _colon, predicate) {
+    return {
+      kind: "claim",
+      claim: claimKindOf(claim),
+      name: nameOf(name),
+      predicate: exprOf(predicate),
+      ...baseOf(this),
+    };
+  },
+  DoneWhen(_done, _when, condition) {
+    return { kind: "done", condition: exprOf(condition), ...baseOf(this) };
+  },
+  Constraint(_constraint, name, _colon, predicate) {
+    return { kind: "constraint", name: nameOf(name), predicate: exprOf(predicate), ...baseOf(this) };
+  },
+  Show_value(_show, name, parameters, _equals, value) {
+    const head = { name: nameOf(name), parameters: optional(parameters, bindersOf) ?? [] };
+    return { kind: "show", ...head, value: exprOf(value), says: undefined, ...baseOf(this) };
+  },
+  Show_sentence(_show, name, parameters, says) {
+    const head = { name: nameOf(name), parameters: optional(parameters, bindersOf) ?? [] };
+    return { kind: "show", ...head, value: undefined, says: templateOf(says), ...baseOf(this) };
+  },
+  Refines(step, _refines, name, _from, file, mappings) {
+    return {
+      kind: "refines",
+      isOfSteps: step.children.length > 0,
+      name: nameOf(name),
+      file: { text: file.sourceString.slice(1, -1), span: spanOf(file) },
+      mappings: optional(mappings, (phrase) => listOf(phrase.child(2)).map(mappingOf)) ?? [],
+      ...baseOf(this),
+    };
+  },
+  Model(_model, name, constants, _open, expectations, _semicolons, _close) {
+    return {
+      kind: "model",
+      name: nameOf(name),
+      constants: optional(constants, (phrase) => listOf(phrase.child(1)).map(modelConstantOf)) ?? [],
+      expectations: expectations.children.flatMap(expectationsOf),
+      ...baseOf(this),
+    };
+  },
+};

@@ -1,0 +1,161 @@
+import { limits } from "../../base/limits.js";
+import grammar from "./generated/everystep.ohm-bundle.js";
+import { referencesAmong } from "./references.js";
+import type { Token } from "./tokens.js";
+
+/* The grammar, with rules that it cannot express itself: a limit of nesting, and which names are macros or aliases. */
+
+export default grammar;
+
+/**
+ * The part of Ohm's parsing expressions and of their state that its types leave out (ohm-js 17.5.0, pexprs-eval.js).
+ */
+interface ParsingExpression {
+  eval(state: State): boolean;
+}
+
+interface State {
+  readonly inputStream: { readonly pos: number; readonly source: string };
+}
+
+function isParsingExpression(body: object): body is ParsingExpression {
+  return "eval" in body && typeof body.eval === "function";
+}
+
+/** Replaces how a rule is matched. `match` matches it as the grammar says. */
+function intercept(rule: string, replacement: (state: State, match: () => boolean) => boolean): void {
+  const body: object | undefined = grammar.rules[rule]?.body;
+  if (body === undefined || !isParsingExpression(body)) throw new Error(`the grammar has no rule ${rule}`);
+  const evaluate = body.eval;
+  body.eval = function (state) {
+    return replacement(state, () => evaluate.call(this, state));
+  };
+}
+
+/**
+ * The parser is recursive. These rules count its depth: each phrase that can contain another of its kind passes through
+ * one of them once a level. The count makes the result for a text independent of the size of the stack.
+ */
+const NESTING_RULES = ["Expr", "Block", "Pattern", "AtomType", "PrefixType_set", "PrefixType_seq", "FunctionTail"];
+
+/** Ends a match whose text is nested deeper than the limit. */
+export class TooDeep extends RangeError {
+  /** @param offset start of the first phrase beyond the limit */
+  constructor(readonly offset: number) {
+    super("nested too deeply");
+    this.name = "TooDeep";
+  }
+}
+
+let depth = 0;
+
+for (const name of NESTING_RULES) {
+  intercept(name, ({ inputStream }, match) => {
+    if (depth > limits.nesting.value) throw new TooDeep(inputStream.pos);
+    depth += 1;
+    try {
+      return match();
+    } finally {
+      depth -= 1;
+    }
+  });
+}
+
+/* Among statements, `taken L:` is the name `taken` before a label. In `let b = taken A: b`, it is not. */
+
+let openBlocks = 0;
+
+for (const name of ["Block", "Process"]) {
+  intercept(name, (_, match) => {
+    openBlocks += 1;
+    try {
+      return match();
+    } finally {
+      openBlocks -= 1;
+    }
+  });
+}
+
+intercept("StatementStart", (_, match) => openBlocks > 0 && match());
+
+/*
+ * A name by itself is a statement only if the text declares it with statements: `def Crash(s) { … }`. Any other name
+ * there is a mistake that recovery explains, such as a misspelt `when` or the `await` of PlusCal.
+ */
+
+/** Undefined if every name is taken. */
+let declared: ReadonlySet<string> | undefined;
+
+intercept("macroName", ({ inputStream }, match) => {
+  const start = inputStream.pos;
+  if (!match()) return false;
+  const name = inputStream.source.slice(start, inputStream.pos).normalize();
+  if (declared === undefined || declared.has(name)) return true;
+  AFTER_MACRO.lastIndex = inputStream.pos;
+  return (name.includes(".") || declared.has(ANY_IMPORTED)) && AFTER_MACRO.test(inputStream.source);
+});
+
+/*
+ * A text is parsed without the files that it imports. So the set of its macros also has `Q.` for `import … as Q`, and
+ * ANY_IMPORTED for an import without an alias. A name that may be imported is a macro if it looks like a statement.
+ */
+
+const ANY_IMPORTED = "*";
+const AFTER_MACRO = /[ \t]*(?:[(;}\r\n]|\/\/|$)/y;
+
+/** Returns what an import adds to the set of macros. */
+export function importedMacros(alias: string | undefined): string {
+  return alias === undefined ? ANY_IMPORTED : `${alias}.`;
+}
+
+intercept("qualifiedName", ({ inputStream }, match) => {
+  if (!hasAliases) return false;
+  const start = inputStream.pos;
+  if (!match()) return false;
+  return (
+    declared?.has(inputStream.source.slice(start, inputStream.source.indexOf(".", start) + 1).normalize()) ?? false
+  );
+});
+
+intercept("qualifiedType", (_, match) => (hasAliases || declared?.has(ANY_IMPORTED) === true) && match());
+
+let hasAliases = false;
+
+/** Runs `parse`, in which these macros are known. */
+export function withMacros<T>(macros: ReadonlySet<string>, parse: () => T): T {
+  const outer = [declared, hasAliases] as const;
+  declared = macros;
+  hasAliases = [...macros].some((name) => name.endsWith("."));
+  try {
+    return parse();
+  } finally {
+    [declared, hasAliases] = outer;
+  }
+}
+
+/** Words before a name that may be declared with statements. Recovery replaces those of other languages. */
+const DECLARING: ReadonlySet<string> = new Set(["def", "macro", "procedure", "inline"]);
+
+/** Returns the names that a `{` follows, directly or after their parameters, and those of imports. */
+export function macrosIn(tokens: readonly Token[]): ReadonlySet<string> {
+  const imports = referencesAmong(tokens).filter(({ kind }) => kind === "import");
+  const macros = new Set(imports.map(({ alias }) => importedMacros(alias)));
+  let name: string | undefined;
+  let depth = 0;
+  let before = "";
+  for (const { kind, text } of tokens) {
+    if (kind === "word" && DECLARING.has(before)) {
+      // The name itself may be one of these words.
+      [name, depth, before] = [text, 0, ""];
+      continue;
+    }
+    if (text === "(") depth += 1;
+    else if (text === ")") depth -= 1;
+    else if (name !== undefined && depth === 0) {
+      if (text === "{") macros.add(name.normalize());
+      name = undefined;
+    }
+    before = text;
+  }
+  return macros;
+}

@@ -1,0 +1,171 @@
+import type { MatchResult } from "ohm-js";
+import type { Diagnostic } from "../../base/diagnostic.js";
+import { isStackOverflow } from "../../base/limits.js";
+import { characterAt, Source, type Span } from "../../base/source.js";
+import type { Comment, Declaration, Expr, Spec } from "./ast.js";
+import { buildExpr, buildSpec } from "./build/tree.js";
+import { structureErrors } from "./check-structure.js";
+import { nestedTooDeeply, stackTooSmall } from "./errors.js";
+import grammar, { importedMacros, macrosIn, TooDeep, withMacros } from "./grammar.js";
+import { type Recovery, recover } from "./recovery/recover.js";
+import { refusedCharacter } from "./recovery/repair-characters.js";
+import { inOriginal, isInBrokenPiece, type RepairedText, tracedText } from "./recovery/repaired-text.js";
+import { isFirstOnLine, MARK, scan } from "./tokens.js";
+
+export interface Parsed {
+  /** The tree; undefined if there are errors. */
+  readonly spec: Spec | undefined;
+  readonly diagnostics: readonly Diagnostic[];
+  /** The spec that was most likely meant. Present if there are errors and no part of the text had to be left out. */
+  readonly repaired: RepairedSpec | undefined;
+}
+
+/** A tree of a text with errors, parsed after its repair. Its spans refer to the repaired text. */
+export interface RepairedSpec {
+  readonly spec: Spec;
+  readonly text: RepairedText;
+}
+
+export interface ParsedExpression {
+  /** The tree; undefined if there are errors. */
+  readonly expr: Expr | undefined;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The names of a spec of which a text is only a part. */
+export interface SurroundingNames {
+  readonly macros: ReadonlySet<string>;
+  /** All names that the spec seems to declare. */
+  readonly declared: ReadonlySet<string>;
+}
+
+/** Parses a spec, or a part of one. Returns its tree, or all its syntax errors. Never throws. */
+export function parse(source: Source, around?: SurroundingNames): Parsed {
+  const repair = (text: Source) => recover(text, "Spec", around?.declared);
+  const { tree, diagnostics, repaired } = parseRule(source, "Spec", buildSpec, repair, around?.macros);
+  if (repaired !== undefined) return repairedErrors(diagnostics, repaired, around?.macros);
+  if (tree === undefined) return { spec: undefined, diagnostics, repaired: undefined };
+  if (diagnostics.length > 0)
+    return { spec: undefined, diagnostics, repaired: repairedSpec(tree, tracedText(source.text), diagnostics) };
+  return { spec: attachComments(tree, scan(source.text).comments, source), diagnostics, repaired: undefined };
+}
+
+/** Returns the tree of a spec without documentation and comments; undefined if the text has a syntax error. */
+export function parseWithoutRecovery(source: Source, { macros }: SurroundingNames): Spec | undefined {
+  const repair = () => ({ diagnostics: [], repaired: undefined });
+  const { tree, diagnostics } = parseRule(source, "Spec", buildSpec, repair, macros);
+  return diagnostics.length > 0 ? undefined : tree;
+}
+
+/** Returns the errors of a repaired text that only its tree shows. */
+function repairedErrors(
+  found: readonly Diagnostic[],
+  repaired: RepairedText,
+  macros: ReadonlySet<string> | undefined,
+): Parsed {
+  const { tree, diagnostics } = parseRule(new Source("", repaired.text), "Spec", buildSpec, undefined, macros);
+  const others = diagnostics.filter(({ span }) => span !== undefined && !isInBrokenPiece(repaired, span));
+  const all = [...found, ...others.map((diagnostic) => inOriginal(repaired, diagnostic))];
+  return { spec: undefined, diagnostics: all, repaired: tree && repairedSpec(tree, repaired, diagnostics) };
+}
+
+function repairedSpec(
+  spec: Spec,
+  text: Omit<RepairedText, "broken"> & Partial<RepairedText>,
+  errors: readonly Diagnostic[],
+): RepairedSpec {
+  const spans = errors.flatMap(({ span }): readonly Span[] => (span === undefined ? [] : [span]));
+  return { spec, text: { ...text, broken: [...(text.broken ?? []), ...spans] } };
+}
+
+/** Parses one expression, as in `--const N=4`, with the aliases of the imports of `spec`. Never throws. */
+export function parseExpression(source: Source, spec?: Spec): ParsedExpression {
+  const aliases = spec?.declarations.flatMap((d) => (d.kind === "import" ? [importedMacros(d.alias?.text)] : []));
+  const { tree, diagnostics } = parseRule(source, "Expr", buildExpr, undefined, new Set(aliases));
+  return { expr: diagnostics.length > 0 ? undefined : tree, diagnostics };
+}
+
+interface ParsedRule<Tree> {
+  /** Undefined if the text does not match. A text with a tree can still have errors. */
+  readonly tree: Tree | undefined;
+  readonly diagnostics: readonly Diagnostic[];
+  readonly repaired: RepairedText | undefined;
+}
+
+function parseRule<Tree extends Spec | Expr>(
+  pasted: Source,
+  rule: "Spec" | "Expr",
+  build: (match: MatchResult) => Tree,
+  repair: (source: Source) => Recovery = (source) => recover(source, rule),
+  macros?: ReadonlySet<string>,
+): ParsedRule<Tree> {
+  const source = withPlainBlanks(pasted);
+  const known = macros ?? macrosIn(scan(source.text).tokens);
+  try {
+    const control = refusedCharacter(source.text);
+    if (control !== undefined) return refuse(control);
+    const match = withMacros(known, () => grammar.match(withoutCommentLines(source.text), rule));
+    if (match.failed()) return { tree: undefined, ...withMacros(known, () => repair(source)) };
+    const tree = build(match);
+    const { diagnostics, tooDeep } = structureErrors(tree);
+    return tooDeep === undefined ? { tree, diagnostics, repaired: undefined } : refuse(tooDeep);
+  } catch (problem) {
+    if (problem instanceof TooDeep) return refuse(nestedTooDeeply(characterAt(problem.offset)));
+    if (isStackOverflow(problem)) return refuse(stackTooSmall());
+    throw problem;
+  }
+}
+
+/**
+ * Replaces the special blanks of web pages, word processors and PDF files, which look like ordinary ones. Offsets,
+ * strings and comments stay the same.
+ */
+export function withPlainBlanks(source: Source): Source {
+  if (!/(?! )\p{Zs}/u.test(source.text)) return source;
+  const text = source.text.replace(/"[^"\n]*"?|\/\/.*|\p{Zs}/gu, (piece) => (/^\p{Zs}$/u.test(piece) ? " " : piece));
+  return new Source(source.name, text);
+}
+
+/**
+ * Replaces comments that have a line of their own by blanks, which the grammar skips many at once. Strings end on their
+ * line, so such a line can only be a comment.
+ */
+function withoutCommentLines(text: string): string {
+  return text.replace(/^[ \t]*\/\/.*$/gm, (line) => " ".repeat(line.length));
+}
+
+function refuse(diagnostic: Diagnostic): ParsedRule<never> {
+  return { tree: undefined, diagnostics: [diagnostic], repaired: undefined };
+}
+
+/** Attaches the comments to a spec, and to each declaration the `///` lines directly above it. */
+export function attachComments(spec: Spec, comments: readonly Comment[], source: Source): Spec {
+  const docs = docsByLine(comments, source);
+  const withDoc = <T extends { readonly span: Span; readonly doc: string | undefined }>(node: T): T => {
+    const doc = docs.get(source.lineOf(node.span.start));
+    return doc === undefined || !isFirstOnLine(source, node.span.start) ? node : { ...node, doc };
+  };
+  const declarations = spec.declarations.map((declaration): Declaration => {
+    const outer = withDoc(declaration);
+    return outer.kind === "process" ? { ...outer, locals: outer.locals.map(withDoc) } : outer;
+  });
+  return { ...withDoc(spec), declarations, comments };
+}
+
+/** Maps the number of the line below each block of `///` lines to its text. Marks of a lab do not end a block. */
+function docsByLine(comments: readonly Comment[], source: Source): ReadonlyMap<number, string> {
+  const docs = new Map<number, string>();
+  for (const comment of comments) {
+    if (!isFirstOnLine(source, comment.span.start)) continue;
+    const line = source.lineOf(comment.span.start);
+    const above = docs.get(line);
+    if (!comment.text.startsWith("///")) {
+      if (above !== undefined && MARK.test(comment.text)) docs.set(line + 1, above);
+      continue;
+    }
+    docs.delete(line);
+    const text = comment.text.replace(/^\/\/\/ ?/, "");
+    docs.set(line + 1, above === undefined ? text : `${above}\n${text}`);
+  }
+  return docs;
+}

@@ -1,0 +1,168 @@
+import type { Span } from "../../../base/source.js";
+import type { Arm, Block, Name, Statement, Template } from "../ast.js";
+import { blocksOf } from "../visit.js";
+import type { PrintContext } from "./context.js";
+import { bindersDoc, exprDoc, patternText, saysLines, valueAfterSign } from "./expressions.js";
+import { braced, bracketed, type SequenceItem, sequence } from "./lists.js";
+import { type Doc, group, hardLine, join, rowsDoc } from "./pretty-printer.js";
+
+/** Column of labels: that of the statements of a process without labels. */
+const LABEL_COLUMN = 2;
+const MAX_LABEL_WIDTH = 10;
+
+/** Returns the indentation of the statements of a body; labels increase it. */
+export function bodyIndent(statements: readonly Statement[]): number {
+  const widths = labelWidths(statements, 0);
+  return widths.length === 0 ? 2 : LABEL_COLUMN + Math.max(2, ...widths);
+}
+
+/** Returns the width that each label needs: text, colon and blank, less its indentation. */
+function labelWidths(statements: readonly Statement[], depth: number): readonly number[] {
+  return statements.flatMap((statement) => {
+    if (statement.kind !== "label")
+      return blocksOf(statement).flatMap((body) => labelWidths(body.statements, depth + 1));
+    if (isLong(statement)) return [2];
+    return [statement.name.text.length + 2 - 2 * depth];
+  });
+}
+
+export function statementItems(statements: readonly Statement[], ctx: PrintContext): readonly SequenceItem[] {
+  return statements.map((statement, index) => ({
+    span: statement.span,
+    doc: () => statementDoc(statement, ctx),
+    ...joinOf(statement, statements[index + 1], ctx),
+  }));
+}
+
+/** A short label has its statement beside it; a longer one only if the author put it there. */
+function joinOf(statement: Statement, next: Statement | undefined, ctx: PrintContext): Pick<SequenceItem, "joins"> {
+  if (statement.kind !== "label" || next === undefined || next.kind === "label") return {};
+  if (!isLong(statement)) return { joins: "always" };
+  const isBeside = ctx.source !== undefined && !ctx.hasLineBreak(statement.span.end, next.span.start);
+  return isBeside ? { joins: "if it fits" } : {};
+}
+
+function isLong({ name, says }: { readonly name: Name; readonly says: Template | undefined }): boolean {
+  return says !== undefined || name.text.length > MAX_LABEL_WIDTH;
+}
+
+/** True if the author wrote the block on one line. Without a source, true if it is short. */
+function isOneLiner(block: Block, ctx: PrintContext): boolean {
+  if (ctx.source === undefined) return block.statements.length <= 1;
+  return ctx.isOnOneLine(block.span);
+}
+
+export function inside({ start, end }: Span): Span {
+  return { start: start + 1, end: end - 1 };
+}
+
+/** Prints a block inside a group that breaks all its braces or none. */
+function blockDoc(block: Block, ctx: PrintContext, isFlat: boolean): Doc {
+  return braced(sequence(statementItems(block.statements, ctx), inside(block.span), ctx, isFlat), isFlat);
+}
+
+function withBody(head: Doc, block: Block, ctx: PrintContext): Doc {
+  return [head, " ", blockGroup(block, ctx)];
+}
+
+export function blockGroup(block: Block, ctx: PrintContext): Doc {
+  const isFlat = isOneLiner(block, ctx) && !ctx.hasComments(block.span.end);
+  return group(!isFlat, blockDoc(block, ctx, isFlat));
+}
+
+function statementDoc(statement: Statement, ctx: PrintContext): Doc {
+  switch (statement.kind) {
+    case "label": {
+      const { name, says } = statement;
+      if (says === undefined) return { kind: "label", text: `${name.text}:`, column: LABEL_COLUMN };
+      const lines = saysLines(says, ctx).map((sentence, at, all): Doc => {
+        const text = sentence + (at === all.length - 1 ? ":" : "");
+        return at === 0
+          ? { kind: "label", text: `${name.text} ${text}`, column: LABEL_COLUMN }
+          : { kind: "label", text, column: LABEL_COLUMN + name.text.length + 1 };
+      });
+      return join(lines, hardLine());
+    }
+    case "assign": {
+      const { target, value } = statement;
+      return [exprDoc(target, ctx), valueAfterSign(" :=", target.span.end, value, ctx)];
+    }
+    case "skip":
+      return "skip";
+    case "when":
+    case "assert":
+      return [statement.kind, " ", exprDoc(statement.condition, ctx)];
+    case "let": {
+      const { pattern, value } = statement;
+      const body = valueAfterSign(" =", pattern.span.end, value, ctx);
+      return ["let ", patternText(pattern), body];
+    }
+    case "if":
+      return branchesDoc(
+        [
+          ...statement.branches.map(({ condition, body }, index) => ({
+            head: (): Doc => [index === 0 ? "if " : "else if ", exprDoc(condition, ctx), " "],
+            body,
+          })),
+          ...(statement.else === undefined ? [] : [{ head: (): Doc => "else ", body: statement.else }]),
+        ],
+        ctx,
+      );
+    case "either":
+      return branchesDoc(
+        statement.branches.map((body, index) => ({ head: () => (index === 0 ? "either " : "or "), body })),
+        ctx,
+      );
+    case "pick":
+    case "for":
+      return withBody([statement.kind, " ", bindersDoc(statement.binders, ctx)], statement.body, ctx);
+    case "while":
+      return withBody(["while ", exprDoc(statement.condition, ctx)], statement.body, ctx);
+    case "goto":
+      return `goto ${statement.label.text}`;
+    case "send":
+      return ["send ", exprDoc(statement.message, ctx), " to ", exprDoc(statement.channel, ctx)];
+    case "receive":
+      return ["receive ", patternText(statement.pattern), " from ", exprDoc(statement.channel, ctx)];
+    case "match":
+      return matchDoc(["match ", exprDoc(statement.subject, ctx), " "], statement.arms, statement.span, ctx);
+    case "macro": {
+      const { name, arguments: given, span } = statement;
+      if (given.length === 0) return name.text;
+      return [name.text, bracketed("(", given, ")", { start: name.span.end, end: span.end }, ctx, exprDoc)];
+    }
+  }
+}
+
+interface Branch {
+  readonly head: () => Doc;
+  readonly body: Block;
+}
+
+/** Prints `if … else …` and `either … or …`: all branches on one line, each on its own, or all braces broken. */
+function branchesDoc(branches: readonly Branch[], ctx: PrintContext): Doc {
+  // A comment before the first brace moves after it, where it ends the line.
+  const hasComment = ctx.hasComments(branches[0]?.body.span.start ?? 0);
+  const isFlat = !hasComment && branches.every(({ body }) => isOneLiner(body, ctx));
+  const isStacked = isFlat && branches.some(({ body }, index) => isBelow(branches[index - 1], body, ctx));
+  const rows = branches.map(({ head, body }, index) => ({
+    comments: index === 0 ? [] : ctx.takeComments(body.span.start),
+    doc: [head(), blockDoc(body, ctx, isFlat)],
+  }));
+  return isStacked ? { kind: "rows", rows } : group(!isFlat, rowsDoc(rows, false));
+}
+
+function isBelow(previous: Branch | undefined, body: Block, ctx: PrintContext): boolean {
+  return previous !== undefined && ctx.hasLineBreak(previous.body.span.end, body.span.start);
+}
+
+function matchDoc(head: Doc, arms: readonly Arm<Block>[], span: Span, ctx: PrintContext): Doc {
+  const isFlat = ctx.isOnOneLine(span);
+  const items = arms.map((arm, index) => ({
+    span: arm.span,
+    doc: (): Doc => [patternText(arm.pattern), ": ", blockGroup(arm.body, ctx), index < arms.length - 1 ? "," : ""],
+  }));
+  const start = arms[0]?.span.start ?? span.end;
+  const docs = sequence(items, { start, end: span.end - 1 }, ctx, isFlat, " ");
+  return group(!isFlat, head, braced(docs, isFlat));
+}

@@ -1,0 +1,24 @@
+import type { Reference } from "../../base/sources/import-graph.js";
+import { scan, type Token } from "./tokens.js";
+
+/** The file of an `import` or a `refines`. The span includes the quotes. */
+export interface SpecReference extends Reference {
+  readonly kind: "import" | "refines";
+  readonly alias: string | undefined;
+}
+
+/** Returns the files that a spec names, without parsing it. Exact if the text has no syntax errors. */
+export function referencesIn(text: string): readonly SpecReference[] {
+  return referencesAmong(scan(text).tokens);
+}
+
+export function referencesAmong(tokens: readonly Token[]): readonly SpecReference[] {
+  return tokens.flatMap(({ text, span }, at): readonly SpecReference[] => {
+    if (!/^".*"$/.test(text)) return [];
+    const word = (distance: number): string | undefined => tokens[at + distance]?.text;
+    const file = { path: text.slice(1, -1), span };
+    if (word(-1) === "from" && word(-3) === "refines") return [{ kind: "refines", ...file, alias: undefined }];
+    if (word(-1) !== "import") return [];
+    return [{ kind: "import", ...file, alias: word(1) === "as" ? word(2)?.normalize() : undefined }];
+  });
+}

@@ -1,0 +1,54 @@
+import {
+  type Files,
+  fetchImportGraph,
+  type GraphFile,
+  importGraph,
+  type Root,
+} from "../../base/sources/import-graph.js";
+import { resolvePath } from "../../base/sources/paths.js";
+import type { StoredFile } from "../../base/sources/read-log.js";
+import { referencesIn, type SpecReference } from "./references.js";
+
+/* The files that a check of a spec reads, for hosts that pass them on. A text with errors has them too. */
+
+/** Texts by the names of their files. */
+export type Texts = Readonly<Record<string, string>>;
+
+/** Only the main file's `refines` is checked. That of another file is a claim of that file. */
+function neededBy(text: string, isRoot: boolean): readonly SpecReference[] {
+  return referencesIn(text).filter(({ kind }) => isRoot || kind === "import");
+}
+
+/** Returns the other files of a spec. */
+export function otherFiles(root: Root, files: Files): readonly GraphFile<SpecReference>[] {
+  return importGraph(root, neededBy, files).slice(1);
+}
+
+/** Returns the texts of the other files of a spec. `read` gets a name: a path from where that of the spec starts. */
+export async function fetchTexts(root: Root, read: (name: string) => Promise<string | undefined>): Promise<Texts> {
+  const [, ...others] = await fetchImportGraph(root, neededBy, (path) => read(resolvePath(root.name, path)));
+  return Object.fromEntries(others.flatMap(({ name, text }) => (text === undefined ? [] : [[name, text]])));
+}
+
+/** The names of a spec and its other files in a link or a page. */
+export interface NamedFiles {
+  readonly file: string;
+  readonly files: Texts;
+  /** Maps each further name of a file, as a symbolic link gives it, to the first. Absent if there is none. */
+  readonly sameFiles?: Texts | undefined;
+}
+
+/** Names a spec and its other files. The spec keeps only the folders that their paths go up through. */
+export function withShortNames(path: string, others: readonly StoredFile[]): NamedFiles {
+  const levels = Math.max(0, ...others.map((other) => other.path.split("/").filter((part) => part === "..").length));
+  const file = path
+    .split("/")
+    .slice(-1 - levels)
+    .join("/");
+  const nameOf = (other: string): string => resolvePath(file, other);
+  const files = others.flatMap((other) => (other.text === undefined ? [] : [[nameOf(other.path), other.text]]));
+  const same = others
+    .flatMap((other) => (other.sameAs === undefined ? [] : [[nameOf(other.path), nameOf(other.sameAs)]]))
+    .filter(([name, first]) => name !== first);
+  return { file, files: Object.fromEntries(files), ...(same.length > 0 && { sameFiles: Object.fromEntries(same) }) };
+}

@@ -1,0 +1,100 @@
+import { type Diagnostic, isError } from "../../base/diagnostic.js";
+import type { ResolvedSpec } from "../names/symbols.js";
+import type { Declaration } from "../syntax/ast.js";
+import { excuseUnusedImports } from "./argument-types.js";
+import { type GivenNumbers, Inference } from "./context.js";
+import { declareState, inferDeclaration } from "./declarations.js";
+import { orderFields } from "./field-order.js";
+import { nextLateMaps } from "./maps.js";
+import { settleOrdered } from "./order.js";
+import { namesLikeVariants } from "./pattern-variants.js";
+import { keyUses } from "./shared-keys.js";
+import { inferTemplate } from "./statements.js";
+import type { Type, TypedSpec } from "./typed-spec.js";
+import { BOOL } from "./unify.js";
+
+/**
+ * Infers the type of every expression of a spec, or returns the type errors.
+ *
+ * @param numbers for an abstract spec, the constants that are given a number. Such a spec keeps the type variables that
+ *   nothing determines. In other specs they become `bool`
+ */
+export function inferTypes(
+  resolved: ResolvedSpec,
+  numbers?: GivenNumbers,
+): {
+  readonly typed: TypedSpec;
+  readonly diagnostics: readonly Diagnostic[];
+} {
+  let t = inferPass(new Inference(resolved, [], numbers));
+  // Each pass opens a further definition, gives a literal its keys, or makes a part optional. There are finitely many.
+  for (;;) {
+    const { knownOptionals, lateOptionals, open, lateMaps } = t;
+    const maps = nextLateMaps(t);
+    if ([...t.foundOpen].some((symbol) => !open.has(symbol)))
+      t = inferPass(new Inference(resolved, [], numbers, new Set([...open, ...t.foundOpen]), lateMaps));
+    else if (maps !== undefined) t = inferPass(new Inference(resolved, knownOptionals, numbers, open, maps));
+    else if (lateOptionals.length === 0 || t.diagnostics.some(isError)) break;
+    else t = inferPass(new Inference(resolved, [...knownOptionals, ...lateOptionals], numbers, open, lateMaps));
+  }
+  return { typed: toTypedSpec(t), diagnostics: [...t.diagnostics, ...namesLikeVariants(t)] };
+}
+
+function inferPass(t: Inference): Inference {
+  const { order, spec } = t.resolved;
+  const open = new Set<Declaration>([...t.open].map(({ declaration }) => declaration));
+  orderFields(t);
+  declareState(t);
+  for (const declaration of [...order, ...spec.declarations])
+    if (!open.has(declaration)) inferDeclaration(t, declaration);
+  for (const sentence of t.labelTemplates) inferTemplate(t, sentence);
+  // Open definitions that nothing has used so far. A caller comes before those that it uses.
+  for (const declaration of [...order.toReversed(), ...open]) inferDeclaration(t, declaration);
+  t.runDeferred();
+  settleOrdered(t, t.ordered);
+  for (const check of t.finalChecks) check();
+  excuseUnusedImports(t);
+  return t;
+}
+
+/** Substitutes all type variables, except the type parameters of definitions. */
+function toTypedSpec(t: Inference): TypedSpec {
+  const substitute = (type: Type): Type =>
+    t.types.substitute(type, (unknown) => (t.numbers !== undefined || t.generic.has(unknown.id) ? unknown : BOOL));
+  const substituteAll = <K>(map: ReadonlyMap<K, Type>): ReadonlyMap<K, Type> =>
+    new Map([...map].map(([key, type]) => [key, substitute(type)]));
+  return {
+    resolved: t.resolved,
+    typeOf: substituteAll(t.typeOf),
+    expectedType: new Map([...t.expectedType].map(([e, type]) => [e, t.types.substitute(type, (unknown) => unknown)])),
+    patternType: new Map(
+      [...substituteAll(t.patternType)].map(([pattern, type]) => [
+        pattern,
+        type.kind === "option" && pattern.kind !== "equal" ? type.of : type,
+      ]),
+    ),
+    bindingType: substituteAll(t.bindingType),
+    declaredType: substituteAll(t.declaredType),
+    channelType: new Map(
+      [...t.channelType].map(([channel, { key, message }]) => [
+        channel,
+        { key: key === undefined ? undefined : substitute(key), message: substitute(message) },
+      ]),
+    ),
+    signature: new Map(
+      [...t.signature].map(([symbol, { parametric, parameters, result }]) => [
+        symbol,
+        { parametric, parameters: parameters.map(substitute), result: substitute(result) },
+      ]),
+    ),
+    instantiation: new Map([...t.instantiation].map(([use, chosen]) => [use, substituteAll(chosen)])),
+    variantFields: new Map([...t.variantFields].map(([variant, fields]) => [variant, fields.map(substitute)])),
+    writtenType: substituteAll(t.writtenType),
+    keyUses: keyUses(t).map(({ subject, use, own, given }) => ({
+      subject,
+      use,
+      own: substitute(own),
+      given: substitute(given),
+    })),
+  };
+}

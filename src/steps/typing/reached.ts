@@ -1,0 +1,16 @@
+import { isInside } from "../../base/source.js";
+import type { ResolvedSpec } from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
+
+/** Returns the roots with the constants, definitions and macros that they use, directly or not. */
+export function reachedFrom(resolved: ResolvedSpec, roots: readonly ast.Node[]): ReadonlySet<ast.Node> {
+  const uses = [...resolved.symbolOf].flatMap(([node, symbol]) =>
+    symbol.kind === "const" || symbol.kind === "definition" || symbol.kind === "macro"
+      ? [{ node, used: symbol.declaration }]
+      : [],
+  );
+  const reached = new Set(roots);
+  for (const outer of reached)
+    for (const { node, used } of uses) if (isInside(node.span, outer.span)) reached.add(used);
+  return reached;
+}

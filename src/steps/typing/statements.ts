@@ -1,0 +1,108 @@
+import { quote } from "../errors/quote-expression.js";
+import { channelKey } from "../errors/types.js";
+import { varArgumentsOf } from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
+import { requireAssignable } from "./access.js";
+import { inferUse } from "./calls.js";
+import { inferBinders } from "./collections.js";
+import type { Inference } from "./context.js";
+import { check, infer } from "./expressions.js";
+import { inferArms, inferPattern, refuseComparison } from "./patterns.js";
+import { checkSymmetricFor } from "./symmetric-loops.js";
+import type { Type } from "./typed-spec.js";
+import { BOOL, ERROR_TYPE } from "./unify.js";
+
+export function inferBlock(t: Inference, block: ast.Block): void {
+  for (const statement of block.statements) inferStatement(t, statement);
+}
+
+function inferStatement(t: Inference, s: ast.Statement): void {
+  switch (s.kind) {
+    case "label":
+      // The sentence may use names that its step binds further on.
+      if (s.says !== undefined) t.labelTemplates.push(s.says);
+      return;
+    case "skip":
+    case "goto":
+      return;
+    case "assign": {
+      const target = infer(t, s.target);
+      requireAssignable(t, s.target);
+      check(t, s.value, target, `${quote(s.target)} is ${t.describe.value(target)}`);
+      return;
+    }
+    case "when":
+    case "assert":
+      check(t, s.condition, BOOL, `\`${s.kind}\` needs a bool`);
+      return;
+    case "let":
+      inferPattern(t, s.pattern, infer(t, s.value));
+      refuseComparison(t, s.pattern, "let");
+      return;
+    case "if":
+      for (const branch of s.branches) {
+        check(t, branch.condition, BOOL, "the condition of an `if` must be a bool");
+        inferBlock(t, branch.body);
+      }
+      if (s.else !== undefined) inferBlock(t, s.else);
+      return;
+    case "either":
+      for (const branch of s.branches) inferBlock(t, branch);
+      return;
+    case "pick":
+    case "for":
+      inferBinders(t, s.binders, `\`${s.kind}\``);
+      inferBlock(t, s.body);
+      if (s.kind === "for") t.finalChecks.push(() => checkSymmetricFor(t, s));
+      return;
+    case "while":
+      check(t, s.condition, BOOL, "the condition of a `while` must be a bool");
+      inferBlock(t, s.body);
+      return;
+    case "send": {
+      const message = inferMailbox(t, s.channel);
+      check(t, s.message, message, `${quote(s.channel)} carries ${t.describe.value(message)}`);
+      return;
+    }
+    case "receive":
+      inferPattern(t, s.pattern, inferMailbox(t, s.channel));
+      return;
+    case "match": {
+      const subject = infer(t, s.subject);
+      inferArms(t, s, subject);
+      for (const arm of s.arms) inferBlock(t, arm.body);
+      return;
+    }
+    case "macro": {
+      const symbol = t.symbol(s.name);
+      if (symbol?.kind === "macro") inferUse(t, s, symbol, s.arguments);
+      for (const argument of varArgumentsOf(s, symbol)) requireAssignable(t, argument);
+      return;
+    }
+  }
+}
+
+function inferMailbox(t: Inference, e: ast.Expr): Type {
+  const root = e.kind === "index" ? e.target : e;
+  const symbol = t.symbol(root);
+  const channel = symbol?.kind === "channel" ? t.channelType.get(symbol) : undefined;
+  if (symbol === undefined || channel === undefined) {
+    if (e.kind === "index") for (const key of e.keys) infer(t, key);
+    return ERROR_TYPE;
+  }
+  if (channel.key === undefined && e.kind === "index") {
+    t.report(channelKey(e.span, symbol, undefined));
+    for (const key of e.keys) infer(t, key);
+  } else if (channel.key !== undefined && e.kind !== "index") {
+    t.report(channelKey(e.span, symbol, t.describe.text(channel.key)));
+  } else {
+    infer(t, e);
+  }
+  return channel.message;
+}
+
+export function inferTemplate(t: Inference, says: ast.Template): void {
+  for (const part of says.parts) if (typeof part !== "string") infer(t, part);
+  if (says.condition !== undefined) check(t, says.condition, BOOL, "the condition of a sentence must be a bool");
+  if (says.otherwise !== undefined) inferTemplate(t, says.otherwise);
+}

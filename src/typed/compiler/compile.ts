@@ -1,0 +1,128 @@
+import type { CompiledModel, EmittedFunctions } from "../../engine/abi/abi.js";
+import type { CompileModelOptions } from "../../engine/language.js";
+import type { ExprAtom, ExprPart, RefinedModel } from "../program/atoms.js";
+import type { Program } from "../program/program.js";
+import { stateSymmetryOf } from "../symmetry/orbits.js";
+import { present } from "../values/value.js";
+import { countTransitions, ModuleContext } from "./context/module-context.js";
+import { type ClaimIndices, writeCheckState, writeCheckStep, writeMayTerminate } from "./invariants.js";
+import { labelledSteps } from "./labelled-steps.js";
+import { storageOf } from "./layout/decode-states.js";
+import { layoutOf } from "./layout/state-layout.js";
+import { mappedSteps } from "./mapped-steps.js";
+import { statePredicates, stateView, stepPredicates } from "./predicates.js";
+import { evaluateEnabled } from "./steps/enabled.js";
+import { predicateMask } from "./steps/footprint-masks.js";
+import { writeInitial } from "./steps/initial-states.js";
+import { type SleepSetPlan, sleepSetPlan } from "./steps/sleep-sets.js";
+import { expandByMember } from "./steps/successors.js";
+
+export interface CompileProgramOptions extends CompileModelOptions {
+  readonly refinements?: readonly RefinedModel[] | undefined;
+}
+
+/** Compiles a model and some of its claims. `claims` are indices of claims about states and steps in `Model.claims`. */
+export function compileModel(
+  program: Program,
+  claims: readonly number[],
+  { isProfiled = false, isReduced = false, refinements = [] }: CompileProgramOptions = {},
+): CompiledModel {
+  const { model } = program;
+  const layout = layoutOf(program);
+  const kinds = (...among: readonly string[]): readonly number[] =>
+    claims.filter((claim) => among.includes(present(model.claims[claim]).kind));
+  const claimIndices = {
+    invariants: kinds("invariant", "inductive invariant"),
+    reachables: kinds("reachable"),
+    stepInvariants: kinds("step invariant"),
+    refinements,
+  };
+  const transitions = countTransitions(model);
+  const symmetry = isReduced ? stateSymmetryOf(program) : undefined;
+  // Sleep sets omit steps to known states, and such a step can violate a claim about steps.
+  const hasStepClaims = claimIndices.stepInvariants.length + refinements.length > 0;
+  const sleepSets = isReduced || hasStepClaims ? undefined : sleepSetPlan(program);
+  return {
+    words: layout.packed,
+    transitions,
+    invariants: claimIndices.invariants.length,
+    reachables: claimIndices.reachables.length,
+    constraints: model.constraints.length,
+    stepInvariants: claimIndices.stepInvariants.length,
+    sites: model.sites.length,
+    isProfiled,
+    hasSleepSets: sleepSets !== undefined,
+    storage: () => storageOf(program, layout),
+    statePredicates: (atoms: readonly ExprAtom[], hasActors = true) => statePredicates(program, atoms, hasActors),
+    stepPredicates: (atoms: readonly ExprAtom[]) => stepPredicates(program, atoms),
+    view: (parts: readonly ExprPart[]) => stateView(program, parts),
+    mappedSteps: (refined: RefinedModel) => mappedSteps(program, refined, symmetry),
+    labelledSteps: (ofStates: readonly ExprAtom[], ofSteps: readonly ExprAtom[], hasActors = true) =>
+      labelledSteps(program, ofStates, ofSteps, hasActors),
+    write: (target) =>
+      emitFunctions(
+        new ModuleContext(program, layout, target, evaluateEnabled, symmetry),
+        claimIndices,
+        transitions,
+        sleepSets,
+      ),
+  };
+}
+
+function emitFunctions(
+  context: ModuleContext,
+  claimIndices: ClaimIndices,
+  transitions: number,
+  sleepSets: SleepSetPlan | undefined,
+): EmittedFunctions {
+  const { sites, constraints } = context.model;
+  const undecided = Object.values(claimIndices).reduce((sum, { length }) => sum + length, 0);
+  const evaluation = {
+    context,
+    frame: context.allocate(context.layout.words * 4 + 8),
+    counting: { evaluated: context.allocate(sites.length * 4), witnessed: context.allocate(sites.length * 4) },
+    undecided: context.allocate(undecided),
+    excluded: context.allocate(constraints.length * 8),
+  };
+  context.module.data(evaluation.undecided, new Uint8Array(undecided).fill(1));
+  context.module.data(
+    evaluation.excluded,
+    new Uint8Array(Uint32Array.from(constraints.flatMap(() => [0, NO_STATE])).buffer),
+  );
+  const tried = context.allocate(transitions * 4);
+  const stepCheck = writeCheckStep(claimIndices, evaluation);
+  const claims = [...claimIndices.invariants, ...claimIndices.reachables].map((at) =>
+    present(context.model.claims[at]),
+  );
+  const functions = {
+    initial: writeInitial(context),
+    ...expandByMember({
+      context,
+      frames: context.frames,
+      tried,
+      sleepSets,
+      checkStep: stepCheck?.checkStep,
+    }),
+    checkState: writeCheckState(claimIndices, evaluation),
+    checkedBits: predicateMask(
+      [...claims, ...constraints].map(({ predicate }) => present(predicate)),
+      context,
+    ),
+    mayTerminate: writeMayTerminate(evaluation),
+  };
+  const { counting, excluded } = evaluation;
+  return {
+    ...functions,
+    end: context.end,
+    tried,
+    ...counting,
+    undecided: evaluation.undecided,
+    excluded,
+    heap: context.heap.functions ?? stepCheck?.heap,
+    profile: context.profiling?.rows,
+    moved: context.moved,
+  };
+}
+
+/** Greater than any state number. */
+const NO_STATE = 0xffffffff;

@@ -1,0 +1,74 @@
+import type { DefinedFunction } from "../../../wasm/module-builder.js";
+import type { ExprNode, StepReference, Type } from "../../ir/ir.js";
+import { BOOL } from "../../values/bounded-types.js";
+import { present } from "../../values/value.js";
+import { FunctionContext, stackType } from "../context/function-context.js";
+import { evaluateToLocal } from "../expressions/expressions.js";
+import { ifWanted } from "../expressions/iterate-sets.js";
+import { pushConstant } from "../values/constants.js";
+import { defineDiffers } from "./branches.js";
+import { callCurrentLabel, type StepContext, writeAction, writeLabels } from "./successors.js";
+
+/*
+ * Evaluates `enabled A(e, _)` with functions that execute the branches of the step and return 1 at the end of the first
+ * one. An error blocks a branch, unless the expression is `strict`. Only predicates use `enabled`, one at a time, so
+ * all uses share one set of frames. For `taken A(e, _)`, only a branch that ends in the state after the step counts.
+ */
+
+export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, f: FunctionContext): Type {
+  if (expr.kind === "enabled") {
+    testBranch(expr.step, { isStrict: expr.strict }, f);
+    return BOOL;
+  }
+  const { code, context } = f;
+  const target = present(f.next);
+  code.i32(f.frame).call(defineDiffers(context, target));
+  code.if(
+    "i32",
+    () => testBranch(expr.step, { target }, f),
+    () => code.i32(0),
+  );
+  return BOOL;
+}
+
+function testBranch(step: StepReference, search: Pick<StepContext, "isStrict" | "target">, f: FunctionContext): void {
+  const { code, context } = f;
+  const wanted = step.arguments.map((argument) => argument && evaluateToLocal(argument, f));
+  const types = wanted.map((each) => each?.type);
+  const probing: StepContext = { context, frames: context.enabledFrames, tried: undefined, ...search };
+  const probe =
+    step.kind === "action" ? writeAction(step.index, 0, probing, types) : probeProcess(step.index, probing, types[0]);
+  f.copyState(f.frame, context.enabledFrames.at(0));
+  // An error while a value is built leaves unfinished nodes.
+  const top = context.heap.functions && f.local("i32");
+  if (top) code.i32(context.heap.top).memory("i32.load").set(top);
+  for (const each of wanted) if (each !== undefined) code.get(each.local);
+  code.call(probe);
+  if (search.isStrict) f.failIfCalleeFailed();
+  if (top) code.i32(context.heap.top).get(top).memory("i32.store");
+}
+
+/** Returns a function that tries the process's members, or only the wanted one. */
+function probeProcess(index: number, stepContext: StepContext, wanted: Type | undefined): DefinedFunction {
+  const { context, frames } = stepContext;
+  const steps = writeLabels(index, 0, stepContext, undefined);
+  const { type: pcType } = context.slot(present(context.model.processes[index]).pc);
+  const defined = context.function(wanted === undefined ? [] : [stackType(wanted)], ["i32"]);
+  const { code } = defined;
+  const f = new FunctionContext(context, code, undefined, frames);
+  f.frame = frames.at(0);
+  const [given] = code.parameters;
+  const callMember = (member: Parameters<typeof callCurrentLabel>[0]): void =>
+    callCurrentLabel(member, index, steps, member !== undefined, f, () => code.i32(1).op("return"));
+  for (const member of present(context.program.members[index])) {
+    if (member === undefined || pcType.kind !== "function" || wanted === undefined || given === undefined) {
+      callMember(member);
+      continue;
+    }
+    pushConstant(member, pcType.key, f);
+    const one = { type: pcType.key, local: f.popToLocal(pcType.key) };
+    ifWanted({ type: wanted, local: given }, one, f, () => callMember(member));
+  }
+  code.i32(0);
+  return defined;
+}

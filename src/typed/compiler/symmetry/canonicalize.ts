@@ -1,0 +1,289 @@
+import type { Local } from "../../../wasm/function-builder.js";
+import type { DefinedFunction } from "../../../wasm/module-builder.js";
+import type { Type } from "../../ir/ir.js";
+import { membersOf } from "../../program/program.js";
+import {
+  isExact,
+  MAX_SKETCHED_LENGTH,
+  type Mark,
+  needsLabelling,
+  type StateSymmetry,
+  sketchType,
+} from "../../symmetry/orbits.js";
+import { elementsOf, unwrapped } from "../../values/bounded-types.js";
+import { kindOf } from "../../values/infer-bounds.js";
+import { present } from "../../values/value.js";
+import { FunctionContext } from "../context/function-context.js";
+import type { ModuleContext } from "../context/module-context.js";
+import { isInterned } from "../layout/value-encoding.js";
+import { comparePlaces } from "../values/compare.js";
+import { popNode, pushLength } from "../values/heap-nodes.js";
+import { element, ifPresent, inMemory, type Place, read, readHead, write } from "../values/places.js";
+import { toRank } from "../values/rank.js";
+import { writeLabelling } from "./labelling.js";
+import { ValuePermuter } from "./permute-values.js";
+import { defineNextOrder, defineSortMembers, MOVED, type Ordering, TIED } from "./sort-members.js";
+
+/*
+ * Replaces each successor by the representative of its orbit (src/typed/symmetry/orbits.ts) before it is emitted. For each
+ * symmetric type, memory holds the marks of its members as numbers, the members sorted by marks, and the permutation
+ * that sorts them. If members have equal marks and the state shows their order, the code tries all such orders and
+ * keeps the least state. It alternates between two frames. If there may be too many orders, labelling.ts finds one.
+ */
+
+/**
+ * `representative(state)` returns the address of the representative. Neither state is packed.
+ *
+ * @param chosen the address to which it writes the order of the members, type by type. The first call decides this
+ */
+export function defineRepresentative(
+  context: ModuleContext,
+  symmetry: StateSymmetry,
+  chosen?: number,
+): DefinedFunction {
+  return context.define("representative", ["i32"], ["i32"], (f, state) => {
+    const permuter = new ValuePermuter(context, symmetry);
+    const orderings = symmetry.types.map((type) => ({
+      type,
+      marks: context.allocate(8 * type.size),
+      order: context.allocate(4 * type.size),
+      to: permuter.permutationOf(type.name),
+    }));
+    const { undetermined, slots } = symmetry;
+    const determined = slots.filter((slot) => !undetermined.includes(slot));
+    const permuteUndetermined = permuteVariables(undetermined, permuter);
+    const permuteDetermined = permuteVariables(determined, permuter);
+    const computePermutation = writePermutation(orderings, permuter);
+    const { code } = f;
+    const [flags, best, candidate, previous] = f.locals("i32", "i32", "i32", "i32");
+    code.i32(0).set(flags);
+    orderings.forEach((ordering, index) => {
+      storeMarks(state, ordering, present(symmetry.marks[index]), f);
+      code.get(flags);
+      callForType(ordering, defineSortMembers(context), f);
+      code.op("i32.or").set(flags);
+    });
+    storeOrders(orderings, chosen, f);
+    code.get(flags);
+    if (undetermined.length === 0) code.i32(MOVED).op("i32.and");
+    code.op("i32.eqz").if("none", () => code.get(state).op("return"));
+    const frames = [context.allocate(context.frames.bytes), context.allocate(context.frames.bytes)] as const;
+    f.copyState(state, frames[0]);
+    if (needsLabelling(symmetry)) {
+      const compare = compareVariables(undetermined, context);
+      const label = writeLabelling(context, symmetry, {
+        orderings,
+        computePermutation,
+        permute: permuteUndetermined,
+        compare,
+      });
+      f.copyState(state, frames[1]);
+      code.get(state).i32(frames[0]).i32(frames[1]).call(label).set(best);
+      storeOrders(orderings, chosen, f);
+      code.get(state).get(best).call(permuteDetermined).get(best);
+      return;
+    }
+    code.i32(frames[0]).set(best).call(computePermutation);
+    if (undetermined.length > 0) {
+      code.get(state).get(best).call(permuteUndetermined);
+      code.get(flags).i32(TIED).op("i32.and");
+      code.if("none", () => {
+        f.copyState(state, frames[1]);
+        code.i32(frames[1]).set(candidate);
+        code.repeat((last) => {
+          writeNextOrder(orderings, f);
+          code.op("i32.eqz").brIf(last);
+          code.call(computePermutation).get(state).get(candidate).call(permuteUndetermined);
+          pushComparison(undetermined, candidate, best, f);
+          code.i32(0).op("i32.lt_s");
+          code.if("none", () => {
+            code.get(best).set(previous).get(candidate).set(best).get(previous).set(candidate);
+            storeOrders(orderings, chosen, f);
+          });
+        });
+      });
+    }
+    // These variables are the same for every order of members with equal marks.
+    code.get(state).get(best).call(permuteDetermined).get(best);
+  });
+}
+
+function storeOrders(orderings: readonly Ordering[], into: number | undefined, { code }: FunctionContext): void {
+  if (into === undefined) return;
+  const cells = orderings.flatMap(({ type, order }) => Array.from({ length: type.size }, (_, at) => order + 4 * at));
+  for (const [at, cell] of cells.entries())
+    code
+      .i32(into)
+      .i32(cell)
+      .memory("i32.load")
+      .memory("i32.store", 4 * at);
+}
+
+function callForType({ marks, order, type }: Ordering, callee: DefinedFunction, { code }: FunctionContext): void {
+  code.i32(marks).i32(order).i32(type.size).call(callee);
+}
+
+/** Advances to the next order. Pushes 0 after the last one. The first type changes fastest. */
+function writeNextOrder(orderings: readonly Ordering[], f: FunctionContext): void {
+  f.code.block("i32", (out) => {
+    for (const ordering of orderings) {
+      callForType(ordering, defineNextOrder(f.context), f);
+      f.code.if("none", () => f.code.i32(1).br(out));
+    }
+    f.code.i32(0);
+  });
+}
+
+/** Returns a function that compares variables of two states. */
+function compareVariables(slots: readonly number[], context: ModuleContext): DefinedFunction {
+  const defined = context.function(["i32", "i32"], ["i32"]);
+  pushComparison(slots, ...defined.code.parameters, new FunctionContext(context, defined.code, undefined));
+  return defined;
+}
+
+/** Pushes a number below, equal to or above 0: the given variables of one state against those of another. */
+function pushComparison(slots: readonly number[], one: Local, other: Local, f: FunctionContext): void {
+  const { code } = f;
+  const order = f.local("i32");
+  code.block("none", (differ) => {
+    for (const slot of slots) {
+      comparePlaces(placeIn(one, slot, f.context), placeIn(other, slot, f.context), f);
+      code.tee(order).brIf(differ);
+    }
+  });
+  code.get(order);
+}
+
+function placeIn(state: Local, slot: number, context: ModuleContext): Place {
+  const { type, bit } = context.slot(slot);
+  return inMemory(type, state, 0, bit);
+}
+
+/** Returns a function that permutes variables from one state into another. */
+export function permuteVariables(slots: readonly number[], permuter: ValuePermuter): DefinedFunction {
+  const { context } = permuter;
+  const defined = context.function(["i32", "i32"], []);
+  const [from, into] = defined.code.parameters;
+  const f = new FunctionContext(context, defined.code, undefined);
+  for (const slot of slots) {
+    const { role } = present(context.model.variables[slot]);
+    f.scoped(() => {
+      const place = placeIn(from, slot, context);
+      if (role.kind === "channel") permuter.permuteChannel(place, present(context.model.channels[role.channel]), f);
+      else if (role.kind === "local" && context.model.processes[role.process]?.parameter !== undefined)
+        permuter.permuteLocal(place, membersOf(role.process, context.program), f);
+      else permuter.permuteValue(place, f);
+      write(placeIn(into, slot, context), f);
+    });
+  }
+  return defined;
+}
+
+/** Returns a function that computes the permutation that sorts the members. */
+function writePermutation(orderings: readonly Ordering[], permuter: ValuePermuter): DefinedFunction {
+  const { context } = permuter;
+  const defined = context.function([], []);
+  const { code } = defined;
+  const f = new FunctionContext(context, code, undefined);
+  for (const { type, order, to } of orderings) {
+    for (let position = 0; position < type.size; position++) {
+      code.i32(0).memory("i32.load", order + 4 * position);
+      code.i32(2).op("i32.shl").i32(position).memory("i32.store", to);
+    }
+  }
+  permuter.writeUpdate(f);
+  return defined;
+}
+
+function storeMarks(state: Local, ordering: Ordering, marks: readonly Mark[], f: FunctionContext): void {
+  const { code } = f;
+  for (let member = 0; member < ordering.type.size; member++) {
+    f.scoped(() => {
+      code.i32(0).i64(0);
+      for (const each of marks) {
+        code.i64(each.size).op("i64.mul");
+        pushMark(state, each, present(each.ranks[member]), f);
+        code.op("i64.add");
+      }
+      code.memory("i64.store", ordering.marks + 8 * member);
+    });
+  }
+}
+
+/** Pushes a mark of one member (i64). */
+function pushMark(state: Local, { slot, kind }: Mark, ranks: readonly number[], f: FunctionContext): void {
+  const { code } = f;
+  const place = placeIn(state, slot, f.context);
+  if (kind === "member") {
+    read(place, f);
+    code.i64(ranks.reduce((mask, at) => mask | (1n << BigInt(at)), 0n)).op("i64.and", "i64.popcnt");
+    return;
+  }
+  if (kind === "key") {
+    const declared = kindOf(sketchType(present(f.context.model.variables[slot])), "function");
+    code.i32(0);
+    for (const at of ranks) {
+      pushSketch(element(place, at, f), declared.value, f);
+      code.op("i32.add");
+    }
+    code.op("i64.extend_i32_u");
+    return;
+  }
+  ifPresent(place, "i32", f, (value) => testRank(value, ranks, f));
+  code.op("i64.extend_i32_u");
+}
+
+/** Pushes whether the rank of a value is one of these (i32). */
+function testRank(place: Place, ranks: readonly number[], f: FunctionContext): void {
+  const { code } = f;
+  const at = f.local("i32");
+  read(place, f);
+  toRank(place.type, f);
+  code.set(at).i32(0);
+  for (const each of ranks) code.get(at).i32(each).op("i32.eq", "i32.or");
+}
+
+/** Pushes the sketch of a value of a declared type (i32): see src/typed/symmetry/orbits.ts. */
+function pushSketch(place: Place, declared: Type, f: FunctionContext): void {
+  const { code } = f;
+  const { type } = place;
+  if (isExact(declared)) {
+    read(place, f);
+    toRank(type, f);
+    return;
+  }
+  if (isInterned(type) && type.kind !== "function") {
+    read(place, f);
+    pushLength(popNode(f), elementsOf(type), f);
+    limitTo(MAX_SKETCHED_LENGTH, f);
+    return;
+  }
+  switch (type.kind) {
+    case "option":
+      ifPresent(place, "i32", f, (value) => {
+        pushSketch(value, unwrapped(declared), f);
+        code.i32(1).op("i32.add");
+      });
+      return;
+    case "set":
+      read(place, f);
+      code.op("i64.popcnt", "i32.wrap_i64");
+      return;
+    case "seq":
+      readHead(place, f);
+      code.op("i32.wrap_i64");
+      limitTo(MAX_SKETCHED_LENGTH, f);
+      return;
+    case "variants":
+      readHead(place, f);
+      code.op("i32.wrap_i64");
+      return;
+    default:
+      code.i32(0);
+  }
+}
+
+function limitTo(max: number, f: FunctionContext): void {
+  const number = f.local("i32");
+  f.code.tee(number).i32(max).get(number).i32(max).op("i32.lt_u", "select");
+}

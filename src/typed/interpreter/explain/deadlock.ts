@@ -1,0 +1,153 @@
+import { cover, type Span } from "../../../base/source.js";
+import { lineAt } from "../../../base/sources/locate.js";
+import type { TraceStep, Wait } from "../../../engine/result.js";
+import type { Part } from "../../../engine/transition-system.js";
+import type { Binder, Expr } from "../../ir/ir.js";
+import type { Program } from "../../program/program.js";
+import { datumText, keyText, toDatum } from "../../values/datum.js";
+import { bindingsOf } from "../../values/evaluation-rules.js";
+import { present } from "../../values/value.js";
+import { matches } from "../semantics/binders.js";
+import type { BlockingPoint, BranchVisitor } from "../semantics/branches.js";
+import { mailboxOf } from "../semantics/channels.js";
+import type { Frame } from "../semantics/frame.js";
+import { eachInitialBranch } from "../semantics/initial-states.js";
+import { elementsIn, iterate } from "../semantics/sets.js";
+import { InformativeParts } from "../semantics/subexpression-values.js";
+import { eachBranch, type SuccessorVisitor, transitionSources } from "../semantics/successors.js";
+import { decidingParts, withoutWhole } from "./predicate.js";
+import { bindingsIn, describeStep, type Instance } from "./step.js";
+
+/*
+ * Explains a deadlock. The branches out of the state are run again. If one ends at a guard, a mailbox or an empty set,
+ * this is reported with the values that cause it, once for each process or action and position in the text.
+ */
+
+const MAX_BRANCHES = 3;
+const MAX_INITIAL_BRANCHES = 10_000;
+
+/** `isWanted` selects branches by their step up to the point at which it is blocked. */
+export function blockedIn(frame: Frame, isWanted?: (step: TraceStep) => boolean, only?: Instance): readonly Wait[] {
+  const model = only === undefined ? frame.program.model : { ...frame.program.model, steppers: [only.stepper] };
+  const sources = transitionSources(model);
+  const blockedSteps = new BlockedSteps();
+  const visitor: SuccessorVisitor = {
+    end: () => true,
+    fault: () => true,
+    blocked: (point, at, transition, running) => {
+      if (isWanted?.(describeStep(present(sources[transition]), at, running, false)) === false) return true;
+      const member = running?.instance === undefined ? "" : datumText(toDatum(running.instance));
+      blockedSteps.add(`${transition} ${member}`, point, at, () => {
+        const step = describeStep(present(sources[transition]), at, running, false);
+        return { ...step, kind: step.kind === "label" ? "label" : "action" };
+      });
+      return true;
+    },
+  };
+  eachBranch(model, frame.startTrail(), visitor, only?.arguments);
+  return blockedSteps.list;
+}
+
+/** Lists the conditions that rule out every initial state. Only those of the latest stage count. */
+export function blockedAtStart(program: Program): readonly Wait[] {
+  let reached = -1;
+  let remaining = MAX_INITIAL_BRANCHES;
+  let blockedSteps = new BlockedSteps();
+  const visitor: BranchVisitor = {
+    end: () => true,
+    fault: () => true,
+    blocked: (point, frame) => {
+      const { initialisations, variables } = program.model;
+      const isValue = point.kind === "first value";
+      const stage = isValue ? initialisations.indexOf(point.initialisation) : initialisations.length;
+      if (stage > reached) blockedSteps = new BlockedSteps();
+      reached = Math.max(stage, reached);
+      if (stage === reached) {
+        const name = isValue ? present(variables[point.initialisation.slot]).name : "init";
+        const bindings = bindingsIn(frame.trail ?? []);
+        blockedSteps.add("", point, frame, () => ({ kind: "start", name, from: undefined, arguments: [], bindings }));
+      }
+      remaining -= 1;
+      return remaining > 0;
+    },
+  };
+  eachInitialBranch(program, visitor, []);
+  return blockedSteps.list;
+}
+
+/** The process or action that is blocked, and the choices on its branch. */
+type BlockedStep = Pick<Wait, "kind" | "name" | "from"> & Pick<TraceStep, "arguments" | "bindings">;
+
+class BlockedSteps {
+  readonly #byPoint = new Map<string, Wait>();
+
+  get list(): readonly Wait[] {
+    return [...this.#byPoint.values()];
+  }
+
+  /** Adds a blocked branch. `owner` distinguishes processes that are blocked at the same position. */
+  add(owner: string, point: BlockingPoint, frame: Frame, describe: () => BlockedStep): void {
+    const key = `${owner} ${point.span.start}`;
+    const found = this.#byPoint.get(key);
+    if (found !== undefined && found.ways.length >= MAX_BRANCHES) {
+      this.#byPoint.set(key, { ...found, untold: found.untold + 1 });
+      return;
+    }
+    const { kind, name, from, arguments: values, bindings } = describe();
+    const { reason, span, text, parts } = describePoint(point, frame);
+    const place = lineAt(frame.program.model.source, span.start);
+    const wait = found ?? { kind, name, from, reason, ...place, text, ways: [], untold: 0 };
+    this.#byPoint.set(key, { ...wait, ways: [...wait.ways, { arguments: values, bindings, parts }] });
+  }
+}
+
+interface PointDescription extends Pick<Wait, "reason" | "text"> {
+  readonly span: Span;
+  readonly parts: readonly Part[];
+}
+
+function describePoint(point: BlockingPoint, frame: Frame): PointDescription {
+  const { source } = frame.program.model;
+  const { span } = point;
+  const text = source.slice(span);
+  switch (point.kind) {
+    case "when":
+      return { reason: "false", span, text, parts: decidingParts(point.condition, frame) };
+    case "send":
+    case "receive": {
+      const { channel, key, messages } = mailboxOf(point, frame);
+      const name = key === undefined ? channel.name : `${channel.name}[${keyText(toDatum(key))}]`;
+      const parts = [{ text: name, value: toDatum(messages) }];
+      return { reason: point.kind === "send" ? "full" : "no message", span, text, parts };
+    }
+    case "pick":
+    case "parameters": {
+      const empty = findEmpty(point.binders, frame);
+      const at = point.kind === "pick" ? cover({ start: span.start, end: span.start }, empty.set.span) : empty.set.span;
+      const names = empty.patterns.flatMap(bindingsOf).map(({ name }) => name);
+      const chosen = point.kind === "pick" ? source.slice(at) : `${names.join(", ") || "_"} in ${source.slice(at)}`;
+      return { reason: "empty", span: at, text: chosen, parts: partsOf(empty.set, frame) };
+    }
+    case "first value": {
+      const { initial } = point.initialisation;
+      const parts = initial.kind === "in" ? partsOf(initial.set, frame) : [];
+      return { reason: "empty", span, text, parts };
+    }
+  }
+}
+
+/** Finds the first binder without elements, after the first choices for those before it. */
+function findEmpty(binders: readonly Binder[], frame: Frame): Binder {
+  for (const binder of binders) {
+    const [first] = iterate(elementsIn(binder.set, frame));
+    if (first === undefined) return binder;
+    for (const pattern of binder.patterns) matches(pattern, first, frame);
+  }
+  return present(binders.at(-1));
+}
+
+function partsOf(set: Expr, frame: Frame): readonly Part[] {
+  const parts = new InformativeParts();
+  parts.addWithin([set], frame);
+  return withoutWhole(set, parts.list, frame);
+}

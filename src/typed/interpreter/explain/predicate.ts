@@ -1,0 +1,141 @@
+import type { Explanation, NamedValue } from "../../../engine/result.js";
+import type { Part } from "../../../engine/transition-system.js";
+import type { Binding, Expr, ExprNode } from "../../ir/ir.js";
+import { toDatum } from "../../values/datum.js";
+import { bindingsOf, namesOfBinders } from "../../values/evaluation-rules.js";
+import { present, same, type Value } from "../../values/value.js";
+import { forEachChoice } from "../semantics/binders.js";
+import { bindLet, holds, selectArm } from "../semantics/expressions.js";
+import type { Frame } from "../semantics/frame.js";
+import { bindArguments } from "../semantics/sets.js";
+import { InformativeParts } from "../semantics/subexpression-values.js";
+
+/*
+ * Explains why a predicate is true or false, by the parts that decide it. A false `and` leads to its first false side,
+ * a false `forall` to a counterexample with its bindings. If both sides count, both are explained. A part that is not
+ * divided further is reported with its value and the values of its operands.
+ */
+export function explainPredicate(predicate: Expr, frame: Frame): Explanation {
+  const value = holds(predicate, frame);
+  const explainer = new PredicateExplainer(frame);
+  explainer.explain(predicate, true);
+  return { text: frame.text(predicate.span), value, bindings: explainer.bindings, parts: explainer.parts.list };
+}
+
+/** Returns witnesses and deciding parts in one list. A comparison itself is left out if its sides are listed. */
+export function decidingParts(predicate: Expr, frame: Frame): readonly Part[] {
+  const { parts, bindings } = explainPredicate(predicate, frame);
+  const shown = COMPARISONS.has(predicate.kind) ? withoutWhole(predicate, parts, frame) : parts;
+  return [...bindings.map(({ name, value }) => ({ text: name, value })), ...shown];
+}
+
+const COMPARISONS: ReadonlySet<Expr["kind"]> = new Set<Expr["kind"]>(["equal", "compare", "member", "subset"]);
+
+export function withoutWhole(whole: Expr, parts: readonly Part[], frame: Frame): readonly Part[] {
+  const others = parts.filter(({ text }) => text !== frame.text(whole.span));
+  return others.length === 0 ? parts : others;
+}
+
+/** The most cases of a quantifier that are searched for a witness. */
+const MAX_CASES = 1_000_000;
+
+class PredicateExplainer {
+  readonly parts = new InformativeParts();
+  readonly #bound: { readonly name: string; readonly value: Value }[] = [];
+
+  constructor(readonly frame: Frame) {}
+
+  get bindings(): readonly NamedValue[] {
+    return this.#bound.map(({ name, value }) => ({ name, value: toDatum(value) }));
+  }
+
+  /** `isAlone`: this part decides by itself, so the names of definitions are unambiguous. */
+  explain(expr: Expr, isAlone: boolean): void {
+    switch (expr.kind) {
+      case "not":
+      case "check":
+      case "require":
+        this.explain(expr.operand, isAlone);
+        break;
+      case "and":
+      case "or":
+        this.#explainJunction(expr, isAlone);
+        break;
+      case "implies":
+        this.#explainImplication(expr, isAlone);
+        break;
+      case "iff":
+        this.#explainBoth(expr);
+        break;
+      case "quantifier":
+        this.#explainQuantifier(expr, isAlone);
+        break;
+      case "if":
+        this.explain(expr.condition, false);
+        this.explain(holds(expr.condition, this.frame) ? expr.then : expr.else, false);
+        break;
+      case "let":
+        bindLet(expr, this.frame);
+        if (this.#tryBind(bindingsOf(expr.pattern))) this.explain(expr.body, isAlone);
+        else this.#addLeaf(expr);
+        break;
+      case "match":
+        this.#addLeaf(expr.subject);
+        this.explain(selectArm(expr, this.frame), isAlone);
+        break;
+      case "call":
+        this.#explainCall(expr, isAlone);
+        break;
+      default:
+        this.#addLeaf(expr);
+    }
+  }
+
+  #explainBoth({ left, right }: Pick<ExprNode<"and">, "left" | "right">): void {
+    this.explain(left, false);
+    this.explain(right, false);
+  }
+
+  #explainJunction(expr: ExprNode<"and" | "or">, isAlone: boolean): void {
+    const isOr = expr.kind === "or";
+    if (holds(expr, this.frame) !== isOr) this.#explainBoth(expr);
+    else this.explain(holds(expr.left, this.frame) === isOr ? expr.left : expr.right, isAlone);
+  }
+
+  #explainImplication(expr: ExprNode<"implies">, isAlone: boolean): void {
+    if (!holds(expr.left, this.frame)) this.explain(expr.left, isAlone);
+    else if (holds(expr.right, this.frame)) this.explain(expr.right, isAlone);
+    else this.#explainBoth(expr);
+  }
+
+  #explainQuantifier(expr: ExprNode<"quantifier">, isAlone: boolean): void {
+    const isExists = expr.quantifier === "exists";
+    let left = MAX_CASES;
+    const goesOn = (): boolean => --left >= 0 && holds(expr.body, this.frame) !== isExists;
+    const hasWitness = !forEachChoice(expr.binders, this.frame, goesOn) && left >= 0;
+    if (hasWitness && this.#tryBind(namesOfBinders(expr.binders))) this.explain(expr.body, isAlone);
+    else this.#addLeaf(expr);
+  }
+
+  #explainCall(expr: ExprNode<"call">, isAlone: boolean): void {
+    const { parameters, body } = present(this.frame.program.model.definitions[expr.definition]);
+    this.#addLeaf(expr);
+    if (!isAlone && parameters.length > 0) return;
+    bindArguments(expr, this.frame);
+    if (this.#tryBind(parameters)) this.explain(body, isAlone);
+  }
+
+  /** Records the values of names. Returns false and records nothing if one of them already has another value. */
+  #tryBind(bindings: readonly Binding[]): boolean {
+    const bound = bindings.map((binding) => ({ name: binding.name, value: this.frame.lookUp(binding) }));
+    const shown = (name: string): Value | undefined => this.#bound.find((each) => each.name === name)?.value;
+    if (bound.some(({ name, value }) => !same(shown(name) ?? value, value))) return false;
+    this.#bound.push(...bound.filter(({ name }) => shown(name) === undefined));
+    return true;
+  }
+
+  #addLeaf(expr: Expr): void {
+    if (expr.kind !== "literal" && expr.kind !== "binding") this.parts.add(expr, this.frame);
+    this.parts.addWithin([expr], this.frame);
+  }
+}

@@ -1,0 +1,94 @@
+import type { TraceStep } from "../../../engine/result.js";
+import type { Access, BlockedBranch, StepCode } from "../../../engine/step-code.js";
+import { executedSpans } from "../../../steps/executed-spans.js";
+import type { Model } from "../../ir/ir.js";
+import { hasFewInstances } from "../../program/atoms.js";
+import { statementsIn } from "../../program/program.js";
+import { fromDatum, toDatum } from "../../values/datum.js";
+import { bindingsOf } from "../../values/evaluation-rules.js";
+import { present } from "../../values/value.js";
+import type { BlockingPoint } from "../semantics/branches.js";
+import { mailboxOf } from "../semantics/channels.js";
+import type { Frame, State, Access as ValueAccess } from "../semantics/frame.js";
+import type { Interpreter } from "../semantics/interpreter.js";
+import { eachBranch, transitionSources } from "../semantics/successors.js";
+import { blockedIn } from "./deadlock.js";
+import { describeBranches, describeStep, type Instance } from "./step.js";
+
+export function stepCodeOf(system: Interpreter): StepCode<State> {
+  const { model } = system.program;
+  return {
+    branches: (state, like) =>
+      describeBranches(system, state, instanceOf(like, model)).map((branch) => ({
+        ...branch,
+        accesses: () => branch.accesses.map(plainAccess),
+        executed: () => executedSpans(model, branch.step, branch.executed),
+      })),
+    waits: (state, isWanted) => blockedIn(system.frame(state), isWanted),
+    eachBlocked(state, visit) {
+      const sources = transitionSources(model);
+      eachBranch(model, system.frame(state).startTrail(), {
+        end: () => true,
+        fault: () => true,
+        blocked(point, frame, transition, running) {
+          const step = describeStep(present(sources[transition]), frame, running, false);
+          const mailbox = blockingMailbox(point, frame);
+          visit({ step, mailbox, accesses: frame.accesses?.all().map(plainAccess) ?? [] });
+          return true;
+        },
+      });
+    },
+    choices(step) {
+      const action = actionOf(step, model);
+      const process = model.processes.find(({ name }) => step.kind === "label" && name === step.name);
+      const body = action?.body ?? process?.labels.find(({ name }) => name === step.from)?.body ?? [];
+      const picks = statementsIn(body).flatMap((statement) => (statement.kind === "pick" ? statement.binders : []));
+      return {
+        parameters: (action?.parameters ?? []).flatMap(({ patterns, set }) =>
+          patterns
+            .map(bindingsOf)
+            .map((all) => ({ name: all.map(({ name }) => name).join(", ") || "_", set: set.span })),
+        ),
+        picks: picks.flatMap(({ patterns, set }) =>
+          patterns.flatMap(bindingsOf).map(({ name }) => ({ name, set: set.span })),
+        ),
+      };
+    },
+    hasFewInstances(step) {
+      const action = actionOf(step, model);
+      return action === undefined || hasFewInstances(action);
+    },
+  };
+}
+
+function actionOf(step: TraceStep, { actions }: Model): Model["actions"][number] | undefined {
+  return actions.find(({ name }) => step.kind === "action" && name === step.name);
+}
+
+function plainAccess({ kind, slot, key }: ValueAccess): Access {
+  return { kind, slot, key: key === undefined ? undefined : toDatum(key) };
+}
+
+function blockingMailbox(point: BlockingPoint, frame: Frame): BlockedBranch["mailbox"] {
+  if (point.kind !== "send" && point.kind !== "receive") return undefined;
+  const { channel, key } = mailboxOf(point, frame);
+  return { kind: point.kind, channel: channel.name, key: key === undefined ? undefined : toDatum(key) };
+}
+
+/** Undefined if the model has no such action or process, or its parameters have other types. */
+function instanceOf(step: TraceStep, model: Model): Instance | undefined {
+  for (const stepper of model.steppers) {
+    const action = stepper.kind === "action" ? model.actions[stepper.action] : undefined;
+    const process = stepper.kind === "process" ? model.processes[stepper.process] : undefined;
+    if ((action ?? process)?.name !== step.name) continue;
+    const types = action?.parameters.flatMap(({ patterns, set: { type } }) =>
+      patterns.map(() => (type.kind === "set" ? type.of : undefined)),
+    ) ?? [process?.parameter?.type];
+    try {
+      return { stepper, arguments: step.arguments.map((value, at) => fromDatum(value, present(types[at]))) };
+    } catch {
+      return undefined;
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,202 @@
+import type { MessageEvent, TraceStep } from "../../../engine/result.js";
+import { EvaluationFault, type Fault } from "../../../engine/transition-system.js";
+import type { Executed } from "../../../steps/executed-spans.js";
+import type { Binder, Expr, Stepper, Template } from "../../ir/ir.js";
+import { eachExpr, eachTemplateExpr } from "../../ir/visit.js";
+import { type Datum, datumText, toDatum } from "../../values/datum.js";
+import { present, type Value } from "../../values/value.js";
+import { matches } from "../semantics/binders.js";
+import type { RunningProcess } from "../semantics/branches.js";
+import { evaluate } from "../semantics/expressions.js";
+import { type Access, type Frame, State, type StepEvent, UnboundName } from "../semantics/frame.js";
+import type { Interpreter } from "../semantics/interpreter.js";
+import {
+  currentLabel,
+  eachBranch,
+  type RequiredArguments,
+  type SuccessorVisitor,
+  type TransitionSource,
+  transitionSources,
+} from "../semantics/successors.js";
+import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
+import { findDataParameters } from "./data-parameters.js";
+
+/** Describes a branch from the frame at its end. If `isComplete` is false, the frame is that of its last choice. */
+export function describeStep(
+  source: TransitionSource,
+  frame: Frame,
+  running: RunningProcess | undefined,
+  isComplete: boolean,
+): TraceStep {
+  const { model } = frame.program;
+  const events = frame.trail ?? [];
+  const trail = {
+    bindings: bindingsIn(events),
+    messages: events.flatMap((event) => messageEvent(event, frame)),
+    ...witnessesOf(frame),
+  };
+  const values = events.flatMap((event) => (event.kind === "argument" ? [event.value] : []));
+  const says = (template: Template | undefined, binders: readonly Binder[]): string | undefined =>
+    template && isComplete ? formatSays(template, binders, values, running, frame) : undefined;
+  const data = values.map(toDatum);
+  const noLabels = { from: undefined, to: undefined };
+  switch (source.stepper.kind) {
+    case "action": {
+      const action = present(model.actions[source.stepper.action]);
+      const { name, doc, parameters, says: template } = action;
+      const dataArguments = findDataParameters(action, model);
+      const rest = dataArguments.includes(0) ? { ...trail, dataArguments } : trail;
+      return { kind: "action", name, arguments: data, ...noLabels, says: says(template, parameters), doc, ...rest };
+    }
+    case "process": {
+      const process = present(model.processes[source.stepper.process]);
+      const { name: from, says: template } = present(process.labels[source.label]);
+      const to = isComplete
+        ? present(process.labels[currentLabel(frame, process.pc, running?.instance)]).name
+        : undefined;
+      const { name, doc } = process;
+      return { kind: "label", name, arguments: data, from, to, says: says(template, []), doc, ...trail };
+    }
+    case "lose": {
+      const { name } = present(model.channels[source.stepper.channel]);
+      const keys = trail.messages.flatMap(({ key }): readonly Datum[] => (key === undefined ? [] : [key]));
+      return { kind: "lose", name, arguments: keys, ...noLabels, says: undefined, doc: undefined, ...trail };
+    }
+  }
+}
+
+export function bindingsIn(trail: readonly StepEvent[]): TraceStep["bindings"] {
+  return trail.flatMap((event) =>
+    event.kind === "name" ? [{ name: event.binding.name, value: toDatum(event.value) }] : [],
+  );
+}
+
+function witnessesOf({ accesses, program }: Frame): Pick<TraceStep, "witnesses"> {
+  const found = (accesses?.witnesses() ?? []).map(({ slot, value }) => ({
+    name: present(program.model.variables[slot]).name,
+    value: toDatum(value),
+  }));
+  if (found.length === 0) return {};
+  return { witnesses: [...new Map(found.map((witness) => [JSON.stringify(witness), witness])).values()] };
+}
+
+function messageEvent(event: StepEvent, frame: Frame): readonly MessageEvent[] {
+  if (event.kind === "argument" || event.kind === "name") return [];
+  const channel = present(frame.program.model.channels[event.channel]).name;
+  const key = event.key === undefined ? undefined : toDatum(event.key);
+  return [{ kind: event.kind, channel, key, message: toDatum(event.message) }];
+}
+
+/** Evaluates a `says` in the state after the step, with the parameters and the names that this branch bound. */
+function formatSays(
+  template: Template,
+  binders: readonly Binder[],
+  parameters: readonly Value[],
+  running: RunningProcess | undefined,
+  frame: Frame,
+): string | undefined {
+  const after = frame.withoutBindings();
+  const patterns = binders.flatMap((binder) => binder.patterns);
+  for (const [at, pattern] of patterns.entries()) matches(pattern, present(parameters[at]), after);
+  if (running?.process.parameter && running.instance !== undefined) {
+    after.bind(running.process.parameter, running.instance);
+  }
+  const named = (frame.trail ?? []).filter((event) => event.kind === "name");
+  for (const { binding, value } of named) after.bind(binding, value);
+  eachTemplateExpr(template, (part) => bindNamesakes(part, named, after));
+  const said = withinTextWork(template, () => ({ text: formatTemplate(template, after) }));
+  return said === undefined ? `(${TOO_COSTLY})` : said.text;
+}
+
+/**
+ * Formats the first sentence whose condition is true; undefined if there is none. An expression that cannot be
+ * evaluated is replaced by the reason. A condition with a name that this branch has not bound is false.
+ */
+export function formatTemplate({ parts, condition, otherwise }: Template, frame: Frame): string | undefined {
+  try {
+    if (condition === undefined || evaluate(condition, frame) === true)
+      return parts.map((part) => (typeof part === "string" ? part : formatPart(part, frame))).join("");
+  } catch (error) {
+    if (error instanceof EvaluationFault) return `(${error.fault.message})`;
+    if (!(error instanceof UnboundName)) throw error;
+  }
+  return otherwise && formatTemplate(otherwise, frame);
+}
+
+/**
+ * Several branches of a step may bind the same name, and a template means the one on this branch. If its type differs,
+ * the name can be shown but not used in an expression.
+ */
+function bindNamesakes(part: Expr, named: readonly Extract<StepEvent, { kind: "name" }>[], frame: Frame): void {
+  eachExpr(part, (expr) => {
+    if (expr.kind !== "binding" || frame.environment[expr.binding.number] !== undefined) return;
+    const { name, type } = expr.binding;
+    const namesake = named.findLast(({ binding }) => binding.name === name && (expr === part || binding.type === type));
+    if (namesake !== undefined) frame.bind(expr.binding, namesake.value);
+  });
+}
+
+/** Formats the value of an expression. A name that this branch has not bound is printed as written. */
+function formatPart(part: Expr, frame: Frame): string {
+  try {
+    return datumText(toDatum(evaluate(part, frame)));
+  } catch (error) {
+    if (error instanceof UnboundName) return `{${frame.text(part.span)}}`;
+    if (error instanceof EvaluationFault) return `(${error.fault.message})`;
+    throw error;
+  }
+}
+
+/** A branch out of a state. It ends either in a successor or in an error. */
+export interface DescribedBranch {
+  readonly step: TraceStep;
+  readonly next: State | undefined;
+  readonly fault: Fault | undefined;
+  /** The variables that the branch reads and assigns. Its messages and the labels of the process are not among them. */
+  readonly accesses: readonly Access[];
+  readonly executed: readonly Executed[];
+}
+
+/** An action, a process or a lossy channel, with values for its parameters. */
+export interface Instance {
+  readonly stepper: Stepper;
+  readonly arguments: RequiredArguments;
+}
+
+/** Describes all branches out of a state, or those of one instance, in their fixed order. */
+export function describeBranches(system: Interpreter, state: State, only?: Instance): readonly DescribedBranch[] {
+  const branches: DescribedBranch[] = [];
+  eachDescribableBranch(system, state, (describe) => branches.push(describe()) > 0, only);
+  return branches;
+}
+
+/** Describes the step of one branch out of a state, up to an error if it fails. */
+export function describeBranch(system: Interpreter, state: State, branch: number): TraceStep {
+  let remaining = branch;
+  let step: TraceStep | undefined;
+  eachDescribableBranch(system, state, (describe) => {
+    if (remaining-- === 0) step = describe().step;
+    return step === undefined;
+  });
+  return present(step);
+}
+
+function eachDescribableBranch(
+  system: Interpreter,
+  state: State,
+  visit: (describe: () => DescribedBranch) => boolean,
+  only?: Instance,
+): void {
+  const model = only === undefined ? system.program.model : { ...system.program.model, steppers: [only.stepper] };
+  const sources = transitionSources(model);
+  const visitEnd = (fault: Fault | undefined, frame: Frame, transition: number, running: RunningProcess | undefined) =>
+    visit(() => ({
+      step: describeStep(present(sources[transition]), frame, running, fault === undefined),
+      next: fault === undefined ? new State(frame.values, state) : undefined,
+      fault,
+      accesses: frame.accesses?.all() ?? [],
+      executed: frame.accesses?.executed() ?? [],
+    }));
+  const end: SuccessorVisitor["end"] = (frame, transition, running) => visitEnd(undefined, frame, transition, running);
+  eachBranch(model, system.frame(state).startTrail(), { end, fault: visitEnd }, only?.arguments);
+}

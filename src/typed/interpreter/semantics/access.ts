@@ -1,0 +1,80 @@
+import { List } from "immutable";
+import type { Expr, ExprNode, Type } from "../../ir/ir.js";
+import { valueAt, withValueAt } from "../../values/maps.js";
+import { asInteger, asProduct, asSequence, present, type SequenceValue, type Value } from "../../values/value.js";
+import { type AccessTarget, noSuchKey, noSuchPosition, noSuchProcess } from "./errors.js";
+import { evaluate } from "./expressions.js";
+import type { Frame } from "./frame.js";
+
+/*
+ * Reads parts of functions, sequences and records, and makes copies that differ in one part. A missing key or position
+ * is an error.
+ */
+
+export function evaluateApply(expr: ExprNode<"apply">, frame: Frame): Value {
+  const { target } = expr;
+  const table = target.kind === "variable" ? frame.value(target.slot) : evaluate(target, frame);
+  const key = evaluate(expr.key, frame);
+  if (target.kind === "variable") frame.accesses?.add("read", target.slot, key);
+  const value = valueAt(table, key);
+  if (value !== undefined) return value;
+  const process = processOf(expr.target, frame);
+  if (process !== undefined) throw noSuchProcess(process, key, expr, [expr.key], frame);
+  throw noSuchKey(key, { text: frame.text(expr.target.span), span: expr.span, operands: [expr.key] }, frame);
+}
+
+/** If the expression is a local with one value for each member of a process, returns the name of the process. */
+function processOf(target: Expr, { program }: Frame): string | undefined {
+  const role = target.kind === "variable" ? program.model.variables[target.slot]?.role : undefined;
+  const process = role?.kind === "local" ? program.model.processes[role.process] : undefined;
+  return process?.parameter === undefined ? undefined : process.name;
+}
+
+export function evaluateElement(expr: ExprNode<"element">, frame: Frame): Value {
+  const sequence = asSequence(evaluate(expr.target, frame));
+  const target = { text: frame.text(expr.target.span), span: expr.span, operands: [expr.target, expr.index] };
+  return present(sequence.get(indexOfPosition(sequence, evaluate(expr.index, frame), target, frame)));
+}
+
+export function evaluateField(expr: ExprNode<"field">, frame: Frame): Value {
+  return present(asProduct(evaluate(expr.target, frame)).items[expr.field]);
+}
+
+export function withField(expr: ExprNode<"withField">, frame: Frame): Value {
+  const record = asProduct(evaluate(expr.target, frame));
+  return record.with(expr.field, evaluate(expr.value, frame));
+}
+
+/** `f with [k]: e` and `s with [i]: e` */
+export function withEntry(expr: ExprNode<"withKey" | "withElement">, frame: Frame): Value {
+  const at = expr.kind === "withKey" ? expr.key : expr.index;
+  const whole = evaluate(expr.target, frame);
+  const key = evaluate(at, frame);
+  const value = evaluate(expr.value, frame);
+  const operands = expr.kind === "withKey" ? [at] : [expr.target, at];
+  const target = { text: frame.text(expr.target.span), span: at.span, operands, type: expr.type };
+  return update(whole, key, () => value, target, frame);
+}
+
+/** Changes a function at a key, or a sequence at a position. Positions count from 1. */
+export function update(
+  whole: Value,
+  key: Value,
+  change: (old: Value) => Value,
+  target: AccessTarget & { readonly type: Type },
+  frame: Frame,
+) {
+  if (List.isList(whole)) {
+    const at = indexOfPosition(whole, key, target, frame);
+    return whole.set(at, change(present(whole.get(at))));
+  }
+  const old = valueAt(whole, key);
+  if (old === undefined) throw noSuchKey(key, target, frame);
+  return withValueAt(whole, target.type, key, change(old));
+}
+
+function indexOfPosition(sequence: SequenceValue, index: Value, target: AccessTarget, frame: Frame): number {
+  const at = asInteger(index);
+  if (at >= 1 && at <= sequence.size) return at - 1;
+  throw noSuchPosition(at, sequence.size, target, frame);
+}

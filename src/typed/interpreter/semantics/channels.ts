@@ -1,0 +1,130 @@
+import { List } from "immutable";
+import type { Channel, StatementNode } from "../../ir/ir.js";
+import { valuesOf } from "../../values/domain.js";
+import {
+  asSequence,
+  compare,
+  denseFunction,
+  entriesOf,
+  FunctionValue,
+  keysOf,
+  present,
+  type SequenceValue,
+  same,
+  type Value,
+} from "../../values/value.js";
+import { matches, recordNames } from "./binders.js";
+import { type Alternative, type BranchVisitor, type Progress, reportBlocked } from "./branches.js";
+import { noSuchKey } from "./errors.js";
+import { evaluate } from "./expressions.js";
+import type { Frame } from "./frame.js";
+
+/*
+ * A mailbox is a list of messages. A `fifo` channel has them in sending order. Other channels sort them canonically, so
+ * that equal multisets are equal lists.
+ */
+
+interface Mailbox {
+  readonly channel: Channel;
+  readonly key: Value | undefined;
+  readonly messages: SequenceValue;
+}
+
+/** Returns the frame after sending the message; undefined if the mailbox is full. */
+export function send(statement: StatementNode<"send">, frame: Frame): Frame | undefined {
+  const message = evaluate(statement.message, frame);
+  const mailbox = mailboxOf(statement, frame);
+  const { channel, key, messages } = mailbox;
+  if (channel.max !== undefined && messages.size >= channel.max) return undefined;
+  const after = replaceMessages(
+    mailbox,
+    channel.fifo ? messages.push(message) : insertSorted(messages, message),
+    frame,
+  );
+  return after.record({ kind: "send", channel: statement.channel, key, message });
+}
+
+/** Continues once for each message that can be received. A duplicating channel then continues with it still there. */
+export function* receive(
+  statement: StatementNode<"receive">,
+  frame: Frame,
+  visitor: BranchVisitor,
+  continuation: (frame: Frame) => Progress,
+): Generator<Alternative> {
+  const continueIn = (next: Frame): Alternative => ({ frame: next, run: () => continuation(next) });
+  const mailbox = mailboxOf(statement, frame);
+  const { channel, key, messages } = mailbox;
+  let hasMatch = false;
+  for (const { message, at } of distinctMessages(channel.fifo ? messages.take(1) : messages)) {
+    if (!matches(statement.pattern, message, frame)) continue;
+    hasMatch = true;
+    const received = recordNames(
+      [statement.pattern],
+      frame.record({ kind: "receive", channel: statement.channel, key, message }),
+    );
+    yield continueIn(replaceMessages(mailbox, messages.delete(at), received));
+    if (channel.duplicating) yield continueIn(received);
+  }
+  if (!hasMatch) yield { frame, run: () => reportBlocked(statement, frame, visitor) };
+}
+
+/**
+ * Enumerates losses in canonical order, one branch for each distinct message of a mailbox. Any of several equal
+ * messages in a `fifo` channel can be lost, if the position makes a difference.
+ */
+export function lose(index: number, frame: Frame, visitor: BranchVisitor): boolean {
+  const channel = present(frame.program.model.channels[index]);
+  for (const mailbox of mailboxesOf(channel, frame)) {
+    const { key, messages } = mailbox;
+    for (const { message, at } of distinctMessages(messages).sort((one, other) =>
+      compare(one.message, other.message),
+    )) {
+      visitor.tried?.();
+      const after = replaceMessages(mailbox, messages.delete(at), frame);
+      if (!visitor.end(after.record({ kind: "lose", channel: index, key, message }))) return false;
+    }
+  }
+  return true;
+}
+
+export function emptyMailboxes({ key }: Channel): Value {
+  const empty = List<Value>();
+  return key === undefined ? empty : denseFunction(valuesOf(key).map((each) => [each, empty]));
+}
+
+function mailboxesOf(channel: Channel, frame: Frame): readonly Mailbox[] {
+  const value = frame.value(channel.slot);
+  if (channel.key === undefined) return [{ channel, key: undefined, messages: asSequence(value) }];
+  const table = entriesOf(value);
+  return keysOf(table).map((key) => ({ channel, key, messages: asSequence(present(table.get(key))) }));
+}
+
+export function mailboxOf(statement: StatementNode<"send" | "receive">, frame: Frame): Mailbox {
+  const channel = present(frame.program.model.channels[statement.channel]);
+  const value = frame.value(channel.slot);
+  if (statement.key === undefined) return { channel, key: undefined, messages: asSequence(value) };
+  const key = evaluate(statement.key, frame);
+  const messages = entriesOf(value).get(key);
+  if (messages === undefined)
+    throw noSuchKey(key, { text: channel.name, span: statement.key.span, operands: [statement.key] }, frame);
+  return { channel, key, messages: asSequence(messages) };
+}
+
+function replaceMessages(mailbox: Mailbox, messages: SequenceValue, frame: Frame): Frame {
+  const { channel, key } = mailbox;
+  if (key === undefined) return frame.assign(channel.slot, messages);
+  return frame.assign(channel.slot, new FunctionValue(entriesOf(frame.value(channel.slot)).set(key, messages)));
+}
+
+function insertSorted(messages: SequenceValue, message: Value): SequenceValue {
+  const at = messages.findIndex((other) => compare(other, message) > 0);
+  return at < 0 ? messages.push(message) : messages.insert(at, message);
+}
+
+/** Lists the messages with their positions. Of equal neighbours only the first counts. */
+function distinctMessages(messages: SequenceValue): { readonly message: Value; readonly at: number }[] {
+  return messages
+    .toArray()
+    .map((message, at) => ({ message, at }))
+    .filter(({ message, at }) => at === 0 || !same(message, present(messages.get(at - 1))));
+}

@@ -1,0 +1,33 @@
+import type { Model, Variable } from "../../ir/ir.js";
+import { type Datum, fromDatum, toDatum } from "../../values/datum.js";
+import { hasType } from "../../values/domain.js";
+import { entriesOf, type Value } from "../../values/value.js";
+import { State } from "./frame.js";
+
+/**
+ * Converts the plain values of a trace to the interpreter's state.
+ *
+ * @throws RangeError if they are not a state of this model
+ */
+export function decodeState(values: readonly Datum[], model: Model): State {
+  if (!Array.isArray(values) || values.length !== model.variables.length)
+    throw new RangeError(`a state of ${model.name} has ${model.variables.length} values`);
+  return new State(
+    model.variables.map((variable, slot) => {
+      const datum = values[slot] ?? null;
+      try {
+        const value = fromDatum(datum, variable.type);
+        if (isValueOf(value, variable) && JSON.stringify(toDatum(value)) === JSON.stringify(datum)) return value;
+      } catch {
+        // Reported below.
+      }
+      throw new RangeError(`the value of ${variable.name} is not one of its type`);
+    }),
+  );
+}
+
+/** Labels and locals of a process are functions of its members. Its parameter's type may have more values. */
+function isValueOf(value: Value, { type, role }: Variable): boolean {
+  if (type.kind !== "function" || (role.kind !== "pc" && role.kind !== "local")) return hasType(value, type);
+  return entriesOf(value).every((own) => hasType(own, type.value));
+}

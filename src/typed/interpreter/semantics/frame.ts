@@ -1,0 +1,223 @@
+import type { Span } from "../../../base/source.js";
+import type { NamedValue } from "../../../engine/result.js";
+import type { Executed } from "../../../steps/executed-spans.js";
+import type { Binding, Expr } from "../../ir/ir.js";
+import type { ExprAtom } from "../../program/atoms.js";
+import type { Program, SiteCounters } from "../../program/program.js";
+import { toDatum } from "../../values/datum.js";
+import { summaryOf } from "../../values/evaluation-rules.js";
+import { combineHashes, hashOf, present, same, type Value } from "../../values/value.js";
+import type { Activation } from "./recursion.js";
+
+/** An event on a branch through a step. Events are recorded only if the branch is described. */
+export type StepEvent =
+  | { readonly kind: "argument"; readonly value: Value }
+  | { readonly kind: "name"; readonly binding: Binding; readonly value: Value }
+  | {
+      readonly kind: "send" | "receive" | "lose";
+      readonly channel: number;
+      readonly key: Value | undefined;
+      readonly message: Value;
+    };
+
+/** A variable, or with a key one element of it, that a step reads or assigns. */
+export interface Access {
+  readonly kind: "read" | "write";
+  readonly slot: number;
+  readonly key: Value | undefined;
+}
+
+/** An element that a step has found in a variable: see `witnesses.ts`. */
+export interface Witness {
+  readonly slot: number;
+  readonly value: Value;
+}
+
+/** The accesses and the executed code on the branches through a step. They share the part before their choice. */
+class AccessLog {
+  readonly #own: Access[] = [];
+  readonly #executed: Executed[] = [];
+  #witnesses: Witness[] = [];
+
+  constructor(readonly shared: AccessLog | undefined = undefined) {}
+
+  add(kind: Access["kind"], slot: number, key: Value | undefined): void {
+    this.#own.push({ kind, slot, key });
+  }
+
+  addExecuted(code: Executed): void {
+    this.#executed.push(code);
+  }
+
+  addWitness(slot: number, value: Value): void {
+    this.#witnesses.push({ slot, value });
+  }
+
+  /** Forgets the witnesses that `evaluate` finds in this variable. */
+  withoutWitnesses<T>(slot: number | undefined, evaluate: () => T): T {
+    const { length } = this.#witnesses;
+    const result = evaluate();
+    if (this.#witnesses.length > length)
+      this.#witnesses = this.#witnesses.filter((witness, at) => at < length || witness.slot !== slot);
+    return result;
+  }
+
+  /** The first log is left out, because the parameters of all actions are evaluated in it. */
+  witnesses(): readonly Witness[] {
+    const parts: Witness[][] = [];
+    for (let log: AccessLog = this; log.shared !== undefined; log = log.shared) parts.push(log.#witnesses);
+    return parts.reverse().flat();
+  }
+
+  all(): readonly Access[] {
+    return this.#chain().flatMap((log) => log.#own);
+  }
+
+  executed(): readonly Executed[] {
+    return this.#chain().flatMap((log) => log.#executed);
+  }
+
+  #chain(): readonly AccessLog[] {
+    const logs: AccessLog[] = [this];
+    for (let log = this.shared; log !== undefined; log = log.shared) logs.push(log);
+    return logs.reverse();
+  }
+}
+
+/**
+ * The context of an evaluation. `values` and `trail` are never changed in place, but the environment is: after
+ * backtracking to a choice, its names are bound again.
+ */
+export class Frame {
+  constructor(
+    readonly program: Program,
+    /** One value for each of `Model.variables`. Inside a step, these are the values so far. */
+    readonly values: readonly Value[] = [],
+    /** By binding number. */
+    readonly environment: Value[] = newEnvironment(program),
+    /** The state after the step, in claims about steps. */
+    readonly next: readonly Value[] | undefined = undefined,
+    readonly siteCounters: SiteCounters | undefined = undefined,
+    /** Undefined if nothing is recorded, like the accesses. */
+    readonly trail: readonly StepEvent[] | undefined = undefined,
+    readonly accesses: AccessLog | undefined = undefined,
+    /** The innermost call of a recursive definition that is in progress. */
+    readonly activation: Activation | undefined = undefined,
+  ) {}
+
+  /** Returns the frame for the body of a recursive definition. */
+  inCall(activation: Activation): Frame {
+    const { program, values, next, siteCounters, trail, accesses } = this;
+    return new Frame(program, values, newEnvironment(program), next, siteCounters, trail, accesses, activation);
+  }
+
+  withValues(values: readonly Value[]): Frame {
+    const { program, environment, siteCounters, trail, accesses } = this;
+    return new Frame(program, values, environment, undefined, siteCounters, trail, accesses);
+  }
+
+  assign(slot: number, value: Value): Frame {
+    return this.withValues(this.values.with(slot, value));
+  }
+
+  /** Returns a frame with an environment of its own, so that bindings do not change this one. */
+  copy(): Frame {
+    const { program, values, environment, next, siteCounters, trail, accesses } = this;
+    return new Frame(program, values, environment.slice(), next, siteCounters, trail, accesses, this.activation);
+  }
+
+  /** Returns a frame for the same state, without bindings and without recording. */
+  withoutBindings(): Frame {
+    return new Frame(this.program, this.values);
+  }
+
+  startTrail(): Frame {
+    return new Frame(this.program, this.values, this.environment, this.next, this.siteCounters, [], new AccessLog());
+  }
+
+  /** Returns the frame of one branch after a choice. */
+  record(...events: readonly StepEvent[]): Frame {
+    const { program, values, environment, next, siteCounters, trail, accesses } = this;
+    if (trail === undefined) return this;
+    return new Frame(program, values, environment, next, siteCounters, [...trail, ...events], new AccessLog(accesses));
+  }
+
+  value(slot: number): Value {
+    return present(this.values[slot]);
+  }
+
+  lookUp(binding: Binding): Value {
+    const value = this.environment[binding.number];
+    if (value === undefined) throw new UnboundName(binding);
+    return value;
+  }
+
+  bind(binding: Binding, value: Value): void {
+    this.environment[binding.number] = value;
+  }
+
+  /** Returns those of the names that are bound, with their values. */
+  boundOf(bindings: readonly Binding[]): ExprAtom["names"] {
+    return bindings.flatMap((binding) => {
+      const value = this.environment[binding.number];
+      return value === undefined ? [] : [{ binding, value }];
+    });
+  }
+
+  describeNames(bindings: readonly Binding[]): readonly NamedValue[] {
+    return bindings.map((binding) => ({ name: binding.name, value: toDatum(this.lookUp(binding)) }));
+  }
+
+  summaryOf(expr: Expr) {
+    return summaryOf(expr, this.program.model);
+  }
+
+  countSite(site: number | undefined, isWitnessed: boolean): void {
+    if (site === undefined || this.siteCounters === undefined || this.activation?.isRepeating) return;
+    const { evaluated, witnessed } = this.siteCounters;
+    evaluated[site] = (evaluated[site] ?? 0) + 1;
+    if (isWitnessed) witnessed[site] = (witnessed[site] ?? 0) + 1;
+  }
+
+  /** Returns a piece of the spec's text on one line, without comments. */
+  text(span: Span): string {
+    const { source } = this.program.model;
+    return source
+      .slice(span)
+      .replace(/\/\/[^\n]*/g, "")
+      .replace(/\s+/g, " ");
+  }
+}
+
+/** A bug, except in `says`, which may use names that only another branch binds. */
+export class UnboundName extends Error {
+  constructor(binding: Binding) {
+    super(`internal error: ${binding.name} is not bound`);
+    this.name = "Unbound";
+  }
+}
+
+export function newEnvironment(program: Program): Value[] {
+  return new Array<Value>(program.model.bindings);
+}
+
+export class State {
+  readonly hash: number;
+  readonly #hashes: readonly number[];
+
+  /** `before`: a state that shares most values with this one, whose hashes are reused. */
+  constructor(
+    readonly values: readonly Value[],
+    before: State | undefined = undefined,
+  ) {
+    this.#hashes = values.map((value, slot) => {
+      const reused = before !== undefined && before.values[slot] === value ? before.#hashes[slot] : undefined;
+      return reused ?? hashOf(value);
+    });
+    this.hash = combineHashes(this.#hashes);
+  }
+
+  equals(other: State): boolean {
+    return this.hash === other.hash && this.values.every((value, slot) => same(value, present(other.values[slot])));
+  }
+}

@@ -1,0 +1,121 @@
+import {
+  type Fault,
+  resultOrFault,
+  type StepVisitor,
+  type Transition,
+  type TransitionSystem,
+  type Truth,
+} from "../../../engine/transition-system.js";
+import type { Expr, Model } from "../../ir/ir.js";
+import type { Program, SiteCounters } from "../../program/program.js";
+import { present, type Value } from "../../values/value.js";
+import { holds } from "./expressions.js";
+import { Frame, newEnvironment, State } from "./frame.js";
+import { eachInitialBranch } from "./initial-states.js";
+import { currentLabel, eachBranch, transitionSources } from "./successors.js";
+
+const NO_CLAIMS = { invariants: [], reachables: [], stepInvariants: [] };
+
+export class Interpreter implements TransitionSystem<State> {
+  readonly transitions: readonly Transition[];
+  readonly invariants: number;
+  readonly reachables: number;
+  readonly constraints: number;
+  readonly stepInvariants: number;
+  /** By transition: see `Counters`. */
+  readonly tried: Uint32Array;
+  readonly siteCounters: SiteCounters;
+  readonly #model: Model;
+  /** Shared by all predicates, which are evaluated one at a time. */
+  readonly #environment: Value[];
+
+  /** `claims`: indices into `Model.claims` of those that `invariant`, `reachable` and `stepInvariant` evaluate. */
+  constructor(
+    readonly program: Program,
+    readonly claims: Readonly<Record<"invariants" | "reachables" | "stepInvariants", readonly number[]>> = NO_CLAIMS,
+  ) {
+    const { model } = program;
+    this.#model = model;
+    this.#environment = newEnvironment(program);
+    this.transitions = transitionSources(model).map((origin) => origin.transition);
+    this.invariants = claims.invariants.length;
+    this.reachables = claims.reachables.length;
+    this.constraints = model.constraints.length;
+    this.stepInvariants = claims.stepInvariants.length;
+    this.tried = new Uint32Array(this.transitions.length);
+    const { length } = model.sites;
+    this.siteCounters = { evaluated: new Uint32Array(length), witnessed: new Uint32Array(length) };
+  }
+
+  initial(visitor: { state(state: State): boolean; fault(fault: Fault): boolean }): void {
+    eachInitialBranch(this.program, {
+      end: (frame) => visitor.state(new State(frame.values)),
+      fault: (fault) => visitor.fault(fault),
+    });
+  }
+
+  successors(state: State, visitor: StepVisitor<State>): void {
+    const { tried } = this;
+    eachBranch(this.#model, this.frame(state), {
+      tried: (transition) => {
+        tried[transition] = (tried[transition] ?? 0) + 1;
+      },
+      end: (frame, transition) => visitor.step(new State(frame.values, state), transition),
+      fault: (fault, _, transition) => visitor.fault(fault, transition),
+    });
+  }
+
+  hash(state: State): number {
+    return state.hash;
+  }
+
+  equals(left: State, right: State): boolean {
+    return left.equals(right);
+  }
+
+  invariant(index: number, state: State): Truth {
+    return this.evaluate(this.#predicate(this.claims.invariants[index]), state);
+  }
+
+  reachable(index: number, state: State): Truth {
+    return this.evaluate(this.#predicate(this.claims.reachables[index]), state);
+  }
+
+  constraint(index: number, state: State): Truth {
+    return this.evaluate(present(this.#model.constraints[index]).predicate, state);
+  }
+
+  stepInvariant(index: number, before: State, after: State): Truth {
+    return this.evaluate(this.#predicate(this.claims.stepInvariants[index]), before, after);
+  }
+
+  mayTerminate(state: State): Truth {
+    if (this.#isDone(state)) return true;
+    return this.#model.done === undefined ? false : this.evaluate(this.#model.done, state);
+  }
+
+  frame(state: State): Frame {
+    return new Frame(this.program, state.values);
+  }
+
+  #predicate(claim: number | undefined): Expr {
+    return present(present(this.#model.claims[present(claim)]).predicate);
+  }
+
+  /** Evaluates a predicate in a state, or on the step to `after`. */
+  evaluate(predicate: Expr, state: State, after?: State | undefined): Truth {
+    const frame = new Frame(this.program, state.values, this.#environment, after?.values, this.siteCounters);
+    return resultOrFault(() => holds(predicate, frame));
+  }
+
+  #isDone(state: State): boolean {
+    const { processes } = this.#model;
+    const frame = this.frame(state);
+    return (
+      processes.length > 0 &&
+      processes.every(({ pc, labels }, index) =>
+        present(this.program.members[index]).every((member) => currentLabel(frame, pc, member) === labels.length - 1),
+      )
+    );
+  }
+}

@@ -1,0 +1,75 @@
+import type { Diagnostic } from "../../../base/diagnostic.js";
+import { EvaluationFault } from "../../../engine/transition-system.js";
+import { assumptionFails, constantFaults } from "../../../steps/errors/claims.js";
+import type { Expr, Model, Process } from "../../ir/ir.js";
+import { eachExpr } from "../../ir/visit.js";
+import type { Program } from "../../program/program.js";
+import { briefText, toDatum } from "../../values/datum.js";
+import { asSet, cached, elementsOf, present, product, type Value } from "../../values/value.js";
+import { evaluate, holds } from "./expressions.js";
+import { Frame } from "./frame.js";
+
+/** Reports errors in the values of a model's constants, and assumptions that are false. */
+export function examineConstants(model: Model): readonly Diagnostic[] {
+  try {
+    const program = programOf(model);
+    const frame = new Frame(program);
+    return model.assumptions
+      .filter(({ condition }) => !holds(condition, frame))
+      .map(({ condition, span }) => assumptionFails(span, constantsIn(condition, program)));
+  } catch (error) {
+    if (error instanceof EvaluationFault) return [constantFaults(error.fault.span, error.fault.message)];
+    throw error;
+  }
+}
+
+const MAX_TEXT_LENGTH = 100;
+
+/** Lists the constants in an assumption with their values: `N = 1`. */
+function constantsIn(condition: Expr, { model, constants }: Program): readonly string[] {
+  const used = new Set<number>();
+  eachExpr(condition, (expr) => {
+    if (expr.kind === "constant") used.add(expr.index);
+  });
+  return [...used].map((index) => {
+    const value = briefText(toDatum(present(constants[index])), MAX_TEXT_LENGTH);
+    return `\`${present(model.constants[index]).name} = ${value}\``;
+  });
+}
+
+const programs = new WeakMap<Model, Program>();
+
+/**
+ * Evaluates everything that depends on constants alone, once for each model.
+ *
+ * @param knownConstants values of constants by name
+ * @throws EvaluationFault if evaluation fails
+ */
+export function programOf(model: Model, knownConstants?: ReadonlyMap<string, Value>): Program {
+  if (knownConstants !== undefined) return evaluateProgram(model, knownConstants);
+  return cached(programs, model, () => evaluateProgram(model, new Map()));
+}
+
+function evaluateProgram(model: Model, knownConstants: ReadonlyMap<string, Value>): Program {
+  const constants: Value[] = [];
+  const partial: Program = { model, constants, members: [], labels: [] };
+  const frame = new Frame(partial);
+  for (const { name, value } of model.constants) {
+    const known = knownConstants.get(name);
+    constants.push(known === undefined ? evaluate(value, frame) : known);
+  }
+  return {
+    model,
+    constants,
+    members: model.processes.map(({ set }) =>
+      set === undefined ? [undefined] : elementsOf(asSet(evaluate(set, frame))),
+    ),
+    labels: model.processes.map((process) => labelsOf(process, model)),
+  };
+}
+
+function labelsOf(process: Process, model: Model): readonly Value[] {
+  const { type } = present(model.variables[process.pc]);
+  const labelType = type.kind === "function" ? type.value : type;
+  return process.labels.map((_, index) => product(labelType, index, []));
+}

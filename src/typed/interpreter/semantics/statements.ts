@@ -1,0 +1,182 @@
+import { componentsOf, type Type } from "../../../engine/types.js";
+import type { Access, Block, Statement, StatementNode } from "../../ir/ir.js";
+import { statementsIn } from "../../program/program.js";
+import { unwrapped } from "../../values/bounded-types.js";
+import { asProduct, cached, entriesOf, FunctionValue, present, type Value } from "../../values/value.js";
+import { update } from "./access.js";
+import { choicePointsOf, choicesAt, matches, recordNames } from "./binders.js";
+import { type Alternative, alternativesOf, type BranchVisitor, type Progress, reportBlocked } from "./branches.js";
+import { receive, send } from "./channels.js";
+import { assertionFailed, noneInPath } from "./errors.js";
+import { bindLet, evaluate, holds, selectArm } from "./expressions.js";
+import type { Frame } from "./frame.js";
+import { elementsIn, iterate } from "./sets.js";
+import { recordWitnesses } from "./witnesses.js";
+
+/*
+ * Nondeterminism by continuations. `runBlock` executes a block up to a choice, and each branch through the block
+ * continues with the continuation. Frames are persistent, so a choice backtracks by using its own frame again.
+ */
+
+type Continuation = (frame: Frame) => Progress;
+
+export function runBlock(
+  block: Block,
+  start: Frame,
+  visitor: BranchVisitor,
+  continuation: Continuation,
+  from = 0,
+): Progress {
+  let frame = start;
+  if (from === 0) frame.accesses?.addExecuted(block);
+  for (let at = from; at < block.length; at++) {
+    const statement = present(block[at]);
+    frame.accesses?.addExecuted(statement);
+    const after: Continuation = (next) => () => runBlock(block, next, visitor, continuation, at + 1);
+    switch (statement.kind) {
+      case "assign":
+        frame = assign(statement, frame);
+        break;
+      case "when":
+        if (!holds(statement.condition, frame)) return reportBlocked(statement, frame, visitor);
+        break;
+      case "assert":
+        if (!holds(statement.condition, frame)) throw assertionFailed(statement.condition, statement.span, frame);
+        break;
+      case "let":
+        frame = bindLet(statement, frame);
+        if (!statement.isParameter) frame = recordNames([statement.pattern], frame);
+        break;
+      case "send": {
+        const next = send(statement, frame);
+        if (next === undefined) return reportBlocked(statement, frame, visitor);
+        frame = next;
+        break;
+      }
+      case "if":
+        return runBlock(holds(statement.condition, frame) ? statement.then : statement.else, frame, visitor, after);
+      case "match":
+        return runBlock(selectArm(statement, frame), frame, visitor, after);
+      case "either":
+        return branchesOf(statement, frame, visitor, after);
+      case "pick":
+        return runPick(statement, frame, visitor, after);
+      case "for":
+        return runFor(statement, frame, visitor, after);
+      case "receive":
+        return receive(statement, frame, visitor, after);
+      case "goto":
+        return visitor.end(goTo(statement.label, frame, visitor));
+    }
+  }
+  return continuation(frame);
+}
+
+function assign({ slot, path, value }: StatementNode<"assign">, frame: Frame): Frame {
+  const [first] = path;
+  const variable = present(frame.program.model.variables[slot]);
+  const change = (old: Value, type: Type, depth: number): Value => {
+    const access = path[depth];
+    if (access === undefined) return evaluate(value, frame);
+    const outer = path[depth - 1];
+    const text = outer ? frame.text(outer.span) : variable.name;
+    const whole = unwrapped(type);
+    const part = present(componentsOf(whole).at(access.kind === "field" ? access.field : -1));
+    return updatePart(old, access, (inner) => change(inner, part, depth + 1), { text, type: whole }, frame);
+  };
+  const compute = (): Value =>
+    path.length === 0 ? evaluate(value, frame) : change(frame.value(slot), variable.type, 0);
+  // The elements that `msgs := {m in msgs: …}` keeps are no witnesses.
+  const assigned = frame.accesses === undefined ? compute() : frame.accesses.withoutWitnesses(slot, compute);
+  frame.accesses?.add("write", slot, first?.kind === "key" ? evaluate(first.key, frame) : undefined);
+  return frame.assign(slot, assigned);
+}
+
+/** Changes the part of a value that an access leads to. `text` is the source text of the value. */
+function updatePart(
+  old: Value,
+  access: Access,
+  change: (inner: Value) => Value,
+  { text, type }: { readonly text: string; readonly type: Type },
+  frame: Frame,
+): Value {
+  if (old === null) throw noneInPath(text, access.span, frame);
+  if (access.kind === "field") {
+    const record = asProduct(old);
+    return record.with(access.field, change(present(record.items[access.field])));
+  }
+  const key = access.kind === "key" ? access.key : access.index;
+  return update(old, evaluate(key, frame), change, { text, type, span: access.span, operands: [key] }, frame);
+}
+
+function* branchesOf(
+  { branches }: StatementNode<"either">,
+  frame: Frame,
+  visitor: BranchVisitor,
+  continuation: Continuation,
+): Generator<Alternative> {
+  for (const branch of branches) {
+    const chosen = frame.record();
+    yield { frame: chosen, run: () => runBlock(branch, chosen, visitor, continuation) };
+  }
+}
+
+function runPick(
+  statement: StatementNode<"pick">,
+  frame: Frame,
+  visitor: BranchVisitor,
+  continuation: Continuation,
+): Progress {
+  const patterns = statement.binders.flatMap((binder) => binder.patterns);
+  return alternativesOf(
+    choicesAt(choicePointsOf(statement.binders, frame), true),
+    statement,
+    frame,
+    visitor,
+    (values) => {
+      const picked = recordNames(patterns, frame);
+      recordWitnesses(statement.binders, values, picked);
+      return { frame: picked, run: () => runBlock(statement.body, picked, visitor, continuation) };
+    },
+  );
+}
+
+function runFor(
+  { binders, body }: StatementNode<"for">,
+  start: Frame,
+  visitor: BranchVisitor,
+  continuation: Continuation,
+): Progress {
+  const hasChoice = cached(choosingBlocks, body, () => statementsIn(body).some(({ kind }) => CHOOSING.has(kind)));
+  const fromBinder = (at: number, frame: Frame, after: Continuation): Progress => {
+    const binder = binders[at];
+    if (binder === undefined) return runBlock(body, frame, visitor, after);
+    const elements = [...iterate(elementsIn(binder.set, frame))];
+    const fromPattern = (position: number, before: Frame, afterPattern: Continuation): Progress => {
+      const pattern = binder.patterns[position];
+      if (pattern === undefined) return fromBinder(at + 1, before, afterPattern);
+      const fromElement = (index: number, current: Frame): Progress => {
+        const element = elements[index];
+        if (element === undefined) return afterPattern(current);
+        // After backtracking to a choice in an iteration, its names must have their values, although later ones have
+        // run.
+        const here = hasChoice ? current.copy() : current;
+        matches(pattern, element, here);
+        return fromPattern(position + 1, here, (next) => () => fromElement(index + 1, next));
+      };
+      return fromElement(0, before);
+    };
+    return fromPattern(0, frame, after);
+  };
+  return fromBinder(0, start, continuation);
+}
+
+const CHOOSING: ReadonlySet<Statement["kind"]> = new Set<Statement["kind"]>(["either", "pick", "receive"]);
+const choosingBlocks = new WeakMap<Block, boolean>();
+
+function goTo(label: number, frame: Frame, visitor: BranchVisitor): Frame {
+  const { process, labels, instance } = present(visitor.running);
+  const target = present(labels[label]);
+  if (instance === undefined) return frame.assign(process.pc, target);
+  return frame.assign(process.pc, new FunctionValue(entriesOf(frame.value(process.pc)).set(instance, target)));
+}

@@ -1,0 +1,117 @@
+import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
+import type { Expr } from "../../ir/ir.js";
+import { expressionText, toDatum } from "../../values/datum.js";
+import { childrenOf } from "../../values/evaluation-rules.js";
+import { evaluate } from "./expressions.js";
+import type { Frame } from "./frame.js";
+import { PART_WORK, withinWork } from "./work.js";
+
+/** Maximum number of parts. The trace shows the whole state. */
+const MAX_PARTS = 12;
+
+/** Collects parts in order, each text once. It skips literals and parts whose evaluation fails or takes long. */
+export class InformativeParts {
+  readonly list: Part[] = [];
+
+  add(expr: Expr, frame: Frame): void {
+    const text = frame.text(expr.span);
+    if (text === "" || isAddedByLowering(expr)) return;
+    if (this.list.length >= MAX_PARTS || this.list.some((part) => part.text === text)) return;
+    // Such a part may fail in the same way, and would then be explained in turn.
+    if (frame.activation !== undefined && frame.summaryOf(expr).hasRecursion) return;
+    try {
+      const value = withinWork(PART_WORK, () => toDatum(evaluate(expr, frame)));
+      if (value !== undefined && expressionText(value) !== text) this.list.push({ text, value });
+    } catch (error) {
+      if (!(error instanceof EvaluationFault)) throw error;
+    }
+  }
+
+  /** Adds the informative parts of expressions: names, look-ups and calls, but not literals. */
+  addWithin(exprs: readonly Expr[], frame: Frame, also: readonly Expr["kind"][] = []): void {
+    for (const expr of exprs) {
+      if (REPORTED.has(expr.kind) || also.includes(expr.kind)) this.add(expr, frame);
+      this.addWithin(evaluableParts(expr), frame, also);
+    }
+  }
+}
+
+/** True for the positions or elements of a sequence that a name ranges over. They have the text of the sequence. */
+function isAddedByLowering(expr: Expr): boolean {
+  const hasSameText = ({ span }: Expr): boolean => span.start === expr.span.start && span.end === expr.span.end;
+  return ["builtin", "element", "set", "map"].includes(expr.kind) && childrenOf(expr).some(hasSameText);
+}
+
+/** Returns the informative parts of the operands of a failed expression, including the names bound around it. */
+export function informativePartsOf(operands: readonly Expr[], frame: Frame): readonly Part[] {
+  const parts = new InformativeParts();
+  for (const operand of operands) parts.add(operand, frame);
+  parts.addWithin(operands, frame, ["binding"]);
+  return parts.list;
+}
+
+const REPORTED: ReadonlySet<Expr["kind"]> = new Set<Expr["kind"]>([
+  "constant",
+  "variable",
+  "apply",
+  "element",
+  "field",
+  "call",
+  "recursiveCall",
+  "builtin",
+  "at",
+  "enabled",
+  "taken",
+  "quantifier",
+  "filter",
+  "map",
+  "fold",
+  "the",
+  "prime",
+]);
+
+/** Returns the parts that bind no further names and belong to the same state. A path has only its keys. */
+function evaluableParts(expr: Expr): readonly Expr[] {
+  switch (expr.kind) {
+    case "quantifier":
+    case "map":
+    case "function":
+      return expr.binders.slice(0, 1).map((binder) => binder.set);
+    case "the":
+    case "filter":
+      return [expr.binder.set];
+    case "fold":
+      return [expr.initial, expr.binder.set];
+    case "let":
+      return [expr.value];
+    case "match":
+      return [expr.subject];
+    case "prime":
+      return [];
+    case "apply":
+      return [...keysOfPath(expr.target), expr.key];
+    case "element":
+      return [...keysOfPath(expr.target), expr.index];
+    case "field":
+      return keysOfPath(expr.target);
+    default:
+      return childrenOf(expr);
+  }
+}
+
+function keysOfPath(target: Expr): readonly Expr[] {
+  switch (target.kind) {
+    case "variable":
+    case "constant":
+    case "prime":
+      return [];
+    case "require":
+      return keysOfPath(target.operand);
+    case "apply":
+    case "element":
+    case "field":
+      return evaluableParts(target);
+    default:
+      return [target];
+  }
+}

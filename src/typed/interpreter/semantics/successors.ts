@@ -1,0 +1,173 @@
+import { EvaluationFault, type Fault, type Transition } from "../../../engine/transition-system.js";
+import type { ExprNode, Model, Stepper, StepReference } from "../../ir/ir.js";
+import { asProduct, entriesOf, present, same, type Value } from "../../values/value.js";
+import { choicePointsOf, choicesAt } from "./binders.js";
+import {
+  alternativesOf,
+  type BlockingPoint,
+  type BranchVisitor,
+  exploreBranches,
+  type RunningProcess,
+} from "./branches.js";
+import { lose } from "./channels.js";
+import { evaluate } from "./expressions.js";
+import type { Frame } from "./frame.js";
+import { runBlock } from "./statements.js";
+
+/** Required arguments of a step by position; undefined allows any value. */
+export type RequiredArguments = readonly (Value | undefined)[];
+
+/** Enumerates the branches of an action for each choice of its parameters, in canonical order. */
+function eachActionBranch(
+  index: number,
+  frame: Frame,
+  visitor: BranchVisitor,
+  required: RequiredArguments = [],
+): boolean {
+  const { parameters, body, span } = present(frame.program.model.actions[index]);
+  const point = { kind: "parameters", binders: parameters, span } as const;
+  return exploreBranches(frame, visitor, () =>
+    alternativesOf(choicesAt(choicePointsOf(parameters, frame, required), true), point, frame, visitor, (values) => {
+      visitor.tried?.();
+      const start = frame.record(...values.map((value) => ({ kind: "argument" as const, value })));
+      return { frame: start, run: () => runBlock(body, start, visitor, visitor.end) };
+    }),
+  );
+}
+
+/**
+ * Enumerates the branches of all members in canonical order, each from its current label. A member at `done` has none.
+ */
+function eachProcessBranch(
+  index: number,
+  frame: Frame,
+  visitorAt: (label: number, running: RunningProcess) => BranchVisitor,
+  required: RequiredArguments = [],
+): boolean {
+  const process = present(frame.program.model.processes[index]);
+  const labels = present(frame.program.labels[index]);
+  return present(frame.program.members[index]).every((instance) => {
+    const [only] = required;
+    if (instance !== undefined && only !== undefined && !same(instance, only)) return true;
+    const label = currentLabel(frame, process.pc, instance);
+    if (label === labels.length - 1) return true;
+    const visitor = visitorAt(label, { process, labels, instance });
+    if (instance !== undefined && process.parameter !== undefined) frame.bind(process.parameter, instance);
+    const start = instance === undefined ? frame.record() : frame.record({ kind: "argument", value: instance });
+    visitor.tried?.();
+    return exploreBranches(start, visitor, () =>
+      runBlock(present(process.labels[label]).body, start, visitor, visitor.end),
+    );
+  });
+}
+
+export function currentLabel(frame: Frame, pc: number, instance: Value | undefined): number {
+  const labels = frame.value(pc);
+  return asProduct(instance === undefined ? labels : present(entriesOf(labels).get(instance))).shape.index;
+}
+
+export function isEnabled({ step, strict }: Pick<ExprNode<"enabled">, "step" | "strict">, frame: Frame): boolean {
+  return hasBranchTo(() => true, step, frame, strict);
+}
+
+export function isTaken({ step }: ExprNode<"taken">, frame: Frame): boolean {
+  const next = present(frame.next);
+  const isNext = ({ values }: Frame): boolean => values.every((value, slot) => same(value, present(next[slot])));
+  return !isNext(frame) && hasBranchTo(isNext, step, frame);
+}
+
+/** True if a branch of the step ends in a wanted state. If `isStrict`, an error in a branch is thrown. */
+function hasBranchTo(
+  isWanted: (after: Frame) => boolean,
+  step: StepReference,
+  frame: Frame,
+  isStrict = false,
+): boolean {
+  const required = step.arguments.map((argument) => (argument === undefined ? undefined : evaluate(argument, frame)));
+  for (const slot of frame.values.keys()) frame.accesses?.add("read", slot, undefined);
+  let hasBranch = false;
+  const visitor: BranchVisitor = {
+    end: (after) => {
+      hasBranch = isWanted(after);
+      return !hasBranch;
+    },
+    fault: (fault) => {
+      if (isStrict) throw new EvaluationFault(fault);
+      return true;
+    },
+  };
+  if (step.kind === "action") eachActionBranch(step.index, frame.withoutBindings(), visitor, required);
+  else eachProcessBranch(step.index, frame.withoutBindings(), (_, running) => ({ ...visitor, running }), required);
+  return hasBranch;
+}
+
+/** Receives the branches out of a state, each with the index of its transition. */
+export interface SuccessorVisitor {
+  tried?(transition: number): void;
+  end(frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
+  fault(fault: Fault, frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
+  blocked?(point: BlockingPoint, frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
+}
+
+/** The source of a transition. `label` is used for processes. */
+export interface TransitionSource {
+  readonly stepper: Stepper;
+  readonly label: number;
+  readonly transition: Transition;
+}
+
+/** Each action, each label of a process except `done`, and each lossy channel is one transition. */
+export function transitionSources(model: Model): readonly TransitionSource[] {
+  return model.steppers.flatMap((stepper) => sourcesOfStepper(stepper, model));
+}
+
+function sourcesOfStepper(stepper: Stepper, model: Model): readonly TransitionSource[] {
+  switch (stepper.kind) {
+    case "action": {
+      const { name, span } = present(model.actions[stepper.action]);
+      return [{ stepper, label: 0, transition: { kind: "action", name, span } }];
+    }
+    case "process": {
+      const { name, labels } = present(model.processes[stepper.process]);
+      return labels.slice(0, -1).map((at, label) => ({
+        stepper,
+        label,
+        transition: { kind: "label", name: `${name}.${at.name}`, span: at.span },
+      }));
+    }
+    case "lose": {
+      const { name, slot } = present(model.channels[stepper.channel]);
+      const { span } = present(model.variables[slot]);
+      return [{ stepper, label: 0, transition: { kind: "lose", name: `lose ${name}`, span } }];
+    }
+  }
+}
+
+/** Enumerates all branches out of a state in their fixed order. */
+export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor, required?: RequiredArguments): void {
+  let first = 0;
+  for (const stepper of model.steppers) {
+    const base = first;
+    const visitorAt = (label: number, running: RunningProcess | undefined): BranchVisitor => ({
+      running,
+      tried: () => visitor.tried?.(base + label),
+      end: (after) => visitor.end(after, base + label, running),
+      fault: (fault, at) => visitor.fault(fault, at, base + label, running),
+      blocked: visitor.blocked && ((point, at) => visitor.blocked?.(point, at, base + label, running) !== false),
+    });
+    switch (stepper.kind) {
+      case "action":
+        if (!eachActionBranch(stepper.action, frame, visitorAt(0, undefined), required)) return;
+        first += 1;
+        break;
+      case "process":
+        if (!eachProcessBranch(stepper.process, frame, visitorAt, required)) return;
+        first += present(model.processes[stepper.process]).labels.length - 1;
+        break;
+      case "lose":
+        if (!lose(stepper.channel, frame, visitorAt(0, undefined))) return;
+        first += 1;
+        break;
+    }
+  }
+}

@@ -1,0 +1,30 @@
+import type { Formula, Formulas } from "../../../engine/ltl.js";
+import { ownLevelOf } from "../../ir/analysis/levels.js";
+import type { Expr, Model } from "../../ir/ir.js";
+import { eachChild, hasPart } from "../../ir/visit.js";
+import type { ExprAtom } from "../../program/atoms.js";
+import { summaryOf } from "../../values/evaluation-rules.js";
+import { present } from "../../values/value.js";
+
+/*
+ * After a behaviour has stopped, an operand of a temporal operator that uses `taken` is evaluated on the stuttering
+ * step. So is a whole property that uses it outside these operators. The rule covers all atoms of the operand, so it
+ * does not matter how the operand is divided. In other operands, atoms have the stutter value of engine/ltl.ts.
+ */
+
+/** True if an expression, or a definition that it calls, has a `taken` with no temporal operator above it. */
+export function usesTaken(expr: Expr, model: Model): boolean {
+  if (!summaryOf(expr, model).isTemporal) return hasPart(expr, model.definitions, ({ kind }) => kind === "taken");
+  if (ownLevelOf(expr) === "temporal") return false;
+  let isUsed = expr.kind === "call" && usesTaken(present(model.definitions[expr.definition]).body, model);
+  eachChild(expr, (child) => {
+    isUsed ||= usesTaken(child, model);
+  });
+  return isUsed;
+}
+
+/** Returns the literal of an atom about steps in such an operand. The value of `taken` needs no evaluation. */
+export function literalWithTaken(number: number, { expr, is }: ExprAtom, formulas: Formulas): Formula {
+  if (expr.kind !== "taken") return formulas.evaluatedOnStutter(number);
+  return formulas.withStutterValue(formulas.literal("step", number), is === false);
+}

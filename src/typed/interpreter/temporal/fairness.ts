@@ -1,0 +1,179 @@
+import { Map as ImmutableMap, List } from "immutable";
+import type { FairGroup, Fairness } from "../../../engine/temporal.js";
+import { type Fault, resultOrFault } from "../../../engine/transition-system.js";
+import type { Expr, FairnessGroup, Stepper, StepReference } from "../../ir/ir.js";
+import { type ExprCondition, trueAtom } from "../../program/atoms.js";
+import type { Program } from "../../program/program.js";
+import { datumText, toDatum } from "../../values/datum.js";
+import { freeNamesIn, namesOfBinders } from "../../values/evaluation-rules.js";
+import { type Permutation, permuteUntyped } from "../../values/permute.js";
+import { cached, present, same, type Value } from "../../values/value.js";
+import { forEachChoice } from "../semantics/binders.js";
+import { evaluate } from "../semantics/expressions.js";
+import { Frame } from "../semantics/frame.js";
+import type { RequiredArguments } from "../semantics/successors.js";
+
+/** A member of a declared group: an action or process with its arguments, where undefined allows any value. */
+interface Member {
+  readonly kind: "action" | "process";
+  readonly index: number;
+  readonly wanted: RequiredArguments;
+}
+
+interface DeclaredGroup {
+  readonly group: number;
+  readonly members: readonly Member[];
+  /** Index into `Actors.conditions`; undefined if the steps count from every state. */
+  readonly condition: number | undefined;
+}
+
+/** An actor that has a number for each set of groups to which its steps belong. */
+interface ActorVariants {
+  readonly always: readonly number[];
+  readonly conditional: readonly DeclaredGroup[];
+  readonly byGroups: Map<string, number>;
+}
+
+/** A group among those of the same action, process or declaration. `groupFor` returns the one with other values. */
+interface GroupInstance {
+  readonly values: readonly Value[];
+  groupFor(values: readonly Value[]): number | undefined;
+}
+
+export const NO_ACTOR = 0;
+
+/**
+ * Each member of a `fair process` and each choice of parameters of a `fair action` is a group. A `fairness` declaration
+ * has one group for each choice of its names.
+ */
+export class Actors implements Fairness {
+  readonly groups: FairGroup[] = [];
+  /** An error in the sets or arguments of a declaration. The declared groups then have no steps. */
+  readonly fault: Fault | undefined;
+  readonly #program: Program;
+  readonly #declared: readonly DeclaredGroup[];
+  readonly #actors = ImmutableMap<List<string | Value>, number>().asMutable();
+  readonly #groupsOf: (readonly number[])[] = [[]];
+  readonly conditions: ExprCondition[] = [];
+  readonly #variants = new Map<number, ActorVariants>();
+  readonly #instances: GroupInstance[] = [];
+
+  constructor(program: Program) {
+    this.#program = program;
+    const declared = resultOrFault(() => program.model.fairness.flatMap((each) => this.#declare(each)));
+    this.#declared = Array.isArray(declared) ? declared : [];
+    this.fault = Array.isArray(declared) ? undefined : declared;
+  }
+
+  groupsOf(actor: number): readonly number[] {
+    return this.#groupsOf[actor] ?? [];
+  }
+
+  /** True if some steps of the stepper belong to a fair group. */
+  mayBeFair(stepper: Stepper): boolean {
+    if (stepper.kind === "lose") return false;
+    const [index, { fairness }] = this.#stepperOf(stepper);
+    const isNamed = ({ kind, index: other }: Member): boolean => kind === stepper.kind && other === index;
+    return fairness !== "none" || this.#declared.some(({ members }) => members.some(isNamed));
+  }
+
+  actor(stepper: Stepper, values: readonly Value[]): number {
+    if (stepper.kind === "lose" || !this.mayBeFair(stepper)) return NO_ACTOR;
+    const key = List([stepper.kind, this.#stepperOf(stepper)[0], ...values]);
+    return cached(this.#actors, key, () => this.#addActor(stepper, values));
+  }
+
+  actorWhere(actor: number, isTrue: (condition: number) => boolean): number {
+    const variants = this.#variants.get(actor);
+    if (variants === undefined) return actor;
+    const { always, conditional, byGroups } = variants;
+    const counted = conditional.filter(({ condition }) => condition !== undefined && isTrue(condition));
+    const groups = [...always, ...counted.map(({ group }) => group)];
+    const variant = cached(byGroups, groups.join(), () => this.#groupsOf.push(groups) - 1);
+    this.#variants.set(variant, variants);
+    return variant;
+  }
+
+  permuteGroup(group: number, by: Permutation): number {
+    const { values, groupFor } = present(this.#instances[group]);
+    return present(groupFor(values.map((value) => permuteUntyped(value, by))));
+  }
+
+  #addGroup(group: FairGroup, instance: GroupInstance): number {
+    this.#instances.push(instance);
+    return this.groups.push(group) - 1;
+  }
+
+  #stepperOf(stepper: Exclude<Stepper, { kind: "lose" }>) {
+    const { actions, processes } = this.#program.model;
+    if (stepper.kind === "action") return [stepper.action, present(actions[stepper.action])] as const;
+    return [stepper.process, present(processes[stepper.process])] as const;
+  }
+
+  #addActor(stepper: Exclude<Stepper, { kind: "lose" }>, values: readonly Value[]): number {
+    const [index, { fairness, name }] = this.#stepperOf(stepper);
+    const named = this.#declared.filter(({ members }) =>
+      members.some(
+        ({ kind, index: other, wanted }) => kind === stepper.kind && other === index && hasArguments(values, wanted),
+      ),
+    );
+    // The own group of an actor is its first one.
+    const instance: GroupInstance = { values, groupFor: (others) => this.groupsOf(this.actor(stepper, others))[0] };
+    const own =
+      fairness === "none" ? [] : [this.#addGroup({ strength: fairness, name: groupName(name, values) }, instance)];
+    const always = [...own, ...named.filter(({ condition }) => condition === undefined).map(({ group }) => group)];
+    const conditional = named.filter(({ condition }) => condition !== undefined);
+    const actor = this.#groupsOf.push(always) - 1;
+    if (conditional.length > 0)
+      this.#variants.set(actor, { always, conditional, byGroups: new Map([[always.join(), actor]]) });
+    return actor;
+  }
+
+  #declare({ strength, binders, group, condition, span }: FairnessGroup): DeclaredGroup[] {
+    const frame = new Frame(this.#program);
+    const declared: DeclaredGroup[] = [];
+    const groups = ImmutableMap<List<Value>, number>().asMutable();
+    forEachChoice(binders, frame, (values) => {
+      groups.set(List(values), this.groups.length);
+      const instance: GroupInstance = { values: [...values], groupFor: (others) => groups.get(List(others)) };
+      const members = group.map((step) => memberOf(step, frame));
+      const steps = members.map((member) => groupName(this.#nameOf(member), member.wanted)).join(" or ");
+      const about = condition && frame.summaryOf(condition).isStep ? "step" : "state";
+      const outcome = condition && about === "step" ? valuesText(condition, group, frame) : "";
+      const name = condition === undefined ? steps : `${steps} when ${frame.text(condition.span)}${outcome}`;
+      const names = frame.boundOf(namesOfBinders(binders));
+      declared.push({
+        group: this.#addGroup({ strength, name, declared: span }, instance),
+        members,
+        condition: condition && this.conditions.push({ ...trueAtom(condition), names, about }) - 1,
+      });
+      return true;
+    });
+    return declared;
+  }
+
+  #nameOf({ kind, index }: Member): string {
+    const { actions, processes } = this.#program.model;
+    return present(kind === "action" ? actions[index] : processes[index]).name;
+  }
+}
+
+function memberOf({ kind, index, arguments: values }: StepReference, frame: Frame): Member {
+  return { kind, index, wanted: values.map((value) => (value === undefined ? undefined : evaluate(value, frame))) };
+}
+
+/** Returns ` (t = 1)` for the names in a condition that the arguments of the steps do not show. */
+function valuesText(condition: Expr, group: readonly StepReference[], frame: Frame): string {
+  const shown = group.flatMap((step) => step.arguments.flatMap((each) => (each ? freeNamesIn(each) : [])));
+  const names = frame.describeNames(freeNamesIn(condition).filter((name) => !shown.includes(name)));
+  return names.length === 0 ? "" : ` (${names.map(({ name, value }) => `${name} = ${datumText(value)}`).join(", ")})`;
+}
+
+function hasArguments(values: readonly Value[], wanted: RequiredArguments): boolean {
+  return wanted.every((want, at) => want === undefined || same(want, present(values[at])));
+}
+
+function groupName(name: string, values: RequiredArguments): string {
+  if (values.length === 0) return name;
+  return `${name}(${values.map((value) => (value === undefined ? "_" : datumText(toDatum(value)))).join(", ")})`;
+}

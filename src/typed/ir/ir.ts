@@ -1,0 +1,294 @@
+import type { ChosenModel, ClaimKind, Site } from "../../base/claims.js";
+import type { Source, Span } from "../../base/source.js";
+import type { Type } from "../../engine/types.js";
+import type { ResolvedSpec } from "../../steps/names/symbols.js";
+import type * as ast from "../../steps/syntax/ast.js";
+import type { Binder, Binding, Expr, Pattern, StepReference, Template } from "./expressions.js";
+
+/*
+ * The model: a spec with resolved names, inferred types and the values of its constants. Both engines read it.
+ *
+ * A state is a vector of values, one for each entry of `Model.variables`: declared variables, then channels, then for
+ * each process its label (`pc`) and its locals. A name bound by a binder, a parameter, `let`, a pattern or a
+ * definition's parameter has a *binding number*, unique in the whole model. An environment is therefore one array, and
+ * no name is ever captured or renamed. Only a `recursiveCall` needs a second value for a number.
+ *
+ * Implicit parts of the language are explicit here: `check` where a value must belong to a declared type, and `require`
+ * where a `T?` is used as a T. Indexing a sequence and applying a function are different nodes. A type's name as a set
+ * is a `domain`. A definition used at two types occurs twice in `definitions`.
+ */
+
+export { type ChosenModel, type ClaimKind, type Expectation, isRefinement, type Site } from "../../base/claims.js";
+export type * from "../../engine/types.js";
+export { ALL_INTS, componentsOf, mapComponents, typeName, withAllInts } from "../../engine/types.js";
+export type * from "./expressions.js";
+
+export interface Constant {
+  readonly name: string;
+  readonly type: Type;
+  /** The default, or the value from the model or `--const`. It may use constants of smaller index. */
+  readonly value: Expr;
+  /** True if a bound of some type uses it. Types are concrete here, so no expression shows that. */
+  readonly inTypes: boolean;
+  readonly span: Span;
+}
+
+export interface Assumption {
+  readonly condition: Expr;
+  readonly span: Span;
+}
+
+export type VariableRole =
+  | { readonly kind: "variable" }
+  | { readonly kind: "channel"; readonly channel: number }
+  /** A value of the labels' type (see `Process`), or a function from the process's parameter to one. */
+  | { readonly kind: "pc"; readonly process: number }
+  /** A local, or a function from the process's parameter to it. */
+  | { readonly kind: "local"; readonly process: number };
+
+export interface Variable {
+  readonly name: string;
+  readonly doc: string | undefined;
+  readonly role: VariableRole;
+  /**
+   * The type of the whole slot. For `pc` and `local` of a process with a parameter, only the members of `Process.set`
+   * are keys.
+   */
+  readonly type: Type;
+  readonly span: Span;
+}
+
+export type Initial =
+  | { readonly kind: "value"; readonly value: Expr }
+  /** Any value of the type. */
+  | { readonly kind: "any" }
+  | { readonly kind: "in"; readonly set: Expr };
+
+/** Initial values are chosen in this order; variables of smaller slots already have one. */
+export interface Initialisation {
+  readonly slot: number;
+  readonly initial: Initial;
+  /**
+   * The parameter of the process, for a local of a process with one. The initial value is chosen for each member
+   * independently.
+   */
+  readonly parameter: Binding | undefined;
+  readonly span: Span;
+}
+
+export interface Definition {
+  readonly name: string;
+  readonly parameters: readonly Binding[];
+  /**
+   * Present if the definition is recursive. This type and those of the parameters then contain the values of all calls.
+   * Such a definition reads one state: it reaches no prime, no `enabled` and no temporal operator.
+   */
+  readonly result?: Type;
+  readonly body: Expr;
+  readonly doc: string | undefined;
+  readonly span: Span;
+}
+
+export interface Channel {
+  readonly name: string;
+  readonly slot: number;
+  /** Undefined for a single mailbox. */
+  readonly key: Type | undefined;
+  readonly message: Type;
+  readonly max: number | undefined;
+  readonly fifo: boolean;
+  readonly lossy: boolean;
+  readonly duplicating: boolean;
+}
+
+export type Fairness = "none" | "weak" | "strong";
+
+export interface Action {
+  readonly name: string;
+  readonly doc: string | undefined;
+  readonly fairness: Fairness;
+  /** Every pattern of every binder is one parameter, in order. */
+  readonly parameters: readonly Binder[];
+  readonly body: Block;
+  readonly says: Template | undefined;
+  readonly span: Span;
+}
+
+export interface Label {
+  readonly name: string;
+  /**
+   * The statements from the label to the next one. Every branch ends in `goto`. Empty for `done`, where no step starts.
+   */
+  readonly body: Block;
+  readonly says: Template | undefined;
+  readonly span: Span;
+}
+
+export interface Process {
+  readonly name: string;
+  readonly doc: string | undefined;
+  readonly fairness: Fairness;
+  /** Undefined for a single process. */
+  readonly parameter: Binding | undefined;
+  /** The members of the process; uses only constants. Undefined exactly if `parameter` is. */
+  readonly set: Expr | undefined;
+  readonly pc: number;
+  /** Slots of the locals in the order of declaration. */
+  readonly locals: readonly number[];
+  /** In source order. The first is the initial one, the last is always `done`. */
+  readonly labels: readonly Label[];
+  readonly span: Span;
+}
+
+/**
+ * A source of steps, in the order in which successors are enumerated: actions and processes as declared, then message
+ * loss for each lossy channel. Within one, parameter values or members are in canonical order, then branches in source
+ * order.
+ */
+export type Stepper =
+  | { readonly kind: "action"; readonly action: number }
+  | { readonly kind: "process"; readonly process: number }
+  | { readonly kind: "lose"; readonly channel: number };
+
+export interface Claim {
+  readonly kind: ClaimKind;
+  readonly name: string;
+  readonly doc: string | undefined;
+  /** Undefined for refinements. */
+  readonly predicate: Expr | undefined;
+  /** The mapping of a refinement. Undefined if it contains nothing that can be checked. */
+  readonly refinement?: Refinement | undefined;
+  /** True if every model of the spec names claims or counts, and none names this claim. */
+  readonly unnamed?: boolean | undefined;
+  readonly span: Span;
+}
+
+/** The abstract spec, and its variables as functions of the state of this one. */
+export interface Refinement {
+  readonly abstract: Model;
+  /** The parts, for each variable of the abstract spec. */
+  readonly parts: readonly MappedPart[];
+  /** For each constant of the abstract spec, the one of the same name. */
+  readonly constants: readonly MappedValue[];
+}
+
+/** A function from values of one spec to those of another. It ends in an error if a value has no counterpart. */
+export interface Conversion {
+  readonly parameter: Binding;
+  readonly body: Expr;
+}
+
+export interface MappedValue {
+  /** An expression of this spec. */
+  readonly value: Expr;
+  /** Makes its value one of the abstract spec. Undefined if it always is one. */
+  readonly conversion: Conversion | undefined;
+}
+
+export interface MappedPart extends MappedValue {
+  /** Defined for a label or local of a process with a parameter. The value is then that of each member. */
+  readonly member: MappedMember | undefined;
+}
+
+export interface MappedMember {
+  /** Index into the processes of the abstract model. */
+  readonly process: number;
+  readonly parameter: Binding;
+  /** Makes a member of that process a value of the parameter. */
+  readonly conversion: Conversion;
+  /** The process of this spec that must have the member, if the part has no written mapping. */
+  readonly namesake: number | undefined;
+}
+
+export interface Constraint {
+  readonly name: string;
+  readonly doc: string | undefined;
+  readonly predicate: Expr;
+  readonly span: Span;
+}
+
+/** Has either a value or a sentence. */
+export interface Show {
+  readonly name: string;
+  /** They range over constant sets, so each state has the same lines. */
+  readonly parameters: readonly Binder[];
+  readonly value: Expr | undefined;
+  readonly says: Template | undefined;
+  readonly span: Span;
+}
+
+export interface FairnessGroup {
+  readonly strength: "weak" | "strong";
+  readonly binders: readonly Binder[];
+  readonly group: readonly StepReference[];
+  /** Steps count from states in which it is true. With a prime or `taken`, the steps of which it is true count. */
+  readonly condition: Expr | undefined;
+  readonly span: Span;
+}
+
+export interface Model {
+  readonly name: string;
+  readonly doc: string | undefined;
+  readonly source: Source;
+  /** Undefined if the spec has no models or is checked without one. */
+  readonly chosen: ChosenModel | undefined;
+  readonly constants: readonly Constant[];
+  readonly assumptions: readonly Assumption[];
+  readonly variables: readonly Variable[];
+  readonly initialisations: readonly Initialisation[];
+  /** Runs on the initial values; empty if the spec has none. */
+  readonly init: Block;
+  readonly definitions: readonly Definition[];
+  readonly channels: readonly Channel[];
+  readonly actions: readonly Action[];
+  readonly processes: readonly Process[];
+  readonly steppers: readonly Stepper[];
+  readonly fairness: readonly FairnessGroup[];
+  readonly claims: readonly Claim[];
+  readonly done: Expr | undefined;
+  readonly constraints: readonly Constraint[];
+  readonly shows: readonly Show[];
+  /** Names of types declared `symmetric`. */
+  readonly symmetric: readonly string[];
+  /** Implications and quantifiers of claims, by site number. */
+  readonly sites: readonly Site[];
+  /** The greatest binding number plus one. */
+  readonly bindings: number;
+  /** The syntax tree, so that further expressions can be compiled in its terms (compile-queries.ts). */
+  readonly tree: Pick<ResolvedSpec, "spec" | "imported" | "files"> & {
+    readonly chosen: ast.ModelDeclaration | undefined;
+  };
+}
+
+export type Block = readonly Statement[];
+
+export interface StatementOf {
+  /**
+   * `variables[slot]` at the path := value. The value is already `check`ed. A path through a missing key is a fault.
+   */
+  assign: { readonly slot: number; readonly path: readonly Access[]; readonly value: Expr };
+  when: { readonly condition: Expr };
+  assert: { readonly condition: Expr };
+  /** `isParameter`: binds a parameter of a macro, which a trace does not list. */
+  let: { readonly pattern: Pattern; readonly value: Expr; readonly isParameter?: boolean };
+  if: { readonly condition: Expr; readonly then: Block; readonly else: Block };
+  either: { readonly branches: readonly Block[] };
+  /** One branch for each choice of all binders. Later statements of the surrounding block follow each branch. */
+  pick: { readonly binders: readonly Binder[]; readonly body: Block };
+  for: { readonly binders: readonly Binder[]; readonly body: Block };
+  match: { readonly subject: Expr; readonly arms: readonly { readonly pattern: Pattern; readonly body: Block }[] };
+  send: { readonly channel: number; readonly key: Expr | undefined; readonly message: Expr };
+  receive: { readonly channel: number; readonly key: Expr | undefined; readonly pattern: Pattern };
+  /** Ends the step with the running process at this label, an index into `Process.labels`. */
+  goto: { readonly label: number };
+}
+
+export type Statement = {
+  [K in keyof StatementOf]: { readonly kind: K; readonly span: Span } & StatementOf[K];
+}[keyof StatementOf];
+export type StatementNode<K extends Statement["kind"]> = Extract<Statement, { kind: K }>;
+
+export type Access =
+  | { readonly kind: "key"; readonly key: Expr; readonly span: Span }
+  | { readonly kind: "element"; readonly index: Expr; readonly span: Span }
+  | { readonly kind: "field"; readonly field: number; readonly span: Span };

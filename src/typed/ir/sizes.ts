@@ -1,0 +1,59 @@
+import { componentsOf, type Type } from "../../engine/types.js";
+
+const sizes = new WeakMap<Type, number>();
+
+/** Infinite for `int`, for sequences without a bound, and beyond the range of a double. */
+export function sizeOf(type: Type): number {
+  const known = sizes.get(type);
+  if (known !== undefined) return known;
+  const size = computeSize(type);
+  sizes.set(type, size);
+  return size;
+}
+
+function computeSize(type: Type): number {
+  switch (type.kind) {
+    case "bool":
+      return 2;
+    case "int":
+      return Number.POSITIVE_INFINITY;
+    case "range":
+      return Math.max(0, type.high - type.low + 1);
+    case "variants":
+      return type.variants.reduce((sum, { fields }) => sum + sizeOfAll(fields.map((field) => field.type)), 0);
+    case "record":
+    case "tuple":
+      return sizeOfAll(componentsOf(type));
+    case "option":
+      return 1 + sizeOf(type.of);
+    case "set":
+      return 2 ** sizeOf(type.of);
+    case "seq": {
+      const each = sizeOf(type.of);
+      if (each === 0) return 1;
+      if (type.max === undefined) return Number.POSITIVE_INFINITY;
+      let sum = 1;
+      for (let length = 1; length <= type.max && Number.isFinite(sum); length++) {
+        sum += each ** length;
+      }
+      return sum;
+    }
+    case "function":
+      return sizeOf(type.value) === 1 ? 1 : sizeOf(type.value) ** sizeOf(type.key);
+    case "symmetric":
+      return type.size;
+  }
+}
+
+function sizeOfAll(types: readonly Type[]): number {
+  return types.reduce((size, type) => (size === 0 ? 0 : size * sizeOf(type)), 1);
+}
+
+/** A function `K -> V?` with more keys than this is stored by its entries, in both engines. */
+export const MAX_DENSE_KEYS = 256;
+
+/** True for the type of a function that is stored by its entries. */
+export function isSparse(type: Type): boolean {
+  if (type.kind !== "function" || type.value.kind !== "option" || type.isDense) return false;
+  return sizeOf(type.key) > MAX_DENSE_KEYS;
+}

@@ -1,0 +1,72 @@
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { ExecuteCommandRequest } from "vscode-languageserver-protocol/node";
+import { normalizeUri, pathOf, uriOf } from "../../../src/cli/lsp/uris.js";
+import { resolveUri } from "../../../src/steps/service/document.js";
+import { Editor } from "../../support/editor.js";
+import { temporaryFolder } from "../../support/files.js";
+
+const folder = temporaryFolder(afterAll);
+const fileUri = (name: string) => pathToFileURL(join(folder, name)).href;
+let editor: Editor;
+
+beforeAll(async () => {
+  ({ editor } = await Editor.start(folder));
+});
+afterAll(() => editor.close());
+
+const check = (uri: string) =>
+  editor.connection.sendRequest(ExecuteCommandRequest.type, { command: "everystep.check", arguments: [uri] });
+const bounded = (bound: number) => `spec C\nvar x: 0..1 = 0\naction Up { x := 1 }\ninvariant Low: x <= ${bound}\n`;
+const counter = (name: string, value = 1) => `spec B\nvar ${name}: 0..1 = 0\naction Up { ${name} := ${value} }\n`;
+const refining = (file: string) => `${counter("x")}refines B from "${file}" with { y = x }\n`;
+
+describe("a check in the editor", () => {
+  it("takes the text of its own document, whatever else is open under the same name", async () => {
+    const file = fileUri("c.steps");
+    mkdirSync(join(folder, "sub"));
+    symlinkSync(folder, join(folder, "sub/link"));
+    await editor.open(file, bounded(0));
+    await editor.open("review://1/c.steps", bounded(0));
+    const others = ["review://2/c.steps", "untitled:c.steps", `${file}?old`, "file://host/c.steps", "odd:%"];
+    for (const other of [...others, fileUri("sub/link/c.steps")]) await editor.open(other, bounded(1));
+    expect(await check(file)).toMatchObject({ kind: "checked", passed: false });
+    expect(await check("review://1/c.steps")).toMatchObject({ kind: "checked", passed: false });
+    expect(await check("review://2/c.steps")).toMatchObject({ kind: "checked", passed: true });
+  });
+
+  it("does not mix files and other documents in a refinement", async () => {
+    writeFileSync(join(folder, "b.steps"), counter("y", 0));
+    await editor.open("review://1/b.steps", counter("y"));
+    for (const uri of [fileUri("a.steps"), "untitled:b.steps"]) {
+      await editor.open(uri, refining("b.steps"));
+      expect(await check(uri)).toMatchObject({ kind: "checked", passed: false });
+    }
+    await editor.open("review://1/a.steps", refining("b.steps"));
+    expect(await check("review://1/a.steps")).toMatchObject({ kind: "invalid" });
+  });
+
+  it("reads the refined files again, if the editor does not report their changes", async () => {
+    const uri = fileUri("unwatched.steps");
+    writeFileSync(join(folder, "later.steps"), counter("z"));
+    expect(await editor.open(uri, refining("later.steps"))).not.toEqual([]);
+    writeFileSync(join(folder, "later.steps"), counter("y"));
+    expect(await check(uri)).toMatchObject({ passed: true });
+    await editor.diagnostics(uri, ({ diagnostics }) => diagnostics.every(({ severity }) => severity !== 1));
+  });
+});
+
+describe("URIs on Windows", () => {
+  it("have one form for each file", () => {
+    const forms = ["file:///C:/a%20b/x+y.steps", "file:///c:/a b/x+y.steps", "file:///C%3A/a%20b/x%2By.steps"];
+    for (const uri of forms) expect(normalizeUri(uri, true)).toBe("file:///c%3A/a%20b/x%2By.steps");
+  });
+
+  it.each(["\\\\server\\share\\a b\\", "c:\\100%\\"])("lead back to the files in %s", (at) => {
+    const uri = uriOf(`${at}a.steps`, true);
+    expect(pathOf(uri, true)).toBe(`${at}a.steps`);
+    expect(resolveUri(uri, "x+y.steps")).toBe(uriOf(`${at}x+y.steps`, true));
+  });
+});

@@ -1,0 +1,100 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import {
+  CompletionRequest,
+  DocumentLinkRequest,
+  ExecuteCommandRequest,
+  HoverRequest,
+  PrepareRenameRequest,
+  SymbolKind,
+  WorkspaceSymbolRequest,
+} from "vscode-languageserver-protocol/node";
+import { Editor, positionOf } from "../../support/editor.js";
+import { temporaryFolder } from "../../support/files.js";
+import { VOTING, writeFiles } from "../../support/imports.js";
+
+const folder = temporaryFolder(afterAll);
+const uriOf = (name: string) => pathToFileURL(join(folder, name)).href;
+const counter =
+  "spec C\nvar x: 0..1 = 0\naction Raise { when x == 0  x := 1 }\ninvariant Low: x == 0\ndone when true\n";
+let editor: Editor;
+
+beforeAll(async () => {
+  for (const name of ["work/abstract", "elsewhere/below"]) mkdirSync(join(folder, name), { recursive: true });
+  for (const name of ["work/abstract/c.steps", "elsewhere/d.steps", "elsewhere/below/e.steps"])
+    writeFileSync(join(folder, name), counter);
+  ({ editor } = await Editor.start(join(folder, "work")));
+});
+afterAll(() => editor.close());
+
+it("finds a symbol in a file that is not open", async () => {
+  expect(await editor.connection.sendRequest(WorkspaceSymbolRequest.type, { query: "rais" })).toMatchObject([
+    { name: "Raise", kind: SymbolKind.Method, location: { uri: uriOf("work/abstract/c.steps") } },
+  ]);
+});
+
+it.each([
+  ["work/a.steps", 'refines C from "', ["abstract/c.steps"]],
+  ["elsewhere/a.steps", 'refines C from "', ["d.steps"]],
+  ["work/b.steps", 'action A says "a"', []],
+])("completes after a quote in %s: %s", async (name, line, labels) => {
+  const uri = uriOf(name);
+  await editor.open(uri, `spec A\n${line}`);
+  const items = await editor.connection.sendRequest(CompletionRequest.type, {
+    textDocument: { uri },
+    position: { line: 1, character: line.length },
+    context: { triggerKind: 2, triggerCharacter: '"' },
+  });
+  expect(items).toMatchObject(labels.map((label) => ({ label })));
+});
+
+it("explains a keyword, and does not offer to rename it", async () => {
+  const uri = uriOf("work/keyword.steps");
+  await editor.open(uri, counter);
+  const at = { textDocument: { uri }, position: positionOf(counter, "when") };
+  expect(await editor.connection.sendRequest(HoverRequest.type, at)).toMatchObject({
+    contents: { value: expect.stringContaining("enabled only if") },
+  });
+  expect(await editor.connection.sendRequest(PrepareRenameRequest.type, at)).toBeNull();
+});
+
+it("marks a failure as out of date while the text differs from the checked one", async () => {
+  const uri = uriOf("work/edited.steps");
+  await editor.open(uri, counter);
+  await editor.connection.sendRequest(ExecuteCommandRequest.type, { command: "everystep.check", arguments: [uri] });
+  const [failure] = await editor.diagnostics(uri, ({ diagnostics }) => diagnostics.length > 0);
+  expect(failure).toMatchObject({ severity: 1, message: expect.stringMatching(/^Low fails/) });
+  const start = positionOf(counter, "1 }");
+  const range = { start, end: { ...start, character: start.character + 1 } };
+  await editor.change(uri, { range, text: "0" });
+  const [outdated] = await editor.diagnostics(uri, ({ version }) => version === 2);
+  expect(outdated).toMatchObject({ severity: 3, message: `Out of date: ${failure?.message}` });
+  await editor.change(uri, { range, text: "1" });
+  expect(await editor.diagnostics(uri, ({ version }) => version === 3)).toContainEqual(failure);
+});
+
+it("shows the errors of an imported file in both files, and checks its unsaved text", async () => {
+  const [vote, counting] = [uriOf("work/specs/vote.steps"), uriOf("work/lib/base/counting.steps")];
+  const countingWith = (body: string) => `spec Counting\ndef twice(n) = ${body}\n`;
+  writeFiles(join(folder, "work"), { ...VOTING, "lib/base/counting.steps": countingWith("2 * m") });
+  const has = (count: number) => (params: { diagnostics: unknown[] }) => params.diagnostics.length === count;
+  expect(await editor.open(vote, VOTING["specs/vote.steps"])).toMatchObject([{ range: { start: { line: 1 } } }]);
+  expect(await editor.diagnostics(counting, has(1))).toMatchObject([{ range: { start: { line: 1, character: 19 } } }]);
+  expect(await editor.open(counting, countingWith("2 * m"))).toHaveLength(1);
+  await editor.change(counting, { text: countingWith("2 div (1 - n)") });
+  await editor.diagnostics(counting, has(0));
+  await editor.diagnostics(vote, has(0));
+  const { connection } = editor;
+  expect(await connection.sendRequest(DocumentLinkRequest.type, { textDocument: { uri: vote } })).toMatchObject([
+    { target: uriOf("work/lib/quorums.steps") },
+  ]);
+  await connection.sendRequest(ExecuteCommandRequest.type, { command: "everystep.check", arguments: [vote] });
+  const [fault] = await editor.diagnostics(vote, ({ diagnostics }) => diagnostics.length > 0);
+  expect(fault).toMatchObject({ severity: 1, range: { start: { line: 1, character: 7 } } });
+  expect(fault?.message).toMatch(/^\.\.\/lib\/base\/counting\.steps:2: /);
+  expect(fault?.relatedInformation?.[0]?.location).toMatchObject({ uri: counting, range: { start: { line: 1 } } });
+  await editor.change(counting, { text: countingWith("2 * n") });
+  await editor.diagnostics(vote, ({ diagnostics }) => String(diagnostics[0]?.message).startsWith("Out of date"));
+});

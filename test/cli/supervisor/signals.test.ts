@@ -1,0 +1,272 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { builtCommand, everystep, run } from "../../support/command.js";
+import { folderWith, light, long } from "../specs.js";
+
+/** The command running on its own; ended with the test. */
+function start(args: readonly string[], cwd: string): ChildProcess {
+  const child = spawn(process.execPath, [builtCommand(), ...args], { cwd, env: { ...process.env, NO_COLOR: "1" } });
+  onTestFinished(() => void child.kill("SIGKILL"));
+  return child;
+}
+
+function textOf(stream: NodeJS.ReadableStream | null): () => string {
+  let text = "";
+  stream?.setEncoding("utf8").on("data", (chunk: string) => {
+    text += chunk;
+  });
+  return () => text;
+}
+
+/** Waits until the command has written something like this to standard error. */
+async function shows(stderr: () => string, wanted: string): Promise<void> {
+  while (!stderr().includes(wanted)) await new Promise((resolve) => setTimeout(resolve, 50));
+}
+
+const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+/** Each computes for minutes without a turn for anything else. */
+const busy = {
+  "finding initial states": "spec S\nvar f: 1..16 -> 0..3 = any\ninvariant I: f[1] >= 0\n",
+  "taking the steps of one state": `spec S
+const N: set of 1..24 = 1..24
+var x: set of 1..24 = {}
+action A { pick s in powerset(N) { x := s } }
+invariant I: size(x) >= 0
+`,
+  "evaluating one claim": `spec S
+var n: 0..1 = 0
+action A { n := 1 - n }
+invariant I: forall a, b, c, d, e in 1..200: a + b + c + d + e + n > 0
+`,
+};
+
+describe("the first signal", () => {
+  it.each(["SIGINT", "SIGTERM"] as const)("%s ends a search with what is known so far and status 3", async (signal) => {
+    const child = start(["check", "a.steps", "--progress"], folderWith({ "a.steps": long }));
+    const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
+    await shows(stderr, "states");
+    child.kill(signal);
+    const [status] = await once(child, "close");
+    expect(status).toBe(3);
+    expect(stdout()).toMatch(/\nIncomplete: interrupted, with [\d,]+ states found but not explored\.\n[\d,]+ states, /);
+    expect(stdout()).toMatch(/ so far, in \d/);
+  });
+
+  it("ends what has no time to listen, too, with a report", { timeout: 120_000 }, async () => {
+    const runs = Object.entries(busy).map(async ([what, spec]) => {
+      const child = start(["check", "a.steps", "--format", "json", "--progress"], folderWith({ "a.steps": spec }));
+      const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
+      await shows(stderr, "finding the initial states, ");
+      child.kill("SIGINT");
+      const [status] = await once(child, "close");
+      expect([what, status]).toEqual([what, 3]);
+      const { status: verdict, cut, claims } = JSON.parse(stdout());
+      expect([verdict, cut]).toEqual(["incomplete", { kind: "interrupted" }]);
+      expect(claims).toMatchObject([
+        { name: "deadlock", status: "undecided" },
+        { name: "I", status: "undecided" },
+      ]);
+    });
+    await Promise.all(runs);
+  });
+
+  it("leaves the outcomes of a test that were there", { timeout: 60_000 }, async () => {
+    const cwd = folderWith({
+      "a.steps": light,
+      "b.steps": `${busy["evaluating one claim"]}model m { holds I }\n`,
+      "c.steps": light,
+    });
+    const child = start(["test", "a.steps", "b.steps", "c.steps", "--junit", "out.xml"], cwd);
+    const stdout = textOf(child.stdout);
+    while (stdout().split("\n").length < 3) await pause(50);
+    await pause(500);
+    child.kill("SIGTERM");
+    const [status] = await once(child, "close");
+    expect(status).toBe(3);
+    expect(stdout()).toMatch(/✓ a\.steps +one .*\n✓ a\.steps +two .*\n✗ b\.steps +m .*\n.*interrupted/);
+    expect(stdout()).toContain("2 passed, 1 failed, 2 not run");
+  });
+
+  it("SIGHUP is nothing to a command that prints elsewhere than to a terminal", async () => {
+    const child = start(["check", "a.steps", "--time", "6s", "--progress"], folderWith({ "a.steps": long }));
+    const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
+    await shows(stderr, "states");
+    child.kill("SIGHUP");
+    expect(await once(child, "close")).toEqual([3, null]);
+    expect(stdout()).toContain("Incomplete: cut off after 6 s");
+  });
+});
+
+it("a terminal that closes ends a search with a checkpoint and status 3", { timeout: 60_000 }, async (context) => {
+  const hasTerminals = run("sh", ["-c", "script --version | grep util-linux"]).status === 0;
+  if (!hasTerminals) context.skip("there is no `script` of util-linux, which makes a terminal");
+  const cwd = folderWith({ "a.steps": long });
+  const check = `"${process.execPath}" "${builtCommand()}" check a.steps --checkpoint a.saved --memory 512m`;
+  const terminal = spawn("script", ["-qec", `(trap "" HUP; ${check}; echo $? > ended); true`, "/dev/null"], { cwd });
+  const stdout = textOf(terminal.stdout);
+  while (!stdout().includes(" states, ")) await pause(50);
+  terminal.kill("SIGKILL");
+  while (!existsSync(join(cwd, "ended")) || readFileSync(join(cwd, "ended"), "utf8") === "") await pause(50);
+  expect(readFileSync(join(cwd, "ended"), "utf8")).toBe("3\n");
+  expect(everystep(["check", "--resume", "a.saved", "--time", "1ms"], { cwd }).status).toBe(3);
+});
+
+/*
+ * Where a check can be when a signal comes. Each spec makes its phase long, and standard error shows when it has begun:
+ * after the search, the number of states stands still.
+ */
+const phases = {
+  "the search": { spec: long, begun: / states, / },
+  "the graph, the property or its counterexample": {
+    spec: `spec Ring
+var x: 0..600000 = 0
+fair action Up { when x < 600000  x := x + 1 }
+fair action Back { when x == 600000  x := 0 }
+property P: eventually x > 600000
+`,
+    begun: /600,001 states, 0 a second, /,
+  },
+  "the explanation of a violation": {
+    // The interpreter replays the last step, and takes far longer than compiled code to go through the pairs.
+    spec: `spec Late
+var x: 0..40000 = 0
+var y: 0..6 = 0
+action Up {
+  when x < 40000
+  x := x + 1
+  if x == 40000 { for a in 1..5000 { for b in 1..5000 { y := (y + a + b) mod 7 } } }
+}
+done when x == 40000
+invariant I: x < 40000
+// This makes the search last until its first checkpoint.
+invariant Slow: forall a in 1..10000: a + x > 0
+`,
+    begun: /Fails: I\. Replaying the trace/,
+  },
+};
+
+it("SIGTERM ends the reading of a long spec", { timeout: 120_000 }, async () => {
+  const actions = Array.from({ length: 12_000 }, (_, at) => `action A${at} { when x == ${at % 3}  x := x + 1 }\n`);
+  const cwd = folderWith({ "a.steps": `spec Many\nvar x: 0..3 = 0\n${actions.join("")}` });
+  const child = start(["check", "a.steps", "--progress", "--out", "a.run"], cwd);
+  const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
+  await shows(stderr, "a.steps, ");
+  child.kill("SIGTERM");
+  expect(await once(child, "close")).toEqual([3, null]);
+  expect(stdout() + stderr()).toContain("Interrupted before the search began, so there is no result.");
+  expect(existsSync(join(cwd, "a.run"))).toBe(false);
+});
+
+describe.each(Object.entries(phases))("during %s", (_, { spec, begun }) => {
+  it.each(["SIGINT", "SIGTERM"] as const)("%s reports and leaves whole files", { timeout: 180_000 }, async (signal) => {
+    const cwd = folderWith({ "a.steps": spec });
+    const files = ["--out", "a.run", "--checkpoint", "a.saved", "--every", "20ms"];
+    const child = start(["check", "a.steps", "--format", "json", "--progress", ...files], cwd);
+    const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
+    // A fast machine can reach the phase before the first line of progress.
+    const latest = Date.now() + 4000;
+    while (!begun.test(stderr()) && Date.now() < latest) await pause(50);
+    // Without a terminal that closes, the command goes on.
+    child.kill("SIGHUP");
+    await pause(200);
+    child.kill(signal);
+    expect(await once(child, "close")).toEqual([3, null]);
+    expect(JSON.parse(stdout())).toMatchObject({ status: "incomplete", cut: { kind: "interrupted" } });
+    expect(everystep(["trace", "a.run"], { cwd }).stdout).toContain("Incomplete: interrupted");
+    if (begun.test("Fails: I. Replaying the trace")) {
+      // A time limit does not end a check whose verdict is known.
+      const decided = start(["check", "--resume", "a.saved", "--progress"], cwd);
+      await shows(textOf(decided.stderr), "Fails: I. Replaying the trace");
+      decided.kill("SIGINT");
+      expect(await once(decided, "close")).toEqual([3, null]);
+      return;
+    }
+    const resumed = everystep(["check", "--resume", "a.saved", "--time", "1s"], { cwd });
+    expect([resumed.status, resumed.stdout]).toEqual([3, expect.stringContaining("Incomplete: cut off after 1 s")]);
+  });
+});
+
+describe("the second signal", () => {
+  it("ends the process at once", async () => {
+    const spec = busy["evaluating one claim"];
+    const child = start(["check", "a.steps", "--progress"], folderWith({ "a.steps": spec }));
+    await shows(textOf(child.stderr), "finding the initial states, ");
+    child.kill("SIGINT");
+    await pause(200);
+    child.kill("SIGINT");
+    expect(await once(child, "close")).toEqual([null, "SIGINT"]);
+  });
+
+  it("is the first, if npx has sent it twice", async () => {
+    const child = start(["check", "a.steps", "--progress"], folderWith({ "a.steps": long }));
+    const stderr = textOf(child.stderr);
+    await shows(stderr, "states");
+    child.kill("SIGINT");
+    child.kill("SIGINT");
+    expect(await once(child, "close")).toEqual([3, null]);
+  });
+});
+
+describe("a limit of time", () => {
+  it.each(["300ms", "1s"])("of %s ends one long evaluation", { timeout: 60_000 }, (time) => {
+    const cwd = folderWith({ "a.steps": busy["evaluating one claim"] });
+    const { status, stdout } = everystep(["check", "a.steps", "--time", time], { cwd });
+    expect(status).toBe(3);
+    expect(stdout).toMatch(/Incomplete: cut off after (0\.3|1) s/);
+  });
+
+  it("ends a check with one report, also if saving the run takes longer", (context) => {
+    const cwd = folderWith({ "a.steps": long });
+    if (run("mkfifo", ["pipe"], { cwd }).status !== 0) context.skip("no pipe can be made");
+    const check = [process.execPath, builtCommand(), "check", "a.steps", "--time", "10ms", "--out", "pipe"];
+    const { status, stdout } = run("sh", ["-c", '(sleep 5; cat pipe > got) & "$@"', "sh", ...check], { cwd });
+    expect(stdout.match(/^Incomplete/gm)).toHaveLength(1);
+    expect(status).toBe(3);
+  });
+
+  it("fails the models of a test that reach it, and the others run", { timeout: 60_000 }, () => {
+    const stuck = `${busy["evaluating one claim"]}model m { holds I }\n`;
+    const slow = `${long}model m { holds Low }\n`;
+    const cwd = folderWith({ "a.steps": light, "b.steps": stuck, "c.steps": slow, "d.steps": stuck, "e.steps": light });
+    const { status, stdout } = everystep(["test", ".", "--time", "2s"], { cwd });
+    const failed = String.raw`.*\n {4}not decided within 2 s\n`;
+    expect(stdout).toMatch(
+      new RegExp(`✗ b\\.steps m${failed}✗ c\\.steps m${failed}✗ d\\.steps m${failed}✓ e\\.steps one`),
+    );
+    expect(stdout).toContain("\n4 passed, 3 failed\n");
+    expect(status).toBe(1);
+  });
+
+  it("reports on a spec from a pipe, and repeats no warning", { timeout: 60_000 }, () => {
+    const cwd = folderWith({ "a.steps": `${busy["evaluating one claim"]}var unread: 0..1 = 0\n` });
+    const check = [process.execPath, builtCommand(), "check", "/dev/stdin", "--time", "300ms"];
+    const { status, stdout, stderr } = run("sh", ["-c", 'cat a.steps | "$@"', "sh", ...check], { cwd });
+    expect(stdout).toContain("Incomplete: cut off after 0.3 s");
+    expect(stderr.match(/^warning/gm)).toHaveLength(1);
+    expect(status).toBe(3);
+  });
+});
+
+describe("memory that runs out before the search", () => {
+  it("is no interruption", { timeout: 60_000 }, () => {
+    const env = { NODE_OPTIONS: "--max-old-space-size=8" };
+    const { status, stderr } = everystep(["check", "a.steps"], { cwd: folderWith({ "a.steps": light }), env });
+    expect(stderr).toContain("error: the system does not give this process more memory");
+    expect(status).toBe(3);
+  });
+});
+
+describe("a reader that goes away", () => {
+  it("is no error", async () => {
+    const child = start(["check", "a.steps"], folderWith({ "a.steps": light }));
+    const stderr = textOf(child.stderr);
+    child.stdout?.destroy();
+    const [status] = await once(child, "close");
+    expect(stderr()).toBe("");
+    expect(status).toBe(0);
+  });
+});

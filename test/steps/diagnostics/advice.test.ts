@@ -1,0 +1,193 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseAst } from "vite";
+import { describe, expect, test } from "vitest";
+import { check } from "../../../src/check/check.js";
+import { compareExpectations } from "../../../src/check/expectations.js";
+import { formatFinding } from "../../../src/report/findings.js";
+import { compile } from "../../../src/steps/compile.js";
+import { parseMistake } from "../../../src/steps/syntax/recovery/mistake-patterns.js";
+import { BODIES, DECLARATIONS, NO_VALUES } from "../../../src/steps/syntax/recovery/mistake-tables/declarations.js";
+import { PHRASES } from "../../../src/steps/syntax/recovery/mistake-tables/phrases.js";
+import { SIGNS } from "../../../src/steps/syntax/recovery/mistake-tables/signs.js";
+import { TYPES, VARIANTS } from "../../../src/steps/syntax/recovery/mistake-tables/types.js";
+import { WORDS } from "../../../src/steps/syntax/recovery/mistake-tables/words.js";
+import { root } from "../../support/command.js";
+import { projectFiles } from "../../support/files.js";
+
+/*
+ * Following a hint works. A row of advice.txt is
+ *
+ *     wrong spec ¦ advice ¦ what the user writes
+ *
+ * - The wrong spec follows the declarations of `PRELUDE`. `? p` is the invariant `I`, `> statements` is an action that
+ *   is taken once, and `↵` is a line break.
+ * - The advice is a part of a message about this spec: a form in backquotes, or some words.
+ * - The form replaces the text in `«…»`. If it has placeholders, the third field fills them in. If there are several
+ *   `«…»`, that field has a text for each, separated by `‖`.
+ *
+ * The result must compile, lose the message, meet its claims and assertions, and have no error in a step.
+ */
+
+const PRELUDE = `spec Advice
+const N = 2
+type Id = 1..2
+type Node = symmetric 2
+type Colour = red | green
+type Msg = Ask(at: 0..3) | Ok
+var n: 0..9 = 1
+var m: 0..9 = 2
+var ok: bool = true
+var s: set of 0..9 = {1, 2}
+var q: seq of 0..9 max 4 = [2, 2, 1]
+var f: Id -> 0..9 = [id in Id: 2]
+var w: Node -> 0..9 = [node in Node: 2]
+var r: {at: 0..9} = {at: 1}
+var msg: Msg = Ask(1)
+channel c of 0..9 max 2
+channel d: Id of 0..9 max 1
+process P(i in Id) { var v: 0..9 = 0  cs: when false }
+action Up(u in Id) { when false }
+`;
+const FILES: Readonly<Record<string, string>> = {
+  "file.steps": "spec Abstract\nvar count: 0..9 = 1\n",
+  "process.steps": "spec Three\nprocess P(i in 1..3) { cs: when false }\n",
+};
+
+function specOf(row: string): string {
+  const step = "\nvar ran: bool = false\nreachable Ran: ran\naction Step {\nwhen not ran\nran := true\n$1\n}";
+  const text = row.replace(/(?:^| {2})> (.*)/, step).replace(/(?:^| {2})\? /, "\ninvariant I: ");
+  return `${PRELUDE}${text.replaceAll("↵", "\n")}\n`;
+}
+
+/** Returns all that the user reads about a spec, and the part of it that says that something is wrong. */
+async function messagesAbout(text: string): Promise<{ all: string[]; failures: string[] }> {
+  const chosen = text.includes("model one") ? { model: "one" } : {};
+  const { model, diagnostics } = compile(text, { read: (path) => FILES[path] ?? "", ...chosen });
+  const said = diagnostics.map(({ message, hint }) => `${message}\n${hint ?? ""}`);
+  if (model === undefined) return { all: said, failures: said };
+  const result = await check(model, { engine: "reference", continue: true });
+  const failures = [
+    ...result.faults.map(({ fault }) => fault.message),
+    ...result.claims.flatMap(({ kind, name, status }) =>
+      kind === "deadlock" || /^(holds|not selected)/.test(status) ? [] : [`${name} ${status}`],
+    ),
+  ];
+  const unmet = model.chosen ? compareExpectations(result, model.chosen).map(({ message }) => message ?? "") : [];
+  return { all: [...said, ...failures, ...result.findings.map(formatFinding), ...unmet], failures };
+}
+
+/** Returns a pattern for the texts that have these parts in this order. */
+function patternOf(parts: readonly string[]): RegExp {
+  return new RegExp(parts.map((part) => part.replace(/[^\w\s]/g, "\\$&")).join(".*"), "s");
+}
+
+const PLACEHOLDER = /\s*(?:…|\b(?:[A-Za-z]|label|formula|set|seq|element)\b)\s*/;
+
+const rows = readFileSync(join(root, "test/steps/diagnostics/advice.txt"), "utf8")
+  .split("\n")
+  .filter((line) => line !== "" && !line.startsWith("//"))
+  .map((line) => {
+    const [wrong = "", advice = "", written] = line.split(/ ¦ ?/);
+    const form = /^`([^`]+)`$/.exec(advice)?.[1];
+    return { line, wrong, advice, form, written: written ?? form ?? "" };
+  });
+
+const read = new Map<string, Promise<string[]>>();
+
+function messagesAboutWrong(wrong: string): Promise<string[]> {
+  const messages = read.get(wrong) ?? messagesAbout(specOf(wrong.replace(/[«»]/g, ""))).then(({ all }) => all);
+  read.set(wrong, messages);
+  return messages;
+}
+
+describe("following the advice works", () => {
+  test.each(rows.map((row) => [row.line, row] as const))("%s", async (_, { wrong, advice, form, written }) => {
+    const messages = await messagesAboutWrong(wrong);
+    const message = messages.findLast((each) => each.includes(advice));
+    expect(message, messages.join("\n")).toBeDefined();
+    if (form !== undefined) expect(written).toMatch(patternOf(form.split(PLACEHOLDER)));
+
+    const texts = written.split("‖");
+    const right = await messagesAbout(specOf(wrong.replace(/«.*?»/g, () => ` ${texts.shift()?.trim()} `)));
+    expect(texts).toEqual([]);
+    expect(right.failures, right.failures.join("\n")).toEqual([]);
+    expect(right.all).not.toContain(message);
+  });
+});
+
+/** The files whose messages are about the text of a spec. */
+const SOURCES =
+  /^src\/(model|syntax|interpreter)\/(?!.*mistake-).*\.ts$|^src\/(check\/expectations|report\/findings)\.ts$/;
+
+/** The files of forms whose own tests follow their hints. */
+const TESTED_ELSEWHERE = /recursi|import|modules|bit-operators|taken|maps|var-parameters|builtin-names/;
+
+/** Hints with code that have no row, by some of their words. */
+const WITHOUT_ROW: readonly string[] = [
+  // They suggest a command, or no form.
+  "`everystep ",
+  "no reachable `goto",
+  "`and` binds tighter",
+  "`;` is optional",
+  "a block ends with",
+  "`match` and definitions",
+  // Only a spec beyond a limit gets them.
+  "into a `def`",
+  "use `fold` over a set or a range",
+  "to run statements for each element",
+  // The tests of these forms follow them.
+  "types cannot be united",
+  "a recursive `def`",
+  "for the empty map",
+  "to copy the entries",
+  "whose keys can be missing",
+  "`import ",
+  "`taken ",
+  "`taken` needs",
+  "the widest bound",
+  "to shift ",
+  "for names, declare",
+];
+
+/** Returns the fixed parts of each string with code that is a hint by its place, or that says what to write. */
+function hintsIn(node: unknown, isHint = false): string[][] {
+  if (typeof node !== "object" || node === null) return [];
+  const { type, key, id, value, quasis } = node as SyntaxNode;
+  const parts = type === "Literal" ? [String(value)] : quasis?.map((quasi) => quasi.value.cooked);
+  const text = parts?.join("") ?? "";
+  if (parts !== undefined) return text.includes("`") && (isHint || /\b(write|add) `/.test(text)) ? [parts] : [];
+  const isWithin = isHint || /(hints?|advice)$/i.test((key ?? id)?.name ?? "");
+  return Object.values(node).flatMap((child) => hintsIn(child, isWithin));
+}
+
+interface SyntaxNode {
+  readonly type?: string;
+  readonly key?: { readonly name?: string };
+  readonly id?: { readonly name?: string };
+  readonly value?: unknown;
+  readonly quasis?: readonly { readonly value: { readonly cooked: string } }[];
+}
+
+test("each hint with code has a row", async () => {
+  const inSource = projectFiles()
+    .filter((path) => SOURCES.test(path) && !TESTED_ELSEWHERE.test(path))
+    .flatMap((path) => hintsIn(parseAst(readFileSync(join(root, path), "utf8"), { lang: "ts" })));
+  // The tests of the tables apply `$ours`, the replacement of a row.
+  const inTables = [BODIES, DECLARATIONS, NO_VALUES, PHRASES, SIGNS, TYPES, VARIANTS, WORDS]
+    .flat()
+    .flatMap((row) => parseMistake(row).hint ?? [])
+    .filter((hint) => hint.includes("`") && !hint.includes("$ours"))
+    .map((hint) => hint.split(/\$\w\|?/));
+  expect(Math.min(inSource.length, inTables.length)).toBeGreaterThan(80);
+
+  const followed = await Promise.all(
+    rows.map(async ({ wrong, advice }) => (await messagesAboutWrong(wrong)).filter((each) => each.includes(advice))),
+  );
+  const messages = followed.flat();
+  const missing = [...inSource, ...inTables]
+    .filter((parts) => !messages.some((message) => patternOf(parts).test(message)))
+    .map((parts) => parts.join("…"));
+  const untested = missing.filter((hint) => !WITHOUT_ROW.some((words) => hint.includes(words)));
+  expect(untested, untested.join("\n")).toEqual([]);
+});

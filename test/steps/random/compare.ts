@@ -1,0 +1,175 @@
+import { Source } from "../../../src/base/source.js";
+import { type CheckOptions, check, checkWith } from "../../../src/check/check.js";
+import { CompiledSearch } from "../../../src/check/compiled-search.js";
+import { simulate } from "../../../src/check/simulate.js";
+import type { CompiledModel } from "../../../src/engine/abi/abi.js";
+import { Unsupported } from "../../../src/engine/abi/unsupported.js";
+import type { CheckResult } from "../../../src/engine/result.js";
+import type { Threads } from "../../../src/search/runtime/team.js";
+import { compileTree } from "../../../src/steps/compile.js";
+import { interpret } from "../../../src/steps/engine.js";
+import { compileModel } from "../../../src/typed/compiler/compile.js";
+import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import type { Model } from "../../../src/typed/ir/ir.js";
+import type { ExprAtom } from "../../../src/typed/program/atoms.js";
+import { Shelf } from "../../support/shelf.js";
+import { twinOf } from "./places.js";
+import { type Piece, treeOf } from "./template.js";
+
+export type Outcome = { readonly result: CheckResult } | { readonly refused: string } | { readonly thrown: string };
+
+/** Most random specs have fewer states. The others show that both engines stop at the same state. */
+const FEW = 40;
+
+const MANY = 2500;
+
+/** Returns the model of a random spec. Undefined for the few that do not compile. */
+export function modelOf(spec: Piece): Model | undefined {
+  return compileTree(treeOf(spec), new Source("random.steps", spec.text)).model;
+}
+
+export const options = (mayContinue: boolean, maxStates = FEW): CheckOptions => ({ continue: mayContinue, maxStates });
+
+export async function outcomeOf(search: () => Promise<CheckResult>): Promise<Outcome> {
+  try {
+    return { result: await search() };
+  } catch (error) {
+    if (error instanceof Unsupported) return { refused: error.construct.replace(/^\w+: /, "") };
+    return { thrown: error instanceof Error ? `${error.name}: ${error.message}` : String(error) };
+  }
+}
+
+export function byReference(model: Model, mayContinue: boolean, maxStates?: number): Promise<Outcome> {
+  return outcomeOf(() => check(model, { ...options(mayContinue, maxStates), engine: "reference" }));
+}
+
+export async function behavioursDiffer(model: Model, seed: number): Promise<string | undefined> {
+  const [reference, compiled] = (["reference", "generated"] as const).map((engine) =>
+    simulate(model, { seed, engine, runs: 6, steps: 9 }).catch(String),
+  );
+  return differences(await reference, await compiled);
+}
+
+/** Settings of the compiled engine that must not change its results. */
+export interface SearchSettings {
+  /** The sizes of a batch. Undefined: the defaults. */
+  readonly sizes?: { readonly wave: number; readonly records: number; readonly wide?: number } | undefined;
+  readonly shards?: number;
+  /** True if shards are moved to disk repeatedly. */
+  readonly isSpilling?: boolean;
+  readonly workers?: number;
+  /** The seed of random behaviours, if they are compared too. */
+  readonly wanders?: number | undefined;
+  readonly maxStates?: number | undefined;
+  readonly threads?: (() => Threads) | undefined;
+}
+
+/** Little memory, because it takes time to allocate. */
+const SMALL: SearchSettings = { sizes: { wave: 64, records: 4096 } };
+
+/** Returns the settings for spec number `at`: mostly fast ones, but all of them sooner or later. */
+export function usual(at: number): SearchSettings {
+  if (at % 25 === 12) return { maxStates: MANY };
+  if (at % 50 === 49) return { workers: at % 100 === 99 ? 4 : 2, sizes: { wave: 10, records: 1000, wide: 3 } };
+  return at % 20 === 19 ? {} : SMALL;
+}
+
+export function unusual(at: number): SearchSettings {
+  const sizes = { wave: 1 + (at % 7), records: 2 + (at % 40) };
+  return { shards: 1 + (at % 4), isSpilling: at % 2 === 0, sizes, wanders: at };
+}
+
+/** `broken`: the model to compile instead. */
+export async function byCompiled(
+  model: Model,
+  mayContinue: boolean,
+  { sizes, shards, isSpilling = false, workers = 1, maxStates, ...more }: SearchSettings = SMALL,
+  broken?: Model,
+): Promise<Outcome> {
+  const threads = workers > 1 ? more.threads?.() : undefined;
+  let asked = 0;
+  const spill = isSpilling ? { disk: new Shelf(), spillNow: () => asked++ % 3 > 0 } : {};
+  const found = await outcomeOf(() =>
+    checkWith(interpret, model, options(mayContinue, maxStates), (engine, limits, claims, reduces) => {
+      const compiled = fromCopy(
+        compileModel(programOf(broken ?? (engine.model as Model)), claims, { isReduced: reduces }),
+        broken ?? model,
+      );
+      const own = {
+        sizes,
+        shards,
+        retainStates: true,
+        workers: threads ? workers : 1,
+        threads,
+        memory: 2 ** 28,
+        ...spill,
+      };
+      return {
+        search: new CompiledSearch(engine, compiled, { ...limits, ...own }),
+        engine: { name: "generated", refused: undefined },
+      };
+    }),
+  );
+  threads?.end();
+  return found;
+}
+
+/** Evaluates predicates of the model as they are in its copy. */
+function fromCopy(compiled: CompiledModel, copy: Model): CompiledModel {
+  const { statePredicates, stepPredicates } = compiled;
+  const inCopy = (atoms: readonly ExprAtom[]): readonly ExprAtom[] =>
+    atoms.map((atom) => ({ ...atom, expr: twinOf(atom.expr, copy) }));
+  return {
+    ...compiled,
+    ...(statePredicates && { statePredicates: (atoms: readonly ExprAtom[]) => statePredicates(inCopy(atoms)) }),
+    ...(stepPredicates && { stepPredicates: (atoms: readonly ExprAtom[]) => stepPredicates(inCopy(atoms)) }),
+  };
+}
+
+/** Returns the first difference of two results as text, or undefined. The time may differ. */
+export function difference(reference: Outcome, compiled: Outcome): string | undefined {
+  if ("thrown" in compiled || "thrown" in reference) {
+    return `reference: ${brief(reference)}\ncompiled: ${brief(compiled)}`;
+  }
+  if (!("result" in reference) || !("result" in compiled)) return undefined;
+  return differences(plain(reference.result), plain(compiled.result));
+}
+
+function differences(reference: unknown, compiled: unknown): string | undefined {
+  const found = firstDifference(reference, compiled, "");
+  return found === undefined ? undefined : `${found.path}\nreference: ${found.left}\ncompiled: ${found.right}`;
+}
+
+function brief(outcome: Outcome): string {
+  return "thrown" in outcome ? outcome.thrown : "a result";
+}
+
+function plain(result: CheckResult): unknown {
+  return { ...result, seconds: 0, engine: undefined, spilled: 0 };
+}
+
+interface Difference {
+  readonly path: string;
+  readonly left: string;
+  readonly right: string;
+}
+
+function firstDifference(left: unknown, right: unknown, path: string): Difference | undefined {
+  if (!isTree(left) || !isTree(right)) {
+    return Object.is(left, right) ? undefined : { path, left: text(left), right: text(right) };
+  }
+  for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
+    const found = firstDifference(left[key], right[key], `${path}.${key}`);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+function isTree(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === "object" && value !== null;
+}
+
+function text(value: unknown): string {
+  const written = JSON.stringify(value) ?? "nothing";
+  return written.length > 300 ? `${written.slice(0, 300)}…` : written;
+}

@@ -1,0 +1,83 @@
+import { expect, test, vi } from "vitest";
+import { compile } from "../../../src/steps/compile.js";
+import { seeded } from "../../support/mutations.js";
+import { ReadyThreads } from "../../support/threads.js";
+import { byReference, difference, modelOf } from "./compare.js";
+import { unusedRules } from "./grammar.js";
+import { missing, wording } from "./rows.js";
+import { type Disagreement, run } from "./run.js";
+import { randomPiece } from "./spec.js";
+
+/*
+ * Compares the whole results of both engines on random specs, with and without `continue`, and with various settings of
+ * the compiled engine. A spec with a difference is shrunk and printed with its seed. `npm run fuzz` does the same for a
+ * given time, and continues after a difference.
+ */
+
+const SEED = Number(process.env.SEED ?? 20_261_122);
+const MINUTES = process.env.MINUTES === undefined ? undefined : Number(process.env.MINUTES);
+/** With the default seed, this many specs use every construct and have every kind of error. */
+const DEFAULT_SPECS = 1000;
+const SPECS = Number(process.env.SPECS ?? DEFAULT_SPECS);
+const title = MINUTES === undefined ? `${SPECS} random specs` : `random specs for ${MINUTES} minutes`;
+
+test(`${title} (seed ${SEED}) come out the same from both engines`, {
+  timeout: 600_000 + 90_000 * (MINUTES ?? 0),
+}, async () => {
+  // Some specs are searched with batches of the default size: see test/support/small-batches.ts.
+  vi.restoreAllMocks();
+  const report = await run({
+    seed: SEED,
+    mayContinue: MINUTES === undefined ? (specs) => specs < SPECS : forMinutes(MINUTES),
+    threads: () => new ReadyThreads(),
+    maxDisagreements: MINUTES === undefined ? 3 : 100,
+    onDisagreement: (found) => console.log(describeDisagreement(found)),
+  });
+  console.log(wording(report));
+  expect(report.disagreements.map(describeDisagreement)).toEqual([]);
+  expect(report.invalid).toBeLessThan(0.03 * report.specs + 3);
+  expect([...report.refused.keys()]).toEqual([]);
+  const isDefault = process.env.SEED === undefined && report.specs >= DEFAULT_SPECS;
+  if (isDefault || report.specs >= 2 * DEFAULT_SPECS) expect(missing(report)).toEqual({ unused: [], untold: [] });
+});
+
+/** Rules without a meaning of their own, and refinement, which test/check/temporal/refinement.test.ts covers. */
+// imports.test.ts splits random specs into two files.
+const NOT_DRAWN =
+  /^(Import|qualified|Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
+
+/** Rules that only look ahead, and so are in no tree. */
+const LOOKAHEAD = /^(AfterName|StatementStart|leadingWord)/;
+
+test("random specs use every rule of the grammar", () => {
+  const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));
+  expect(unusedRules(specs).filter((rule) => !NOT_DRAWN.test(rule) && !LOOKAHEAD.test(rule))).toEqual([]);
+});
+
+test("random specs are what the parser reads of their text", async () => {
+  for (let at = 0; at < 12; at++) {
+    const spec = randomPiece(seeded(SEED + at));
+    const [put, read] = [modelOf(spec), compile(spec.text, { name: "random.steps" }).model];
+    if (put === undefined || read === undefined) expect(put).toBe(read);
+    else expect(difference(await byReference(put, true), await byReference(read, true))).toBeUndefined();
+  }
+});
+
+/** Returns true for this many minutes, and prints the progress every minute. */
+function forMinutes(minutes: number): (specs: number) => boolean {
+  const start = performance.now();
+  let printed = 0;
+  return (specs) => {
+    const passed = (performance.now() - start) / 60_000;
+    if (Math.floor(passed) > printed) {
+      printed = Math.floor(passed);
+      console.log(`${printed} minutes: ${specs} specs`);
+    }
+    return passed < minutes;
+  };
+}
+
+function describeDisagreement({ seed, text, mayContinue, settings, difference }: Disagreement): string {
+  const how = `${mayContinue ? "going on" : "stopping"} after a violation, ${JSON.stringify(settings)}`;
+  return `seed ${seed}, ${how}\n${text}\n${difference}\n`;
+}

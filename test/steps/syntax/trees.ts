@@ -1,0 +1,240 @@
+import type * as ast from "../../../src/steps/syntax/ast.js";
+import { ValueGrower } from "./value-trees.js";
+
+/* Random specs of every construct, without positions and without meaning. */
+
+const span = { start: 0, end: 0 };
+const CLAIMS: readonly ast.ClaimKind[] = [
+  "invariant",
+  "inductive invariant",
+  "step invariant",
+  "property",
+  "reachable",
+  "always possible",
+];
+const FAIRNESS: readonly ast.Fairness[] = ["none", "weak", "strong"];
+
+/** The parser takes only the names of declared macros as statements. */
+const MACRO: ast.Name = { text: "macro", span };
+
+/** Grows trees from a seed. Each level has less depth left. */
+export class Grower extends ValueGrower {
+  spec(): ast.Spec {
+    const macro: ast.Declaration = {
+      kind: "macro",
+      name: MACRO,
+      parameters: [],
+      body: { statements: [], span },
+      doc: undefined,
+      span,
+    };
+    const declarations = [...this.list(() => this.declaration(), 1, 4), macro];
+    return { name: this.name(), doc: this.doc(), declarations, comments: [], span };
+  }
+
+  // ------------------------------------------------------------------------------------------------- declarations
+
+  declaration(): ast.Declaration {
+    const declared = { doc: this.doc(), span };
+    const name = this.name();
+    const expr = (): ast.Expr => this.expr(4);
+    const block = (): ast.Block => this.block(3);
+    const parameters = (): ast.Parameter[] =>
+      this.list(() => ({
+        ...this.perhaps(() => ({ isVariable: true as const })),
+        name: this.name(),
+        type: this.perhaps(() => this.type(2)),
+        span,
+      }));
+    return this.one<ast.Declaration>(
+      () => ({ kind: "const", name, type: this.perhaps(() => this.type(3)), value: expr(), ...declared }),
+      () => ({ kind: "assume", condition: expr(), ...declared }),
+      () => ({
+        kind: "type",
+        name,
+        definition: this.one(
+          () => this.type(4),
+          () => this.#variants(),
+        ),
+        ...declared,
+      }),
+      () => this.#local(),
+      () => ({ kind: "init", body: block(), ...declared }),
+      () => ({
+        kind: "def",
+        name,
+        parameters: parameters(),
+        result: this.perhaps(() => this.type(2)),
+        body: expr(),
+        ...declared,
+      }),
+      () => ({
+        kind: "macro",
+        name,
+        parameters: parameters(),
+        body: block(),
+        ...declared,
+      }),
+      () => ({
+        kind: "action",
+        fairness: this.of(FAIRNESS),
+        name,
+        parameters: this.list(() => this.binder(2)),
+        says: this.perhaps(() => this.template()),
+        body: block(),
+        ...declared,
+      }),
+      () => ({
+        kind: "process",
+        fairness: this.of(FAIRNESS),
+        name,
+        parameter: this.perhaps(() => ({ name: this.name(), set: expr() })),
+        locals: this.list(() => this.#local()),
+        body: block(),
+        ...declared,
+      }),
+      () => ({
+        kind: "fairness",
+        strength: this.of(["weak", "strong"]),
+        binders: this.list(() => this.binder(2)),
+        group: this.list(() => this.step(2), 1),
+        condition: this.perhaps(expr),
+        ...declared,
+      }),
+      () => ({
+        kind: "channel",
+        name,
+        key: this.perhaps(() => this.type(2)),
+        message: this.type(3),
+        max: this.perhaps(() => this.bound(2)),
+        fifo: this.flip(),
+        lossy: this.flip(),
+        duplicating: this.flip(),
+        ...declared,
+      }),
+      () => ({ kind: "claim", claim: this.of(CLAIMS), name, predicate: expr(), ...declared }),
+      () => ({ kind: "import", file: { text: "lib/a.steps", span: name.span }, alias: undefined, ...declared }),
+      () => ({ kind: "done", condition: expr(), ...declared }),
+      () => ({ kind: "constraint", name, predicate: expr(), ...declared }),
+      () => ({ kind: "show", parameters: [], name, value: expr(), says: undefined, ...declared }),
+      () => ({
+        kind: "show",
+        name,
+        parameters: [this.binder(2)],
+        value: undefined,
+        says: this.template(),
+        ...declared,
+      }),
+      () => ({
+        kind: "refines",
+        isOfSteps: this.flip(),
+        name,
+        file: { text: "a.steps", span },
+        mappings: this.list(() => this.#mapping()),
+        ...declared,
+      }),
+      () => ({
+        kind: "model",
+        name,
+        constants: this.list(() => ({ name: this.name(), value: expr() })),
+        expectations: this.list(() => this.#expectation()),
+        ...declared,
+      }),
+    );
+  }
+
+  #local(): ast.VarDeclaration {
+    const initial = this.one<ast.Initial>(
+      () => ({ kind: "value", value: this.expr(3) }),
+      () => ({ kind: "any", span }),
+      () => ({ kind: "in", set: this.expr(3) }),
+    );
+    return { kind: "var", name: this.name(), type: this.type(3), initial, doc: this.doc(), span };
+  }
+
+  #variants(): ast.TypeExpr {
+    const variant = (fewest: number): ast.VariantDeclaration => ({
+      name: this.name(),
+      fields: this.list(() => this.field(2), fewest),
+      span,
+    });
+    const variants = this.flip() ? [variant(1)] : this.list(() => variant(0), 2);
+    return { kind: "variantsType", variants, span };
+  }
+
+  #mapping(): ast.Mapping {
+    const value = this.expr(3);
+    const process = this.name();
+    const parameter = this.perhaps(() => this.name());
+    return this.one<ast.Mapping>(
+      () => ({ kind: "variable", name: this.name(), value, span }),
+      () => ({ kind: "at", process, parameter, value, span }),
+      () => ({ kind: "local", process, parameter, name: this.name(), value, span }),
+    );
+  }
+
+  #expectation(): ast.Expectation {
+    const claims = this.list(() => this.name(), 1);
+    return this.one<ast.Expectation>(
+      () => ({ kind: "holds", claims, within: this.list(() => this.name()), span }),
+      () => ({ kind: "fails", claims, steps: undefined, span }),
+      () => ({ kind: "fails", claims: claims.slice(0, 1), steps: this.below(3), span }),
+      () => ({ kind: "deadlock", span }),
+      () => ({ kind: this.of(["states", "steps", "depth"]), count: this.below(9999), span }),
+    );
+  }
+
+  // --------------------------------------------------------------------------------------------------- statements
+
+  block(depth: number): ast.Block {
+    return { statements: this.list(() => this.statement(depth)), span };
+  }
+
+  statement(depth: number): ast.Statement {
+    const expr = (): ast.Expr => this.expr(2);
+    const block = (): ast.Block => this.block(depth - 1);
+    const binders = (): ast.Binder[] => this.list(() => this.binder(1), 1);
+    const leaves: (() => ast.Statement)[] = [
+      () => ({ kind: "skip", span }),
+      () => ({ kind: "goto", label: this.label(), span }),
+      () => ({ kind: "label", name: this.name(), says: this.perhaps(() => this.template()), span }),
+      () => ({ kind: "assign", target: this.#place(), value: expr(), span }),
+      () => ({ kind: "when", condition: expr(), span }),
+      () => ({ kind: "assert", condition: expr(), span }),
+      () => ({ kind: "let", pattern: this.pattern(2), value: expr(), span }),
+      () => ({ kind: "send", message: expr(), channel: this.#mailbox(), span }),
+      () => ({ kind: "receive", pattern: this.pattern(2), channel: this.#mailbox(), span }),
+      () => ({ kind: "macro", name: MACRO, arguments: this.list(expr), span }),
+    ];
+    if (depth <= 0) return this.one(...leaves);
+    return this.one<ast.Statement>(
+      ...leaves,
+      () => ({
+        kind: "if",
+        branches: this.list(() => ({ condition: expr(), body: block() }), 1),
+        else: this.perhaps(block),
+        span,
+      }),
+      () => ({ kind: "either", branches: this.list(block, 2), span }),
+      () => ({ kind: "pick", binders: binders(), body: block(), span }),
+      () => ({ kind: "for", binders: binders(), body: block(), span }),
+      () => ({ kind: "while", condition: expr(), body: block(), span }),
+      () => ({
+        kind: "match",
+        subject: expr(),
+        arms: this.list(() => ({ pattern: this.pattern(2), body: block(), span }), 1),
+        span,
+      }),
+    );
+  }
+
+  #mailbox(): ast.Expr {
+    const channel: ast.Expr = { kind: "name", text: this.name().text, span };
+    return this.flip() ? channel : { kind: "index", target: channel, keys: this.list(() => this.expr(1), 1), span };
+  }
+
+  #place(): ast.Expr {
+    const target = this.#mailbox();
+    return this.flip() ? target : { kind: "field", target, name: this.word(), span };
+  }
+}
