@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
 import { resolvePath } from "../src/base/sources/paths.js";
 import { otherFiles } from "../src/steps/syntax/spec-graph.js";
-import type { MenuGroup, MenuItem } from "./page/files/menu.js";
+import type { MenuGroup, MenuItem } from "./menu.js";
 
 /*
  * Makes the module `virtual:menu`, a list of all specs of the repository, and puts the specs beside the page. The line

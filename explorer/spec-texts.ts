@@ -1,4 +1,4 @@
-import { languageOfFile } from "../src/languages.js";
+import { languageOfFile } from "../src/engine/language.js";
 import type { SpecInput } from "./types.js";
 
 /*

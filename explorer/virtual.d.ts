@@ -1,4 +1,4 @@
 declare module "virtual:menu" {
-  const groups: readonly import("./page/files/menu.js").MenuGroup[];
+  const groups: readonly import("./menu.js").MenuGroup[];
   export default groups;
 }

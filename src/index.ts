@@ -8,7 +8,7 @@
 
 import type { Outline } from "./engine/outline.js";
 import type { Stepper as AnyStepper } from "./explore/stepper.js";
-import type { Model } from "./typed/ir/ir.js";
+import type { Model } from "./steps/model.js";
 
 export type { Diagnostic, Note, Severity } from "./base/diagnostic.js";
 export type { WarningOptions } from "./base/option-warnings.js";
@@ -19,8 +19,10 @@ export type { InductionProgress, InductOptions } from "./check/induction.js";
 export type { Profile, StepProfile, WorkerProfile } from "./check/outcome/profile.js";
 export type { SimulateOptions } from "./check/simulate.js";
 export { Unsupported } from "./engine/abi/unsupported.js";
+export type { Datum } from "./engine/datum.js";
 export type * from "./engine/result.js";
 export type { SimulationResult } from "./engine/simulation-result.js";
+export type { StateLayout, VariableLayout } from "./engine/state-layout.js";
 export type { Fault, FaultKind } from "./engine/transition-system.js";
 export { causalFuture, causalPast, concurrentWith } from "./explore/causality/causal-order.js";
 export {
@@ -85,15 +87,14 @@ export type {
 export type { Threads } from "./search/runtime/team.js";
 export { type Disk, DiskError, type DiskFile } from "./search/storage/disk.js";
 export type { Compilation, CompileOptions } from "./steps/compile.js";
+export type { Model } from "./steps/model.js";
 export type * from "./steps/service/protocol.js";
 export type { Renaming } from "./steps/service/rename.js";
 export { semanticTokensLegend } from "./steps/service/semantic-tokens.js";
 export { createLanguageService, type LanguageService, type LanguageServiceOptions } from "./steps/service/service.js";
 export { type Formatted, format } from "./steps/syntax/print.js";
 export { loadEvaluator, serve, type ThreadSetup } from "./threads.js";
-export { type StateLayout, stateLayout, type VariableLayout } from "./typed/describe-layout.js";
-export type { Model } from "./typed/ir/ir.js";
-export type { Datum } from "./typed/values/datum.js";
+export { stateLayout } from "./typed/describe-layout.js";
 export type { Outline };
 
 export type Stepper<M extends Outline = Model> = AnyStepper<M>;

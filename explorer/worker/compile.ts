@@ -1,9 +1,9 @@
 import { compile, createStepper, type Diagnostic, type Compilation as StepsCompilation } from "everystep";
 import type { Source } from "../../src/base/source.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
+import { languageOfFile } from "../../src/engine/language.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Stepper } from "../../src/explore/stepper.js";
-import { languageOfFile } from "../../src/languages.js";
 import { formatDatum, useLanguage } from "../../src/report/values.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";

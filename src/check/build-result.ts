@@ -1,8 +1,8 @@
+import { present } from "../base/present.js";
 import type { Engine } from "../engine/engine.js";
 import { languageMember } from "../engine/outline.js";
 import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
-import { present } from "../typed/values/value.js";
 import { findingsOf } from "./findings.js";
 import { claimResults } from "./outcome/claim-outcome.js";
 import { coverageOf, statusOf } from "./outcome/grant-holds.js";

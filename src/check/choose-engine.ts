@@ -1,12 +1,12 @@
+import { present } from "../base/present.js";
 import type { CompiledModel } from "../engine/abi/abi.js";
 import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
+import { languageOf } from "../languages.js";
 import { blockModule, graphCode } from "../search/graph/batch-code.js";
 import { mappedStepsCode } from "../search/graph/mapped-steps.js";
 import { predicateTableCode } from "../search/graph/step-predicates.js";
 import { hasOldStepChecks } from "../search/packed/snapshot.js";
-import { languageOf } from "../steps/language.js";
-import { present } from "../typed/values/value.js";
 import type { CheckOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
 import { CompiledSearch } from "./compiled-search.js";
 import { ReferenceSearch } from "./reference-search.js";

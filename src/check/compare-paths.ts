@@ -1,6 +1,6 @@
+import type { Datum } from "../engine/datum.js";
 import type { PackedSearch } from "../search/packed/search.js";
 import { NoSuchBranch } from "../search/path.js";
-import type { Datum } from "../typed/values/datum.js";
 
 /** Number of unexplored states of a checkpoint that are compared with the states at the end of their paths. */
 const COMPARED_STATES = 16;

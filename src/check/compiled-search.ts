@@ -1,3 +1,4 @@
+import { present } from "../base/present.js";
 import type { CompiledModel } from "../engine/abi/abi.js";
 import type { Counters, Engine } from "../engine/engine.js";
 import type { SearchCounters } from "../engine/search-counters.js";
@@ -16,7 +17,6 @@ import {
   VerifiedCheckpoint,
 } from "../search/packed/snapshot.js";
 import type { Arrival, PathState } from "../search/path.js";
-import { present } from "../typed/values/value.js";
 import { hasSamePaths } from "./compare-paths.js";
 import type { Effort } from "./outcome/profile.js";
 import type { AbstractSteps, GraphWithPredicates } from "./outcome/search-result.js";

@@ -1,3 +1,4 @@
+import { present } from "../base/present.js";
 import type { Engine } from "../engine/engine.js";
 import { languageMember } from "../engine/outline.js";
 import type { ClaimResult, FaultResult, Trace, TraceState } from "../engine/result.js";
@@ -8,7 +9,6 @@ import { locationOf, type Verdicts } from "../search/verdicts.js";
 import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
 import { Walk, type WalkSettings } from "../search/walk/random-walk.js";
 import type { Simulation, WalkSummary } from "../search/walk/simulation.js";
-import { present } from "../typed/values/value.js";
 import { claimResult, type Outcome } from "./outcome/claim-outcome.js";
 import { faultResult, traceStateOf } from "./outcome/trace.js";
 

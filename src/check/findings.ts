@@ -2,7 +2,7 @@ import { isRefinement } from "../base/claims.js";
 import type { Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
-import { languageOf } from "../steps/language.js";
+import { languageOf } from "../languages.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 import { isTautologyClaim } from "./temporal/properties.js";

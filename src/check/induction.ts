@@ -1,15 +1,15 @@
+import { present } from "../base/present.js";
 import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { FaultResult, InductionResult } from "../engine/result.js";
 import type { Induction, InductionCounterexample } from "../engine/temporal.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import type { Fault } from "../engine/transition-system.js";
+import { languageOf } from "../languages.js";
 import { CompiledInduction } from "../search/induction/compiled-induction.js";
 import type { Threads } from "../search/runtime/team.js";
 import { locationOf } from "../search/verdicts.js";
 import { Random } from "../search/walk/random-walk.js";
-import { languageOf } from "../steps/language.js";
-import { present } from "../typed/values/value.js";
 import { claimOf, hasNoViolation, type Outcome, undecidedOutcome } from "./outcome/claim-outcome.js";
 import { coverageOf, cuttingConstraints, grantHolds } from "./outcome/grant-holds.js";
 import { isFinished, type SearchResult } from "./outcome/search-result.js";

@@ -1,10 +1,10 @@
+import { present } from "../base/present.js";
 import type { Engine } from "../engine/engine.js";
 import type { TemporalSemantics } from "../engine/temporal.js";
 import { Exploration } from "../liveness/explore.js";
 import { BreadthFirst, type BreadthOptions } from "../search/breadth-first.js";
 import { nextInSample } from "../search/storage/state-sample.js";
 import type { FoundStep } from "../search/verdicts.js";
-import { present } from "../typed/values/value.js";
 import type { GraphWithPredicates, SearchResult } from "./outcome/search-result.js";
 import { graphClaims } from "./temporal/graph-claims.js";
 import { InterpretedPredicates } from "./temporal/interpreted-predicates.js";

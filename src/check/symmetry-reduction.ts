@@ -1,3 +1,5 @@
+import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
 import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine.js";
 import { BROKEN_SYMMETRY } from "../engine/finding.js";
 import type { ClaimOutline } from "../engine/outline.js";
@@ -11,7 +13,6 @@ import { findStep, OrbitMismatch, OrbitSystem, unpermuted } from "../search/orbi
 import type { Checkpoint, SymmetryNote } from "../search/packed/checkpoint.js";
 import { type PathState, stepTo } from "../search/path.js";
 import type { FoundFault, Verdicts } from "../search/verdicts.js";
-import { cached, present } from "../typed/values/value.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { isFinished, type SearchResult } from "./outcome/search-result.js";
 import { propertyOrbits } from "./temporal/orbit-claims.js";

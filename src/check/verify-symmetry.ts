@@ -1,9 +1,10 @@
+import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
 import type { Engine, Symmetry } from "../engine/engine.js";
+import type { Permutation } from "../engine/permutations.js";
 import type { Property, TemporalSemantics } from "../engine/temporal.js";
 import type { Truth } from "../engine/transition-system.js";
 import { VisitedSet } from "../search/visited-set.js";
-import type { Permutation } from "../typed/values/permute.js";
-import { cached, present } from "../typed/values/value.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { type RefinementCheck, refinementChecks } from "./temporal/refinement.js";

@@ -1,6 +1,6 @@
+import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Profile, Progress } from "../index.js";
-import { languageOfFile } from "../languages.js";
 import { type FileCompilation, filesOf } from "../node/compile-file.js";
 import { cannotWrite } from "../node/errors.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";

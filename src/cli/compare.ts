@@ -1,3 +1,4 @@
+import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import { firstRunOf } from "../explore/first-run.js";
 import { findIndistinguishable } from "../explore/indistinguishable.js";
@@ -5,7 +6,6 @@ import { replay } from "../explore/replay.js";
 import { describeIndistinguishable, describeReplay, type FirstRun } from "../explore/two-runs.js";
 import { formatTwoRuns } from "../explore/two-runs-text.js";
 import { type CheckResult, check, createStepper, type Stepper } from "../index.js";
-import { languageOfFile } from "../languages.js";
 import { type FileCompilation, refuseUnknownClaims, type SpecOptions } from "../node/compile-file.js";
 import { callError, runOfOtherSpec } from "../node/errors.js";
 import { loadRun } from "../node/saved-run.js";

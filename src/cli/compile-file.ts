@@ -1,7 +1,7 @@
 import { isError } from "../base/diagnostic.js";
+import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { Model } from "../index.js";
-import { languageOfFile } from "../languages.js";
 import { compileAnyFile, compileFile, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
 import { formatDiagnostics, formatDiagnosticsJson } from "../report/diagnostics.js";
 import { sanitize } from "../report/printable-text.js";

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { realpathSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { languageOfFile } from "../languages.js";
+import { languageOfFile } from "../engine/language.js";
 import { attempt } from "../node/attempt.js";
 import type { SpecOptions } from "../node/compile-file.js";
 import { CallError, errorCode, portUnavailable } from "../node/errors.js";

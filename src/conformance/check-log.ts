@@ -1,12 +1,12 @@
+import { present } from "../base/present.js";
 import type { CallBranch, WantedCall } from "../engine/calls.js";
 import type { Outline } from "../engine/outline.js";
+import { languageOf } from "../languages.js";
 import { formatBlocked } from "../report/blocked-steps.js";
 import { groupDigits, joinBlocks, pluralize } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
 import { formatArguments, inLanguage } from "../report/values.js";
-import { languageOf } from "../steps/language.js";
-import { present } from "../typed/values/value.js";
 import { formatDifferences, nearestFirst } from "./differences.js";
 import { emptyLog, listSome } from "./errors.js";
 import { type Line, LogMatcher, MAX_POSSIBLE_STATES, type MatchOptions, TooManyStates } from "./log-matcher.js";

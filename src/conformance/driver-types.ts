@@ -1,13 +1,12 @@
 import { statSync } from "node:fs";
+import { present } from "../base/present.js";
 import type { Parameter, Signature } from "../engine/calls.js";
 import type { Outline } from "../engine/outline.js";
 import type { Type } from "../engine/types.js";
-
+import { languageOf } from "../languages.js";
 import { attempt } from "../node/attempt.js";
 import { readBytes, writeOutput } from "../node/files.js";
 import { groupBy } from "../report/plain-data.js";
-import { languageOf } from "../steps/language.js";
-import { present } from "../typed/values/value.js";
 import { foreignFile } from "./errors.js";
 
 const MARK = "// Written by `everystep types`";

@@ -1,10 +1,10 @@
+import { present } from "../base/present.js";
 import type { Trace } from "../engine/result.js";
 import { groupDigits, joinBlocks, pluralize } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { plain } from "../report/style.js";
 import { formatTraceLines } from "../report/trace.js";
 import { formatBindings } from "../report/values.js";
-import { present } from "../typed/values/value.js";
 import { formatDifferences, nearestFirst } from "./differences.js";
 import type { Edge } from "./graph.js";
 import { type Members, toPlain } from "./plain-values.js";

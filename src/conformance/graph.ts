@@ -1,13 +1,14 @@
+import { cached } from "../base/cached.js";
 import { limits } from "../base/limits.js";
+import { present } from "../base/present.js";
 import type { Call, Calls } from "../engine/calls.js";
 import type { Engine } from "../engine/engine.js";
 import type { NamedValue, Trace, TraceStep } from "../engine/result.js";
+import { languageOf } from "../languages.js";
 import { groupBy } from "../report/plain-data.js";
 import { formatArguments, inLanguage } from "../report/values.js";
 import { isInConstraints } from "../search/traversal.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
-import { languageOf } from "../steps/language.js";
-import { cached, present } from "../typed/values/value.js";
 import { brokenModel, tooManySteps } from "./errors.js";
 import { eachInitialState } from "./initial-states.js";
 

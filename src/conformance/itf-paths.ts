@@ -1,14 +1,15 @@
 import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { cached } from "../base/cached.js";
 import { limits } from "../base/limits.js";
+import { present } from "../base/present.js";
+import type { Datum } from "../engine/datum.js";
 import type { Outline } from "../engine/outline.js";
+import { languageOf } from "../languages.js";
 import { attempt } from "../node/attempt.js";
 import { cannotWrite } from "../node/errors.js";
 import { orCannotWrite, readBytes } from "../node/files.js";
 import { itfHead, itfText, toItf, UNIT } from "../report/formats/itf.js";
-import { languageOf } from "../steps/language.js";
-import type { Datum } from "../typed/values/datum.js";
-import { cached, present } from "../typed/values/value.js";
 import { type Coverage, coverageOf } from "./coverage.js";
 import { foreignFile, pathsTooLong } from "./errors.js";
 import { type Edge, Graph, type Node } from "./graph.js";

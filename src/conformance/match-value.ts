@@ -1,6 +1,6 @@
+import type { Datum } from "../engine/datum.js";
 import { componentsOf, type Type, typeName } from "../engine/types.js";
 import { withoutKind } from "../report/formats/itf-forms.js";
-import type { Datum } from "../typed/values/datum.js";
 import { formatJson, isObject } from "./plain-values.js";
 
 /*

@@ -1,8 +1,8 @@
 import type { Calls, Parameter } from "../engine/calls.js";
+import type { Datum } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
 import type { Type } from "../engine/types.js";
 import { hasForm } from "../report/plain-data.js";
-import type { Datum } from "../typed/values/datum.js";
 import { findMisfit, isIntegerText, matches, scalarOf } from "./match-value.js";
 import type { Members } from "./plain-values.js";
 

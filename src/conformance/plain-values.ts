@@ -1,6 +1,6 @@
 import { limits } from "../base/limits.js";
+import type { Datum } from "../engine/datum.js";
 import { sanitize, truncate } from "../report/printable-text.js";
-import type { Datum } from "../typed/values/datum.js";
 
 /*
  * Values of a spec in two forms. A driver receives the plain form, with `Set` and `Map`. Observed and logged values are

@@ -1,4 +1,4 @@
-import { cached } from "../typed/values/value.js";
+import { cached } from "../base/cached.js";
 import type { Edge, Node } from "./graph.js";
 
 /*

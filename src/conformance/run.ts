@@ -1,5 +1,6 @@
+import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
 import { isSameDatum } from "../report/plain-data.js";
-import { cached, present } from "../typed/values/value.js";
 import { actionOf, type Driver } from "./driver.js";
 import { hintFor, quote } from "./errors.js";
 import type { Edge, Graph, Node } from "./graph.js";

@@ -1,4 +1,4 @@
-import { present } from "../typed/values/value.js";
+import { present } from "../base/present.js";
 import type { Edge } from "./graph.js";
 import { Run, type Subject } from "./run.js";
 import { now } from "./time-limit.js";

@@ -1,10 +1,10 @@
 import { fileURLToPath } from "node:url";
 import type { Outline } from "../engine/outline.js";
+import { languageOf } from "../languages.js";
 import { COUNT, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "../node/check-file.js";
 import { compileAnyFile, type SpecOptions } from "../node/compile-file.js";
 import { CallError } from "../node/errors.js";
 import { pluralize } from "../report/phrases.js";
-import { languageOf } from "../steps/language.js";
 import { type Coverage, coverageOf, type UncoveredStep } from "./coverage.js";
 import { chooserOf, type Driver, refuseInvalidDriver } from "./driver.js";
 import { listSome, quote } from "./errors.js";

@@ -1,4 +1,5 @@
-import { cached, present } from "../typed/values/value.js";
+import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
 import type { Edge, Graph, Node } from "./graph.js";
 import { GIVEN_UP, type Plan, plan, type Reply, TAKEN } from "./planner.js";
 

@@ -1,4 +1,4 @@
-import type { Datum } from "../typed/values/datum.js";
+import type { Datum } from "./datum.js";
 import type { Engine } from "./engine.js";
 import type { NamedValue, TraceStep, Wait } from "./result.js";
 import type { Fault } from "./transition-system.js";

@@ -1,4 +1,4 @@
-import type { Datum } from "../typed/values/datum.js";
+import type { Datum } from "./datum.js";
 
 /*
  * Formats values in the syntax of the language: `Plan(1)`, `{from: 1, at: 3}`, `(1, 2)`, `{1, 2}`, `[a, b]`, `[1: true,

@@ -1,10 +1,10 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import type { Span } from "../base/source.js";
-import type { Datum } from "../typed/values/datum.js";
-import type { Permutation } from "../typed/values/permute.js";
 import type { Calls } from "./calls.js";
+import type { Datum } from "./datum.js";
 import type { Language } from "./language.js";
 import type { Outline } from "./outline.js";
+import type { Permutation } from "./permutations.js";
 import type { CheckResult, Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
 import type { SearchCounters } from "./search-counters.js";
 import type { StepCode } from "./step-code.js";

@@ -1,5 +1,5 @@
 import type { Span } from "../base/source.js";
-import type { Count } from "../typed/values/datum.js";
+import type { Count } from "./datum.js";
 
 /** Ends `SymmetryUsed.unreduced` if a search has shown that the spec is not symmetric. */
 export const BROKEN_SYMMETRY = ", which breaks the symmetry";

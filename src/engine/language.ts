@@ -1,9 +1,18 @@
+import type { Diagnostic } from "../base/diagnostic.js";
 import type { CompiledModel } from "./abi/abi.js";
 import type { InductionCode } from "./abi/induction.js";
-import type { Engine } from "./engine.js";
+import type { Engine, Query } from "./engine.js";
 import type { Outline } from "./outline.js";
 import type { Finding, LanguageName } from "./result.js";
-import type { InductionChoices, RefinedSpec } from "./temporal.js";
+import type { InductionChoices, RefinedSpec, ViewPart } from "./temporal.js";
+
+/**
+ * Returns the language of a file by its ending. A configuration belongs to TLA+. The explorer's page calls this, and
+ * must not load the front ends with languages.ts.
+ */
+export function languageOfFile(path: string): LanguageName {
+  return /\.(tla|cfg)$/i.test(path) ? "tla" : "steps";
+}
 
 /** Runs the models `M` of one language. `claims` are indices of claims about single states and steps. */
 export interface Language<M extends Outline = Outline, S = unknown> {
@@ -26,6 +35,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   compileInduction?(model: M, choices: InductionChoices): InductionCode;
   /** Missing if the language has no claims of the kinds `refines` and `step refines`. */
   readonly refinement?: Refinements<M>;
+  /** Missing if the states of a graph are grouped by plain queries of the engine, and never by compiled code. */
+  readonly grouping?: Groupings<M>;
   /** How a step is restricted, for advice: "a `when`". Default: "a guard". */
   readonly guard?: string;
   /** Returns the findings that follow from the text alone. */
@@ -54,4 +65,25 @@ export interface Refinements<M extends Outline> {
   declaresFairness(model: M): boolean;
   /** True if release 0.2.0 mapped the states of this refinement correctly. */
   isPlain(model: M, refined: RefinedSpec): boolean;
+}
+
+/** Groups the states of a graph by the values of expressions. */
+export interface Groupings<M extends Outline> {
+  /** Compiles the texts of `by`. With `hasMarks`, the parts also decide the invariants, constraints and termination. */
+  compile(
+    model: M,
+    by: readonly string[],
+    hasMarks?: boolean,
+  ): CompiledGrouping<M> | { readonly diagnostics: readonly Diagnostic[] };
+  /** Returns the labels that the tuple of a text stands for; undefined if the text is no process. */
+  labelsIn(text: string, model: M): readonly string[] | undefined;
+}
+
+export interface CompiledGrouping<M extends Outline> {
+  /** A copy of the model that has the expressions. */
+  readonly model: M;
+  /** One for each text of `by`. */
+  readonly queries: readonly Query<unknown>[];
+  /** All expressions, for compiled code. */
+  readonly parts: readonly ViewPart[];
 }

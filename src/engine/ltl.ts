@@ -1,4 +1,5 @@
-import { cached, present } from "../typed/values/value.js";
+import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
 /*
  * Temporal formulas in negation normal form, built from literals by `and`, `or`, `until` and its dual `release`. Equal
  * formulas have the same number. `always p` is `false release p`; `eventually p` is `true until p`.

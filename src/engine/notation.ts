@@ -1,4 +1,4 @@
-import type { Datum } from "../typed/values/datum.js";
+import type { Datum } from "./datum.js";
 import { briefText, keyText, writeElements, writeParts } from "./datum-text.js";
 
 /* How each language writes values. A saved run is shown without its language, so this file imports none. */

@@ -1,5 +1,8 @@
-import type { Permutation } from "../typed/values/permute.js";
-import { cached, present } from "../typed/values/value.js";
+import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
+
+/** Maps the name of a symmetric type to the new index of each of its values. Other types stay. */
+export type Permutation = ReadonlyMap<string, readonly number[]>;
 
 interface SymmetricType {
   readonly name: string;

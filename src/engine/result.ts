@@ -1,6 +1,6 @@
 import type { ClaimKind } from "../base/claims.js";
 import type { Span } from "../base/source.js";
-import type { Count, Datum } from "../typed/values/datum.js";
+import type { Count, Datum } from "./datum.js";
 import type { Finding, UnplacedFinding } from "./finding.js";
 import type { LanguageName } from "./notation.js";
 import type { Fault, Part } from "./transition-system.js";

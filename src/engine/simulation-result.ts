@@ -1,4 +1,4 @@
-import type { Count } from "../typed/values/datum.js";
+import type { Count } from "./datum.js";
 import type { ClaimResult, FaultResult, LanguageName, NamedValue, Trace } from "./result.js";
 
 export interface SimulationResult {

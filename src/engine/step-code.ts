@@ -1,5 +1,5 @@
 import type { Span } from "../base/source.js";
-import type { Datum } from "../typed/values/datum.js";
+import type { Datum } from "./datum.js";
 import type { Branch } from "./engine.js";
 import type { TraceStep, Wait } from "./result.js";
 

@@ -1,9 +1,8 @@
 import type { Span } from "../base/source.js";
-import type { Permutation } from "../typed/values/permute.js";
-import type { Value } from "../typed/values/value.js";
 import type { Atom, RefinedSpec, ViewPart } from "./abi/parts.js";
 import type { Engine } from "./engine.js";
 import type { Formula, Formulas } from "./ltl.js";
+import type { Permutation } from "./permutations.js";
 import type { Explanation, NamedValue } from "./result.js";
 import type { Fault, Truth } from "./transition-system.js";
 
@@ -110,20 +109,20 @@ export interface Induction<S> {
  * The choices that make a type-correct state: a value for each cell, in order. A choice is a list of indices, one for
  * each cell with a value so far.
  */
-export interface InductionChoices {
-  readonly cells: readonly InductionCell[];
+export interface InductionChoices<V = unknown> {
+  readonly cells: readonly InductionCell<V>[];
   /** Continues at this complete choice, with the numbers counted before it. */
   continueAt(choice: readonly number[], counted: Pick<Induction<never>, "satisfying" | "steps">): void;
 }
 
 /** A variable, or the value of a function variable at one key. Only a cell of an enumerable state lists its values. */
-export interface InductionCell {
+export interface InductionCell<V> {
   readonly slot: number;
-  readonly key: Value | undefined;
+  readonly key: V | undefined;
   /** Number of possible values; infinite if the type has no bound. */
   readonly size: number;
   /** Returns the value with this index in canonical order. */
-  valueAt(index: number): Value;
+  valueAt(index: number): V;
   /** If the values are sets: returns all in canonical order, with bit r for the element of rank r. */
   masks?(): readonly number[];
 }

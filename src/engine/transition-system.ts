@@ -1,5 +1,5 @@
 import type { Span } from "../base/source.js";
-import type { Datum } from "../typed/values/datum.js";
+import type { Datum } from "./datum.js";
 
 /*
  * The interface between the engines and the searches. An engine provides a `TransitionSystem`, and search/ explores it.

@@ -29,6 +29,9 @@ export interface FieldType {
   readonly type: Type;
 }
 
+/** A function `K -> V?` with more keys than this is stored by its entries, in both engines. */
+export const MAX_DENSE_KEYS = 256;
+
 /** Returns the types of the parts of a value. */
 export function componentsOf(type: Type): readonly Type[] {
   switch (type.kind) {

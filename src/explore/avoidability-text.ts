@@ -1,10 +1,10 @@
+import { present } from "../base/present.js";
 import type { Avoidable } from "../engine/result.js";
 import type { Signal } from "../engine/time-slices.js";
 import { groupDigits, joinWords } from "../report/phrases.js";
 import { formatCaveat } from "../report/point-of-no-return.js";
 import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
-import { present } from "../typed/values/value.js";
 import type { Stepper, StepperState, StepperStep } from "./stepper.js";
 
 /* Reports whether violations and deadlocks can still be avoided. */

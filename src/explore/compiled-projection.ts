@@ -1,13 +1,12 @@
+import { present } from "../base/present.js";
 import { CompiledSearch } from "../check/compiled-search.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
 import type { Outline } from "../engine/outline.js";
 import type { TraceStep } from "../engine/result.js";
 import type { ViewChange } from "../engine/temporal.js";
 import { inTimeSlices } from "../engine/time-slices.js";
+import { engineFactoryOf, languageOf } from "../languages.js";
 import { isInConstraints } from "../search/traversal.js";
-import { compileGrouping } from "../steps/grouping.js";
-import { engineFactoryOf, isStepsModel, languageOf } from "../steps/language.js";
-import { present } from "../typed/values/value.js";
 import { engineOf } from "./engine-of.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
 import type { GraphOptions, StateGraph } from "./state-graph.js";
@@ -39,7 +38,7 @@ export async function projectCompiled(
   by: readonly string[],
   { maxNodes, signal, workers, threads }: GraphOptions & { readonly maxNodes: number },
 ): Promise<Pick<StateGraph, "nodes" | "edges" | "states" | "isComplete">> {
-  const grouping = isStepsModel(model) ? compileGrouping(model, by, true) : undefined;
+  const grouping = languageOf(model).grouping?.compile(model, by, true);
   if (grouping === undefined || "diagnostics" in grouping) throw new Unsupported("these expressions", undefined);
   const { model: copy, parts } = grouping;
   const [language, engine] = [languageOf(copy), engineOf(copy)];

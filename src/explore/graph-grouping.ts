@@ -1,14 +1,13 @@
 import type { Diagnostic } from "../base/diagnostic.js";
+import type { Datum } from "../engine/datum.js";
 import type { Query } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
+import { languageOf } from "../languages.js";
 import { formatOneLine } from "../report/explain-violation.js";
 import { groupBy, hasForm } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
 import { formatDatum, inLanguage } from "../report/values.js";
-import { compileGrouping, labelsIn } from "../steps/grouping.js";
-import { isStepsModel, languageOf } from "../steps/language.js";
-import type { Datum } from "../typed/values/datum.js";
 import { engineOf } from "./engine-of.js";
 
 /** The expressions by which the states of a graph are grouped. They are about the states of `engineOf(model)`. */
@@ -22,7 +21,8 @@ export function groupingOf(
   model: Outline,
   by: readonly string[],
 ): Grouping | { readonly diagnostics: readonly Diagnostic[] } {
-  if (isStepsModel(model)) return { ...compileGrouping(model, by), by };
+  const { grouping } = languageOf(model);
+  if (grouping !== undefined) return { ...grouping.compile(model, by), by };
   const compiled = by.map((text) => engineOf(model).query(text, "value"));
   const diagnostics = compiled.flatMap((each) => ("diagnostics" in each ? each.diagnostics : []));
   return diagnostics.length > 0
@@ -54,7 +54,7 @@ function formatGroup(text: string, value: Datum | { readonly error: string }, mo
   const separator = /^[\p{L}\p{N}_.[\](),]+$/u.test(name) ? " = " : ": ";
   if (value !== null && typeof value === "object" && "error" in value)
     return `${name}${separator}? (${sanitize(value.error)})`;
-  const labels = isStepsModel(model) ? labelsIn(text, model) : undefined;
+  const labels = languageOf(model).grouping?.labelsIn(text, model);
   if (labels === undefined) return name + separator + formatDatum(value);
   const labelOf = (flags: Datum): string => labels[hasForm(flags, "tuple") ? flags.tuple.indexOf(true) : -1] ?? "?";
   if (!hasForm(value, "function")) return `${name} at ${labelOf(value)}`;

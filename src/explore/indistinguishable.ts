@@ -1,4 +1,6 @@
 import type { Diagnostic } from "../base/diagnostic.js";
+import { present } from "../base/present.js";
+import type { Datum } from "../engine/datum.js";
 import type { Query } from "../engine/engine.js";
 import type { Trace } from "../engine/result.js";
 import { inTimeSlices } from "../engine/time-slices.js";
@@ -6,8 +8,6 @@ import type { Fault, TransitionSystem } from "../engine/transition-system.js";
 import { pathTo } from "../search/path.js";
 import { isInConstraints } from "../search/traversal.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
-import type { Datum } from "../typed/values/datum.js";
-import { present } from "../typed/values/value.js";
 import { engineOf, plainState } from "./engine-of.js";
 import { isSameValue, valueKey } from "./state-differences.js";
 import { type FindOptions, findStep, type Stepper, type StepperState, type StepperStep } from "./stepper.js";

@@ -1,9 +1,9 @@
+import { present } from "../base/present.js";
 import { inTimeSlices } from "../engine/time-slices.js";
+import { languageOf } from "../languages.js";
 import { formatChoices, formatStep } from "../report/step.js";
 import { inLanguage } from "../report/values.js";
 import { Traversal } from "../search/traversal.js";
-import { languageOf } from "../steps/language.js";
-import { present } from "../typed/values/value.js";
 import { engineOf } from "./engine-of.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
 import type { Grouping } from "./graph-grouping.js";

@@ -1,3 +1,4 @@
+import type { Datum } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import type { Trace, TraceState, TraceStep, Wait } from "../engine/result.js";
@@ -6,7 +7,6 @@ import { groupBy, hasForm, isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatActor, formatStep } from "../report/step.js";
 import { formatBrief, formatKey } from "../report/values.js";
-import type { Datum } from "../typed/values/datum.js";
 import { actionsOf, engineOf, waitsOf } from "./engine-of.js";
 import { LabelMapping } from "./label-mapping.js";
 import { countWaits, OtherBranches, type RecordedStep, waitsBeyond } from "./other-branches.js";

@@ -1,7 +1,7 @@
+import { present } from "../base/present.js";
 import type { Trace } from "../engine/result.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
 import { isSameDatum } from "../report/plain-data.js";
-import { present } from "../typed/values/value.js";
 import { engineOf } from "./engine-of.js";
 import type { Stepper, StepperState } from "./stepper.js";
 

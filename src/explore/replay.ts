@@ -1,10 +1,10 @@
+import { present } from "../base/present.js";
 import type { Outline } from "../engine/outline.js";
 import type { Trace, TraceState, TraceStep } from "../engine/result.js";
 import { groupDigits } from "../report/phrases.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatActor } from "../report/step.js";
-import { present } from "../typed/values/value.js";
 import { engineOf } from "./engine-of.js";
 import { type Mismatch, mismatch, StepMatcher } from "./match-step.js";
 import type { RecordedStep } from "./other-branches.js";

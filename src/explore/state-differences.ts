@@ -1,11 +1,11 @@
+import type { Datum } from "../engine/datum.js";
 import type { Trace, TraceState, TraceVariable } from "../engine/result.js";
+import { MAX_DENSE_KEYS } from "../engine/types.js";
 import { hasForm } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { withSameKeys } from "../report/sparse-maps.js";
 import { partsOf } from "../report/state.js";
 import { formatKey } from "../report/values.js";
-import type { Datum } from "../typed/values/datum.js";
-import { MAX_DENSE_KEYS } from "../typed/values/domain.js";
 
 /* Compares values and states of two models. Their variables, and the order of their values, may differ. */
 

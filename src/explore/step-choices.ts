@@ -1,5 +1,6 @@
 import type { Span } from "../base/source.js";
 import { lineAt } from "../base/sources/locate.js";
+import type { Datum } from "../engine/datum.js";
 import type { Outline } from "../engine/outline.js";
 import type { MessageEvent, TraceStep } from "../engine/result.js";
 import { formatOneLine } from "../report/explain-violation.js";
@@ -9,7 +10,6 @@ import { sanitize } from "../report/printable-text.js";
 import { formatLine } from "../report/source-excerpt.js";
 import { formatMailbox } from "../report/step.js";
 import { formatDatum } from "../report/values.js";
-import type { Datum } from "../typed/values/datum.js";
 import { engineOf } from "./engine-of.js";
 import { isSameValue, type ValueDifference, valueKey } from "./state-differences.js";
 

@@ -1,3 +1,4 @@
+import type { Datum } from "../engine/datum.js";
 import type { Outline } from "../engine/outline.js";
 import type { Trace, TraceStep } from "../engine/result.js";
 import { hasForm, isSameDatum } from "../report/plain-data.js";
@@ -5,7 +6,6 @@ import { withSameKeys } from "../report/sparse-maps.js";
 import { partsOf } from "../report/state.js";
 import { findChanges, formatChange } from "../report/state-changes.js";
 import { formatDatum } from "../report/values.js";
-import type { Datum } from "../typed/values/datum.js";
 import { engineOf } from "./engine-of.js";
 
 /* A step without a `says` sentence is only a name. Its row in a diagram therefore lists what it assigns. */

@@ -1,7 +1,9 @@
 import type { ClaimKind } from "../base/claims.js";
 import type { Diagnostic } from "../base/diagnostic.js";
+import { present } from "../base/present.js";
 import { headOf } from "../check/build-result.js";
 import { forbiddenDeadlock, initialStates } from "../check/point-of-no-return.js";
+import type { Datum } from "../engine/datum.js";
 import type { Branch, Engine } from "../engine/engine.js";
 import { languageMember, type Outline } from "../engine/outline.js";
 import type {
@@ -16,6 +18,7 @@ import type {
 } from "../engine/result.js";
 import { inTimeSlices, type Signal } from "../engine/time-slices.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
+import { languageOf } from "../languages.js";
 import { formatBlocked } from "../report/blocked-steps.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
@@ -24,9 +27,6 @@ import { describeChanges } from "../report/state-changes.js";
 import { formatChoices, formatMessageLines, formatMessages, formatSentence, formatStep } from "../report/step.js";
 import { formatArguments, formatDatum, inLanguage } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
-import { languageOf } from "../steps/language.js";
-import type { Datum } from "../typed/values/datum.js";
-import { present } from "../typed/values/value.js";
 import { engineOf, plainState } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
 

@@ -1,3 +1,4 @@
+import { present } from "../base/present.js";
 import type { CheckResult, Trace, TraceStep } from "../engine/result.js";
 import { formatOneLine } from "../report/explain-violation.js";
 import { groupDigits, joinWords, pluralize } from "../report/phrases.js";
@@ -7,7 +8,6 @@ import { isSparseMap } from "../report/sparse-maps.js";
 import { describeChanges } from "../report/state-changes.js";
 import { formatChoices, formatMessageLines, formatStep } from "../report/step.js";
 import { formatBrief, formatDatum } from "../report/values.js";
-import { present } from "../typed/values/value.js";
 import { formatFailure } from "./failure.js";
 import type { Indistinguishable, IndistinguishableOptions, ViewChange } from "./indistinguishable.js";
 import type { Replay } from "./replay.js";

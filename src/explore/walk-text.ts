@@ -1,3 +1,4 @@
+import { present } from "../base/present.js";
 import { isInside, type Span } from "../base/source.js";
 import type { ProcessOutline } from "../engine/outline.js";
 import { formatBlockedLines } from "../report/blocked-steps.js";
@@ -7,7 +8,6 @@ import { padToWidth, sanitize, widthOf } from "../report/printable-text.js";
 import { formatFixedLines, partsOf } from "../report/state.js";
 import type { Style } from "../report/style.js";
 import { formatShowLines } from "../report/trace.js";
-import { present } from "../typed/values/value.js";
 import { actionsOf } from "./engine-of.js";
 import type { Ending, Stepper, StepperState, StepperStep } from "./stepper.js";
 

@@ -1,6 +1,6 @@
 import { type CheckOptions, check } from "../check/check.js";
 import type { CheckResult } from "../engine/result.js";
-import type { Model } from "../typed/ir/ir.js";
+import type { Model } from "../steps/model.js";
 import type { Lab } from "./lab.js";
 
 /** Up to this size, the reference interpreter finishes a model of a lab in the 30 to 60 ms that compiling it takes. */

@@ -1,12 +1,12 @@
+import { present } from "../base/present.js";
 import { selectClaims } from "../check/select-claims.js";
 import { inTimeSlices, isExhaustion } from "../engine/time-slices.js";
 import type { Truth } from "../engine/transition-system.js";
 import { pluralize } from "../report/phrases.js";
 import type { PathState } from "../search/path.js";
 import { isInConstraints, Traversal } from "../search/traversal.js";
+import type { Model } from "../steps/model.js";
 import type { State } from "../typed/interpreter/semantics/frame.js";
-import type { Model } from "../typed/ir/ir.js";
-import { present } from "../typed/values/value.js";
 import { HintBuilder, type HintInput } from "./hint-builder.js";
 import type { Hint } from "./lab.js";
 import { findReshapedProcess, isAnsweredClaim, Side } from "./side.js";

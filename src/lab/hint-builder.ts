@@ -1,3 +1,4 @@
+import { present } from "../base/present.js";
 import type { CheckOptions } from "../check/check.js";
 import { grantHolds } from "../check/outcome/grant-holds.js";
 import type { CheckResult, ClaimResult, FaultResult, Trace, TraceState, TraceStep, Wait } from "../engine/result.js";
@@ -13,8 +14,7 @@ import { formatMessageLines, formatStep } from "../report/step.js";
 import { plain } from "../report/style.js";
 import { formatBrief } from "../report/values.js";
 import type { Compilation } from "../steps/compile.js";
-import type { Model } from "../typed/ir/ir.js";
-import { present } from "../typed/values/value.js";
+import type { Model } from "../steps/model.js";
 import { withoutLineNumber } from "./hint-text.js";
 import type { Hint, Lab } from "./lab.js";
 import { Secrets, withoutText } from "./secrets.js";

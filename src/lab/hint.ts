@@ -1,3 +1,4 @@
+import { present } from "../base/present.js";
 import { check } from "../check/check.js";
 import { compareExpectations, type ExpectationOutcome } from "../check/expectations.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
@@ -7,8 +8,8 @@ import { createStepper } from "../explore/stepper.js";
 import { pluralize } from "../report/phrases.js";
 import { formatStep } from "../report/step.js";
 import { formatDatum } from "../report/values.js";
-import type { Expectation, Model } from "../typed/ir/ir.js";
-import { present } from "../typed/values/value.js";
+import type { Model } from "../steps/model.js";
+import type { Expectation } from "../typed/ir/ir.js";
 import { compareRuns } from "./exact.js";
 import { HintBuilder, type HintInput, type Topic } from "./hint-builder.js";
 import type { Hint } from "./lab.js";

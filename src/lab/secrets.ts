@@ -1,7 +1,7 @@
 import { lineAt } from "../base/sources/locate.js";
 import type { ClaimResult, FaultResult, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
+import type { Model } from "../steps/model.js";
 import type { Declaration } from "../steps/syntax/ast.js";
-import type { Model } from "../typed/ir/ir.js";
 import { hiddenFiles } from "./hidden-imports.js";
 import type { Lab } from "./lab.js";
 

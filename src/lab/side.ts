@@ -1,11 +1,12 @@
+import { present } from "../base/present.js";
+import type { Datum } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
 import type { Trace, TraceState } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
 import { interpret } from "../steps/engine.js";
+import type { Model } from "../steps/model.js";
 import type { State } from "../typed/interpreter/semantics/frame.js";
-import type { Claim, Expr, Model, Process } from "../typed/ir/ir.js";
-import type { Datum } from "../typed/values/datum.js";
-import { present } from "../typed/values/value.js";
+import type { Claim, Expr, Process } from "../typed/ir/ir.js";
 import type { Lab } from "./lab.js";
 
 /** One model of a lab, with the answer or with the solution. */

@@ -2,7 +2,7 @@ import { type CheckOptions, check } from "../check/check.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
 import type { CheckResult, ClaimResult, Cut } from "../engine/result.js";
 import { groupDigits } from "../report/phrases.js";
-import type { Model } from "../typed/ir/ir.js";
+import type { Model } from "../steps/model.js";
 import type { Effect, Notice, Outcome, Size } from "./outcome.js";
 
 /** The result of the unchanged spec with one model. */

@@ -1,11 +1,11 @@
 import type { Source } from "../base/source.js";
 import { type StoredFile, storedReader } from "../base/sources/read-log.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
+import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { Model } from "../index.js";
-import { languageOfFile } from "../languages.js";
+import { isStepsModel } from "../languages.js";
 import { type Compilation, createCompiler } from "../steps/compile.js";
-import { isStepsModel } from "../steps/language.js";
 import type { SpecInput } from "../tla/core.js";
 import {
   CallError,

@@ -1,7 +1,7 @@
 import { type Diagnostic, didYouMean } from "../base/diagnostic.js";
 import { suggest } from "../base/suggest.js";
+import { languageOfFile } from "../engine/language.js";
 import type { LanguageName } from "../engine/result.js";
-import { languageOfFile } from "../languages.js";
 
 /* Errors about files and the command line: E07xx. */
 

@@ -1,9 +1,9 @@
 import { createRequire } from "node:module";
 import type { StoredFile } from "../base/sources/read-log.js";
+import type { Count } from "../engine/datum.js";
 import type { CheckResult } from "../engine/result.js";
 import type { SearchHead } from "../search/packed/checkpoint.js";
 import type { SpecInput } from "../tla/core.js";
-import type { Count } from "../typed/values/datum.js";
 
 /*
  * The content of the files that the command saves. Other people may have written them, so they are validated before

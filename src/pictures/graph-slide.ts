@@ -1,10 +1,10 @@
+import { present } from "../base/present.js";
 import type { GraphNode, StateGraph } from "../explore/state-graph.js";
 import { formatAfterSteps, pluralize } from "../report/phrases.js";
 import { groupBy } from "../report/plain-data.js";
 import { escapeXml, sanitize, truncate } from "../report/printable-text.js";
 import { plain } from "../report/style.js";
 import { formatHeadingLines } from "../report/text.js";
-import { present } from "../typed/values/value.js";
 import { curve, type Dot, layoutDots } from "./graph-dots.js";
 import { formatPixels, type GraphLayout, type LayoutEngine } from "./graph-svg.js";
 import { emphasisOf, formatNodeLines, shortestFailure } from "./graph-text.js";

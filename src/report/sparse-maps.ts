@@ -1,4 +1,4 @@
-import type { Datum } from "../typed/values/datum.js";
+import type { Datum } from "../engine/datum.js";
 import { hasForm } from "./plain-data.js";
 
 /* A sparse map lists only the keys whose value is not `none`, so its entries are not at fixed positions. */

@@ -1,5 +1,5 @@
+import type { Datum } from "../engine/datum.js";
 import type { Trace, TraceState, TraceStep } from "../engine/result.js";
-import type { Datum } from "../typed/values/datum.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { widthOf } from "./printable-text.js";
 import { withSameKeys } from "./sparse-maps.js";

@@ -1,4 +1,4 @@
-import type { StateLayout, VariableLayout } from "../typed/describe-layout.js";
+import type { StateLayout, VariableLayout } from "../engine/state-layout.js";
 import { groupDigits, pluralize } from "./phrases.js";
 import { formatTable, sanitize } from "./printable-text.js";
 import type { Style } from "./style.js";

@@ -1,5 +1,5 @@
+import type { Datum } from "../engine/datum.js";
 import type { Trace, TraceVariable } from "../engine/result.js";
-import type { Datum } from "../typed/values/datum.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize, widthOf } from "./printable-text.js";
 import { isSparseMap, withSameKeys } from "./sparse-maps.js";

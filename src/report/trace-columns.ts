@@ -1,5 +1,5 @@
+import type { Datum } from "../engine/datum.js";
 import type { Shown, Trace, TraceVariable } from "../engine/result.js";
-import type { Datum } from "../typed/values/datum.js";
 import { groupBy, hasForm, isEqual } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { currentLanguage, formatDatum, formatField, formatKey } from "./values.js";

@@ -1,5 +1,5 @@
+import type { Datum } from "../engine/datum.js";
 import type { Shown, TraceStep } from "../engine/result.js";
-import type { Datum } from "../typed/values/datum.js";
 import { pluralize } from "./phrases.js";
 import { hasForm, isEqual } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";

@@ -1,4 +1,4 @@
-import type { Datum } from "../typed/values/datum.js";
+import type { Datum } from "../engine/datum.js";
 import { hasForm } from "./plain-data.js";
 
 /** Returns the entries of a function. In TLA+, sequences and records are functions, too. */

@@ -1,6 +1,6 @@
+import type { Datum } from "../engine/datum.js";
 import { isFieldName, type LanguageName, type Notation, notationOf } from "../engine/notation.js";
 import type { NamedValue } from "../engine/result.js";
-import type { Datum } from "../typed/values/datum.js";
 import { sanitize } from "./printable-text.js";
 
 /*

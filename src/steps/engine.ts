@@ -1,3 +1,4 @@
+import { present } from "../base/present.js";
 import type { Engine, Symmetry } from "../engine/engine.js";
 import type { TraceVariable } from "../engine/result.js";
 import { callsOf } from "../typed/interpreter/calls.js";
@@ -13,7 +14,7 @@ import type { State } from "../typed/interpreter/semantics/frame.js";
 import { Interpreter } from "../typed/interpreter/semantics/interpreter.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
 import { InterpretedSemantics } from "../typed/interpreter/temporal/semantics.js";
-import type { Model, Type, Variable } from "../typed/ir/ir.js";
+import type { Type, Variable } from "../typed/ir/ir.js";
 import type { Program } from "../typed/program/program.js";
 import { eagerModel } from "../typed/symmetry/eager-evaluation.js";
 import { countPermutations, hasOldMailboxMarks, stateSymmetryOf } from "../typed/symmetry/orbits.js";
@@ -25,7 +26,9 @@ import {
 } from "../typed/symmetry/order-dependence.js";
 import { toDatum } from "../typed/values/datum.js";
 import { symmetricIn } from "../typed/values/permute.js";
-import { present } from "../typed/values/value.js";
+import { executedSpans } from "./executed-spans.js";
+import type { Model } from "./model.js";
+import { withTree } from "./model.js";
 import { QueryCompiler } from "./queries.js";
 
 /** The engine of a `.steps` model. */
@@ -40,7 +43,7 @@ export function interpret(model: Model, claims: readonly number[]): InterpretedE
 }
 
 export function engineOf(program: Program, claims: readonly number[]): InterpretedEngine {
-  const { model } = program;
+  const model = withTree(program.model);
   const kinds = (...among: readonly string[]): readonly number[] =>
     claims.filter((claim) => among.includes(present(model.claims[claim]).kind));
   const invariants = kinds("invariant", "inductive invariant");
@@ -61,9 +64,9 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     shows: (state) => model.shows.flatMap((show) => linesOf(show, system.frame(state))),
     describeStep: (state, branch) => describeBranch(system, state, branch),
     branches: (state) => describeBranches(system, state),
-    calls: () => callsOf(system),
+    calls: () => callsOf(system, definitionNames(model)),
     query: (text, kind) => queries.compile(text, kind),
-    code: stepCodeOf(system),
+    code: stepCodeOf(system, (step, executed) => executedSpans(model, step, executed)),
     explain: (claim, state) => explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state)),
     blocked: (state) => blockedIn(system.frame(state)),
     whyNoInitialState: () => blockedAtStart(program),
@@ -74,9 +77,15 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
   };
 }
 
+function definitionNames({ tree }: Model): readonly string[] {
+  return tree.spec.declarations.flatMap((each) =>
+    each.kind === "def" && each.parameters.length === 0 ? [each.name.text] : [],
+  );
+}
+
 /** Constants from outside follow the text in any order, so their values count. */
 function identityOf({ model, constants }: Program): readonly unknown[] {
-  const text = model.source.text.slice(0, model.tree.spec.span.end);
+  const text = model.source.text.slice(0, withTree(model).tree.spec.span.end);
   const refined = model.claims.map(({ refinement }) => refinement?.abstract.source.text);
   const sources = [model.source, ...model.claims.map(({ refinement }) => refinement?.abstract.source)];
   const imported = sources.flatMap((each) => each?.others ?? []).filter(({ path }) => path !== undefined);

@@ -1,5 +1,6 @@
 import { isInside, type Span } from "../base/source.js";
-import type { Block, Model, Statement } from "../typed/ir/ir.js";
+import type { Block, Executed, Statement } from "../typed/ir/ir.js";
+import type { Model } from "./model.js";
 import type * as ast from "./syntax/ast.js";
 import { blocksOf, declarationsOf, labelsIn } from "./syntax/visit.js";
 
@@ -7,9 +8,6 @@ import { blocksOf, declarationsOf, labelsIn } from "./syntax/visit.js";
  * Maps what one branch of a step executed to the text of the spec. `skip` and the use of a macro have no statement in
  * the model. They ran if the branch entered their block and passed the statements before them.
  */
-
-/** The statements that a branch reached, and the blocks that it entered. */
-export type Executed = Statement | Block;
 
 /**
  * Returns the head of the action or the label of the step, and then the statements that ran. Of a statement with

@@ -1,10 +1,9 @@
 import type { Diagnostic } from "../base/diagnostic.js";
-import type { Query } from "../engine/engine.js";
-import type { ViewPart } from "../engine/temporal.js";
+import type { CompiledGrouping } from "../engine/language.js";
 import { evaluateConstants } from "../typed/interpreter/semantics/abstract-program.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
-import type { Model } from "../typed/ir/ir.js";
 import { compileQueries, type Queries } from "./compile-queries.js";
+import type { Model } from "./model.js";
 import { queryOf } from "./queries.js";
 
 /*
@@ -14,21 +13,11 @@ import { queryOf } from "./queries.js";
 
 type Process = Model["processes"][number];
 
-export interface CompiledGrouping {
-  /** A copy of the model that has the expressions. */
-  readonly model: Model;
-  /** One for each text of `by`. */
-  readonly queries: readonly Query<unknown>[];
-  /** All expressions, for compiled code. */
-  readonly parts: readonly ViewPart[];
-}
-
-/** Compiles the texts of `by`. With `hasMarks`, the parts also decide the invariants, constraints and termination. */
 export function compileGrouping(
   model: Model,
   by: readonly string[],
   hasMarks = false,
-): CompiledGrouping | { readonly diagnostics: readonly Diagnostic[] } {
+): CompiledGrouping<Model> | { readonly diagnostics: readonly Diagnostic[] } {
   const invariants = model.claims.filter(({ kind }) => kind === "invariant" || kind === "inductive invariant");
   const marks = [...[...invariants, ...model.constraints].map(({ name }) => name), terminationText(model)];
   const { model: copy, expressions, diagnostics } = compileTexts(model, by, hasMarks ? marks : []);
@@ -40,7 +29,6 @@ export function compileGrouping(
   };
 }
 
-/** Returns the labels that the tuple of a text stands for; undefined if the text is no process. */
 export function labelsIn(text: string, model: Model): readonly string[] | undefined {
   const process = processIn(text, model);
   return process && labelsOf(process);

@@ -1,26 +1,27 @@
-import type { EngineFactory } from "../engine/engine.js";
+import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
 import type { Language } from "../engine/language.js";
-import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
 import { evaluateCompiled } from "../typed/compiled-loops.js";
 import type { CompileProgramOptions } from "../typed/compiler/compile.js";
 import { compileModel } from "../typed/compiler/compile.js";
 import { compileInduction } from "../typed/compiler/induction.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
-import type { Claim, Model, Refinement, Type } from "../typed/ir/ir.js";
+import type { Claim, Refinement, Type } from "../typed/ir/ir.js";
 import { hasPart } from "../typed/ir/visit.js";
 import type { ExprChoices, RefinedModel } from "../typed/program/atoms.js";
 import type { Program } from "../typed/program/program.js";
 import { magnitudeOf } from "../typed/values/domain.js";
-import { cached, present } from "../typed/values/value.js";
 import { engineOf, interpret } from "./engine.js";
 import { findUnrelated } from "./findings/cone-of-influence.js";
 import { findStutteringBranches } from "./findings/stuttering-branches.js";
 import { findMergedSums } from "./findings/sums-over-sets.js";
+import { compileGrouping, labelsIn } from "./grouping.js";
+import type { Model } from "./model.js";
 
 const replayPrograms = new WeakMap<Model, Program>();
 
-const steps: Language<Model> = {
+export const steps: Language<Model> = {
   name: "steps",
   engine: interpret,
   replayEngine: (model, claims) =>
@@ -35,6 +36,7 @@ const steps: Language<Model> = {
     declaresFairness: ({ fairness }) => fairness.length > 0,
     isPlain: (model, refined: RefinedModel) => isPlain(refined, model),
   },
+  grouping: { compile: compileGrouping, labelsIn },
   guard: "a `when`",
   findings: (model) => [
     ...findMergedSums(model),
@@ -43,21 +45,6 @@ const steps: Language<Model> = {
   unrelated: findUnrelated,
   unbounded,
 };
-
-/** Returns the language of a model. */
-export function languageOf(model: Outline): Language {
-  return model.language ?? steps;
-}
-
-/** Returns the way to make the engine that replays and explains. With `reference`, it uses no compiled code. */
-export function engineFactoryOf(model: Outline, chosen?: "reference" | "generated"): EngineFactory<unknown> {
-  const { engine, replayEngine = engine } = languageOf(model);
-  return chosen === "reference" ? engine : replayEngine;
-}
-
-export function isStepsModel(model: Outline): model is Model {
-  return model.language === undefined;
-}
 
 function hasAbstractFairness({ kind, refinement }: Claim): boolean {
   if (kind !== "refines" || refinement === undefined) return false;

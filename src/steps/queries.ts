@@ -1,4 +1,5 @@
 import type { Diagnostic } from "../base/diagnostic.js";
+import { present } from "../base/present.js";
 import type { Query } from "../engine/engine.js";
 import { EvaluationFault } from "../engine/transition-system.js";
 import { evaluateConstants } from "../typed/interpreter/semantics/abstract-program.js";
@@ -9,8 +10,8 @@ import { programOf } from "../typed/interpreter/semantics/program.js";
 import type { Expr } from "../typed/ir/ir.js";
 import type { Program } from "../typed/program/program.js";
 import { toDatum } from "../typed/values/datum.js";
-import { present } from "../typed/values/value.js";
 import { compileConditions, compileQueries } from "./compile-queries.js";
+import { withTree } from "./model.js";
 
 export type CompiledQuery = Query<State> | { readonly diagnostics: readonly Diagnostic[] };
 
@@ -33,7 +34,7 @@ export class QueryCompiler {
 
   #compile(text: string, compile: typeof compileQueries): CompiledQuery {
     const { model, constants } = this.#program;
-    const { model: copy, expressions, diagnostics } = compile(model, [text], evaluateConstants);
+    const { model: copy, expressions, diagnostics } = compile(withTree(model), [text], evaluateConstants);
     if (copy === undefined) return { diagnostics };
     // The expression may be the first to decide a type: `[]` is a sequence unless it meets a map.
     const types = new Map(copy.constants.map(({ name, type }) => [name, JSON.stringify(type)]));

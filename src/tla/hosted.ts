@@ -1,5 +1,5 @@
+import { present } from "../base/present.js";
 import type { EvaluatorFactory } from "../engine/abi/hosted.js";
-import { present } from "../typed/values/value.js";
 import { graphProgram } from "./packed/graph.js";
 import { evaluatorOf, type Program } from "./packed/host.js";
 import { searchProgram } from "./packed/search.js";

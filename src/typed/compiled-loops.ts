@@ -1,3 +1,5 @@
+import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
 import { NODE_HEADER, WORD_COUNT } from "../engine/abi/heap-layout.js";
 import type { Nodes } from "../engine/abi/stored-layout.js";
 import { asUnsupported } from "../engine/abi/unsupported.js";
@@ -11,7 +13,7 @@ import type { Evaluation, Program } from "./program/program.js";
 import { withBoundsFor } from "./values/bounded-types.js";
 import { hasType } from "./values/domain.js";
 import { freeNamesIn } from "./values/evaluation-rules.js";
-import { cached, present, type Value } from "./values/value.js";
+import type { Value } from "./values/value.js";
 
 /* Evaluates the costly loops of the interpreter with compiled code (interpreter/semantics/work.ts). */
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { checkWith } from "../../src/check/check.js";
 import type { EngineFactory } from "../../src/engine/engine.js";
 import { check, createStepper, simulate } from "../../src/index.js";
-import { languageOf } from "../../src/steps/language.js";
+import { languageOf } from "../../src/languages.js";
 import { modelOf } from "../support/spec.js";
 
 /* The interpreter alone needs about a minute for `kept`, so these tests would run out of time. */

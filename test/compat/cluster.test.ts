@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 import { expect, test } from "vitest";
+import { present } from "../../src/base/present.js";
 import { workerExpander } from "../../src/check/cluster-search.js";
 import { fingerprintOf, modelOf, readRun, type SearchFile, searchName } from "../../src/cli/cluster/run-files.js";
 import { readJson } from "../../src/search/cluster/files.js";
-import { present } from "../../src/typed/values/value.js";
 import { root } from "../support/command.js";
 import { checkOnLocalCluster, MemoryStore } from "../support/local-cluster.js";
 import { checkLocally, expectSameResult } from "../support/same-on-cluster.js";

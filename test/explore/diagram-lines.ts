@@ -1,5 +1,5 @@
+import { present } from "../../src/base/present.js";
 import { type Causality, causality, createStepper, type StepperStep } from "../../src/index.js";
-import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 
 /** Compiles a spec. The function takes the steps whose descriptions begin with these texts, one after another. */

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
 import { executedText } from "../../src/explore/executed-text.js";
 import { createStepper } from "../../src/index.js";
-import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 
 /** Takes the steps with these indices, and returns the text that ran in the last one. */

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
 import {
   check,
   createStepper,
@@ -8,7 +9,6 @@ import {
   type StepperState,
   type Trace,
 } from "../../src/index.js";
-import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 
 const stepperOf = (text: string, model?: string): Stepper => createStepper(modelOf(text, model));

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
 import { firstRunOf } from "../../src/explore/first-run.js";
 import { describeReplay } from "../../src/explore/two-runs.js";
 import { formatTwoRuns } from "../../src/explore/two-runs-text.js";
@@ -6,7 +7,6 @@ import { Walk } from "../../src/explore/walk.js";
 import type { Visit } from "../../src/explore/walk-text.js";
 import { check, createStepper, type Replay, replay, type Stepper, type Trace } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
-import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 import { peterson } from "./peterson.js";
 

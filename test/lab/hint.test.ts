@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { present } from "../../src/base/present.js";
 import { Source } from "../../src/base/source.js";
 import { check } from "../../src/check/check.js";
 import { compareRuns } from "../../src/lab/exact.js";
@@ -10,7 +11,6 @@ import { readLab } from "../../src/lab/read-lab.js";
 import { plain } from "../../src/report/style.js";
 import { listTraces } from "../../src/report/titled-traces.js";
 import { compile } from "../../src/steps/compile.js";
-import { present } from "../../src/typed/values/value.js";
 
 /* Every name that must stay secret contains `secret`, and every such number is 777. */
 

@@ -1,116 +1,75 @@
 /*
- * What each folder of the source may import, from the lowest to the highest:
- * text → model → interpreter | compiler → search → liveness → check → report.
- * A folder that has no row belongs to the one around it.
+ * What each folder may import. docs/internals/README.md draws the upper level. Paths are below src/, except those of
+ * explorer/ and editors/. A folder that has no row belongs to the one around it.
  */
 
 export interface Row {
+  /** Further folders and files of this row. A file has no ending. */
+  readonly also?: readonly string[];
   readonly folders: readonly string[];
+  /** Single files of other rows that it may import, from the root of the repository. */
+  readonly files?: readonly string[];
   readonly packages?: readonly string[];
 }
 
+/** Folders that know no language, not even through the typed model. */
+const shared = [
+  "base",
+  "wasm",
+  "engine",
+  "search",
+  "liveness",
+  "check",
+  "report",
+  "explore",
+  "pictures",
+  "conformance",
+];
+
+/** The folders that a top folder never imports, whatever a row says. */
+export const borders: Readonly<Record<string, readonly string[]>> = {
+  ...Object.fromEntries(shared.map((folder) => [folder, ["typed", "steps", "tla"]])),
+  typed: ["steps", "tla", "languages"],
+  steps: ["tla", "languages"],
+  tla: ["steps", "languages"],
+};
+
 /** What the check and the reports may know of a spec, whatever its language. */
-const outline = ["texts", "types", "values", "engine"];
-const contract = [...outline, "model", "program"];
-const compiled = ["compiler/abi", "compiler/wasm"];
+const outline = ["base", "engine/data", "engine"];
+const compiled = ["engine/abi", "wasm"];
+const model = ["base", "engine/data", "typed/ir"];
+/** What the interpreter and the compiler start from. */
+const contract = [...model, "engine", "typed/values", "typed/program"];
+const compiler = [...contract, ...compiled, "typed/compiler/layout", "typed/compiler/context"];
+const interpreter = ["typed/interpreter", "typed/interpreter/semantics", "typed/interpreter/explain"];
+const frontEnd = ["base", "steps/syntax", "steps/model", "steps/compile"];
+const tla = [...outline, "tla/core", "tla/modules", "tla/values"];
+const check = [...outline, "check", "check/outcome"];
+const preact = ["preact", "preact/hooks", "@preact/signals"];
 
 export const rows: Readonly<Record<string, Row>> = {
-  /** Files in src/ itself and in sources/: texts, their paths, spans in them, and diagnostics. */
-  texts: { folders: [] },
-  syntax: { folders: ["texts"], packages: ["ohm-js"] },
-  /** model/ir/types.ts: the types of variables, which saved traces have. */
-  types: { folders: [] },
-  model: { folders: ["texts", "syntax", "types"] },
-  "tla/syntax": { folders: ["texts"] },
-  "tla/modules": { folders: ["texts", "tla/core", "tla/syntax", "tla/library"] },
-  values: { folders: ["texts", "types", "model"], packages: ["immutable"] },
-  /** The interface between engines, searches and the check. */
-  engine: { folders: ["texts", "types", "values", "compiler/abi"] },
-  /** What the interpreter and the compiler share. */
-  program: { folders: [...outline, "model"] },
-  symmetry: { folders: contract, packages: ["immutable"] },
-  /** The interpreter and the compiler never import each other. */
-  "interpreter/semantics": { folders: [...contract, "symmetry"], packages: ["immutable"] },
-  "interpreter/explain": { folders: [...contract, "interpreter/semantics"] },
-  "interpreter/induction": { folders: [...contract, "interpreter/semantics"], packages: ["immutable"] },
-  "interpreter/temporal": {
-    folders: [...contract, "interpreter/semantics", "interpreter/explain", "interpreter/induction"],
-    packages: ["immutable"],
-  },
-  interpreter: {
-    folders: [...contract, "symmetry", "interpreter/semantics", "interpreter/explain", "interpreter/temporal"],
-  },
-  "compiler/wasm": { folders: ["texts"] },
+  /** Texts, their paths, spans in them, and diagnostics. */
+  base: { folders: [] },
+  wasm: { folders: ["base"] },
+  /** Types and values as plain data, which saved traces have. */
+  "engine/data": { also: ["engine/types", "engine/datum", "engine/datum-text", "engine/notation"], folders: [] },
   /** The interface between compiled code and the searches that run it. */
-  "compiler/abi": { folders: ["texts", "values", "compiler/wasm"] },
-  "compiler/layout": { folders: [...contract, "compiler/abi"], packages: ["immutable"] },
-  "compiler/context": { folders: [...contract, "symmetry", ...compiled, "compiler/layout"] },
-  "compiler/values": { folders: [...contract, ...compiled, "compiler/layout", "compiler/context"] },
-  "compiler/expressions": {
-    folders: [...contract, ...compiled, "compiler/layout", "compiler/context", "compiler/values"],
-  },
-  "compiler/symmetry": {
-    folders: [...contract, "symmetry", ...compiled, "compiler/layout", "compiler/context", "compiler/values"],
-  },
-  "compiler/steps": {
-    folders: [
-      ...contract,
-      ...compiled,
-      "compiler/layout",
-      "compiler/context",
-      "compiler/values",
-      "compiler/expressions",
-      "compiler/symmetry",
-    ],
-  },
-  compiler: {
-    folders: [
-      ...contract,
-      "symmetry",
-      ...compiled,
-      "compiler/layout",
-      "compiler/context",
-      "compiler/values",
-      "compiler/expressions",
-      "compiler/symmetry",
-      "compiler/steps",
-    ],
-  },
-  /** `.steps` as a `Language`, and its static findings. */
-  steps: {
-    folders: [
-      ...contract,
-      "interpreter",
-      "interpreter/semantics",
-      "compiler",
-      "compiler/abi",
-      "compiler/layout",
-      "search/runtime",
-    ],
-  },
-  /** Searches know no language. */
+  "engine/abi": { folders: ["base", "engine/data", "wasm"] },
+  /** The interface between engines, searches and the check. */
+  engine: { folders: ["base", "engine/data", "engine/abi"] },
+
   "search/storage": { folders: [] },
   /** Instances of compiled code, and their threads. */
   "search/runtime": { folders: compiled },
-  "search/visited": { folders: ["compiler/wasm", "search/runtime", "search/storage"] },
+  "search/visited": { folders: ["wasm", "search/runtime", "search/storage"] },
   "search/caches": { folders: [...compiled, "search/visited"] },
   "search/packed/worker": { folders: [...compiled, "search/runtime", "search/visited", "search/caches"] },
   "search/packed": {
-    folders: [
-      "texts",
-      "values",
-      "engine",
-      ...compiled,
-      "search/runtime",
-      "search/storage",
-      "search/visited",
-      "search/packed/worker",
-    ],
+    folders: [...outline, ...compiled, "search/runtime", "search/storage", "search/visited", "search/packed/worker"],
   },
   "search/graph": {
     folders: [
-      "values",
-      "engine",
+      ...outline,
       ...compiled,
       "search/storage",
       "search/visited",
@@ -120,7 +79,7 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
   },
   /** The jobs of a search on several machines, and their files. */
-  "search/cluster": { folders: ["texts", ...compiled, "search", "search/runtime", "search/storage", "search/visited"] },
+  "search/cluster": { folders: ["base", ...compiled, "search", "search/runtime", "search/storage", "search/visited"] },
   "search/induction": { folders: ["engine", ...compiled, "search/runtime"] },
   search: {
     folders: [
@@ -134,11 +93,106 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
   },
   liveness: { folders: ["engine", "search", "search/storage"] },
-  "check/outcome": { folders: [...outline, "steps", "search", "liveness"] },
+
+  "typed/ir": { folders: ["base", "engine/data"] },
+  "typed/values": { folders: [...model, "engine"], packages: ["immutable"] },
+  /** What the interpreter and the compiler share. */
+  "typed/program": { folders: [...model, "engine", "typed/values"] },
+  "typed/symmetry": { folders: contract, packages: ["immutable"] },
+  /** The interpreter and the compiler never import each other. */
+  "typed/interpreter/semantics": { folders: [...contract, "typed/symmetry"], packages: ["immutable"] },
+  "typed/interpreter/explain": { folders: [...contract, "typed/interpreter/semantics"] },
+  "typed/interpreter/induction": { folders: [...contract, "typed/interpreter/semantics"], packages: ["immutable"] },
+  "typed/interpreter/temporal": {
+    folders: [...contract, "typed/interpreter/semantics", "typed/interpreter/explain", "typed/interpreter/induction"],
+    packages: ["immutable"],
+  },
+  "typed/interpreter": { folders: [...contract, "typed/interpreter/semantics", "typed/interpreter/explain"] },
+  "typed/compiler/layout": { folders: [...contract, "engine/abi"], packages: ["immutable"] },
+  "typed/compiler/context": { folders: [...contract, "typed/symmetry", ...compiled, "typed/compiler/layout"] },
+  "typed/compiler/values": { folders: compiler },
+  "typed/compiler/expressions": { folders: [...compiler, "typed/compiler/values"] },
+  "typed/compiler/symmetry": { folders: [...compiler, "typed/symmetry", "typed/compiler/values"] },
+  "typed/compiler/steps": {
+    folders: [...compiler, "typed/compiler/values", "typed/compiler/expressions", "typed/compiler/symmetry"],
+  },
+  "typed/compiler": {
+    folders: [
+      ...compiler,
+      "typed/symmetry",
+      "typed/compiler/values",
+      "typed/compiler/expressions",
+      "typed/compiler/symmetry",
+      "typed/compiler/steps",
+    ],
+  },
+  /** What needs both the interpreter and the compiler. */
+  typed: {
+    folders: [
+      ...contract,
+      "engine/abi",
+      "typed/interpreter/semantics",
+      "typed/compiler",
+      "typed/compiler/layout",
+      "search/runtime",
+    ],
+  },
+
+  "steps/syntax": { folders: ["base"], packages: ["ohm-js"] },
+  /** From the syntax tree to the typed model. It runs no engine. */
+  "steps/model": {
+    also: [
+      "modules",
+      "names",
+      "processes",
+      "typing",
+      "lower",
+      "errors",
+      "choose-model",
+      "check-repaired-spec",
+      "compile-queries",
+    ].map((name) => `steps/${name}`),
+    folders: [...model, "steps/syntax"],
+  },
+  "steps/compile": { folders: ["base", "steps/syntax", "steps/model", "typed/interpreter/semantics"] },
+  /** The language service. */
+  "steps/service": { folders: [...frontEnd, ...model, "typed/values", "typed/interpreter/semantics"] },
+  /** `.steps` as a `Language`, and its static findings. */
+  steps: {
+    folders: [
+      ...contract,
+      ...interpreter,
+      "typed/interpreter/temporal",
+      "typed/symmetry",
+      "typed/compiler",
+      "typed",
+      "steps/syntax",
+      "steps/model",
+    ],
+  },
+
+  "tla/core": { folders: ["base"] },
+  "tla/syntax": { also: ["tla/pluscal"], folders: ["base"] },
+  "tla/values": { folders: [...outline, "engine/abi"] },
+  "tla/library": { folders: ["engine", "tla/values"] },
+  "tla/modules": { folders: ["base", "tla/core", "tla/syntax", "tla/library"] },
+  "tla/memo": { folders: ["engine", "tla/values", "tla/library"] },
+  "tla/evaluate": { folders: ["base", "engine", "tla/core", "tla/values", "tla/library", "tla/memo"] },
+  "tla/engine": { folders: [...tla, "tla/library", "tla/memo", "tla/evaluate"] },
+  "tla/temporal": { folders: [...outline, "tla/core", "tla/values", "tla/evaluate", "tla/engine"] },
+  "tla/packed": { folders: [...tla, ...compiled, "search/storage", "tla/engine", "tla/temporal"] },
+  /** What `everystep tlc` needs to know of a model. */
+  "tla/tlc": { folders: [...tla, "search", "tla/engine", "tla/temporal"] },
+  /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
+  tla: { folders: [...tla, "engine/abi", "tla/engine", "tla/packed", "tla/tlc", "tla/temporal"] },
+
+  /** The only way from the shared folders to a front end. */
+  languages: { folders: ["engine", "steps", "steps/model", "tla"] },
+  "check/outcome": { folders: [...outline, "languages", "search", "liveness"] },
   "check/temporal": {
     folders: [
       ...outline,
-      "steps",
+      "languages",
       ...compiled,
       "search",
       "search/storage",
@@ -151,8 +205,8 @@ export const rows: Readonly<Record<string, Row>> = {
   check: {
     folders: [
       ...outline,
-      "steps",
-      "compiler/abi",
+      "languages",
+      "engine/abi",
       "search",
       "search/storage",
       "search/packed",
@@ -165,178 +219,135 @@ export const rows: Readonly<Record<string, Row>> = {
       "check/temporal",
     ],
   },
-  report: { folders: [...outline, "steps", "check", "check/outcome"], packages: ["get-east-asian-width"] },
+  report: { folders: [...check, "languages"], packages: ["get-east-asian-width"] },
   /** The stepper and the state graph. */
-  explore: {
-    folders: [
-      ...outline,
-      "steps",
-      "compiler/abi",
-      "search",
-      "search/runtime",
-      "search/packed",
-      "check",
-      "check/outcome",
-      "report",
-    ],
-  },
-  /** Small changes of a spec, and whether its claims notice them. */
-  mutate: { folders: ["texts", "syntax", "model", "engine", "check", "check/outcome", "report", "compile", "lab"] },
-  /** The language service. */
-  service: { folders: ["texts", "syntax", "model", "values", "interpreter/semantics", "compile"] },
+  explore: { folders: [...check, "languages", "engine/abi", "search", "search/runtime", "search/packed", "report"] },
+  pictures: { folders: [...outline, "report", "explore"] },
+
   /** Labs: their marks, handouts, grades and hints. */
   lab: {
     folders: [
-      "syntax",
+      ...frontEnd,
       ...contract,
-      "interpreter",
-      "interpreter/semantics",
+      ...check,
+      "typed/interpreter/semantics",
+      "steps",
+      "steps/service",
       "search",
-      "check",
-      "check/outcome",
       "report",
       "explore",
-      "service",
-      "compile",
     ],
   },
-  "tla/values": { folders: ["values", "engine", "compiler/abi"] },
-  "tla/library": { folders: ["engine", "tla/values"] },
-  "tla/memo": { folders: ["engine", "tla/values", "tla/library"] },
-  "tla/evaluate": { folders: ["texts", "engine", "tla/core", "tla/values", "tla/library", "tla/memo"] },
-  "tla/engine": {
+  /** Small changes of a spec, and whether its claims notice them. */
+  mutate: { folders: [...frontEnd, ...check, "report", "lab"] },
+  /** What the package exports. */
+  index: {
+    also: ["library", "library-reports", "threads"],
     folders: [
-      "texts",
-      "values",
-      "engine",
-      "tla/core",
-      "tla/modules",
-      "tla/values",
-      "tla/library",
-      "tla/memo",
-      "tla/evaluate",
-    ],
-  },
-  "tla/temporal": { folders: ["texts", "values", "engine", "tla/core", "tla/values", "tla/evaluate", "tla/engine"] },
-  "tla/packed": {
-    folders: [
-      "values",
-      "engine",
-      ...compiled,
-      "search/storage",
-      "tla/core",
-      "tla/modules",
-      "tla/values",
-      "tla/engine",
-      "tla/temporal",
-    ],
-  },
-  /** What `everystep tlc` needs to know of a model. */
-  "tla/tlc": {
-    folders: [
-      "texts",
-      "values",
-      "engine",
-      "search",
-      "tla/core",
-      "tla/modules",
-      "tla/values",
-      "tla/engine",
-      "tla/temporal",
-    ],
-  },
-  /** tla/core.ts */
-  "tla/core": { folders: ["texts"] },
-  /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
-  tla: {
-    folders: [
-      "texts",
-      "values",
-      "engine",
-      "compiler/abi",
-      "tla/modules",
-      "tla/values",
-      "tla/engine",
-      "tla/packed",
-      "tla/tlc",
-      "tla/temporal",
-    ],
-  },
-  /** languages.ts */
-  languages: { folders: ["engine", "tla"] },
-  /** compile.ts */
-  compile: { folders: ["texts", "syntax", "model", "interpreter/semantics"] },
-  /** index.ts, library.ts and threads.ts: what the package exports. */
-  api: {
-    folders: [
-      "languages",
-      "steps",
-      "syntax",
+      ...frontEnd,
       ...contract,
-      "interpreter/semantics",
-      "compiler/abi",
+      ...check,
+      "typed",
+      "steps/service",
+      "languages",
+      "engine/abi",
       "search",
       "search/runtime",
       "search/storage",
       "search/packed",
-      "check",
-      "check/outcome",
-      "explore",
-      "lab",
       "report",
-      "compile",
-      "service",
+      "explore",
+      "pictures",
+      "lab",
     ],
   },
   /** Files, threads and the disk, for the command and for `everystep/node`. */
   node: {
     folders: [
-      "languages",
-      "steps",
+      ...outline,
+      "engine/abi",
+      "steps/model",
+      "steps/compile",
       "tla/core",
-      "texts",
-      "values",
-      "engine",
-      "compiler/abi",
+      "languages",
       "search/storage",
       "search/packed",
       "check",
       "report",
-      "compile",
-      "api",
+      "index",
     ],
     packages: ["msgpackr", "node:"],
   },
   /** `everystep/testing`: tests of programs, and their logs. */
-  conformance: {
-    folders: [...outline, "steps", "search", "report", "node"],
-    packages: ["node:"],
-  },
+  conformance: { folders: [...outline, "languages", "search", "report", "node"], packages: ["node:"] },
   /** The command. Only the folder cluster/ uses BullMQ, and it loads that when it connects. */
   cli: {
     folders: [
-      "compiler/abi",
-      "search/storage",
-      "search/cluster",
+      ...frontEnd,
+      ...check,
+      "engine/abi",
+      "steps/service",
       "tla/core",
       "languages",
-      "node",
-      "texts",
-      "syntax",
-      "values",
-      "engine",
+      "search/storage",
+      "search/cluster",
       "search/packed",
-      "check",
-      "check/outcome",
       "report",
       "explore",
+      "pictures",
       "lab",
       "mutate",
+      "index",
+      "node",
       "conformance",
-      "service",
-      "compile",
-      "api",
     ],
     packages: ["commander", "node:", "vscode-languageserver/node", "aws4fetch", "bullmq", "ioredis"],
+  },
+
+  /** The build of the page, and what the page and its workers share. */
+  explorer: {
+    folders: ["base", "engine", "steps/syntax", "index"],
+    files: ["scripts/licences.mjs"],
+    packages: ["vite", "node:"],
+  },
+  /** The checker runs here. */
+  "explorer/worker": {
+    folders: [
+      ...check,
+      "typed/values",
+      "steps/syntax",
+      "steps/service",
+      "languages",
+      "search",
+      "report",
+      "explore",
+      "pictures",
+      "lab",
+      "index",
+      "explorer",
+    ],
+    packages: ["@dagrejs/dagre"],
+  },
+  /** The page shows data. It imports no engine and no search. */
+  "explorer/page": {
+    also: ["explorer/diagrams", "explorer/editor", "explorer/table"],
+    folders: [
+      ...outline,
+      "steps/syntax",
+      "report",
+      "explore",
+      "pictures",
+      "lab",
+      "index",
+      "explorer",
+      "explorer/worker",
+    ],
+    packages: [...preact, "@codemirror/", "@dagrejs/dagre", "virtual:menu"],
+  },
+  /** An extension leaves all checking to the language server. */
+  editors: {
+    folders: ["base", "steps/syntax"],
+    files: ["src/cli/lsp/protocol.js", "grammar/everystep.tmLanguage.json"],
+    packages: ["node:", "vscode", "vscode-languageclient/node", "shiki/"],
   },
 };

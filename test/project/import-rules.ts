@@ -1,10 +1,8 @@
-import { type Row, rows } from "./edges.js";
+import { borders, type Row, rows } from "./edges.js";
 
 /* Finds the imports of a file, and checks them against the table. */
 
-const TEXTS = ["source", "claims", "diagnostic", "limits", "suggest", "crc32"];
-
-/** One import: the file (`src/typed/ir/ir.ts`), and what it names (`../source.js`, `immutable`). */
+/** One import: the file (`src/typed/ir/ir.ts`), and what it names (`./visit.js`, `immutable`). */
 export interface Edge {
   readonly from: string;
   readonly to: string;
@@ -23,18 +21,26 @@ export function withoutComments(text: string): string {
 }
 
 /** Why the import is forbidden; undefined if it is not. */
-export function forbidden({ from, to }: Edge): string | undefined {
+export function forbidden({ from, to }: Edge, table = rows): string | undefined {
   const folder = folderOf(from);
-  const row = folder === undefined ? undefined : rows[folder];
+  const row = table[folder];
   if (row === undefined) return `${from} is in no folder that test/project/edges.ts knows`;
-  const { folders, packages = [] } = row;
-  if (!to.startsWith(".")) {
-    const known = packages.some((each) => to === each || (each.endsWith(":") && to.startsWith(each)));
+  const { folders, files = [], packages = [] } = row;
+  const path = to === "everystep" && from.startsWith("explorer/") ? "src/index.ts" : resolved({ from, to });
+  if (path === undefined) {
+    const known = packages.some((each) => to === each || (/[:/]$/.test(each) && to.startsWith(each)));
     return known ? undefined : `${from} imports ${to}: ${folder} may import of packages [${packages.join(", ")}]`;
   }
-  const target = folderOf(new URL(to, `file:///${from}`).pathname.slice(1));
-  if (target === folder || (target !== undefined && folders.includes(target))) return undefined;
-  return `${from} imports ${to}, of ${target ?? "no folder"}: ${folder} may import [${folders.join(", ")}]`;
+  const [own = "", other = ""] = [from, path].map((each) => partsOf(each)[0]);
+  if (borders[own]?.includes(other)) return `${from} imports ${to}: ${own} never imports ${other}`;
+  const target = folderOf(path);
+  if (target === folder || folders.includes(target) || files.includes(path)) return undefined;
+  return `${from} imports ${to}, of ${target}: ${folder} may import [${folders.join(", ")}]`;
+}
+
+/** Returns the path that an import names; undefined for a package. */
+function resolved({ from, to }: Edge): string | undefined {
+  return to.startsWith(".") ? new URL(to, `file:///${from}`).pathname.slice(1) : undefined;
 }
 
 /** A folder that a chain of imports leads back to, with the chain; undefined if there is none. */
@@ -57,18 +63,17 @@ export function cycle(table: Readonly<Record<string, Row>>): readonly string[] |
   return undefined;
 }
 
-function folderOf(path: string): string | undefined {
-  const [top, ...parts] = path.replace(/\.(js|ts)$/, "").split("/");
-  const file = parts.pop();
-  if (top !== "src" || file === undefined) return undefined;
-  if (path.startsWith("src/typed/ir/types.")) return "types";
-  if (parts[0] === "sources") return "texts";
-  if (path.startsWith("src/tla/core.")) return "tla/core";
-  if (path.startsWith("src/languages.")) return "languages";
-  if (parts.length === 0) return TEXTS.includes(file) ? "texts" : file === "compile" ? "compile" : "api";
-  for (let length = parts.length; length > 0; length--) {
-    const folder = parts.slice(0, length).join("/");
-    if (Object.hasOwn(rows, folder)) return folder;
-  }
-  return undefined;
+const owners = new Map(
+  Object.entries(rows).flatMap(([name, { also = [] }]) => [name, ...also].map((path) => [path, name] as const)),
+);
+
+/** Returns the row of a file, or its top folder if it has none. */
+function folderOf(path: string): string {
+  const parts = partsOf(path);
+  const ways = parts.map((_, at) => parts.slice(0, parts.length - at).join("/"));
+  return ways.map((way) => owners.get(way)).find((owner) => owner !== undefined) ?? parts[0] ?? "";
+}
+
+function partsOf(path: string): readonly string[] {
+  return path.replace(/^src\/|\.[jt]sx?$/g, "").split("/");
 }

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { root, run } from "../support/command.js";
 import { projectFiles, temporaryFolder } from "../support/files.js";
@@ -8,11 +8,12 @@ import { cycle, forbidden, importsOf, withoutComments } from "./import-rules.js"
 
 const files = projectFiles().filter((path) => path.endsWith(".ts"));
 const source = files.filter((path) => path.startsWith("src/"));
+const hosts = projectFiles().filter((path) => /^(explorer|editors)\/.*\.tsx?$/.test(path) && !path.includes("/test/"));
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 
 describe("imports", () => {
   it("go in one direction only", () => {
-    const edges = source.flatMap((from) => importsOf(read(from)).map((to) => ({ from, to })));
+    const edges = [...source, ...hosts].flatMap((from) => importsOf(read(from)).map((to) => ({ from, to })));
     expect(edges.length).toBeGreaterThan(200);
     expect(edges.flatMap((edge) => forbidden(edge) ?? [])).toEqual([]);
   });
@@ -23,38 +24,60 @@ describe("imports", () => {
   });
 
   it.each([
-    ["src/base/source.ts", "./syntax/ast.js"],
-    ["src/steps/syntax/parse.ts", "../model/ir.js"],
+    ["src/base/source.ts", "../steps/syntax/ast.js"],
+    ["src/steps/syntax/parse.ts", "../../typed/ir/ir.js"],
     ["src/steps/syntax/parse.ts", "node:fs"],
-    ["src/typed/ir/ir.ts", "../engine/transition-system.js"],
+    ["src/steps/lower/context.ts", "../../typed/interpreter/semantics/program.js"],
+    ["src/typed/ir/ir.ts", "../../engine/transition-system.js"],
     ["src/typed/ir/ir.ts", "immutable"],
-    ["src/engine/transition-system.ts", "../interpreter/engine.js"],
-    ["src/search/path.ts", "../values/value.js"],
-    ["src/search/path.ts", "../model/ir.js"],
-    ["src/search/packed/batch.ts", "../../compiler/steps/successors.js"],
+    ["src/engine/transition-system.ts", "../steps/engine.js"],
+    ["src/search/path.ts", "../typed/values/value.js"],
+    ["src/search/path.ts", "../typed/ir/ir.js"],
+    ["src/search/packed/batch.ts", "../../typed/compiler/steps/successors.js"],
     ["src/search/storage/disk.ts", "../packed/search.js"],
-    ["src/steps/engine.ts", "../compiler/layout/state-layout.js"],
+    ["src/typed/interpreter/calls.ts", "../compiler/layout/state-layout.js"],
     ["src/typed/interpreter/semantics/deep/value.ts", "../../../compiler/compile.js"],
-    ["src/typed/compiler/steps/enabled.ts", "../../interpreter/engine.js"],
+    ["src/typed/compiler/steps/enabled.ts", "../../interpreter/calls.js"],
     ["src/engine/result.ts", "../report/text.js"],
+    ["src/explore/stepper.ts", "../pictures/figures.js"],
     ["src/report/text.ts", "../cli/main.js"],
     ["src/report/text.ts", "node:process"],
-    ["src/steps/compile.ts", "./cli/main.js"],
+    ["src/report/text.ts", "everystep"],
+    ["src/steps/compile.ts", "../cli/main.js"],
     ["src/cli/main.ts", "../search/visited-set.js"],
     ["src/cli/main.ts", "../../test/support/graph.js"],
-    ["src/elsewhere/new.ts", "../source.js"],
+    ["src/elsewhere/new.ts", "../base/source.js"],
+    ["src/new.ts", "./base/source.js"],
+    ["explorer/page/app.tsx", "../../src/check/check.js"],
+    ["explorer/table/grid.tsx", "../../src/languages.js"],
+    ["explorer/worker/check.ts", "../page/app.jsx"],
+    ["explorer/worker/check.ts", "../../src/tla/index.js"],
+    ["explorer/worker/check.ts", "node:fs"],
+    ["editors/vscode/src/server.ts", "../../../src/cli/lsp/server.js"],
   ])("%s may not import %s", (from, to) => {
     expect(forbidden({ from, to })).toContain(from);
   });
 
   it.each([
+    ["src/check/check.ts", "../steps/language.js", "check", "steps"],
+    ["src/pictures/text.ts", "../typed/values/value.js", "pictures", "typed/values"],
+    ["src/conformance/run.ts", "../tla/core.js", "conformance", "tla/core"],
+    ["src/typed/ir/ir.ts", "../../steps/syntax/ast.js", "typed/ir", "steps/syntax"],
+    ["src/steps/language.ts", "../tla/core.js", "steps", "tla/core"],
+    ["src/tla/core.ts", "../steps/syntax/ast.js", "tla/core", "steps/syntax"],
+  ])("no row lets %s import %s", (from, to, row, target) => {
+    expect(forbidden({ from, to }, { [row]: { folders: [target] } })).toContain("never imports");
+  });
+
+  it.each([
     ["src/base/diagnostic.ts", "./source.js"],
-    ["src/steps/names/scope.ts", "../../syntax/ast.js"],
+    ["src/steps/names/scope.ts", "../syntax/ast.js"],
     ["src/search/visited-set.ts", "../engine/transition-system.js"],
     ["src/typed/interpreter/semantics/sets.ts", "immutable"],
     ["src/typed/compiler/layout/state-layout.ts", "../../values/value.js"],
     ["src/cli/main.ts", "node:fs/promises"],
     ["src/cli/main.ts", "../index.js"],
+    ["explorer/worker/check.ts", "everystep"],
   ])("%s may import %s", (from, to) => {
     expect(forbidden({ from, to })).toBeUndefined();
   });
@@ -102,10 +125,38 @@ describe("the source outside src/cli", () => {
   });
 });
 
+describe("every folder", () => {
+  const folders = (paths: readonly string[]) => paths.map((path) => dirname(path));
+
+  it("of source has at most 40 files", () => {
+    const all = folders(projectFiles().filter((path) => /^(src|explorer|editors)\//.test(path)));
+    expect([...new Set(all)].filter((folder) => all.filter((each) => each === folder).length > 40)).toEqual([]);
+  });
+
+  it("of tests has a folder of the source, or is about the whole product", () => {
+    const tested = folders(files.filter((path) => /^test\/.*\.test\.ts$/.test(path))).map((path) => path.slice(5));
+    const known = new Set(folders(source).map((path) => path.slice(4)));
+    expect([...new Set(tested)].filter((folder) => !known.has(folder)).sort()).toEqual([
+      "compat",
+      "project",
+      "soundness",
+      "specs",
+      "steps/diagnostics",
+      "steps/language",
+      "steps/metamorphic",
+      "steps/random",
+      "tla/random",
+      "tla/verdicts",
+    ]);
+  });
+});
+
 describe("every file", () => {
+  /** Files that hold one table or one tree, and would be harder to read in two parts. */
+  const mayBeLonger: readonly string[] = [];
+
   it("has at most 400 lines", () => {
-    const long = source.map((path) => [path, read(path).split("\n").length - 1] as const);
-    expect(long.filter(([, lines]) => lines > 400)).toEqual([]);
+    expect(source.filter((path) => read(path).split("\n").length - 1 > 400)).toEqual(mayBeLonger);
   });
 
   it("silences neither compiler nor linter", () => {

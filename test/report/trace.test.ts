@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import type { Datum } from "../../src/engine/datum.js";
 import type { Trace, TraceState } from "../../src/engine/result.js";
 import { plain } from "../../src/report/style.js";
 import { formatTraceLines } from "../../src/report/trace.js";
-import type { Datum } from "../../src/typed/values/datum.js";
 import { functionOf, seq, set, state, step, variant } from "../support/results.js";
 
 const lines = (trace: Trace): string[] => formatTraceLines(trace, { style: plain, full: false, lanes: false });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import type { Datum } from "../../src/engine/datum.js";
 import { findChanges, formatChangeLines } from "../../src/report/state-changes.js";
 import { formatBrief, formatDatum, formatKey } from "../../src/report/values.js";
-import type { Datum } from "../../src/typed/values/datum.js";
 import { functionOf, seq, set, variant } from "../support/results.js";
 
 describe("a value", () => {

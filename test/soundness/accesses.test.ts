@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import { findUnrelated } from "../../src/steps/findings/cone-of-influence.js";
 import { isIndependent, stepsOf } from "../../src/typed/compiler/steps/independence.js";
-import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 
 const engines = ["reference", "generated"] as const;

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { present } from "../../src/base/present.js";
 import { type CheckOptions, checkWith } from "../../src/check/check.js";
 import { chooseEngine } from "../../src/check/choose-engine.js";
 import type { SearchHead, Snapshot } from "../../src/search/packed/checkpoint.js";
 import { type CompileOptions, compile } from "../../src/steps/compile.js";
 import { interpret } from "../../src/steps/engine.js";
-import type { Model } from "../../src/typed/ir/ir.js";
-import { present } from "../../src/typed/values/value.js";
+import type { Model } from "../../src/steps/model.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 
 const modelOf = (text: string, options?: CompileOptions): Model => present(compile(text, options).model);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { present } from "../../src/base/present.js";
 import { type Coverage, grantHolds } from "../../src/check/outcome/grant-holds.js";
 import { check, compareExpectations } from "../../src/index.js";
-import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 
 const complete: Coverage = {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { present } from "../../src/base/present.js";
 import { Source } from "../../src/base/source.js";
 import { check, compile, stateGraph } from "../../src/index.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
@@ -6,8 +7,7 @@ import { readLab } from "../../src/lab/read-lab.js";
 import { specSubject } from "../../src/mutate/subject.js";
 import { stepTo } from "../../src/search/path.js";
 import { interpret } from "../../src/steps/engine.js";
-import type { Model } from "../../src/typed/ir/ir.js";
-import { present } from "../../src/typed/values/value.js";
+import type { Model } from "../../src/steps/model.js";
 import { verdict } from "../conformance/support.js";
 
 /* The first record in a spec sets the order of its fields. No tool that changes the text may change that order. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
 import { type CheckOptions, check } from "../../src/index.js";
 import { programOf } from "../../src/typed/interpreter/semantics/program.js";
 import { AccessWalk } from "../../src/typed/ir/analysis/accesses.js";
 import { callGraphOf } from "../../src/typed/ir/analysis/call-graph.js";
 import { cyclicComponents } from "../../src/typed/ir/analysis/components.js";
 import { isTotal } from "../../src/typed/symmetry/totality.js";
-import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 
 /* In most of these specs, what a shortcut must not miss is in `g`, which only a recursive call reaches. */

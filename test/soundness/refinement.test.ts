@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { present } from "../../src/base/present.js";
 import { type CheckOptions, check, compile } from "../../src/index.js";
-import { present } from "../../src/typed/values/value.js";
 import { refined, refinementVerdict as verdict } from "../support/refinement.js";
 
 const UP = "var x: int = 0  action Up { x := x + 1 }";

@@ -3,8 +3,8 @@ import { checkWith } from "../../src/check/check.js";
 import { chooseEngine } from "../../src/check/choose-engine.js";
 import type { EngineFactory } from "../../src/engine/engine.js";
 import { interpret } from "../../src/steps/engine.js";
+import type { Model } from "../../src/steps/model.js";
 import type { State } from "../../src/typed/interpreter/semantics/frame.js";
-import type { Model } from "../../src/typed/ir/ir.js";
 import { specOf } from "../support/outcome.js";
 import { modelOf } from "../support/spec.js";
 

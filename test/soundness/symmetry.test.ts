@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import { compile } from "../../src/steps/compile.js";
 import { interpret } from "../../src/steps/engine.js";
-import type { Expr, Model } from "../../src/typed/ir/ir.js";
+import type { Model } from "../../src/steps/model.js";
+import type { Expr } from "../../src/typed/ir/ir.js";
 import { isEquivariant } from "../../src/typed/symmetry/expression-order.js";
-import { present } from "../../src/typed/values/value.js";
 import { modelOf } from "../support/spec.js";
 
 /*

@@ -1,7 +1,8 @@
 import { Source } from "../../src/base/source.js";
 import type { Engine, EngineFactory } from "../../src/engine/engine.js";
 import type { Fault } from "../../src/engine/transition-system.js";
-import type { ChosenModel, Claim, Expectation, Model, Type } from "../../src/typed/ir/ir.js";
+import type { Model } from "../../src/steps/model.js";
+import type { ChosenModel, Claim, Expectation, Type } from "../../src/typed/ir/ir.js";
 import { faultOf, type Graph, type GraphSystem, graph, type Predicate } from "./graph.js";
 
 const bool: Type = { kind: "bool" };

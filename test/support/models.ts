@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { cached } from "../../src/base/cached.js";
 import { type CheckResult, check, compareExpectations, type ExpectationOutcome } from "../../src/index.js";
 import { type Compilation, createCompiler } from "../../src/steps/compile.js";
-import { cached } from "../../src/typed/values/value.js";
 import { root } from "./command.js";
 
 /** The specs in a folder of the project, as paths from the project's folder. */

@@ -1,11 +1,11 @@
+import { present } from "../../src/base/present.js";
 import { CompiledSearch } from "../../src/check/compiled-search.js";
+import type { Datum } from "../../src/engine/datum.js";
 import type { Engine } from "../../src/engine/engine.js";
 import { interpret } from "../../src/steps/engine.js";
+import type { Model } from "../../src/steps/model.js";
 import { compileModel } from "../../src/typed/compiler/compile.js";
 import { programOf } from "../../src/typed/interpreter/semantics/program.js";
-import type { Model } from "../../src/typed/ir/ir.js";
-import type { Datum } from "../../src/typed/values/datum.js";
-import { present } from "../../src/typed/values/value.js";
 
 /*
  * What an orbit is, by brute force: a state as text, with the members of symmetric types renamed in every

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
-import type { Model } from "../../src/typed/ir/ir.js";
+import type { Model } from "../../src/steps/model.js";
 import { difference } from "../steps/random/compare.js";
 
 /** Expects the same result from both engines, and returns it. The compiled engine has three shards. */

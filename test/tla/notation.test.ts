@@ -1,5 +1,7 @@
 import { expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
 import { matches } from "../../src/conformance/match-value.js";
+import type { Datum } from "../../src/engine/datum.js";
 import { notationOf } from "../../src/engine/notation.js";
 import { check, formatReport, formatTrace, formatValue, type Trace } from "../../src/index.js";
 import { escapeForFlowchart } from "../../src/report/formats/mermaid.js";
@@ -7,8 +9,6 @@ import { joinBlocks } from "../../src/report/phrases.js";
 import { escapeDot } from "../../src/report/printable-text.js";
 import { compileTla } from "../../src/tla/index.js";
 import { textFrom } from "../../src/tla/values/scalars.js";
-import type { Datum } from "../../src/typed/values/datum.js";
-import { present } from "../../src/typed/values/value.js";
 import { step } from "../support/results.js";
 
 const string = (text: string): Datum => ({ string: text });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { causality } from "../../src/explore/causality/causality.js";
@@ -11,7 +12,6 @@ import { StateTables } from "../../src/report/state-tables/state-tables.js";
 import { plain } from "../../src/report/style.js";
 import { inLanguage } from "../../src/report/values.js";
 import { compileTla } from "../../src/tla/index.js";
-import { present } from "../../src/typed/values/value.js";
 
 const DOORS = `---- MODULE Doors ----
 EXTENDS Naturals

@@ -1,6 +1,7 @@
 import groups from "virtual:menu";
 import { useSignal } from "@preact/signals";
 import { useRef, useState } from "preact/hooks";
+import type { MenuItem } from "../../menu.js";
 import type { SpecInput } from "../../types.js";
 import { type Draft, deleteDraft, formatTime, readDrafts } from "../session/drafts.js";
 import { navigate, openDraft } from "../session/navigation.js";
@@ -8,7 +9,6 @@ import type { Session } from "../session/session.js";
 import { closeDialog, Dialog } from "../widgets/dialog.jsx";
 import { Prose } from "../widgets/prose.jsx";
 import { newSpec, readFiles, readFolder, stemOf } from "./local-files.js";
-import type { MenuItem } from "./menu.js";
 
 interface Group {
   readonly title: string;

@@ -1,6 +1,6 @@
 import { batch, computed, signal } from "@preact/signals";
 import type { CheckResult, Progress, StepperState, StepperStep, Trace } from "everystep";
-import { languageOfFile } from "../../../src/languages.js";
+import { languageOfFile } from "../../../src/engine/language.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
 import { useLanguage } from "../../../src/report/values.js";
 import { checksumsOf } from "../../fingerprints.js";

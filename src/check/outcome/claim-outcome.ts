@@ -1,9 +1,9 @@
+import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { ClaimResult, ClaimStatus } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
 import type { PathState } from "../../search/path.js";
-import { languageOf } from "../../steps/language.js";
-import { present } from "../../typed/values/value.js";
 import { coverageOf, type Granted, grantHolds } from "./grant-holds.js";
 import type { SearchResult } from "./search-result.js";
 import { pathOfStep, traceOf } from "./trace.js";

@@ -1,5 +1,5 @@
 import type { Counters, Symmetry } from "../../engine/engine.js";
-import type { Permutations } from "../../engine/permutations.js";
+import type { Permutation, Permutations } from "../../engine/permutations.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 import type { FairGroup, Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
 import type { Truth } from "../../engine/transition-system.js";
@@ -8,7 +8,6 @@ import type { PredicateTable } from "../../liveness/product.js";
 import type { GrowingGraph } from "../../liveness/state-graph.js";
 import type { PathState } from "../../search/path.js";
 import type { FoundStep, Verdicts } from "../../search/verdicts.js";
-import type { Permutation } from "../../typed/values/permute.js";
 import type { Effort } from "./profile.js";
 
 /** The predicates of claims, evaluated in the states and along the steps of a graph. */

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
 import { type Formula, Formulas } from "../../engine/ltl.js";
 import type { FairGroup, Fairness, RefinementMapping } from "../../engine/temporal.js";
@@ -7,7 +8,6 @@ import { refute } from "../../liveness/refute.js";
 import { starvedGroups } from "../../liveness/starvation.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
 import { VisitedSet } from "../../search/visited-set.js";
-import { present } from "../../typed/values/value.js";
 import type { Outcome } from "../outcome/claim-outcome.js";
 import type { AbstractSteps } from "../outcome/search-result.js";
 import { MappedFairness } from "./mapped-fairness.js";

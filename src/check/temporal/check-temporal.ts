@@ -1,10 +1,10 @@
 import { isRefinement } from "../../base/claims.js";
+import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { ClaimOutline } from "../../engine/outline.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { inTimeSlices, isExhaustion, type TimeSliced } from "../../engine/time-slices.js";
 import { reasonOf } from "../../search/storage/memory-budget.js";
-import { present } from "../../typed/values/value.js";
 import { cuttingConstraints } from "../outcome/grant-holds.js";
 import { isFinished, type SearchResult } from "../outcome/search-result.js";
 import { type GraphOptions, TemporalClaims, type TemporalOutcomes } from "./claims.js";

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { ClaimOutline } from "../../engine/outline.js";
 import type { FaultResult, Finding } from "../../engine/result.js";
@@ -6,7 +7,6 @@ import type { TimeSliced, Work } from "../../engine/time-slices.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { nearestWithout } from "../../liveness/reachability.js";
 import type { PathState } from "../../search/path.js";
-import { present } from "../../typed/values/value.js";
 import { claimOf, howToDecide, type Outcome } from "../outcome/claim-outcome.js";
 import { type Coverage, coverageOf, grantHolds, isGranted } from "../outcome/grant-holds.js";
 import type { GraphWithPredicates, SearchResult } from "../outcome/search-result.js";

@@ -1,3 +1,5 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import { type CompiledModel, FAULT, TRUE } from "../../engine/abi/abi.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { Engine } from "../../engine/engine.js";
@@ -18,7 +20,6 @@ import { StepPredicateTable } from "../../search/graph/step-predicates.js";
 import type { RetainedStates } from "../../search/packed/retained-states.js";
 import type { PathState } from "../../search/path.js";
 import { Arena, type Bytes, Numbers, type PagedList } from "../../search/storage/paged-list.js";
-import { cached, present } from "../../typed/values/value.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { evaluateAtom } from "./interpreted-predicates.js";
 import type { StepLabels } from "./step-labels.js";

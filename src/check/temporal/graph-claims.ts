@@ -1,5 +1,5 @@
 import type { Outline } from "../../engine/outline.js";
-import { languageOf } from "../../steps/language.js";
+import { languageOf } from "../../languages.js";
 import { claimOf } from "../outcome/claim-outcome.js";
 
 /** Returns those of the selected claims that need the state graph. It also shows if a `fairness` has no effect. */

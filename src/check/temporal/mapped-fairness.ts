@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { FairGroup, Fairness, RefinementMapping, TemporalSemantics } from "../../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
 import type { Fault } from "../../engine/transition-system.js";
@@ -5,7 +6,6 @@ import type { PredicateTable } from "../../liveness/product.js";
 import type { MappedGroups } from "../../liveness/starvation.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
 import { Numbers } from "../../search/storage/paged-list.js";
-import { cached } from "../../typed/values/value.js";
 import type { AbstractSteps } from "../outcome/search-result.js";
 import { isFault } from "./refinement.js";
 

@@ -1,5 +1,6 @@
+import type { Datum } from "../../engine/datum.js";
+import { briefText, datumText, keyText } from "../../engine/datum-text.js";
 import type { TraceStep, TraceVariable } from "../../engine/result.js";
-import { briefText, type Datum, datumText, keyText } from "../../typed/values/datum.js";
 import { stepName } from "../outcome/trace.js";
 
 /* Compares a step that breaks a refinement with the most similar step of the abstract spec. */

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import { type Formula, Formulas } from "../../engine/ltl.js";
 import type { Permutations } from "../../engine/permutations.js";
@@ -16,7 +17,6 @@ import { unpermuted } from "../../search/orbit-system.js";
 import type { PathState } from "../../search/path.js";
 import { Numbers } from "../../search/storage/paged-list.js";
 import { VisitedSet } from "../../search/visited-set.js";
-import { present } from "../../typed/values/value.js";
 import type { Outcome } from "../outcome/claim-outcome.js";
 import type { AbstractSteps, GraphWithPredicates, OrbitLabels, Predicates } from "../outcome/search-result.js";
 import { checkAbstractFairness, fairnessFormula, interpretedSteps } from "./abstract-fairness.js";

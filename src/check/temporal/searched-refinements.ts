@@ -1,7 +1,7 @@
+import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { FaultResult } from "../../engine/result.js";
 import { findStep } from "../../search/orbit-system.js";
-import { present } from "../../typed/values/value.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import { faultIn } from "../outcome/trace.js";

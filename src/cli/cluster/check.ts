@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
+import { present } from "../../base/present.js";
 import type { CheckOptions } from "../../check/check.js";
 import { checkOnCluster, type RemoteSearch, WITHOUT_GRAPH } from "../../check/cluster-search.js";
 import { graphClaims, selectClaims } from "../../check/select-claims.js";
@@ -16,7 +17,6 @@ import { sanitize } from "../../report/printable-text.js";
 import type { Expander } from "../../search/cluster/expander.js";
 import { createJson, missing, readJson, type SearchFiles } from "../../search/cluster/files.js";
 import { type Store, StoreError } from "../../search/cluster/store.js";
-import { present } from "../../typed/values/value.js";
 import { checkSupervised } from "../supervisor/supervised-check.js";
 import { quoteForShell, writeError } from "../terminal.js";
 import { type ClusterFlags, MAX_PARTITIONS } from "./commands.js";

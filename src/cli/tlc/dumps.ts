@@ -1,11 +1,11 @@
 import { basename, extname } from "node:path";
+import { cached } from "../../base/cached.js";
+import type { Datum } from "../../engine/datum.js";
 import type { CheckResult, NamedValue } from "../../engine/result.js";
 import type { GraphVisitor, TlcAction, TlcTrace } from "../../languages.js";
 import { replaceFile, writeFully } from "../../node/atomic-write.js";
 import { writeOutput } from "../../node/files.js";
 import { escapeDot } from "../../report/printable-text.js";
-import type { Datum } from "../../typed/values/datum.js";
-import { cached } from "../../typed/values/value.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow, locationOf } from "./messages.js";
 import { formatAction, formatState, formatValue } from "./traces.js";

@@ -1,7 +1,7 @@
+import type { Datum } from "../../engine/datum.js";
 import { notationOf } from "../../engine/notation.js";
 import type { NamedValue } from "../../engine/result.js";
 import type { TlcAction, TlcState, TlcTrace } from "../../languages.js";
-import type { Datum } from "../../typed/values/datum.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation } from "./messages.js";
 

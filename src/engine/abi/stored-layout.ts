@@ -1,4 +1,4 @@
-import type { Count, Integer } from "../../typed/values/datum.js";
+import type { Count, Integer } from "../datum.js";
 
 /*
  * The layout of stored states, as data. A checkpoint holds packed states and this description. A release with different

@@ -1,11 +1,11 @@
+import { present } from "../../base/present.js";
+import type { Datum } from "../../engine/datum.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Trace, TraceStep, TraceVariable } from "../../engine/result.js";
 import type { ExecutedBranch } from "../../engine/step-code.js";
 import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
 import { formatArguments, formatDatum, formatKey } from "../../report/values.js";
-import type { Datum } from "../../typed/values/datum.js";
-import { present } from "../../typed/values/value.js";
 import { engineOf, valuesOf } from "../engine-of.js";
 
 /** A variable, one element of it, or the label of a process, which a step of a trace reads or writes. */

@@ -1,7 +1,7 @@
 import type { Source } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
-import { languageOf } from "../../steps/language.js";
+import { languageOf } from "../../languages.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 import { formatProfile, type TimedProfile } from "../profile.js";

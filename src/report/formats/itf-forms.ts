@@ -1,4 +1,4 @@
-import type { Datum } from "../../typed/values/datum.js";
+import type { Datum } from "../../engine/datum.js";
 import { groupBy, hasForm } from "../plain-data.js";
 
 /*

@@ -1,6 +1,6 @@
+import type { Datum } from "../../engine/datum.js";
 import type { Trace, TraceState } from "../../engine/result.js";
 import { componentsOf, type Type } from "../../engine/types.js";
-import type { Datum } from "../../typed/values/datum.js";
 import { hasForm } from "../plain-data.js";
 import { formatStep } from "../step.js";
 import type { TitledTrace } from "../titled-traces.js";

@@ -1,5 +1,6 @@
 import type { Source, Span } from "../../base/source.js";
 import type { Profile } from "../../check/outcome/profile.js";
+import type { Count, Datum } from "../../engine/datum.js";
 import type {
   CheckResult,
   Choices,
@@ -15,7 +16,6 @@ import type {
 } from "../../engine/result.js";
 import type { SimulationResult } from "../../engine/simulation-result.js";
 import type { Fault } from "../../engine/transition-system.js";
-import type { Count, Datum } from "../../typed/values/datum.js";
 import { type SpanJson, toSpanJson } from "../diagnostics.js";
 import type { StartupTimes } from "../profile.js";
 

@@ -1,5 +1,5 @@
+import type { Datum } from "../../engine/datum.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
-import type { Datum } from "../../typed/values/datum.js";
 import { hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatActor, formatMailbox } from "../step.js";

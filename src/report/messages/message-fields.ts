@@ -1,4 +1,4 @@
-import type { Datum } from "../../typed/values/datum.js";
+import type { Datum } from "../../engine/datum.js";
 import { hasForm } from "../plain-data.js";
 
 /* The fields of a message, and those among them that name its kind, its sender and its receiver. */

@@ -1,5 +1,5 @@
+import type { Datum } from "../../engine/datum.js";
 import type { TraceStep } from "../../engine/result.js";
-import type { Datum } from "../../typed/values/datum.js";
 import { hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatChoices, formatStep } from "../step.js";

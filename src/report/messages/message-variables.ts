@@ -1,7 +1,7 @@
 import { wordsOf } from "../../base/words.js";
+import type { Datum } from "../../engine/datum.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import type { Type } from "../../engine/types.js";
-import type { Datum } from "../../typed/values/datum.js";
 import { hasForm, isEqual, isSameDatum } from "../plain-data.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { elementsOf } from "../state-tables/shape.js";

@@ -1,6 +1,6 @@
 import { isNameOfData, wordsOf } from "../../base/words.js";
+import type { Datum } from "../../engine/datum.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
-import type { Datum } from "../../typed/values/datum.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { formatActor, formatMailbox } from "../step.js";

@@ -1,4 +1,4 @@
-import type { Datum } from "../../typed/values/datum.js";
+import type { Datum } from "../../engine/datum.js";
 import { hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { withSameKeys } from "../sparse-maps.js";

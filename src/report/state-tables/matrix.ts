@@ -1,4 +1,4 @@
-import type { Datum } from "../../typed/values/datum.js";
+import type { Datum } from "../../engine/datum.js";
 import { hasForm, isSameDatum } from "../plain-data.js";
 import { currentLanguage, formatKey } from "../values.js";
 import { type Context, fitWidths, hasChange, PADDING, type Table, widest } from "./blocks.js";

@@ -1,5 +1,5 @@
+import type { Datum } from "../../engine/datum.js";
 import type { ShowLine, TraceState, TraceVariable } from "../../engine/result.js";
-import type { Datum } from "../../typed/values/datum.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { currentLanguage } from "../values.js";

@@ -1,6 +1,6 @@
 import { type CompiledMappedSteps, type EmittedMappedSteps, FAULT, TRUE } from "../../engine/abi/abi.js";
 import { NODE_HEADER } from "../../engine/abi/heap-layout.js";
-import type { Permutation } from "../../typed/values/permute.js";
+import type { Permutation } from "../../engine/permutations.js";
 import type { Code } from "../../wasm/function-builder.js";
 import type { RetainedStates } from "../packed/retained-states.js";
 import type { GraphMemory } from "../storage/graph-memory.js";

@@ -1,10 +1,10 @@
+import { cached } from "../../base/cached.js";
 import type { CompiledModel } from "../../engine/abi/abi.js";
 import { heap } from "../../engine/abi/heap-layout.js";
 import { endOf, loadStore, saveStore } from "../../engine/abi/node-store.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
+import type { Count, Integer } from "../../engine/datum.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
-import type { Count, Integer } from "../../typed/values/datum.js";
-import { cached } from "../../typed/values/value.js";
 import { checksumOf } from "../storage/checksum.js";
 import type { Rows } from "../storage/row-file.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";

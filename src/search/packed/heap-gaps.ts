@@ -1,4 +1,4 @@
-import type { Count } from "../../typed/values/datum.js";
+import type { Count } from "../../engine/datum.js";
 import { addressAfter, type Instance, type Loadable } from "../runtime/instance.js";
 
 export type AddressRange = readonly [start: Count, end: Count];

@@ -1,8 +1,8 @@
 import { limits } from "../../base/limits.js";
 import type { CompiledModel } from "../../engine/abi/abi.js";
 import { endsBelow } from "../../engine/abi/node-store.js";
+import type { Datum } from "../../engine/datum.js";
 import { type End, SearchCounters } from "../../engine/search-counters.js";
-import type { Datum } from "../../typed/values/datum.js";
 import type { GraphMemory } from "../storage/graph-memory.js";
 import { MemoryBudget, reasonOf } from "../storage/memory-budget.js";
 import type { Predecessors } from "../storage/predecessors.js";

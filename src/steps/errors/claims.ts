@@ -1,4 +1,4 @@
-import { type Diagnostic, error, joinCode, joinList, suggestionHint, warning } from "../../base/diagnostic.js";
+import { type Diagnostic, error, joinCode, suggestionHint, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { type AnySymbol, declarationNote, describeKind, firstNote } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -126,21 +126,9 @@ export function differentType(span: Span, name: string, there: string, here: str
   });
 }
 
-export function differentConstant(span: Span, name: string, there: string, here: string): Diagnostic {
-  return error("E0617", span, `the constant \`${name}\` is ${there} in the abstract spec, but ${here} here`, {
-    hint: "the abstract spec takes the value of this constant: change the value, or its type there",
-  });
-}
-
 export function constantOutsideType(span: Span, name: string, abstract: string): Diagnostic {
   return warning("W0111", span, `the constant \`${name}\` is outside the type that \`${abstract}\` declares for it`, {
     hint: "the abstract spec cannot be checked with this value: change the value, or its type there",
-  });
-}
-
-export function missingMember(span: Span, process: string, member: string): Diagnostic {
-  return error("E0617", span, `the abstract spec has the process \`${process}(${member})\`, but this spec does not`, {
-    hint: "give both processes the same members, or map the label and the locals in `with { … }`",
   });
 }
 
@@ -196,13 +184,4 @@ export function noClaims(span: Span, spec: string, candidates: readonly string[]
   return warning("E0651", span, `\`${spec}\` has no claims, so only assertions, errors and deadlock are checked`, {
     hint: `these definitions look like claims: ${joinCode(candidates)}; write \`invariant Name: ${candidates[0]}\``,
   });
-}
-
-export function assumptionFails(span: Span, values: readonly string[]): Diagnostic {
-  const hint = values.length === 0 ? undefined : `the constants are ${joinList(values)}`;
-  return error("E0652", span, "this assumption about the constants is false", { hint });
-}
-
-export function constantFaults(span: Span, fault: string): Diagnostic {
-  return error("E0653", span, `this cannot be evaluated: ${fault}`);
 }

@@ -1,9 +1,9 @@
 import { type Diagnostic, didYouMean, error, joinCode, suggestionHint } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
+import { builtins } from "../names/builtin-names.js";
 import {
   type AnySymbol,
-  builtins,
   declarationNote,
   describeKind,
   firstNote,

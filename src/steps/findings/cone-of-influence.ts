@@ -1,9 +1,9 @@
+import { present } from "../../base/present.js";
 import type { Finding } from "../../engine/result.js";
 import { AccessWalk, type StateAccess } from "../../typed/ir/analysis/accesses.js";
 import type { Action, Block, Expr, Model, Process, Statement } from "../../typed/ir/ir.js";
 import { fairnessExprsOf, initialExprOf, slotsWrittenIn, statementsIn } from "../../typed/program/program.js";
 import { summaryOf } from "../../typed/values/evaluation-rules.js";
-import { present } from "../../typed/values/value.js";
 
 /*
  * Finds the declarations that no claim depends on. The dependencies are overestimated, so that no declaration is

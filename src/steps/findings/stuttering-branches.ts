@@ -1,15 +1,7 @@
 import type { Span } from "../../base/source.js";
-import type {
-  Binder,
-  Block,
-  Expr,
-  FairnessGroup,
-  Model,
-  Process,
-  Statement,
-  StepReference,
-} from "../../typed/ir/ir.js";
+import type { Binder, Block, Expr, FairnessGroup, Process, Statement, StepReference } from "../../typed/ir/ir.js";
 import { blocksOf, eachBinding, eachExpr, hasPart } from "../../typed/ir/visit.js";
+import type { Model } from "../model.js";
 import type * as ast from "../syntax/ast.js";
 import { blocksOf as writtenBlocksOf } from "../syntax/visit.js";
 

@@ -1,3 +1,5 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import type { Finding } from "../../engine/result.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
@@ -9,7 +11,7 @@ import { eachExpr, eachTemplateExpr } from "../../typed/ir/visit.js";
 import { eachSearchedPart, statementsIn } from "../../typed/program/program.js";
 import { hasCollections, sizeOf, valuesOf } from "../../typed/values/domain.js";
 import { childrenOf, namesIn, summaryOf } from "../../typed/values/evaluation-rules.js";
-import { cached, present, type Value } from "../../typed/values/value.js";
+import type { Value } from "../../typed/values/value.js";
 import { type IsTaken, type SumParts, sumOfValuesText, sumText } from "../typing/error-hints.js";
 
 /*

@@ -16,14 +16,8 @@ import { abstractContextOf, mapConstant } from "./refinement.js";
  * a model of its own, which has only the constants and definitions that it needs. The model of the spec stays as it is.
  */
 
-/** The constants of an abstract spec as values of `model`, which refines it. */
-export interface GivenConstants {
-  readonly model: ir.Model;
-  readonly constants: readonly ir.MappedValue[];
-}
-
 /** Returns the values of `Model.constants`, or the error in one of them. `given` replaces the first ones. */
-export type EvaluateConstants = (model: ir.Model, given?: GivenConstants) => readonly unknown[] | Diagnostic;
+export type EvaluateConstants = (model: ir.Model, given?: ir.GivenConstants) => readonly unknown[] | Diagnostic;
 
 /** What lowering needs to run the interpreter on a part of a spec. */
 export interface Evaluator {
@@ -98,7 +92,7 @@ function partOf(context: Context): Context {
   return part;
 }
 
-function givenBy(refining: Context, theirs: readonly ir.Constant[]): GivenConstants | undefined {
+function givenBy(refining: Context, theirs: readonly ir.Constant[]): ir.GivenConstants | undefined {
   const part = partOf(refining);
   const constants = theirs.map((constant) => {
     const { declaration } = asKind(refining.typed.resolved.globals.get(constant.name), "const");

@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Source } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
+import type { Model } from "../model.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
@@ -18,7 +19,7 @@ import { assignSlots, lowerChannel, lowerInitialisations, programCounterOf } fro
 
 export interface Lowered {
   /** Undefined if the values of the constants make the spec invalid; the diagnostics give the reasons. */
-  readonly model: ir.Model | undefined;
+  readonly model: Model | undefined;
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -32,7 +33,7 @@ export function lowerToIr(
   source: Source,
   evaluate: EvaluateConstants,
 ): Lowered {
-  const modelOf = (part: Context, text: Source): ir.Model => lowerSpec(undefined, text, part, []);
+  const modelOf = (part: Context, text: Source): Model => lowerSpec(undefined, text, part, []);
   const context = new Context(typed, valuesOf(typed, chosen), { source, evaluate, modelOf });
   checkBounds(context);
   const declared = typed.resolved.spec.declarations;
@@ -69,7 +70,7 @@ function lowerSpec(
   source: Source,
   context: Context,
   declared = context.typed.resolved.spec.declarations,
-): ir.Model {
+): Model {
   const { spec, imported, files } = context.typed.resolved;
   if (declared.length > 0) requireSameKeys(context);
   const processes = declarationsOf(declared, "process").map((declaration) => context.process(declaration));
@@ -124,6 +125,7 @@ function lowerSpec(
     definitions: context.definitions,
     sites: context.sites,
     bindings: context.bindingCount,
+    aliases: spec.declarations.flatMap((each) => (each.kind === "import" && each.alias ? [each.alias.text] : [])),
     tree: { spec, chosen, imported, files },
   };
 }
@@ -133,10 +135,10 @@ function lowerClaims(
   declared: readonly ast.Declaration[],
   variables: readonly ir.Variable[],
   context: Context,
-): readonly ir.Claim[] {
+): readonly ir.Claim<Model>[] {
   const claims = declared.filter((each) => each.kind === "claim" || each.kind === "refines");
   const named = namedByModels(declared);
-  return claims.map((claim, index): ir.Claim => {
+  return claims.map((claim, index): ir.Claim<Model> => {
     const isUnnamed = named !== undefined && !named.has(claim.name.text);
     const base = { name: claim.name.text, doc: claim.doc, span: claim.span, ...(isUnnamed ? { unnamed: true } : {}) };
     if (claim.kind === "refines") {

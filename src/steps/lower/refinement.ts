@@ -1,8 +1,10 @@
 import { isError } from "../../base/diagnostic.js";
 import type { Source, Span } from "../../base/source.js";
+import { differentConstant } from "../../typed/ir/constant-errors.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { componentsOf, typeName, withAllInts } from "../../typed/ir/ir.js";
-import { constantOutsideType, differentConstant, differentType } from "../errors/claims.js";
+import { constantOutsideType, differentType } from "../errors/claims.js";
+import type { Model } from "../model.js";
 import type { ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
@@ -23,7 +25,7 @@ import { lowerConstant } from "./references.js";
  * constants and variables becomes an expression of this spec, with a conversion of its value (abstract-values.ts).
  */
 
-type LowerSpec = (chosen: undefined, source: Source, context: Context) => ir.Model;
+type LowerSpec = (chosen: undefined, source: Source, context: Context) => Model;
 
 /** Gives each constant of an abstract spec the value of its namesake, if that is a number. Types need these. */
 export function giveNumbers(values: ReturnType<EvaluateConstants>, context: Context): void {
@@ -76,7 +78,7 @@ export function lowerRefinement(
   variables: readonly ir.Variable[],
   context: Context,
   lowerSpec: LowerSpec,
-): ir.Refinement | undefined {
+): ir.Refinement<Model> | undefined {
   const resolved = context.typed.resolved.abstracts.get(d);
   if (resolved === undefined) return undefined;
   const abstract = lowerAbstract(d, resolved, context, lowerSpec);
@@ -92,7 +94,7 @@ function lowerAbstract(
   resolved: ResolvedSpec,
   context: Context,
   lowerSpec: LowerSpec,
-): ir.Model {
+): Model {
   const { source } = resolved;
   const abstractSpec = abstractContextOf(resolved, context);
   checkBounds(abstractSpec);
@@ -195,7 +197,7 @@ export function mapConstant(span: Span, theirs: ir.Constant, context: Context): 
 function lowerMappedPart(
   d: ast.RefinesDeclaration,
   variable: ir.Variable,
-  abstract: ir.Model,
+  abstract: Model,
   variables: readonly ir.Variable[],
   context: Context,
 ): ir.MappedPart {

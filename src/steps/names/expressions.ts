@@ -14,11 +14,11 @@ import { nameAcrossLabel } from "../errors/steps.js";
 import { processUse } from "../errors/suggested-uses.js";
 import type * as ast from "../syntax/ast.js";
 import { subexpressions } from "../syntax/visit.js";
-import { calleeOf } from "./builtin-names.js";
+import { builtins, calleeOf } from "./builtin-names.js";
 import { reportRepeatedFields, resolveSelectingPattern, withPattern } from "./patterns.js";
 import { checkLabel, labelIn, processIn, resolveLocal, resolveProcess, resolveStep } from "./processes.js";
 import { bind, labelSinceBinding, type NameContext, type NameResolver, nestedContext } from "./scope.js";
-import { type AnySymbol, builtins, isValue, type ProcessSymbol } from "./symbols.js";
+import { type AnySymbol, isValue, type ProcessSymbol } from "./symbols.js";
 import { resolveType } from "./types.js";
 import { reportUnknownFunction, reportUnknownValue } from "./unknown-names.js";
 

@@ -2,9 +2,9 @@ import { suggest } from "../../base/suggest.js";
 import { bareLocal, notAValue, unknownName } from "../errors/names.js";
 import { shortText } from "../errors/quote-expression.js";
 import type * as ast from "../syntax/ast.js";
-import { builtinNamed } from "./builtin-names.js";
+import { builtinNamed, builtins } from "./builtin-names.js";
 import type { NameContext, NameResolver } from "./scope.js";
-import { type AnySymbol, builtins, isValue } from "./symbols.js";
+import { type AnySymbol, isValue } from "./symbols.js";
 
 export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast.ExprNode<"name">): void {
   for (const process of r.processes.values()) {

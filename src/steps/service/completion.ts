@@ -1,5 +1,5 @@
-import { hidesBuiltin } from "../names/builtin-names.js";
-import { type AnySymbol, builtins, type ProcessSymbol, processNamedBy, type ResolvedSpec } from "../names/symbols.js";
+import { builtins, hidesBuiltin } from "../names/builtin-names.js";
+import { type AnySymbol, type ProcessSymbol, processNamedBy, type ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { isReserved } from "../syntax/errors.js";
 import type { Token } from "../syntax/tokens.js";

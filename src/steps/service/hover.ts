@@ -1,7 +1,9 @@
 import type { Source, Span } from "../../base/source.js";
+import { briefText } from "../../engine/datum-text.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
-import { briefText, toDatum } from "../../typed/values/datum.js";
-import { builtins, type DefinitionSymbol, describeKind, isVarParameter, type ResolvedSpec } from "../names/symbols.js";
+import { toDatum } from "../../typed/values/datum.js";
+import { builtins } from "../names/builtin-names.js";
+import { type DefinitionSymbol, describeKind, isVarParameter, type ResolvedSpec } from "../names/symbols.js";
 import { TypeDescriber } from "../typing/describe-types.js";
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
 import { partsOf, Unifier } from "../typing/unify.js";

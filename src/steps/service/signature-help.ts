@@ -1,5 +1,5 @@
-import { hidesBuiltin } from "../names/builtin-names.js";
-import { type AnySymbol, builtins } from "../names/symbols.js";
+import { builtins, hidesBuiltin } from "../names/builtin-names.js";
+import type { AnySymbol } from "../names/symbols.js";
 import { findOpenBracket, nestingOf, type Token } from "../syntax/tokens.js";
 import type { Analysis } from "./document.js";
 import { docOf, signatureOf } from "./hover.js";

@@ -1,3 +1,5 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import {
   type Call,
   type CallBranch,
@@ -9,7 +11,6 @@ import {
 import type { Engine } from "../../engine/engine.js";
 import type { NamedValue, TraceStep } from "../../engine/result.js";
 import { catchFault, type Fault } from "../../engine/transition-system.js";
-import { cached, present } from "../../typed/values/value.js";
 import type { TrailEntry } from "../evaluate/index.js";
 import { Heap, toDatum, type Value } from "../values/index.js";
 import type { NamedAction } from "./actions.js";

@@ -1,5 +1,5 @@
+import { present } from "../../base/present.js";
 import { EvaluationFault, type Fault, resultOrFault } from "../../engine/transition-system.js";
-import { present } from "../../typed/values/value.js";
 import type { Spec } from "../core.js";
 import { type AsymmetryWatch, Level, type Term } from "../evaluate/index.js";
 import type { Heap } from "../values/index.js";

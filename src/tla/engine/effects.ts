@@ -1,6 +1,6 @@
 import type { Span } from "../../base/source.js";
+import type { Datum } from "../../engine/datum.js";
 import { SearchCounters } from "../../engine/search-counters.js";
-import type { Datum } from "../../typed/values/datum.js";
 import type { NativeContext } from "../library/index.js";
 import {
   brief,

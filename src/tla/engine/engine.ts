@@ -1,9 +1,9 @@
+import { present } from "../../base/present.js";
+import type { Datum } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
 import type { CheckResult, Explanation } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
-import type { Datum } from "../../typed/values/datum.js";
-import { present } from "../../typed/values/value.js";
 import { fromDatum, toDatum, ValueError } from "../values/index.js";
 import { callsOf } from "./calls.js";
 import { checkPostconditions } from "./conditions.js";

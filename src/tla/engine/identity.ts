@@ -1,5 +1,5 @@
+import { cached } from "../../base/cached.js";
 import { catchFault, EvaluationFault, resultOrFault, type Truth } from "../../engine/transition-system.js";
-import { cached } from "../../typed/values/value.js";
 import type { Named, Spec } from "../core.js";
 import { fromInteger, isStorable, tupleOf, UNSET, type Value } from "../values/index.js";
 import { hasVolatileConstraints } from "./findings.js";

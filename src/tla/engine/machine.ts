@@ -1,5 +1,5 @@
+import { present } from "../../base/present.js";
 import { EvaluationFault, type Fault, resultOrFault, type Transition } from "../../engine/transition-system.js";
-import { present } from "../../typed/values/value.js";
 import type { Named, Spec } from "../core.js";
 import { type AsymmetryWatch, Evaluator, Level, type Term, type WholeAction } from "../evaluate/index.js";
 import { DisabledActions } from "../memo/index.js";

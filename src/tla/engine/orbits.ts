@@ -1,5 +1,5 @@
+import { cached } from "../../base/cached.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
-import { cached } from "../../typed/values/value.js";
 import type { Spec } from "../core.js";
 import { Evaluator } from "../evaluate/index.js";
 import { compare, type Heap, Permutation, permute, symmetryGroup, type Value, ValueError } from "../values/index.js";

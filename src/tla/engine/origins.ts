@@ -1,5 +1,5 @@
+import { cached } from "../../base/cached.js";
 import { resultOrFault } from "../../engine/transition-system.js";
-import { cached } from "../../typed/values/value.js";
 import type { Expr } from "../core.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
 import { splitNext } from "./actions.js";

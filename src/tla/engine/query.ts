@@ -1,9 +1,9 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { locateDiagnostic } from "../../base/sources/locate.js";
+import type { Datum } from "../../engine/datum.js";
 import type { Query } from "../../engine/engine.js";
 import type { ShowLine } from "../../engine/result.js";
 import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
-import type { Datum } from "../../typed/values/datum.js";
 import { Level, type Term } from "../evaluate/index.js";
 import { resolveQuery } from "../modules/index.js";
 import { toDatum, ValueError } from "../values/index.js";

@@ -1,5 +1,5 @@
+import { cached } from "../../base/cached.js";
 import type { Signature } from "../../engine/calls.js";
-import { cached } from "../../typed/values/value.js";
 import type { Expr } from "../core.js";
 import { type Evaluator, Level, type Nesting, nestingIn, parameterNames, type Term } from "../evaluate/index.js";
 import { FALSE } from "../values/index.js";

@@ -1,9 +1,9 @@
 import { type Diagnostic, error } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
 import { BROKEN_SYMMETRY, type Finding } from "../../engine/finding.js";
 import type { CheckResult } from "../../engine/result.js";
 import { catchFault } from "../../engine/transition-system.js";
-import { present } from "../../typed/values/value.js";
 import type { Named, Spec } from "../core.js";
 import { Level } from "../evaluate/index.js";
 import { termAtMost } from "./behaviour.js";

@@ -1,3 +1,5 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import {
   type Fault,
   resultOrFault,
@@ -6,7 +8,6 @@ import {
   type TransitionSystem,
   type Truth,
 } from "../../engine/transition-system.js";
-import { cached, present } from "../../typed/values/value.js";
 import type { Term } from "../evaluate/index.js";
 import { UNSET } from "../values/index.js";
 import { unrepeatableCall } from "./findings.js";

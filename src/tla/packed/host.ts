@@ -1,9 +1,9 @@
+import { cached } from "../../base/cached.js";
 import { FALSE, FAULT, TRUE } from "../../engine/abi/abi.js";
 import { heap as cells } from "../../engine/abi/heap-layout.js";
 import type { HostEvaluator, HostedInstance } from "../../engine/abi/hosted.js";
+import type { Datum } from "../../engine/datum.js";
 import { EvaluationFault, type Fault } from "../../engine/transition-system.js";
-import type { Datum } from "../../typed/values/datum.js";
-import { cached } from "../../typed/values/value.js";
 import { MemoryViews } from "../../wasm/memory.js";
 import type { Spec, SpecInput } from "../core.js";
 import { machineOf } from "../engine/checked-machine.js";

@@ -1,5 +1,5 @@
+import { cached } from "../../base/cached.js";
 import { resultOrFault } from "../../engine/transition-system.js";
-import { cached } from "../../typed/values/value.js";
 import { asymmetryOf } from "../engine/checked-machine.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import { livenessOf } from "../temporal/liveness.js";

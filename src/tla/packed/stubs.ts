@@ -1,5 +1,5 @@
+import { present } from "../../base/present.js";
 import type { EmitTarget, EmittedCode } from "../../engine/abi/abi.js";
-import { present } from "../../typed/values/value.js";
 import type { Callee } from "../../wasm/function-builder.js";
 import type { SpecInput } from "../core.js";
 import type { Machine, MachineOptions } from "../engine/machine.js";

@@ -1,4 +1,5 @@
-import { cached, present } from "../../typed/values/value.js";
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import type { Expr } from "../core.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import type { Term } from "../evaluate/index.js";

@@ -1,3 +1,5 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import {
   EvaluationFault,
   type Fault,
@@ -5,7 +7,6 @@ import {
   type StepVisitor,
   type Truth,
 } from "../../engine/transition-system.js";
-import { cached, present } from "../../typed/values/value.js";
 import { oneLine } from "../engine/explain/text.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import { mayDisagreeWithNext, type OriginTest, originsOf } from "../engine/origins.js";

@@ -1,6 +1,6 @@
+import { present } from "../../base/present.js";
 import type { Assumptions, Fairness, Property, TemporalSemantics } from "../../engine/temporal.js";
 import { resultOrFault, type TransitionSystem, type Truth } from "../../engine/transition-system.js";
-import { present } from "../../typed/values/value.js";
 import { explainClaim } from "../engine/engine.js";
 import { decidingParts } from "../engine/explain/predicate.js";
 import { hasKeys } from "../engine/identity.js";

@@ -1,6 +1,6 @@
+import { cached } from "../../base/cached.js";
 import { isStackOverflow } from "../../base/limits.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
-import { cached } from "../../typed/values/value.js";
 import type { Expr, ExprNode } from "../core.js";
 import { partOf } from "../engine/terms.js";
 import { type Evaluator, Outcome, type StepTest, type StepTests, type Term } from "../evaluate/index.js";

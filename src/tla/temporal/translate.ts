@@ -1,7 +1,7 @@
+import { present } from "../../base/present.js";
 import { type Formula, Formulas } from "../../engine/ltl.js";
 import type { Antecedent, Case, Clause } from "../../engine/temporal.js";
 import { catchFault } from "../../engine/transition-system.js";
-import { present } from "../../typed/values/value.js";
 import type { Expr, ExprNode } from "../core.js";
 import { namedValues, valueIn } from "../engine/explain/parts.js";
 import { oneLine } from "../engine/explain/text.js";

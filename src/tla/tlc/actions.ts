@@ -1,6 +1,6 @@
+import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { NamedValue } from "../../engine/result.js";
-import { present } from "../../typed/values/value.js";
 import { datumOf } from "../engine/explain/parts.js";
 import type { Machine } from "../engine/machine.js";
 import { calledDefinition, isConstant, unfolded } from "../engine/terms.js";

@@ -1,10 +1,11 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
+import type { Datum } from "../../engine/datum.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Counts, FaultResult, NamedValue, Trace } from "../../engine/result.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { Traversal } from "../../search/traversal.js";
-import type { Datum } from "../../typed/values/datum.js";
-import { cached, present } from "../../typed/values/value.js";
 import type { Named, Spec } from "../core.js";
 import type { TlaClaim } from "../engine/claims.js";
 import { checkPostconditions } from "../engine/conditions.js";

@@ -1,4 +1,4 @@
-import type { Datum } from "../../typed/values/datum.js";
+import type { Datum } from "../../engine/datum.js";
 import { force } from "./enumerate.js";
 import { domainOf, functionFrom, tupleLength, tupleOf, valueAt, valuesOf } from "./functions.js";
 import type { Heap } from "./heap.js";

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { HostFunctions } from "../../engine/abi/abi.js";
 import { FAULT } from "../../engine/abi/abi.js";
 import { withSpan } from "../../engine/abi/unsupported.js";
@@ -7,7 +8,7 @@ import type { RefinedModel } from "../program/atoms.js";
 import { withBoundsFor } from "../values/bounded-types.js";
 import { valuesOf } from "../values/domain.js";
 import { kindOf } from "../values/infer-bounds.js";
-import { present, same } from "../values/value.js";
+import { same } from "../values/value.js";
 import { FunctionContext } from "./context/function-context.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { evaluate } from "./expressions/expressions.js";

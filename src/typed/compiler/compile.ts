@@ -1,9 +1,9 @@
+import { present } from "../../base/present.js";
 import type { CompiledModel, EmittedFunctions } from "../../engine/abi/abi.js";
 import type { CompileModelOptions } from "../../engine/language.js";
 import type { ExprAtom, ExprPart, RefinedModel } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
 import { stateSymmetryOf } from "../symmetry/orbits.js";
-import { present } from "../values/value.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { type ClaimIndices, writeCheckState, writeCheckStep, writeMayTerminate } from "./invariants.js";
 import { labelledSteps } from "./labelled-steps.js";

@@ -1,3 +1,5 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import { FALSE, TRUE } from "../../engine/abi/abi.js";
 import {
   type InductionCode,
@@ -17,7 +19,8 @@ import type { Program } from "../program/program.js";
 import { withBoundsFor } from "../values/bounded-types.js";
 import { valuesOf } from "../values/domain.js";
 import { kindOf } from "../values/infer-bounds.js";
-import { cached, present, same } from "../values/value.js";
+import type { Value } from "../values/value.js";
+import { same } from "../values/value.js";
 import { FunctionContext } from "./context/function-context.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { writeTruth } from "./invariants.js";
@@ -176,7 +179,7 @@ function writePart({ expr, names }: ExprPart, frame: number, context: ModuleCont
   return writeTruth(expr, { context, frame, counting: undefined }, constants);
 }
 
-function placeOfCell({ slot, key }: InductionCell, state: number, f: FunctionContext): Place {
+function placeOfCell({ slot, key }: InductionCell<Value>, state: number, f: FunctionContext): Place {
   const { type, bit } = f.context.slot(slot);
   const variable = inMemory(type, undefined, state, bit);
   if (key === undefined) return variable;
@@ -184,7 +187,7 @@ function placeOfCell({ slot, key }: InductionCell, state: number, f: FunctionCon
   return element(variable, rank, f);
 }
 
-function imagesOf(cell: InductionCell, type: Type, { end }: ModuleContext): Uint32Array {
+function imagesOf(cell: InductionCell<Value>, type: Type, { end }: ModuleContext): Uint32Array {
   const words = wordsOf(type);
   if (end + 4 * cell.size * words > MAX_BYTES) throw new Unsupported("induction over these types", undefined);
   const images = new Uint32Array(cell.size * words);

@@ -1,10 +1,11 @@
+import { present } from "../../base/present.js";
 import { FAULT, STEP_INVARIANT } from "../../engine/abi/abi.js";
 import { withSpan } from "../../engine/abi/unsupported.js";
 import type { Code, Local } from "../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../wasm/module-builder.js";
 import type { Binding, Expr, Type } from "../ir/ir.js";
 import type { RefinedModel } from "../program/atoms.js";
-import { present, type Value } from "../values/value.js";
+import type { Value } from "../values/value.js";
 import type { AbstractSpec } from "./abstract-spec.js";
 import { FunctionContext } from "./context/function-context.js";
 import type { ModuleContext } from "./context/module-context.js";

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import {
   type CompiledStatePredicates,
   type EmitTarget,
@@ -7,7 +8,6 @@ import {
 import type { ExprAtom } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
 import { stateSymmetryOf } from "../symmetry/orbits.js";
-import { present } from "../values/value.js";
 import { FunctionContext } from "./context/function-context.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { layoutOf } from "./layout/state-layout.js";

@@ -1,10 +1,10 @@
+import { present } from "../../base/present.js";
 import type { CompiledMappedSteps, EmittedMappedSteps } from "../../engine/abi/abi.js";
 import { NODE_HEADER } from "../../engine/abi/heap-layout.js";
 import type { Code, Local } from "../../wasm/function-builder.js";
 import type { RefinedModel } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
 import type { StateSymmetry } from "../symmetry/orbits.js";
-import { present } from "../values/value.js";
 import { writeAbstractSpec } from "./abstract-spec.js";
 import { FunctionContext } from "./context/function-context.js";
 import { ModuleContext } from "./context/module-context.js";

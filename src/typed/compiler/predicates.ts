@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type {
   CompiledStatePredicates,
   CompiledStepPredicates,
@@ -14,7 +15,7 @@ import type { ExprAtom, ExprPart } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
 import { withBoundsFor } from "../values/bounded-types.js";
 import { kindOf } from "../values/infer-bounds.js";
-import { present, type Value } from "../values/value.js";
+import type { Value } from "../values/value.js";
 import { FunctionContext } from "./context/function-context.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { evaluateAs } from "./expressions/expressions.js";

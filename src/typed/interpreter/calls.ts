@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import { type CallBranch, type Calls, keepingLast, type Parameter, type WantedCall } from "../../engine/calls.js";
 import type { NamedValue, TraceStep } from "../../engine/result.js";
@@ -6,7 +7,7 @@ import type { Binding, Block, Model, Pattern, Statement, Stepper } from "../ir/i
 import { statementsIn } from "../program/program.js";
 import { fromDatum, toDatum } from "../values/datum.js";
 import { bindingsOf, namesOfBinders } from "../values/evaluation-rules.js";
-import { present, type Value } from "../values/value.js";
+import type { Value } from "../values/value.js";
 import { blockedIn } from "./explain/deadlock.js";
 import { describeBranches, type Instance } from "./explain/step.js";
 import { type Frame, State, type StepEvent } from "./semantics/frame.js";
@@ -30,14 +31,12 @@ interface Source {
 /** With more blocked branches than this, a call is not explained. */
 const MAX_EXPLAINED = 100_000;
 
-export function callsOf(system: Interpreter): Calls<State> {
+/** `definitions`: the names of the definitions without parameters. */
+export function callsOf(system: Interpreter, definitions: readonly string[]): Calls<State> {
   const { model } = system.program;
   const sources = model.steppers.map((stepper) => sourceOf(stepper, model));
   const byName = new Map(sources.flatMap((source) => source.signatures.flat().map(({ name }) => [name, source])));
   const datumOf = keepingLast(toDatum);
-  const definitions = model.tree.spec.declarations.flatMap((each) =>
-    each.kind === "def" && each.parameters.length === 0 ? [each.name.text] : [],
-  );
   return {
     signatures: sources.flatMap(({ signatures }) => signatures),
     definitions: [...definitions, ...model.constants.map(({ name }) => name)],

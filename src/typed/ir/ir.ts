@@ -1,8 +1,6 @@
 import type { ChosenModel, ClaimKind, Site } from "../../base/claims.js";
 import type { Source, Span } from "../../base/source.js";
 import type { Type } from "../../engine/types.js";
-import type { ResolvedSpec } from "../../steps/names/symbols.js";
-import type * as ast from "../../steps/syntax/ast.js";
 import type { Binder, Binding, Expr, Pattern, StepReference, Template } from "./expressions.js";
 
 /*
@@ -150,25 +148,31 @@ export type Stepper =
   | { readonly kind: "process"; readonly process: number }
   | { readonly kind: "lose"; readonly channel: number };
 
-export interface Claim {
+export interface Claim<M = Model> {
   readonly kind: ClaimKind;
   readonly name: string;
   readonly doc: string | undefined;
   /** Undefined for refinements. */
   readonly predicate: Expr | undefined;
   /** The mapping of a refinement. Undefined if it contains nothing that can be checked. */
-  readonly refinement?: Refinement | undefined;
+  readonly refinement?: Refinement<M> | undefined;
   /** True if every model of the spec names claims or counts, and none names this claim. */
   readonly unnamed?: boolean | undefined;
   readonly span: Span;
 }
 
 /** The abstract spec, and its variables as functions of the state of this one. */
-export interface Refinement {
-  readonly abstract: Model;
+export interface Refinement<M = Model> {
+  readonly abstract: M;
   /** The parts, for each variable of the abstract spec. */
   readonly parts: readonly MappedPart[];
   /** For each constant of the abstract spec, the one of the same name. */
+  readonly constants: readonly MappedValue[];
+}
+
+/** The constants of an abstract spec as values of `model`, which refines it. */
+export interface GivenConstants {
+  readonly model: Model;
   readonly constants: readonly MappedValue[];
 }
 
@@ -254,13 +258,14 @@ export interface Model {
   readonly sites: readonly Site[];
   /** The greatest binding number plus one. */
   readonly bindings: number;
-  /** The syntax tree, so that further expressions can be compiled in its terms (compile-queries.ts). */
-  readonly tree: Pick<ResolvedSpec, "spec" | "imported" | "files"> & {
-    readonly chosen: ast.ModelDeclaration | undefined;
-  };
+  /** The names under which files are imported: `Q` of `Q.yes`. */
+  readonly aliases?: readonly string[];
 }
 
 export type Block = readonly Statement[];
+
+/** The statements that a branch reached, and the blocks that it entered. */
+export type Executed = Statement | Block;
 
 export interface StatementOf {
   /**

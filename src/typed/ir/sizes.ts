@@ -1,4 +1,4 @@
-import { componentsOf, type Type } from "../../engine/types.js";
+import { componentsOf, MAX_DENSE_KEYS, type Type } from "../../engine/types.js";
 
 const sizes = new WeakMap<Type, number>();
 
@@ -48,9 +48,6 @@ function computeSize(type: Type): number {
 function sizeOfAll(types: readonly Type[]): number {
   return types.reduce((size, type) => (size === 0 ? 0 : size * sizeOf(type)), 1);
 }
-
-/** A function `K -> V?` with more keys than this is stored by its entries, in both engines. */
-export const MAX_DENSE_KEYS = 256;
 
 /** True for the type of a function that is stored by its entries. */
 export function isSparse(type: Type): boolean {

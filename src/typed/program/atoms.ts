@@ -37,7 +37,7 @@ export interface RefinedModel extends Refinement {
   conditions(): readonly ExprCondition[];
 }
 
-export interface ExprChoices extends InductionChoices {
+export interface ExprChoices extends InductionChoices<Value> {
   /** The predicates that must not be false once a cell has a value, by cell. */
   readonly parts: readonly (readonly ExprPart[])[];
   readonly predicate: Expr;

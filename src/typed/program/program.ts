@@ -1,7 +1,8 @@
+import { present } from "../../base/present.js";
 import { changesOf } from "../ir/analysis/accesses.js";
 import type { Block, Expr, Initialisation, Model, Statement } from "../ir/ir.js";
 import { eachExpr, eachStatement } from "../ir/visit.js";
-import { present, type Value } from "../values/value.js";
+import type { Value } from "../values/value.js";
 
 /** A model with the values that depend on its constants alone. */
 export interface Program {

@@ -1,10 +1,10 @@
+import { present } from "../../base/present.js";
 import { isCall } from "../ir/analysis/call-graph.js";
 import type { Binder, Binding, Block, Claim, Definition, Expr, ExprNode, Model, Statement, Type } from "../ir/ir.js";
 import { withChildren, withParts } from "../ir/visit.js";
 import type { Program } from "../program/program.js";
 import { MAX_SET_SIZE } from "../values/domain.js";
 import { isLazy, summaryOf } from "../values/evaluation-rules.js";
-import { present } from "../values/value.js";
 import { aggregateOf } from "./expression-order.js";
 import { mayEndAndFail } from "./loop-order.js";
 import { isTotal, maxSizeOf } from "./totality.js";

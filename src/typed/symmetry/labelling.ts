@@ -1,4 +1,4 @@
-import { present } from "../values/value.js";
+import { present } from "../../base/present.js";
 import { mix } from "./signatures.js";
 
 /*

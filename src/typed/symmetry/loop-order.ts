@@ -1,8 +1,8 @@
+import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import { AccessWalk, isChange, type StateAccess } from "../ir/analysis/accesses.js";
 import type { Access, Binding, Expr, Statement, StatementNode } from "../ir/ir.js";
 import { type Program, statementsIn } from "../program/program.js";
-import { present } from "../values/value.js";
 import { isStatementTotal, isTotal } from "./totality.js";
 
 /*

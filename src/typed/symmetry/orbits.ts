@@ -1,20 +1,12 @@
 import { Map as ImmutableMap } from "immutable";
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import { componentsOf, type Model, type Type, type Variable } from "../ir/ir.js";
 import { membersOf, type Program } from "../program/program.js";
 import { toDatum } from "../values/datum.js";
 import { hasType, sizeOf, valuesOf } from "../values/domain.js";
 import { symmetricIn } from "../values/permute.js";
-import {
-  asProduct,
-  asSequence,
-  asSet,
-  cached,
-  entriesOf,
-  keysOf,
-  present,
-  typedPartsOf,
-  type Value,
-} from "../values/value.js";
+import { asProduct, asSequence, asSet, entriesOf, keysOf, typedPartsOf, type Value } from "../values/value.js";
 
 /*
  * Symmetry reduction. The values of a type declared `symmetric` are interchangeable: no expression names one. So a

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import { excerptOf } from "../../engine/outline.js";
 import { transposition } from "../../engine/permutations.js";
@@ -7,7 +8,7 @@ import { fairnessExprsOf, initialExprOf, membersOf, type Program, statementsIn }
 import { sizeOf } from "../values/domain.js";
 import { childrenOf } from "../values/evaluation-rules.js";
 import { permute, symmetricIn } from "../values/permute.js";
-import { present, same, setOfSorted, type Value } from "../values/value.js";
+import { same, setOfSorted, type Value } from "../values/value.js";
 import { type EvaluatedParts, eagerModel, mayHideError } from "./eager-evaluation.js";
 import { isEquivariant } from "./expression-order.js";
 import { type OrderDependence, whyOrderMatters } from "./loop-order.js";

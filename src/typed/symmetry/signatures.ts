@@ -1,6 +1,7 @@
+import { present } from "../../base/present.js";
 import type { Model, Type } from "../ir/ir.js";
 import { symmetricIn } from "../values/permute.js";
-import { asProduct, asSequence, asSet, entriesOf, itemTypes, present, type Value } from "../values/value.js";
+import { asProduct, asSequence, asSet, entriesOf, itemTypes, type Value } from "../values/value.js";
 import type { StateSymmetry } from "./orbits.js";
 
 /*

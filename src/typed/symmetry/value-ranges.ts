@@ -1,3 +1,5 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import {
   type Binder,
   componentsOf,
@@ -10,7 +12,7 @@ import {
 } from "../ir/ir.js";
 import { subpatternsOf } from "../ir/visit.js";
 import { eachSearchedPart, type Program } from "../program/program.js";
-import { cached, itemTypes, present, type Value } from "../values/value.js";
+import { itemTypes, type Value } from "../values/value.js";
 
 /*
  * Decides which values an expression can have, as far as the text shows. Values are checked when they are stored in

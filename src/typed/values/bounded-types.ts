@@ -1,7 +1,9 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import { componentsOf } from "../../engine/types.js";
 import { ALL_INTS, mapComponents, type Type } from "../ir/ir.js";
 import { hasType, isSparse, MAX_STORED_INT, MIN_STORED_INT } from "./domain.js";
-import { asProduct, asSequence, asSet, cached, entriesOf, present, SparseMap, type Value } from "./value.js";
+import { asProduct, asSequence, asSet, entriesOf, SparseMap, type Value } from "./value.js";
 
 /*
  * Types in which every int has bounds. A variable has the bounds of what can be stored. The bounds of an

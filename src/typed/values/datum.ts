@@ -1,42 +1,9 @@
 import { Set as ImmutableSet, List } from "immutable";
+import { present } from "../../base/present.js";
+import type { Datum } from "../../engine/datum.js";
 import type { Type } from "../ir/ir.js";
 import { functionFrom } from "./domain.js";
-import { elementsOf, entriesOf, itemTypes, keysOf, Product, present, product, SparseMap, type Value } from "./value.js";
-
-export { briefText, datumText, expressionText, keyText } from "../../engine/datum-text.js";
-
-/*
- * A value of the language as plain data, as an engine returns it. It describes itself and survives JSON and msgpack.
- * Sets and functions are in canonical order.
- */
-export type Datum =
-  | boolean
-  | Integer
-  | null
-  /** Only in TLA+, where a model value is a `variant`. */
-  | { readonly string: string }
-  /**
-   * Without arguments: `{ variant: "Ack" }`. Labels of processes and symmetric values (`RM#1`) have this form, too.
-   * Runs saved by version 0.1.0 have no `fields`.
-   */
-  | { readonly variant: string; readonly arguments?: readonly Datum[]; readonly fields?: readonly string[] }
-  | { readonly record: readonly (readonly [field: string, value: Datum])[] }
-  | { readonly tuple: readonly Datum[] }
-  | { readonly set: readonly Datum[] }
-  | { readonly seq: readonly Datum[] }
-  /** If `sparse`, the keys whose value is `none` are left out. */
-  | { readonly function: readonly (readonly [key: Datum, value: Datum])[]; readonly sparse?: true };
-
-/** @asType integer */
-export type Integer = number;
-
-/**
- * A whole number that is not negative.
- *
- * @asType integer
- * @minimum 0
- */
-export type Count = number;
+import { elementsOf, entriesOf, itemTypes, keysOf, Product, product, SparseMap, type Value } from "./value.js";
 
 /** Converts a value to plain data, with sets and functions in canonical order. */
 export function toDatum(value: Value): Datum {

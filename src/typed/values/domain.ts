@@ -1,19 +1,20 @@
 import { Map as ImmutableMap, List } from "immutable";
+import { cached } from "../../base/cached.js";
 import { limits } from "../../base/limits.js";
+import { present } from "../../base/present.js";
+import { MAX_DENSE_KEYS } from "../../engine/types.js";
 import { componentsOf, type FieldType, type Type } from "../ir/ir.js";
-import { isSparse, MAX_DENSE_KEYS, sizeOf } from "../ir/sizes.js";
+import { isSparse, sizeOf } from "../ir/sizes.js";
 import {
   asProduct,
   asSequence,
   asSet,
-  cached,
   denseFunction,
   entriesOf,
   FunctionValue,
   itemTypes,
   type KeySpace,
   type Product,
-  present,
   product,
   type SetValue,
   SparseMap,

@@ -1,9 +1,10 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import { type Component, callGraphOf } from "../ir/analysis/call-graph.js";
 import { ownLevelOf } from "../ir/analysis/levels.js";
 import type { Binder, Binding, Expr, Model, Pattern } from "../ir/ir.js";
 import { eachBinding, eachChild, eachExpr, hasPart } from "../ir/visit.js";
 import { hasCollections } from "./domain.js";
-import { cached, present } from "./value.js";
 
 /*
  * Rules for when, and how often, an expression is evaluated. They decide which error is found first, so both engines

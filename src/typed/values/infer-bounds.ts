@@ -1,3 +1,5 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import {
   ALL_INTS,
   type Arithmetic,
@@ -29,7 +31,7 @@ import {
 } from "./bounded-types.js";
 import { hasType, isSparse, MAX_SET_SIZE, MAX_STORED_INT, sizeOf } from "./domain.js";
 import { type Cycle, resultOf } from "./recursive-bounds.js";
-import { cached, itemTypes, present, type Value } from "./value.js";
+import { itemTypes, type Value } from "./value.js";
 
 /** Maximum number of iterations of a fold whose bounds are inferred one by one. */
 const MAX_ITERATIONS = 64;

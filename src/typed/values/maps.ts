@@ -1,17 +1,18 @@
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { MAX_DENSE_KEYS } from "../../engine/types.js";
 import { componentsOf, type Type } from "../ir/ir.js";
 import { withBoundsFor } from "./bounded-types.js";
-import { functionOf, hasType, MAX_DENSE_KEYS, sizeOf } from "./domain.js";
+import { functionOf, hasType, sizeOf } from "./domain.js";
 import { kindOf } from "./infer-bounds.js";
 import {
   asProduct,
   asSequence,
   asSet,
-  cached,
   entriesOf,
   FunctionValue,
   itemTypes,
-  present,
   product,
   SparseMap,
   type Value,

@@ -1,9 +1,9 @@
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import type { Permutation } from "../../engine/permutations.js";
 import { componentsOf, type Type } from "../ir/ir.js";
-import { cached, FunctionValue, itemTypes, Product, present, product, SparseMap, type Value } from "./value.js";
-
-/** Maps the name of a symmetric type to the new index of each of its values. Other types stay. */
-export type Permutation = ReadonlyMap<string, readonly number[]>;
+import { FunctionValue, itemTypes, Product, product, SparseMap, type Value } from "./value.js";
 
 const symmetric = new WeakMap<Type, ReadonlySet<string>>();
 

@@ -1,9 +1,10 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import { callGraphOf } from "../ir/analysis/call-graph.js";
 import { componentsOf, type Expr, type ExprNode, mapComponents, type Type } from "../ir/ir.js";
 import { eachChild } from "../ir/visit.js";
 import { isEmptyType, isSameType, join, range, widen, withBounds } from "./bounded-types.js";
 import type { Typing, TypingContext } from "./infer-bounds.js";
-import { cached, present } from "./value.js";
 
 /*
  * Infers the bounds of the parameters and results in a cycle of definitions, for the arguments of one call into it.

@@ -1,4 +1,6 @@
 import { Map as ImmutableMap, Set as ImmutableSet, is, List, type ValueObject } from "immutable";
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import { componentsOf } from "../../engine/types.js";
 import type { Type } from "../ir/ir.js";
 
@@ -173,27 +175,7 @@ export function typedPartsOf(value: Value, type: Type): readonly TypedPart[] {
   }
 }
 
-/** A `Map` or a `WeakMap`. */
-interface Cache<K, V> {
-  get(key: K): V | undefined;
-  set(key: K, value: V): unknown;
-}
-
-export function cached<K, V>(cache: Cache<K, V>, key: K, compute: (key: K) => V): V {
-  const existing = cache.get(key);
-  if (existing !== undefined) return existing;
-  const value = compute(key);
-  cache.set(key, value);
-  return value;
-}
-
 // ----------------------------------------------------------------------------------------------------------- kinds
-
-/** Returns the value. Throws an internal error if it is undefined. */
-export function present<T>(value: T | undefined): T {
-  if (value === undefined) throw new Error("internal error: a missing part");
-  return value;
-}
 
 export function asBoolean(value: Value): boolean {
   return typeof value === "boolean" ? value : throwWrongKind(value, "a boolean");

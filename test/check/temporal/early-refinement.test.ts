@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { EarlyRefutation } from "../../../src/check/temporal/early-refutation.js";
 import { inTimeSlices } from "../../../src/engine/time-slices.js";
 import { type CheckResult, check, compile } from "../../../src/index.js";
 import { interpret } from "../../../src/steps/engine.js";
+import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
-import type { Model } from "../../../src/typed/ir/ir.js";
-import { present } from "../../../src/typed/values/value.js";
 
 /* The fairness of an abstract spec is checked while the search goes on. */
 

@@ -6,9 +6,9 @@ import { EarlyRefutation, refutable } from "../../../src/check/temporal/early-re
 import { inTimeSlices } from "../../../src/engine/time-slices.js";
 import { compile } from "../../../src/steps/compile.js";
 import { interpret } from "../../../src/steps/engine.js";
+import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
-import type { Model } from "../../../src/typed/ir/ir.js";
 import { textOf } from "../../support/models.js";
 import { modelOf } from "../../support/spec.js";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { causality, concurrentWith, createStepper, type StepperStep } from "../../../src/index.js";
-import { present } from "../../../src/typed/values/value.js";
 import { textOf } from "../../support/models.js";
 import { modelOf } from "../../support/spec.js";
 

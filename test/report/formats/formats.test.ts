@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { Source } from "../../../src/base/source.js";
+import type { Datum } from "../../../src/engine/datum.js";
 import type { Trace } from "../../../src/engine/result.js";
 import { formatItf } from "../../../src/report/formats/itf.js";
 import { formatJson } from "../../../src/report/formats/json.js";
 import { plain } from "../../../src/report/style.js";
 import { formatJunit, formatOutcome, formatSummary, measureNames } from "../../../src/report/test-results.js";
 import type { Type } from "../../../src/typed/ir/ir.js";
-import type { Datum } from "../../../src/typed/values/datum.js";
 import {
   claim,
   functionOf,

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import type { Datum } from "../../../src/engine/datum.js";
 import { labelMessage } from "../../../src/report/messages/message-label.js";
-import type { Datum } from "../../../src/typed/values/datum.js";
 
 const record = (fields: Record<string, Datum>): Datum => ({ record: Object.entries(fields) });
 const name = (variant: string): Datum => ({ variant });

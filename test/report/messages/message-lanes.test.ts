@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import type { Datum } from "../../../src/engine/datum.js";
 import type { MessageEvent, Trace, TraceStep } from "../../../src/engine/result.js";
 import { plain } from "../../../src/report/style.js";
 import { formatTraceLines } from "../../../src/report/trace.js";
-import type { Datum } from "../../../src/typed/values/datum.js";
 import { functionOf, mutexTrace, seq, state, step } from "../../support/results.js";
 
 const lines = (trace: Trace, lanes?: boolean): string[] =>

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { sampleStates } from "../../../src/explore/sample-states.js";
 import { createStepper } from "../../../src/index.js";
 import { formatFixedLines } from "../../../src/report/state.js";
@@ -6,7 +7,6 @@ import { type Block, type Graph, sum, type Table } from "../../../src/report/sta
 import { type Cell, markElements } from "../../../src/report/state-tables/cell.js";
 import { type Dagre, layOutGraph } from "../../../src/report/state-tables/graph-layout.js";
 import { type Choices, StateTables } from "../../../src/report/state-tables/state-tables.js";
-import { present } from "../../../src/typed/values/value.js";
 import { modelOf } from "../../support/spec.js";
 
 /** Takes the steps whose descriptions begin with these texts, and returns a function that lays out any of the states. */

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { type Store, StoreError } from "../../../src/search/cluster/store.js";
-import { present } from "../../../src/typed/values/value.js";
 import { checkOnLocalCluster, MemoryStore } from "../../support/local-cluster.js";
 import { oneOf, type Random, seeded } from "../../support/mutations.js";
 import { checkLocally, expectSameResult, type Local } from "../../support/same-on-cluster.js";

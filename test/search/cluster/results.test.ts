@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import type { CheckOptions } from "../../../src/check/check.js";
 import { WITHOUT_GRAPH } from "../../../src/check/cluster-search.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
@@ -6,7 +7,6 @@ import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/steps/compile.js";
 import { compileTla } from "../../../src/tla/index.js";
-import { present } from "../../../src/typed/values/value.js";
 import { checkOnLocalCluster, MemoryStore } from "../../support/local-cluster.js";
 import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
 import { modelOf } from "../../support/spec.js";

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import { heap, MAX_ADDRESS } from "../../../src/engine/abi/heap-layout.js";
@@ -7,10 +8,9 @@ import { barrierCell } from "../../../src/search/runtime/barrier.js";
 import type { Threads } from "../../../src/search/runtime/team.js";
 import type { ThreadSetup } from "../../../src/search/serve-thread.js";
 import { interpret } from "../../../src/steps/engine.js";
+import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
-import type { Model } from "../../../src/typed/ir/ir.js";
-import { present } from "../../../src/typed/values/value.js";
 import { modelOf } from "../../support/spec.js";
 import { DyingThreads, ReadyThreads } from "../../support/threads.js";
 

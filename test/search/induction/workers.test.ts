@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import type { Induction } from "../../../src/engine/temporal.js";
 import { CompiledInduction } from "../../../src/search/induction/compiled-induction.js";
 import { interpret } from "../../../src/steps/engine.js";
@@ -6,7 +7,7 @@ import { compileInduction } from "../../../src/typed/compiler/induction.js";
 import type { State } from "../../../src/typed/interpreter/semantics/frame.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
 import { valuesOf } from "../../../src/typed/values/domain.js";
-import { present, same } from "../../../src/typed/values/value.js";
+import { same } from "../../../src/typed/values/value.js";
 import { modelOf } from "../../support/spec.js";
 import { ReadyThreads } from "../../support/threads.js";
 

@@ -1,13 +1,13 @@
 import { describe, expect, test, vi } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check, checkWith, type Progress } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { formatReport } from "../../../src/index.js";
+import { languageOf } from "../../../src/languages.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
-import { languageOf } from "../../../src/steps/language.js";
-import { present } from "../../../src/typed/values/value.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
 import { modelOf } from "../../support/spec.js";

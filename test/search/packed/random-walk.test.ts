@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type SimulateOptions, simulate } from "../../../src/check/simulate.js";
-import type { Model } from "../../../src/typed/ir/ir.js";
+import type { Model } from "../../../src/steps/model.js";
 import { projectFiles } from "../../support/files.js";
 import { compileSpec } from "../../support/models.js";
 import { modelOf } from "../../support/spec.js";

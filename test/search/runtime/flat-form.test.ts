@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { workerExpander } from "../../../src/check/cluster-search.js";
-import { present } from "../../../src/typed/values/value.js";
 import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
 import { modelOf } from "../../support/spec.js";
 import { modelOf as tlaModelOf } from "../../tla/packed/modules.js";

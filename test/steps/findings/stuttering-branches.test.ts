@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { check, compile } from "../../../src/index.js";
 import { formatFinding } from "../../../src/report/findings.js";
 import { findStutteringBranches } from "../../../src/steps/findings/stuttering-branches.js";
-import { present } from "../../../src/typed/values/value.js";
 
 function modelOf(text: string) {
   const { model, diagnostics } = compile(text);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { Source } from "../../../src/base/source.js";
 import { check, compile } from "../../../src/index.js";
 import { gradeAnswer } from "../../../src/lab/grade.js";
 import { readLab } from "../../../src/lab/read-lab.js";
-import { builtins } from "../../../src/steps/names/symbols.js";
+import { builtins } from "../../../src/steps/names/builtin-names.js";
 import { createLanguageService } from "../../../src/steps/service/service.js";
-import { present } from "../../../src/typed/values/value.js";
 import { graph, refusal } from "../../support/meaning.js";
 import { expectOutcome, specOf } from "../../support/outcome.js";
 

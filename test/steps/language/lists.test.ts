@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, test } from "vitest";
+import { cached } from "../../../src/base/cached.js";
 import { limits } from "../../../src/base/limits.js";
-import { cached } from "../../../src/typed/values/value.js";
 
 /* Programs write specs with long lists. Each of these has thousands of elements, and a verdict that is known. */
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { expressionText } from "../../../src/typed/values/datum.js";
+import { expressionText } from "../../../src/engine/datum-text.js";
 import { agree } from "../../support/compiled.js";
 import { actionSpec, graph, refusal, run } from "../../support/meaning.js";
 import { modelOf } from "../../support/spec.js";

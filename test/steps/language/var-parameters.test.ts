@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { Source } from "../../../src/base/source.js";
 import { compile, format } from "../../../src/index.js";
 import { gradeAnswer } from "../../../src/lab/grade.js";
 import { readLab } from "../../../src/lab/read-lab.js";
-import { present } from "../../../src/typed/values/value.js";
 import { graph, refusal } from "../../support/meaning.js";
 import { expectOutcome, specOf } from "../../support/outcome.js";
 import { sameResults } from "../../support/same-results.js";

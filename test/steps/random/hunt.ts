@@ -1,4 +1,4 @@
-import type { Model } from "../../../src/typed/ir/ir.js";
+import type { Model } from "../../../src/steps/model.js";
 import { seeded } from "../../support/mutations.js";
 import { byCompiled, byReference, difference, modelOf, type Outcome } from "./compare.js";
 import { MUTANTS } from "./mutants.js";

@@ -1,4 +1,5 @@
-import type { Block, Expr, Model } from "../../../src/typed/ir/ir.js";
+import type { Model } from "../../../src/steps/model.js";
+import type { Block, Expr } from "../../../src/typed/ir/ir.js";
 import {
   altered,
   become,

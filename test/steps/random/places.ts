@@ -1,4 +1,5 @@
-import type { Block, Expr, ExprNode, Model, Statement, StatementNode } from "../../../src/typed/ir/ir.js";
+import type { Model } from "../../../src/steps/model.js";
+import type { Block, Expr, ExprNode, Statement, StatementNode } from "../../../src/typed/ir/ir.js";
 import { eachExpr, eachStatement } from "../../../src/typed/ir/visit.js";
 
 /** By copy of a model: maps each expression of the original to the one in the copy. */

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import type { Threads } from "../../../src/search/runtime/team.js";
-import type { Model } from "../../../src/typed/ir/ir.js";
+import type { Model } from "../../../src/steps/model.js";
 import {
   behavioursDiffer,
   byCompiled,

@@ -1,4 +1,5 @@
 import { afterAll, expect, test, vi } from "vitest";
+import type { Model as SpecModel } from "../../../src/steps/model.js";
 import type { Step } from "../../../src/typed/compiler/steps/independence.js";
 import * as independence from "../../../src/typed/compiler/steps/independence.js";
 import type { Model } from "../../../src/typed/ir/ir.js";
@@ -166,7 +167,7 @@ test.each(special)("%s: both engines agree", async (_, text) => {
 });
 
 interface Prey {
-  readonly model: Model;
+  readonly model: SpecModel;
   readonly mayContinue: boolean;
   readonly reference: Outcome;
 }

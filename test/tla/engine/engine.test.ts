@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
+import type { Datum } from "../../../src/engine/datum.js";
 import { notationOf } from "../../../src/engine/notation.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult, Explanation, Trace } from "../../../src/engine/result.js";
 import type { Part } from "../../../src/engine/transition-system.js";
-import { languageOf } from "../../../src/steps/language.js";
+import { languageOf } from "../../../src/languages.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/tla/index.js";
-import type { Datum } from "../../../src/typed/values/datum.js";
-import { present } from "../../../src/typed/values/value.js";
 
 const COUNTER = String.raw`---- MODULE Counter ----
 EXTENDS Naturals

@@ -1,4 +1,5 @@
 import { expect } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { type CheckOptions, checkWith } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { provideEvaluator } from "../../../src/engine/abi/hosted.js";
@@ -7,7 +8,6 @@ import type { Outline } from "../../../src/engine/outline.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import { createTlaEvaluator } from "../../../src/tla/hosted.js";
-import { present } from "../../../src/typed/values/value.js";
 import type { Saved } from "../../support/checkpoints.js";
 
 /** Changes the store of a search before it has values. */

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
 import { simulate } from "../../../src/check/simulate.js";
 import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
 import { walkCode } from "../../../src/search/walk/walk-code.js";
-import { present } from "../../../src/typed/values/value.js";
 import { restored } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
 import { skipTo } from "../far-heap.js";

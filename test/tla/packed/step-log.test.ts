@@ -1,14 +1,14 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import { chooseEngine } from "../../../src/check/choose-engine.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { EarlyRefutation, refutable } from "../../../src/check/temporal/early-refutation.js";
 import { inTimeSlices } from "../../../src/engine/time-slices.js";
+import { languageOf } from "../../../src/languages.js";
 import { GraphBlock } from "../../../src/search/graph/batch.js";
 import { GraphBuilder } from "../../../src/search/graph/build-graph.js";
 import { stepLogSizes } from "../../../src/search/packed/step-log.js";
-import { languageOf } from "../../../src/steps/language.js";
-import { present } from "../../../src/typed/values/value.js";
 import { comparable, modelOf } from "./modules.js";
 
 const defaults = { ...stepLogSizes };

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { resultOrFault } from "../../../src/engine/transition-system.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";
 import { livenessOf } from "../../../src/tla/temporal/liveness.js";
 import { Heap } from "../../../src/tla/values/index.js";
-import { present } from "../../../src/typed/values/value.js";
 import { type RandomModel, randomTemporalModel } from "../temporal/random-temporal.js";
 import { checkBoth, modelOf } from "./modules.js";
 import { randomUpdates } from "./random-updates.js";

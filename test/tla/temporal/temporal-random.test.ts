@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import { compileTla } from "../../../src/tla/compile.js";
-import { present } from "../../../src/typed/values/value.js";
 import { randomTemporalModel } from "./random-temporal.js";
 
 /**

@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import { simulate } from "../../../src/check/simulate.js";
 import { plain } from "../../../src/report/style.js";
@@ -7,7 +8,6 @@ import { type CompileTlaOptions, compileTla } from "../../../src/tla/compile.js"
 import { Evaluator } from "../../../src/tla/evaluate/index.js";
 import { Memo } from "../../../src/tla/memo/index.js";
 import { FALSE, TRUE } from "../../../src/tla/values/index.js";
-import { present } from "../../../src/typed/values/value.js";
 import { comparable } from "../packed/modules.js";
 import { ACCEPTED, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText } from "./cases.js";
 import { EFFECTS } from "./effect-cases.js";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { isIndependent, isInsideConstraints, stepsOf } from "../../../src/typed/compiler/steps/independence.js";
-import { present } from "../../../src/typed/values/value.js";
 import { modelOf } from "../../support/spec.js";
 
 const spec = `spec Steps

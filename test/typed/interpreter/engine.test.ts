@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { datumText } from "../../../src/engine/datum-text.js";
 import type { Explanation } from "../../../src/engine/result.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
-import { datumText } from "../../../src/typed/values/datum.js";
 import { engineOf, onlyInitial, successorsOf } from "../../support/spec.js";
 
 const mutex = `spec Mutex

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { expressionText } from "../../../src/typed/values/datum.js";
+import { expressionText } from "../../../src/engine/datum-text.js";
 import { engineOf, onlyInitial } from "../../support/spec.js";
 
 const declarations = `spec Expressions

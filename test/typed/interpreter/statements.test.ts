@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { datumText } from "../../../src/typed/values/datum.js";
+import { datumText } from "../../../src/engine/datum-text.js";
 import { branchesText, engineOf, initialOf, onlyInitial, stateText, successorsOf } from "../../support/spec.js";
 
 const declarations = `spec Statements

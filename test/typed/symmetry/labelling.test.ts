@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { canonicalOrder, type Labelled } from "../../../src/typed/symmetry/labelling.js";
 import { mix } from "../../../src/typed/symmetry/signatures.js";
-import { present } from "../../../src/typed/values/value.js";
 import { type Random, seeded } from "../../support/mutations.js";
 
 /* The labelling search alone, on directed graphs. */

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { OpenCheckpoint, saveCheckpoint } from "../../../src/node/checkpoint-file.js";
@@ -10,7 +11,6 @@ import { BreadthFirst } from "../../../src/search/breadth-first.js";
 import { OrbitSystem } from "../../../src/search/orbit-system.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { interpret } from "../../../src/steps/engine.js";
-import { present } from "../../../src/typed/values/value.js";
 import { temporaryFolder } from "../../support/files.js";
 import { haveSameRepresentatives } from "../../support/orbits.js";
 import { modelOf } from "../../support/spec.js";

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import { compareExpectations, unreducedOptions } from "../../../src/check/expectations.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/steps/compile.js";
-import type { Model } from "../../../src/typed/ir/ir.js";
-import { present } from "../../../src/typed/values/value.js";
+import type { Model } from "../../../src/steps/model.js";
 import { difference } from "../../steps/random/compare.js";
 import { seeded } from "../../support/mutations.js";
 import { MANY_PERMUTATIONS } from "../../support/symmetric.js";

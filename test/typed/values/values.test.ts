@@ -1,10 +1,13 @@
 import fc from "fast-check";
 import { hash, Set as ImmutableSet, is } from "immutable";
 import { describe, expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
+import type { Datum } from "../../../src/engine/datum.js";
+import { expressionText } from "../../../src/engine/datum-text.js";
 import type { Type } from "../../../src/typed/ir/ir.js";
-import { type Datum, expressionText, fromDatum, toDatum } from "../../../src/typed/values/datum.js";
+import { fromDatum, toDatum } from "../../../src/typed/values/datum.js";
 import { eachValue, hasType, sizeOf, valuesOf } from "../../../src/typed/values/domain.js";
-import { compare, elementsOf, entriesOf, hashOf, present, same, type Value } from "../../../src/typed/values/value.js";
+import { compare, elementsOf, entriesOf, hashOf, same, type Value } from "../../../src/typed/values/value.js";
 import { smallTypes } from "../../support/types.js";
 
 const seed = 20260101;

@@ -1,8 +1,8 @@
 import { isStackOverflow } from "../../../base/limits.js";
+import type { Datum } from "../../../engine/datum.js";
 import { notationOf } from "../../../engine/notation.js";
 import type { NamedValue } from "../../../engine/result.js";
 import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
-import type { Datum } from "../../../typed/values/datum.js";
 import type { Expr, Parameter } from "../../core.js";
 import { childrenOf, type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
 import { toDatum, type Value, ValueError } from "../../values/index.js";

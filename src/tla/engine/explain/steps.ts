@@ -1,7 +1,7 @@
+import { present } from "../../../base/present.js";
 import { lineAt } from "../../../base/sources/locate.js";
 import type { Branch } from "../../../engine/engine.js";
 import type { TraceStep, Wait } from "../../../engine/result.js";
-import { present } from "../../../typed/values/value.js";
 import { Level, type Term } from "../../evaluate/index.js";
 import { type NamedAction, wholeSpan } from "../actions.js";
 import type { Machine } from "../machine.js";

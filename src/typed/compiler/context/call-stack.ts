@@ -1,10 +1,10 @@
+import { cached } from "../../../base/cached.js";
 import { hasStackRoom, limits } from "../../../base/limits.js";
 import type { Span } from "../../../base/source.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Code, Global, Local } from "../../../wasm/function-builder.js";
 import { isCall } from "../../ir/analysis/call-graph.js";
 import type { Expr } from "../../ir/ir.js";
-import { cached } from "../../values/value.js";
 import type { ModuleContext } from "./module-context.js";
 
 /*

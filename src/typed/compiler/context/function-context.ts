@@ -1,10 +1,11 @@
+import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Code, Label, Local, Locals } from "../../../wasm/function-builder.js";
 import type { ValueType } from "../../../wasm/opcodes.js";
 import type { Binding, Type } from "../../ir/ir.js";
 import { Typing } from "../../values/infer-bounds.js";
-import { present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import { isWide } from "../layout/value-encoding.js";
 import type { StackFrame } from "./call-stack.js";
 import type { Frames, ModuleContext } from "./module-context.js";

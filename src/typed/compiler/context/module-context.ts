@@ -1,3 +1,5 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { EmitTarget, HostFunctions } from "../../../engine/abi/abi.js";
 import type { Global, Locals } from "../../../wasm/function-builder.js";
@@ -8,7 +10,7 @@ import type { Program } from "../../program/program.js";
 import type { StateSymmetry } from "../../symmetry/orbits.js";
 import { withBounds } from "../../values/bounded-types.js";
 import type { Cycle } from "../../values/recursive-bounds.js";
-import { cached, present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import type { Layout, Slot } from "../layout/state-layout.js";
 import { imageOf, wordsOf, wordsOfImage } from "../layout/value-encoding.js";
 import { CallStack } from "./call-stack.js";

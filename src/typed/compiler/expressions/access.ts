@@ -1,10 +1,11 @@
+import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Expr, ExprNode, Type } from "../../ir/ir.js";
 import { BOOL, isEmptyType, withBounds } from "../../values/bounded-types.js";
 import { hasType, isSparse, sizeOf, valuesOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present, same, type Value } from "../../values/value.js";
+import { same, type Value } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { keysOf } from "../layout/state-layout.js";
 import { convert } from "../values/convert.js";

@@ -1,10 +1,10 @@
+import { present } from "../../../base/present.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import { ALL_INTS, type Expr, type ExprNode, type Type } from "../../ir/ir.js";
 import { range, type TypeOf } from "../../values/bounded-types.js";
 import { isSparse, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { isEvaluatedOnce, isLazy } from "../../values/evaluation-rules.js";
 import { kindOf, maxLength } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { isInterned } from "../layout/value-encoding.js";
 import { elementIn, popNode, pushLength } from "../values/heap-nodes.js";

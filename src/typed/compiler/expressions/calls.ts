@@ -1,6 +1,7 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import type { Expr, ExprNode, Type } from "../../ir/ir.js";
 import { sharedKey, summaryOf } from "../../values/evaluation-rules.js";
-import { cached, present } from "../../values/value.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
 import type { DefinitionFunction, OnceFunction } from "../context/module-context.js";
 import { isWide } from "../layout/value-encoding.js";

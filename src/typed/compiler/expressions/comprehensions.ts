@@ -1,9 +1,9 @@
+import { present } from "../../../base/present.js";
 import type { Binder, Expr, ExprNode, Type } from "../../ir/ir.js";
 import { eachChild } from "../../ir/visit.js";
 import { BOOL, boundsOf, elementsOf, range, withBounds } from "../../values/bounded-types.js";
 import { isEnumerable, isSparse, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
 import { isWide } from "../layout/value-encoding.js";
 import { convert } from "../values/convert.js";

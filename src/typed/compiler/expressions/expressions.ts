@@ -1,10 +1,10 @@
+import { present } from "../../../base/present.js";
 import type { Label, Local } from "../../../wasm/function-builder.js";
 import type { Expr, ExprNode, Type } from "../../ir/ir.js";
 import { BOOL, isEmptyType, unwrapped, withBounds } from "../../values/bounded-types.js";
 import { isSparse } from "../../values/domain.js";
 import { childrenOf, isEvaluatedOnce } from "../../values/evaluation-rules.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
 import { pushConstant } from "../values/constants.js";
 import { convert } from "../values/convert.js";

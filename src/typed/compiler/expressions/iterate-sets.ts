@@ -1,10 +1,11 @@
+import { present } from "../../../base/present.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Binder, Expr, ExprNode, Type } from "../../ir/ir.js";
 import { boundsOf, join, type TypeOf, withBounds } from "../../values/bounded-types.js";
 import { isEnumerable, MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
 import { isLazy } from "../../values/evaluation-rules.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { hasInterned, isInterned, isWide } from "../layout/value-encoding.js";
 import { pushInterned } from "../values/constants.js";

@@ -1,9 +1,10 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import { ownLevelOf } from "../../ir/analysis/levels.js";
 import type { Binder, Binding, Expr, ExprNode, Model, Type } from "../../ir/ir.js";
 import { isEmptyType } from "../../values/bounded-types.js";
 import { childrenOf, isLazy, namesBoundBy } from "../../values/evaluation-rules.js";
-import { cached, present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { isInterned, isWide, widthOf } from "../layout/value-encoding.js";
 import { pushMemoized } from "../values/memoize.js";

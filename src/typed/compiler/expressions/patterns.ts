@@ -1,9 +1,9 @@
+import { present } from "../../../base/present.js";
 import type { Label, Local } from "../../../wasm/function-builder.js";
 import type { Expr, Pattern, Type } from "../../ir/ir.js";
 import { eachBinding, subpatternsOf } from "../../ir/visit.js";
 import { isEmptyType, withBounds } from "../../values/bounded-types.js";
 import { isImpossible, isUnwrapping } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
 import { itemsIn, type Place, placeOf, popToCopy, read, readHead, readToLocal, unwrap } from "../values/places.js";
 import { evaluate } from "./expressions.js";

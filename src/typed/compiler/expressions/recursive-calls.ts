@@ -1,11 +1,12 @@
+import { cached } from "../../../base/cached.js";
 import { limits } from "../../../base/limits.js";
+import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { ExprNode, Type } from "../../ir/ir.js";
 import { isSubtype } from "../../values/bounded-types.js";
 import { summaryOf } from "../../values/evaluation-rules.js";
 import { type Cycle, cycleOf } from "../../values/recursive-bounds.js";
-import { cached, present } from "../../values/value.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
 import { isWide } from "../layout/value-encoding.js";
 import { convert } from "../values/convert.js";

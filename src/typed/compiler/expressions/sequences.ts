@@ -1,8 +1,8 @@
+import { present } from "../../../base/present.js";
 import { NODE_HEADER } from "../../../engine/abi/heap-layout.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Expr, ExprNode, Type } from "../../ir/ir.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { elementWords, isInterned } from "../layout/value-encoding.js";
 import { convert } from "../values/convert.js";

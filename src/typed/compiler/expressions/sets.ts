@@ -1,10 +1,10 @@
+import { present } from "../../../base/present.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Expr, ExprNode, Type } from "../../ir/ir.js";
 import { BOOL, elementsOf, isSameType, isSubtype, join, type TypeOf, withBounds } from "../../values/bounded-types.js";
 import { isEnumerable, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { isLazy } from "../../values/evaluation-rules.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { isInterned } from "../layout/value-encoding.js";
 import { pushOperand } from "../values/compare.js";

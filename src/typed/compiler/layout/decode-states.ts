@@ -1,4 +1,5 @@
 import { List } from "immutable";
+import { present } from "../../../base/present.js";
 import type { StateStorage } from "../../../engine/abi/abi.js";
 import { NODE_HEADER, WORD_COUNT } from "../../../engine/abi/heap-layout.js";
 import {
@@ -14,7 +15,7 @@ import { mapComponents, type Type } from "../../ir/ir.js";
 import type { Program } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
 import { functionFrom, isSparse, MIN_STORED_INT, valuesOf } from "../../values/domain.js";
-import { asProduct, itemTypes, present, product, same, setOfSorted, type Value } from "../../values/value.js";
+import { asProduct, itemTypes, product, same, setOfSorted, type Value } from "../../values/value.js";
 import { keysOf, type Layout, layoutOf, packChunks } from "./state-layout.js";
 import {
   elementWords,

@@ -1,10 +1,11 @@
+import { present } from "../../../base/present.js";
 import type { Nodes } from "../../../engine/abi/stored-layout.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Channel, Type, Variable } from "../../ir/ir.js";
 import { membersOf, type Program } from "../../program/program.js";
 import { withBoundsFor } from "../../values/bounded-types.js";
 import { hasType, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
-import { present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import { hasInterned, imageOf, isOrdered, isWide, toWholeWords, widthOf, wordsOfImage } from "./value-encoding.js";
 
 /*

@@ -1,3 +1,5 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import { type Nodes, noNodes } from "../../../engine/abi/stored-layout.js";
 import { componentsOf, type Type } from "../../ir/ir.js";
 import { isSparse, MIN_STORED_INT, sizeOf, valuesOf } from "../../values/domain.js";
@@ -7,12 +9,10 @@ import {
   asProduct,
   asSequence,
   asSet,
-  cached,
   elementsOf,
   entriesOf,
   itemTypes,
   keysOf,
-  present,
   product,
   type Value,
 } from "../../values/value.js";

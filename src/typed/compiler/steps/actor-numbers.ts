@@ -1,8 +1,8 @@
+import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Model } from "../../ir/ir.js";
 import { hasFewInstances } from "../../program/atoms.js";
 import { sizeOf } from "../../values/domain.js";
-import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import type { Choice } from "../expressions/iterate-sets.js";

@@ -1,7 +1,7 @@
+import { present } from "../../../base/present.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Channel, Expr, StatementNode, Type } from "../../ir/ir.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { findKey, variablePlace } from "../expressions/access.js";
 import { clear } from "../expressions/enumerate-type.js";

@@ -1,7 +1,7 @@
+import { present } from "../../../base/present.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { ExprNode, StepReference, Type } from "../../ir/ir.js";
 import { BOOL } from "../../values/bounded-types.js";
-import { present } from "../../values/value.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
 import { evaluateToLocal } from "../expressions/expressions.js";
 import { ifWanted } from "../expressions/iterate-sets.js";

@@ -1,6 +1,7 @@
+import { present } from "../../../base/present.js";
 import { type CacheableMember, MAX_CACHED_MEMBERS, MAX_CACHED_WORDS } from "../../../engine/abi/abi.js";
 import type { Expr } from "../../ir/ir.js";
-import { present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { rankOfKey } from "../expressions/access.js";
 import { isInterned, rowOf, widthOf } from "../layout/value-encoding.js";

@@ -1,10 +1,10 @@
+import { present } from "../../../base/present.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { Binding, Expr, Pattern, StatementNode } from "../../ir/ir.js";
 import type { TypeOf } from "../../values/bounded-types.js";
 import { isLazy } from "../../values/evaluation-rules.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import { FunctionContext, type Region } from "../context/function-context.js";
 import { evaluate } from "../expressions/expressions.js";
 import { elementsIn } from "../expressions/iterate-sets.js";

@@ -1,6 +1,6 @@
+import { present } from "../../../base/present.js";
 import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../ir/analysis/accesses.js";
 import type { Block, Expr, Model, Process, Stepper } from "../../ir/ir.js";
-import { present } from "../../values/value.js";
 
 /*
  * Decides which steps of two members of a process, or of two steppers, are independent. Two steps are independent if

@@ -1,7 +1,7 @@
+import { present } from "../../../base/present.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { Expr, Initialisation, Type } from "../../ir/ir.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { memberPlace, variablePlace } from "../expressions/access.js";

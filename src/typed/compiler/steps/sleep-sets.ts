@@ -1,9 +1,9 @@
+import { present } from "../../../base/present.js";
 import { MAX_ASLEEP, type SleepSetCells, type SleepSetEffect } from "../../../engine/abi/abi.js";
 import type { Code, Label, Local } from "../../../wasm/function-builder.js";
 import type { Block, Channel, Model, Statement } from "../../ir/ir.js";
 import { eachStatement } from "../../ir/visit.js";
 import type { Program } from "../../program/program.js";
-import { present } from "../../values/value.js";
 import type { ModuleContext } from "../context/module-context.js";
 import type { Profiling } from "../context/profiling.js";
 import { isIndependent, isInsideConstraints, type Step, stepsOf } from "./independence.js";

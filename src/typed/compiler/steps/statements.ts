@@ -1,10 +1,11 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import { withSpan } from "../../../engine/abi/unsupported.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Block, Expr, Statement, StatementNode } from "../../ir/ir.js";
 import { blocksOf } from "../../ir/visit.js";
 import { isSparse } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { cached, present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { findKey, popPositionIndex, valueAtKey, variablePlace } from "../expressions/access.js";
 import { bindLet, branchIf, evaluate, evaluateAs } from "../expressions/expressions.js";

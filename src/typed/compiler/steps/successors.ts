@@ -1,9 +1,10 @@
+import { present } from "../../../base/present.js";
 import type { EmittedFunctions } from "../../../engine/abi/abi.js";
 import type { Callee, Label, Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { Channel, Process, Type } from "../../ir/ir.js";
 import { sizeOf } from "../../values/domain.js";
-import { present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
 import type { Frames, ModuleContext } from "../context/module-context.js";
 import { memberPlace } from "../expressions/access.js";

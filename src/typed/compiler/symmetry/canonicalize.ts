@@ -1,3 +1,4 @@
+import { present } from "../../../base/present.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { Type } from "../../ir/ir.js";
@@ -12,7 +13,6 @@ import {
 } from "../../symmetry/orbits.js";
 import { elementsOf, unwrapped } from "../../values/bounded-types.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { isInterned } from "../layout/value-encoding.js";

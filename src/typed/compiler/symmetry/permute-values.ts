@@ -1,3 +1,5 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
@@ -7,7 +9,7 @@ import type { TypeOf } from "../../values/bounded-types.js";
 import { sizeOf, valuesOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { symmetricIn } from "../../values/permute.js";
-import { cached, present, setOfSorted, type Value } from "../../values/value.js";
+import { setOfSorted, type Value } from "../../values/value.js";
 import { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import {

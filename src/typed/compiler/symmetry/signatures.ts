@@ -1,3 +1,4 @@
+import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
@@ -16,7 +17,7 @@ import {
 import type { TypeOf } from "../../values/bounded-types.js";
 import { sizeOf, valuesOf } from "../../values/domain.js";
 import { symmetricIn } from "../../values/permute.js";
-import { present, setOfSorted } from "../../values/value.js";
+import { setOfSorted } from "../../values/value.js";
 import { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { isInterned, isWide, nodeElementOf } from "../layout/value-encoding.js";

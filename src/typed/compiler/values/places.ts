@@ -1,8 +1,8 @@
+import { present } from "../../../base/present.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Type } from "../../ir/ir.js";
 import type { TypeOf } from "../../values/bounded-types.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
 import { headOf, isWide, type Part, partsOf, payloadOf, rowOf, widthOf, wordsOf } from "../layout/value-encoding.js";
 

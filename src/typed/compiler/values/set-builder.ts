@@ -1,10 +1,10 @@
+import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Type } from "../../ir/ir.js";
 import type { TypeOf } from "../../values/bounded-types.js";
 import { MAX_SET_SIZE } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
-import { present } from "../../values/value.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { elementWords, isInterned } from "../layout/value-encoding.js";
 import { convert } from "./convert.js";

@@ -1,6 +1,6 @@
+import { cached } from "../../../base/cached.js";
 import { isNameOfData, wordsOf } from "../../../base/words.js";
 import type { Action, Model, Type } from "../../ir/ir.js";
-import { cached } from "../../values/value.js";
 
 /*
  * `Put(key in Key)` and `Stand(s in Server)` can have the same types and assign in the same way. Only the names say
@@ -22,10 +22,9 @@ export function findDataParameters(action: Action, model: Model): readonly numbe
 }
 
 /** Returns the name with which a text begins, without the alias of an import. */
-function firstName(text: string, { tree }: Model): string {
+function firstName(text: string, { aliases }: Model): string {
   const [, first = "", second] = /^(\w*)(?:\.(\w+))?/.exec(text) ?? [];
-  const isAlias = tree.spec.declarations.some((d) => d.kind === "import" && d.alias?.text === first);
-  return isAlias ? (second ?? first) : first;
+  return aliases?.includes(first) ? (second ?? first) : first;
 }
 
 /** Variants with fields that come from a variable or a definition are messages or the like, also those without any. */

@@ -1,12 +1,13 @@
+import { present } from "../../../base/present.js";
 import { cover, type Span } from "../../../base/source.js";
 import { lineAt } from "../../../base/sources/locate.js";
+import { datumText, keyText } from "../../../engine/datum-text.js";
 import type { TraceStep, Wait } from "../../../engine/result.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Binder, Expr } from "../../ir/ir.js";
 import type { Program } from "../../program/program.js";
-import { datumText, keyText, toDatum } from "../../values/datum.js";
+import { toDatum } from "../../values/datum.js";
 import { bindingsOf } from "../../values/evaluation-rules.js";
-import { present } from "../../values/value.js";
 import { matches } from "../semantics/binders.js";
 import type { BlockingPoint, BranchVisitor } from "../semantics/branches.js";
 import { mailboxOf } from "../semantics/channels.js";

@@ -1,9 +1,10 @@
+import { present } from "../../../base/present.js";
 import type { Explanation, NamedValue } from "../../../engine/result.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Binding, Expr, ExprNode } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";
 import { bindingsOf, namesOfBinders } from "../../values/evaluation-rules.js";
-import { present, same, type Value } from "../../values/value.js";
+import { same, type Value } from "../../values/value.js";
 import { forEachChoice } from "../semantics/binders.js";
 import { bindLet, holds, selectArm } from "../semantics/expressions.js";
 import type { Frame } from "../semantics/frame.js";

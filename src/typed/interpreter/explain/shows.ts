@@ -1,8 +1,10 @@
+import { present } from "../../../base/present.js";
+import { datumText } from "../../../engine/datum-text.js";
 import type { ShowLine, Shown } from "../../../engine/result.js";
 import { catchFault } from "../../../engine/transition-system.js";
 import type { Show } from "../../ir/ir.js";
-import { datumText, toDatum } from "../../values/datum.js";
-import { present, type Value } from "../../values/value.js";
+import { toDatum } from "../../values/datum.js";
+import type { Value } from "../../values/value.js";
 import { choicePointsOf, choicesAt } from "../semantics/binders.js";
 import { evaluate } from "../semantics/expressions.js";
 import type { Frame } from "../semantics/frame.js";

@@ -1,12 +1,12 @@
+import { present } from "../../../base/present.js";
+import type { Span } from "../../../base/source.js";
 import type { TraceStep } from "../../../engine/result.js";
 import type { Access, BlockedBranch, StepCode } from "../../../engine/step-code.js";
-import { executedSpans } from "../../../steps/executed-spans.js";
-import type { Model } from "../../ir/ir.js";
+import type { Executed, Model } from "../../ir/ir.js";
 import { hasFewInstances } from "../../program/atoms.js";
 import { statementsIn } from "../../program/program.js";
 import { fromDatum, toDatum } from "../../values/datum.js";
 import { bindingsOf } from "../../values/evaluation-rules.js";
-import { present } from "../../values/value.js";
 import type { BlockingPoint } from "../semantics/branches.js";
 import { mailboxOf } from "../semantics/channels.js";
 import type { Frame, State, Access as ValueAccess } from "../semantics/frame.js";
@@ -15,14 +15,17 @@ import { eachBranch, transitionSources } from "../semantics/successors.js";
 import { blockedIn } from "./deadlock.js";
 import { describeBranches, describeStep, type Instance } from "./step.js";
 
-export function stepCodeOf(system: Interpreter): StepCode<State> {
+/** Returns the parts of the text that a branch of a step executed. */
+type SpansOf = (step: TraceStep, executed: readonly Executed[]) => readonly Span[];
+
+export function stepCodeOf(system: Interpreter, spansOf: SpansOf): StepCode<State> {
   const { model } = system.program;
   return {
     branches: (state, like) =>
       describeBranches(system, state, instanceOf(like, model)).map((branch) => ({
         ...branch,
         accesses: () => branch.accesses.map(plainAccess),
-        executed: () => executedSpans(model, branch.step, branch.executed),
+        executed: () => spansOf(branch.step, branch.executed),
       })),
     waits: (state, isWanted) => blockedIn(system.frame(state), isWanted),
     eachBlocked(state, visit) {

@@ -1,10 +1,12 @@
+import { present } from "../../../base/present.js";
+import type { Datum } from "../../../engine/datum.js";
+import { datumText } from "../../../engine/datum-text.js";
 import type { MessageEvent, TraceStep } from "../../../engine/result.js";
 import { EvaluationFault, type Fault } from "../../../engine/transition-system.js";
-import type { Executed } from "../../../steps/executed-spans.js";
-import type { Binder, Expr, Stepper, Template } from "../../ir/ir.js";
+import type { Binder, Executed, Expr, Stepper, Template } from "../../ir/ir.js";
 import { eachExpr, eachTemplateExpr } from "../../ir/visit.js";
-import { type Datum, datumText, toDatum } from "../../values/datum.js";
-import { present, type Value } from "../../values/value.js";
+import { toDatum } from "../../values/datum.js";
+import type { Value } from "../../values/value.js";
 import { matches } from "../semantics/binders.js";
 import type { RunningProcess } from "../semantics/branches.js";
 import { evaluate } from "../semantics/expressions.js";

@@ -1,3 +1,4 @@
+import { present } from "../../../base/present.js";
 import type { Induction, InductionCell, InductionCounterexample, InductionOptions } from "../../../engine/temporal.js";
 import { type Fault, resultOrFault, type Truth } from "../../../engine/transition-system.js";
 import type { Binding, Expr, Model } from "../../ir/ir.js";
@@ -6,7 +7,7 @@ import type { Program } from "../../program/program.js";
 import { functionFrom, MAX_SET_SIZE } from "../../values/domain.js";
 import { namesOfBinders } from "../../values/evaluation-rules.js";
 import { withValueAt } from "../../values/maps.js";
-import { present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import { forEachChoice } from "../semantics/binders.js";
 import { holds } from "../semantics/expressions.js";
 import { Frame, State } from "../semantics/frame.js";
@@ -40,7 +41,7 @@ export class InterpretedInduction implements Induction<State> {
   readonly #program: Program;
   readonly #predicate: Expr;
   readonly #constraints: Model["constraints"];
-  readonly #cells: readonly InductionCell[];
+  readonly #cells: readonly InductionCell<Value>[];
   readonly #parts: readonly (readonly Part[])[];
   readonly #predicateParts: readonly Part[];
   readonly #samples: InductionOptions["samples"];
@@ -142,7 +143,7 @@ export class InterpretedInduction implements Induction<State> {
     return isComplete ? this.#checkState() : true;
   }
 
-  #assign({ slot, key }: InductionCell, value: Value): void {
+  #assign({ slot, key }: InductionCell<Value>, value: Value): void {
     const { type } = present(this.#program.model.variables[slot]);
     this.#values[slot] = key === undefined ? value : withValueAt(present(this.#values[slot]), type, key, value);
   }
@@ -207,7 +208,12 @@ export class InterpretedInduction implements Induction<State> {
  * Splits a predicate into parts that must all be true: sides of an `and`, cases of a `forall` over a constant set,
  * bodies of definitions. The names in `bound` have their values in the frame.
  */
-function split(expr: Expr, frame: Frame, bound: readonly Binding[], cells: readonly InductionCell[]): readonly Part[] {
+function split(
+  expr: Expr,
+  frame: Frame,
+  bound: readonly Binding[],
+  cells: readonly InductionCell<Value>[],
+): readonly Part[] {
   const isRigid = (part: Expr): boolean => !frame.summaryOf(part).isFlexible;
   if (expr.kind === "and") return split(expr.left, frame, bound, cells).concat(split(expr.right, frame, bound, cells));
   if (expr.kind === "quantifier" && expr.quantifier === "forall" && expr.binders.every(({ set }) => isRigid(set))) {

@@ -1,4 +1,6 @@
 import { Set as ImmutableSet, List } from "immutable";
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import type { InductionCell } from "../../../engine/temporal.js";
 import { catchFault } from "../../../engine/transition-system.js";
 import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../ir/analysis/accesses.js";
@@ -8,11 +10,9 @@ import { functionFrom, isSparse, MAX_SET_SIZE, sizeOf, valuesOf } from "../../va
 import { namesIn } from "../../values/evaluation-rules.js";
 import {
   asSequence,
-  cached,
   compare,
   denseFunction,
   itemTypes,
-  present,
   product,
   same,
   setOfSorted,
@@ -28,9 +28,9 @@ import type { Frame } from "../semantics/frame.js";
  */
 
 /** Returns the cells of all variables. Those of functions are sorted by key, so that related ones are adjacent. */
-export function cellsOf(program: Program): readonly InductionCell[] {
+export function cellsOf(program: Program): readonly InductionCell<Value>[] {
   const { model } = program;
-  const tables = model.variables.map(({ type, role }, slot): readonly InductionCell[] => {
+  const tables = model.variables.map(({ type, role }, slot): readonly InductionCell<Value>[] => {
     if (role.kind === "channel") return channelCells(slot, role.channel, model);
     const members = "process" in role ? program.members[role.process] : undefined;
     if (members !== undefined && !members.includes(undefined) && type.kind === "function") {
@@ -46,7 +46,7 @@ export function cellsOf(program: Program): readonly InductionCell[] {
   return [...alone, ...byKey.flat()];
 }
 
-function cell(slot: number, key: Value | undefined, type: Type): InductionCell {
+function cell(slot: number, key: Value | undefined, type: Type): InductionCell<Value> {
   const size = sizeOf(type);
   if (type.kind !== "set") return { slot, key, size, valueAt: (index) => present(valuesOf(type)[index]) };
   // Compiled code needs only the masks, so a set is built on first use.
@@ -68,7 +68,7 @@ function subsetMasks(elements: number): readonly number[] {
 }
 
 /** Returns the mailboxes of a channel. If it is not `fifo`, their values are the sorted sequences. */
-function channelCells(slot: number, index: number, model: Model): readonly InductionCell[] {
+function channelCells(slot: number, index: number, model: Model): readonly InductionCell<Value>[] {
   const { key: keys, message, max, fifo } = present(model.channels[index]);
   const of = { kind: "seq", of: message, max } as const;
   let mailboxes: readonly Value[] | undefined;
@@ -90,7 +90,7 @@ function isSorted(mailbox: Value): boolean {
 /** Returns the numbers of the cells that an expression reads. The `names` have their values in the frame. */
 export function cellsRead(
   whole: Expr,
-  cells: readonly InductionCell[],
+  cells: readonly InductionCell<Value>[],
   frame: Frame,
   names: ReadonlySet<number>,
 ): Set<number> {
@@ -130,14 +130,14 @@ const MAX_ELEMENTS = 4;
 export type Below = (bound: number) => number;
 
 /** True if the cell's type contains no function with more keys than the language allows. */
-export function isDrawable(cell: InductionCell, model: Model): boolean {
+export function isDrawable(cell: InductionCell<Value>, model: Model): boolean {
   const hasTooManyKeys = (type: Type): boolean =>
     (type.kind === "function" && !isSparse(type) && sizeOf(type.key) > MAX_SET_SIZE) ||
     componentsOf(type).some(hasTooManyKeys);
   return !hasTooManyKeys(typeOfCell(cell, model));
 }
 
-function typeOfCell({ slot, key }: InductionCell, model: Model): Type {
+function typeOfCell({ slot, key }: InductionCell<Value>, model: Model): Type {
   const { type } = present(model.variables[slot]);
   return key !== undefined && type.kind === "function" ? type.value : type;
 }
@@ -146,7 +146,7 @@ function typeOfCell({ slot, key }: InductionCell, model: Model): Type {
  * Draws a random value for a cell. Sets get smaller with the number of `rejected` values: an invariant about all
  * elements is rarely true of half of all possible ones.
  */
-export function drawCell(cell: InductionCell, model: Model, below: Below, rejected: number): Value {
+export function drawCell(cell: InductionCell<Value>, model: Model, below: Below, rejected: number): Value {
   const { role } = present(model.variables[cell.slot]);
   const value = drawValue(typeOfCell(cell, model), below, rejected);
   if (role.kind !== "channel" || present(model.channels[role.channel]).fifo) return value;

@@ -1,11 +1,13 @@
 import type { Diagnostic } from "../../../base/diagnostic.js";
+import { present } from "../../../base/present.js";
+import { briefText } from "../../../engine/datum-text.js";
 import { catchFault, EvaluationFault } from "../../../engine/transition-system.js";
-import { constantFaults, differentConstant, missingMember } from "../../../steps/errors/claims.js";
-import type { GivenConstants } from "../../../steps/lower/interpreted-bounds.js";
+import { constantFaults, differentConstant, missingMember } from "../../ir/constant-errors.js";
+import type { GivenConstants } from "../../ir/ir.js";
 import { type Conversion, type MappedPart, type Model, type Refinement, typeName } from "../../ir/ir.js";
 import { membersOf, type Program } from "../../program/program.js";
-import { briefText, toDatum } from "../../values/datum.js";
-import { present, same, type Value } from "../../values/value.js";
+import { toDatum } from "../../values/datum.js";
+import { same, type Value } from "../../values/value.js";
 import { evaluate, holds } from "./expressions.js";
 import { Frame } from "./frame.js";
 import { programOf } from "./program.js";

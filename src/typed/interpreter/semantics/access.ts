@@ -1,7 +1,8 @@
 import { List } from "immutable";
+import { present } from "../../../base/present.js";
 import type { Expr, ExprNode, Type } from "../../ir/ir.js";
 import { valueAt, withValueAt } from "../../values/maps.js";
-import { asInteger, asProduct, asSequence, present, type SequenceValue, type Value } from "../../values/value.js";
+import { asInteger, asProduct, asSequence, type SequenceValue, type Value } from "../../values/value.js";
 import { type AccessTarget, noSuchKey, noSuchPosition, noSuchProcess } from "./errors.js";
 import { evaluate } from "./expressions.js";
 import type { Frame } from "./frame.js";

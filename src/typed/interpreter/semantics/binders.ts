@@ -1,7 +1,8 @@
+import { present } from "../../../base/present.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Binder, Binding, Pattern } from "../../ir/ir.js";
 import { bindingsOf } from "../../values/evaluation-rules.js";
-import { Product, present, same, type Value } from "../../values/value.js";
+import { Product, same, type Value } from "../../values/value.js";
 import type { Frame, StepEvent } from "./frame.js";
 import { type Elements, elementsIn, iterate } from "./sets.js";
 import { withoutWitnessesOf } from "./witnesses.js";

@@ -1,4 +1,6 @@
 import { List } from "immutable";
+import { present } from "../../../base/present.js";
+import type { Permutation } from "../../../engine/permutations.js";
 import type { Type } from "../../ir/ir.js";
 import type { Program } from "../../program/program.js";
 import { canonicalOrder } from "../../symmetry/labelling.js";
@@ -11,8 +13,8 @@ import {
   sketchType,
 } from "../../symmetry/orbits.js";
 import { firstMembersOf, signaturesOf } from "../../symmetry/signatures.js";
-import { type Permutation, permute } from "../../values/permute.js";
-import { asSet, compare, compareAll, entriesOf, FunctionValue, present, same, type Value } from "../../values/value.js";
+import { permute } from "../../values/permute.js";
+import { asSet, compare, compareAll, entriesOf, FunctionValue, same, type Value } from "../../values/value.js";
 import { State } from "./frame.js";
 
 /** Returns the representative of a state's orbit: see symmetry/orbits.ts. */

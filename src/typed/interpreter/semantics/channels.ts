@@ -1,4 +1,5 @@
 import { List } from "immutable";
+import { present } from "../../../base/present.js";
 import type { Channel, StatementNode } from "../../ir/ir.js";
 import { valuesOf } from "../../values/domain.js";
 import {
@@ -8,7 +9,6 @@ import {
   entriesOf,
   FunctionValue,
   keysOf,
-  present,
   type SequenceValue,
   same,
   type Value,

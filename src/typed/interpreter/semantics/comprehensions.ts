@@ -1,18 +1,11 @@
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import type { ExprNode, Type } from "../../ir/ir.js";
 import { functionOf, isSparse, MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { valueInType } from "../../values/maps.js";
-import {
-  cached,
-  entriesOf,
-  FunctionValue,
-  present,
-  product,
-  type SetValue,
-  type Table,
-  type Value,
-} from "../../values/value.js";
+import { entriesOf, FunctionValue, product, type SetValue, type Table, type Value } from "../../values/value.js";
 import { forEachChoice, matches } from "./binders.js";
 import { keyOutsideType, missingKey, noSuchKey, notExactlyOne, repeatedKey, tooLarge } from "./errors.js";
 import { evaluate, holds } from "./expressions.js";

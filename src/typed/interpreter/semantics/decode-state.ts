@@ -1,5 +1,6 @@
+import type { Datum } from "../../../engine/datum.js";
 import type { Model, Variable } from "../../ir/ir.js";
-import { type Datum, fromDatum, toDatum } from "../../values/datum.js";
+import { fromDatum, toDatum } from "../../values/datum.js";
 import { hasType } from "../../values/domain.js";
 import { entriesOf, type Value } from "../../values/value.js";
 import { State } from "./frame.js";

@@ -1,8 +1,9 @@
 import { limits } from "../../../base/limits.js";
 import type { Span } from "../../../base/source.js";
+import { briefText, expressionText } from "../../../engine/datum-text.js";
 import { EvaluationFault, type FaultKind } from "../../../engine/transition-system.js";
 import { type Expr, type Type, typeName } from "../../ir/ir.js";
-import { briefText, expressionText, toDatum } from "../../values/datum.js";
+import { toDatum } from "../../values/datum.js";
 import { findOutsideType, MAX_SET_SIZE, MAX_STORED_INT, MIN_STORED_INT } from "../../values/domain.js";
 import type { Value } from "../../values/value.js";
 import type { Frame } from "./frame.js";

@@ -1,20 +1,12 @@
 import { Set as ImmutableSet, List } from "immutable";
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import { EvaluationFault, type Fault, resultOrFault } from "../../../engine/transition-system.js";
 import { isRecursive } from "../../ir/analysis/call-graph.js";
 import type { Expr, ExprNode, Pattern } from "../../ir/ir.js";
 import { isEvaluatedOnce, sharedKey } from "../../values/evaluation-rules.js";
 import { valueInType } from "../../values/maps.js";
-import {
-  asBoolean,
-  asInteger,
-  asProduct,
-  cached,
-  entriesOf,
-  present,
-  product,
-  same,
-  type Value,
-} from "../../values/value.js";
+import { asBoolean, asInteger, asProduct, entriesOf, product, same, type Value } from "../../values/value.js";
 import { evaluateApply, evaluateElement, evaluateField, withEntry, withField } from "./access.js";
 import { matches } from "./binders.js";
 import {

@@ -1,12 +1,12 @@
+import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { NamedValue } from "../../../engine/result.js";
-import type { Executed } from "../../../steps/executed-spans.js";
-import type { Binding, Expr } from "../../ir/ir.js";
+import type { Binding, Executed, Expr } from "../../ir/ir.js";
 import type { ExprAtom } from "../../program/atoms.js";
 import type { Program, SiteCounters } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
 import { summaryOf } from "../../values/evaluation-rules.js";
-import { combineHashes, hashOf, present, same, type Value } from "../../values/value.js";
+import { combineHashes, hashOf, same, type Value } from "../../values/value.js";
 import type { Activation } from "./recursion.js";
 
 /** An event on a branch through a step. Events are recorded only if the branch is described. */

@@ -1,8 +1,9 @@
+import { present } from "../../../base/present.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Initialisation, Type } from "../../ir/ir.js";
 import { membersOf, type Program } from "../../program/program.js";
 import { MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
-import { denseFunction, present, type Value } from "../../values/value.js";
+import { denseFunction, type Value } from "../../values/value.js";
 import { choicesAt } from "./binders.js";
 import { alternativesOf, type BranchVisitor, exploreBranches, type Progress } from "./branches.js";
 import { emptyMailboxes } from "./channels.js";

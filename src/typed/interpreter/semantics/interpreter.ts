@@ -1,3 +1,4 @@
+import { present } from "../../../base/present.js";
 import {
   type Fault,
   resultOrFault,
@@ -8,7 +9,7 @@ import {
 } from "../../../engine/transition-system.js";
 import type { Expr, Model } from "../../ir/ir.js";
 import type { Program, SiteCounters } from "../../program/program.js";
-import { present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import { holds } from "./expressions.js";
 import { Frame, newEnvironment, State } from "./frame.js";
 import { eachInitialBranch } from "./initial-states.js";

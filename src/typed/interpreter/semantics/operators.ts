@@ -1,4 +1,5 @@
 import { Set as ImmutableSet, List } from "immutable";
+import { present } from "../../../base/present.js";
 import { compute } from "../../ir/arithmetic.js";
 import type { Comparison, Expr, ExprNode } from "../../ir/ir.js";
 import {
@@ -9,7 +10,6 @@ import {
   entriesOf,
   heldKeysOf,
   Product,
-  present,
   type SequenceValue,
   type SetValue,
   setOfSorted,

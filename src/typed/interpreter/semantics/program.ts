@@ -1,11 +1,14 @@
+import { cached } from "../../../base/cached.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
+import { present } from "../../../base/present.js";
+import { briefText } from "../../../engine/datum-text.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
-import { assumptionFails, constantFaults } from "../../../steps/errors/claims.js";
+import { assumptionFails, constantFaults } from "../../ir/constant-errors.js";
 import type { Expr, Model, Process } from "../../ir/ir.js";
 import { eachExpr } from "../../ir/visit.js";
 import type { Program } from "../../program/program.js";
-import { briefText, toDatum } from "../../values/datum.js";
-import { asSet, cached, elementsOf, present, product, type Value } from "../../values/value.js";
+import { toDatum } from "../../values/datum.js";
+import { asSet, elementsOf, product, type Value } from "../../values/value.js";
 import { evaluate, holds } from "./expressions.js";
 import { Frame } from "./frame.js";
 

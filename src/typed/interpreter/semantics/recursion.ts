@@ -1,8 +1,10 @@
+import { cached } from "../../../base/cached.js";
 import { limits } from "../../../base/limits.js";
+import { present } from "../../../base/present.js";
 import type { Call } from "../../ir/analysis/call-graph.js";
 import type { Definition, Expr, Model } from "../../ir/ir.js";
 import { childrenOf } from "../../values/evaluation-rules.js";
-import { cached, present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import { tooDeep } from "./errors.js";
 import { evaluate } from "./expressions.js";
 import type { Frame } from "./frame.js";

@@ -1,3 +1,5 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import type { Call } from "../../ir/analysis/call-graph.js";
 import type { Binder, Expr, ExprNode, Type } from "../../ir/ir.js";
 import {
@@ -13,16 +15,7 @@ import {
 } from "../../values/domain.js";
 import { isEvaluatedOnce, isLazy } from "../../values/evaluation-rules.js";
 import { valueInType } from "../../values/maps.js";
-import {
-  asInteger,
-  asSet,
-  cached,
-  elementsOf,
-  present,
-  type SetValue,
-  setOfSorted,
-  type Value,
-} from "../../values/value.js";
+import { asInteger, asSet, elementsOf, type SetValue, setOfSorted, type Value } from "../../values/value.js";
 import { matches } from "./binders.js";
 import { tooLarge } from "./errors.js";
 import { evaluate, holds } from "./expressions.js";

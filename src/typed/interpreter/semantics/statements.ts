@@ -1,8 +1,10 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import { componentsOf, type Type } from "../../../engine/types.js";
 import type { Access, Block, Statement, StatementNode } from "../../ir/ir.js";
 import { statementsIn } from "../../program/program.js";
 import { unwrapped } from "../../values/bounded-types.js";
-import { asProduct, cached, entriesOf, FunctionValue, present, type Value } from "../../values/value.js";
+import { asProduct, entriesOf, FunctionValue, type Value } from "../../values/value.js";
 import { update } from "./access.js";
 import { choicePointsOf, choicesAt, matches, recordNames } from "./binders.js";
 import { type Alternative, alternativesOf, type BranchVisitor, type Progress, reportBlocked } from "./branches.js";

@@ -1,6 +1,7 @@
+import { expressionText } from "../../../engine/datum-text.js";
 import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
 import type { Expr } from "../../ir/ir.js";
-import { expressionText, toDatum } from "../../values/datum.js";
+import { toDatum } from "../../values/datum.js";
 import { childrenOf } from "../../values/evaluation-rules.js";
 import { evaluate } from "./expressions.js";
 import type { Frame } from "./frame.js";

@@ -1,6 +1,7 @@
+import { present } from "../../../base/present.js";
 import { EvaluationFault, type Fault, type Transition } from "../../../engine/transition-system.js";
 import type { ExprNode, Model, Stepper, StepReference } from "../../ir/ir.js";
-import { asProduct, entriesOf, present, same, type Value } from "../../values/value.js";
+import { asProduct, entriesOf, same, type Value } from "../../values/value.js";
 import { choicePointsOf, choicesAt } from "./binders.js";
 import {
   alternativesOf,

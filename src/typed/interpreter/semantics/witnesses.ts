@@ -1,5 +1,6 @@
+import { present } from "../../../base/present.js";
 import type { Expr, Type } from "../../ir/ir.js";
-import { present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import type { Frame } from "./frame.js";
 
 /*

@@ -1,6 +1,7 @@
+import { cached } from "../../../base/cached.js";
 import type { Expr } from "../../ir/ir.js";
 import { hasPart } from "../../ir/visit.js";
-import { cached, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import type { Frame } from "./frame.js";
 
 /*

@@ -1,10 +1,10 @@
+import { present } from "../../../base/present.js";
 import type { Formula, Formulas } from "../../../engine/ltl.js";
 import { ownLevelOf } from "../../ir/analysis/levels.js";
 import type { Expr, Model } from "../../ir/ir.js";
 import { eachChild, hasPart } from "../../ir/visit.js";
 import type { ExprAtom } from "../../program/atoms.js";
 import { summaryOf } from "../../values/evaluation-rules.js";
-import { present } from "../../values/value.js";
 
 /*
  * After a behaviour has stopped, an operand of a temporal operator that uses `taken` is evaluated on the stuttering

@@ -1,11 +1,14 @@
 import { Map as ImmutableMap, List } from "immutable";
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
+import type { Permutation } from "../../../engine/permutations.js";
 import { resultOrFault, type Truth } from "../../../engine/transition-system.js";
 import type { Binding, Expr } from "../../ir/ir.js";
 import type { ExprAtom } from "../../program/atoms.js";
 import type { Program } from "../../program/program.js";
 import { freeNamesIn } from "../../values/evaluation-rules.js";
-import { type Permutation, permuteUntyped } from "../../values/permute.js";
-import { asBoolean, cached, present, same, type Value } from "../../values/value.js";
+import { permuteUntyped } from "../../values/permute.js";
+import { asBoolean, same, type Value } from "../../values/value.js";
 import { evaluate } from "../semantics/expressions.js";
 import { Frame, type State } from "../semantics/frame.js";
 import { contains } from "../semantics/sets.js";

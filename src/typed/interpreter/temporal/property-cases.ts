@@ -1,8 +1,9 @@
+import { present } from "../../../base/present.js";
 import type { Expr, ExprNode, Type } from "../../ir/ir.js";
 import { BOOL, elementsOf, range, withBounds, withBoundsFor } from "../../values/bounded-types.js";
 import { freeNamesIn } from "../../values/evaluation-rules.js";
 import { Typing } from "../../values/infer-bounds.js";
-import { present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import type { Frame } from "../semantics/frame.js";
 import { type Elements, iterate, valuesIn } from "../semantics/sets.js";
 

@@ -1,3 +1,4 @@
+import { present } from "../../../base/present.js";
 import { type Formula, Formulas } from "../../../engine/ltl.js";
 import {
   type Antecedent,
@@ -12,11 +13,10 @@ import type { Binder, Expr, ExprNode, Pattern } from "../../ir/ir.js";
 import type { ExprAtom } from "../../program/atoms.js";
 import type { Program } from "../../program/program.js";
 import { freeNamesIn, namesOfBinders } from "../../values/evaluation-rules.js";
-import { present, type Value } from "../../values/value.js";
+import type { Value } from "../../values/value.js";
 import { matches } from "../semantics/binders.js";
 import { evaluate } from "../semantics/expressions.js";
-import type { State } from "../semantics/frame.js";
-import { Frame } from "../semantics/frame.js";
+import { Frame, type State } from "../semantics/frame.js";
 import { bindArguments, elementsIn } from "../semantics/sets.js";
 import { literalWithTaken, usesTaken } from "./after-stop.js";
 import { Atoms, type Meaning, meaningOf } from "./property-atoms.js";

@@ -1,3 +1,4 @@
+import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { Engine } from "../../../engine/engine.js";
 import type { RefinementMapping, TemporalSemantics } from "../../../engine/temporal.js";
@@ -6,7 +7,7 @@ import type { Expr, MappedPart, Refinement } from "../../ir/ir.js";
 import type { RefinedModel } from "../../program/atoms.js";
 import type { Program } from "../../program/program.js";
 import { childrenOf } from "../../values/evaluation-rules.js";
-import { denseFunction, present, type Value } from "../../values/value.js";
+import { denseFunction, type Value } from "../../values/value.js";
 import { abstractProgramOf, convert, findFalseAssumption, mappedMembersOf } from "../semantics/abstract-program.js";
 import { evaluate } from "../semantics/expressions.js";
 import { Frame, newEnvironment, State } from "../semantics/frame.js";

@@ -1,10 +1,10 @@
+import { present } from "../../../base/present.js";
 import type { Explanation } from "../../../engine/result.js";
 import type { InductionOptions, Property, TemporalSemantics } from "../../../engine/temporal.js";
 import { resultOrFault, type Truth } from "../../../engine/transition-system.js";
 import type { Expr } from "../../ir/ir.js";
 import type { ExprPart } from "../../program/atoms.js";
 import { type ExprAtom, trueAtom } from "../../program/atoms.js";
-import { present } from "../../values/value.js";
 import { decidingParts, explainPredicate } from "../explain/predicate.js";
 import { InterpretedInduction } from "../induction/inductive-step.js";
 import type { RunningProcess } from "../semantics/branches.js";

@@ -1,0 +1,32 @@
+/*
+ * A value of the language as plain data, as an engine returns it. It describes itself and survives JSON and msgpack.
+ * Sets and functions are in canonical order.
+ */
+export type Datum =
+  | boolean
+  | Integer
+  | null
+  /** Only in TLA+, where a model value is a `variant`. */
+  | { readonly string: string }
+  /**
+   * Without arguments: `{ variant: "Ack" }`. Labels of processes and symmetric values (`RM#1`) have this form, too.
+   * Runs saved by version 0.1.0 have no `fields`.
+   */
+  | { readonly variant: string; readonly arguments?: readonly Datum[]; readonly fields?: readonly string[] }
+  | { readonly record: readonly (readonly [field: string, value: Datum])[] }
+  | { readonly tuple: readonly Datum[] }
+  | { readonly set: readonly Datum[] }
+  | { readonly seq: readonly Datum[] }
+  /** If `sparse`, the keys whose value is `none` are left out. */
+  | { readonly function: readonly (readonly [key: Datum, value: Datum])[]; readonly sparse?: true };
+
+/** @asType integer */
+export type Integer = number;
+
+/**
+ * A whole number that is not negative.
+ *
+ * @asType integer
+ * @minimum 0
+ */
+export type Count = number;

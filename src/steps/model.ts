@@ -1,0 +1,18 @@
+import type * as ir from "../typed/ir/ir.js";
+import type { ResolvedSpec } from "./names/symbols.js";
+import type * as ast from "./syntax/ast.js";
+
+/** The typed model of a `.steps` spec. The package exports this type. */
+export interface Model extends ir.Model {
+  readonly claims: readonly ir.Claim<Model>[];
+  /** The syntax tree, so that further expressions can be compiled in its terms (compile-queries.ts). */
+  readonly tree: Pick<ResolvedSpec, "spec" | "imported" | "files"> & {
+    readonly chosen: ast.ModelDeclaration | undefined;
+  };
+}
+
+/** Returns a model that has passed through typed/ with the type that it had before. */
+export function withTree(model: ir.Model): Model {
+  if (!("tree" in model)) throw new Error("internal error: a model without a syntax tree");
+  return model as Model;
+}
