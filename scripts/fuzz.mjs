@@ -42,8 +42,8 @@ function run({ seed, specs, minutes, relation, folder }) {
   const limit = specs === undefined ? { MINUTES: `${minutes}` } : { SPECS: `${specs}` };
   const hasEngines = (relation ?? "engines") === "engines" && folder === undefined;
   const files = [
-    ...(hasEngines ? ["test/steps/random/engines.test.ts"] : []),
-    ...(relation === "engines" ? [] : ["test/steps/metamorphic/relations.test.ts"]),
+    ...(hasEngines ? ["test/steps/random/engines.slow.test.ts"] : []),
+    ...(relation === "engines" ? [] : ["test/steps/metamorphic/relations.slow.test.ts"]),
   ];
   const { status } = spawnSync("npx", ["vitest", "run", ...files, "--disable-console-intercept"], {
     cwd: root,

@@ -4,7 +4,7 @@ import * as memoryMap from "../../src/search/packed/worker/memory-map.js";
 /*
  * A batch of the default size reserves more than 64 MiB. V8 answers each such reservation with a full garbage
  * collection, which takes longer than a small check. So a search gets a smaller batch, unless its test chooses a size.
- * The default is tested by test/steps/random/engines.test.ts and by all that runs the built package.
+ * The default is tested by test/steps/random/engines.slow.test.ts and by all that runs the built package.
  */
 
 const SMALL = { wave: 1 << 13, records: 1 << 16 };

@@ -2,7 +2,7 @@ import { oneOf, type Random, seeded } from "../../support/mutations.js";
 
 /*
  * Small random modules with fairness and temporal properties. TLC can check all but some that pass a temporal formula
- * to `Both`. Its recorded verdicts in temporal-random.test.ts depend on the order in which random numbers are drawn.
+ * to `Both`. Its recorded verdicts in temporal-random.slow.test.ts depend on the order in which random numbers are drawn.
  */
 
 /** The texts of M.tla, M.cfg and Abs.tla, by file name. */
