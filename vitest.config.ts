@@ -1,8 +1,13 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { builtModules } from "./test/support/modules.js";
 
+/** Files that take more than two seconds. `npm test` leaves them out. */
 const slow = ["test/**/*.slow.test.ts"];
+
+/** Files that replace an export of a module. Only modules that Vite has loaded allow that. */
+const mocks = ["test/**/*.mocks.test.ts"];
 
 /** What needs `dist/`: the command, its threads, the package, and the files of earlier releases. */
 const built = [
@@ -19,8 +24,7 @@ const cluster = ["test/cli/cluster/**/*.test.ts"];
 /** Starts the files that take minutes first, so that no core is idle at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLong = ({ moduleId }: TestSpecification) =>
-      /\/(corpus|engines|mutants|fuzz)\.slow\.test\.ts$/.test(moduleId);
+    const isLong = ({ moduleId }: TestSpecification) => /\/(corpus|engines|mutants|fuzz)\.slow\./.test(moduleId);
     return (await super.sort(files)).sort((a, b) => Number(isLong(b)) - Number(isLong(a)));
   }
 }
@@ -28,15 +32,29 @@ class LongestFirst extends BaseSequencer {
 /** If there are extra certificates, each start of Node takes 70 ms longer. Only the test that installs needs them. */
 const withoutCertificates = { NODE_EXTRA_CA_CERTS: "", REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? "" };
 
-const needsBuild = { globalSetup: ["test/support/build.ts"] };
-const ofSource = { setupFiles: ["test/support/small-batches.ts"] };
+/**
+ * On many small specs, V8 spends half of the processor time optimising and collecting garbage. With these flags it
+ * optimises later and collects less often. Later releases of Node refuse the last one.
+ */
+const forSmallSpecs = [
+  "--min-semi-space-size=32",
+  "--max-semi-space-size=32",
+  "--single-threaded-gc",
+  "--no-turbo-inlining",
+  ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : []),
+];
+
+const [modules, build] = ["test/support/modules.ts", "test/support/build.ts"];
 
 const shared = {
   maxWorkers: "100%",
-  server: { deps: { external: [/\/node_modules\//, /\/dist\//] } },
+  server: { deps: { external: [/\/node_modules\//, /\/(dist|\.modules)\//] } },
   testTimeout: 60_000,
   hookTimeout: 120_000,
+  env: withoutCertificates,
 };
+
+const ofSource = { ...shared, setupFiles: ["test/support/small-batches.ts"], execArgv: process.env.FLAGS?.split(" ") ?? forSmallSpecs };
 
 export default defineConfig({
   test: {
@@ -44,45 +62,31 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     projects: [
       {
+        plugins: [builtModules],
         test: {
-          ...shared,
           ...ofSource,
           name: "unit",
           // Sharing modules saves a third of the time. The slow tests cannot: V8 would go on optimising their huge specs.
           isolate: false,
           include: ["test/**/*.test.ts"],
-          exclude: [...slow, ...built, ...cluster],
-          globalSetup: ["test/support/grammar.ts"],
+          exclude: [...slow, ...mocks, ...built],
+          globalSetup: [modules],
         },
       },
+      { plugins: [builtModules], test: { ...ofSource, name: "slow", include: slow, globalSetup: [build, modules] } },
+      { test: { ...ofSource, name: "mocks", include: mocks, globalSetup: [build] } },
       {
-        test: {
-          ...shared,
-          ...ofSource,
-          ...needsBuild,
-          name: "slow",
-          include: slow,
-          // On many small specs, V8 spends as long optimising as running. This saves a quarter of the processor time.
-          // The stack, in KiB, has room for the largest recursive definitions of random specs.
-          execArgv: ["--no-turbo-inlining", "--stack-size=3000"],
-        },
+        plugins: [builtModules],
+        test: { ...shared, name: "package", include: built, exclude: cluster, globalSetup: [build, modules] },
       },
-      {
-        test: { ...shared, ...needsBuild, name: "package", include: built, exclude: cluster, env: withoutCertificates },
-      },
-      { test: { ...shared, ...needsBuild, name: "cluster", include: cluster, env: withoutCertificates } },
+      { plugins: [builtModules], test: { ...shared, name: "cluster", include: cluster, globalSetup: [build, modules] } },
       {
         resolve: { alias: { vscode: fileURLToPath(new URL("editors/vscode/test/vscode.ts", import.meta.url)) } },
         test: { ...shared, name: "vscode", include: ["editors/vscode/test/**/*.test.ts"] },
       },
       {
         resolve: { alias: { everystep: fileURLToPath(new URL("src/index.ts", import.meta.url)) } },
-        test: {
-          ...shared,
-          name: "explorer",
-          include: ["explorer/test/**/*.test.ts"],
-          globalSetup: ["test/support/grammar.ts", "explorer/test/build-site.ts"],
-        },
+        test: { ...shared, name: "explorer", include: ["explorer/test/**/*.test.ts"], globalSetup: ["explorer/test/build-site.ts"] },
       },
     ],
   },

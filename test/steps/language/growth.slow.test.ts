@@ -1,4 +1,5 @@
-import { beforeEach, expect, test, vi } from "vitest";
+import { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
+import { beforeEach, expect, test } from "vitest";
 import { check, compile } from "../../../src/index.js";
 import { stopwatch } from "../../support/processor.js";
 
@@ -10,7 +11,7 @@ import { stopwatch } from "../../support/processor.js";
 const SMALL = 100;
 
 // Times are those that a user gets, with batches of the default size: see test/support/small-batches.ts.
-beforeEach(() => void vi.restoreAllMocks());
+beforeEach(() => setDefaultSizes(undefined));
 
 const lines = (count: number, line: (at: number) => string): string =>
   Array.from({ length: count }, (_, at) => line(at)).join("\n");

@@ -1,4 +1,5 @@
-import { expect, test, vi } from "vitest";
+import { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
+import { expect, test } from "vitest";
 import { compile } from "../../../src/steps/compile.js";
 import { seeded } from "../../support/mutations.js";
 import { ReadyThreads } from "../../support/threads.js";
@@ -25,7 +26,7 @@ test(`${title} (seed ${SEED}) come out the same from both engines`, {
   timeout: 600_000 + 90_000 * (MINUTES ?? 0),
 }, async () => {
   // Some specs are searched with batches of the default size: see test/support/small-batches.ts.
-  vi.restoreAllMocks();
+  setDefaultSizes(undefined);
   const report = await run({
     seed: SEED,
     mayContinue: MINUTES === undefined ? (specs) => specs < SPECS : forMinutes(MINUTES),

@@ -18,7 +18,7 @@ const ALGORITHM_TAIL = '\\* BEGIN TRANSLATION (chksum(pcal) = "0" /\\ chksum(tla
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8");
 const modules = [
   ...["twophase", "paxos", "ticket"].map((name) => read(`../../../bench/peers/${name}.tla`)),
-  ...["Depot", "Halve"].map((name) => read(`algorithms/${name}.tla`).replace("====", ALGORITHM_TAIL)),
+  ...["Depot", "Halve"].map((name) => read(`../pluscal/algorithms/${name}.tla`).replace("====", ALGORITHM_TAIL)),
   inModule("THEOREM ASSUME NEW x PROVE x\n<1>1. PICK y : y BY DEF x\n<1> QED OBVIOUS\nI == INSTANCE N WITH a <- +"),
 ];
 const configuration = 'CONSTANTS N = {a, {1, "s"}} F(1) = 2 Op <- [M] Other\nINIT I NEXT N INVARIANTS A B';

@@ -214,11 +214,18 @@ function roomOf(shards: number, records: number): number {
   return shards === 1 ? records : Math.min(records, Math.ceil((2 * records) / shards));
 }
 
+let defaultSizes: Sizes | undefined;
+
+/** Replaces the sizes for searches that choose none. Tests of small specs are faster with small batches. */
+export function setDefaultSizes(sizes: Sizes | undefined): void {
+  defaultSizes = sizes;
+}
+
 export function planOf(needs: PlanOptions): Plan {
   const { words, workers, shards, constraints, hasSleepSets = false } = needs;
   const words64 = Math.ceil(words / 2);
   const [state, record] = [8 * words64, 8 * words64 + 8];
-  const { sizes = { wave: workers === 1 ? MAX_BATCH_ALONE : MAX_BATCH_SHARED, records: RECORDS } } = needs;
+  const { sizes = defaultSizes ?? { wave: workers === 1 ? MAX_BATCH_ALONE : MAX_BATCH_SHARED, records: RECORDS } } = needs;
   const { memory = Number.POSITIVE_INFINITY } = needs;
   const affordable = Math.max(MIN_BATCH, Math.floor((memory * BATCH_SHARE) / (BYTES_PER_STATE_BYTE * state)));
   const batch = Math.min(sizes.wave, Math.max(16, Math.floor(BATCH_BYTES / state)), affordable);

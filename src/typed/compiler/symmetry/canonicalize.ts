@@ -25,10 +25,11 @@ import { ValuePermuter } from "./permute-values.js";
 import { defineNextOrder, defineSortMembers, MOVED, type Ordering, TIED } from "./sort-members.js";
 
 /*
- * Replaces each successor by the representative of its orbit (src/typed/symmetry/orbits.ts) before it is emitted. For each
- * symmetric type, memory holds the marks of its members as numbers, the members sorted by marks, and the permutation
- * that sorts them. If members have equal marks and the state shows their order, the code tries all such orders and
- * keeps the least state. It alternates between two frames. If there may be too many orders, labelling.ts finds one.
+ * Replaces each successor by the representative of its orbit (src/typed/symmetry/orbits.ts) before it is emitted. For
+ * each symmetric type, memory holds the marks of its members as numbers, the members sorted by marks, and the
+ * permutation that sorts them. If members have equal marks and the state shows their order, the code tries all such
+ * orders and keeps the least state. It alternates between two frames. If there may be too many orders, labelling.ts
+ * finds one.
  */
 
 /**

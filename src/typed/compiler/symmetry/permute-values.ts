@@ -51,9 +51,9 @@ import { fromRank, toRank } from "../values/rank.js";
 import { defineSort } from "../values/sort.js";
 
 /*
- * Permutes the members of symmetric types in values (src/typed/values/permute.ts). The permutation is in memory: for each
- * type, one 32-bit word per member, the number that it is mapped to. If members occur in keys or in elements of small
- * sets, the whole key or element type has such a table of ranks.
+ * Permutes the members of symmetric types in values (src/typed/values/permute.ts). The permutation is in memory: for
+ * each type, one 32-bit word per member, the number that it is mapped to. If members occur in keys or in elements of
+ * small sets, the whole key or element type has such a table of ranks.
  */
 export class ValuePermuter {
   readonly context: ModuleContext;
