@@ -30,7 +30,7 @@ import { boundOfTerm } from "./value-ranges.js";
  *
  * A reduced search of the eager model without an error is therefore right for every state. If it finds one, the spec
  * may or may not have it in some state of the orbit, and all states are searched again with the original model
- * (check/check.ts).
+ * (check/restarts.ts).
  */
 
 export interface EvaluatedParts {

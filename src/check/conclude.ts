@@ -1,0 +1,81 @@
+import type { CheckResult, Cut } from "../engine/result.js";
+import type { End, SearchCounters } from "../engine/search-counters.js";
+import { NUMBERS_EXHAUSTED, STORE_EXHAUSTED } from "../search/packed/search.js";
+import { buildResult } from "./build-result.js";
+import type { CheckOptions } from "./check.js";
+import { checkInductiveSteps } from "./induction.js";
+import { violatedInSearch } from "./outcome/claim-outcome.js";
+import { profileOf } from "./outcome/profile.js";
+import { findPointsOfNoReturn, NO_CHOICES } from "./point-of-no-return.js";
+import type { ExploredCheck } from "./run-search.js";
+import type { TemporalOutcomes } from "./temporal/claims.js";
+
+/** A check whose verdicts are final. */
+export interface DecidedCheck<S> extends ExploredCheck<S> {
+  /** `temporalOutcomes` and those of the inductive steps. */
+  readonly outcomes: TemporalOutcomes;
+  readonly cut: Cut | undefined;
+}
+
+/** Checks the inductive steps, and determines what cut the check short. If nothing did, calls `onDecided`. */
+export async function decide<S>(check: ExploredCheck<S>): Promise<DecidedCheck<S>> {
+  const { options, engine, selected, progress, stop, search, engineUsed, searchResult, temporalOutcomes } = check;
+  const inductiveOptions = { ...options, isCompiled: engineUsed.name === "generated", stop };
+  const outcomes = await checkInductiveSteps(temporalOutcomes, engine, searchResult, selected, inductiveOptions, () =>
+    progress.report(search.counters, 0),
+  );
+  const cut = cutOf(outcomes.cut ?? search.counters.end, options, {
+    states: search.counters.states,
+    failure: outcomes.failure ?? search.counters.failure,
+  });
+  if (cut === undefined) options.onDecided?.(violatedInSearch(engine, searchResult));
+  return { ...check, outcomes, cut };
+}
+
+/** Builds the result with its traces, and reports the profile. */
+export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> {
+  const { make, model, options, claims, engine, clock, stop, search, engineUsed, searchResult } = check;
+  const choices = options.why ? await findPointsOfNoReturn(make(model, claims), searchResult, stop) : NO_CHOICES;
+  const claimsDecided = clock.elapsed();
+  const result = buildResult(engine, searchResult, {
+    selected: check.selected,
+    hasNamedClaims: options.claims !== undefined,
+    temporal: check.outcomes,
+    cut: check.cut,
+    engine: engineUsed,
+    symmetry: check.plan.reduction.describe(search),
+    choices,
+    seconds: clock.totalSeconds(),
+  });
+  const phases = { prepared: check.prepared, searched: check.searched, claimsDecided, concluded: clock.elapsed() };
+  options.onProfile?.(profileOf(engine, search, { engine: engineUsed.name, ...phases }));
+  return engine.conclude?.(result) ?? result;
+}
+
+function cutOf(
+  end: End | undefined,
+  options: CheckOptions,
+  { states, failure = "" }: Pick<SearchCounters, "states" | "failure">,
+): Cut | undefined {
+  const { maxStates, maxDepth, seconds, signal, memory, disk } = options;
+  switch (end) {
+    case "max-states":
+      return { kind: end, limit: maxStates ?? 0 };
+    case "max-depth":
+      return { kind: end, limit: maxDepth ?? 0 };
+    case "stopped":
+      if (signal?.aborted) return { kind: signal.reason === "memory" ? "memory" : "interrupted" };
+      return seconds === undefined ? { kind: "interrupted" } : { kind: "time", seconds };
+    case "memory":
+      if (failure === NUMBERS_EXHAUSTED) return { kind: "max-states", limit: states };
+      if (failure === STORE_EXHAUSTED) return { kind: end };
+      return { kind: end, limit: memory, disk: disk !== undefined };
+    case "disk":
+    case "cluster":
+      return { kind: end, reason: failure };
+    case "exhausted":
+    case "violation":
+    case undefined:
+      return undefined;
+  }
+}

@@ -1,0 +1,51 @@
+import type { Engine, EngineFactory } from "../engine/engine.js";
+import type { Outline } from "../engine/outline.js";
+import { languageOf } from "../languages.js";
+import type { InternalOptions } from "./check.js";
+import { type Clock, ProgressReporter, startClock } from "./progress.js";
+import { searchedClaims, selectClaims } from "./select-claims.js";
+import { refutable } from "./temporal/early-refutation.js";
+import { MappedInitialStates } from "./temporal/mapped-initial-states.js";
+
+/** A check before its first search. All of its searches share these members. */
+export interface PreparedCheck<S> {
+  readonly make: EngineFactory<S>;
+  readonly model: Outline;
+  readonly options: InternalOptions;
+  /** All claims of the check, as indices into `Outline.claims`. */
+  readonly selected: readonly number[];
+  /** The selected claims that a search decides. */
+  readonly claims: readonly number[];
+  /** The selected claims that a part of the states can refute. */
+  readonly toRefute: readonly number[];
+  /** The engine of the spec itself, without reduction. */
+  readonly engine: Engine<S>;
+  readonly initialStates: MappedInitialStates<S>;
+  readonly clock: Clock;
+  readonly progress: ProgressReporter;
+  /** True if the check is aborted or its time is up. */
+  readonly stop: () => boolean;
+}
+
+/** Starts the clock, selects the claims and makes their engine. */
+export function prepare<S>(make: EngineFactory<S>, model: Outline, options: InternalOptions): PreparedCheck<S> {
+  const clock = startClock(options);
+  const selected = selectClaims(model, options.claims);
+  if (options.induct !== undefined && languageOf(model).compileInduction === undefined)
+    throw new RangeError("inductive steps are checked only for .steps specs, whose variables have types");
+  const claims = searchedClaims(model, selected);
+  const engine = make(model, claims);
+  return {
+    make,
+    model,
+    options,
+    selected,
+    claims,
+    engine,
+    initialStates: new MappedInitialStates(engine),
+    toRefute: refutable(model, selected),
+    clock,
+    progress: new ProgressReporter(options, clock),
+    stop: () => options.signal?.aborted === true || clock.elapsed() >= (options.seconds ?? Number.POSITIVE_INFINITY),
+  };
+}

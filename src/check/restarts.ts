@@ -1,0 +1,87 @@
+import type { StartSearch } from "./check.js";
+import { isCompiledEngineRequired, startReferenceFor } from "./choose-engine.js";
+import { isBaseCaseCut } from "./induction.js";
+import type { PreparedCheck } from "./prepare.js";
+import {
+  decideTemporalClaims,
+  type ExploredCheck,
+  runSearch,
+  type SearchedCheck,
+  type SearchPlan,
+  saveSnapshot,
+} from "./run-search.js";
+import { reductionOf } from "./symmetry-reduction.js";
+
+/*
+ * A check may need several searches. Each has the plan of the one before, with one change:
+ *
+ *   the compiled engine exhausts its stack            the reference interpreter searches
+ *   a memoised value is wrong                         nothing is memoised
+ *   symmetry invalidates the search or a claim        all states are searched
+ *   `maxStates` cuts the base case of an induction    all initial states are searched, and no others
+ *
+ * Only the first search continues from a checkpoint.
+ */
+
+/** Searches and decides the temporal claims, as often as it takes to get valid results. */
+export async function explore<S>(check: PreparedCheck<S>, startSearch: StartSearch<S>): Promise<ExploredCheck<S>> {
+  const explored = await exploreUntilValid(check, firstPlan(check, startSearch));
+  if (check.options.induct === undefined || !isBaseCaseCut(check.engine, explored.search)) return explored;
+  const baseCase = await exploreUntilValid(check, baseCasePlan(explored));
+  // The result names the limit that the caller set.
+  if (baseCase.search.counters.end === "max-depth") baseCase.search.counters.end = "max-states";
+  return baseCase;
+}
+
+function firstPlan<S>(check: PreparedCheck<S>, startSearch: StartSearch<S>): SearchPlan<S> {
+  const { make, engine, selected, options } = check;
+  const { maxStates, maxDepth, from } = options;
+  const limits = { continueAfterViolation: options.continue ?? false, maxStates, maxDepth };
+  return { startSearch, reduction: reductionOf(make, engine, selected, options), limits, isUnmemoised: false, from };
+}
+
+function baseCasePlan<S>({ plan, selected }: ExploredCheck<S>): SearchPlan<S> {
+  const continueAfterViolation = plan.limits.continueAfterViolation && selected.length > 1;
+  return restart(plan, { limits: { continueAfterViolation, maxStates: undefined, maxDepth: 1 } });
+}
+
+function restart<S>(plan: SearchPlan<S>, change: Partial<SearchPlan<S>>): SearchPlan<S> {
+  return { ...plan, ...change, from: undefined };
+}
+
+async function exploreUntilValid<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<ExploredCheck<S>> {
+  let attempt = await exploreOnce(check, plan);
+  while ("next" in attempt) attempt = await exploreOnce(check, attempt.next);
+  return attempt.valid;
+}
+
+/** Valid results, or the plan of the next search. A plan refers to no search, so a discarded one can be freed. */
+type Attempt<S> = { readonly valid: ExploredCheck<S> } | { readonly next: SearchPlan<S> };
+
+async function exploreOnce<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<Attempt<S>> {
+  const searched = await runSearch(check, plan);
+  const next = restartAfterSearch(searched);
+  if (next !== undefined) return { next };
+  if (searched.search.counters.end === "stopped") saveSnapshot(check, searched.search);
+  return acceptOrRestart(await decideTemporalClaims(searched));
+}
+
+/** Returns the plan of the next search; undefined if the results of this one are valid. */
+function restartAfterSearch<S>({ options, plan, search }: SearchedCheck<S>): SearchPlan<S> | undefined {
+  if (search.counters.isStackExhausted && !isCompiledEngineRequired(options))
+    return restart(plan, { startSearch: startReferenceFor("a `for` with this many choices") });
+  if (search.counters.hasWrongMemo) return restart(plan, { isUnmemoised: true });
+  const reduction = plan.reduction.retryAfter(search) ?? plan.reduction.verify(search);
+  return reduction === undefined ? undefined : restart(plan, { reduction });
+}
+
+/** Restarts without symmetry if a temporal claim needs all states. */
+function acceptOrRestart<S>(explored: ExploredCheck<S>): Attempt<S> {
+  const { stop, plan, search, temporalOutcomes } = explored;
+  const unreduced = plan.reduction.retryAfter(search, temporalOutcomes.inconclusive);
+  if (unreduced === undefined) return { valid: explored };
+  // Another search would stop at once, and lose the violations and the checkpoint of this one.
+  if (stop()) return { valid: { ...explored, temporalOutcomes: { ...temporalOutcomes, cut: "stopped" } } };
+  search.pausable?.dropGraph();
+  return { next: restart(plan, { reduction: unreduced }) };
+}
