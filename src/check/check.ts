@@ -119,6 +119,8 @@ export interface InternalOptions extends CheckOptions {
   readonly onDecided?: ((violated: readonly string[]) => void) | undefined;
   /** Looks for no violation of a temporal claim during the search. */
   readonly isTemporalAtEnd?: boolean | undefined;
+  /** See `TemporalCheckOptions`. */
+  readonly maxLookMs?: number | undefined;
 }
 
 export async function checkWith<S>(

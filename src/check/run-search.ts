@@ -92,13 +92,14 @@ export function saveSnapshot<S>({ options, clock }: PreparedCheck<S>, search: Se
 
 /** Decides the temporal claims. Requires a search whose results are valid. */
 export async function decideTemporalClaims<S>(check: SearchedCheck<S>): Promise<ExploredCheck<S>> {
-  const { engine, selected, initialStates, clock, progress, stop, plan, search, early } = check;
+  const { options, engine, selected, initialStates, clock, progress, stop, plan, search, early } = check;
   const searched = clock.elapsed();
   const searchResult = plan.reduction.resultFor(search);
   const temporalOutcomes = await checkTemporalClaims(engine, searchResult, selected, {
     stop,
     early,
     initialStates,
+    maxLookMs: options.maxLookMs,
     progress: (queue) => progress.report(searchResult.counters, queue),
   });
   return { ...check, searchResult, temporalOutcomes, searched };

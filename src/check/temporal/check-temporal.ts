@@ -26,6 +26,8 @@ export interface TemporalCheckOptions<S> extends GraphOptions {
   readonly early: EarlyRefutation<S> | undefined;
   /** Has the results for initial states that were checked before the search. */
   readonly initialStates?: MappedInitialStates<S>;
+  /** Replaces `MAX_LOOK_MS`, for tests. */
+  readonly maxLookMs?: number | undefined;
   /** Receives the number of states that remain. */
   readonly progress: (waiting: number) => void;
 }
@@ -38,7 +40,7 @@ export async function checkTemporalClaims<S>(
   given: TemporalCheckOptions<S>,
 ): Promise<TemporalOutcomes> {
   const isStopped = search.counters.end === "stopped";
-  const options = isStopped ? { ...given, stop: stopAfter(MAX_LOOK_MS) } : given;
+  const options = isStopped ? { ...given, stop: stopAfter(given.maxLookMs ?? MAX_LOOK_MS) } : given;
   const refuted = new RefutedRefinements(engine, search, () => options.stop?.() === true);
   refuted.find(options.initialStates ?? new MappedInitialStates(engine));
   const { outcomes, faults, inconclusive, cut } = refuted;

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { check, compile, type Progress } from "../../../src/index.js";
+import { check, type InternalOptions } from "../../../src/check/check.js";
+import { compile, type Progress } from "../../../src/index.js";
 
-// The check looks at them for a limited time, which a busy machine can use up.
-test("a stopped check reports properties that the visited states refute", { retry: 3 }, async () => {
+test("a stopped check reports properties that the visited states refute", async () => {
   const { model } = compile(`spec Long
 var n: 0..4000000000 = 0
 var light: 0..1 = 0
@@ -16,7 +16,9 @@ always possible Dark: light == 0`);
   const onProgress = ({ depth }: Progress): void => {
     if (depth > 9) stop.abort();
   };
-  const { claims, cut, status } = await check(model, { signal: stop.signal, onProgress });
+  // A busy machine can use up the default time.
+  const options: InternalOptions = { signal: stop.signal, onProgress, maxLookMs: Number.POSITIVE_INFINITY };
+  const { claims, cut, status } = await check(model, options);
   expect([status, cut?.kind]).toEqual(["fails", "interrupted"]);
   expect(claims.map((claim) => [claim.name, claim.status, claim.trace?.states.length])).toEqual([
     ["deadlock", "undecided", undefined],
