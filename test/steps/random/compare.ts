@@ -5,6 +5,7 @@ import { simulate } from "../../../src/check/simulate.js";
 import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import type { CheckResult } from "../../../src/engine/result.js";
+import type { SimulationResult } from "../../../src/engine/simulation-result.js";
 import type { Threads } from "../../../src/search/runtime/team.js";
 import { compileTree } from "../../../src/steps/compile.js";
 import { interpret } from "../../../src/steps/engine.js";
@@ -35,8 +36,12 @@ export async function outcomeOf(search: () => Promise<CheckResult>): Promise<Out
     return { result: await search() };
   } catch (error) {
     if (error instanceof Unsupported) return { refused: error.construct.replace(/^\w+: /, "") };
-    return { thrown: error instanceof Error ? `${error.name}: ${error.message}` : String(error) };
+    return thrown(error);
   }
+}
+
+function thrown(error: unknown): { readonly thrown: string } {
+  return { thrown: error instanceof Error ? `${error.name}: ${error.message}` : String(error) };
 }
 
 export function byReference(model: Model, mayContinue: boolean, maxStates?: number): Promise<Outcome> {
@@ -44,10 +49,9 @@ export function byReference(model: Model, mayContinue: boolean, maxStates?: numb
 }
 
 export async function behavioursDiffer(model: Model, seed: number): Promise<string | undefined> {
-  const [reference, compiled] = (["reference", "generated"] as const).map((engine) =>
-    simulate(model, { seed, engine, runs: 6, steps: 9 }).catch(String),
-  );
-  return differences(await reference, await compiled);
+  const by = (engine: "reference" | "generated") => simulate(model, { seed, engine, runs: 6, steps: 9 }).catch(thrown);
+  const [reference, compiled] = await Promise.all([by("reference"), by("generated")]);
+  return exceptions(reference, compiled) ?? differences(reference, compiled);
 }
 
 /** Settings of the compiled engine that must not change its results. */
@@ -128,11 +132,14 @@ function fromCopy(compiled: CompiledModel, copy: Model): CompiledModel {
 
 /** Returns the first difference of two results as text, or undefined. The time may differ. */
 export function difference(reference: Outcome, compiled: Outcome): string | undefined {
-  if ("thrown" in compiled || "thrown" in reference) {
-    return `reference: ${brief(reference)}\ncompiled: ${brief(compiled)}`;
-  }
-  if (!("result" in reference) || !("result" in compiled)) return undefined;
+  if (!("result" in reference) || !("result" in compiled)) return exceptions(reference, compiled);
   return differences(plain(reference.result), plain(compiled.result));
+}
+
+/** Describes the outcomes if either is an exception, even if both are the same one. */
+function exceptions(reference: Outcome | SimulationResult, compiled: Outcome | SimulationResult): string | undefined {
+  if (!("thrown" in reference) && !("thrown" in compiled)) return undefined;
+  return `reference: ${brief(reference)}\ncompiled: ${brief(compiled)}`;
 }
 
 function differences(reference: unknown, compiled: unknown): string | undefined {
@@ -140,7 +147,7 @@ function differences(reference: unknown, compiled: unknown): string | undefined 
   return found === undefined ? undefined : `${found.path}\nreference: ${found.left}\ncompiled: ${found.right}`;
 }
 
-function brief(outcome: Outcome): string {
+function brief(outcome: Outcome | SimulationResult): string {
   return "thrown" in outcome ? outcome.thrown : "a result";
 }
 
