@@ -17,8 +17,8 @@ import { randomUpdates } from "./random-updates.js";
 const SEEDS = Number(process.env.STEP_SEEDS ?? 4);
 const MAX_STATES = 100;
 
-/** Returns what both machines have found, as text. */
-function compare(files: RandomModel): string {
+/** Returns what both machines have found, as text, and the number of steps that were compared. */
+function compare(files: RandomModel): { readonly text: string; readonly steps: number } {
   const file = (name: string) => ({ name, text: present(files[name]) });
   const findModule = (name: string) => (name === "Abs" ? file("Abs.tla") : undefined);
   const { spec, diagnostics } = loadSpec({ ...file("M.tla"), config: file("M.cfg"), findModule });
@@ -27,6 +27,7 @@ function compare(files: RandomModel): string {
   const [plain, kept] = [new Machine(spec, heap), new Machine(spec, heap, { memoises: true })];
   const states = new Map<string, Int32Array>();
   const add = (state: Int32Array) => states.size >= MAX_STATES || states.set(state.join(), state.slice()).size > 0;
+  let steps = 0;
   const describe = (machine: Machine, state: Int32Array): unknown[] => {
     const { atoms, actors } = livenessOf(machine);
     const claims = machine.claims.flatMap(({ part }, at) => (part === "step" ? [machine.claim(at)] : []));
@@ -37,7 +38,11 @@ function compare(files: RandomModel): string {
     machine.now.set(state);
     addTruths();
     machine.successors({
-      state: () => lines.push(actors.marksOf(actors.ofStep()), ...claims.map(resultOrFault)) > 0 && add(machine.next),
+      state: () => {
+        lines.push(actors.marksOf(actors.ofStep()), ...claims.map(resultOrFault));
+        if (machine === kept) steps += 1;
+        return add(machine.next);
+      },
       fault: () => true,
     });
     addTruths();
@@ -50,7 +55,7 @@ function compare(files: RandomModel): string {
     if (JSON.stringify(found) !== JSON.stringify(wanted)) expect(found, files["M.tla"]).toEqual(wanted);
     all.push(found);
   }
-  return JSON.stringify(all);
+  return { text: JSON.stringify(all), steps };
 }
 
 function withActions(body: string, actions: readonly (readonly [action: string, subscript: string])[]): RandomModel {
@@ -75,7 +80,9 @@ Moves == u'[0] # u[0]
 }
 
 test("random modules with fairness and instances", { timeout: 600_000 }, () => {
-  for (let seed = 0; seed < 15 * SEEDS; seed++) compare(randomTemporalModel(seed));
+  let steps = 0;
+  for (let seed = 0; seed < 15 * SEEDS; seed++) steps += compare(randomTemporalModel(seed)).steps;
+  expect(steps).toBeGreaterThan(700 * SEEDS);
 });
 
 test("random modules with quantifiers, `LET` and errors", { timeout: 600_000 }, () => {
@@ -85,8 +92,10 @@ test("random modules with quantifiers, `LET` and errors", { timeout: 600_000 }, 
     ["\\A i \\in K : f[i] = 1 => A1(i)", "vars"],
     ["\\E m \\in s : A2(m.a) \\/ ~A3(m.b)", "Lows"],
   ] as const;
+  let steps = 0;
   for (let seed = 0; seed < SEEDS; seed++)
-    compare(withActions(`${randomUpdates(seed)}\nvars == <<n, f, r, s, q>>`, actions));
+    steps += compare(withActions(`${randomUpdates(seed)}\nvars == <<n, f, r, s, q>>`, actions)).steps;
+  expect(steps).toBeGreaterThan(700 * SEEDS);
 });
 
 const COUNTERS = `VARIABLES x, y
@@ -119,7 +128,9 @@ test.each<[string, string, string, boolean]>([
   ["an infinite value of an abstract variable", "Next /\\ L!Moves", "vars", false],
   ["an error in a mapping", "J!Up", "vars", true],
 ])("%s", (_, action, subscript, hasError) => {
-  expect(compare(withActions(COUNTERS, [[`(${action})`, subscript]])).includes("message")).toBe(hasError);
+  const { text, steps } = compare(withActions(COUNTERS, [[`(${action})`, subscript]]));
+  expect(steps).toBe(81);
+  expect(text.includes("message")).toBe(hasError);
 });
 
 test.each([
