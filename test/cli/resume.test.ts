@@ -8,6 +8,8 @@ import { folderWith, light, long } from "./specs.js";
 
 /* A check that is killed or stopped, and gone on with, comes to the same end as one that never was. */
 
+const SEED = Number(process.env.SEED ?? 20_261_122);
+
 /** Two million states; a violation, a witness and a constraint, all far from the start. */
 const digits = `spec Digits
 
@@ -116,8 +118,7 @@ describe("a check that is killed", () => {
     const begun = performance.now();
     const whole = result(everystep(["check", "a.steps", ...asJson], { cwd: folder }).stdout);
     const time = performance.now() - begun;
-    const seed = Math.floor(Math.random() * 2 ** 32);
-    const chance = random(seed);
+    const chance = random(SEED);
     let [kills, whileWriting, resumed] = [0, 0, 0];
     while (kills < 20) {
       if (existsSync(saved)) resumed += 1;
@@ -134,7 +135,7 @@ describe("a check that is killed", () => {
       if (running.hasDraft()) whileWriting += 1;
     }
     console.log(
-      `seed ${seed}: ${kills} kills, ${whileWriting} while a checkpoint was written, ${resumed} times gone on`,
+      `seed ${SEED}: ${kills} kills, ${whileWriting} while a checkpoint was written, ${resumed} times gone on`,
     );
     expect(whileWriting).toBeGreaterThan(0);
     expect(resumed).toBeGreaterThan(0);

@@ -64,14 +64,14 @@ function someStates(random: Random, words64: number, count: number, among: numbe
   });
 }
 
+const SEED = Number(process.env.SEED ?? 20_261_122);
 const MEMORY = 7 * 65536;
 
 describe("a shard that has no memory for all states", () => {
   for (const words64 of [1, 2, 3]) {
     for (const noted of [true, false]) {
       it(`finds the new ones of ${words64} words, in order, ${noted ? "by notes" : "reading all"}`, () => {
-        const seed = Math.floor(Math.random() * 2 ** 32);
-        const random = seeded(seed);
+        const random = seeded(SEED + 2 * words64 + Number(noted));
         const visited = new Delayed(shardOf({ words64, maxBytes: MEMORY }), words64, noted);
         const plain = new Plain();
         for (let level = 0; level < 12; level++) {
@@ -83,7 +83,7 @@ describe("a shard that has no memory for all states", () => {
             expected.push(...plain.probed(states).flatMap((at) => states.slice(at, at + 1)));
           }
           found.push(...visited.settle());
-          expect(found, `seed ${seed}, level ${level}`).toEqual(expected);
+          expect(found, `seed ${SEED}, level ${level}`).toEqual(expected);
         }
         expect(visited.runs.length).toBeGreaterThan(words64 === 1 ? 0 : 1);
         expect(visited.shard.bytes).toBeLessThanOrEqual(MEMORY + 65536);

@@ -5,6 +5,8 @@ import { Module } from "../../../src/wasm/module-builder.js";
 import { type Random, seeded } from "../../support/mutations.js";
 import { moved, Plain, probed, putBatch, type State, saved, shardOf, stateOf } from "../../support/shard.js";
 
+const SEED = Number(process.env.SEED ?? 20_261_122);
+
 /** Random states, drawn from few different ones, so that most of them repeat. */
 function someStates(random: Random, words64: number, count: number, among: number): readonly State[] {
   return Array.from({ length: count }, () => {
@@ -34,13 +36,12 @@ function hashed(states: readonly bigint[]): readonly bigint[] {
 describe("a shard of the visited set", () => {
   for (const words64 of [1, 2, 3, 7]) {
     it(`reports what is new as a plain set does, in states of ${words64} words, while it grows`, () => {
-      const seed = Math.floor(Math.random() * 2 ** 32);
-      const random = seeded(seed);
+      const random = seeded(SEED + words64);
       const shard = shardOf({ words64 });
       const plain = new Plain();
       for (let round = 0; round < 60; round++) {
         const states = someStates(random, words64, random(3000), 60_000);
-        expect(probed(shard, states), `seed ${seed}, round ${round}`).toEqual(plain.probed(states));
+        expect(probed(shard, states), `seed ${SEED}, round ${round}`).toEqual(plain.probed(states));
         expect(shard.size).toBe(plain.known.size);
       }
       expect(shard.size).toBeGreaterThan(30_000);

@@ -38,8 +38,7 @@ function formatted(text: string): string {
   throw new Error(result.diagnostics.map(({ message }) => message).join("\n"));
 }
 
-const seed = Number(process.env.SEED ?? Date.now() % 1_000_000);
-console.log(`test/steps/syntax/print: SEED=${seed}`);
+const seed = Number(process.env.SEED ?? 20_261_122);
 
 describe("printing a tree", () => {
   test.each(corpus)("%s is read again as it was", (_name, text) => {
