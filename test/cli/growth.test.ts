@@ -5,8 +5,8 @@ import { builtCommand, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 
 /*
- * What is ten times as long takes about ten times the processor time, in all threads. Time that grows with the square would be
- * up to a hundred times as much.
+ * What is ten times as long takes about ten times the processor time, in all threads. Time that grows with the square
+ * would be up to a hundred times as much. The start of the process would hide that, so an empty run is subtracted.
  */
 
 const METER = `
@@ -62,15 +62,32 @@ const shapes: Readonly<Record<string, Shape>> = {
   },
 };
 
-test.each(Object.entries(shapes))("%s", { timeout: 300_000 }, (_, { command, small, status, spec }) => {
+/** Returns the processor time of one run, in seconds. */
+function measure({ command, status, spec }: Shape, size: number): number {
   const cwd = temporaryFolder();
   writeFileSync(join(cwd, "meter.mjs"), METER);
-  const seconds = (size: number): number => {
-    writeFileSync(join(cwd, "a.steps"), spec(size));
-    const args = ["--import", "./meter.mjs", builtCommand(), command, "a.steps"];
-    expect(run(process.execPath, args, { cwd }).status).toBe(status);
-    return Number(readFileSync(join(cwd, "time"), "utf8"));
-  };
-  const once = seconds(small);
-  expect(seconds(10 * small) / once).toBeLessThan(15);
+  writeFileSync(join(cwd, "a.steps"), spec(size));
+  const args = ["--import", "./meter.mjs", builtCommand(), command, "a.steps"];
+  expect(run(process.execPath, args, { cwd }).status).toBe(status);
+  return Number(readFileSync(join(cwd, "time"), "utf8"));
+}
+
+const EMPTY: Shape = { command: "check", small: 1, status: 0, spec: ring };
+const MAX_GROWTH = 15;
+
+/** Noise only adds time. So if the growth looks too large, all runs are repeated, and the least time of each counts. */
+const MAX_ROUNDS = 3;
+
+/** The time of a run that has nothing to do. All shapes share it. */
+let empty = Number.POSITIVE_INFINITY;
+
+test.each(Object.entries(shapes))("%s", { timeout: 300_000 }, (_, shape) => {
+  let [small, large] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
+  for (let round = 0; round < MAX_ROUNDS; round++) {
+    if (round > 0 || !Number.isFinite(empty)) empty = Math.min(empty, measure(EMPTY, EMPTY.small));
+    small = Math.min(small, measure(shape, shape.small));
+    large = Math.min(large, measure(shape, 10 * shape.small));
+    if (large - empty < MAX_GROWTH * (small - empty)) break;
+  }
+  expect(large - empty, `${empty}, ${small} and ${large} seconds`).toBeLessThan(MAX_GROWTH * (small - empty));
 });
