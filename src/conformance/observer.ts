@@ -1,6 +1,7 @@
 import type { Calls, Parameter } from "../engine/calls.js";
 import type { Datum } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
+import { notationOf } from "../engine/notation.js";
 import type { Type } from "../engine/types.js";
 import { hasForm } from "../report/plain-data.js";
 import { findMisfit, isIntegerText, matches, scalarOf } from "./match-value.js";
@@ -38,7 +39,7 @@ export class Observer {
     readonly engine: Engine<unknown>,
     readonly calls: Calls<unknown>,
   ) {
-    this.#isTyped = engine.model.language === undefined;
+    this.#isTyped = notationOf(engine.model.language?.name).isTyped;
     this.#arguments = new Map(
       calls.signatures.flat().map((each) => [each.name, [...each.parameters, ...each.choices]]),
     );

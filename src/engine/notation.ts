@@ -15,6 +15,20 @@ export interface Notation {
   readonly entries: readonly [open: string, arrow: string, separator: string, close: string];
   /** The operator that joins two sequences. */
   readonly concatenation: string;
+  /** The operator that compares two values. */
+  readonly equality: string;
+  /** The text between the name of a field and its value. */
+  readonly fieldArrow: string;
+  /** True if a function can end with `_: value`, which stands for all other keys. */
+  readonly hasDefaultEntry: boolean;
+  /** True if variables have types. Otherwise only its values show the form of a variable. */
+  readonly isTyped: boolean;
+  /** True if a sequence is a function on `1..n`, so that such a function has the form `seq`. */
+  readonly sequenceIsFunction: boolean;
+  /** True if a record is a function on strings, so that any string can be a field. */
+  readonly recordIsFunction: boolean;
+  /** True if a tuple has the form `seq`. The form `tuple` is then free for the keys of nested functions. */
+  readonly tupleIsSequence: boolean;
 }
 
 const NOTATIONS: Readonly<Record<LanguageName, Notation>> = {
@@ -23,12 +37,26 @@ const NOTATIONS: Readonly<Record<LanguageName, Notation>> = {
     key: keyText,
     entries: ["[", ": ", ",", "]"],
     concatenation: "++",
+    equality: "==",
+    fieldArrow: ": ",
+    hasDefaultEntry: true,
+    isTyped: true,
+    sequenceIsFunction: false,
+    recordIsFunction: false,
+    tupleIsSequence: false,
   },
   tla: {
     text: (datum, maxLength = Infinity) => tlaText(datum, maxLength),
     key: tlaKey,
     entries: ["(", " :> ", " @@", ")"],
     concatenation: "\\o",
+    equality: "=",
+    fieldArrow: " |-> ",
+    hasDefaultEntry: false,
+    isTyped: false,
+    sequenceIsFunction: true,
+    recordIsFunction: true,
+    tupleIsSequence: true,
   },
 };
 

@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import { suggest } from "../base/suggest.js";
+import { notationOf } from "../engine/notation.js";
 import type { Signal } from "../engine/time-slices.js";
 import { formatDiagnostic } from "../report/diagnostics.js";
 import { formatPartLines, formatWhyLines } from "../report/explain-violation.js";
@@ -225,7 +226,7 @@ export class Walk {
   }
 
   async #runUntil(condition: string, signal: Signal | undefined): Promise<string[]> {
-    const example = this.#stepper.about.language === "tla" ? "turn = 1" : "turn == 1";
+    const example = `turn ${notationOf(this.#stepper.about.language).equality} 1`;
     if (condition === "") throw new CommandError(`\`until\` needs a condition, like \`until ${example}\``);
     const found = await this.#stepper.find(this.#present.state, condition, { signal });
     switch (found.kind) {

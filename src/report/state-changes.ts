@@ -7,7 +7,7 @@ import { partsOf, type StatePart } from "./state.js";
 import { formatStep, isShownByMessages } from "./step.js";
 import { plain } from "./style.js";
 import { isCompound } from "./untyped-values.js";
-import { currentLanguage, currentNotation, formatDatum, formatField, formatKey } from "./values.js";
+import { currentNotation, formatDatum, formatField, formatKey } from "./values.js";
 
 type Before = Pick<TraceState, "values">;
 type After = Pick<TraceState, "values" | "step">;
@@ -85,8 +85,7 @@ function zip<Key>(
 }
 
 function findElementChange(path: string, before: readonly Datum[], after: readonly Datum[]): Change[] | undefined {
-  // In TLA+, a function of 1..n is a sequence, too.
-  const isNested = currentLanguage() === "tla" && before.some(isCompound);
+  const isNested = currentNotation().sequenceIsFunction && before.some(isCompound);
   if (before.length !== after.length || (before.length < 2 && !isNested)) return undefined;
   const differing = before.flatMap((element, at) => {
     const other = after[at] ?? null;

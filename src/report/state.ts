@@ -4,7 +4,7 @@ import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize, widthOf } from "./printable-text.js";
 import { isSparseMap, withSameKeys } from "./sparse-maps.js";
 import { entriesOf, isCompound } from "./untyped-values.js";
-import { currentLanguage, currentNotation, formatDatum, formatField, formatKey } from "./values.js";
+import { currentNotation, formatDatum, formatField, formatKey } from "./values.js";
 
 /*
  * A state in the terms of the language: `P(1), P(2) at Li0`, `P(1).unchecked = {2}`, `road[John] = [Plan(1)]`, `k = 1`.
@@ -120,7 +120,7 @@ const MAX_FUNCTION_WIDTH = 90;
  */
 export function formatValueLines(name: string, value: Datum, old = value): StateLine[] {
   const whole = { text: `${name} = ${formatDatum(value)}`, changed: !isSameDatum(value, old) };
-  if (currentLanguage() === "tla")
+  if (!currentNotation().hasDefaultEntry)
     return widthOf(whole.text) <= MAX_FUNCTION_WIDTH ? [whole] : (formatLongTlaLines(name, value, old) ?? [whole]);
   if (!hasForm(value, "function") || isSparseMap(value) || widthOf(whole.text) <= MAX_FUNCTION_WIDTH) return [whole];
   const equal = [...groupBy(value.function, ([, each]) => formatDatum(each))];

@@ -3,7 +3,7 @@ import type { MessageEvent, NamedValue, Trace, TraceState, TraceStep } from "../
 import { groupBy, hasForm } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { partsOf, type StatePart } from "./state.js";
-import { currentLanguage, formatArguments, formatBindings, formatDatum, formatKey } from "./values.js";
+import { currentNotation, formatArguments, formatBindings, formatDatum, formatKey } from "./values.js";
 
 /** Formats a step: `Read(John)`, `P(2): Li3 → Li1` (`P(2): Li3` if it did not finish), `lose road[John]: Plan(1)`. */
 export function formatStep(step: TraceStep): string {
@@ -60,7 +60,7 @@ export function formatSentence({ says }: TraceStep, paint = (text: string): stri
 
 /** `road[John]`. A tuple of TLA+ is a `seq`, so a `tuple` stands for the keys of nested functions: `net[1][2]`. */
 export function formatMailbox(channel: string, key: MessageEvent["key"]): string {
-  const keys = key === undefined ? [] : hasForm(key, "tuple") && currentLanguage() === "tla" ? key.tuple : [key];
+  const keys = key === undefined ? [] : hasForm(key, "tuple") && currentNotation().tupleIsSequence ? key.tuple : [key];
   return sanitize(channel) + keys.map((each) => `[${formatKey(each)}]`).join("");
 }
 

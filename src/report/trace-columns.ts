@@ -2,7 +2,7 @@ import type { Datum } from "../engine/datum.js";
 import type { Shown, Trace, TraceVariable } from "../engine/result.js";
 import { groupBy, hasForm, isEqual } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
-import { currentLanguage, formatDatum, formatField, formatKey } from "./values.js";
+import { currentNotation, formatDatum, formatField, formatKey } from "./values.js";
 
 /*
  * The columns that a table of a trace can have. They are derived from the values alone. The page lists them again
@@ -135,6 +135,6 @@ function partAt(all: readonly Entries[], at: number): Shown[] {
 
 function entriesOf(value: Shown | undefined): Entries {
   if (hasForm(value, "function")) return value.function;
-  if (hasForm(value, "seq") && currentLanguage() === "tla") return value.seq.map((item, at) => [at + 1, item]);
+  if (hasForm(value, "seq") && currentNotation().sequenceIsFunction) return value.seq.map((item, at) => [at + 1, item]);
   return hasForm(value, "record") ? value.record : [];
 }

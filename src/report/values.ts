@@ -61,7 +61,8 @@ export function formatKey(key: Datum): string {
 
 /** Formats the access to a field: `.term`, or `["a b"]` for a key of a TLA+ record that is no name. */
 export function formatField(name: string): string {
-  return current === "steps" || isFieldName(name) ? `.${sanitize(name)}` : `[${formatKey({ string: name })}]`;
+  const canFollowDot = !currentNotation().recordIsFunction || isFieldName(name);
+  return canFollowDot ? `.${sanitize(name)}` : `[${formatKey({ string: name })}]`;
 }
 
 /**

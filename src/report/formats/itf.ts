@@ -1,4 +1,5 @@
 import type { Datum } from "../../engine/datum.js";
+import { notationOf } from "../../engine/notation.js";
 import type { Trace, TraceState } from "../../engine/result.js";
 import { componentsOf, type Type } from "../../engine/types.js";
 import { hasForm } from "../plain-data.js";
@@ -38,7 +39,7 @@ export function itfHead(
   valuesOf = (slot: number): readonly Datum[] => trace.states.map(({ values }) => values[slot] ?? null),
 ) {
   const forms = trace.variables.map((variable, slot): Form => {
-    if (trace.language === "tla") return variableForm(valuesOf(slot));
+    if (!notationOf(trace.language).isTyped) return variableForm(valuesOf(slot));
     const type = variable.type ?? typeOfValues(valuesOf(slot));
     return { type: formatType(type), write: (datum) => toItf(datum, type) };
   });

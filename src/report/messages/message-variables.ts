@@ -1,12 +1,13 @@
 import { wordsOf } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
+import { notationOf } from "../../engine/notation.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import type { Type } from "../../engine/types.js";
 import { hasForm, isEqual, isSameDatum } from "../plain-data.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { elementsOf } from "../state-tables/shape.js";
 import { entriesOf } from "../untyped-values.js";
-import { currentLanguage, formatDatum } from "../values.js";
+import { currentNotation, formatDatum } from "../values.js";
 import { addressOf, fieldsOf, kindOf } from "./message-fields.js";
 
 /*
@@ -51,10 +52,11 @@ const DATA = /^(votes?|keys?|edges?|entries|ledger|moves)$/;
 const MESSAGE_TYPE = /^(msg|message|packet|rpc|letter|envelope)s?$/;
 
 export function findMessageVariables(trace: Trace, moves: readonly Move[]): readonly MessageVariable[] {
+  const notation = notationOf(trace.language);
   const candidates = trace.variables.flatMap(({ name, role, type }, slot) => {
     const words = wordsOf(name);
     if (role !== "variable" || words.some((word) => HISTORY.test(word))) return [];
-    const depth = trace.language === "tla" ? depthOfBoxes(trace.states.map(({ values }) => values[slot] ?? null)) : 0;
+    const depth = notation.isTyped ? 0 : depthOfBoxes(trace.states.map(({ values }) => values[slot] ?? null));
     const valueIn = (values: readonly Datum[] | undefined): Datum => asBoxes(values?.[slot] ?? null, depth);
     const first = valueIn(trace.states[0]?.values);
     const isNamed = words.some((word) => BOX.test(word) || NETWORK.test(word));
@@ -186,7 +188,7 @@ type Box = Pick<Change, "keys" | "path">;
 const WHOLE: Box = { keys: [], path: [] };
 
 function innerBox({ keys, path }: Box, key: Datum): Box {
-  const isPair = hasForm(key, "tuple") || (hasForm(key, "seq") && currentLanguage() === "tla");
+  const isPair = hasForm(key, "tuple") || (hasForm(key, "seq") && currentNotation().tupleIsSequence);
   return { keys: keys.concat(isPair ? entriesOf(key).map(([, item]) => item) : key), path: [...path, key] };
 }
 

@@ -4,7 +4,7 @@ import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { formatActor, formatMailbox } from "../step.js";
-import { currentLanguage, formatDatum } from "../values.js";
+import { currentNotation, formatDatum } from "../values.js";
 import { addressOf, type End, fieldsOf, mayBeParticipant } from "./message-fields.js";
 import { type Change, findMessageVariables, hasFields, type MessageVariable, type Move } from "./message-variables.js";
 
@@ -255,7 +255,7 @@ class StepReader {
   }
 
   #letterOf(channel: string, { keys, path, message, text }: Change, receiverAt: number | undefined): Letter {
-    const written = currentLanguage() === "tla" ? path : keys;
+    const written = currentNotation().tupleIsSequence ? path : keys;
     const key = written.length > 1 ? { tuple: written } : written[0];
     const equal = this.#letters.get(text) ?? [];
     const known = equal.find((other) => formatMailbox(other.channel, other.key) === formatMailbox(channel, key));

@@ -1,6 +1,6 @@
 import type { Datum } from "../../engine/datum.js";
 import { hasForm, isSameDatum } from "../plain-data.js";
-import { currentLanguage, formatKey } from "../values.js";
+import { currentNotation, formatKey } from "../values.js";
 import { type Context, fitWidths, hasChange, PADDING, type Table, widest } from "./blocks.js";
 import { cellOf, compactWidthOf, formatCompact, legendOf, limit, MAX_COLUMNS, MAX_ROWS } from "./cell.js";
 import { splitIdle } from "./keyed.js";
@@ -60,9 +60,8 @@ export function sideOf(pair: Datum, side: number): Datum {
   return sidesOf(pair)[side] ?? null;
 }
 
-/** In TLA+, a tuple is a sequence. */
 function sidesOf(key: Datum): readonly Datum[] {
-  return hasForm(key, "tuple") ? key.tuple : currentLanguage() === "tla" && hasForm(key, "seq") ? key.seq : [];
+  return hasForm(key, "tuple") ? key.tuple : currentNotation().tupleIsSequence && hasForm(key, "seq") ? key.seq : [];
 }
 
 /** Returns a row of cells for each sequence of a function, with a column for each index. */

@@ -1,6 +1,6 @@
 import type { Datum } from "../../engine/datum.js";
 import { hasForm } from "../plain-data.js";
-import { currentLanguage, formatDatum, formatKey } from "../values.js";
+import { currentNotation, formatDatum, formatKey } from "../values.js";
 
 /*
  * Describes the values that one place of a state has had. Tables take their rows, columns and widths from shapes and
@@ -58,8 +58,9 @@ export class Shape {
     if (datum === null) return "none".length;
     if (typeof datum !== "object") return String(datum).length;
     if ("string" in datum) return formatDatum(datum).length;
-    // TLA+ writes ` :> ` and ` @@ ` for `: ` and `, `, and ` |-> ` in a record.
-    const [entrySigns, fieldSign] = currentLanguage() === "tla" ? [8, 5] : [4, 2];
+    const { entries, fieldArrow } = currentNotation();
+    const [, arrow, separator] = entries;
+    const entrySigns = arrow.length + separator.length + " ".length;
     let width = 0;
     if ("function" in datum) {
       for (const [key, value] of datum.function) {
@@ -81,7 +82,7 @@ export class Shape {
         const field = this.fields.get(name) ?? new Shape();
         this.fields.set(name, field);
         if (name === KIND && hasForm(value, "variant")) width += field.#addName(value.variant);
-        else width += field.add(value) + 2 + (hasNames ? name.length + fieldSign : 0);
+        else width += field.add(value) + 2 + (hasNames ? name.length + fieldArrow.length : 0);
       }
       return width;
     }

@@ -2,7 +2,7 @@ import type { Datum } from "../../engine/datum.js";
 import type { ShowLine, TraceState, TraceVariable } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
-import { currentLanguage } from "../values.js";
+import { currentNotation } from "../values.js";
 import { elementsOf, fieldOf, fieldsOf, type Key, KIND, Shape } from "./shape.js";
 
 export type State = Pick<TraceState, "values" | "shows">;
@@ -57,7 +57,7 @@ export class Survey {
   add(state: State): void {
     if (this.#seen.has(state)) return;
     this.#seen.add(state);
-    if (this.#states.push(state) === 1 && currentLanguage() === "tla") this.#findFunctionsOnStrings(state);
+    if (this.#states.push(state) === 1 && currentNotation().recordIsFunction) this.#findFunctionsOnStrings(state);
     for (const name of showsOf(state).keys()) {
       const source = this.#sources.get(`show ${name}`) ?? showSource(name, state);
       this.#sources.set(source.id, source);
@@ -159,7 +159,8 @@ function datumOf({ value }: ShowLine): Datum {
 /** Splits a record into its fields. */
 function splitValue(source: Source): readonly Part[] {
   const { shape, read } = source;
-  if (currentLanguage() === "tla" && shape.is("seq") && shape.length > 1 && shape.leastLength === shape.length)
+  const { sequenceIsFunction } = currentNotation();
+  if (sequenceIsFunction && shape.is("seq") && shape.length > 1 && shape.leastLength === shape.length)
     return splitEntries(asFunction(source));
   if (shape.is("function") && !shape.forms.has("none"))
     return splitEntries({ ...source, keys: shape.keys, shape: shape.element });
