@@ -72,7 +72,7 @@ export {
 export { type GraphLayout, graphSvg, type LayoutEngine, layoutGraph } from "./pictures/graph-svg.js";
 export { graphDot, graphMermaid } from "./pictures/graph-text.js";
 export { formatSpaceTimeSvg, type SpaceTimeSvgOptions } from "./pictures/space-time/space-time-svg.js";
-export type { ReportFormat } from "./report/formats/format-result.js";
+export type { ReportFormat } from "./report/formats/formats.js";
 export { formatValue } from "./report/values.js";
 export type {
   Checkpoint,

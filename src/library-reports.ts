@@ -8,16 +8,22 @@ import { formatFigure } from "./pictures/figures.js";
 import { formatDiagnostics as formatAsText, formatDiagnosticsJson } from "./report/diagnostics.js";
 import {
   describeGrowth,
-  type FigureFormat,
+  formatForTool,
   formatResult,
-  isFigureFormat,
-  type ReportFormat,
+  formatSimulationResult,
   selectionOf,
 } from "./report/formats/format-result.js";
-import { formatItf } from "./report/formats/itf.js";
-import { formatSimulationJson } from "./report/formats/json.js";
-import { formatMermaid } from "./report/formats/mermaid.js";
-import { formatSimulation } from "./report/simulation.js";
+import {
+  type FigureFormat,
+  type FormatOfKind,
+  isFigureFormat,
+  isOfKind,
+  type ReportFormat,
+  reportFormats,
+  simulationFormats,
+  tableFormats,
+  traceFormats,
+} from "./report/formats/formats.js";
 import { coloured, plain } from "./report/style.js";
 import { type Figure, figureOf } from "./report/titled-traces.js";
 import { formatTraceLines } from "./report/trace.js";
@@ -32,7 +38,8 @@ export interface FormatOptions<Format> extends WarningOptions {
   readonly color?: boolean | undefined;
 }
 
-export interface FormatTraceOptions<Format = "text" | "itf" | "mermaid" | FigureFormat> extends FormatOptions<Format> {
+export interface FormatTraceOptions<Format = "text" | FormatOfKind<"trace"> | FigureFormat>
+  extends FormatOptions<Format> {
   /** Whole states in place of their changes. */
   readonly full?: boolean | undefined;
   /** One column for each participant. Default: if there are messages. */
@@ -55,12 +62,11 @@ export interface FormatReportOptions extends FormatTraceOptions<ReportFormat> {
 }
 
 const TRACE_OPTIONS = ["format", "color", "full", "lanes", "columns", "model"];
-const FIGURE_FORMATS = ["markdown", "csv", "svg"] as const;
 
 function warnAbout(options: FormatTraceOptions<string>, known: readonly string[]): void {
   warnAboutUnknown(options, known);
-  if (options.columns !== undefined && options.format !== "markdown" && options.format !== "csv")
-    warnNoEffect(options, "columns", 'it needs the format "markdown" or "csv"');
+  if (options.columns !== undefined && !isOfKind(options.format, "table"))
+    warnNoEffect(options, "columns", `it needs the format ${tableFormats.map((name) => `"${name}"`).join(" or ")}`);
 }
 
 function formatAsFigure(
@@ -71,7 +77,7 @@ function formatAsFigure(
   if (figure === undefined) throw new RangeError("the result has no trace");
   return formatFigure(figure, format, columns, () => {
     if (model !== undefined) return model;
-    const what = format === "svg" ? "the format svg" : "a column that is an expression";
+    const what = isOfKind(format, "picture") ? `the format ${format}` : "a column that is an expression";
     throw new RangeError(`${what} needs the option \`model\``);
   });
 }
@@ -80,8 +86,9 @@ function displayOf({ color, full = false, lanes }: FormatTraceOptions<unknown>) 
   return { style: color ? coloured : plain, full, lanes };
 }
 
-function formatOf<Format extends string>({ format }: FormatOptions<Format>, known: readonly Format[]): Format | "text" {
-  if (format === undefined || known.includes(format)) return format ?? "text";
+function formatOf<Format extends string>({ format }: FormatOptions<string>, known: readonly Format[]): Format | "text" {
+  const chosen = format === undefined ? "text" : known.find((name) => name === format);
+  if (chosen !== undefined) return chosen;
   throw new RangeError(`the format must be one of ${known.join(", ")}, not ${format}`);
 }
 
@@ -96,11 +103,11 @@ export function formatReport(result: CheckResult | SimulationResult, options: Fo
     warnAbout(options, [...TRACE_OPTIONS, "source", "claims", "why"]);
     const display = { ...displayOf(options), source };
     if ("runs" in result) {
-      const format = formatOf(options, ["text", "json", ...FIGURE_FORMATS]);
+      const format = formatOf(options, simulationFormats);
       if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
-      return format === "json" ? formatSimulationJson(result, source) : formatSimulation(result, display);
+      return formatSimulationResult(result, format, display);
     }
-    const format = formatOf(options, ["text", "json", "itf", "mermaid", ...FIGURE_FORMATS]);
+    const format = formatOf(options, reportFormats);
     if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
     const report = formatResult(result, source, format, { ...display, why, ...selectionOf(model, claims) });
     if (report === undefined) throw new RangeError("the result has no trace");
@@ -117,17 +124,10 @@ export function formatReport(result: CheckResult | SimulationResult, options: Fo
 export function formatTrace(trace: Trace, options: FormatTraceOptions = {}): string {
   return inLanguage(trace.language, () => {
     warnAbout(options, TRACE_OPTIONS);
-    const titled = { title: "trace", trace };
-    const format = formatOf(options, ["text", "itf", "mermaid", ...FIGURE_FORMATS]);
+    const format = formatOf(options, traceFormats);
     if (isFigureFormat(format)) return formatAsFigure({ trace }, format, options);
-    switch (format) {
-      case "text":
-        return `${formatTraceLines(trace, displayOf(options)).join("\n")}\n`;
-      case "itf":
-        return formatItf(titled, "");
-      case "mermaid":
-        return formatMermaid(titled);
-    }
+    if (format === "text") return `${formatTraceLines(trace, displayOf(options)).join("\n")}\n`;
+    return formatForTool({ title: "trace", trace }, format, "");
   });
 }
 

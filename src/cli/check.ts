@@ -7,7 +7,8 @@ import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check
 import { isSameFile, refuseUnwritable } from "../node/files.js";
 import type { ResumableCheck } from "../node/resumable-check.js";
 import { formatSurprises } from "../report/expected-result.js";
-import { formatResult, isFigureFormat, selectionOf } from "../report/formats/format-result.js";
+import { formatResult, selectionOf } from "../report/formats/format-result.js";
+import { type Format, isFigureFormat, isOfKind } from "../report/formats/formats.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatProfile, type TimedProfile } from "../report/profile.js";
 import { figureOf } from "../report/titled-traces.js";
@@ -20,7 +21,6 @@ import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec } from "./explorer-spec.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
-import type { Format } from "./options.js";
 import { ProgressLine, showPhase } from "./progress.js";
 import { readSpec } from "./read-spec.js";
 import { Interrupt } from "./supervisor/interrupt.js";
@@ -80,7 +80,7 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   const options = { ...command, style: styleFor(process.stdout), source, ...selectionOf(model, command.claims) };
   const timed = profile && { start, compile, ...profile };
   const { format } = command;
-  if (format !== "text" && format !== "json") printVerdict(result, timed);
+  if (!isOfKind(format, "result")) printVerdict(result, timed);
   let hasRightColumns = true;
   if (isFigureFormat(format)) hasRightColumns = printFigure(figureOf(result), format, command, () => model);
   else if (format === "html") writeOut(formatHtml(explorerSpec(check.file, compilation, command), result));

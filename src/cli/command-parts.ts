@@ -1,16 +1,7 @@
 import { Command, Option } from "commander";
+import { formats, tableFormats } from "../report/formats/formats.js";
 import type { ExitStatus } from "./exit-status.js";
-import {
-  collect,
-  collectNames,
-  engines,
-  formats,
-  normalizeName,
-  parseConstants,
-  parseMemory,
-  parseWorkers,
-  tableFormats,
-} from "./options.js";
+import { collect, collectNames, engines, normalizeName, parseConstants, parseMemory, parseWorkers } from "./options.js";
 
 /* Parts from which commands are declared. A file that declares a command imports its code only inside `run`. */
 
@@ -56,8 +47,9 @@ export function addTableOptions(command: Command): Command {
     .option("--column <expr>", "put this in a table; can be repeated (default: what changes)", collectNames)
     .hook("preAction", () => {
       const { column, format } = command.opts();
-      if (column !== undefined && !tableFormats.includes(format))
-        command.error("error: option '--column' needs '--format markdown' or '--format csv'");
+      if (column === undefined || tableFormats.includes(format)) return;
+      const needed = tableFormats.map((name) => `'--format ${name}'`).join(" or ");
+      command.error(`error: option '--column' needs ${needed}`);
     });
 }
 

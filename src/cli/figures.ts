@@ -3,7 +3,7 @@ import { ColumnError, refuseWrongColumns } from "../explore/tabulate.js";
 import { refuseTla } from "../node/compile-file.js";
 import { formatFigure } from "../pictures/figures.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
-import type { FigureFormat } from "../report/formats/format-result.js";
+import { type FigureFormat, isOfKind } from "../report/formats/formats.js";
 import type { Figure } from "../report/titled-traces.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
@@ -13,7 +13,8 @@ export interface ColumnOptions {
 
 /** @throws CallError for a space-time diagram of TLA+, whose steps do not say what they read and receive */
 export function refusePicture(format: string, path: string): void {
-  if (format === "svg") refuseTla("--format svg", path, "`--format markdown` writes the trace as a table");
+  if (isOfKind(format, "picture"))
+    refuseTla(`--format ${format}`, path, "`--format markdown` writes the trace as a table");
 }
 
 /** Prints the errors in `--column`, so that no search runs in vain. Returns true if there are none. */

@@ -118,10 +118,5 @@ export function parseConstants(texts: readonly string[]): Record<string, string>
 export const engines = ["reference", "generated"] as const;
 export type EngineName = (typeof engines)[number];
 
-export const tableFormats = ["markdown", "csv"] as const;
-export const simulationFormats = ["text", "json", ...tableFormats, "svg"] as const;
-export const formats = ["text", "json", "itf", "mermaid", "html", ...tableFormats, "svg"] as const;
-export type Format = (typeof formats)[number];
-
 export const graphFormats = ["dot", "mermaid", "svg", "json"] as const;
 export type GraphFormat = (typeof graphFormats)[number];

@@ -2,6 +2,7 @@ import { createRequire } from "node:module";
 import { Command, Option } from "commander";
 import { withoutLogin } from "../node/errors.js";
 import { readVersion } from "../node/version.js";
+import { simulationFormats } from "../report/formats/formats.js";
 import { addClusterOptions, cluster, clusterThread, worker } from "./cluster/commands.js";
 import {
   addResourceOptions,
@@ -29,7 +30,6 @@ import {
   parseSeed,
   parseShard,
   parseWorkers,
-  simulationFormats,
 } from "./options.js";
 import { grade } from "./pool/grade-command.js";
 import { mutate } from "./pool/mutate-command.js";

@@ -2,7 +2,8 @@ import { isStackOverflow } from "../base/limits.js";
 import type { Outline } from "../engine/outline.js";
 import { damagedRun, noTrace } from "../node/errors.js";
 import { loadRun, type Run } from "../node/saved-run.js";
-import { type FigureFormat, formatResult, isFigureFormat } from "../report/formats/format-result.js";
+import { formatResult } from "../report/formats/format-result.js";
+import { type FigureFormat, type Format, isFigureFormat, isOfKind } from "../report/formats/formats.js";
 import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { useLanguage } from "../report/values.js";
@@ -11,7 +12,6 @@ import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec } from "./explorer-spec.js";
 import { type ColumnOptions, printFigure, refusePicture } from "./figures.js";
 import { formatHtml } from "./format-html.js";
-import type { Format } from "./options.js";
 import { compileAnySaved } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
 
@@ -62,7 +62,7 @@ async function printRunFigure(
 ): Promise<ExitStatus> {
   const figure = figureOf(run.result);
   if (figure === undefined) throw noTrace(path);
-  const mayNeedModel = format === "svg" || columns.column !== undefined;
+  const mayNeedModel = isOfKind(format, "picture") || columns.column !== undefined;
   const compilation = mayNeedModel ? (await compileAnySaved(run.source.name, run)).compilation : undefined;
   const loadModel = (): Outline => {
     if (compilation?.model !== undefined) return compilation.model;

@@ -1,6 +1,6 @@
 import type { Outline } from "../engine/outline.js";
 import { tabulate } from "../explore/tabulate.js";
-import type { FigureFormat } from "../report/formats/format-result.js";
+import type { FigureFormat } from "../report/formats/formats.js";
 import { formatCsv } from "../report/formats/table-csv.js";
 import { formatMarkdown } from "../report/formats/table-markdown.js";
 import type { Figure } from "../report/titled-traces.js";

@@ -1,23 +1,19 @@
 import type { Source } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
+import type { SimulationResult } from "../../engine/simulation-result.js";
 import { languageOf } from "../../languages.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 import { formatProfile, type TimedProfile } from "../profile.js";
+import { formatSimulation } from "../simulation.js";
 import { formatCheck, type ReportOptions } from "../text.js";
-import { listTraces } from "../titled-traces.js";
+import { listTraces, type TitledTrace } from "../titled-traces.js";
+import type { SourceDisplay } from "../trace.js";
+import { type FormatOfKind, isOfKind } from "./formats.js";
 import { formatItf } from "./itf.js";
-import { formatJson } from "./json.js";
+import { formatJson, formatSimulationJson } from "./json.js";
 import { formatMermaid } from "./mermaid.js";
-
-/** The formats of a trace that may need the model. `formatFigure` writes them. */
-export type FigureFormat = "markdown" | "csv" | "svg";
-export type ReportFormat = "text" | "json" | "itf" | "mermaid" | FigureFormat;
-
-export function isFigureFormat(format: string): format is FigureFormat {
-  return format === "markdown" || format === "csv" || format === "svg";
-}
 
 /**
  * Formats a result. Undefined if the format contains only a trace and the result has none. Such formats have no
@@ -26,20 +22,42 @@ export function isFigureFormat(format: string): format is FigureFormat {
 export function formatResult(
   result: CheckResult,
   source: Source | undefined,
-  format: Exclude<ReportFormat, FigureFormat>,
+  format: FormatOfKind<"result" | "trace">,
   options: ReportOptions,
   timed?: TimedProfile,
 ): string | undefined {
-  const [titled] = listTraces(result);
+  if (isOfKind(format, "trace")) {
+    const [titled] = listTraces(result);
+    return titled && formatForTool(titled, format, result.file);
+  }
   switch (format) {
     case "text":
       return formatCheck(result, options) + (timed ? formatProfile(timed, options.style) : "");
     case "json":
       return formatJson(result, source, timed);
+  }
+}
+
+export function formatSimulationResult(
+  result: SimulationResult,
+  format: FormatOfKind<"result">,
+  options: SourceDisplay,
+): string {
+  switch (format) {
+    case "text":
+      return formatSimulation(result, options);
+    case "json":
+      return formatSimulationJson(result, options.source);
+  }
+}
+
+/** Formats one trace for another tool. `file` is the path of the spec. */
+export function formatForTool(titled: TitledTrace, format: FormatOfKind<"trace">, file: string): string {
+  switch (format) {
     case "itf":
-      return titled && formatItf(titled, result.file);
+      return formatItf(titled, file);
     case "mermaid":
-      return titled && formatMermaid(titled);
+      return formatMermaid(titled);
   }
 }
 
