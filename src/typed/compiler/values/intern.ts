@@ -1,6 +1,6 @@
 import { heap, MAX_ADDRESS, NODE_HEADER, WORD_COUNT } from "../../../engine/abi/heap-layout.js";
 import type { Code, Label, Local } from "../../../wasm/function-builder.js";
-import type { DefinedFunction, Module } from "../../../wasm/module-builder.js";
+import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { ModuleContext } from "../context/module-context.js";
 
 /*
@@ -32,17 +32,6 @@ export function defineIntern(context: ModuleContext): DefinedFunction {
   );
   context.heap.functions ??= { intern: defined, rehash: defineRehash(context) };
   return defined;
-}
-
-/** Defines `intern` and `rehash` in a module that holds no compiled spec. */
-export function defineHeapFunctions(module: Module): { intern: DefinedFunction; rehash: DefinedFunction } {
-  const allocator = module.function({ parameters: ["i32"], results: ["i32"] });
-  allocate(allocator.code, ...allocator.code.parameters);
-  const intern = module.function({ parameters: ["i32", "i32"], results: ["i32"] });
-  internWords(intern.code, ...intern.code.parameters, allocator);
-  const rehash = module.function({ parameters: [], results: [] });
-  enlargeTable(rehash.code, allocator);
-  return { intern, rehash };
 }
 
 function internWords(code: Code, address: Local, words: Local, allocator: DefinedFunction): void {
