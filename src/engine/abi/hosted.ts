@@ -64,10 +64,6 @@ export interface HostEvaluator {
   /** If set, the evaluator gives it the steps of `expand`. */
   recorder?: StepRecorder | undefined;
   sampling?: Sampling | undefined;
-  /** Copies the packed state at an address, with its interned values. The copy stays valid if the heap is cleared. */
-  detach(address: number): unknown;
-  /** Packs a copy that `detach` has made, also one of another instance. */
-  attach(copy: unknown, address: number): void;
   flatForm(): FlatForm;
 }
 

@@ -1,3 +1,4 @@
+import { Words } from "../runtime/word-list.js";
 import type { Disk } from "../storage/disk.js";
 import { decidedBy, keyOf } from "./events.js";
 import type { Expander, Flags, Happening, Receiver, Tally } from "./expander.js";
@@ -5,7 +6,7 @@ import type { BatchPlace, ClusterEvent, JobFiles, SearchFiles } from "./files.js
 import { appendBatch, readBatches, writeBatches } from "./new-files.js";
 import { Outbox, readSections } from "./out-files.js";
 import { MAX_RECORDS, type VisitedStates, visitedStates } from "./visited-states.js";
-import { sizeAt, Words } from "./words.js";
+import { sizeAt } from "./words.js";
 
 /*
  * A job searches one level of one partition. It reads the successors that the level before has sent there, looks them

@@ -1,5 +1,6 @@
+import type { Words } from "../runtime/word-list.js";
 import { type BatchPlace, damaged, type Manifest, type SearchFiles, seedOf } from "./files.js";
-import { bytesOf, sizeAt, type Words, wordsOf } from "./words.js";
+import { bytesOf, sizeAt, wordsOf } from "./words.js";
 
 /*
  * A `new` file has states that a level found, in batches. A batch is four words: its checksum, its length in words, its

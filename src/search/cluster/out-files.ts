@@ -1,5 +1,6 @@
+import { Words } from "../runtime/word-list.js";
 import { type BatchPlace, damaged, type Manifest, type SearchFiles, seedOf } from "./files.js";
-import { bytesOf, hashAt, Words, wordsOf } from "./words.js";
+import { bytesOf, hashAt, wordsOf } from "./words.js";
 
 /*
  * An `out` file has successors, by partition. It starts with three words for each partition: the offset, the bytes and

@@ -1,7 +1,8 @@
+import { Words } from "../runtime/word-list.js";
 import type { Disk, DiskFile } from "../storage/disk.js";
 import { Runs } from "../visited/disk-runs.js";
 import { Shard } from "../visited/shard.js";
-import { bytesOf, hashAt, isSameAt, Words } from "./words.js";
+import { bytesOf, hashAt, isSameAt } from "./words.js";
 
 /*
  * The visited states of one partition, compared in full. What does not fit into memory moves to a local disk. A state

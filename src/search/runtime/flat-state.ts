@@ -1,9 +1,8 @@
 import type { FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import type { Form, StoredLayout } from "../../engine/abi/stored-layout.js";
-import { Words } from "../cluster/words.js";
-import { readBits, writeWord } from "../walk/detached-state.js";
 import type { ExportedFunction, Instance } from "./instance.js";
+import { Words } from "./word-list.js";
 
 /*
  * The flat form of compiled code, from the description of its layout. A value is its words with 0 for each number of a
@@ -233,4 +232,18 @@ function readWords(from: FlatReader, words: Int32Array, start: number, end: numb
       if (bits & 1) word |= from.byte() << shift;
     words[at] = word;
   }
+}
+
+/** `width` is in 1..32. */
+function readBits(words: Int32Array, bit: number, width: number): number {
+  const [at, shift] = [bit >>> 5, bit & 31];
+  const word = ((words[at] ?? 0) >>> shift) | (shift === 0 ? 0 : (words[at + 1] ?? 0) << (32 - shift));
+  return (word << (32 - width)) >>> (32 - width);
+}
+
+function writeWord(words: Int32Array, bit: number, value: number): void {
+  const [at, shift] = [bit >>> 5, bit & 31];
+  const flipped = readBits(words, bit, 32) ^ value;
+  words[at] = (words[at] ?? 0) ^ (flipped << shift);
+  if (shift > 0) words[at + 1] = (words[at + 1] ?? 0) ^ (flipped >>> (32 - shift));
 }

@@ -1,8 +1,8 @@
 import { FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
-import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
+import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import { copyRange, type Memory } from "../../wasm/memory.js";
+import { FlatState } from "../runtime/flat-state.js";
 import { clearMemory, createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
-import { detachState } from "./detached-state.js";
 import type { Ending, Walker } from "./random-walk.js";
 import { STORED_BRANCHES, type WalkCode } from "./walk-code.js";
 
@@ -74,29 +74,27 @@ export class CompiledWalker implements Walker {
 
   /** Drops all interned values but those of the current state. Its successors become invalid. */
   collectGarbage(): void {
-    const attach = this.#hasState ? this.#detach() : undefined;
+    const saved = this.#hasState ? this.#saveState() : undefined;
     clearMemory(this.#memory, this.code);
     this.#loaded = this.#load();
     this.#heapBytes = 0;
-    attach?.();
+    if (saved === undefined) return;
+    this.#flatForm().read(saved, this.code.plan.current);
+    this.#loaded.instance.rehash();
   }
 
-  /** Copies the current state. Returns a function that stores it again. */
-  #detach(): () => void {
-    const { plan, layout } = this.code;
-    const { evaluator } = this.#loaded.instance;
-    if (evaluator !== undefined) {
-      const state = evaluator.detach(plan.current);
-      return () => this.#loaded.instance.evaluator?.attach(state, plan.current);
-    }
-    const words = new Uint32Array(this.#memory.buffer);
-    const copy = (address: number, count = 0): Uint32Array => words.slice(address / 4, address / 4 + count);
-    const read = (node: number): Uint32Array => copy(4 * node + NODE_HEADER, words[node + WORD_COUNT / 4]);
-    const attach = detachState(copy(plan.current, layout.packed), layout, read);
-    return () => {
-      const state = attach({ intern: (node) => this.#intern(node) });
-      this.#loaded.instance.views.words.set(state, plan.current / 4);
-    };
+  /** Returns a reader of the flat form of the current state. It stays valid if the heap is cleared. */
+  #saveState(): FlatReader {
+    const writer = new FlatWriter();
+    this.#flatForm().write(this.code.plan.current, writer);
+    const reader = new FlatReader();
+    reader.bytes = writer.bytes.subarray(0, writer.length);
+    return reader;
+  }
+
+  #flatForm(): FlatForm {
+    const { instance } = this.#loaded;
+    return instance.evaluator?.flatForm() ?? new FlatState(instance, this.code.layout);
   }
 
   get #internedBytes(): number {
@@ -112,16 +110,6 @@ export class CompiledWalker implements Walker {
       this.#loaded.instance.rehash();
       this.#heapBytes = this.#internedBytes;
     }
-  }
-
-  #intern(words: Uint32Array): number {
-    if (words.length === 0) return 0;
-    const { instance } = this.#loaded;
-    instance.rehash();
-    const address = instance.heapEnd;
-    if (!instance.extendHeap(address + words.byteLength)) throw new RangeError("no memory for a node");
-    instance.views.words.set(words, address / 4);
-    return instance.call("intern", address, words.length);
   }
 
   /** Returns the number of branches, and stores the successors from `first` on. */

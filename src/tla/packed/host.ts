@@ -2,7 +2,6 @@ import { cached } from "../../base/cached.js";
 import { FALSE, FAULT, TRUE } from "../../engine/abi/abi.js";
 import { heap as cells } from "../../engine/abi/heap-layout.js";
 import type { HostEvaluator, HostedInstance } from "../../engine/abi/hosted.js";
-import type { Datum } from "../../engine/datum.js";
 import { EvaluationFault, type Fault } from "../../engine/transition-system.js";
 import { MemoryViews } from "../../wasm/memory.js";
 import type { Spec, SpecInput } from "../core.js";
@@ -11,7 +10,7 @@ import { Identifier, type Identity } from "../engine/identity.js";
 import type { BranchVisitor, Machine, Predicate } from "../engine/machine.js";
 import { Orbits } from "../engine/orbits.js";
 import { specOf } from "../modules/index.js";
-import { fromDatum, Heap, toDatum } from "../values/index.js";
+import { Heap } from "../values/index.js";
 import { FlatValues } from "./flat-values.js";
 import { type Layout, layoutOf } from "./layout.js";
 import { type ProgramData, written } from "./stubs.js";
@@ -155,16 +154,6 @@ export function evaluatorOf<P>(program: Program<P>, data: ProgramData, instance:
     evaluate: (operation, first, second) => {
       operations ??= program(hostOf(), data.parameters as P);
       return (operations[operation] as Operation)(first, second);
-    },
-    detach: (state) => {
-      const { machine } = hostOf();
-      hostOf().load(state);
-      return Array.from(machine.now, (value) => toDatum(machine.heap, value));
-    },
-    attach: (copy, state) => {
-      const { machine, views, layout } = hostOf();
-      const values = (copy as readonly Datum[]).map((datum) => fromDatum(machine.heap, datum));
-      views.words.set(values, (state >>> 2) + layout.values);
     },
     flatForm: () => {
       const { machine, views, layout } = hostOf();
