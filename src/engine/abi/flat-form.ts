@@ -14,7 +14,7 @@ const CACHED_BYTES = 1 << 21;
 /** A loop copies up to this many bytes faster than `set`, which needs a new view. */
 const MAX_LOOP = 48;
 
-/** Collects the bytes of a state. It remembers those of recent nodes, so it must not outlive their heap. */
+/** Collects the bytes of a state. It remembers those of recent nodes, so a new heap needs a `reset`. */
 export class FlatWriter {
   bytes = new Uint8Array(1 << 12);
   words = new Int32Array(this.bytes.buffer);
@@ -23,6 +23,13 @@ export class FlatWriter {
   readonly #entries = new Int32Array(4 << CACHE_BITS);
   readonly #cached = new Uint8Array(CACHED_BYTES);
   #cachedEnd = 0;
+
+  /** Drops the bytes and the remembered nodes. */
+  reset(): void {
+    this.length = 0;
+    this.#entries.fill(0);
+    this.#cachedEnd = 0;
+  }
 
   /** Makes room for `count` more bytes. */
   reserve(count: number): void {

@@ -24,6 +24,8 @@ export class CompiledWalker implements Walker {
   /** Bytes in the heap before the last step, and the most that a step has added. */
   #heapBytes = 0;
   #stepBytes = 0;
+  /** Reused, because allocating its buffers makes V8 collect garbage more often. */
+  #writer: FlatWriter | undefined;
 
   /** @throws RangeError if there is not enough memory */
   constructor(code: WalkCode) {
@@ -85,7 +87,9 @@ export class CompiledWalker implements Walker {
 
   /** Returns a reader of the flat form of the current state. It stays valid if the heap is cleared. */
   #saveState(): FlatReader {
-    const writer = new FlatWriter();
+    this.#writer ??= new FlatWriter();
+    const writer = this.#writer;
+    writer.reset();
     this.#flatForm().write(this.code.plan.current, writer);
     const reader = new FlatReader();
     reader.bytes = writer.bytes.subarray(0, writer.length);
