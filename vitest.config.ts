@@ -6,6 +6,9 @@ import { builtModules } from "./test/support/modules.js";
 /** Files that take more than two seconds. `npm test` leaves them out. */
 const slow = ["test/**/*.slow.test.ts"];
 
+/** The slow files that draw random `.steps` specs. */
+const random = ["test/steps/{random,metamorphic}/*.slow.test.ts"];
+
 /** Files that replace an export of a module. Only modules that Vite has loaded allow that. */
 const mocks = ["test/**/*.mocks.test.ts"];
 
@@ -54,7 +57,10 @@ const shared = {
   env: withoutCertificates,
 };
 
-const ofSource = { ...shared, setupFiles: ["test/support/small-batches.ts"], execArgv: process.env.FLAGS?.split(" ") ?? forSmallSpecs };
+const ofSource = { ...shared, setupFiles: ["test/support/small-batches.ts"], execArgv: forSmallSpecs };
+
+/** The stack, in KiB, has room for the largest recursive definitions of random specs. Other tests have that of a user. */
+const withLargeStack = { ...ofSource, execArgv: [...forSmallSpecs, "--stack-size=3000"] };
 
 export default defineConfig({
   test: {
@@ -73,20 +79,30 @@ export default defineConfig({
           globalSetup: [modules],
         },
       },
-      { plugins: [builtModules], test: { ...ofSource, name: "slow", include: slow, globalSetup: [build, modules] } },
-      { test: { ...ofSource, name: "mocks", include: mocks, globalSetup: [build] } },
+      {
+        plugins: [builtModules],
+        test: { ...ofSource, name: "slow", include: slow, exclude: random, globalSetup: [build, modules] },
+      },
+      {
+        plugins: [builtModules],
+        test: { ...withLargeStack, name: "random", include: random, globalSetup: [build, modules] },
+      },
+      { test: { ...withLargeStack, name: "mocks", include: mocks, globalSetup: [build] } },
       {
         plugins: [builtModules],
         test: { ...shared, name: "package", include: built, exclude: cluster, globalSetup: [build, modules] },
       },
-      { plugins: [builtModules], test: { ...shared, name: "cluster", include: cluster, globalSetup: [build, modules] } },
+      {
+        plugins: [builtModules],
+        test: { ...shared, name: "cluster", include: cluster, globalSetup: [build, modules] },
+      },
       {
         resolve: { alias: { vscode: fileURLToPath(new URL("editors/vscode/test/vscode.ts", import.meta.url)) } },
         test: { ...shared, name: "vscode", include: ["editors/vscode/test/**/*.test.ts"] },
       },
       {
         resolve: { alias: { everystep: fileURLToPath(new URL("src/index.ts", import.meta.url)) } },
-        test: { ...shared, name: "explorer", include: ["explorer/test/**/*.test.ts"], globalSetup: ["explorer/test/build-site.ts"] },
+        test: { ...shared, name: "explorer", include: ["explorer/test/**/*.test.ts"], globalSetup: [build] },
       },
     ],
   },

@@ -2,13 +2,19 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
 
-/** Returns the path of Chromium; undefined if it is not installed. `CHROMIUM` names one that is not on the PATH. */
+/**
+ * Returns the path of Chromium; undefined if it is not installed. `CHROMIUM` names one that is not on the PATH.
+ *
+ * @throws Error if it is missing and `CI` is set: the tests that need it must not be skipped there
+ */
 export function findChromium(): string | undefined {
   const folders = (process.env.PATH ?? "").split(delimiter);
   const places = folders.flatMap((folder) =>
     ["chromium", "chromium-browser", "google-chrome"].map((name) => join(folder, name)),
   );
-  return [process.env.CHROMIUM ?? "", ...places].find((path) => path !== "" && existsSync(path));
+  const found = [process.env.CHROMIUM ?? "", ...places].find((path) => path !== "" && existsSync(path));
+  if (found === undefined && process.env.CI) throw new Error("there is no Chromium on the PATH, nor in CHROMIUM");
+  return found;
 }
 
 /** Without these, Chromium talks to its maker at each start. */

@@ -12,11 +12,17 @@ const { version, engines } = JSON.parse(readFileSync(join(root, "package.json"),
 const releases = [`${/[\d.]+/.exec(engines.node)?.[0]}.0`, "20", "22", "24"];
 const unreachable = /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENOTCACHED|ERR_SOCKET_TIMEOUT)\b/;
 
+/** Skips the test, or fails it if `CI` is set. */
+function skipOutsideCi(context: TestContext, reason: string): void {
+  if (process.env.CI) throw new Error(reason);
+  context.skip(reason);
+}
+
 /** Runs a program that must succeed; skips the test, saying why, when that takes a registry and none can be reached. */
 function succeed(context: TestContext, cwd: string, program: string, ...args: string[]): string {
   const outcome = run(program, args, { cwd, env });
   if (outcome.status !== 0 && unreachable.test(outcome.stderr)) {
-    context.skip(`no registry can be reached, and the cache lacks something: ${lastLine(outcome)}`);
+    skipOutsideCi(context, `no registry can be reached, and the cache lacks something: ${lastLine(outcome)}`);
   }
   expect(outcome.status, `${program} ${args.join(" ")}\n${outcome.stdout}${outcome.stderr}`).toBe(0);
   return outcome.stdout;
@@ -105,7 +111,8 @@ describe("a clone of the project", { timeout: 240_000 }, () => {
       const folder = temporaryFolder();
       const install = ["install", ...fromCache, "--no-save", "--prefix", folder, `${name}@${release}`];
       const installed = run("npm", install, { cwd: folder, env });
-      if (installed.status !== 0) context.skip(`${name}@${release} cannot be installed: ${lastLine(installed)}`);
+      if (installed.status !== 0)
+        skipOutsideCi(context, `${name}@${release} cannot be installed: ${lastLine(installed)}`);
       const node = join(folder, "node_modules", name, "bin", process.platform === "win32" ? "node.exe" : "node");
       const everystep = join(elsewhere, "node_modules/everystep/dist/cli/main.js");
       write("light.steps", spec);

@@ -69,10 +69,17 @@ function codesOfSource(): Map<string, Set<string>> {
   const codes = new Map<string, Set<string>>();
   for (const path of projectFiles().filter((name) => /^src\/.*\.ts$/.test(name))) {
     for (const [, code = ""] of readFileSync(join(root, path), "utf8").matchAll(/(?:"| # )([EW]\d{4})\b/g)) {
-      codes.set(code, (codes.get(code) ?? new Set()).add(path.split("/")[1] ?? ""));
+      codes.set(code, (codes.get(code) ?? new Set()).add(partOf(path)));
     }
   }
   return codes;
+}
+
+/** The typed model reports errors in the values of constants, which have codes of the model. */
+function partOf(path: string): string {
+  const [, top = "", inner = ""] = path.split("/");
+  if (top === "steps" && ["syntax", "service"].includes(inner)) return inner;
+  return top === "steps" || top === "typed" ? "model" : top;
 }
 
 describe("the pages on errors", () => {

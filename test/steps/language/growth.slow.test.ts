@@ -1,6 +1,6 @@
-import { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
 import { beforeEach, expect, test } from "vitest";
 import { check, compile } from "../../../src/index.js";
+import { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
 import { stopwatch } from "../../support/processor.js";
 
 /*

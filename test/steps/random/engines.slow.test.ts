@@ -1,5 +1,5 @@
-import { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
 import { expect, test } from "vitest";
+import { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
 import { compile } from "../../../src/steps/compile.js";
 import { seeded } from "../../support/mutations.js";
 import { ReadyThreads } from "../../support/threads.js";

@@ -225,7 +225,8 @@ export function planOf(needs: PlanOptions): Plan {
   const { words, workers, shards, constraints, hasSleepSets = false } = needs;
   const words64 = Math.ceil(words / 2);
   const [state, record] = [8 * words64, 8 * words64 + 8];
-  const { sizes = defaultSizes ?? { wave: workers === 1 ? MAX_BATCH_ALONE : MAX_BATCH_SHARED, records: RECORDS } } = needs;
+  const { sizes = defaultSizes ?? { wave: workers === 1 ? MAX_BATCH_ALONE : MAX_BATCH_SHARED, records: RECORDS } } =
+    needs;
   const { memory = Number.POSITIVE_INFINITY } = needs;
   const affordable = Math.max(MIN_BATCH, Math.floor((memory * BATCH_SHARE) / (BYTES_PER_STATE_BYTE * state)));
   const batch = Math.min(sizes.wave, Math.max(16, Math.floor(BATCH_BYTES / state)), affordable);
