@@ -73,6 +73,7 @@ export class FlatState implements FlatForm {
   #intern: ExportedFunction | undefined;
   readonly #layout: StoredLayout;
   readonly #shape: Shape;
+  readonly #mayRehash: boolean;
   /** The words of the values that are being converted, and their places and nodes. */
   readonly #stack = new Words();
   readonly #places: Shape["places"] = [];
@@ -81,7 +82,9 @@ export class FlatState implements FlatForm {
   /** Memory from which nodes are interned. */
   #scratch = { address: 0, words: 0 };
 
-  constructor(instance: Instance, layout: StoredLayout) {
+  /** @param mayRehash true to enlarge the table of nodes while reading. No other thread may use the heap then. */
+  constructor(instance: Instance, layout: StoredLayout, mayRehash = false) {
+    this.#mayRehash = mayRehash;
     this.#instance = instance;
     this.#layout = layout;
     this.#shape = stateShapeOf(layout);
@@ -187,6 +190,7 @@ export class FlatState implements FlatForm {
   /** Returns the node with some words of the stack. */
   #internWords(start: number, count: number): number {
     const instance = this.#instance;
+    if (this.#mayRehash) instance.rehash();
     if (count > this.#scratch.words) {
       this.#scratch = { address: instance.heapEnd, words: 2 * count + 64 };
       if (!instance.extendHeap(instance.heapEnd + 4 * this.#scratch.words))

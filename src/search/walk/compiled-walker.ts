@@ -98,7 +98,7 @@ export class CompiledWalker implements Walker {
 
   #flatForm(): FlatForm {
     const { instance } = this.#loaded;
-    return instance.evaluator?.flatForm() ?? new FlatState(instance, this.code.layout);
+    return instance.evaluator?.flatForm() ?? new FlatState(instance, this.code.layout, true);
   }
 
   get #internedBytes(): number {
