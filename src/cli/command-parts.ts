@@ -1,7 +1,15 @@
 import { Command, Option } from "commander";
 import { formats, tableFormats } from "../report/formats/formats.js";
 import type { ExitStatus } from "./exit-status.js";
-import { collect, collectNames, engines, normalizeName, parseConstants, parseMemory, parseWorkers } from "./options.js";
+import {
+  collect,
+  collectNames,
+  engines,
+  normalizeName,
+  parseConstants,
+  parseMemory,
+  parseWorkers,
+} from "./shared-options.js";
 
 /* Parts from which commands are declared. A file that declares a command imports its code only inside `run`. */
 

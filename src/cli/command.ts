@@ -1,4 +1,4 @@
-import { createProgram } from "./program.js";
+import { createProgram } from "./commands-and-options.js";
 import { reportFailure } from "./report-failure.js";
 
 process.on("uncaughtException", (error) => process.exit(reportFailure(error)));

@@ -1,10 +1,10 @@
 import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult } from "../index.js";
 import { describeGrowth } from "../report/formats/format-result.js";
-import type { CheckFlags } from "./checkpoint-settings.js";
 import { compileAnyFile, type FileCompilation, refuseUnknownClaims } from "./compile-file.js";
 import { checkpointMissing } from "./errors.js";
 import { checkResources, type checkWithin, explainDefaultLimit, type Resources } from "./resource-limits.js";
+import type { CheckFlags } from "./result-options.js";
 import type { CheckpointListener, CheckpointOptions, ResumableCheck } from "./resumable-check.js";
 
 export interface FileCheckSettings extends CheckFlags, CheckpointOptions, Resources {

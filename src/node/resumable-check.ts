@@ -6,15 +6,9 @@ import type { CheckpointWriter, Snapshot } from "../search/packed/checkpoint.js"
 import { removeDrafts } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
 import { OpenCheckpoint, refuseForeignFile, saveCheckpoint, spareOf } from "./checkpoint-file.js";
-import {
-  type CheckFlags,
-  refuseDifferentOptions,
-  restoreFlags,
-  settingsOf,
-  specPathOf,
-} from "./checkpoint-settings.js";
 import { changedSpec, checkpointsUnsupported, otherSpec } from "./errors.js";
 import type { EngineName } from "./resource-limits.js";
+import { type CheckFlags, refuseDifferentOptions, restoreFlags, settingsOf, specPathOf } from "./result-options.js";
 import type { CheckSettings } from "./saved-file-types.js";
 import { readVersion } from "./version.js";
 

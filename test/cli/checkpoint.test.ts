@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";
 import { OpenCheckpoint, saveCheckpoint } from "../../src/node/checkpoint-file.js";
-import { type CheckFlags, restoreFlags, specPathOf } from "../../src/node/checkpoint-settings.js";
+import { type CheckFlags, restoreFlags, specPathOf } from "../../src/node/result-options.js";
 import { CheckpointSaver } from "../../src/node/resumable-check.js";
 import type { CheckSettings } from "../../src/node/saved-file-types.js";
 import type { SearchHead } from "../../src/search/packed/checkpoint.js";
