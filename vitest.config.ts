@@ -27,7 +27,7 @@ const cluster = ["test/cli/cluster/**/*.test.ts"];
 /** Starts the files that take minutes first, so that no core is idle at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLong = ({ moduleId }: TestSpecification) => /\/(corpus|engines|mutants|fuzz)\.slow\./.test(moduleId);
+    const isLong = ({ moduleId }: TestSpecification) => /\/(corpus|(engines|mutants|fuzz)\.slow)\./.test(moduleId);
     return (await super.sort(files)).sort((a, b) => Number(isLong(b)) - Number(isLong(a)));
   }
 }
@@ -101,8 +101,9 @@ export default defineConfig({
         test: { ...shared, name: "vscode", include: ["editors/vscode/test/**/*.test.ts"] },
       },
       {
-        resolve: { alias: { everystep: fileURLToPath(new URL("src/index.ts", import.meta.url)) } },
-        test: { ...shared, name: "explorer", include: ["explorer/test/**/*.test.ts"], globalSetup: [build] },
+        plugins: [builtModules],
+        resolve: { alias: { everystep: fileURLToPath(new URL(".modules/index.js", import.meta.url)) } },
+        test: { ...shared, name: "explorer", include: ["explorer/test/**/*.test.ts"], globalSetup: [build, modules] },
       },
     ],
   },

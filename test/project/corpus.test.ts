@@ -2,13 +2,13 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type CheckResult, check, compile, Unsupported } from "everystep";
 import { expect, test } from "vitest";
-import { root } from "../../support/command.js";
-import { projectFiles } from "../../support/files.js";
+import { root } from "../support/command.js";
+import { projectFiles } from "../support/files.js";
 
 /*
  * Runs every model of every spec in the repository through both engines. Verdicts, counts, behaviours, findings and
- * errors must be equal, both with all states visited and with a stop at the first violation. The test uses the built
- * package, because it takes half the time.
+ * errors must be equal, both with all states visited and with a stop at the first violation. These searches are
+ * long, and take a quarter less time without the flags of V8 that the slow tests have.
  */
 
 /**
