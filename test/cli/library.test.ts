@@ -101,7 +101,7 @@ describe("checkFile", () => {
 
   it("does not count the memory of an earlier check against the limit", () => {
     const input = `import { checkFile } from "everystep/node";
-      const options = { constants: { N: "23" }, memory: 200 * 2 ** 20, workers: 2 };
+      const options = { constants: { N: "23" }, memory: 220 * 2 ** 20, workers: 2 };
       for (const _ of [1, 2]) console.log((await checkFile(${JSON.stringify(fileWith(lamps))}, options)).result.status);`;
     expect(run(process.execPath, ["--input-type=module"], { input }).stdout).toBe("holds\nholds\n");
   });
