@@ -118,7 +118,7 @@ describe("following the advice works", () => {
 
 /** The files whose messages are about the text of a spec. */
 const SOURCES =
-  /^src\/(model|syntax|interpreter)\/(?!.*mistake-).*\.ts$|^src\/(check\/expectations|report\/findings)\.ts$/;
+  /^src\/((steps|typed\/(ir|interpreter))\/(?!service|.*mistake-).*|check\/expectations|report\/findings)\.ts$/;
 
 /** The files of forms whose own tests follow their hints. */
 const TESTED_ELSEWHERE = /recursi|import|modules|bit-operators|taken|maps|var-parameters|builtin-names/;
