@@ -41,7 +41,7 @@ function buildGrammar() {
 async function buildPackage() {
   const dist = join(workshop, "dist");
   const tsc = join(dirname(require.resolve("typescript/package.json")), "bin/tsc");
-  run([tsc, "-p", "tsconfig.build.json", "--outDir", dist], root, "inherit");
+  run([tsc, "-p", "tsconfig.build.json", "--noCheck", "--outDir", dist], root, "inherit");
   cpSync(generated, join(dist, "steps/syntax/generated"), { recursive: true });
   copyFileSync(join(root, "package.json"), join(workshop, "package.json"));
   await bundleCommand(join(dist, "cli"), workshop);
