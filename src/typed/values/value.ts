@@ -1,4 +1,4 @@
-import { Map as ImmutableMap, Set as ImmutableSet, is, List, type ValueObject } from "immutable";
+import { Map as ImmutableMap, Set as ImmutableSet, List, type ValueObject } from "immutable";
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { componentsOf } from "../../engine/types.js";
@@ -106,7 +106,7 @@ export function entriesOf(value: Value): Table {
 }
 
 export function same(left: Value, right: Value): boolean {
-  return left === right || (typeof left === "object" && is(left, right));
+  return left === right || (typeof left === "object" && left !== null && left.equals(right));
 }
 
 // ---------------------------------------------------------------------------------------------------------- shapes

@@ -36,9 +36,7 @@ import { countWork, evaluateLoop } from "./work.js";
 /** Throws an `EvaluationFault` if evaluation fails. */
 export function evaluate(expr: Expr, frame: Frame): Value {
   countWork(1);
-  return isEvaluatedOnce(expr, frame.program.model)
-    ? evaluateOnce(expr, frame, () => evaluateKind(expr, frame))
-    : evaluateKind(expr, frame);
+  return isEvaluatedOnce(expr, frame.program.model) ? evaluateOnce(expr, frame) : evaluateKind(expr, frame);
 }
 
 function evaluateKind(expr: Expr, frame: Frame): Value {
@@ -209,12 +207,12 @@ type Outcomes = Map<Expr, { readonly value: Value } | Fault>;
 /** Keyed by program. If evaluation changes counters, keyed by the counters. */
 const outcomesByOwner = new WeakMap<object, Outcomes>();
 
-function evaluateOnce(expr: Expr, frame: Frame, evaluate: () => Value): Value {
+function evaluateOnce(expr: Expr, frame: Frame): Value {
   const { program, siteCounters } = frame;
   const key = sharedKey(expr, program.model);
   const counters = frame.summaryOf(key).hasSites ? siteCounters : undefined;
   const outcomes = cached(outcomesByOwner, counters ?? program, (): Outcomes => new Map());
-  const outcome = cached(outcomes, key, () => resultOrFault(() => ({ value: evaluate() })));
+  const outcome = cached(outcomes, key, () => resultOrFault(() => ({ value: evaluateKind(expr, frame) })));
   if (!("value" in outcome)) throw new EvaluationFault(outcome);
   return outcome.value;
 }
