@@ -169,7 +169,7 @@ export class Session {
 
   /** Hides or shows the verdict. A walk of the user stays. The trace of the check comes and goes with the verdict. */
   async setVerdict(mode: VerdictMode): Promise<void> {
-    const [shown, run] = [this.shown.peek(), this.run.peek()];
+    const shown = this.shown.peek();
     const wasHidden = this.verdict.peek() === "hidden";
     this.verdict.value = mode;
     if (shown === undefined || wasHidden === (mode === "hidden")) return;
@@ -181,8 +181,12 @@ export class Session {
     }
     // A replay restores the marks of the steps.
     await this.#replay(spec, { ...this.#checksums.peek(), position }, [walk.start]);
-    const outcomes = run.kind === "done" && run.report.errors === undefined ? run.report.outcomes : [];
-    await (walk.steps.length === 0 ? this.#showResult(spec, outcomes) : this.#attachOutcome(spec, outcomes));
+    // A check may have ended meanwhile, also that of another model. A running one shows its result by itself.
+    const run = this.run.peek();
+    if (run.kind !== "done" || run.report.errors !== undefined) return;
+    const { outcomes } = run.report;
+    const isOwnWalk = walk.steps.length > 0 && run.spec === spec;
+    await (isOwnWalk ? this.#attachOutcome(spec, outcomes) : this.#showResult(run.spec, outcomes));
   }
 
   /** Stops a running check, which then reports its partial result. */
