@@ -9,7 +9,7 @@ import {
   parseConstants,
   parseMemory,
   parseWorkers,
-} from "./shared-options.js";
+} from "./option-values.js";
 
 /* Parts from which commands are declared. A file that declares a command imports its code only inside `run`. */
 

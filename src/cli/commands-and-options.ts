@@ -20,9 +20,6 @@ import { conform, paths, types } from "./conformance-commands.js";
 import { addExploreOptions } from "./explore-options.js";
 import { formatExamples, formatStatuses } from "./help-text.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
-import { grade } from "./pool/grade-command.js";
-import { mutate } from "./pool/mutate-command.js";
-import { POOL_PROCESS } from "./pool/pool-protocol.js";
 import {
   collect,
   collectNames,
@@ -33,7 +30,10 @@ import {
   parseSeed,
   parseShard,
   parseWorkers,
-} from "./shared-options.js";
+} from "./option-values.js";
+import { grade } from "./pool/grade-command.js";
+import { mutate } from "./pool/mutate-command.js";
+import { POOL_PROCESS } from "./pool/pool-protocol.js";
 import { tlc } from "./tlc/command.js";
 
 /* The commands and their options. The code of a command is imported when it runs, so that help appears at once. */

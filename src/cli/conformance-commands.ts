@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError } from "commander";
 import { anySpecCommand, formatOption, run, specCommand } from "./command-parts.js";
 import { formatExamples, formatStatuses } from "./help-text.js";
-import { collect, collectNames, parseCount } from "./shared-options.js";
+import { collect, collectNames, parseCount } from "./option-values.js";
 
 export function conform(): Command {
   const examples = formatExamples(

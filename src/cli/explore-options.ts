@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError } from "commander";
 import { readLinkBase } from "../report/formats/html-page.js";
-import { parsePort } from "./shared-options.js";
+import { parsePort } from "./option-values.js";
 
 export function addExploreOptions(command: Command): Command {
   return command

@@ -11,7 +11,7 @@ import { excessForMermaid, graphDot, graphMermaid } from "../pictures/graph-text
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import type { GraphFormat } from "./shared-options.js";
+import type { GraphFormat } from "./option-values.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";

@@ -10,7 +10,7 @@ import type { TraceDisplay } from "../report/trace.js";
 import { limitAssumptions, loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
-import type { EngineName } from "./shared-options.js";
+import type { EngineName } from "./option-values.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { send, termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";

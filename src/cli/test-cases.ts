@@ -5,8 +5,8 @@ import { formatDiagnostics } from "../report/diagnostics.js";
 import { plain } from "../report/style.js";
 import { type Compilation, declaredModels } from "../steps/compile.js";
 import { withoutLibraries } from "./libraries.js";
+import type { Shard } from "./option-values.js";
 import { readSpec } from "./read-spec.js";
-import type { Shard } from "./shared-options.js";
 
 /** One model to check. Without a model, the errors of the spec. */
 export interface TestCase {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseConstants, parseCount, parseDuration, parseMemory, parseSeed } from "../../src/cli/shared-options.js";
+import { parseConstants, parseCount, parseDuration, parseMemory, parseSeed } from "../../src/cli/option-values.js";
 
 describe("options", () => {
   it.each([

@@ -2,7 +2,7 @@ import { Argument, Command, InvalidArgumentError } from "commander";
 import { limits } from "../../base/limits.js";
 import { addResourceOptions } from "../command-parts.js";
 import { formatExamples, formatStatuses } from "../help-text.js";
-import { parseCount, parseDuration } from "../shared-options.js";
+import { parseCount, parseDuration } from "../option-values.js";
 
 /** Where a search runs: the URL of the queue, and a folder or an `s3://` location. */
 export interface Places {

@@ -1,6 +1,6 @@
 import { Command, Option } from "commander";
 import { formatExamples, formatStatuses } from "../help-text.js";
-import { parseDuration, parseMemory, parseWorkers } from "../shared-options.js";
+import { parseDuration, parseMemory, parseWorkers } from "../option-values.js";
 
 const gradeFormats = ["table", "csv", "json", "junit"] as const;
 export type GradeFormat = (typeof gradeFormats)[number];

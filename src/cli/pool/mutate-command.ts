@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import { formatOption, run, specCommand } from "../command-parts.js";
 import { formatExamples, formatStatuses } from "../help-text.js";
-import { collectNames, parseCount, parseDuration, parseMemory, parseWorkers } from "../shared-options.js";
+import { collectNames, parseCount, parseDuration, parseMemory, parseWorkers } from "../option-values.js";
 
 export function mutate(): Command {
   const examples = formatExamples(

@@ -1,6 +1,6 @@
 import { delimiter } from "node:path";
 import { countCores } from "../../node/free-memory.js";
-import { MAX_WORKERS } from "../shared-options.js";
+import { MAX_WORKERS } from "../option-values.js";
 
 export const TRACE_FORMATS = ["json", "tlcplain", "dot"] as const;
 export type TraceFormat = (typeof TRACE_FORMATS)[number];

@@ -3,7 +3,7 @@ import { limits } from "../base/limits.js";
 import { constantTwice, malformedConstant } from "../node/errors.js";
 import { MIN_MEMORY } from "../node/free-memory.js";
 
-/* Options that several commands share, and parsers for their values. An invalid value is a usage error. */
+/* The values of options: their parsers and their choices. An invalid value is a usage error. */
 
 /** Parses a whole number from 1: `1000`, `1_000` or `1e6`. */
 export function parseCount(text: string): number {
