@@ -72,7 +72,7 @@ export default defineConfig({
         test: {
           ...ofSource,
           name: "unit",
-          // Sharing modules saves a third of the time. The slow tests cannot: V8 would go on optimising their huge specs.
+          // Sharing modules saves a third of the time. The random tests cannot: V8 would go on optimising their huge specs.
           isolate: false,
           include: ["test/**/*.test.ts"],
           exclude: [...slow, ...mocks, ...built],
@@ -81,7 +81,14 @@ export default defineConfig({
       },
       {
         plugins: [builtModules],
-        test: { ...ofSource, name: "slow", include: slow, exclude: random, globalSetup: [build, modules] },
+        test: {
+          ...ofSource,
+          name: "slow",
+          isolate: false,
+          include: slow,
+          exclude: random,
+          globalSetup: [build, modules],
+        },
       },
       {
         plugins: [builtModules],

@@ -1,9 +1,7 @@
-import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { type CheckResult, check, compile, Unsupported } from "everystep";
 import { expect, test } from "vitest";
-import { root } from "../support/command.js";
+import { type CheckResult, check, Unsupported } from "../../src/index.js";
 import { projectFiles } from "../support/files.js";
+import { compileSpec } from "../support/models.js";
 
 /*
  * Runs every model of every spec in the repository through both engines. Verdicts, counts, behaviours, findings and
@@ -40,12 +38,9 @@ const slow = [
 ];
 
 const files = projectFiles().filter((path) => /^(specs|examples|test\/specs)\/.*\.steps$/.test(path));
-const read = (from: string) => (path: string) => readFileSync(join(root, dirname(from), path), "utf8");
-const compiled = (file: string, model?: string) =>
-  compile(readFileSync(join(root, file), "utf8"), { name: file, read: read(file), ...(model ? { model } : {}) });
 
 const cases = files.flatMap((file) => {
-  const { models } = compiled(file);
+  const { models } = compileSpec(file);
   return (models.length === 0 ? [undefined] : models).map((model) => ({ file, model }));
 });
 const refused: string[] = [];
@@ -53,7 +48,7 @@ const refused: string[] = [];
 test.each(cases.filter(({ file, model }) => !slow.includes(`${file} ${model}`)))(
   "$file $model: both engines agree",
   async ({ file, model: name }) => {
-    const { model } = compiled(file, name);
+    const { model } = compileSpec(file, name);
     if (model === undefined) throw new Error("it does not compile");
     let reference: CheckResult | undefined;
     for (const mayContinue of [true, false]) {
