@@ -23,7 +23,19 @@ export interface ChosenModel {
   readonly name: string;
   readonly doc?: string | undefined;
   readonly expectations: readonly Expectation[];
+  readonly comparison?: DeclaredComparison | undefined;
   readonly span: Span;
+}
+
+/** The second run that a model lays beside its counterexample. Expressions are given as text. */
+export interface DeclaredComparison {
+  readonly title: string;
+  /** The model of the second run; undefined for the same one. */
+  readonly model: string | undefined;
+  /** What has the same values in both runs. Without it, the second run is a replay. */
+  readonly view: string | undefined;
+  /** What is true in the last state of the second run. */
+  readonly ends: string | undefined;
 }
 
 /** The position of an implication or a quantifier in a claim. */

@@ -355,6 +355,12 @@ export interface TraceStep {
   readonly from: string | undefined;
   readonly to: string | undefined;
   readonly says: string | undefined;
+  /** What a step without a sentence did, in order, apart from its messages: `reads number[1] = 0`, `got := db (0)`. */
+  readonly effects?: readonly string[] | undefined;
+  /** The text with which the spec marks this step: `lie`. */
+  readonly mark?: string | undefined;
+  /** The participant that takes the step, if the spec names it: `lock service`. */
+  readonly actor?: string | undefined;
   readonly doc: string | undefined;
   /** Names bound by `pick`, `let` and `receive`, in order. */
   readonly bindings: readonly NamedValue[];
