@@ -3,7 +3,6 @@ import type { Trace, TraceStep } from "../../engine/result.js";
 import { labelStep } from "../../report/messages/message-label.js";
 import type { Arrow } from "../../report/messages/space-time-diagram.js";
 import { formatChoices, formatStep } from "../../report/step.js";
-import { engineOf } from "../engine-of.js";
 import { listEffects, withChoicesOnly } from "../step-effects.js";
 import { withWaits } from "./deadlock-waits.js";
 import { withLabels } from "./participant-labels.js";
@@ -81,10 +80,9 @@ export interface CausalityOptions {
 /**
  * Returns the causal order of the steps of a trace.
  *
- * @throws RangeError if the trace does not belong to this model, or if that is TLA+
+ * @throws RangeError if the trace does not belong to this model
  */
 export function causality(trace: Trace, model: Outline, options: CausalityOptions = {}): Causality {
-  if (engineOf(model).code === undefined) throw new RangeError("the causal order is known only for .steps specs");
   const { participants: columns, steps, inTransit, slots } = drawWithParticipants(trace, model, options.failing);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
