@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
-import { isTla, textOf } from "../spec-texts.js";
+import { textOf } from "../spec-texts.js";
 import { UnsavedEdits } from "./files/edit-notices.jsx";
 import { FileTabs } from "./files/file-tabs.jsx";
 import { activeTab, isNarrow, isRunVisible, isTabVisible, openRun, openTab, TABS, type Tab } from "./layout.js";
@@ -24,12 +24,7 @@ const loaders: Readonly<Record<Tab, () => Promise<ComponentType<TabProps>>>> = {
 /** The tabs that would give a hidden verdict away. */
 const SPOILERS: readonly Tab[] = ["State graph"];
 
-function isAvailable(tab: Tab, session: Session): boolean {
-  return tab !== "Space-time" || !isTla(session.spec.value);
-}
-
 export function TabBar({ session }: TabProps) {
-  const tabs = TABS.filter((tab) => tab === activeTab.value || isAvailable(tab, session));
   return (
     <nav class="tabs" aria-label="Views">
       {isNarrow.value && (
@@ -37,7 +32,7 @@ export function TabBar({ session }: TabProps) {
           Run
         </button>
       )}
-      {tabs.map((tab) => (
+      {TABS.map((tab) => (
         <button
           key={tab}
           type="button"
@@ -72,9 +67,7 @@ export function TabPanel({ session }: TabProps) {
   const tab = activeTab.value;
   return (
     <section class="tab-panel" aria-label={tab}>
-      {!isAvailable(tab, session) ? (
-        <p class="withheld">This diagram is for .steps specs, whose steps say what they read and receive.</p>
-      ) : session.verdict.value === "hidden" && SPOILERS.includes(tab) ? (
+      {session.verdict.value === "hidden" && SPOILERS.includes(tab) ? (
         <p class="withheld">This view shows failures. It appears when you reveal the verdict.</p>
       ) : (
         <Lazy key={tab} tab={tab} session={session} />

@@ -32,7 +32,7 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeou
     expect(await page.locator(".space-time [role=status]").textContent()).toContain("concurrent: 4");
     await page.keyboard.press("ArrowUp");
     await page.keyboard.press("Enter");
-    await expectState(page).toBe("State 5 of 9");
+    await expectState(page).toBe("State 4 of 8");
     expect(await axeViolations(page)).toEqual([]);
   });
 
@@ -41,9 +41,9 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeou
     await expectText(page, ".causal .example").toMatch(/^One run/);
     await poll(() => page.locator(".space-time li").count()).toBe(7);
     expect(await page.locator(".arrow text").count()).toBeGreaterThan(1);
-    await expectState(page).toBe("State 1 of 1");
+    await expectState(page).toBe("State 0");
     await page.locator(".space-time li").nth(2).click();
-    await expectState(page).toBe("State 3 of 7");
+    await expectState(page).toBe("State 2 of 6");
     await poll(() => page.locator(".causal .example").count()).toBe(0);
   });
 
@@ -52,9 +52,9 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeou
     const rows = page.locator(".space-time li");
     await poll(() => rows.count()).toBe(16);
     expect(await rows.last().textContent()).toContain("↺ 2P(2): rest → Li0");
-    expect(await page.locator(".trace li").last().textContent()).toContain("back to state 2, for ever");
+    expect(await page.locator(".trace li").last().textContent()).toContain("back to state 1, for ever");
     await page.getByRole("button", { name: "Forward" }).click();
-    await expectState(page).toBe("State 2 of 15");
+    await expectState(page).toBe("State 1 of 14");
   });
 
   it("stop drawing a graph of 10^8 states", async () => {
@@ -80,7 +80,7 @@ invariant Small: digits[1] < 10
     const nodes = page.locator(".state-graph .node");
     await poll(() => nodes.count()).toBe(42);
     await nodes.filter({ hasText: "P(0), P(1) at wait" }).first().click();
-    await expectState(page).toBe("State 7 of 7");
+    await expectState(page).toBe("State 6 of 6");
     await poll(() => page.locator(".state-graph .edge.taken").count()).toBe(6);
     await expectText(page, ".node[aria-current] text").toBe("7");
     expect(await axeViolations(page)).toEqual([]);

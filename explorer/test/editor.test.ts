@@ -13,7 +13,7 @@ describe.skipIf(chromium === undefined)("the editor", () => {
 
   it("highlights only the branch that ran, and completes values of the type first", async () => {
     const page = await open(linkTo(text));
-    await expectState(page).toBe("State 2 of 2");
+    await expectState(page).toBe("State 1 of 1");
     await poll(() => page.locator(".executed").allTextContents()).toEqual([
       "first:",
       "if light == green",

@@ -62,7 +62,7 @@ describe.skipIf(chromium === undefined)("the explorer in another page", { timeou
     await poll(latest).toEqual({ ...failure, positions: [at("P(1)", 5), at("P(2)", 6)] });
     const frame = page.frameLocator("iframe");
     await poll(() => frame.locator(".verdict strong").textContent()).toBe("Fails: Alone.");
-    expect(await frame.locator("#state-title").textContent()).toBe("State 2 of 2");
+    expect(await frame.locator("#state-title").textContent()).toBe("State 1 of 1");
     expect(await frame.locator(".editor").count()).toBe(0);
 
     await open({ text, check: false });
@@ -72,7 +72,7 @@ describe.skipIf(chromium === undefined)("the explorer in another page", { timeou
     await frame.getByPlaceholder("an expression").fill("inside + 40");
     await frame.getByPlaceholder("an expression").press("Enter");
     await frame.getByText("40", { exact: true }).first().waitFor();
-    expect(await frame.locator("#state-title").textContent()).toBe("State 1 of 1");
+    expect(await frame.locator("#state-title").textContent()).toBe("State 0");
 
     await open({ text: text.replace("inside + 1", "insde + 1") });
     await frame.getByRole("button", { name: "Line 5" }).click();

@@ -94,7 +94,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
   it("opens at the failure of its first spec", async () => {
     const page = await open();
     await expectVerdict(page).toBe("Fails: Two.");
-    await expectState(page).toBe("State 5 of 5");
+    await expectState(page).toBe("State 4 of 4");
     expect(await page.locator(".claims .violated").textContent()).toContain("counter == 2false");
   });
 
@@ -123,43 +123,43 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     const page = await open();
     await writeAndCheck(page, broken);
     await expectVerdict(page).toBe("Fails: Alone.");
-    await expectState(page).toBe("State 3 of 3");
+    await expectState(page).toBe("State 2 of 2");
     expect(await page.locator(".trace li").allTextContents()).toEqual([
-      "1 Initial state",
-      "2 1 enters P(1) enter → leave inside: 0 → 1",
-      "3 2 enters P(2) enter → leave ✗ Alone inside: 1 → 2",
+      "0 Initial state",
+      "1 1 enters P(1) enter → leave inside: 0 → 1",
+      "2 2 enters P(2) enter → leave ✗ Alone inside: 1 → 2",
     ]);
     await page.getByRole("button", { name: "Back", exact: true }).click();
-    await expectState(page).toBe("State 2 of 3");
+    await expectState(page).toBe("State 1 of 2");
     await page.getByRole("button", { name: "1 leaves" }).click();
-    await expectState(page).toBe("State 3 of 3");
-    expect(await page.locator(".trace li").last().textContent()).toBe("3 1 leaves P(1) leave → done inside: 1 → 0");
+    await expectState(page).toBe("State 2 of 2");
+    expect(await page.locator(".trace li").last().textContent()).toBe("2 1 leaves P(1) leave → done inside: 1 → 0");
     expect(await page.locator(".claims .violated").count()).toBe(0);
   });
 
   it("can be used with the keyboard alone", async () => {
     const page = await open("#examples/04-peterson.steps");
-    await expectState(page).toBe("State 1 of 1");
+    await expectState(page).toBe("State 0");
     for (const [key, title] of [
-      ["1", "State 2 of 2"],
-      ["2", "State 3 of 3"],
-      ["ArrowLeft", "State 2 of 3"],
-      ["Home", "State 1 of 3"],
-      ["End", "State 3 of 3"],
+      ["1", "State 1 of 1"],
+      ["2", "State 2 of 2"],
+      ["ArrowLeft", "State 1 of 2"],
+      ["Home", "State 0 of 2"],
+      ["End", "State 2 of 2"],
     ] as const) {
       await page.keyboard.press(key);
       await expectState(page).toBe(title);
     }
     // No key is lost, and the focus stays among the steps when P(0) becomes blocked.
     await page.keyboard.type("12");
-    await expectState(page).toBe("State 5 of 5");
+    await expectState(page).toBe("State 4 of 4");
     await page.locator(".step").first().press("Enter");
     await expectText(page, ".blocked").toContain("P(0) at wait");
     await page.keyboard.press("Enter");
-    await expectState(page).toBe("State 7 of 7");
+    await expectState(page).toBe("State 6 of 6");
     await page.keyboard.press("m");
     await page.keyboard.press("ArrowDown");
-    await expectState(page).toBe("State 9 of 9");
+    await expectState(page).toBe("State 8 of 8");
     await page.keyboard.press("ArrowLeft");
     await page.getByText("Can a failure still be avoided?").press("Enter");
     await expectText(page, ".avoidability").toContain("After step 1, a violation of MutualExclusion is unavoidable");
@@ -179,40 +179,40 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     await poll(() => page.locator(".expression strong").textContent()).toBe("false");
     await page.getByLabel("Nearest state where").fill("P(0) at cs and turn == 1");
     await page.keyboard.press("Enter");
-    await expectState(page).toBe("State 5 of 5");
+    await expectState(page).toBe("State 4 of 4");
     await poll(() => page.locator(".expression > strong").textContent()).toBe("true");
   });
 
   it("begins in another initial state", async () => {
     const page = await open("#specs/dijkstra.steps");
-    await expectState(page).toBe("State 15 of 15");
+    await expectState(page).toBe("State 14 of 14");
     await page.keyboard.press("Home");
     await page.getByLabel("Initial state").selectOption("k = 2");
-    await expectState(page).toBe("State 1 of 1");
+    await expectState(page).toBe("State 0");
     expect(await page.locator(".values").textContent()).toContain("k = 2");
   });
 
   it("opens a link at the same place in another browser", async () => {
     const page = await open(linkTo(broken));
-    await expectState(page).toBe("State 3 of 3");
+    await expectState(page).toBe("State 2 of 2");
     await page.keyboard.press("ArrowLeft");
-    await expectState(page).toBe("State 2 of 3");
+    await expectState(page).toBe("State 1 of 2");
     const link = await copyLink(page);
     const other = await open(link);
-    await expectState(other).toBe("State 2 of 3");
+    await expectState(other).toBe("State 1 of 2");
     await expectVerdict(other).toBe("Fails: Alone.");
-    await expectState(other).toBe("State 2 of 3");
+    await expectState(other).toBe("State 1 of 2");
   });
 
   it("says which steps of a link the spec does not take", async () => {
     const page = await open(linkTo(broken));
-    await expectState(page).toBe("State 3 of 3");
+    await expectState(page).toBe("State 2 of 2");
     const link = await copyLink(page);
     const packed = inflateRawSync(Buffer.from(link.slice("#1.".length), "base64url")).toString();
     const changed = deflateRawSync(packed.replace("inside - 1", "0").replace(/\d+(?=\],)/, "1"));
     const other = await open(`#1.${changed.toString("base64url")}`);
-    await poll(() => other.getByRole("alert").textContent()).toContain("no such step after state 2");
-    await expectState(other).toBe("State 2 of 2");
+    await poll(() => other.getByRole("alert").textContent()).toContain("no such step after state 1");
+    await expectState(other).toBe("State 1 of 1");
   });
 
   it("refuses a damaged link", async () => {
@@ -242,7 +242,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
 
   it.each(["light", "dark"] as const)("has no finding by axe-core in %s", async (colorScheme) => {
     const page = await open("#specs/broken/bakery_no_choosing.steps", { colorScheme });
-    await expectState(page).toBe("State 19 of 19");
+    await expectState(page).toBe("State 18 of 18");
     await poll(() => page.locator(".token-keyword").count()).toBeGreaterThan(0);
     for (const key of colorScheme === "light" ? ["", "o", "?"] : [""]) {
       if (key !== "") await page.keyboard.press(key);
@@ -253,7 +253,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
 
   it("fits a phone, a tablet, a projector and a desktop", async () => {
     const page = await open("#specs/dijkstra.steps");
-    await expectState(page).toBe("State 15 of 15");
+    await expectState(page).toBe("State 14 of 14");
     const overflow = `Math.max(...[document.body, ...document.querySelectorAll("main > *")]
       .map((each) => each.scrollWidth - each.clientWidth))`;
     for (const width of [390, 820, 1280, 1600]) {
@@ -299,9 +299,9 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
       await page.locator("[type=file][multiple]").setInputFiles(list);
     };
     await openFiles(1);
-    await expectState(page).toBe("State 3 of 3");
-    await openFiles(2);
     await expectState(page).toBe("State 2 of 2");
+    await openFiles(2);
+    await expectState(page).toBe("State 1 of 1");
     await expectText(page, ".cm-line.taken").toContain("enters");
     expect(await page.locator(".process").allTextContents()).toEqual(["P(2)", "P(1)"]);
     await page.keyboard.type("txinside + 5\n");

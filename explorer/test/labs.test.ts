@@ -66,7 +66,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_0
   it("shows the handout, and grades what is typed at the cursor", async () => {
     const page = await open();
     await expectText(page, ".lab .verdict").toContain("One car too many gets in.");
-    await expectState(page).toBe("State 5 of 5");
+    await expectState(page).toBe("State 4 of 4");
     await poll(() => page.locator(".cm-focused").count()).toBe(1);
     expect(await axeViolations(page)).toEqual([]);
     await page.keyboard.insertText(" and cars < Places");
@@ -80,17 +80,17 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_0
     const page = await open();
     await answer(page, "cars < Places and cars < 3");
     await expectText(page, ".hint-run").toMatch(/hidden model larger/);
-    await expectState(page).toBe("State 4 of 4");
+    await expectState(page).toBe("State 3 of 3");
     expect(await page.getByLabel("Places").inputValue()).toBe("5");
     await page.locator(".trace li button").first().click();
-    await expectState(page).toBe("State 1 of 4");
+    await expectState(page).toBe("State 0 of 3");
     await page.getByLabel("Model").selectOption("tiny");
     await page.getByRole("button", { name: /Show this run/ }).waitFor();
     await expectHeadline(page).toBe("Not solved");
     expect(await page.locator(".verdict.good").count()).toBe(0);
     await answer(page, "cars < Places and Places != 1");
     await expectText(page, ".hint-run").toMatch(/hidden model single/);
-    await expectState(page).toBe("State 1 of 1");
+    await expectState(page).toBe("State 0");
     expect(`${await page.locator("body").textContent()}${await editorText(page)}`).not.toContain("secret");
   });
 
@@ -99,7 +99,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_0
     await replace(page, /invariant Fits.*|\/\/ @.*|model .*/g, "");
     await expectText(page, ".lab .ignored").toMatch(/invariant Fits.* are ignored/);
     await expectHeadline(page).toBe("Not solved");
-    await expectState(page).toBe("State 5 of 5");
+    await expectState(page).toBe("State 4 of 4");
     await answer(page, "missing");
     await expectText(page, ".lab .errors button").toMatch(/^Line \d+: .*missing/);
   });

@@ -22,7 +22,7 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
 
   async function open(width = 1440, height = 900): Promise<Page> {
     const page = await opened.open(linkTo(race), { viewport: { width, height } });
-    await expectState(page).toBe("State 3 of 3");
+    await expectState(page).toBe("State 2 of 2");
     return page;
   }
 
@@ -43,10 +43,10 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
     const page = await open();
     const shownText = async () => (await page.locator(".run, .side").allInnerTexts()).join();
     await page.keyboard.press("v");
-    await expectState(page).toBe("State 1 of 1");
+    await expectState(page).toBe("State 0");
     for (const key of ["2", "1"]) {
       await page.keyboard.press(key);
-      await expectState(page).toBe(key === "2" ? "State 2 of 2" : "State 3 of 3");
+      await expectState(page).toBe(key === "2" ? "State 1 of 1" : "State 2 of 2");
       expect(await shownText()).not.toMatch(/Alone|fail|✗|Neither/i);
     }
     const readable = `[...document.querySelector(".editor").shadowRoot.querySelectorAll(".cm-line")].map((line) =>
@@ -57,9 +57,9 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
     await poll(() => page.locator(".trace li").last().textContent()).toMatch(/P\(1\).*✗ Alone/);
     await page.getByLabel("Model").selectOption("hopeful");
     await expectVerdict(page).toBe("The verdict is hidden");
-    await expectState(page).toBe("State 1 of 1");
+    await expectState(page).toBe("State 0");
     await page.keyboard.press("v");
-    await expectState(page).toBe("State 3 of 3");
+    await expectState(page).toBe("State 2 of 2");
   });
 
   it("takes steps by playing, by a key that stays, by a marker and at random", async () => {
@@ -67,12 +67,12 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
     await page.keyboard.press("p");
     await page.getByRole("button", { name: "Pause" }).waitFor();
     await page.getByRole("button", { name: "Play" }).waitFor();
-    await expectState(page).toBe("State 3 of 3");
+    await expectState(page).toBe("State 2 of 2");
     await page.keyboard.press("Home");
     await page.keyboard.type("11");
     await poll(() => page.locator(".step .number").allTextContents()).toEqual(["2"]);
     await page.locator('.process[data-process="P(2)"]').click();
-    await expectState(page).toBe("State 4 of 4");
+    await expectState(page).toBe("State 3 of 3");
     await page.keyboard.press("r");
     await expectText(page, ".ending").toBe("The run may stop here.");
   });
@@ -97,7 +97,7 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
     await page.getByRole("button", { name: "Panels" }).click();
     await page.getByRole("checkbox", { name: "State" }).uncheck();
     await page.reload();
-    await expectState(page).toBe("State 3 of 3");
+    await expectState(page).toBe("State 2 of 2");
     expect([await page.locator(".current").isVisible(), (await widthOfSide()) > 500]).toEqual([false, true]);
   });
 

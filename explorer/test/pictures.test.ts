@@ -140,9 +140,9 @@ action Take {
     const last = page.locator(".space-time li").last();
     expect(await last.textContent()).toContain("an assertion fails in Take");
     await page.locator(".space-time li").first().click();
-    await expectState(page).toBe("State 1 of 2");
+    await expectState(page).toBe("State 0 of 1");
     await last.click();
-    await expectState(page).toBe("State 2 of 2");
+    await expectState(page).toBe("State 1 of 1");
     await poll(() => page.locator(".space-time-legend svg").count()).toBe(1);
     expect(await axeViolations(page)).toEqual([]);
     const saving = page.waitForEvent("download");

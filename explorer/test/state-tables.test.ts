@@ -21,7 +21,7 @@ describe.skipIf(chromium === undefined)("the state in the explorer", { timeout: 
 
   async function open(options = {}): Promise<Page> {
     const page = await opened.open(linkTo(list), options);
-    await expectState(page).toBe("State 3 of 3");
+    await expectState(page).toBe("State 2 of 2");
     await page.locator('.values[aria-busy="false"] svg').waitFor();
     return page;
   }
@@ -40,7 +40,7 @@ describe.skipIf(chromium === undefined)("the state in the explorer", { timeout: 
     const places = () => cells.evaluateAll((all) => all.map((cell) => cell.getBoundingClientRect().toJSON()));
     const before = await places();
     await page.keyboard.press("ArrowLeft");
-    await expectState(page).toBe("State 2 of 3");
+    await expectState(page).toBe("State 1 of 2");
     expect(await places()).toEqual(before);
     expect(await axeViolations(page)).toEqual([]);
   });
@@ -55,7 +55,7 @@ describe.skipIf(chromium === undefined)("the state in the explorer", { timeout: 
     await values.getByRole("checkbox", { name: "links" }).uncheck();
     await values.getByRole("checkbox", { name: "next as a graph" }).uncheck();
     await page.getByRole("button", { name: "Back" }).click();
-    await expectState(page).toBe("State 2 of 3");
+    await expectState(page).toBe("State 1 of 2");
     await poll(() => values.locator(".fold").evaluateAll((all) => all.map((each) => each.ariaLabel))).toEqual([
       "status",
       "next",

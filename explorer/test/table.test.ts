@@ -58,7 +58,7 @@ invariant Open: not won[2]`);
     expect(await rows.last().textContent()).toContain("stays here for ever ✗ Busy fails");
     expect(await rows.nth(2).locator(".changed").allTextContents()).toEqual(["true"]);
     await rows.nth(1).locator("td").last().click();
-    await expectState(page).toBe("State 2 of 4");
+    await expectState(page).toBe("State 1 of 3");
 
     await page.getByRole("button", { name: "Remove the column heard" }).click();
     await page.getByRole("button", { name: "Columns" }).click();
@@ -89,7 +89,7 @@ invariant Open: not won[2]`);
     const items = page.locator(".trace li");
     await poll(() => items.last().textContent()).toBe("↺ stays here for ever");
     expect(await items.nth(1).textContent()).toBe(
-      "2 <b>Zoe</b> is told Tell(Zoe) told[Zoe]: false → true n: 0 → 1 and 4 more",
+      "1 <b>Zoe</b> is told Tell(Zoe) told[Zoe]: false → true n: 0 → 1 and 4 more",
     );
     const [zoe, john, again] = await Promise.all([1, 2, 3].map((at) => items.nth(at).getAttribute("class")));
     expect([zoe === again, zoe === john]).toEqual([true, false]);
@@ -108,6 +108,6 @@ invariant Open: not won[2]`);
     expect(await rows.last().textContent()).toMatch(/later$/);
     await page.keyboard.press("s");
     await page.locator(".trace").getByRole("button", { name: "860 later" }).click();
-    await expectState(page).toBe("State 142 of 1001");
+    await expectState(page).toBe("State 141 of 1000");
   });
 });

@@ -56,10 +56,10 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", { timeout: 120_0
     const files = Object.entries(FILES).map(([name, text]) => ({ name, mimeType: "", buffer: Buffer.from(text) }));
     await page.locator("input[accept]").setInputFiles(files);
     await expectVerdict(page).toBe("Fails: Few.");
-    await expectState(page).toContain("State 4");
+    await expectState(page).toContain("State 3");
     await expectText(page, ".values .scalars").toContain("TRUE");
     await expectText(page, ".cm-line.taken").toContain("Press == presses < Most");
-    expect(await page.getByRole("button", { name: "Space-time" }).count()).toBe(0);
+    expect(await page.getByRole("button", { name: "Space-time" }).count()).toBe(1);
 
     await fileTab(page, "Room.cfg").click();
     await page.locator(".cm-line", { hasText: "CONSTANT" }).click();

@@ -6,24 +6,24 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", { timeout: 9
 
   it("keeps a walk after an edit, and replays a counterexample on another model", async () => {
     const page = await opened.open("#examples/04-peterson.steps");
-    await expectState(page).toBe("State 1 of 1");
+    await expectState(page).toBe("State 0");
     for (const key of ["1", "1", "2", "ArrowLeft"]) await page.keyboard.press(key);
-    await expectState(page).toBe("State 3 of 4");
+    await expectState(page).toBe("State 2 of 3");
     await page.locator(".cm-content").click();
     await page.keyboard.press("Control+End");
     await page.keyboard.insertText("\n// a comment");
     await page.keyboard.press("Control+Enter");
     await page.getByRole("button", { name: "Two runs" }).click();
     await expectText(page, ".conclusion").toBe("All steps replay.");
-    await expectState(page).toBe("State 3 of 4");
+    await expectState(page).toBe("State 2 of 3");
     await page.getByRole("button", { name: "Spec", exact: true }).click();
     expect(await page.locator(".replay-offer").count()).toBe(0);
 
     await page.selectOption("#model", "swapped");
-    await expectState(page).toBe("State 9 of 9");
+    await expectState(page).toBe("State 8 of 8");
     await page.selectOption("#model", "right");
     await expectText(page, ".replay-offer p").toContain("model swapped: Step 7, P(1): wait → cs, is blocked.");
-    await expectState(page).toBe("State 6 of 6");
+    await expectState(page).toBe("State 5 of 5");
     expect(await axeViolations(page)).toEqual([]);
     await page.getByRole("button", { name: "Side by side" }).click();
     await expectText(page, ".side-by-side .stop").toContain("flag[1 - i] is true, turn == i is false");
@@ -32,13 +32,13 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", { timeout: 9
     await page.selectOption("#model", "swapped");
     await expectText(page, ".conclusion").toContain("MutualExclusion is still violated");
     await page.getByRole("button", { name: "Hide verdict" }).click();
-    await expectState(page).toBe("State 1 of 1");
+    await expectState(page).toBe("State 0");
     expect(await page.locator(".conclusion, .side-by-side").count()).toBe(0);
   });
 
   it("finds the run that Zoe cannot tell from the counterexample, and opens it", async () => {
     const page = await opened.open("#specs/byzantine.steps");
-    await expectState(page).toBe("State 5 of 5");
+    await expectState(page).toBe("State 4 of 4");
     await page.keyboard.press("c");
     await page.getByRole("button", { name: "Same view" }).click();
     const view = page.getByLabel("View", { exact: true });
@@ -61,6 +61,6 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", { timeout: 9
     await page.getByRole("button", { name: "Step through" }).click();
     await poll(() => page.locator("#model").inputValue()).toBe("three_false_commander");
     await poll(() => page.locator(".two-diagrams > div").last().getByText("Step through").count()).toBe(0);
-    await expectState(page).toBe("State 5 of 5");
+    await expectState(page).toBe("State 4 of 4");
   });
 });

@@ -46,13 +46,13 @@ describe.skipIf(chromium === undefined)("the explorer with imported files", { ti
   it("follows an import of an import, and names the file of an error", async () => {
     const folder = votingFolder();
     const page = await open(await explore(folder));
-    await expectState(page).toBe("State 4 of 4");
+    await expectState(page).toBe("State 3 of 3");
     await expectText(page, ".cm-line.taken >> nth=-1").toContain("voted := voted union {n}");
     expect(await page.locator(".executed").allTextContents()).not.toContain("when condition");
     expect(await page.locator(".cm-line.taken").count()).toBe(3);
     const save = (body: string) => writeFiles(folder, { "lib/base/counting.steps": `spec Counting\n\n${body}\n` });
     save("def twice(n) = 3 * n");
-    await expectState(page).toBe("State 3 of 3");
+    await expectState(page).toBe("State 2 of 2");
     save("def twice(n) = 2 * m");
     await expectText(page, ".errors").toContain("lib/base/counting.steps, line 3: ");
     expect(await page.getByRole("button", { name: "Line 3" }).count()).toBe(0);
@@ -114,7 +114,7 @@ model five with N = 5 { holds Same }
     rmSync(folder, { recursive: true });
     for (const address of [link, pathToFileURL(saved).href, pathToFileURL(report).href]) {
       const opened = await open(address);
-      await expectState(opened).toBe("State 4 of 4");
+      await expectState(opened).toBe("State 3 of 3");
       expect(await opened.content()).not.toContain("spec Private");
     }
   });

@@ -169,25 +169,25 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", { tim
   it("opens its file for a cut link, and saves a page for a link that only works here", async () => {
     const page = await open(await newProfile(), `${(await explore(specFile())).address}#1.abcdef`);
     await expectText(page, ".notice").toContain("This link is damaged");
-    await expectState(page).toBe("State 3 of 3");
+    await expectState(page).toBe("State 2 of 2");
     await page.keyboard.press("Home");
     await page.keyboard.type("2212");
     await page.keyboard.press("ArrowLeft");
-    await expectState(page).toBe("State 3 of 4");
+    await expectState(page).toBe("State 2 of 3");
     await click(page, "Copy link");
     await expectText(page, ".local").toContain("127.0.0.1");
 
     const offline = await newProfile();
     await offline.setOffline(true);
     const saved = await open(offline, pathToFileURL(await downloaded(page, "Save as page")).href);
-    await expectState(saved).toBe("State 3 of 4");
+    await expectState(saved).toBe("State 2 of 3");
     await expectVerdict(saved).toBe("Fails: Alone.");
     await saved.keyboard.press("Home");
-    await expectState(saved).toBe("State 1 of 4");
+    await expectState(saved).toBe("State 0 of 3");
     await click(saved, "Copy link");
     await expectText(saved, ".local").toContain("a file on your disk");
     const again = await open(offline, pathToFileURL(await downloaded(saved, "Save as page")).href);
-    await expectState(again).toBe("State 1 of 4");
+    await expectState(again).toBe("State 0 of 3");
   });
 
   it("points links to a hosted explorer, and starts with a hidden verdict", async () => {

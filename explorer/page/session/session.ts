@@ -328,7 +328,7 @@ export class Session {
     if ("isAmbiguous" in walk && walk.isAmbiguous)
       notices.push("This link of an earlier release fits several traces. Its author may have seen another one.");
     if (last + 1 < (isTrace ? stored.states : stored.names).length)
-      notices.push(`This spec has no such step after state ${last + 1}, so the rest of the trace is left out.`);
+      notices.push(`This spec has no such step after state ${last}, so the rest of the trace is left out.`);
     if (notices.length > 0) this.notice.value = notices.join(" ");
     return walk;
   }

@@ -75,7 +75,7 @@ function Expression({ session, expression }: { readonly session: Session; readon
                 aria-current={first <= position && position <= last ? "true" : undefined}
                 onClick={() => session.go(first)}
               >
-                <span class="number">{first === last ? first + 1 : `${first + 1}–${last + 1}`}</span> {value}
+                <span class="number">{first === last ? first : `${first}–${last}`}</span> {value}
               </button>
             </li>
           ))}

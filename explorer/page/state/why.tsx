@@ -7,7 +7,7 @@ export function Why({ session }: { readonly session: Session }) {
   const outcome = session.shown.value?.outcome;
   const loop = outcome?.trace?.loop;
   if (outcome?.status !== "fails" || (loop === undefined && !outcome.doc && outcome.reasons.length === 0)) return null;
-  const last = session.path.value.length;
+  const last = session.path.value.length - 1;
   return (
     <details class="why" open={!isLow}>
       <summary>
@@ -27,7 +27,7 @@ export function Why({ session }: { readonly session: Session }) {
               <>
                 after state {last}, the behaviour returns to{" "}
                 <button type="button" class="link" onClick={() => session.go(loop.start)}>
-                  state {loop.start + 1}
+                  state {loop.start}
                 </button>{" "}
                 and repeats forever
               </>

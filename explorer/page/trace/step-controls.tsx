@@ -5,14 +5,15 @@ import { playing, togglePlay } from "./playback.js";
 export function StepControls({ session }: { readonly session: Session }) {
   const shown = session.shown.value;
   if (shown === undefined) return null;
-  const count = session.path.value.length;
+  const last = session.path.value.length - 1;
   const isFirst = shown.position === 0;
-  const isLast = shown.position + 1 >= count && shown.walk.back === undefined;
+  const isLast = shown.position >= last && shown.walk.back === undefined;
   const move = (steps: number) => () => session.enqueue(({ position }) => session.go(position + steps));
   return (
     <div class="step-controls">
       <h2 id="state-title" aria-live="polite">
-        State {shown.position + 1} <small>of {count}</small>
+        State {shown.position}
+        {last > 0 && <small> of {last}</small>}
       </h2>
       <button type="button" aria-disabled={isFirst} onClick={() => session.go(0)} title="First state (Home)">
         <Icon name="Start" path="M4 3v10M12 3 7 8l5 5" />

@@ -51,7 +51,7 @@ export function TraceList({ session }: { readonly session: Session }) {
       <ol onKeyDown={moveFocus}>
         <li>
           <button type="button" {...rovingItem(position === 0)} onClick={() => session.go(0)}>
-            <span class="number">1</span>{" "}
+            <span class="number">0</span>{" "}
             <span class="what">{outcome?.trace?.arbitrary ? "Arbitrary state" : "Initial state"}</span>
           </button>
         </li>
@@ -81,7 +81,7 @@ export function TraceList({ session }: { readonly session: Session }) {
                 ) : loop?.back ? (
                   <>
                     <StepName step={loop.back} hasChoices={false} />
-                    <span class="loop"> back to state {loop.start + 1}, for ever</span>
+                    <span class="loop"> back to state {loop.start}, for ever</span>
                   </>
                 ) : (
                   <span class="loop">stays here for ever</span>
@@ -124,7 +124,7 @@ function Steps({ session, steps, first, current, colourOf, failure }: StepsProps
             // A step is identified by its index.
             <li key={at} class={colours[index]}>
               <button type="button" {...rovingItem(at === current)} onClick={() => session.go(at)}>
-                <span class="number">{at + 1}</span>{" "}
+                <span class="number">{at}</span>{" "}
                 <span class="what">
                   <StepName step={step.step} hasChoices={at === current} />
                   {breaks.length > 0 && <span class="breaks"> ✗ {breaks.join(", ")}</span>}
