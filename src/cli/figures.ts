@@ -1,9 +1,8 @@
 import type { Outline } from "../engine/outline.js";
 import { ColumnError, refuseWrongColumns } from "../explore/tabulate.js";
-import { refuseTla } from "../node/compile-file.js";
 import { formatFigure } from "../pictures/figures.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
-import { type FigureFormat, isOfKind } from "../report/formats/formats.js";
+import type { FigureFormat } from "../report/formats/formats.js";
 import type { Figure } from "../report/titled-traces.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
@@ -11,18 +10,8 @@ export interface ColumnOptions {
   readonly column?: readonly string[] | undefined;
 }
 
-/** @throws CallError for a space-time diagram of TLA+, whose steps do not say what they read and receive */
-export function refusePicture(format: string, path: string): void {
-  if (isOfKind(format, "picture"))
-    refuseTla(`--format ${format}`, path, "`--format markdown` writes the trace as a table");
-}
-
 /** Prints the errors in `--column`, so that no search runs in vain. Returns true if there are none. */
-export function acceptColumns(
-  model: Outline,
-  { column = [], format }: ColumnOptions & { readonly format: string },
-): boolean {
-  refusePicture(format, model.source.name);
+export function acceptColumns(model: Outline, { column = [] }: ColumnOptions): boolean {
   return reportColumnError(() => refuseWrongColumns(model, column));
 }
 

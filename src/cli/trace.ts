@@ -10,7 +10,7 @@ import { useLanguage } from "../report/values.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec } from "./explorer-spec.js";
-import { type ColumnOptions, printFigure, refusePicture } from "./figures.js";
+import { type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import { compileAnySaved } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
@@ -28,7 +28,6 @@ export async function runTrace(path: string, { format, ...display }: TraceComman
   const run = loadRun(path);
   const { result, source } = run;
   useLanguage(result.language);
-  refusePicture(format, source.name);
   if (format === "html") return printPage(run);
   if (isFigureFormat(format)) return printRunFigure(path, run, format, display);
   const options = {

@@ -316,6 +316,16 @@ export interface TraceVariable {
   readonly process: string | undefined;
   /** Undefined in saved runs that lack it. */
   readonly type?: Type | undefined;
+  /** For `pc` of a PlusCal algorithm, whose role is `variable`: the processes whose labels it holds. */
+  readonly processes?: readonly AlgorithmProcess[] | undefined;
+}
+
+/** A process of a PlusCal algorithm. An algorithm without processes counts as one, which has no `self`. */
+export interface AlgorithmProcess {
+  readonly name: string;
+  /** Has `self` if the process is one of a set. */
+  readonly arguments: readonly Datum[];
+  readonly self: Datum | undefined;
 }
 
 export interface TraceState {
@@ -361,6 +371,8 @@ export interface TraceStep {
   readonly mark?: string | undefined;
   /** The participant that takes the step, if the spec names it: `lock service`. */
   readonly actor?: string | undefined;
+  /** For an action that translates a label of PlusCal: its process, and the label at which that arrives. */
+  readonly process?: (AlgorithmProcess & { readonly to: string | undefined }) | undefined;
   readonly doc: string | undefined;
   /** Names bound by `pick`, `let` and `receive`, in order. */
   readonly bindings: readonly NamedValue[];

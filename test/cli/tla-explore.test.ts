@@ -32,8 +32,8 @@ describe("TLA+ in the commands that explore", () => {
     expect(JSON.parse(json).spec).toEqual({ file: "Room.tla", text, files, constants: {} });
   });
 
-  it("refuses a space-time diagram", () => {
-    expect(run("check", "--format", "svg")).toMatchObject({ status: 2, stdout: "" });
+  it("draws a space-time diagram", () => {
+    expect(run("check", "--format", "svg")).toMatchObject({ status: 1, stdout: expect.stringContaining("lit := TRUE") });
   });
 
   it("follows the configuration, and a module that appears", async () => {

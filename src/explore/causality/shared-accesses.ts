@@ -35,6 +35,7 @@ export function findSharedAccesses(
   failing: TraceStep | undefined,
 ): readonly (readonly SharedAccess[])[] {
   const engine = engineOf(model);
+  if (engine.code === undefined) return [];
   const [code, { variables }] = [present(engine.code), engine];
   const after = trace.loop?.back ?? failing;
   const steps = [...trace.states.slice(1).map(({ step }) => step), ...(after === undefined ? [] : [after])];
