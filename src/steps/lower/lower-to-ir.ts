@@ -10,6 +10,7 @@ import { Context, lookUp } from "./context.js";
 import { lowerExpr, lowerTemplate, lowerValue } from "./expressions.js";
 import type { EvaluateConstants } from "./interpreted-bounds.js";
 import { requireSameKeys } from "./maps.js";
+import { lowerComparison, lowerNarration } from "./narration.js";
 import { lowerBinders } from "./patterns.js";
 import { lowerProcess } from "./processes.js";
 import { lowerConstant, lowerStepReference } from "./references.js";
@@ -169,7 +170,7 @@ function lowerAction(action: ast.ActionDeclaration, context: Context): ir.Action
     fairness: action.fairness,
     parameters: lowerBinders(action.parameters, context),
     body: lowerBlock(action.body, 0, undefined, context),
-    says: lowerTemplate(action.says, context),
+    ...lowerNarration(action.name, undefined, action.says, context),
     span: action.span,
   };
 }
@@ -207,5 +208,6 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
         return [{ kind: expectation.kind, count: expectation.count, span }];
     }
   });
-  return { name: chosen.name.text, doc: chosen.doc, expectations, span: chosen.span };
+  const comparison = chosen.comparison && { comparison: lowerComparison(chosen.comparison) };
+  return { name: chosen.name.text, doc: chosen.doc, expectations, ...comparison, span: chosen.span };
 }

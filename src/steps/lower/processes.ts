@@ -4,7 +4,8 @@ import type { ProcessSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { blocksOf } from "../syntax/visit.js";
 import { type Context, lookUp } from "./context.js";
-import { lowerTemplate, lowerValue } from "./expressions.js";
+import { lowerValue } from "./expressions.js";
+import { lowerNarration } from "./narration.js";
 import { labelIndex } from "./references.js";
 import { lowerBlock, ownLabel } from "./statements.js";
 
@@ -35,7 +36,8 @@ export function lowerProcess(declaration: ast.ProcessDeclaration, pc: number, co
   collectLabels(declaration.body, undefined, positions);
   const labels = positions.map(({ label, after }): ir.Label => {
     const body = lowerFrom(after, process, declaration.span, context);
-    return { name: label.name.text, body, says: lowerTemplate(label.says, context), span: label.name.span };
+    const narration = lowerNarration(declaration.name, label.name, label.says, context);
+    return { name: label.name.text, body, ...narration, span: label.name.span };
   });
   const { parameter } = process;
   return {

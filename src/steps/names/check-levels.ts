@@ -32,8 +32,14 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
     case "def":
       return uses.recursion.has(d) ? check(recursionRule(d, uses), [d.body]) : [];
     case "const":
-    case "model":
       return check(constantsOnly("the value of a constant"));
+    case "model":
+      return [
+        ...check(constantsOnly("the value of a constant"), declarationExpressions({ ...d, comparison: undefined })),
+        ...check(oneState("a `compare`", true), declarationExpressions({ ...d, constants: [] })),
+      ];
+    case "narration":
+      return check(oneState("a `narration`", false));
     case "assume":
       return check(constantsOnly("an assumption", "to exclude initial states, write `init { when p }`"));
     case "var":

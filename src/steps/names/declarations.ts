@@ -6,17 +6,10 @@ import { controlFlowOf, findUnreachable } from "../processes/control-flow.js";
 import { checkProcess, checkSingleStep } from "../processes/labels.js";
 import type * as ast from "../syntax/ast.js";
 import { localNamedAt } from "../syntax/errors.js";
-import {
-  declarationExpressions,
-  labelsIn,
-  namesIn,
-  patternsBoundBy,
-  repeatedNames,
-  statementsIn,
-  templateExpressions,
-  typesIn,
-} from "../syntax/visit.js";
+import { narratedName } from "../syntax/narration.js";
+import { declarationExpressions, labelsIn, repeatedNames, statementsIn, typesIn } from "../syntax/visit.js";
 import { resolveBinders, resolveExpression } from "./expressions.js";
+import { declareStep, resolveComparison } from "./narration.js";
 import { resolveStep } from "./processes.js";
 import { bind, globalContext, type NameContext, type NameResolver, nestedContext, type Scope } from "./scope.js";
 import { resolveBlock } from "./statements.js";
@@ -58,6 +51,7 @@ export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Decla
     }
     case "refines":
     case "model":
+    case "narration":
       return;
     default:
       resolveParts(r, context, d);
@@ -91,7 +85,7 @@ function resolveAction(r: NameResolver, context: NameContext, d: ast.ActionDecla
   r.diagnostics.push(...checkSingleStep(d.body, "an action"));
   const within = resolveBinders(r, context, d.parameters);
   resolveBlock(r, within, d.body);
-  if (d.says !== undefined) resolveSays(r, within, d.says, statementsIn(d.body));
+  declareStep(r, within, d.name.text, d.says, statementsIn(d.body));
 }
 
 function resolveProcessBody(r: NameResolver, globals: Scope, process: ProcessSymbol): void {
@@ -110,7 +104,7 @@ function resolveProcessBody(r: NameResolver, globals: Scope, process: ProcessSym
     if (other !== undefined) r.report(labelTaken(label, other));
   }
   resolveBlock(r, within, d.body);
-  resolveLabelSays(r, { ...within, passed: { latest: undefined } }, d);
+  declareSteps(r, { ...within, passed: { latest: undefined } }, d);
 }
 
 function declareParameter(r: NameResolver, globals: Scope, process: ProcessSymbol): void {
@@ -131,22 +125,11 @@ function declareLocals(r: NameResolver, context: NameContext): void {
   }
 }
 
-function resolveLabelSays(r: NameResolver, context: NameContext, d: ast.ProcessDeclaration): void {
+function declareSteps(r: NameResolver, context: NameContext, d: ast.ProcessDeclaration): void {
   const flow = controlFlowOf(d);
+  declareStep(r, context, d.name.text, undefined, []);
   for (const { name, says } of labelsIn(d.body))
-    if (says !== undefined) resolveSays(r, context, says, flow.statements.get(name.text) ?? []);
-}
-
-/** A `says` sentence may use the names visible at `context`, and those that its step binds. */
-function resolveSays(r: NameResolver, context: NameContext, says: ast.Template, step: Iterable<ast.Statement>): void {
-  const within = nestedContext(context);
-  for (const statement of step) {
-    for (const name of patternsBoundBy(statement).flatMap(namesIn)) {
-      const symbol = r.symbolOf.get(name);
-      if (symbol?.kind === "binding" && within.scope.find(symbol.name) === undefined) within.scope.add(symbol);
-    }
-  }
-  for (const part of templateExpressions(says)) resolveExpression(r, within, part);
+    declareStep(r, context, narratedName(d.name, name), says, flow.statements.get(name.text) ?? []);
 }
 
 export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDeclaration): void {
@@ -167,6 +150,7 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
     if (expectation.kind === "holds")
       for (const name of expectation.within) resolveInModel(r, globals, name, "constraint");
   }
+  if (model.comparison !== undefined) resolveComparison(r, globalContext(globals), model.comparison);
   const constants = model.constants.map(({ name }) => name);
   const claims = model.expectations.flatMap((each) =>
     each.kind === "holds" || each.kind === "fails" ? each.claims : [],

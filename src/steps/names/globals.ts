@@ -55,6 +55,7 @@ function symbolsOf(r: NameResolver, d: ast.Declaration): readonly (readonly [ast
     case "fairness":
     case "done":
     case "show":
+    case "narration":
     case "model":
       return [];
   }

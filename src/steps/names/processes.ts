@@ -23,14 +23,23 @@ export function resolveProcess(r: NameResolver, context: NameContext, e: ast.Exp
 /** Resolves `A(p, _)` or `P(i)` after `enabled` and in fairness groups. */
 export function resolveStep(r: NameResolver, context: NameContext, step: ast.StepReference): void {
   for (const argument of step.arguments) if (argument !== undefined) resolveExpression(r, context, argument);
-  const symbol = context.scope.find(step.name.text);
-  if (r.isAmbiguous(symbol)) return;
+  const symbol = resolveStepName(r, context, step.name);
+  if (symbol !== undefined) checkStepArguments(r, step, symbol, step.arguments.length);
+}
+
+export function resolveStepName(
+  r: NameResolver,
+  context: NameContext,
+  name: ast.Name,
+): ActionSymbol | ProcessSymbol | undefined {
+  const symbol = context.scope.find(name.text);
+  if (r.isAmbiguous(symbol)) return undefined;
   if (symbol?.kind !== "action" && symbol?.kind !== "process") {
-    r.report(unknownStep(step.name, suggest(step.name.text, r.namesOf("action", "process")), symbol));
-    return;
+    r.report(unknownStep(name, suggest(name.text, r.namesOf("action", "process")), symbol));
+    return undefined;
   }
-  r.symbolOf.set(step.name, symbol);
-  checkStepArguments(r, step, symbol, step.arguments.length);
+  r.symbolOf.set(name, symbol);
+  return symbol;
 }
 
 function checkStepArguments(r: NameResolver, at: ast.Node, symbol: ActionSymbol | ProcessSymbol, given: number): void {

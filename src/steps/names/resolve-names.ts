@@ -9,10 +9,11 @@ import type * as ast from "../syntax/ast.js";
 import { checkLevels } from "./check-levels.js";
 import { resolveDeclaration, resolveModel } from "./declarations.js";
 import { declareGlobals } from "./globals.js";
+import { resolveNarration } from "./narration.js";
 import { orderDeclarations } from "./order-declarations.js";
 import { findRecursion } from "./recursion.js";
 import { readAbstract, resolveMappings } from "./refinement.js";
-import { NameResolver, type Scope } from "./scope.js";
+import { globalContext, NameResolver, type Scope } from "./scope.js";
 import { StateUses } from "./state-uses.js";
 import type { Resolution, ResolvedSpec } from "./symbols.js";
 import { findUnusedNames } from "./unused-names.js";
@@ -43,6 +44,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
   const globals = scopes.at(-1) ?? all;
   const eachPart = parts.map((part, at) => ({ ...part, scope: scopes[at] ?? all }));
   for (const { declarations, scope } of eachPart) for (const d of declarations) resolveDeclaration(r, scope, d);
+  resolveNarration(r, globalContext(globals));
   for (const model of spec.declarations) if (model.kind === "model") resolveModel(r, globals, model);
   // A `refines` inside an abstract spec is a claim of that spec, and is checked there.
   const abstracts = refining === undefined ? resolveAbstracts(r, globals, files, parts) : new Map();

@@ -40,6 +40,8 @@ export class NameResolver {
   readonly symbolOf = new Map<ast.Node, AnySymbol>();
   readonly globals = new Map<string, AnySymbol>();
   readonly processes = new Map<ast.ProcessDeclaration, ProcessSymbol>();
+  /** For each `A`, `P` and `P.L`: the names that its narration sees, and its inline sentence. */
+  readonly steps = new Map<string, { readonly context: NameContext; readonly says: ast.Template | undefined }>();
   readonly diagnostics: Diagnostic[] = [];
   /** Symbols whose value is used. Assigning to a variable or sending to a channel does not count. */
   readonly read = new Set<AnySymbol>();

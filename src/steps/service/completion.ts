@@ -12,6 +12,7 @@ import { type Expected, expectedAt, expectedInSentence } from "./expected.js";
 import { fittingFirst } from "./expected-values.js";
 import { docOf, kindText } from "./hover.js";
 import { aliasBefore, visibleNames } from "./imports.js";
+import { findCondition, isNarration } from "./narration.js";
 import { NAME_KINDS } from "./occurrences.js";
 import type { CompletionItem } from "./protocol.js";
 import { withoutConditions } from "./sentences.js";
@@ -21,13 +22,13 @@ const KIND = { function: 3, field: 5, variable: 6, class: 7, keyword: 14, enumMe
 
 const DECLARATIONS =
   "const assume type var init def action fair process channel fairness invariant inductive step property reachable " +
-  "always done constraint show refines model import";
+  "always done constraint show refines model import narration";
 const STATEMENTS = "when if either pick for while match let goto skip assert send receive";
 const EXPRESSIONS =
   "not forall exists if let match fold the enabled taken true false none always eventually and or in union intersect " +
   "subset div mod with until at";
 const TYPES = "bool int set seq symmetric";
-const EXPECTATIONS = "holds fails deadlock states steps depth within in and";
+const EXPECTATIONS = "holds fails deadlock states steps depth within in and compare view ends";
 
 const OPERATORS = "and or in not union intersect subset div mod until at with then else for when says from to of max";
 const PATTERNS = "none true false _";
@@ -59,7 +60,9 @@ function itemsFor(document: SpecDocument, start: number, end: number): readonly 
   if (spec.comments.some(({ span }) => span.start < start && start <= span.end)) return [];
   const piece = pieces.findLast((each) => each.start < start) ?? { start: 0, end: start };
   const written = tokens.filter(({ span, kind }) => span.start < start && span.start >= piece.start && kind !== "end");
-  const { tokens: before, condition } = withoutConditions(written);
+  const { tokens: before, condition } = isNarration(written)
+    ? findCondition(written, text, start)
+    : withoutConditions(written);
   const last = written.at(-1);
   const isInString = last?.kind === "open string" || (last?.kind === "string" && last.span.end > start);
   const isInCondition = condition !== undefined && text[start - 1] !== "\n";
@@ -182,6 +185,8 @@ class Completion {
         return this.#symbols("const");
       case "step":
         return this.#symbols("action", "process");
+      case "step or clause":
+        return [...this.items("step"), ...keywords("says marks by else")];
       case "step or operator":
         return [...this.items("step"), ...(this.analysis.resolved.globals.has("taken") ? this.items("operator") : [])];
       case "label of this process": {
@@ -211,7 +216,7 @@ class Completion {
       case "expression": {
         const all = [
           ...this.#bound(boundAt),
-          ...(expected === "sentence" ? this.#bound(boundIn) : []),
+          ...(expected === "sentence" ? this.#bound(boundIn, this.#narrated()) : []),
           ...this.#symbols("variable", "const", "variant", "definition", "type", "channel", "process"),
           ...[...builtins.keys()]
             .filter((name) => !hidesBuiltin(this.analysis.resolved.globals.get(name)))
@@ -238,8 +243,16 @@ class Completion {
     return this.analysis.parsed.spec.declarations.findLast(({ span }) => span.start <= this.start);
   }
 
-  #bound(names: typeof boundAt): readonly CompletionItem[] {
+  /** The action or process that the entry of a `narration` around the place describes. */
+  #narrated(): ast.Declaration | undefined {
     const around = this.#declaration();
+    const steps = around?.kind === "narration" ? around.steps : [];
+    const owner = steps.findLast(({ span }) => span.start <= this.start)?.owner;
+    const symbol = owner && this.analysis.resolved.symbolOf.get(owner);
+    return symbol?.kind === "action" || symbol?.kind === "process" ? symbol.declaration : undefined;
+  }
+
+  #bound(names: typeof boundAt, around = this.#declaration()): readonly CompletionItem[] {
     return [...new Set([...this.written, ...(around === undefined ? [] : names(around, this.start))])]
       .filter((name) => name !== PLACEHOLDER && !this.analysis.resolved.globals.has(name))
       .map((label) => ({ label, kind: KIND.variable, detail: "a name of this declaration" }));

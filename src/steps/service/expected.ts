@@ -35,6 +35,8 @@ export type Expected =
   | "step"
   /** After `taken`, which may also be a name. */
   | "step or operator"
+  /** At the start of a line of a `narration`. */
+  | "step or clause"
   | "channel"
   | "new name"
   /** The left side of a mapping in a `refines`. */
@@ -67,6 +69,8 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (open < 0 && isFirst && !OPEN.has(last))
     return source.text[start - 1] === "\n" ? "declaration" : "operator or declaration";
   if (kind === "import") return before.length === 2 ? { words: "as" } : "new name";
+  if (kind === "narration" && last === ".") return { labelOf: before.at(-2)?.text ?? "" };
+  if (kind === "narration") return isFirst || last === "{" ? "step or clause" : { words: "says marks by if else" };
   const bracket = open < 0 ? "other" : bracketAt(before, open, kind);
   if (kind === "refines" && bracket === "mappings") return expectedInMapping(before.slice(open + 1));
   if (last === "." && before.at(-1)?.span.end === start) return "field";
@@ -140,6 +144,9 @@ function expectedInModel(before: readonly Token[], isHead: boolean): Expected {
   const last = before.at(-1)?.text ?? "";
   if (isHead && (last === "with" || last === ",")) return "constant";
   if (isHead) return isValueEnd(before.at(-1)) ? { words: "with" } : "expression";
+  const compared = before.findLastIndex(({ text }) => ["view", "ends", "holds", "fails"].includes(text));
+  if (["view", "ends"].includes(before[compared]?.text ?? "") && (compared === before.length - 1 || OPEN.has(last)))
+    return "expression";
   if (last === "," || last === word) {
     if (word === "holds" || word === "fails") return "claim";
     if (word === "within") return last === "," ? "claim" : "constraint";

@@ -7,6 +7,7 @@ import {
   type ResolvedSpec,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { narratedSteps } from "../syntax/narration.js";
 import { declarationsOf, expressionsIn, mappedLabels, statementsIn, variantsIn } from "../syntax/visit.js";
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
 import { isOwn } from "./imports.js";
@@ -126,6 +127,10 @@ class LabelOccurrences {
         if (statement.kind === "label") this.#add(statement.name, process, true);
         else if (statement.kind === "goto") this.#add(statement.label, process, false);
       }
+    }
+    for (const { owner, label } of narratedSteps(resolved.spec)) {
+      const process = resolved.symbolOf.get(owner);
+      if (label !== undefined && process?.kind === "process") this.#add(label, process, false);
     }
     for (const [{ mappings }, abstract] of resolved.abstracts)
       for (const mapping of mappings) this.#addMapping(mapping, abstract);

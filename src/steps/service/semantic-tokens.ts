@@ -1,7 +1,7 @@
 import type { Source, Span } from "../../base/source.js";
 import { isVarParameter } from "../names/symbols.js";
 import { isReserved } from "../syntax/errors.js";
-import type { Token } from "../syntax/tokens.js";
+import { DECLARING, type Token } from "../syntax/tokens.js";
 import type { Analysis } from "./document.js";
 import { NAME_KINDS, type Occurrence } from "./occurrences.js";
 import { positionAt } from "./positions.js";
@@ -45,9 +45,11 @@ export const WORDS: ReadonlySet<string> = new Set(
   (
     "spec const assume type var init def strongly fair action process fairness weak strong channel fifo lossy " +
     "duplicating max invariant inductive step property reachable possible constraint show refines from model holds " +
-    "fails within deadlock states steps depth seq symmetric at to always taken"
+    "fails within deadlock states steps depth seq symmetric at to always taken narration"
   ).split(" "),
 );
+
+const BEFORE_STRINGS = ["import", "marks", "by", "compare"];
 
 export function semanticTokensOf({ parsed, occurrences, source }: Analysis): SemanticTokens {
   const names = new Map(occurrences.map((each) => [each.span.start, each]));
@@ -74,9 +76,12 @@ function typeOf({ kind, text }: Token, before: string | undefined, after: string
     case "word":
       if (before === ".") return "property";
       if (isReserved(text)) return "keyword";
-      if ((text === "import" && after?.startsWith('"')) || (text === "as" && before?.startsWith('"'))) return "keyword";
+      if (text === "as" && before?.startsWith('"')) return "keyword";
+      if (BEFORE_STRINGS.includes(text) && after?.startsWith('"')) return "keyword";
       if (after === ":" && before !== "done" && before !== "fairness") return "property";
-      return WORDS.has(text) ? "keyword" : undefined;
+      return WORDS.has(text) || (["view", "ends"].includes(text) && !DECLARING.has(before ?? ""))
+        ? "keyword"
+        : undefined;
     case "int":
       return "number";
     case "open string":

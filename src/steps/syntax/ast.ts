@@ -11,6 +11,7 @@ import type {
   Template,
   TypeExpr,
 } from "./ast/expressions.js";
+import type { Comparison, NarratedStep } from "./ast/narration.js";
 
 /*
  * The syntax tree of a spec. Every node has its span. Names are not resolved: `name` may be a variable, a constant, a
@@ -19,6 +20,7 @@ import type {
  */
 
 export type * from "./ast/expressions.js";
+export type * from "./ast/narration.js";
 
 export interface Spec extends Node {
   readonly name: Name;
@@ -47,6 +49,7 @@ export type Declaration =
   | DoneDeclaration
   | ConstraintDeclaration
   | ShowDeclaration
+  | NarrationDeclaration
   | RefinesDeclaration
   | ModelDeclaration;
 
@@ -199,6 +202,12 @@ export interface ShowDeclaration extends Declared {
   readonly says: Template | undefined;
 }
 
+/** `narration { A says "…" }`: how traces describe steps that are declared elsewhere. */
+export interface NarrationDeclaration extends Declared {
+  readonly kind: "narration";
+  readonly steps: readonly NarratedStep[];
+}
+
 /** `refines A from "mutex.steps" with { inside = e, P(i) at = L, P(i).v = e }` */
 export interface RefinesDeclaration extends Declared {
   readonly kind: "refines";
@@ -233,6 +242,7 @@ export interface ModelDeclaration extends Declared {
   readonly name: Name;
   readonly constants: readonly { readonly name: Name; readonly value: Expr }[];
   readonly expectations: readonly Expectation[];
+  readonly comparison?: Comparison | undefined;
 }
 
 export type Expectation =

@@ -283,7 +283,9 @@ export function declarationExpressions(d: ast.Declaration): readonly ast.Expr[] 
     case "refines":
       return d.mappings.map((mapping) => mapping.value);
     case "model":
-      return d.constants.map((constant) => constant.value);
+      return definedOnly([...d.constants.map((constant) => constant.value), d.comparison?.view, d.comparison?.ends]);
+    case "narration":
+      return d.steps.flatMap(({ clauses }) => clauses.flatMap(({ template }) => templateExpressions(template)));
   }
 }
 

@@ -104,6 +104,11 @@ export function inferDeclaration(t: Inference, d: ast.Declaration): void {
         const type = symbol?.kind === "const" ? inferConstant(t, symbol.declaration) : undefined;
         checkDeclared(t, value, type, (is) => `\`${name.text}\` is ${is}`);
       }
+      if (d.comparison?.view !== undefined) infer(t, d.comparison.view);
+      if (d.comparison?.ends !== undefined) check(t, d.comparison.ends, BOOL, "`ends` needs a bool");
+      return;
+    case "narration":
+      for (const { template } of d.steps.flatMap(({ clauses }) => clauses)) t.labelTemplates.push(template);
       return;
   }
 }

@@ -101,24 +101,31 @@ export interface Channel {
 
 export type Fairness = "none" | "weak" | "strong";
 
-export interface Action {
+/** How traces describe a step. The texts are evaluated after the step, and never in a search. */
+export interface Narration {
+  readonly says: Template | undefined;
+  /** Gives `TraceStep.mark`. */
+  readonly marks?: Template | undefined;
+  /** Gives `TraceStep.actor`. */
+  readonly by?: Template | undefined;
+}
+
+export interface Action extends Narration {
   readonly name: string;
   readonly doc: string | undefined;
   readonly fairness: Fairness;
   /** Every pattern of every binder is one parameter, in order. */
   readonly parameters: readonly Binder[];
   readonly body: Block;
-  readonly says: Template | undefined;
   readonly span: Span;
 }
 
-export interface Label {
+export interface Label extends Narration {
   readonly name: string;
   /**
    * The statements from the label to the next one. Every branch ends in `goto`. Empty for `done`, where no step starts.
    */
   readonly body: Block;
-  readonly says: Template | undefined;
   readonly span: Span;
 }
 

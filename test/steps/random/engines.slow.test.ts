@@ -43,9 +43,9 @@ test(`${title} (seed ${SEED}) come out the same from both engines`, {
 });
 
 /** Rules without a meaning of their own, and refinement, which test/check/temporal/refinement.test.ts covers. */
-// imports.test.ts splits random specs into two files.
+// imports.test.ts splits random specs into two files. No search reads a `narration` or a `compare`.
 const NOT_DRAWN =
-  /^(Import|qualified|Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
+  /^(Import|Narrat|Compar|qualified|Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
 
 /** Rules that only look ahead, and so are in no tree. */
 const LOOKAHEAD = /^(AfterName|StatementStart|leadingWord)/;

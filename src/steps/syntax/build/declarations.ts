@@ -14,6 +14,7 @@ import type {
 } from "../ast.js";
 import type { EverystepActionDict } from "../generated/everystep.ohm-bundle.js";
 import { conditionOf, templateOf } from "./expressions.js";
+import { comparisonOf, narratedStepOf } from "./narration.js";
 import {
   bindersOf,
   blockOf,
@@ -262,6 +263,9 @@ export const declarations: EverystepActionDict<Declaration> = {
     const head = { name: nameOf(name), parameters: optional(parameters, bindersOf) ?? [] };
     return { kind: "show", ...head, value: undefined, says: templateOf(says), ...baseOf(this) };
   },
+  Narration(_narration, _open, steps, _close) {
+    return { kind: "narration", steps: steps.children.map(narratedStepOf), ...baseOf(this) };
+  },
   Refines(step, _refines, name, _from, file, mappings) {
     return {
       kind: "refines",
@@ -272,12 +276,13 @@ export const declarations: EverystepActionDict<Declaration> = {
       ...baseOf(this),
     };
   },
-  Model(_model, name, constants, _open, expectations, _semicolons, _close) {
+  Model(_model, name, constants, _open, expectations, _semicolons, comparison, later, _separators, _close) {
     return {
       kind: "model",
       name: nameOf(name),
       constants: optional(constants, (phrase) => listOf(phrase.child(1)).map(modelConstantOf)) ?? [],
-      expectations: expectations.children.flatMap(expectationsOf),
+      expectations: [...expectations.children, ...later.children].flatMap(expectationsOf),
+      ...optional(comparison, (phrase) => ({ comparison: comparisonOf(phrase) })),
       ...baseOf(this),
     };
   },

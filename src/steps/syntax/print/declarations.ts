@@ -17,6 +17,7 @@ import type {
 import type { PrintContext } from "./context.js";
 import { bindersDoc, conditionDoc, exprDoc, saysLines, stepReferenceDoc, valueAfterSign } from "./expressions.js";
 import { braced, bracketed, commaSeparated, type SequenceItem, sequence } from "./lists.js";
+import { comparisonDoc, narrationDoc } from "./narration.js";
 import { type Doc, group, join, line, nest } from "./pretty-printer.js";
 import { blockGroup, bodyIndent, inside, statementItems } from "./statements.js";
 import { mayTakeMax, parenthesise, typeDoc } from "./types.js";
@@ -81,6 +82,8 @@ function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
       const [sentence, other] = says === undefined ? [] : saysLines(says, ctx);
       return [head, other === undefined ? ` ${sentence}` : saysDoc(says, before, ctx)];
     }
+    case "narration":
+      return narrationDoc(declaration, ctx);
     case "refines":
       return refinesDoc(declaration, ctx);
     case "model":
@@ -159,7 +162,7 @@ function mappingDoc(mapping: Mapping, ctx: PrintContext): Doc {
   return [mapping.process.text, parameter, part, " = ", value];
 }
 
-function modelDoc({ name, constants, expectations, span }: ModelDeclaration, ctx: PrintContext): Doc {
+function modelDoc({ name, constants, expectations, comparison, span }: ModelDeclaration, ctx: PrintContext): Doc {
   const head: Doc[] = [`model ${name.text}`];
   if (constants.length > 0) {
     const items = constants.map((constant) => ({ ...constant, span: constant.name.span }));
@@ -171,6 +174,10 @@ function modelDoc({ name, constants, expectations, span }: ModelDeclaration, ctx
   const open = constants.at(-1)?.value.span.end ?? name.span.end;
   const isFlat = ctx.source === undefined ? expectations.length <= 1 : !ctx.hasLineBreak(open, span.end);
   const items = expectations.map((each) => ({ span: each.span, doc: () => expectationDoc(each, ctx) }));
+  if (comparison !== undefined) {
+    const at = items.findLastIndex((item) => item.span.start <= comparison.span.start) + 1;
+    items.splice(at, 0, { span: comparison.span, doc: () => comparisonDoc(comparison, ctx) });
+  }
   if (items.length === 0 && !ctx.hasComments(span.end)) return [head, " { }"];
   const docs = sequence(items, { start: open, end: span.end - 1 }, ctx, isFlat);
   return [head, " ", group(!isFlat, braced(docs, isFlat))];

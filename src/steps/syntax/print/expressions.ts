@@ -244,12 +244,12 @@ export function lineOf(expr: Expr): string {
 }
 
 /** Prints `says` with its sentences. Each `else` begins a line if the author began one between any two of them. */
-export function saysLines(says: Template, ctx: PrintContext): readonly string[] {
+export function saysLines(says: Template, ctx: PrintContext, word = "says"): readonly string[] {
   const lines: string[] = [];
   let end = says.span.end;
   for (let each: Template | undefined = says; each !== undefined; each = each.otherwise) {
     const condition = each.condition === undefined ? "" : ` if ${lineOf(each.condition)}`;
-    lines.push(`${each === says ? "says" : "else"} ${templateText(each)}${condition}`);
+    lines.push(`${each === says ? word : "else"} ${templateText(each)}${condition}`);
     end = each.span.end;
   }
   return lines.length > 1 && ctx.hasLineBreak(says.span.end, end) ? lines : [lines.join(" ")];

@@ -1,0 +1,64 @@
+import type { Span } from "../../base/source.js";
+import { unknownModel } from "../errors/claims.js";
+import { labelOfAction, labelWithoutProcess, narratedTwice } from "../errors/narration.js";
+import type * as ast from "../syntax/ast.js";
+import { narratedName, narratedSteps } from "../syntax/narration.js";
+import { declarationsOf, definedOnly, namesIn, patternsBoundBy, templateExpressions } from "../syntax/visit.js";
+import { resolveExpression } from "./expressions.js";
+import { checkLabel, labelIn, resolveStepName } from "./processes.js";
+import { type NameContext, type NameResolver, nestedContext } from "./scope.js";
+
+/**
+ * Resolves the inline sentence of a step, and keeps its names for `narration`: those that are visible at `context`, and
+ * those that the step binds.
+ */
+export function declareStep(
+  r: NameResolver,
+  context: NameContext,
+  name: string,
+  says: ast.Template | undefined,
+  statements: Iterable<ast.Statement>,
+): void {
+  const within = nestedContext(context);
+  for (const statement of statements) {
+    for (const bound of patternsBoundBy(statement).flatMap(namesIn)) {
+      const symbol = r.symbolOf.get(bound);
+      if (symbol?.kind === "binding" && within.scope.find(symbol.name) === undefined) within.scope.add(symbol);
+    }
+  }
+  for (const part of templateExpressions(says)) resolveExpression(r, within, part);
+  r.steps.set(name, { context: within, says });
+}
+
+/** Requires that all actions and processes are resolved. */
+export function resolveNarration(r: NameResolver, globals: NameContext): void {
+  const written = new Map<string, Span>();
+  for (const { owner, label, clauses } of narratedSteps(r.spec)) {
+    const process = globals.scope.find(owner.text) === undefined ? labelIn(r, globals, owner.text) : undefined;
+    if (process !== undefined) {
+      r.report(labelWithoutProcess(owner, process.name));
+      continue;
+    }
+    const symbol = resolveStepName(r, globals, owner);
+    if (symbol === undefined) continue;
+    if (label !== undefined && symbol.kind === "action") r.report(labelOfAction(label, symbol.name));
+    if (label !== undefined && symbol.kind === "process") checkLabel(r, label, symbol);
+    const name = narratedName(owner, label);
+    const step = r.steps.get(name);
+    if (step === undefined) continue;
+    if (step.says !== undefined) written.set(`${name} says`, step.says.span);
+    for (const clause of clauses) {
+      const first = written.get(`${name} ${clause.word}`);
+      if (first !== undefined) r.report(narratedTwice(clause, name, first));
+      else written.set(`${name} ${clause.word}`, clause.span);
+      for (const part of templateExpressions(clause.template)) resolveExpression(r, step.context, part);
+    }
+  }
+}
+
+export function resolveComparison(r: NameResolver, globals: NameContext, { model, view, ends }: ast.Comparison): void {
+  const models = declarationsOf(r.spec.declarations, "model").map(({ name }) => name.text);
+  if (model !== undefined && !models.includes(model.text))
+    r.report({ ...unknownModel(model.text, models), span: model.span });
+  for (const e of definedOnly([view, ends])) resolveExpression(r, globals, e);
+}
