@@ -3,7 +3,7 @@ import { ShareDialog } from "./files/share.jsx";
 import { SpecMenu } from "./files/spec-menu.jsx";
 import { Header } from "./header.jsx";
 import { Help } from "./help.jsx";
-import { activeTab, isNarrow, isTabVisible } from "./layout.js";
+import { activeTab, hasDetails, isNarrow, isOverview, isTabVisible } from "./layout.js";
 import { NextSteps } from "./next-steps/next-steps.jsx";
 import { isVisible, sizeOf } from "./panels.js";
 import { ReplayOffer } from "./result/replay-offer.jsx";
@@ -54,7 +54,7 @@ function Stage({ session }: { readonly session: Session }) {
   const result = (isVisible("Result") || isGradeAbove) && <Result session={session} />;
   return (
     <div class="stage">
-      <TabBar session={session} />
+      {isNarrow.value && <TabBar />}
       <div class="panes">
         <div class="pane source-pane" hidden={!hasSource} style={sizeOf("source")}>
           {!hasSteps && !hasView && result}
@@ -85,10 +85,11 @@ function Side({ session }: { readonly session: Session }) {
   if (!hasState && !hasNext) return null;
   return (
     <>
-      <Splitter pane="side" />
+      {!isOverview.value && <Splitter pane="side" />}
       <div class="side" style={sizeOf("side")}>
         <StepControls session={session} />
-        <div class="current" hidden={!hasState}>
+        {/* Without the details, the panel has no control from which the keyboard could scroll it. */}
+        <div class="current" hidden={!hasState} tabIndex={hasDetails.value ? undefined : 0}>
           <StateView session={session} />
         </div>
         {hasState && hasNext && <Splitter pane="next" />}

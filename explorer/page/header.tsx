@@ -1,12 +1,12 @@
 import { isTla } from "../spec-texts.js";
 import { nameOf } from "./files/local-files.js";
-import { CopyLink, SHARE } from "./files/share.jsx";
 import { MENU } from "./files/spec-menu.jsx";
-import { HELP } from "./keys.js";
-import { openRun } from "./layout.js";
+import { hasDetails, isNarrow, isOverview, openRun, showDetails } from "./layout.js";
+import { PageMenu } from "./page-menu.jsx";
+import { isSourceVisible } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
-import { toggleTheme } from "./theme.js";
+import { TabBar } from "./tabs.jsx";
 import { openDialog } from "./widgets/dialog.jsx";
 
 export function Header({ session }: { readonly session: Session }) {
@@ -14,6 +14,7 @@ export function Header({ session }: { readonly session: Session }) {
   const { model } = session.shownHint.value?.spec ?? session.spec.value;
   const { models } = session.settings.value;
   const isRunning = session.run.value.kind === "running";
+  const mayCheck = !isOverview.value || isSourceVisible.value || session.isStale.value;
   const check = (): void => {
     openRun();
     void session.check();
@@ -61,34 +62,28 @@ export function Header({ session }: { readonly session: Session }) {
           Cancel
         </button>
       ) : (
-        <button type="button" class="main" onClick={check} title="Check the spec (Ctrl+Enter)">
-          Check
-        </button>
+        mayCheck && (
+          <button type="button" class="main" onClick={check} title="Check the spec (Ctrl+Enter)">
+            Check
+          </button>
+        )
       )}
-      <button
-        type="button"
-        class="hide-verdict"
-        aria-pressed={session.verdict.value !== "shown"}
-        onClick={() =>
-          session.setVerdict(session.verdict.value === "shown" ? "hidden" : "shown").catch(session.reportError)
-        }
-        title="Hide each verdict until you reveal it (v)"
-      >
-        Hide verdict
-      </button>
       <span class="space" />
-      {!isEmbedded && (
-        <button type="button" onClick={() => openDialog(SHARE)} title="Download the spec, or save it as a page">
-          Save …
-        </button>
+      {!isNarrow.value && (
+        <>
+          <TabBar />
+          <button
+            type="button"
+            class="quiet"
+            aria-pressed={hasDetails.value}
+            onClick={() => showDetails(!hasDetails.value)}
+            title="Claims, counts, next steps and your expressions (d)"
+          >
+            Details
+          </button>
+        </>
       )}
-      {!isEmbedded && <CopyLink session={session} />}
-      <button type="button" onClick={toggleTheme} aria-label="Light or dark" title="Light or dark">
-        <span aria-hidden="true">◐</span>
-      </button>
-      <button type="button" class="wide-only" onClick={() => openDialog(HELP)} title="Keys (?)">
-        Keys
-      </button>
+      <PageMenu session={session} />
     </header>
   );
 }

@@ -1,5 +1,5 @@
 import { MENU } from "./files/spec-menu.jsx";
-import { openRun, openTab } from "./layout.js";
+import { hasDetails, openTab, showDetails } from "./layout.js";
 import { stepNumbers } from "./next-steps/step-keys.js";
 import { togglePanel } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
@@ -46,9 +46,10 @@ export const keys: readonly Key[] = [
   { keys: ["a"], help: "show the trace as a table", run: () => openTab("Table") },
   { keys: ["g"], help: "show the state graph", run: () => openTab("State graph") },
   { keys: ["c"], help: "compare two runs", run: () => openTab("Two runs") },
+  { keys: ["d"], help: "show or hide the details", run: () => showDetails(!hasDetails.peek()) },
   { keys: ["b"], help: "show or hide the source beside a diagram", run: () => togglePanel("Source") },
   { keys: ["e"], help: "edit the spec", run: (session) => session.focusEditor() },
-  { keys: ["m"], help: "choose a model", run: () => focusField("model") },
+  { keys: ["m"], help: "choose a model", run: () => document.getElementById("model")?.focus() },
   { keys: ["x"], help: "add an expression", run: () => focusField("expression") },
   { keys: ["n"], help: "find the nearest state where a condition is true", run: () => focusField("condition") },
   { keys: ["o"], help: "open another spec", run: () => isEmbedded || openDialog(MENU) },
@@ -60,7 +61,7 @@ function goTo(target: (shown: Shown) => number): Key["run"] {
 }
 
 function focusField(id: string): void {
-  openRun();
+  showDetails(true);
   // The field is visible after the next render.
   queueMicrotask(() => document.getElementById(id)?.focus());
 }

@@ -1,5 +1,5 @@
 import { computed, signal } from "@preact/signals";
-import { activeTab, isNarrow, isRunVisible, isTabVisible, TABS, type Tab } from "./layout.js";
+import { activeTab, isNarrow, isOverview, isRunVisible, isTabVisible, showDetails, TABS, type Tab } from "./layout.js";
 import { readSetting, writeSetting } from "./settings.js";
 
 /* The panels around the active tab: which of them are visible, and their sizes. A narrow screen ignores both. */
@@ -23,19 +23,20 @@ export const optionalPanels = computed<readonly Panel[]>(() => [
   "Next steps",
 ]);
 
-/** True on a projector. Details start folded there. */
-export const isLow = matchMedia("(max-height: 40rem)").matches;
-
 export const isSourceVisible = computed(() => isVisible("Source"));
 
 export function isVisible(panel: Panel): boolean {
   if (panel === "Source" && activeTab.value === "Spec") return isTabVisible.value;
+  if (panel === "Next steps" && isOverview.value) return false;
+  if (isNarrow.value && panel === "Result" && activeTab.value === "Space-time") return true;
   if (isNarrow.value) return panel === "Next steps" || (panel !== "Source" && isRunVisible.value);
   return optionalPanels.value.includes(panel) && isChosen(panel);
 }
 
 export function togglePanel(panel: Panel): void {
-  choose({ ...choices.peek(), [panel]: !isChosen(panel) });
+  const isFolded = panel === "Next steps" && isOverview.peek();
+  if (isFolded) showDetails(true);
+  choose({ ...choices.peek(), [panel]: isFolded || !isChosen(panel) });
 }
 
 /** Returns the style that gives a pane the size that the user chose. */

@@ -3,6 +3,7 @@ import { render } from "preact";
 import { createWorkers } from "../worker/workers.js";
 import { App } from "./app.jsx";
 import { stemOf } from "./files/local-files.js";
+import { followResults } from "./first-view.js";
 import { listenToKeys } from "./keys.js";
 import { followHost, isEmbedded } from "./session/embedded.js";
 import { startNavigation } from "./session/navigation.js";
@@ -13,6 +14,7 @@ import { restoreTheme } from "./theme.js";
 export function startPage(worker: Worker): void {
   const session = new Session(createWorkers(worker));
   restoreTheme();
+  followResults(session);
   if (isEmbedded) followHost(session);
   else startNavigation(session);
   listenToKeys(session);

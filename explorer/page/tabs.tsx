@@ -4,8 +4,17 @@ import { useEffect } from "preact/hooks";
 import { textOf } from "../spec-texts.js";
 import { UnsavedEdits } from "./files/edit-notices.jsx";
 import { FileTabs } from "./files/file-tabs.jsx";
-import { activeTab, isNarrow, isRunVisible, isTabVisible, openRun, openTab, TABS, type Tab } from "./layout.js";
-import { PanelMenu } from "./panel-menu.jsx";
+import {
+  activeTab,
+  isNarrow,
+  isRunVisible,
+  isTabVisible,
+  keepTab,
+  openRun,
+  openTab,
+  TABS,
+  type Tab,
+} from "./layout.js";
 import { Constants } from "./result/constants.jsx";
 import type { Session } from "./session/session.js";
 
@@ -24,7 +33,7 @@ const loaders: Readonly<Record<Tab, () => Promise<ComponentType<TabProps>>>> = {
 /** The tabs that would give a hidden verdict away. */
 const SPOILERS: readonly Tab[] = ["State graph"];
 
-export function TabBar({ session }: TabProps) {
+export function TabBar() {
   return (
     <nav class="tabs" aria-label="Views">
       {isNarrow.value && (
@@ -42,7 +51,6 @@ export function TabBar({ session }: TabProps) {
           {tab}
         </button>
       ))}
-      {!isNarrow.value && <PanelMenu />}
     </nav>
   );
 }
@@ -51,7 +59,12 @@ export function TabBar({ session }: TabProps) {
 export function SourcePanel({ session }: TabProps) {
   if (!TABS.includes("Spec")) return null;
   return (
-    <section class={session.verdict.value === "hidden" ? "source concealed" : "source"} aria-label="Spec">
+    <section
+      class={session.verdict.value === "hidden" ? "source concealed" : "source"}
+      aria-label="Spec"
+      onFocusIn={keepTab}
+      onPointerDown={keepTab}
+    >
       <Constants session={session} />
       <FileTabs session={session} />
       <Lazy tab="Spec" session={session}>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { chromium, expectState, linkTo, openBrowser, poll } from "./open-browser.js";
+import { chromium, expectState, linkTo, openBrowser, poll, showTab } from "./open-browser.js";
 
 const text = `spec Lights
 type Light = red | green
@@ -13,6 +13,7 @@ describe.skipIf(chromium === undefined)("the editor", () => {
 
   it("highlights only the branch that ran, and completes values of the type first", async () => {
     const page = await open(linkTo(text));
+    await showTab(page, "Spec");
     await expectState(page).toBe("State 1 of 1");
     await poll(() => page.locator(".executed").allTextContents()).toEqual([
       "first:",

@@ -69,6 +69,7 @@ describe.skipIf(chromium === undefined)("the explorer in another page", { timeou
     await poll(latest).toEqual({ type: "everystep:positions", positions: [at("P(1)", 5), at("P(2)", 5)] });
     expect(await frame.getByText("Fails: Alone.").count()).toBe(0);
     // The worker answers in order, so a replay of the earlier trace would have come before this value.
+    await frame.getByRole("button", { name: "Details" }).click();
     await frame.getByPlaceholder("an expression").fill("inside + 40");
     await frame.getByPlaceholder("an expression").press("Enter");
     await frame.getByText("40", { exact: true }).first().waitFor();

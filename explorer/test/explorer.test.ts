@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { EDITOR_SCRIPTS } from "./measure.js";
 import {
   axeViolations,
+  chooseFromMenu,
   chromium,
   expectState,
   expectText,
@@ -11,6 +12,8 @@ import {
   linkTo,
   openBrowser,
   poll,
+  showDetails,
+  showTab,
 } from "./open-browser.js";
 
 /** Two processes that take the turn without looking. */
@@ -70,6 +73,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
 
   /** Types a spec in place of the one that is open. */
   async function write(page: Page, text: string): Promise<void> {
+    await showTab(page, "Spec");
     await page.locator(".cm-content").click();
     await page.keyboard.press("Control+a");
     // Chromium itself tries to style text that replaces a selection, which the content security policy forbids.
@@ -86,7 +90,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
   /** Returns the fragment of the link. */
   async function copyLink(page: Page): Promise<string> {
     const before = page.url();
-    await page.getByRole("button", { name: "Copy link" }).click();
+    await chooseFromMenu(page, "Copy link");
     await poll(() => page.url()).not.toBe(before);
     return new URL(page.url()).hash;
   }
@@ -95,6 +99,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     const page = await open();
     await expectVerdict(page).toBe("Fails: Two.");
     await expectState(page).toBe("State 4 of 4");
+    await showDetails(page);
     expect(await page.locator(".claims .violated").textContent()).toContain("counter == 2false");
   });
 
@@ -161,6 +166,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     await page.keyboard.press("ArrowDown");
     await expectState(page).toBe("State 8 of 8");
     await page.keyboard.press("ArrowLeft");
+    await page.keyboard.press("d");
     await page.getByText("Can a failure still be avoided?").press("Enter");
     await expectText(page, ".avoidability").toContain("After step 1, a violation of MutualExclusion is unavoidable");
     await page.keyboard.press("?");
@@ -174,6 +180,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
 
   it("answers expressions and questions about a state", async () => {
     const page = await open("#examples/04-peterson.steps");
+    await showDetails(page);
     await page.getByLabel("Expression to show in every state").fill("turn == 1");
     await page.keyboard.press("Enter");
     await poll(() => page.locator(".expression strong").textContent()).toBe("false");
@@ -187,6 +194,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     const page = await open("#specs/dijkstra.steps");
     await expectState(page).toBe("State 14 of 14");
     await page.keyboard.press("Home");
+    await showDetails(page);
     await page.getByLabel("Initial state").selectOption("k = 2");
     await expectState(page).toBe("State 0");
     expect(await page.locator(".values").textContent()).toContain("k = 2");
@@ -243,6 +251,9 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
   it.each(["light", "dark"] as const)("has no finding by axe-core in %s", async (colorScheme) => {
     const page = await open("#specs/broken/bakery_no_choosing.steps", { colorScheme });
     await expectState(page).toBe("State 18 of 18");
+    await page.locator(".space-time").waitFor();
+    expect(await axeViolations(page)).toEqual([]);
+    await page.keyboard.type("sd");
     await poll(() => page.locator(".token-keyword").count()).toBeGreaterThan(0);
     for (const key of colorScheme === "light" ? ["", "o", "?"] : [""]) {
       if (key !== "") await page.keyboard.press(key);
@@ -264,6 +275,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
 
   it("names the claims that the model omits, and opens at an unexpected failure", async () => {
     const page = await open(linkTo(`${broken}invariant Busy: not P(1) at done\nmodel race { fails Alone }`));
+    await showDetails(page);
     await expectText(page, ".omitted").toBe("Not checked in this model: Busy.");
     await page.getByRole("button", { name: "Check all claims" }).click();
     await expectText(page, ".outcome[aria-pressed=true] .name").toBe("Busy");
@@ -302,6 +314,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     await expectState(page).toBe("State 2 of 2");
     await openFiles(2);
     await expectState(page).toBe("State 1 of 1");
+    await showTab(page, "Spec");
     await expectText(page, ".cm-line.taken").toContain("enters");
     expect(await page.locator(".process").allTextContents()).toEqual(["P(2)", "P(1)"]);
     await page.keyboard.type("txinside + 5\n");

@@ -1,6 +1,16 @@
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { chromium, expectState, expectText, expectVerdict, linkTo, openBrowser, poll } from "./open-browser.js";
+import {
+  chromium,
+  expectState,
+  expectText,
+  expectVerdict,
+  linkTo,
+  openBrowser,
+  poll,
+  showDetails,
+  showTab,
+} from "./open-browser.js";
 
 const race = `spec Race
 const Most = 1
@@ -23,6 +33,7 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
   async function open(width = 1440, height = 900): Promise<Page> {
     const page = await opened.open(linkTo(race), { viewport: { width, height } });
     await expectState(page).toBe("State 2 of 2");
+    await showTab(page, "Spec");
     return page;
   }
 
@@ -36,6 +47,7 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
     const later = await opened.open(
       linkTo(race.replace("{ fails Alone }", "{ fails Alone  holds Ends }\nproperty Ends: eventually false")),
     );
+    await showDetails(later);
     await expectText(later, ".verdict.expected .surprise").toBe("Not decided: Ends.");
   });
 
@@ -80,7 +92,7 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
   it("has panels that resize and hide, also after a reload", async () => {
     const page = await open(960, 540);
     const widthOfSide = async () => Math.round((await page.locator(".side").boundingBox())?.width ?? 0);
-    await page.keyboard.type("tb");
+    await page.keyboard.type("tbd");
     await page.locator(".tab-panel .diagram").waitFor();
     expect([await page.locator(".source").isVisible(), await page.locator(".trace").isVisible()]).toEqual([
       true,
@@ -94,7 +106,7 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
     await poll(widthOfSide).toBe(480);
     await splitter.press("ArrowLeft");
     await poll(widthOfSide).toBeGreaterThan(500);
-    await page.getByRole("button", { name: "Panels" }).click();
+    await page.getByRole("button", { name: "Menu" }).click();
     await page.getByRole("checkbox", { name: "State" }).uncheck();
     await page.reload();
     await expectState(page).toBe("State 2 of 2");
@@ -103,7 +115,7 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
 
   it("has a next step in the window beside a diagram", async () => {
     const page = await open();
-    await page.keyboard.press("t");
+    await page.keyboard.type("t1");
     for (const [width, height] of [
       [1440, 900],
       [960, 540],

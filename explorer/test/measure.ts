@@ -125,14 +125,14 @@ async function measureLongTrace(browser: Browser, address: string, name: string,
   const page = await newPage(browser);
   const link = deflateRawSync(JSON.stringify({ spec: { file: "ring.steps", text } })).toString("base64url");
   await page.goto(`${address}#1.${link}`);
-  await page.getByText("of 1001", { exact: true }).waitFor();
-  await page.getByRole("button", { name: "Space-time" }).click();
+  await page.getByText("of 1000", { exact: true }).waitFor();
+  await page.getByRole("button", { name: "Details" }).click();
   await page.waitForSelector(".space-time li.failure");
   const times: number[] = [];
   for (let time = 0; time < 4 * TIMES; time++) {
     const took = `(async () => {
       const diagram = document.querySelector(".space-time");
-      const isDrawn = () => diagram.querySelector("[aria-current] .number")?.textContent === "${1002 + time}";
+      const isDrawn = () => diagram.querySelector("[aria-current] .number")?.textContent === "${1001 + time}";
       const start = performance.now();
       const drawn = new Promise((resolve) => new MutationObserver((_, observer) => {
         if (isDrawn()) resolve(observer.disconnect());
@@ -152,6 +152,7 @@ async function measureCheck(browser: Browser, address: string): Promise<void> {
   const page = await newPage(browser);
   await page.goto(address);
   await page.waitForSelector(".verdict.expected");
+  await page.keyboard.press("s");
   await page.locator(".cm-content").click();
   await page.keyboard.press("Control+a");
   await page.keyboard.press("Backspace");

@@ -67,3 +67,19 @@ export async function axeViolations(page: Page): Promise<readonly string[]> {
   return page.evaluate(`axe.run({ resultTypes: ["violations"] }).then(({ violations }) =>
     violations.map(({ id, nodes }) => id + ": " + nodes.map(({ html }) => html).join()))`);
 }
+
+/** Opens a tab, which then stays open when a check fails. "Spec" has the editor, the steps so far and the next steps. */
+export async function showTab(page: Page, name: string): Promise<void> {
+  await page.getByRole("navigation", { name: "Views" }).getByRole("button", { name, exact: true }).click();
+}
+
+/** Unfolds the claims, the counts, the next steps, and the fields for expressions. */
+export async function showDetails(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "Details", exact: true, pressed: false }).click();
+}
+
+export async function chooseFromMenu(page: Page, name: string): Promise<void> {
+  const menu = page.locator("#page-menu");
+  if (!(await menu.isVisible())) await page.getByRole("button", { name: "Menu", exact: true }).click();
+  await menu.getByRole("button", { name, exact: true }).click();
+}

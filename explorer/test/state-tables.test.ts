@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { axeViolations, chromium, expectState, linkTo, openBrowser, poll } from "./open-browser.js";
+import { axeViolations, chromium, expectState, linkTo, openBrowser, poll, showDetails } from "./open-browser.js";
 
 const list = `spec List
 var next: 1..3 -> (1..3)? = [n in 1..3: none]
@@ -22,6 +22,7 @@ describe.skipIf(chromium === undefined)("the state in the explorer", { timeout: 
   async function open(options = {}): Promise<Page> {
     const page = await opened.open(linkTo(list), options);
     await expectState(page).toBe("State 2 of 2");
+    await showDetails(page);
     await page.locator('.values[aria-busy="false"] svg').waitFor();
     return page;
   }
@@ -48,7 +49,7 @@ describe.skipIf(chromium === undefined)("the state in the explorer", { timeout: 
   it("keeps variables folded and hidden while stepping, also on a dark phone", async () => {
     const page = await open({ colorScheme: "dark" });
     const values = page.locator(".values");
-    await values.getByText("Variables").click();
+    await values.getByText("Choose variables").click();
     expect(await axeViolations(page)).toEqual([]);
     await page.setViewportSize({ width: 390, height: 844 });
     await values.getByRole("button", { name: "notes" }).click();
@@ -62,7 +63,7 @@ describe.skipIf(chromium === undefined)("the state in the explorer", { timeout: 
       "notes",
     ]);
     expect(await values.getByRole("table").count()).toBe(1);
-    expect(await values.locator("summary").textContent()).toBe("Variables (1 hidden)");
+    expect(await values.locator("summary").textContent()).toBe("Choose variables (1 hidden)");
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
   });
 });

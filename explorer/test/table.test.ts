@@ -1,7 +1,16 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { axeViolations, chromium, expectState, expectText, linkTo, openBrowser, poll } from "./open-browser.js";
+import {
+  axeViolations,
+  chromium,
+  expectState,
+  expectText,
+  linkTo,
+  openBrowser,
+  poll,
+  showTab,
+} from "./open-browser.js";
 
 const orders = `spec Orders
 type General = Zoe | John
@@ -25,7 +34,7 @@ describe.skipIf(chromium === undefined)("the trace as a table", () => {
   const opened = openBrowser("/table/");
   const open = async (text: string): Promise<Page> => {
     const page = await opened.open(linkTo(text), { permissions: ["clipboard-read", "clipboard-write"] });
-    await page.locator(".trace li").first().waitFor();
+    await page.locator("#state-title").waitFor();
     await page.keyboard.press("a");
     return page;
   };
@@ -86,6 +95,7 @@ invariant Open: not won[2]`);
 
   it("is also a list, with sentences first, a colour for each participant, and the first changes", async () => {
     const page = await opened.open(linkTo(orders));
+    await showTab(page, "Spec");
     const items = page.locator(".trace li");
     await poll(() => items.last().textContent()).toBe("↺ stays here for ever");
     expect(await items.nth(1).textContent()).toBe(

@@ -6,7 +6,7 @@ import type { Failure } from "../../src/explore/failure.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { formatClaimName, formatOutcome, wholeClaims } from "../../src/report/claims.js";
 import { findSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
-import { formatFailing, quote } from "../../src/report/explain-violation.js";
+import { formatFailing, formatOneLine, quote } from "../../src/report/explain-violation.js";
 import { formatFinding } from "../../src/report/findings.js";
 import { formatFairnessLines } from "../../src/report/loop-fairness.js";
 import { formatAfterSteps, joinWords } from "../../src/report/phrases.js";
@@ -63,6 +63,8 @@ export interface Outcome {
   readonly failure?: Failure | undefined;
   /** The comment of the claim in the spec. */
   readonly doc?: string | undefined;
+  /** The text of a violated invariant, in one line. */
+  readonly formula?: string | undefined;
   /** Explains a failure that the last state of the trace does not show. */
   readonly reasons: readonly string[];
 }
@@ -159,8 +161,13 @@ function outcomeOf(claim: ClaimResult, { model: name }: CheckResult, expectedToF
     trace,
     failure: status === "fails" ? { violated: claim.name } : undefined,
     doc: claim.doc,
+    formula: claim.why && isInvariant(claim.kind) ? formatOneLine(claim.why.text) : undefined,
     reasons: status === "fails" ? reasonsFor(claim) : [],
   };
+}
+
+function isInvariant(kind: ClaimResult["kind"]): boolean {
+  return kind === "invariant" || kind === "inductive invariant";
 }
 
 function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): readonly string[] {
@@ -173,13 +180,13 @@ function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): reado
     const fairness = (loop ? formatFairnessLines(loop, plain) : []).map((line) => line.replace("Fair:", "").trim());
     return [...given, ...(witnesses === "" ? [] : [`the property is false${witnesses}`]), ...failing, ...fairness];
   }
-  if (arbitrary) return [...given, "state 1 satisfies the invariant, but need not be reachable"];
-  if (why === undefined || kind === "invariant" || kind === "inductive invariant") return given;
+  if (arbitrary) return [...given, "state 0 satisfies the invariant, but need not be reachable"];
+  if (why === undefined || isInvariant(kind)) return given;
   const where = kind === "step invariant" ? "of the step to" : "in";
   const later = kind === "always possible" ? ", and in every state that can follow" : "";
   return [
     ...given,
-    `${quote(why.text)} is false${witnesses} ${where} state ${states.length}${later}`,
+    `${quote(why.text)} is false${witnesses} ${where} state ${states.length - 1}${later}`,
     ...formatParts({ parts: why.parts.filter(({ text }) => text !== why.text) }),
   ];
 }

@@ -6,7 +6,14 @@ import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { findChromium, launch } from "../../explorer/test/browser.js";
-import { expectState, expectText, expectVerdict, poll } from "../../explorer/test/open-browser.js";
+import {
+  chooseFromMenu,
+  expectState,
+  expectText,
+  expectVerdict,
+  poll,
+  showTab,
+} from "../../explorer/test/open-browser.js";
 import { builtCommand, everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { VOTING, writeFiles } from "../support/imports.js";
@@ -47,6 +54,7 @@ describe.skipIf(chromium === undefined)("the explorer with imported files", { ti
     const folder = votingFolder();
     const page = await open(await explore(folder));
     await expectState(page).toBe("State 3 of 3");
+    await showTab(page, "Spec");
     await expectText(page, ".cm-line.taken >> nth=-1").toContain("voted := voted union {n}");
     expect(await page.locator(".executed").allTextContents()).not.toContain("when condition");
     expect(await page.locator(".cm-line.taken").count()).toBe(3);
@@ -103,7 +111,7 @@ model five with N = 5 { holds Same }
     await page.locator("[webkitdirectory]").setInputFiles(folder);
     await page.getByRole("button", { name: "specs/vote.steps" }).click();
     await expectVerdict(page).toBe("Fails: Open.");
-    await click(page, "Save …");
+    await chooseFromMenu(page, "Save …");
     await expect.poll(() => page.getByLabel("Link", { exact: true }).inputValue()).toContain("#1.");
     const link = await page.getByLabel("Link", { exact: true }).inputValue();
     const [download] = await Promise.all([page.waitForEvent("download"), click(page, "Save as page")]);

@@ -6,7 +6,14 @@ import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { findChromium, launch } from "../../explorer/test/browser.js";
-import { expectState, expectText, expectVerdict, poll } from "../../explorer/test/open-browser.js";
+import {
+  chooseFromMenu,
+  expectState,
+  expectText,
+  expectVerdict,
+  poll,
+  showTab,
+} from "../../explorer/test/open-browser.js";
 import { builtCommand, everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 
@@ -81,6 +88,7 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", { tim
     const page = await profile.newPage();
     await page.goto(address);
     await page.locator("#state-title").waitFor();
+    await showTab(page, "Spec");
     return page;
   }
 
@@ -174,7 +182,7 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", { tim
     await page.keyboard.type("2212");
     await page.keyboard.press("ArrowLeft");
     await expectState(page).toBe("State 2 of 3");
-    await click(page, "Copy link");
+    await chooseFromMenu(page, "Copy link");
     await expectText(page, ".local").toContain("127.0.0.1");
 
     const offline = await newProfile();
@@ -184,7 +192,7 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", { tim
     await expectVerdict(saved).toBe("Fails: Alone.");
     await saved.keyboard.press("Home");
     await expectState(saved).toBe("State 0 of 3");
-    await click(saved, "Copy link");
+    await chooseFromMenu(saved, "Copy link");
     await expectText(saved, ".local").toContain("a file on your disk");
     const again = await open(offline, pathToFileURL(await downloaded(saved, "Save as page")).href);
     await expectState(again).toBe("State 0 of 3");
@@ -195,17 +203,17 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", { tim
     const profile = await newProfile();
     await profile.grantPermissions(["clipboard-read", "clipboard-write"]);
     const page = await open(profile, address);
-    await click(page, "Copy link");
+    await chooseFromMenu(page, "Copy link");
     await page.getByRole("button", { name: "Link copied" }).waitFor();
     expect(await page.locator("dialog[open]").count()).toBe(0);
     const [base, fragment] = (await page.evaluate<string>("navigator.clipboard.readText()")).split("#");
     expect(base).toBe("https://example.org/a/");
     const other = await open(profile, `${address.replace("?live", "")}#${fragment}`);
     await expectVerdict(other).toBe("The verdict is hidden");
-    await click(other, "Save …");
+    await chooseFromMenu(other, "Save …");
     await other.getByLabel("Hosted explorer").fill("https://example.org/b/");
     await other.reload();
-    await click(other, "Save …");
+    await chooseFromMenu(other, "Save …");
     await poll(() => other.getByLabel("Link", { exact: true }).inputValue()).toContain("https://example.org/b/#1.");
   });
 });

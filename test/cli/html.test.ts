@@ -68,6 +68,7 @@ describe("--format html", () => {
       await page.keyboard.press("1");
       await expect.poll(() => title.textContent(), { timeout: 20_000 }).toBe("State 3 of 3");
       expect(await page.evaluate("window.hurt")).toBeUndefined();
+      await page.getByRole("button", { name: "Menu" }).click();
       await page.getByRole("button", { name: "Keys" }).click();
       await page.getByText("Licences", { exact: true }).click();
       expect(await page.locator(".licences pre").innerText()).toMatch(/^preact [\d.]+\n\nThe MIT License/m);

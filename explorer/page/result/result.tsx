@@ -1,16 +1,13 @@
-import { signal } from "@preact/signals";
 import { formatDuration, pluralize } from "../../../src/report/phrases.js";
 import type { SpecInput } from "../../types.js";
 import type { CheckReport, Outcome } from "../../worker/check.js";
 import type { LabReport } from "../../worker/lab.js";
-import { isLow } from "../panels.js";
+import { hasDetails } from "../layout.js";
 import { labOf } from "../session/lab.js";
 import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
 import { LabResult } from "./lab-result.jsx";
 import { SpecErrors } from "./spec-errors.jsx";
-
-const hasDetails = signal(!isLow);
 
 /** The result of the check: the verdict, its basis, and each claim with its trace. */
 export function Result({ session }: { readonly session: Session }) {
@@ -113,23 +110,16 @@ function Done({ session, spec, report }: DoneProps) {
   const selected = outcomes.filter((outcome) => outcome.status !== "not selected");
   const omitted = outcomes.filter((outcome) => outcome.status === "not selected").map(({ name }) => name);
   const hasOmitted = omitted.some((name) => name !== "no deadlock");
+  // A failure has its trace as evidence. Any other verdict rests on the claims and the counts.
+  const isBrief = status === "fails" && !hasDetails.value && outcomes[0]?.trace !== undefined;
   const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");
   return (
     <>
-      <button
-        type="button"
-        class="fold"
-        aria-expanded={hasDetails.value}
-        title="Show or hide the claims and the counts"
-        onClick={() => (hasDetails.value = !hasDetails.value)}
-      >
-        Claims <span aria-hidden="true">{hasDetails.value ? "▴" : "▾"}</span>
-      </button>
       <div class={`verdict ${tone}`} role="status">
         <div class="headline">
           <strong>{headline}</strong> {report.remark && <span class="remark">{report.remark}</span>}
         </div>
-        {[...(surprises ?? []), ...(caveat ? [caveat] : []), ...noStart].map((line) => (
+        {[...(surprises ?? []), ...noStart].map((line) => (
           <p key={line} class="surprise">
             <Prose text={line} />
           </p>
@@ -139,13 +129,14 @@ function Done({ session, spec, report }: DoneProps) {
             <Prose text={comment} />
           </p>
         )}
+        {caveat && !isBrief && <p class="surprise muted">{caveat}</p>}
       </div>
-      <ul class="outcomes" aria-label="Claims" hidden={!hasDetails.value}>
+      <ul class="outcomes" aria-label="Claims" hidden={isBrief}>
         {mergeUndecided(selected).map((outcome) => (
           <OutcomeLine key={outcome.name + outcome.reasons[0]} session={session} spec={spec} outcome={outcome} />
         ))}
       </ul>
-      <div class="footnotes" hidden={!hasDetails.value}>
+      <div class="footnotes" hidden={isBrief}>
         <p class="basis">{basis}</p>
         {omitted.length > 0 && <p class="omitted">Not checked in this model: {omitted.join(", ")}.</p>}
         {(spec.allClaims || hasOmitted || isStoppedEarly) && (

@@ -3,7 +3,7 @@ import { isSameDatum } from "../../../src/report/plain-data.js";
 import { withTextsOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { bundledText } from "../../worker/spec-files.js";
-import { activeTab, TABS } from "../layout.js";
+import { activeTab, isTabChosen, restoreTab } from "../layout.js";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
 import { mergeFile } from "./edits.js";
 import { firstExerciseLine, withHandout } from "./lab.js";
@@ -93,7 +93,7 @@ export function takeSnapshot({ spec, linkedWalk, expressions, groupBy, verdict }
   return {
     spec: spec.value,
     walk: linkedWalk.value,
-    tab: activeTab.value,
+    tab: isTabChosen.value || activeTab.value !== "Spec" ? activeTab.value : undefined,
     expressions: expressions.value,
     groupBy: groupBy.value,
     verdict: verdict.value,
@@ -174,7 +174,7 @@ function showFile(session: Session, file: GivenFile, entry: Entry | undefined, i
 }
 
 function show(session: Session, { spec, walk, tab, expressions = [], groupBy, verdict, origin }: Entry): void {
-  activeTab.value = TABS.find((name) => name === tab) ?? "Spec";
+  restoreTab(tab);
   session.expressions.value = expressions;
   session.groupBy.value = groupBy;
   session.edits.start(origin ?? { original: spec }, spec);

@@ -27,7 +27,8 @@ export interface TableProps {
   readonly actors: readonly string[];
   /** The available width, in characters. */
   readonly room: number;
-  readonly showIdle: () => void;
+  /** Without it, the table does not mention its empty rows. */
+  readonly showIdle: (() => void) | undefined;
 }
 
 export function ValueTable({ table, actors, room, showIdle }: TableProps) {
@@ -60,7 +61,7 @@ export function ValueTable({ table, actors, room, showIdle }: TableProps) {
           <Grid key={at} table={table} rows={pane} actors={actors} />
         ))}
       </div>
-      {idle.length > 0 && (
+      {idle.length > 0 && showIdle && (
         <button type="button" class="note" onClick={showIdle} title="Show empty rows">
           empty: {idle.length > MAX_NAMED_KEYS ? pluralize(idle.length, "key") : idle.join(" · ")}
         </button>

@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { Block } from "../../../src/report/state-tables/blocks.js";
 import { type StateLayout, StateTables } from "../../../src/report/state-tables/state-tables.js";
+import { hasDetails } from "../layout.js";
 import type { Session, Shown } from "../session/session.js";
 import { useReply } from "../widgets/use-reply.js";
 import { PointerGraph } from "./pointer-graph.jsx";
@@ -58,7 +59,9 @@ export function StateValues({ session, shown }: { readonly session: Session; rea
   }, [tables, sample, walk, position, preferences, room]);
   return (
     <section class={preferences.hasOldValues ? "values with-old" : "values"} aria-label="Values" aria-busy={!sample}>
-      <Menu parts={parts} preferences={preferences} choose={choose} />
+      {(hasDetails.value || preferences.hidden.size > 0) && (
+        <Menu parts={parts} preferences={preferences} choose={choose} />
+      )}
       <div class="ruler" ref={ruler} aria-hidden="true">
         <span />
       </div>
@@ -71,22 +74,24 @@ export function StateValues({ session, shown }: { readonly session: Session; rea
               key={block.id}
               class={`block${isFolded ? " folded" : ""}${block.kind === "table" && !block.isList ? "" : " own-line"}`}
             >
-              <button
-                type="button"
-                class={isFolded && block.isChanged ? "fold changed" : "fold"}
-                aria-expanded={!isFolded}
-                aria-label={name}
-                title={`${isFolded ? "Unfold" : "Fold"} ${name}`}
-                onClick={() => choose({ folded: toggled(preferences.folded, block.id) })}
-              >
-                {isFolded && name}
-              </button>
+              {(hasDetails.value || isFolded) && (
+                <button
+                  type="button"
+                  class={isFolded && block.isChanged ? "fold changed" : "fold"}
+                  aria-expanded={!isFolded}
+                  aria-label={name}
+                  title={`${isFolded ? "Unfold" : "Fold"} ${name}`}
+                  onClick={() => choose({ folded: toggled(preferences.folded, block.id) })}
+                >
+                  {isFolded && name}
+                </button>
+              )}
               {!isFolded && (
                 <Content
                   block={block}
                   actors={view.actors}
                   room={room}
-                  showIdle={() => choose({ hasIdleKeys: true })}
+                  showIdle={hasDetails.value ? () => choose({ hasIdleKeys: true }) : undefined}
                 />
               )}
             </div>
@@ -131,7 +136,7 @@ function Menu({ parts, preferences, choose }: MenuProps) {
   const count = parts.filter(({ id }) => hidden.has(id)).length;
   return (
     <details class="variables">
-      <summary>Variables{count > 0 && ` (${count} hidden)`}</summary>
+      <summary>Choose variables{count > 0 && ` (${count} hidden)`}</summary>
       <ul>
         {parts.map(({ id, name, isGraph }) => (
           <li key={id}>

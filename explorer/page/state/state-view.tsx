@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
+import { hasDetails, isAtFailure, isOverview } from "../layout.js";
 import type { Session } from "../session/session.js";
 import { ClaimValues } from "./claim-values.jsx";
 import { Expressions } from "./expressions.jsx";
@@ -19,12 +20,12 @@ export function StateView({ session }: { readonly session: Session }) {
   const { position, view } = shown;
   return (
     <section class="state" aria-labelledby="state-title" ref={section}>
-      {position === 0 && <InitialStates session={session} spec={shown.spec} />}
-      <Why session={session} />
+      {position === 0 && !isOverview.value && <InitialStates session={session} spec={shown.spec} />}
       <StateValues session={session} shown={shown} />
-      <ClaimValues claims={view.claims} />
-      <Expressions session={session} />
-      <FindState session={session} />
+      <Why session={session} shown={shown} />
+      {(hasDetails.value || !isAtFailure.value) && <ClaimValues claims={view.claims} />}
+      {(hasDetails.value || session.expressions.value.length > 0) && <Expressions session={session} />}
+      {hasDetails.value && <FindState session={session} />}
     </section>
   );
 }

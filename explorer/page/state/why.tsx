@@ -1,45 +1,54 @@
-import { isLow } from "../panels.js";
-import type { Session } from "../session/session.js";
+import { hasDetails } from "../layout.js";
+import type { Session, Shown } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
+import { ClaimParts } from "./claim-values.jsx";
 
-/** Names the failure of the current trace, and explains it if no single state shows it. */
-export function Why({ session }: { readonly session: Session }) {
-  const outcome = session.shown.value?.outcome;
-  const loop = outcome?.trace?.loop;
-  if (outcome?.status !== "fails" || (loop === undefined && !outcome.doc && outcome.reasons.length === 0)) return null;
+/** Further reasons and blocked steps are among the details, so that the state keeps its room. */
+const MAX_LISTED = 5;
+
+/** Explains the failure of the current trace. It names the failure only if the verdict has several. */
+export function Why({ session, shown: { outcome, view } }: { readonly session: Session; readonly shown: Shown }) {
+  if (outcome?.status !== "fails") return null;
+  const run = session.run.value;
+  const all = run.kind === "done" && run.report.errors === undefined ? run.report.outcomes : [];
+  const isOneOfSeveral = all.some(({ name, status }) => status === "fails" && name !== outcome.name);
+  const isBrief = !hasDetails.value;
+  // The details have these two in panels of their own.
+  const claim = view.claims.find(({ name, value }) => isBrief && name === outcome.name && value === false);
+  const blocked = isBrief && outcome.name === "no deadlock" && view.ending === "deadlock" ? view.blocked : [];
+  const loop = outcome.trace?.loop;
   const last = session.path.value.length - 1;
+  const ending = loop?.back
+    ? `after state ${last}, the behaviour returns to state ${loop.start} and repeats`
+    : `the behaviour stays in state ${last}`;
+  const reasons = [...(loop ? [`${ending} forever`] : []), ...outcome.reasons];
+  const items = [...reasons.map((text) => ({ text, values: "" })), ...blocked];
+  const listed = isBrief ? items.slice(0, MAX_LISTED) : items;
+  if (items.length === 0 && !outcome.doc && !outcome.formula && claim === undefined) return null;
   return (
-    <details class="why" open={!isLow}>
-      <summary>
-        {outcome.name} {outcome.text}
-      </summary>
+    <div class={isBrief ? "why brief" : "why"}>
+      <h3>{isOneOfSeveral ? `${outcome.name} ${outcome.text}` : "Why"}</h3>
       {outcome.doc && (
         <p>
-          The claim: <Prose text={outcome.doc} />
+          <Prose text={outcome.doc} />
         </p>
       )}
+      {outcome.formula && <code class="formula">{outcome.formula}</code>}
+      {claim && (
+        <>
+          <p class="bad">is false in this state{claim.witnesses && ` for ${claim.witnesses}`}</p>
+          <ClaimParts parts={claim.parts.filter(({ text }) => text !== outcome.formula)} />
+        </>
+      )}
+      {blocked.length > 0 && <p class="bad">No step is enabled in this state.</p>}
       <ul>
-        {loop && (
-          <li>
-            {loop.back === undefined ? (
-              `the behaviour stays in state ${last} forever`
-            ) : (
-              <>
-                after state {last}, the behaviour returns to{" "}
-                <button type="button" class="link" onClick={() => session.go(loop.start)}>
-                  state {loop.start}
-                </button>{" "}
-                and repeats forever
-              </>
-            )}
-          </li>
-        )}
-        {outcome.reasons.map((reason) => (
-          <li key={reason}>
-            <Prose text={reason} />
+        {listed.map(({ text, values }) => (
+          <li key={text + values}>
+            <Prose text={text} /> <span class="change">{values}</span>
           </li>
         ))}
       </ul>
-    </details>
+      {listed.length < items.length && <p class="muted">Details shows {items.length - listed.length} more.</p>}
+    </div>
   );
 }

@@ -1,3 +1,4 @@
+import { isOverview } from "../layout.js";
 import type { Session } from "../session/session.js";
 import { playing, togglePlay } from "./playback.js";
 
@@ -15,16 +16,23 @@ export function StepControls({ session }: { readonly session: Session }) {
         State {shown.position}
         {last > 0 && <small> of {last}</small>}
       </h2>
-      <button type="button" aria-disabled={isFirst} onClick={() => session.go(0)} title="First state (Home)">
-        <Icon name="Start" path="M4 3v10M12 3 7 8l5 5" />
-      </button>
+      {!isOverview.value && (
+        <button type="button" aria-disabled={isFirst} onClick={() => session.go(0)} title="First state (Home)">
+          <Icon name="Start" path="M4 3v10M12 3 7 8l5 5" />
+        </button>
+      )}
       <button type="button" aria-disabled={isFirst} onClick={move(-1)} title="Back (←)">
         <Icon name="Back" path="M13 8H3m5-5L3 8l5 5" />
       </button>
       <button type="button" aria-disabled={isLast} onClick={move(1)} title="Forward (→)">
         <Icon name="Forward" path="M3 8h10M8 3l5 5-5 5" />
       </button>
-      <button type="button" class="play" onClick={() => togglePlay(session)} title="One step a second (p)">
+      <button
+        type="button"
+        class={isOverview.value ? "play main" : "play"}
+        onClick={() => togglePlay(session)}
+        title="One step a second (p)"
+      >
         {playing.value === undefined ? "Play" : "Pause"}
       </button>
     </div>

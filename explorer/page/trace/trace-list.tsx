@@ -1,6 +1,6 @@
 import type { StepperStep, TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { truncate } from "../../../src/report/printable-text.js";
+import { sanitize, truncate } from "../../../src/report/printable-text.js";
 import type { Session } from "../session/session.js";
 import { moveFocus, rovingItem } from "../widgets/roving-focus.js";
 import { colourByParticipant } from "./actors.js";
@@ -81,6 +81,7 @@ export function TraceList({ session }: { readonly session: Session }) {
                 ) : loop?.back ? (
                   <>
                     <StepName step={loop.back} hasChoices={false} />
+                    <Mark step={loop.back} />
                     <span class="loop"> back to state {loop.start}, for ever</span>
                   </>
                 ) : (
@@ -93,6 +94,15 @@ export function TraceList({ session }: { readonly session: Session }) {
       </ol>
     </section>
   );
+}
+
+function Mark({ step: { mark } }: { readonly step: TraceStep }) {
+  return mark ? (
+    <>
+      {" "}
+      <mark>{sanitize(mark)}</mark>
+    </>
+  ) : null;
 }
 
 function colourOfEnd(step: TraceStep | undefined, colourOf: StepsProps["colourOf"]): string {
@@ -127,6 +137,7 @@ function Steps({ session, steps, first, current, colourOf, failure }: StepsProps
                 <span class="number">{at}</span>{" "}
                 <span class="what">
                   <StepName step={step.step} hasChoices={at === current} />
+                  <Mark step={step.step} />
                   {breaks.length > 0 && <span class="breaks"> ✗ {breaks.join(", ")}</span>}
                   <Changes step={step} isWhole={at === current} />
                 </span>

@@ -1,0 +1,69 @@
+import { CopyLink, SHARE } from "./files/share.jsx";
+import { HELP } from "./keys.js";
+import { isNarrow } from "./layout.js";
+import { isVisible, optionalPanels, resetPanels, togglePanel } from "./panels.js";
+import { isEmbedded } from "./session/embedded.js";
+import type { Session } from "./session/session.js";
+import { toggleTheme } from "./theme.js";
+import { openDialog } from "./widgets/dialog.jsx";
+
+const ID = "page-menu";
+
+/** The commands for the whole page: sharing, lecturing, and the panels. */
+export function PageMenu({ session }: { readonly session: Session }) {
+  const isHiding = session.verdict.value !== "shown";
+  return (
+    <>
+      <button type="button" class="quiet" popovertarget={ID} title="Share, save, and choose panels">
+        Menu <span aria-hidden="true">▾</span>
+      </button>
+      <div id={ID} popover="auto" onBeforeToggle={placeBelowButton}>
+        {!isEmbedded && <CopyLink session={session} />}
+        {!isEmbedded && (
+          <button type="button" onClick={closeAnd(() => openDialog(SHARE))} title="Download the spec, or save a page">
+            Save …
+          </button>
+        )}
+        <button
+          type="button"
+          aria-pressed={isHiding}
+          onClick={closeAnd(() => session.setVerdict(isHiding ? "shown" : "hidden").catch(session.reportError))}
+          title="Hide each verdict until you reveal it (v)"
+        >
+          Hide verdict
+        </button>
+        <button type="button" onClick={closeAnd(toggleTheme)}>
+          Light or dark
+        </button>
+        <button type="button" onClick={closeAnd(() => openDialog(HELP))} title="Keys (?)">
+          Keys
+        </button>
+        {!isNarrow.value && (
+          <fieldset>
+            <legend>Panels</legend>
+            {optionalPanels.value.map((panel) => (
+              <label key={panel}>
+                <input type="checkbox" checked={isVisible(panel)} onChange={() => togglePanel(panel)} /> {panel}
+              </label>
+            ))}
+            <button type="button" onClick={resetPanels}>
+              Reset the layout
+            </button>
+          </fieldset>
+        )}
+      </div>
+    </>
+  );
+}
+
+function closeAnd(run: () => unknown): () => void {
+  return () => {
+    document.getElementById(ID)?.hidePopover();
+    run();
+  };
+}
+
+function placeBelowButton({ currentTarget: menu }: { readonly currentTarget: HTMLElement }): void {
+  const { bottom = 0, right = 0 } = menu.previousElementSibling?.getBoundingClientRect() ?? {};
+  menu.style.inset = `${bottom}px ${innerWidth - right}px auto auto`;
+}
