@@ -25,6 +25,12 @@ export async function withHandout<Opened extends Snapshot>(opened: Opened, { sea
   return { ...opened, spec: await search.call("openLab", opened.spec), walk: undefined };
 }
 
+/** Returns the documentation above `spec`, on one line. */
+export function taskOf(lab: string): string {
+  const [header = ""] = lab.split(/^[ \t]*spec\b/m, 1);
+  return [...header.matchAll(/^\s*\/\/\/(.*)/gm)].map(([, line = ""]) => line.trim()).join(" ");
+}
+
 /** Returns the line of the first declaration to write, counted from 1. */
 export function firstExerciseLine(text: string): number | undefined {
   const lines = text.split("\n");
