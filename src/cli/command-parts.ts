@@ -42,7 +42,7 @@ export function addTlaOptions(command: Command): Command {
 
 export function addTraceOptions(command: Command): Command {
   return command
-    .option("--full", "show whole states in traces")
+    .option("--full", "show whole states, bindings and all details")
     .option("--lanes", "draw one column per participant (default: if there are messages)")
     .option("--no-lanes", "draw no columns");
 }

@@ -18,7 +18,7 @@ import {
 } from "./command-parts.js";
 import { conform, paths, types } from "./conformance-commands.js";
 import { addExploreOptions } from "./explore-options.js";
-import { formatExamples, formatStatuses } from "./help-text.js";
+import { formatCommands, formatExamples, formatStatuses, groupItems, groupOptions, TUTORIAL } from "./help-text.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
 import {
   collect,
@@ -47,28 +47,70 @@ const checkStatuses = formatStatuses({
 /** The exit statuses of a command that has no verdict. */
 const statusHelp = formatStatuses({ 0: "success" });
 
+/** The commands under the headings of the help, each with its line there. */
+const COMMANDS: Readonly<Record<string, Readonly<Record<string, readonly [() => Command, string]>>>> = {
+  "Start:": {
+    new: [newSpec, "write a commented spec to start from"],
+    check: [check, "check a .steps spec or a TLA+ module, and show what fails"],
+    explore: [explore, "open a spec in the browser, with pictures of its runs"],
+    test: [test, "check that every model has the result that it expects"],
+  },
+  "Understand a run:": {
+    step: [step, "walk through a spec by hand"],
+    trace: [trace, "show a saved run in any format"],
+    compare: [compare, "show two runs side by side"],
+    graph: [graph, "draw the states and the steps between them"],
+  },
+  "Teach:": {
+    grade: [grade, "grade answers to a lab"],
+    mutate: [mutate, "list small changes of a spec that no claim notices"],
+  },
+  "Test code:": {
+    conform: [conform, "check the log of a program against a spec"],
+    paths: [paths, "write paths that cover every step"],
+    types: [types, "write the TypeScript types of a test driver"],
+  },
+  "Large searches:": {
+    simulate: [simulate, "look for bugs in random runs"],
+    induct: [induct, "check whether an invariant is inductive"],
+    layout: [layout, "show how many bits each variable takes"],
+    worker: [worker, "join a search on several machines"],
+    cluster: [cluster, "stop or remove a search on several machines"],
+  },
+  "Tools:": {
+    fmt: [fmt, "format specs"],
+    explain: [explain, "explain an error code"],
+    tlc: [tlc, "check TLA+ with the options and the output of TLC"],
+    lsp: [lsp, "start the language server for an editor"],
+  },
+};
+
 /** @param first the first argument. If it names a command, the others are left out, which saves time. */
 export function createProgram(first?: string): Command {
   const everystep = new Command("everystep")
     .description("Check an algorithm: visit every state that any interleaving can reach.")
     .version(readVersion(), "-V, --version", "print the version")
     .helpOption("-h, --help", "show the help of a command")
-    .helpCommand("help [command]", "show the help of a command")
-    .configureHelp({ helpWidth: 110 })
+    .configureHelp({ helpWidth: 110, groupItems })
     .showHelpAfterError("(everystep --help lists the commands, everystep COMMAND --help their options)")
     .configureOutput({ outputError: (text, write) => write(withCheck(withoutLogin(text))) })
     .exitOverride();
-  const all = { check, test, grade, mutate, induct, simulate, explore, step, compare, graph, layout, fmt, explain };
-  const entries = Object.entries({ ...all, trace, conform, paths, types, new: newSpec, tlc, worker, cluster, lsp });
-  const named = entries.filter(([name]) => name === first);
-  const commands = (named.length > 0 ? named : entries).map(([, create]) => create);
-  for (const create of commands) everystep.addCommand(create().copyInheritedSettings(everystep));
+  const entries = Object.entries(COMMANDS).flatMap(([heading, commands]) =>
+    Object.entries(commands).map(([name, [create, summary]]) => ({ heading, name, create, summary })),
+  );
+  const named = entries.filter(({ name }) => name === first);
+  for (const { heading, create, summary } of named.length > 0 ? named : entries)
+    everystep.addCommand(groupOptions(create()).summary(summary).helpGroup(heading).copyInheritedSettings(everystep));
   for (const create of [editorCheck, poolProcess, clusterThread])
     everystep.addCommand(create().copyInheritedSettings(everystep), { hidden: true });
-  return everystep.addHelpText(
-    "after",
-    formatExamples("everystep new First", "everystep check First.steps", "everystep test specs") + checkStatuses,
-  );
+  const examples = formatExamples("everystep new First", "everystep check First.steps", "everystep test specs");
+  // Commander would list the two options above the commands.
+  const options = "\nOptions: -h, --help shows the help of a command. -V, --version prints the version.\n";
+  return everystep
+    .commandsGroup("Tools:")
+    .helpCommand("help [command]", "show the help of a command")
+    .configureHelp({ subcommandTerm: (command) => command.name(), formatHelp: formatCommands })
+    .addHelpText("after", options + examples + TUTORIAL + checkStatuses);
 }
 
 /** Adds the likely command to commander's message about `everystep bakery.steps`. */
@@ -115,7 +157,9 @@ function check(): Command {
         "everystep check --resume bakery.saved",
         "everystep check specs/broken/dijkstra_no_question.steps --why",
         "everystep check specs/broken/bakery_no_choosing.steps --format mermaid",
-      ) + checkStatuses,
+      ) +
+        TUTORIAL +
+        checkStatuses,
     )
     .action((file: string | undefined, flags) => {
       if (file === undefined && flags.resume === undefined) command.error("error: missing required argument 'file'");
@@ -269,12 +313,14 @@ function compare(): Command {
     3: "undecided",
   });
   const examples = formatExamples(
+    "everystep compare specs/byzantine.steps --format svg > generals.svg",
     "everystep compare examples/04-peterson.steps -m swapped --with right",
     "everystep compare specs/two_generals.steps -m two --view 'sees(Harald)' --ends 'attacks(Maniakes)'",
   );
   return anySpecCommand(
     "compare",
-    "Show two runs side by side: replay a counterexample, or find a run with the same views.",
+    "Show two runs side by side: replay a counterexample, or find a run with the same views. " +
+      "Without --from, --with and --view, show the comparison that the model declares.",
   )
     .option("--from <run>", "take the first run from a saved run (default: a check)")
     .option("--claim <name>", "take the trace of this claim as the first run", normalizeName)
@@ -282,6 +328,7 @@ function compare(): Command {
     .option("--view <expression>", "find a run in which this takes the same values in turn")
     .option("--ends <condition>", "with --view, require this in the last state of that run")
     .option("--max-states <n>", "give up after n states (default: 200000 with --view)", parseCount)
+    .addOption(formatOption(["text", "svg"]))
     .addHelpText("after", examples + statuses)
     .action(run(async () => (await import("./compare.js")).runCompare));
 }

@@ -11,6 +11,8 @@ describe("help", () => {
     const { status, stdout } = everystep(["--help"]);
     expect(status).toBe(0);
     for (const command of commands) expect(stdout).toMatch(new RegExp(`^  ${command} `, "m"));
+    expect(stdout).toMatch(/reach\.\n\nStart:\n {2}new .*\n {2}check .*TLA\+.*\n {2}explore .*\n {2}test .*\n\n/);
+    expect(stdout).toContain("docs/tutorial/README.md");
     expect(stdout).toContain("\nExamples:\n");
     expect(stdout).toContain("Exit status: 0 ");
   });
@@ -21,6 +23,18 @@ describe("help", () => {
     expect(stderr).toBe("");
     expect(stdout).toMatch(new RegExp(`\\nExamples:\\n( {2}\\$ everystep ${command}.*\\n)+`));
     expect(stdout).toContain("Exit status: 0 ");
+  });
+
+  it("groups the options of check, with those for clusters last", () => {
+    const firsts = [...everystep(["check", "--help"]).stdout.matchAll(/^(\w.*):\n {2}(?:-\w, )?(--[\w-]+)/gm)];
+    expect(firsts.map(([, heading, option]) => `${heading} ${option}`)).toEqual([
+      "Options --claim",
+      "Spec and model --model",
+      "Output --full",
+      "Limits and resources --workers",
+      "Checkpoints --checkpoint",
+      "Several machines --cluster",
+    ]);
   });
 
   it("is shown when no command is named, as a usage error", () => {
