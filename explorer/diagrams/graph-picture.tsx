@@ -154,7 +154,7 @@ function Node({ graph: { nodes, layout, labels, hasLabels }, node, visit, isCurr
         <Lines lines={lines} x={x + PADDING} y={y + PADDING} />
       ) : (
         <text x={x + width / 2} y={y + height / 2}>
-          {marks.bad ? "✗" : marks.visited && visit + 1}
+          {marks.bad ? "✗" : marks.visited && visit}
         </text>
       )}
       {data.isInitial && <path class="start" d={`M${x - 11} ${y + height / 2 - 6}l9 6l-9 6z`} />}

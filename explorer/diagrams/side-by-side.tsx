@@ -124,7 +124,7 @@ function Cell({ cell, other }: { readonly cell: RunCell; readonly other: RunCell
   const { state, text, changes, notes, mark } = cell;
   return (
     <div class="run-step">
-      <span class="number">{state === undefined ? mark === "stop" && "✗" : state + 1}</span>
+      <span class="number">{state === undefined ? mark === "stop" && "✗" : state}</span>
       <div>
         <p class="what">{text}</p>
         {changes.map((change, at) => (

@@ -61,7 +61,7 @@ export async function findRun(
   if (result.kind === "invalid")
     throw new Error(result.diagnostics.map((each) => formatOneLine(diagnosticText(each))).join("; "));
   if (result.kind === "fault")
-    throw new Error(`The view has no value in state ${result.state + 1}: ${result.fault.message}.`);
+    throw new Error(`The view has no value in state ${result.state}: ${result.fault.message}.`);
   const second = result.kind === "found" ? { spec, walk: { start: result.start, steps: result.steps } } : undefined;
   return { runs: describeIndistinguishable(run, other, result, { view, condition }), second, isIdentical: false };
 }

@@ -156,7 +156,7 @@ async function printSearch(
   const result = await findIndistinguishable(createStepper(model), run.trace, { ...question, in: stepper });
   if (result.kind === "fault")
     throw nothingToCompare(
-      `the view has no value in state ${result.state + 1}: ${result.fault.message}`,
+      `the view has no value in state ${result.state}: ${result.fault.message}`,
       "a view needs a value in every state of the first run",
     );
   if (result.kind === "invalid") {

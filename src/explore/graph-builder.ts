@@ -8,12 +8,19 @@ import type { GraphEdge, GraphNode, StateGraph } from "./state-graph.js";
 
 type Marks = Pick<GraphNode, "isInitial" | "isEnd" | "isDeadlock">;
 
+interface Connection {
+  readonly edge: GraphEdge;
+  readonly steps: StepNames;
+  /** By the name of the step. */
+  readonly sentences: Map<string, string>;
+}
+
 /** Collects nodes and edges. In a projection, states with equal labels share a node. */
 export class GraphBuilder {
   readonly #engine: Engine<unknown>;
   readonly #grouping: Grouping;
   readonly #nodes = new Map<string, { readonly index: number; node: GraphNode }>();
-  readonly #edges = new Map<string, { readonly edge: GraphEdge; readonly steps: StepNames }>();
+  readonly #edges = new Map<string, Connection>();
   /** The names of all steps between nodes. */
   readonly #steps = new StepNames();
 
@@ -64,10 +71,15 @@ export class GraphBuilder {
   }
 
   /** Adds a step. In a projection, steps of one `kind` differ only in their actor. */
-  connect(from: number, to: number, { kind, name }: StepName): void {
+  connect(from: number, to: number, { kind, name }: StepName, sentence?: string): void {
     if (from === to) return;
     const key = `${from} ${to}`;
-    const found = this.#edges.get(key) ?? { edge: { from, to, steps: [] }, steps: new StepNames() };
+    const found = this.#edges.get(key) ?? {
+      edge: { from, to, steps: [] },
+      steps: new StepNames(),
+      sentences: new Map(),
+    };
+    if (sentence !== undefined) found.sentences.set(name, sentence);
     found.steps.add(kind, name);
     this.#steps.add(kind, name);
     this.#edges.set(key, found);
@@ -75,7 +87,14 @@ export class GraphBuilder {
 
   graph(isComplete: boolean): Pick<StateGraph, "nodes" | "edges" | "states" | "isComplete"> {
     const nodes = [...this.#nodes.values()].map(({ node }) => node);
-    const edges = [...this.#edges.values()].map(({ edge, steps }) => ({ ...edge, steps: steps.within(this.#steps) }));
+    const edges = [...this.#edges.values()].map(({ edge, steps: names, sentences }): GraphEdge => {
+      const steps = names.within(this.#steps);
+      return {
+        ...edge,
+        steps,
+        ...(sentences.size > 0 && { sentences: steps.map((name) => sentences.get(name) ?? name) }),
+      };
+    });
     edges.sort((one, other) => one.from - other.from || one.to - other.to);
     return { nodes, edges, states: nodes.reduce((sum, { states }) => sum + states, 0), isComplete };
   }

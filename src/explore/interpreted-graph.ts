@@ -8,6 +8,7 @@ import { engineOf } from "./engine-of.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
 import type { Grouping } from "./graph-grouping.js";
 import type { GraphOptions, StateGraph } from "./state-graph.js";
+import { sentenceOf } from "./step-sentence.js";
 
 /** Builds the graph by the interpreter, breadth first. Without expressions, each state is a node. */
 export async function buildInterpretedGraph(
@@ -36,7 +37,8 @@ export async function buildInterpretedGraph(
       if (next === undefined) continue;
       const whole = formatStep(step) + formatChoices(step);
       const to = present(nodeOf[traversal.add(next, 0, id)]);
-      builder.connect(from, to, by.length === 0 ? { kind: whole, name: whole } : stepName(step, engine));
+      if (by.length === 0) builder.connect(from, to, { kind: whole, name: whole }, sentenceOf(step));
+      else builder.connect(from, to, stepName(step, engine));
       for (const [index, claim] of stepInvariants.entries())
         if (system.stepInvariant(index, state, next) === false)
           builder.addBrokenStep(from, present(model.claims[claim]).name);

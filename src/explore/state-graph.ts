@@ -53,6 +53,8 @@ export interface GraphEdge {
    * such a step between nodes take it here.
    */
   readonly steps: readonly string[];
+  /** For each of `steps`, its sentence or its effects. Absent in a projection, and if the steps have only names. */
+  readonly sentences?: readonly string[] | undefined;
 }
 
 export interface GraphOptions {

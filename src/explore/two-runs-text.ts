@@ -13,7 +13,7 @@ interface Line {
 
 /** Formats two runs in two columns, and the result below them. */
 export function formatTwoRuns(runs: TwoRuns, style: Style = plain): string {
-  const digits = groupDigits(runs.rows.length).length;
+  const digits = groupDigits(runs.rows.length - 1).length;
   const hasSecond = runs.rows.some(({ cells }) => cells[1] !== undefined);
   const titles = runs.titles.map(({ name, constants }) => [
     ...wrap(name, "", "  ", style.strong),
@@ -43,7 +43,7 @@ export function formatResultLines({ headline, details, tone }: TwoRuns, style: S
 }
 
 function formatCell({ state, text, changes, notes, mark }: RunCell, digits: number, style: Style): Line[] {
-  const number = state === undefined ? (mark === "stop" ? "✗" : "") : groupDigits(state + 1);
+  const number = state === undefined ? (mark === "stop" ? "✗" : "") : groupDigits(state);
   const indent = " ".repeat(digits + 2);
   const noteStyle = mark === undefined ? style.caution : style.bad;
   return [

@@ -1,17 +1,18 @@
 import { present } from "../base/present.js";
 import type { CheckResult, Trace, TraceStep } from "../engine/result.js";
 import { formatOneLine } from "../report/explain-violation.js";
-import { groupDigits, joinWords, pluralize } from "../report/phrases.js";
+import { groupDigits, pluralize } from "../report/phrases.js";
 import { hasForm, isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { isSparseMap } from "../report/sparse-maps.js";
 import { describeChanges } from "../report/state-changes.js";
-import { formatChoices, formatMessageLines, formatStep } from "../report/step.js";
+import { formatMergedChoices, formatMessageLines, formatStep } from "../report/step.js";
 import { formatBrief, formatDatum } from "../report/values.js";
 import { formatFailure } from "./failure.js";
 import type { Indistinguishable, IndistinguishableOptions, ViewChange } from "./indistinguishable.js";
 import type { Replay } from "./replay.js";
 import { differencesOf, isSameValue, namedParts, type ValueDifference } from "./state-differences.js";
+import { formatBranch, sentenceOf } from "./step-sentence.js";
 import type { Stepper } from "./stepper.js";
 
 /* Arranges two runs in rows, for the terminal and the page. A step has the number of the state that it leads to. */
@@ -126,8 +127,7 @@ function formatSubject(claim: string): string {
 
 function summarizeReplay(first: FirstRun, replay: Replay): Pick<TwoRuns, "headline" | "details" | "tone"> {
   const { stop, pairs, startNote, difference, isLoopClosed } = replay;
-  const name = (at: number): string =>
-    `Step ${groupDigits(at + 1)}, \`${formatStep(present(recordedStep(first, at)))}\`,`;
+  const name = (at: number): string => `Step ${groupDigits(at)}, \`${formatStep(present(recordedStep(first, at)))}\`,`;
   const noted = pairs.filter(({ notes }) => notes.length > 0).length;
   const turned = pairs.findIndex(({ turn }) => turn !== undefined);
   const headline: string[] = [];
@@ -135,8 +135,9 @@ function summarizeReplay(first: FirstRun, replay: Replay): Pick<TwoRuns, "headli
   if (stop !== undefined) {
     headline.push(`${name(stop.original)} ${STOPS[stop.kind].verb}.`);
     details.push(...stop.reasons.map((reason) => `Why: ${reason}`));
-    const others = stop.instead.map(({ step }) => `\`${formatStep(step)}${formatChoices(step)}\``);
-    if (others.length > 0) details.push(`Enabled instead: ${joinWords(abridge(others))}.`);
+    details.push(
+      ...abridge(stop.instead.map(({ step }) => formatBranch(step))).map((each) => `Enabled instead: ${each}.`),
+    );
     if (turned >= 0) details.push(`Before that, ${pairs[turned]?.turn}`);
   } else if (turned >= 0) {
     headline.push("The schedule replays, but a process takes another branch.");
@@ -147,13 +148,13 @@ function summarizeReplay(first: FirstRun, replay: Replay): Pick<TwoRuns, "headli
   const verdict =
     formatVerdict(first, replay) ?? (first.failingStep && !stop ? "The error does not occur." : undefined);
   if (verdict !== undefined) headline.push(verdict);
-  if (startNote !== undefined) details.push(`State 1 is ${startNote}.`);
+  if (startNote !== undefined) details.push(`State 0 is ${startNote}.`);
   if (noted > 0)
     details.push(
       `${pluralize(noted, "step")} ${noted === 1 ? "is" : "are"} not the same in both runs, and marked with \`!\`.`,
     );
   if (difference !== undefined) {
-    const state = groupDigits(difference.original + 1);
+    const state = groupDigits(difference.original);
     details.push(`The states first differ in state ${state}: ${formatDifferences(difference.values)}.`);
   }
   if (isLoopClosed !== undefined && first.trace.loop?.back !== undefined)
@@ -172,16 +173,16 @@ function formatVerdict({ errorIn }: FirstRun, { claim, stop }: Replay): string |
   if (claim === undefined) return undefined;
   const name = sanitize(claim.name);
   if (claim.status === "violated") {
-    const state = groupDigits(claim.state + 1);
+    const state = groupDigits(claim.state);
     return name === "deadlock"
       ? `State ${state} is still a deadlock.`
       : `${name} is still violated, in state ${state}.`;
   }
   if (claim.status === "error") {
-    const state = groupDigits(claim.state + 1);
+    const state = groupDigits(claim.state);
     return `${formatSubject(claim.name)} has an error in state ${state}: ${sanitize(claim.fault.message)}.`;
   }
-  if (claim.status === "ruled out") return `${name} rules out state 1, so this is no counterexample to induction.`;
+  if (claim.status === "ruled out") return `${name} rules out state 0, so this is no counterexample to induction.`;
   if (stop !== undefined) return undefined;
   if (claim.status === "undecided" && errorIn !== undefined)
     return `Only a check can decide whether ${sanitize(errorIn)} still has an error.`;
@@ -261,7 +262,7 @@ function summarizeSearch(
     return {
       headline: `None: no run of ${where} has these views.`,
       details: [
-        `An observer whose view is \`${view}\` can rule it out from state ${groupDigits(unmatched.state + 1)} on.`,
+        `An observer whose view is \`${view}\` can rule it out from state ${groupDigits(unmatched.state)} on.`,
         complete,
       ],
       tone: "good",
@@ -327,7 +328,7 @@ function firstCell(first: FirstRun, at: number): RunCell {
   const text = formatText(present(recordedStep(first, at)));
   if (failingStep !== undefined)
     return { state: at, text, changes: [], notes: ["ends in an error"], mark: "violation" };
-  return { state: at, text, changes: [`back to state ${groupDigits((trace.loop?.start ?? 0) + 1)}`], notes: [] };
+  return { state: at, text, changes: [`back to state ${groupDigits(trace.loop?.start ?? 0)}`], notes: [] };
 }
 
 function stepCell(trace: Trace, state: number): RunCell {
@@ -344,6 +345,5 @@ function sentenceCell(trace: Trace, state: number): RunCell {
 }
 
 function formatText(step: TraceStep): string {
-  if (step.says === undefined) return formatStep(step) + formatChoices(step);
-  return step.kind === "label" ? `${formatStep(step)} — ${sanitize(step.says)}` : sanitize(step.says);
+  return (step.says && sentenceOf(step)) || formatStep(step) + formatMergedChoices(step);
 }

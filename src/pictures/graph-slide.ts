@@ -2,12 +2,13 @@ import { present } from "../base/present.js";
 import type { GraphNode, StateGraph } from "../explore/state-graph.js";
 import { formatAfterSteps, pluralize } from "../report/phrases.js";
 import { groupBy } from "../report/plain-data.js";
-import { escapeXml, sanitize, truncate } from "../report/printable-text.js";
+import { escapeXml, sanitize } from "../report/printable-text.js";
 import { plain } from "../report/style.js";
 import { formatHeadingLines } from "../report/text.js";
 import { curve, type Dot, layoutDots } from "./graph-dots.js";
 import { formatPixels, type GraphLayout, type LayoutEngine } from "./graph-svg.js";
 import { emphasisOf, formatNodeLines, shortestFailure } from "./graph-text.js";
+import { type Text, wrap } from "./text.js";
 
 /*
  * A state graph as a slide of 16:9. Each node is a dot. A shortest counterexample is marked and numbered, and its steps
@@ -25,14 +26,15 @@ const GAP = { max: 90, crowded: 28 };
 /** A dot with a number is at least `numbered`, if the rows leave room for that. */
 const RADIUS = { max: 20, numbered: 12 };
 
-const LIST = { width: 400, row: 28, columns: 37, maxRows: 19 };
+const LIST = { width: 400, indent: 34, gap: 8, maxSteps: 18 };
+/** A text takes the first of these sizes with which it fits. */
+const SIZES = { heading: [24, 20, 17, 14, 11], list: [16, 15, 14, 13] };
 
 const STYLE = `
   text { font: 17px system-ui, sans-serif; fill: #1a1a1a }
-  .heading { font-size: 24px; font-weight: 600 }
-  .legend { font-size: 15px; fill: #555 }
-  .verdict { font-size: 17px; font-weight: 600; fill: #c62828 }
-  .step, .state { font: 16px ui-monospace, monospace; white-space: pre }
+  .heading { font-weight: 600 }
+  .legend { fill: #555 }
+  .verdict { font-weight: 600; fill: #c62828 }
   .state { fill: #555 }
   .edge { fill: none; stroke: #8a8a8a; marker-end: url(#arrow) }
   .edge.back { stroke: #cfcfcf; marker-end: url(#arrow-back) }
@@ -63,17 +65,16 @@ export function graphSlide(graph: StateGraph, engine: LayoutEngine): string {
       `<marker id="${id}" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="${size}" markerHeight="${size}" ` +
       `markerUnits="userSpaceOnUse" orient="auto"><path d="M0 0L8 4L0 8z" fill="${colour}"/></marker>`,
   );
-  const heading = `${truncate(formatHeadingLines(graph, plain).join(" "), 70)}: ${pluralize(graph.states, "state")}`;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${WIDTH}" height="${HEIGHT}">`,
     `<style>${STYLE}\n</style>`,
     `<defs>${markers.join("")}</defs>`,
     `<rect width="${WIDTH}" height="${HEIGHT}" fill="#fff"/>`,
-    drawText("heading", MARGIN, 48, heading),
+    ...drawHeading(graph),
     ...drawEdges(graph, dots, path),
     ...drawNodes(graph, dots, path),
     ...drawList(graph, path),
-    drawText("legend", MARGIN, HEIGHT - 24, legendOf(graph, path.length > 0)),
+    drawText("legend", MARGIN, HEIGHT - 24, legendOf(graph, path.length > 0), 15),
     "</svg>\n",
   ].join("\n");
 }
@@ -120,12 +121,12 @@ function fitDots(
 
 /** Steps that lead back are pale and lie below the others. Those of the counterexample lie on top. */
 function drawEdges({ edges }: StateGraph, dots: readonly PlacedDot[], path: readonly number[]): string[] {
-  const drawn = edges.map(({ from, to, steps }) => {
+  const drawn = edges.map(({ from, to, steps, sentences = steps }) => {
     const [start, end] = [present(dots[from]), present(dots[to])];
     const isTaken = path.includes(from) && path[path.indexOf(from) + 1] === to;
     const kind = isTaken ? " taken" : end.row <= start.row ? " back" : "";
     const line = curve(start, end, kind === " back" ? 48 : 0).path;
-    return { kind, text: `<path class="edge${kind}" d="${line}">${drawTitle(steps)}</path>` };
+    return { kind, text: `<path class="edge${kind}" d="${line}">${drawTitle(sentences)}</path>` };
   });
   return [" back", "", " taken"].flatMap((layer) => drawn.flatMap(({ kind, text }) => (kind === layer ? [text] : [])));
 }
@@ -134,7 +135,7 @@ function drawNodes(graph: StateGraph, dots: readonly Dot[], path: readonly numbe
   return graph.nodes.map((node, at) => {
     const { x, y, radius } = present(dots[at]);
     const position = path.indexOf(at);
-    const mark = position >= 0 ? String(position + 1) : emphasisOf(node) === "bad" ? "✗" : "";
+    const mark = position >= 0 ? String(position) : emphasisOf(node) === "bad" ? "✗" : "";
     return [
       `<g class="node ${emphasisOf(node)}${position < 0 ? "" : " taken"}" id="n${at}" `,
       `transform="translate(${formatPixels(x)} ${formatPixels(y)})">`,
@@ -148,41 +149,71 @@ function drawNodes(graph: StateGraph, dots: readonly Dot[], path: readonly numbe
   });
 }
 
-/** Lists the steps of the counterexample, and its last state if there is room. A long one loses its middle. */
+function drawHeading(graph: StateGraph): string[] {
+  const heading = `${formatHeadingLines(graph, plain).join(" ")}: ${pluralize(graph.states, "state")}`;
+  const texts = SIZES.heading.map((size) => wrapAt([heading], size, WIDTH - 2 * MARGIN, true));
+  const text = texts.find(({ height }) => height <= TOP - 20) ?? present(texts.at(-1));
+  return drawLines("heading", MARGIN, Math.max(0, TOP - text.height) / 2, text);
+}
+
+/** Lists the steps of the counterexample, and its last state if there is room. */
 function drawList(graph: StateGraph, path: readonly number[]): string[] {
   const last = graph.nodes[path.at(-1) ?? -1];
   if (last === undefined) return [];
   const left = WIDTH - MARGIN - LIST.width + 24;
-  const all = path.map((to, at) => {
+  const steps = path.map((to, at) => {
     const edge = graph.edges.find((each) => each.from === path[at - 1] && each.to === to);
-    return { number: at + 1, text: edge?.steps[0] ?? "initial state" };
+    return (edge?.sentences ?? edge?.steps)?.[0] ?? "initial state";
   });
-  const half = (LIST.maxRows - 1) / 2;
-  const gap = { number: undefined, text: `… ${pluralize(all.length - 2 * half, "more step")}` };
-  const rows = all.length <= LIST.maxRows ? all : [...all.slice(0, half), gap, ...all.slice(-half)];
-  const state = rows.length + last.label.length < LIST.maxRows ? last.label : [];
-  const yOf = (row: number): number => TOP + 64 + row * LIST.row;
-  const line = (kind: string, row: number, text: string): string =>
-    drawText(kind, left + 34, yOf(row), truncate(sanitize(text), LIST.columns));
-  return [
-    drawText("verdict", left, TOP + 28, verdictOf(last, path.length)),
-    ...rows.flatMap(({ number, text }, row) => {
-      if (number === undefined) return [line("state", row, text)];
-      const kind = `node taken${number === path.length ? " bad" : ""}`;
+  const verdict = wrapAt([verdictOf(last, path.length)], 17, LIST.width, true);
+  const lines = drawLines("verdict", left, TOP + LIST.gap, verdict);
+  let top = TOP + verdict.height + 3 * LIST.gap;
+  for (const { number, text } of fitList(steps, last.label, BOTTOM - top)) {
+    if (number !== undefined) {
+      const kind = `node taken${number === path.length - 1 ? " bad" : ""}`;
       const dot = `<circle r="11"/><text style="font-size: ${number < 100 ? 13 : 10}px">${number}</text>`;
-      return [
-        `<g class="${kind}" transform="translate(${left + 12} ${yOf(row) - 5})">${dot}</g>`,
-        line("step", row, text),
-      ];
-    }),
-    ...state.map((text, row) => line("state", rows.length + 0.4 + 0.85 * row, text)),
+      lines.push(`<g class="${kind}" transform="translate(${left + 12} ${top + text.font.lineHeight / 2})">${dot}</g>`);
+    }
+    lines.push(...drawLines(number === undefined ? "state" : "step", left + LIST.indent, top, text));
+    top += text.height + LIST.gap;
+  }
+  return lines;
+}
+
+interface ListEntry {
+  /** Undefined if the entry is no step. */
+  readonly number?: number;
+  readonly text: Text;
+}
+
+/** A list that is too long gets a smaller font, then loses the state, and then the steps in its middle. */
+function fitList(steps: readonly string[], state: readonly string[], height: number): readonly ListEntry[] {
+  const listOf = (size: number, count: number, end: readonly string[]): readonly ListEntry[] => {
+    const entryOf = (lines: readonly string[]) => ({ text: wrapAt(lines, size, LIST.width - LIST.indent) });
+    const entries: ListEntry[] = steps.map((step, number) => ({ number, ...entryOf([step]) }));
+    const omitted = steps.length - count;
+    if (omitted > 0) entries.splice(count >> 1, omitted, entryOf([`… ${pluralize(omitted, "more step")}`]));
+    return [...entries, entryOf(end)];
+  };
+  const smallest = Math.min(...SIZES.list);
+  const lists = [
+    ...[state, []].flatMap((end) => SIZES.list.map((size) => listOf(size, steps.length, end))),
+    ...Array.from({ length: LIST.maxSteps }, (_, fewer) => listOf(smallest, LIST.maxSteps - fewer, [])),
   ];
+  return lists.find((list) => list.reduce((sum, { text }) => sum + text.height + LIST.gap, 0) <= height) ?? [];
+}
+
+function wrapAt(paragraphs: readonly string[], size: number, width: number, isBold = false): Text {
+  return wrap(paragraphs, { size, lineHeight: size + 4, isBold }, width);
+}
+
+function drawLines(kind: string, x: number, top: number, { lines, font }: Text): string[] {
+  return lines.map((line, at) => drawText(kind, x, top + at * font.lineHeight + font.size, line, font.size));
 }
 
 function verdictOf({ breaks, stepBreaks, isDeadlock }: GraphNode, states: number): string {
-  const nameOf = ([first = ""]: readonly string[]): string => truncate(sanitize(first), 18);
-  if (breaks.length > 0) return `${nameOf(breaks)} fails ${formatAfterSteps(states)}`;
-  return isDeadlock ? `Deadlock ${formatAfterSteps(states)}` : `The next step breaks ${nameOf(stepBreaks)}`;
+  if (breaks.length > 0) return `${breaks[0]} fails ${formatAfterSteps(states)}`;
+  return isDeadlock ? `Deadlock ${formatAfterSteps(states)}` : `The next step breaks ${stepBreaks[0]}`;
 }
 
 function legendOf({ nodes, by }: StateGraph, hasPath: boolean): string {
@@ -198,8 +229,9 @@ function legendOf({ nodes, by }: StateGraph, hasPath: boolean): string {
   ].join("  ·  ");
 }
 
-function drawText(kind: string, x: number, y: number, text: string): string {
-  return `<text class="${kind}" x="${formatPixels(x)}" y="${formatPixels(y)}">${escapeXml(text)}</text>`;
+function drawText(kind: string, x: number, y: number, text: string, size: number): string {
+  const place = `x="${formatPixels(x)}" y="${formatPixels(y)}"`;
+  return `<text class="${kind}" ${place} style="font-size: ${size}px">${escapeXml(text)}</text>`;
 }
 
 function drawTitle(lines: readonly string[]): string {

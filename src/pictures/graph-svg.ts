@@ -32,6 +32,7 @@ const FONT = 12;
 const COLUMN = 0.61 * FONT;
 const LINE = 1.35 * FONT;
 const PADDING = 8;
+const EDGE_COLUMNS = 30;
 
 const STYLE = `
   text { font: ${FONT}px ui-monospace, monospace; fill: #1a1a1a; white-space: pre }
@@ -76,7 +77,7 @@ export function layoutGraph(
   for (const [at, label] of labels.entries()) plan.setNode(`n${at}`, sizeOf(label, PADDING));
   for (const [at, edge] of graph.edges.entries()) {
     const [upper, lower] = endsOf(edge);
-    plan.setEdge(upper, lower, { ...sizeOf(formatEdgeLines(edge), 2), labelpos: "c" }, `${at}`);
+    plan.setEdge(upper, lower, { ...sizeOf(linesOf(edge), 2), labelpos: "c" }, `${at}`);
   }
   layout(plan);
   const { width = 0, height = 0 } = plan.graph();
@@ -90,9 +91,13 @@ export function layoutGraph(
     edges: graph.edges.map((edge, at) => {
       const { points, x, y } = plan.edge(...endsOf(edge), `${at}`);
       const path = pathOf(edge.from < edge.to ? points : points.toReversed());
-      return { x, y, path, lines: formatEdgeLines(edge) };
+      return { x, y, path, lines: linesOf(edge) };
     }),
   };
+}
+
+function linesOf({ steps, sentences = steps }: GraphEdge): readonly string[] {
+  return formatEdgeLines([...new Set(sentences)], EDGE_COLUMNS).map((line) => line.trim());
 }
 
 /** Returns the ends of an edge from top to bottom. Nodes that the search found later are further down. */

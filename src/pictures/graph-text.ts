@@ -1,11 +1,11 @@
 import type { GraphNode, StateGraph } from "../explore/state-graph.js";
 import { escapeForFlowchart, MAX_TEXT } from "../report/formats/mermaid.js";
 import { pluralize } from "../report/phrases.js";
-import { escapeDot, sanitize, truncate, widthOf } from "../report/printable-text.js";
+import { escapeDot, sanitize, widthOf } from "../report/printable-text.js";
 
 /* A state graph in the languages of Graphviz and Mermaid, and as JSON. */
 
-/** Longer lines are broken, and longer names of steps cut off. */
+/** Longer lines are broken. */
 const MAX_LABEL_LENGTH = 60;
 /** If more steps lead from one node to another, they are counted. */
 const MAX_STEPS = 3;
@@ -24,20 +24,19 @@ export function formatNodeLines(node: GraphNode, { by }: StateGraph): string[] {
 }
 
 /** Breaks a long line between words. It is not cut off, because its end may distinguish two nodes. */
-function wrapLine(line: string): string[] {
+function wrapLine(line: string, columns = MAX_LABEL_LENGTH): string[] {
   const lines: string[] = [];
   for (const word of line.split(" ")) {
     const last = lines.at(-1);
-    if (last !== undefined && widthOf(last) + widthOf(word) < MAX_LABEL_LENGTH)
-      lines[lines.length - 1] = `${last} ${word}`;
+    if (last !== undefined && widthOf(last) + widthOf(word) < columns) lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(last === undefined ? word : `  ${word}`);
   }
   return lines;
 }
 
-export function formatEdgeLines({ steps }: StateGraph["edges"][number]): string[] {
-  const shown = steps.slice(0, MAX_STEPS).map((step) => truncate(sanitize(step), MAX_LABEL_LENGTH));
-  const omitted = steps.length - shown.length;
+export function formatEdgeLines(steps: readonly string[], columns?: number): string[] {
+  const shown = steps.slice(0, MAX_STEPS).flatMap((step) => wrapLine(sanitize(step), columns));
+  const omitted = Math.max(0, steps.length - MAX_STEPS);
   return omitted === 0 ? shown : [...shown, `and ${omitted} more`];
 }
 
@@ -80,7 +79,7 @@ export function graphDot(graph: StateGraph): string {
     return node.isInitial ? [line, `i${at} [shape=point];`, `i${at} -> n${at};`] : [line];
   });
   const edges = graph.edges.map(
-    (edge) => `n${edge.from} -> n${edge.to} [label=${quoteForDot(formatEdgeLines(edge), "\\n")}];`,
+    (edge) => `n${edge.from} -> n${edge.to} [label=${quoteForDot(formatEdgeLines(edge.steps), "\\n")}];`,
   );
   const style = ['node [shape=box, style=rounded, fontname="monospace"];', 'edge [fontname="monospace", fontsize=10];'];
   return `digraph {\n${[...style, ...nodes, ...edges].map((line) => `  ${line}\n`).join("")}}\n`;
@@ -100,7 +99,7 @@ export function graphMermaid(graph: StateGraph): string {
     return node.isInitial ? [line, `i${at}(( )) --> n${at}`] : [line];
   });
   const edges = graph.edges.map((edge) => {
-    return `n${edge.from} -->|"${formatEdgeLines(edge).map(escapeForFlowchart).join("<br/>")}"| n${edge.to}`;
+    return `n${edge.from} -->|"${formatEdgeLines(edge.steps).map(escapeForFlowchart).join("<br/>")}"| n${edge.to}`;
   });
   const classes = [
     "classDef bad stroke:#c62828,fill:#ffebee,color:#000",

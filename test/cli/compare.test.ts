@@ -38,7 +38,7 @@ describe("everystep compare", () => {
   it.each([
     [["--view", "turn"], "`--view` and `--ends` need each other"],
     [["--view", "trun", "--ends", "true"], "did you mean `turn`?"],
-    [["--view", "1 div turn", "--ends", "true"], "the view has no value in state 1"],
+    [["--view", "1 div turn", "--ends", "true"], "the view has no value in state 0"],
     [["--model", "right", "--with", "swapped", "--claim", "MutualExclusion"], "has no trace of `MutualExclusion`"],
   ])("refuses %j", (options, message) => {
     expect(everystep([...swapped, ...options])).toMatchObject({

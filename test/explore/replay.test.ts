@@ -48,13 +48,13 @@ describe("a replay", () => {
     expect(difference?.original).toBe(2);
     expect(difference?.values).toContainEqual({ path: "turn", first: 1, second: 0 });
     expect(claim?.status).toBe("not violated");
-    expect(text).toMatch(/7 {2}P\(1\): wait → cs +│ ✗ {2}blocked/);
+    expect(text).toMatch(/6 {2}P\(1\): wait → cs +│ ✗ {2}blocked/);
   });
 
   it("is identical on the same model, and still violates the claim", async () => {
     const again = await replayFailure(peterson("swapped"), peterson("swapped"));
     expect(again).toMatchObject({ isIdentical: true, stop: undefined, difference: undefined });
-    expect(again.text).toContain("All steps replay. MutualExclusion is still violated, in state 9.");
+    expect(again.text).toContain("All steps replay. MutualExclusion is still violated, in state 8.");
   });
 
   it("repeats every short run of a spec whose branches look alike", () => {
@@ -241,7 +241,7 @@ action Get { either { receive m from c\nx := m } or { y := 1 } }`;
       expect(broken.claim).toMatchObject({ status: "error", state: 1 });
       const textOn = async (first: string, second = first) =>
         (await replayFailure(stepperOf(first), stepperOf(second))).text;
-      expect(await textOn(dividing)).toContain("I has an error in state 2");
+      expect(await textOn(dividing)).toContain("I has an error in state 1");
       expect(await textOn(dividing, dividing.replace("1 div (1", "2 div (2"))).toContain("does not violate I");
       expect(await textOn(dividing.replace("invariant", "constraint"))).toContain("whether constraint I still has");
     });
