@@ -1,4 +1,5 @@
 import { compile, createStepper, type Diagnostic, type Compilation as StepsCompilation } from "everystep";
+import type { DeclaredComparison } from "../../src/base/claims.js";
 import type { Source } from "../../src/base/source.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
 import { languageOfFile } from "../../src/engine/language.js";
@@ -76,13 +77,19 @@ export interface Settings {
   readonly constants: readonly { readonly name: string; readonly value: string }[];
   /** Errors in the constants that were typed in. */
   readonly errors: readonly string[];
+  readonly comparison?: DeclaredComparison | undefined;
 }
 
 export async function readSettings(spec: SpecInput): Promise<Settings> {
   const { models, model, diagnostics, source } = await compileSpec(spec);
   if (model !== undefined) {
     const { constants } = (await stepperOf(spec)).about;
-    return { models, constants: constants.map(({ name, value }) => ({ name, value: formatDatum(value) })), errors: [] };
+    return {
+      models,
+      constants: constants.map(({ name, value }) => ({ name, value: formatDatum(value) })),
+      errors: [],
+      comparison: model.chosen?.comparison,
+    };
   }
   const typed = diagnostics.filter((each) => isInConstant(each, source, spec));
   return { models, constants: [], errors: typed.map(({ message }) => message) };

@@ -1,3 +1,4 @@
+import type { DeclaredComparison } from "../../../src/base/claims.js";
 import type { SpecInput } from "../../types.js";
 import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
 
@@ -29,6 +30,8 @@ export interface Snapshot {
   readonly expressions?: readonly string[] | undefined;
   readonly groupBy?: readonly string[] | undefined;
   readonly verdict?: VerdictMode | undefined;
+  /** The open comparison. Its first run is the walk. */
+  readonly comparison?: DeclaredComparison | undefined;
 }
 
 /** Returns a link to the explorer at an address. */
@@ -81,7 +84,7 @@ async function unpack(text: string): Promise<string> {
 
 /** @throws TypeError if the data is not a snapshot */
 export function parseSnapshot(data: unknown): Snapshot {
-  const { spec, walk, tab, expressions, groupBy, verdict } = record(data);
+  const { spec, walk, tab, expressions, groupBy, verdict, comparison } = record(data);
   return {
     spec: parseSpec(spec),
     walk: optional(walk, parseWalk),
@@ -89,6 +92,7 @@ export function parseSnapshot(data: unknown): Snapshot {
     expressions: optional(expressions, strings),
     groupBy: optional(groupBy, strings),
     verdict: VERDICT_MODES.find((mode) => mode === verdict),
+    comparison: optional(comparison, parseComparison),
   };
 }
 
@@ -111,6 +115,16 @@ function parseWalk(data: unknown): LinkedWalk {
   const { names, details, outcome, position } = record(data);
   if (!isCount(position)) throw new TypeError("not a walk");
   return { names: counts(names), details: optional(details, counts), outcome: optional(outcome, string), position };
+}
+
+function parseComparison(data: unknown): DeclaredComparison {
+  const { title, model, view, ends } = record(data);
+  return {
+    title: string(title),
+    model: optional(model, string),
+    view: optional(view, string),
+    ends: optional(ends, string),
+  };
 }
 
 function counts(value: unknown): readonly number[] {

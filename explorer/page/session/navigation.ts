@@ -89,13 +89,14 @@ export function revert(session: Session): void {
   session.edits.offerDraft();
 }
 
-export function takeSnapshot({ spec, linkedWalk, expressions, groupBy, verdict }: Session): Snapshot {
+export function takeSnapshot({ spec, linkedWalk, expressions, groupBy, comparison, verdict }: Session): Snapshot {
   return {
     spec: spec.value,
     walk: linkedWalk.value,
     tab: isTabChosen.value || activeTab.value !== "Spec" ? activeTab.value : undefined,
     expressions: expressions.value,
     groupBy: groupBy.value,
+    comparison: comparison.value,
     verdict: verdict.value,
   };
 }
@@ -173,10 +174,14 @@ function showFile(session: Session, file: GivenFile, entry: Entry | undefined, i
   if (!isSame) session.open(spec).catch(session.reportError);
 }
 
-function show(session: Session, { spec, walk, tab, expressions = [], groupBy, verdict, origin }: Entry): void {
+function show(
+  session: Session,
+  { spec, walk, tab, expressions = [], groupBy, comparison, verdict, origin }: Entry,
+): void {
   restoreTab(tab);
   session.expressions.value = expressions;
   session.groupBy.value = groupBy;
+  session.comparison.value = comparison;
   session.edits.start(origin ?? { original: spec }, spec);
   maySave = true;
   session.open(spec, { walk, verdict, result: savedResultOf(spec) }).catch(session.reportError);

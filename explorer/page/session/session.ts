@@ -1,5 +1,6 @@
 import { batch, computed, signal } from "@preact/signals";
 import type { CheckResult, Progress, StepperState, StepperStep, Trace } from "everystep";
+import type { DeclaredComparison } from "../../../src/base/claims.js";
 import { languageOfFile } from "../../../src/engine/language.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
 import { useLanguage } from "../../../src/report/values.js";
@@ -60,6 +61,8 @@ export class Session {
   readonly expressions = signal<readonly string[]>([]);
   /** The projection of the state graph; undefined until the user chooses one. */
   readonly groupBy = signal<readonly string[] | undefined>(undefined);
+  /** The comparison that fills the window. */
+  readonly comparison = signal<DeclaredComparison | undefined>(undefined);
   /** The line that the editor has to show. 0 only moves the focus there. */
   readonly line = signal<{ readonly line: number; readonly isAtEnd?: boolean } | undefined>(undefined);
   readonly verdict = signal<VerdictMode>("shown");
