@@ -9,7 +9,9 @@ import { isTla } from "../spec-texts.js";
 import { expectationMarks } from "./expectation-marks.js";
 import { highlighting } from "./highlighting.js";
 import { indentation, tlaIndentation } from "./indentation.js";
+import { labMarks } from "./lab-marks.js";
 import { formatText, languageFeatures } from "./language-features.js";
+import { narrationFolds } from "./narration-folds.js";
 import { stepMarkers } from "./step-markers.js";
 import { theme } from "./theme.js";
 import { walkMarkers } from "./walk-markers.js";
@@ -26,7 +28,7 @@ export function createEditorState(doc: string, session: Session, file: string): 
       highlightSpecialChars(),
       bracketMatching(),
       closeBrackets(),
-      isTla({ file }) ? tlaIndentation : [indentation, expectationMarks],
+      isTla({ file }) ? tlaIndentation : [indentation, expectationMarks, labMarks, narrationFolds(session)],
       EditorView.contentAttributes.of({ "aria-label": "Source of the spec", tabindex: "0", spellcheck: "false" }),
       keymap.of([
         { key: "Mod-Enter", run: (view) => checkText(view, session) },

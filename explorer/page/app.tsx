@@ -1,3 +1,4 @@
+import { ComparisonWindow } from "../diagrams/two-runs-window.jsx";
 import { EditNotices } from "./files/edit-notices.jsx";
 import { ShareDialog } from "./files/share.jsx";
 import { SpecMenu } from "./files/spec-menu.jsx";
@@ -40,6 +41,7 @@ export function App({ session }: { readonly session: Session }) {
       </main>
       <SpecMenu session={session} />
       <ShareDialog session={session} />
+      <ComparisonWindow session={session} />
       <Help />
     </>
   );
@@ -49,9 +51,7 @@ export function App({ session }: { readonly session: Session }) {
 function Stage({ session }: { readonly session: Session }) {
   const hasView = isTabVisible.value && activeTab.value !== "Spec";
   const [hasSource, hasSteps] = [isVisible("Source"), isVisible("Steps so far")];
-  // On a phone, a student sees the grade above the editor too.
-  const isGradeAbove = isNarrow.value && hasSource && session.spec.value.lab !== undefined;
-  const result = (isVisible("Result") || isGradeAbove) && <Result session={session} />;
+  const result = isVisible("Result") && <Result session={session} />;
   return (
     <div class="stage">
       {isNarrow.value && <TabBar />}

@@ -3,7 +3,7 @@ import { nameOf } from "./files/local-files.js";
 import { MENU } from "./files/spec-menu.jsx";
 import { hasDetails, isNarrow, isOverview, openRun, showDetails } from "./layout.js";
 import { PageMenu } from "./page-menu.jsx";
-import { isSourceVisible } from "./panels.js";
+import { isSourceVisible, isVisible } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
 import { TabBar } from "./tabs.jsx";
@@ -16,7 +16,7 @@ export function Header({ session }: { readonly session: Session }) {
   const isRunning = session.run.value.kind === "running";
   const mayCheck = !isOverview.value || isSourceVisible.value || session.isStale.value;
   const check = (): void => {
-    openRun();
+    if (!isVisible("Result")) openRun();
     void session.check();
   };
   return (

@@ -28,7 +28,7 @@ export const isSourceVisible = computed(() => isVisible("Source"));
 export function isVisible(panel: Panel): boolean {
   if (panel === "Source" && activeTab.value === "Spec") return isTabVisible.value;
   if (panel === "Next steps" && isOverview.value) return false;
-  if (isNarrow.value && panel === "Result" && activeTab.value === "Space-time") return true;
+  if (isNarrow.value && panel === "Result" && ["Spec", "Space-time"].includes(activeTab.value)) return true;
   if (isNarrow.value) return panel === "Next steps" || (panel !== "Source" && isRunVisible.value);
   return optionalPanels.value.includes(panel) && isChosen(panel);
 }

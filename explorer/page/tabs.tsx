@@ -16,6 +16,7 @@ import {
   type Tab,
 } from "./layout.js";
 import { Constants } from "./result/constants.jsx";
+import { LabTask } from "./result/lab-task.jsx";
 import type { Session } from "./session/session.js";
 
 interface TabProps {
@@ -65,7 +66,7 @@ export function SourcePanel({ session }: TabProps) {
       onFocusIn={keepTab}
       onPointerDown={keepTab}
     >
-      <Constants session={session} />
+      {session.spec.value.lab === undefined ? <Constants session={session} /> : <LabTask session={session} />}
       <FileTabs session={session} />
       <Lazy tab="Spec" session={session}>
         <pre class="text">{textOf(session.spec.value, session.edits.file.value)}</pre>

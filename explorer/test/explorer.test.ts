@@ -73,7 +73,8 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
 
   /** Types a spec in place of the one that is open. */
   async function write(page: Page, text: string): Promise<void> {
-    await showTab(page, "Spec");
+    await page.locator("#state-title").waitFor();
+    if (!(await page.locator(".source").isVisible())) await showTab(page, "Spec");
     await page.locator(".cm-content").click();
     await page.keyboard.press("Control+a");
     // Chromium itself tries to style text that replaces a selection, which the content security policy forbids.
@@ -103,6 +104,30 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     expect(await page.locator(".claims .violated").textContent()).toContain("counter == 2false");
   });
 
+  it("opens a failure on its diagram, with the verdict once and at most 15 controls", async () => {
+    const page = await open("#specs/byzantine.steps", { viewport: { width: 1280, height: 720 } });
+    const controls = page
+      .locator("button, a[href], input, select, summary, [role=tab], [role=listbox], .splitter")
+      .filter({ visible: true });
+    await expectText(page, ".space-time").toContain("Zoe hears from Michael");
+    const text = (await page.locator(".result, .side").allInnerTexts()).join();
+    expect(text.match(/IC\d|\d+ states|Next steps|Your expressions|Nearest state/g)).toEqual(["IC2"]);
+    expect(text).toMatch(/Michael lies.*heard.*is false in state 4 for g = Zoe/s);
+    const room = await page.locator(".tab-panel").boundingBox();
+    expect(room?.width).toBeGreaterThanOrEqual(880);
+    expect(room?.height).toBeGreaterThanOrEqual(520);
+    expect(await controls.count()).toBeLessThanOrEqual(15);
+
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByRole("button", { name: "Run", exact: true }).waitFor();
+    const bottom = `document.querySelector(".space-time [aria-current]").getBoundingClientRect().bottom || Infinity`;
+    await poll(() => page.evaluate(bottom)).toBeLessThan(844);
+    expect(await page.locator(".verdict .comment").isVisible()).toBe(true);
+    expect(await controls.count()).toBeLessThanOrEqual(15);
+    await showTab(page, "Run");
+    await expectText(page, ".trace mark").toBe("lie");
+  });
+
   it("shows a mistake at its place, and corrects it", async () => {
     const page = await open();
     await write(page, broken.replace("inside + 1", "insde + 1"));
@@ -124,11 +149,13 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     expect((await page.locator(".cm-line").allTextContents()).slice(-2)).toEqual(["  1", "}"]);
   });
 
-  it("walks back from a failure and takes another branch", async () => {
-    const page = await open();
+  it("stays in the editor at a failure, walks back and takes another branch", async () => {
+    const page = await open("#examples/04-peterson.steps");
+    await expectVerdict(page).toContain("Holds");
     await writeAndCheck(page, broken);
     await expectVerdict(page).toBe("Fails: Alone.");
     await expectState(page).toBe("State 2 of 2");
+    expect(await page.locator(".editor").isVisible()).toBe(true);
     expect(await page.locator(".trace li").allTextContents()).toEqual([
       "0 Initial state",
       "1 1 enters P(1) enter → leave inside: 0 → 1",
@@ -315,7 +342,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     await openFiles(2);
     await expectState(page).toBe("State 1 of 1");
     await showTab(page, "Spec");
-    await expectText(page, ".cm-line.taken").toContain("enters");
+    await expectText(page, ".cm-line.taken").toContain("inside := inside + 1");
     expect(await page.locator(".process").allTextContents()).toEqual(["P(2)", "P(1)"]);
     await page.keyboard.type("txinside + 5\n");
     const link = await copyLink(page);

@@ -3,6 +3,7 @@ import { checkSpec } from "./check.js";
 import { readSettings } from "./compile.js";
 import { describeState } from "./describe-state.js";
 import { exampleWalk } from "./example-walk.js";
+import { narrationSpans } from "./narration-spans.js";
 import { avoidability, evaluate, find, listVariables } from "./queries.js";
 import { sampleStates } from "./sample-states.js";
 import { findLinkedTrace, firstState, listInitialStates, replayLink, replayTrace } from "./walks.js";
@@ -31,6 +32,7 @@ export const calls = {
   hover: lazy(async () => (await import("./language-service.js")).hover),
   format: lazy(async () => (await import("./language-service.js")).format),
   tokens: lazy(async () => (await import("./language-service.js")).tokens),
+  narrationSpans,
   firstState,
   exampleWalk,
   listInitialStates,

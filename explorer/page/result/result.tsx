@@ -1,4 +1,5 @@
 import { formatDuration, pluralize } from "../../../src/report/phrases.js";
+import { ComparisonButton } from "../../diagrams/two-runs-window.jsx";
 import type { SpecInput } from "../../types.js";
 import type { CheckReport, Outcome } from "../../worker/check.js";
 import type { LabReport } from "../../worker/lab.js";
@@ -130,6 +131,7 @@ function Done({ session, spec, report }: DoneProps) {
           </p>
         )}
         {caveat && !isBrief && <p class="surprise muted">{caveat}</p>}
+        <ComparisonButton session={session} />
       </div>
       <ul class="outcomes" aria-label="Claims" hidden={isBrief}>
         {mergeUndecided(selected).map((outcome) => (

@@ -1,13 +1,23 @@
+import { truncate } from "../../../src/report/printable-text.js";
+import type { ClaimView } from "../../worker/describe-state.js";
 import { hasDetails } from "../layout.js";
 import type { Session, Shown } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
 import { ClaimParts } from "./claim-values.jsx";
 
-/** Further reasons and blocked steps are among the details, so that the state keeps its room. */
-const MAX_LISTED = 5;
+/** Further reasons, parts and blocked steps are among the details, so that the state keeps its room. */
+const MAX_LISTED = 6;
+/** Characters of an invariant that are shown without the details. */
+const MAX_FORMULA = 220;
 
 /** Explains the failure of the current trace. It names the failure only if the verdict has several. */
-export function Why({ session, shown: { outcome, view } }: { readonly session: Session; readonly shown: Shown }) {
+export function Why({
+  session,
+  shown: { outcome, view, position },
+}: {
+  readonly session: Session;
+  readonly shown: Shown;
+}) {
   if (outcome?.status !== "fails") return null;
   const run = session.run.value;
   const all = run.kind === "done" && run.report.errors === undefined ? run.report.outcomes : [];
@@ -33,11 +43,19 @@ export function Why({ session, shown: { outcome, view } }: { readonly session: S
           <Prose text={outcome.doc} />
         </p>
       )}
-      {outcome.formula && <code class="formula">{outcome.formula}</code>}
+      {outcome.formula && <code class="formula">{truncate(outcome.formula, isBrief ? MAX_FORMULA : Infinity)}</code>}
+      {outcome.formula && !claim && <p>is false in state {last}</p>}
       {claim && (
         <>
-          <p class="bad">is false in this state{claim.witnesses && ` for ${claim.witnesses}`}</p>
-          <ClaimParts parts={claim.parts.filter(({ text }) => text !== outcome.formula)} />
+          <p class="bad">
+            is false in state {position}
+            {claim.witnesses && ` for ${claim.witnesses}`}
+          </p>
+          <ClaimParts
+            parts={innermost(claim.parts)
+              .filter(({ text }) => text !== outcome.formula)
+              .slice(-MAX_LISTED)}
+          />
         </>
       )}
       {blocked.length > 0 && <p class="bad">No step is enabled in this state.</p>}
@@ -51,4 +69,13 @@ export function Why({ session, shown: { outcome, view } }: { readonly session: S
       {listed.length < items.length && <p class="muted">Details shows {items.length - listed.length} more.</p>}
     </div>
   );
+}
+
+/** Leaves out each operation whose two operands follow it with their values. */
+function innermost(parts: ClaimView["parts"]): ClaimView["parts"] {
+  return parts.filter(({ text }, at) => {
+    const later = parts.slice(at + 1);
+    const hasLeft = later.some((part) => text.startsWith(`${part.text} `));
+    return !(hasLeft && later.some((part) => text.endsWith(` ${part.text}`)));
+  });
 }

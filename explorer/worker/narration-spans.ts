@@ -1,0 +1,29 @@
+import { Source, type Span } from "../../src/base/source.js";
+import type { Declaration, Template } from "../../src/steps/syntax/ast.js";
+import { parse } from "../../src/steps/syntax/parse.js";
+import { labelsIn } from "../../src/steps/syntax/visit.js";
+
+/**
+ * Returns the parts of a spec that only describe its steps: each inline `says` with the blanks before it, and the
+ * inside of each `narration` block. A text with syntax errors has none.
+ */
+export function narrationSpans(text: string): readonly Span[] {
+  const spanOf = (sentence: Template): Span => {
+    const before = text.slice(0, text.lastIndexOf("says", sentence.span.start));
+    return { start: before.trimEnd().length, end: endOf(sentence) };
+  };
+  return (parse(new Source("", text)).spec?.declarations ?? []).flatMap((declaration) => {
+    if (declaration.kind !== "narration") return sentencesIn(declaration).map(spanOf);
+    const { steps, span } = declaration;
+    return steps.length === 0 ? [] : [{ start: text.indexOf("{", span.start) + 1, end: span.end - 1 }];
+  });
+}
+
+function sentencesIn(declaration: Declaration): readonly Template[] {
+  if (declaration.kind === "process") return labelsIn(declaration.body).flatMap(({ says }) => says ?? []);
+  return declaration.kind === "action" && declaration.says !== undefined ? [declaration.says] : [];
+}
+
+function endOf({ span, condition, otherwise }: Template): number {
+  return otherwise === undefined ? (condition?.span ?? span).end : endOf(otherwise);
+}
