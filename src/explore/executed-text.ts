@@ -3,6 +3,7 @@ import type { Branch } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { engineOf, valuesOf } from "./engine-of.js";
+import { isSameStep } from "./step-effects.js";
 import type { StepperState, StepperStep } from "./stepper.js";
 
 /**
@@ -13,7 +14,7 @@ export function executedText(model: Outline, before: StepperState, { step, state
   const engine = engineOf(model);
   const from = engine.stateOf(before.values);
   const isTaken = ({ step: own, next }: Branch<unknown>): boolean =>
-    isSameDatum(own, step) && isSameDatum(valuesOf(engine, next), state?.values);
+    isSameStep(own, step) && isSameDatum(valuesOf(engine, next), state?.values);
   if (engine.code !== undefined) return engine.code.branches(from, step).find(isTaken)?.executed() ?? [];
   const span = engine.branches(from).find(isTaken)?.span;
   return span === undefined ? [] : [span];

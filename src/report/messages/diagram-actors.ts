@@ -1,6 +1,6 @@
 import type { Datum } from "../../engine/datum.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
-import { hasForm } from "../plain-data.js";
+import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatActor, formatMailbox } from "../step.js";
 import { formatDatum } from "../values.js";
@@ -23,6 +23,7 @@ export const SYSTEM = "system";
 export class Actors {
   /** One for each step; undefined for the loss of a message. */
   readonly ofStep: readonly (string | undefined)[];
+  readonly aliases: ReadonlyMap<string, string> = new Map();
   readonly #trace: Trace;
   readonly #members: readonly { readonly key: string; readonly name: string }[];
   readonly #steps: readonly TraceStep[];
@@ -35,17 +36,19 @@ export class Actors {
     trace: Trace,
     moves: readonly { readonly step: TraceStep }[],
     meanings: readonly StepMeaning[],
-    groups: ReadonlyMap<string, string> | undefined,
+    groups: ReadonlyMap<string, string>,
   ) {
     this.#trace = trace;
     this.#members = listProcesses(trace);
     this.#steps = moves.map(({ step }) => step);
-    this.ofStep = this.#steps.map((step, at) => {
+    const guesses = this.#steps.map((step, at) => {
       const { participant, isLoss } = meanings[at] ?? {};
       if (step.kind === "lose" || isLoss) return undefined;
       if (step.kind === "label") return formatActor(step);
-      return participant === undefined ? (groups?.get(step.name) ?? SYSTEM) : this.#nameOf(participant);
+      return participant === undefined ? (groups.get(step.name) ?? SYSTEM) : this.#nameOf(participant);
     });
+    this.ofStep = this.#steps.map(({ actor }, at) => (actor === undefined ? guesses[at] : sanitize(actor)));
+    this.aliases = findAliases(this.#steps, guesses, this.ofStep);
     for (const [at, { events }] of meanings.entries()) {
       for (const destination of events.filter(({ kind }) => kind === "receive").map(destinationOf))
         this.#readers.set(destination, (this.#readers.get(destination) ?? new Set()).add(this.ofStep[at] ?? SYSTEM));
@@ -55,7 +58,8 @@ export class Actors {
   /** True if the value is this participant, or the parameter of this process. */
   isNamedBy(participant: string, value: Datum): boolean {
     const text = formatDatum(value);
-    return text === participant || this.#members.some(({ key, name }) => key === text && name === participant);
+    const isIt = (name: string): boolean => (this.aliases.get(name) ?? name) === participant;
+    return isIt(text) || this.#members.some(({ key, name }) => key === text && isIt(name));
   }
 
   /** Returns the receiver of a message that is lost or in transit. */
@@ -84,7 +88,7 @@ export class Actors {
   /** Orders participants as the processes and the keys of the spec's functions, then by number, with `system` last. */
   sort(names: readonly string[]): string[] {
     const order = [...new Set([...this.#members.map(({ name }) => name), ...listValueKeys(this.#trace)])];
-    const ranks = new Map(order.map((name, at) => [name, at]));
+    const ranks = new Map(order.map((name, at) => [this.aliases.get(name) ?? name, at]));
     const rank = (name: string): number => ranks.get(name) ?? order.length + (name === SYSTEM ? 1 : 0);
     const numberOf = (name: string): number => (/^-?\d+$/.test(name) ? Number(name) : Number.MAX_SAFE_INTEGER);
     return names.toSorted((left, right) => rank(left) - rank(right) || numberOf(left) - numberOf(right));
@@ -99,7 +103,8 @@ export class Actors {
     const all = this.#members.filter(({ key }) => key === text);
     const processOf = (name: string | undefined) => name?.split("(")[0];
     const processes = all.length > 1 ? all.filter(({ name }) => processOf(name) !== processOf(sender)) : all;
-    return processes.length === 1 ? (processes[0]?.name ?? text) : text;
+    const name = processes.length === 1 ? (processes[0]?.name ?? text) : text;
+    return this.aliases.get(name) ?? name;
   }
 
   /** Returns the index of the part that names the receiver in the channel's keys of this length. */
@@ -132,6 +137,20 @@ export class Actors {
       }),
     );
   }
+}
+
+/**
+ * Returns the participants whose steps all have the same `by`. For an action, that text must contain the participant:
+ * `Expire(c) by "lock service"` does not rename the client.
+ */
+function findAliases(steps: readonly TraceStep[], guesses: Actors["ofStep"], actors: Actors["ofStep"]) {
+  const aliases = new Map<string, string>();
+  for (const [guess, own] of groupBy(steps.keys(), (at) => guesses[at] ?? SYSTEM)) {
+    const isAbout = (at: number): boolean => steps[at]?.kind === "label" || actors[at]?.includes(guess) === true;
+    const [name, other] = new Set(own.filter(isAbout).map((at) => actors[at]));
+    if (guess !== SYSTEM && name !== undefined && name !== guess && other === undefined) aliases.set(guess, name);
+  }
+  return aliases;
 }
 
 /** Identifies the messages that go to the same participant: those of one kind with the same address. */

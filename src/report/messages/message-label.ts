@@ -37,6 +37,20 @@ export function labelMessage(message: Datum, isAtEnd: IsAtEnd): string {
   return values === "" ? head : `${head}${isVariant ? "" : ","} ${values}`;
 }
 
+/** Formats a message as a value, without the fields that name the ends of its arrow: `Vote(term: 2)`. */
+export function formatContent(message: Datum, isAtEnd: IsAtEnd): string {
+  const all = fieldsOf(message);
+  const isVariant = hasForm(message, "variant");
+  const fields = all.filter((field) => !isShownByArrow(field, isVariant && all.length === 1, isAtEnd));
+  if (!isVariant) return formatDatum(fields.length === 0 ? message : { record: fields });
+  const texts = fields.map((field) => {
+    const [name, value] = field;
+    const isBare = name === "" || (all.length === 1 && (name.length === 1 || isSelfEvident(field)));
+    return isBare ? formatDatum(value) : `${sanitize(name)}: ${formatDatum(value)}`;
+  });
+  return sanitize(message.variant) + (texts.length === 0 ? "" : `(${texts.join(", ")})`);
+}
+
 const AUTHOR = /^(by|who|author|acc|acceptor|voter|rm)$/;
 
 /** The only argument of a variant is the sender whatever its name, unless it is a number, which may be a chance. */

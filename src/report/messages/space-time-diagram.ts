@@ -1,10 +1,11 @@
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
-import { hasForm } from "../plain-data.js";
+import { groupBy, hasForm } from "../plain-data.js";
 import { partsOf } from "../state.js";
 import { formatMailbox } from "../step.js";
 import { formatDatum } from "../values.js";
+import { groupActions } from "./action-groups.js";
 import { Actors, keysOf, SYSTEM } from "./diagram-actors.js";
-import { labelMessage } from "./message-label.js";
+import { formatContent, type IsAtEnd, labelMessage } from "./message-label.js";
 import { findSetMessages, type SetEvent } from "./set-messages.js";
 
 /*
@@ -24,6 +25,10 @@ export interface Arrow {
   readonly message: string;
   /** The message in few words, without the sender and the receiver. */
   readonly label: string;
+  /** The message as a value, without the sender and the receiver. */
+  readonly content: string;
+  /** False for a message in a variable that names no receiver. */
+  readonly isAddressed: boolean;
   /** Number of the state after the sending step, from 1; undefined for an initial message. */
   readonly sent: number | undefined;
   /** True if a message in a variable is received and stays there. */
@@ -51,22 +56,18 @@ export interface SpaceTimeDiagram {
   readonly inTransit: readonly Arrow[];
   /** The variables that hold messages, apart from channels, as indices into `Trace.variables`. */
   readonly slots: readonly number[];
+  /** The participants that the spec renames with `by`: `server 1` for `1` or `P(1)`. */
+  readonly aliases: ReadonlyMap<string, string>;
 }
 
 export { SYSTEM };
 
-/**
- * `failing`: a step that began in the last state and ended in an error. `groups`: participants for actions that name
- * none, by the name of the action.
- */
-export function drawSpaceTime(
-  trace: Trace,
-  failing?: TraceStep,
-  groups?: ReadonlyMap<string, string>,
-): SpaceTimeDiagram {
+/** `failing`: a step that began in the last state and ended in an error. */
+export function drawSpaceTime(trace: Trace, failing?: TraceStep): SpaceTimeDiagram {
   const moves = listMoves(trace, failing);
-  const { slots, initial, steps: meanings } = findSetMessages(trace, moves);
-  const actors = new Actors(trace, moves, meanings, groups);
+  const inVariables = findSetMessages(trace, moves);
+  const { slots, initial, steps: meanings } = inVariables;
+  const actors = new Actors(trace, moves, meanings, groupActions(trace, moves, inVariables));
   const messages = new Messages([...listInitialMessages(trace), ...initial]);
   const transfers = moves.map(({ step, state }, at) => {
     const { events = [], duplicates = [] } = meanings[at] ?? {};
@@ -84,7 +85,26 @@ export function drawSpaceTime(
   const taken = steps.filter((step) => step !== undefined);
   const ends = [...taken.flatMap(({ arrows }) => arrows), ...inTransit].flatMap(({ from, to }) => [from, to]);
   const names = new Set([...taken.flatMap(({ actor }) => actor ?? []), ...ends]);
-  return { participants: actors.sort(names.size === 0 ? [SYSTEM] : [...names]), steps, inTransit, slots };
+  const participants = actors.sort(names.size === 0 ? [SYSTEM] : [...names]);
+  return mergeMailboxes({ participants, steps, inTransit, slots, aliases: actors.aliases });
+}
+
+/** Removes the column of a mailbox if exactly one participant receives from it. Its arrows then end there. */
+function mergeMailboxes({ participants, steps, inTransit, ...rest }: SpaceTimeDiagram): SpaceTimeDiagram {
+  const received = steps.flatMap((step) => step?.arrows ?? []).filter(({ kind }) => kind === "receive");
+  const byMailbox = groupBy(received, ({ mailbox }) => mailbox);
+  const owners = new Map([...byMailbox].map(([mailbox, arrows]) => [mailbox, new Set(arrows.map(({ to }) => to))]));
+  const ownerOf = (column: string): string => {
+    const [first = column, second] = owners.get(column) ?? [];
+    return second === undefined ? first : column;
+  };
+  const redirect = (arrow: Arrow): Arrow => ({ ...arrow, to: ownerOf(arrow.to) });
+  return {
+    participants: participants.filter((column) => ownerOf(column) === column),
+    steps: steps.map((step) => step && { ...step, arrows: step.arrows.map(redirect) }),
+    inTransit: inTransit.map(redirect),
+    ...rest,
+  };
 }
 
 /** Returns the steps, each with the index of the state after it. */
@@ -197,7 +217,10 @@ function arrowOf(
   const { event, sender, sent } = message;
   const from = sender ?? actors.senderOf(event);
   const to = receiver ?? actors.receiverOf(event, from);
-  const label = labelMessage(event.message, (end, name) => actors.isNamedBy(end === "sender" ? from : to, name));
+  const isAtEnd: IsAtEnd = (end, name) => actors.isNamedBy(end === "sender" ? from : to, name);
+  const isAddressed = !("receiver" in event) || event.receiver !== undefined;
+  const label = labelMessage(event.message, isAtEnd);
+  const content = formatContent(event.message, isAtEnd);
   const mailbox = formatMailbox(event.channel, event.key);
-  return { kind, from, to, mailbox, message: formatDatum(event.message), label, sent, isKept };
+  return { kind, from, to, mailbox, message: formatDatum(event.message), label, content, isAddressed, sent, isKept };
 }

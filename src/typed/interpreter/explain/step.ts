@@ -3,7 +3,7 @@ import type { Datum } from "../../../engine/datum.js";
 import { datumText } from "../../../engine/datum-text.js";
 import type { MessageEvent, TraceStep } from "../../../engine/result.js";
 import { EvaluationFault, type Fault } from "../../../engine/transition-system.js";
-import type { Binder, Executed, Expr, Stepper, Template } from "../../ir/ir.js";
+import type { Action, Binder, Executed, Expr, Label, Stepper, Template } from "../../ir/ir.js";
 import { eachExpr, eachTemplateExpr } from "../../ir/visit.js";
 import { toDatum } from "../../values/datum.js";
 import type { Value } from "../../values/value.js";
@@ -22,6 +22,7 @@ import {
 } from "../semantics/successors.js";
 import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
 import { findDataParameters } from "./data-parameters.js";
+import { describeEffects } from "./effects.js";
 
 /** Describes a branch from the frame at its end. If `isComplete` is false, the frame is that of its last choice. */
 export function describeStep(
@@ -38,26 +39,30 @@ export function describeStep(
     ...witnessesOf(frame),
   };
   const values = events.flatMap((event) => (event.kind === "argument" ? [event.value] : []));
-  const says = (template: Template | undefined, binders: readonly Binder[]): string | undefined =>
-    template && isComplete ? formatSays(template, binders, values, running, frame) : undefined;
+  const narrate = ({ says, marks, by }: Action | Label, binders: readonly Binder[]) => {
+    const format = (template: Template | undefined) =>
+      template && formatSays(template, binders, values, running, frame);
+    const [mark, actor] = [isComplete ? format(marks) : undefined, format(by)];
+    return { says: isComplete ? format(says) : undefined, ...(mark && { mark }), ...(actor && { actor }) };
+  };
   const data = values.map(toDatum);
   const noLabels = { from: undefined, to: undefined };
   switch (source.stepper.kind) {
     case "action": {
       const action = present(model.actions[source.stepper.action]);
-      const { name, doc, parameters, says: template } = action;
+      const { name, doc, parameters } = action;
       const dataArguments = findDataParameters(action, model);
       const rest = dataArguments.includes(0) ? { ...trail, dataArguments } : trail;
-      return { kind: "action", name, arguments: data, ...noLabels, says: says(template, parameters), doc, ...rest };
+      return { kind: "action", name, arguments: data, ...noLabels, ...narrate(action, parameters), doc, ...rest };
     }
     case "process": {
       const process = present(model.processes[source.stepper.process]);
-      const { name: from, says: template } = present(process.labels[source.label]);
+      const label = present(process.labels[source.label]);
       const to = isComplete
         ? present(process.labels[currentLabel(frame, process.pc, running?.instance)]).name
         : undefined;
       const { name, doc } = process;
-      return { kind: "label", name, arguments: data, from, to, says: says(template, []), doc, ...trail };
+      return { kind: "label", name, arguments: data, from: label.name, to, ...narrate(label, []), doc, ...trail };
     }
     case "lose": {
       const { name } = present(model.channels[source.stepper.channel]);
@@ -65,6 +70,11 @@ export function describeStep(
       return { kind: "lose", name, arguments: keys, ...noLabels, says: undefined, doc: undefined, ...trail };
     }
   }
+}
+
+function withEffects(step: TraceStep, frame: Frame, running: RunningProcess | undefined): TraceStep {
+  const effects = step.says === undefined ? describeEffects(frame, running) : [];
+  return effects.length === 0 ? step : { ...step, effects };
 }
 
 export function bindingsIn(trail: readonly StepEvent[]): TraceStep["bindings"] {
@@ -193,7 +203,11 @@ function eachDescribableBranch(
   const sources = transitionSources(model);
   const visitEnd = (fault: Fault | undefined, frame: Frame, transition: number, running: RunningProcess | undefined) =>
     visit(() => ({
-      step: describeStep(present(sources[transition]), frame, running, fault === undefined),
+      step: withEffects(
+        describeStep(present(sources[transition]), frame, running, fault === undefined),
+        frame,
+        running,
+      ),
       next: fault === undefined ? new State(frame.values, state) : undefined,
       fault,
       accesses: frame.accesses?.all() ?? [],

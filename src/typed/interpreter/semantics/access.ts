@@ -1,24 +1,52 @@
 import { List } from "immutable";
 import { present } from "../../../base/present.js";
-import type { Expr, ExprNode, Type } from "../../ir/ir.js";
+import { isRecursive } from "../../ir/analysis/call-graph.js";
+import type { Expr, ExprNode, Model, Type } from "../../ir/ir.js";
 import { valueAt, withValueAt } from "../../values/maps.js";
 import { asInteger, asProduct, asSequence, type SequenceValue, type Value } from "../../values/value.js";
 import { type AccessTarget, noSuchKey, noSuchPosition, noSuchProcess } from "./errors.js";
 import { evaluate } from "./expressions.js";
-import type { Frame } from "./frame.js";
+import type { Frame, Read } from "./frame.js";
 
 /*
  * Reads parts of functions, sequences and records, and makes copies that differ in one part. A missing key or position
  * is an error.
  */
 
+/** True for a variable and for a part of one: `node[i].log[1]`. */
+export function isPlace(expr: Expr, model: Model): boolean {
+  switch (expr.kind) {
+    case "apply":
+    case "element":
+    case "field":
+      return isPlace(expr.target, model);
+    case "check":
+    case "require":
+      return isPlace(expr.operand, model);
+    case "call":
+      return !isRecursive(expr.definition, model) && isPlace(present(model.definitions[expr.definition]).body, model);
+    default:
+      return expr.kind === "variable";
+  }
+}
+
+/** Returns the recorded read of the expression that was evaluated last, if that is a place. */
+function readOf(expr: Expr, { accesses, program }: Frame): Read | undefined {
+  return accesses !== undefined && isPlace(expr, program.model) ? accesses.lastRead : undefined;
+}
+
 export function evaluateApply(expr: ExprNode<"apply">, frame: Frame): Value {
   const { target } = expr;
   const table = target.kind === "variable" ? frame.value(target.slot) : evaluate(target, frame);
+  const read = target.kind === "variable" ? undefined : readOf(target, frame);
   const key = evaluate(expr.key, frame);
-  if (target.kind === "variable") frame.accesses?.add("read", target.slot, key);
   const value = valueAt(table, key);
-  if (value !== undefined) return value;
+  if (value !== undefined) {
+    if (target.kind === "variable") frame.accesses?.addRead(target.slot, key, value);
+    else frame.accesses?.narrow(read, key, value);
+    return value;
+  }
+  if (target.kind === "variable") frame.accesses?.add("read", target.slot, key);
   const process = processOf(expr.target, frame);
   if (process !== undefined) throw noSuchProcess(process, key, expr, [expr.key], frame);
   throw noSuchKey(key, { text: frame.text(expr.target.span), span: expr.span, operands: [expr.key] }, frame);
@@ -34,11 +62,18 @@ function processOf(target: Expr, { program }: Frame): string | undefined {
 export function evaluateElement(expr: ExprNode<"element">, frame: Frame): Value {
   const sequence = asSequence(evaluate(expr.target, frame));
   const target = { text: frame.text(expr.target.span), span: expr.span, operands: [expr.target, expr.index] };
-  return present(sequence.get(indexOfPosition(sequence, evaluate(expr.index, frame), target, frame)));
+  const read = readOf(expr.target, frame);
+  const position = evaluate(expr.index, frame);
+  const value = present(sequence.get(indexOfPosition(sequence, position, target, frame)));
+  frame.accesses?.narrow(read, position, value);
+  return value;
 }
 
 export function evaluateField(expr: ExprNode<"field">, frame: Frame): Value {
-  return present(asProduct(evaluate(expr.target, frame)).items[expr.field]);
+  const { items, shape } = asProduct(evaluate(expr.target, frame));
+  const value = present(items[expr.field]);
+  frame.accesses?.narrow(readOf(expr.target, frame), shape.fields[expr.field] ?? expr.field + 1, value);
+  return value;
 }
 
 export function withField(expr: ExprNode<"withField">, frame: Frame): Value {

@@ -46,7 +46,7 @@ function evaluateKind(expr: Expr, frame: Frame): Value {
     case "constant":
       return present(frame.program.constants[expr.index]);
     case "variable":
-      frame.accesses?.add("read", expr.slot, undefined);
+      frame.accesses?.addRead(expr.slot, undefined, frame.value(expr.slot));
       return frame.value(expr.slot);
     case "binding":
       return frame.lookUp(expr.binding);
@@ -181,10 +181,9 @@ function isAt(expr: ExprNode<"at">, frame: Frame): boolean {
   const process = present(frame.program.model.processes[expr.process]);
   const labels = frame.value(process.pc);
   const instance = expr.instance && evaluate(expr.instance, frame);
-  frame.accesses?.add("read", process.pc, instance);
-  if (expr.instance === undefined || instance === undefined) return expr.labels.includes(asProduct(labels).shape.index);
-  const label = entriesOf(labels).get(instance);
-  if (label === undefined) throw noSuchProcess(process.name, instance, expr, [expr.instance], frame);
+  const label = instance === undefined ? labels : entriesOf(labels).get(instance);
+  if (label === undefined) throw noSuchProcess(process.name, instance ?? null, expr, [present(expr.instance)], frame);
+  frame.accesses?.addRead(process.pc, instance, label);
   return expr.labels.includes(asProduct(label).shape.index);
 }
 

@@ -27,6 +27,27 @@ export interface Access {
   readonly key: Value | undefined;
 }
 
+/** A variable or a part of one, with its value. */
+export interface Place {
+  readonly slot: number;
+  /** Keys, positions, and names of fields. */
+  readonly path: (Value | string)[];
+  value: Value;
+}
+
+export interface Read extends Access, Place {
+  readonly kind: "read";
+}
+
+export interface Assignment extends Access, Place {
+  readonly kind: "write";
+  /** The right side. */
+  readonly expr: Expr;
+  /** The number of reads in the statement. */
+  readonly reads: number;
+  readonly lastRead: Read | undefined;
+}
+
 /** An element that a step has found in a variable: see `witnesses.ts`. */
 export interface Witness {
   readonly slot: number;
@@ -35,14 +56,36 @@ export interface Witness {
 
 /** The accesses and the executed code on the branches through a step. They share the part before their choice. */
 class AccessLog {
-  readonly #own: Access[] = [];
+  /** After a place is evaluated, this is its read. */
+  lastRead: Read | undefined;
+  reads = 0;
+  readonly #own: (Access | Read | Assignment)[] = [];
   readonly #executed: Executed[] = [];
   #witnesses: Witness[] = [];
 
   constructor(readonly shared: AccessLog | undefined = undefined) {}
 
+  /** Adds an access whose value is unknown. */
   add(kind: Access["kind"], slot: number, key: Value | undefined): void {
     this.#own.push({ kind, slot, key });
+  }
+
+  addRead(slot: number, key: Value | undefined, value: Value): void {
+    this.lastRead = { kind: "read", slot, key, path: key === undefined ? [] : [key], value };
+    this.reads += 1;
+    this.#own.push(this.lastRead);
+  }
+
+  /** Records that the step uses only this part of what it has read. */
+  narrow(read: Read | undefined, part: Value | string, value: Value): void {
+    if (read === undefined) return;
+    read.path.push(part);
+    read.value = value;
+    this.lastRead = read;
+  }
+
+  addAssignment(assignment: Assignment): void {
+    this.#own.push(assignment);
   }
 
   addExecuted(code: Executed): void {
@@ -71,6 +114,13 @@ class AccessLog {
 
   all(): readonly Access[] {
     return this.#chain().flatMap((log) => log.#own);
+  }
+
+  /** Returns the accesses with values. Like `witnesses`, it leaves the first log out. */
+  uses(): readonly (Read | Assignment)[] {
+    const uses: (Read | Assignment)[] = [];
+    for (const log of this.#chain().slice(1)) for (const access of log.#own) if ("path" in access) uses.push(access);
+    return uses;
   }
 
   executed(): readonly Executed[] {

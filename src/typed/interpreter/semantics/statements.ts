@@ -11,7 +11,7 @@ import { type Alternative, alternativesOf, type BranchVisitor, type Progress, re
 import { receive, send } from "./channels.js";
 import { assertionFailed, noneInPath } from "./errors.js";
 import { bindLet, evaluate, holds, selectArm } from "./expressions.js";
-import type { Frame } from "./frame.js";
+import type { Frame, Place } from "./frame.js";
 import { elementsIn, iterate } from "./sets.js";
 import { recordWitnesses } from "./witnesses.js";
 
@@ -74,41 +74,55 @@ export function runBlock(
   return continuation(frame);
 }
 
-function assign({ slot, path, value }: StatementNode<"assign">, frame: Frame): Frame {
-  const [first] = path;
+function assign({ slot, path, value: expr }: StatementNode<"assign">, frame: Frame): Frame {
+  const { accesses } = frame;
   const variable = present(frame.program.model.variables[slot]);
+  const parts: Place["path"] | undefined = accesses && [];
+  let value: Value = null;
   const change = (old: Value, type: Type, depth: number): Value => {
     const access = path[depth];
-    if (access === undefined) return evaluate(value, frame);
+    if (access === undefined) {
+      value = evaluate(expr, frame);
+      return value;
+    }
     const outer = path[depth - 1];
     const text = outer ? frame.text(outer.span) : variable.name;
     const whole = unwrapped(type);
     const part = present(componentsOf(whole).at(access.kind === "field" ? access.field : -1));
-    return updatePart(old, access, (inner) => change(inner, part, depth + 1), { text, type: whole }, frame);
+    return updatePart(old, access, (inner) => change(inner, part, depth + 1), { text, type: whole, parts }, frame);
   };
-  const compute = (): Value =>
-    path.length === 0 ? evaluate(value, frame) : change(frame.value(slot), variable.type, 0);
+  const compute = (): Value => change(path.length === 0 ? null : frame.value(slot), variable.type, 0);
+  if (accesses === undefined || parts === undefined) return frame.assign(slot, compute());
+  const earlier = accesses.reads;
   // The elements that `msgs := {m in msgs: …}` keeps are no witnesses.
-  const assigned = frame.accesses === undefined ? compute() : frame.accesses.withoutWitnesses(slot, compute);
-  frame.accesses?.add("write", slot, first?.kind === "key" ? evaluate(first.key, frame) : undefined);
+  const assigned = accesses.withoutWitnesses(slot, compute);
+  const key = path[0]?.kind === "key" && typeof parts[0] !== "string" ? parts[0] : undefined;
+  const { reads, lastRead } = accesses;
+  accesses.addAssignment({ kind: "write", slot, key, path: parts, value, expr, reads: reads - earlier, lastRead });
   return frame.assign(slot, assigned);
 }
 
-/** Changes the part of a value that an access leads to. `text` is the source text of the value. */
+/**
+ * Changes the part of a value that an access leads to, and adds its key or field to `parts`. `text` is the source text
+ * of the value.
+ */
 function updatePart(
   old: Value,
   access: Access,
   change: (inner: Value) => Value,
-  { text, type }: { readonly text: string; readonly type: Type },
+  { text, type, parts }: { readonly text: string; readonly type: Type; readonly parts: Place["path"] | undefined },
   frame: Frame,
 ): Value {
   if (old === null) throw noneInPath(text, access.span, frame);
   if (access.kind === "field") {
     const record = asProduct(old);
+    parts?.push(present(record.shape.fields[access.field]));
     return record.with(access.field, change(present(record.items[access.field])));
   }
-  const key = access.kind === "key" ? access.key : access.index;
-  return update(old, evaluate(key, frame), change, { text, type, span: access.span, operands: [key] }, frame);
+  const operand = access.kind === "key" ? access.key : access.index;
+  const key = evaluate(operand, frame);
+  parts?.push(key);
+  return update(old, key, change, { text, type, span: access.span, operands: [operand] }, frame);
 }
 
 function* branchesOf(

@@ -1,0 +1,128 @@
+import type { Datum } from "../../engine/datum.js";
+import type { Trace, TraceStep } from "../../engine/result.js";
+import { hasForm, isSameDatum } from "../plain-data.js";
+import { sanitize } from "../printable-text.js";
+import { withSameKeys } from "../sparse-maps.js";
+import { partsOf } from "../state.js";
+import { findChanges, formatChange } from "../state-changes.js";
+import { formatDatum } from "../values.js";
+import { keysOf } from "./diagram-actors.js";
+
+/*
+ * A step without a `says` sentence is described by what it read and assigned. `TraceStep.effects` has that, in the
+ * forms of `typed/interpreter/explain/effects.ts`. The difference of two states supplies the long values, and all
+ * effects of a step that has no such list.
+ */
+
+const MAX_ASSIGNMENTS = 9;
+const MAX_READS = 6;
+/** A longer value is replaced by its difference, or else left out. */
+const MAX_VALUE = 40;
+
+/* A variable can be named `reads` or `changes`. */
+const READS = /^reads (?!:=)/;
+const CHANGES = /^changes (?!:=)/;
+
+interface Mover {
+  readonly step: TraceStep;
+  /** The participant, if its index is to be left out: `term := 2` for `term[1]` or `node[1].term`. */
+  readonly owner: string | undefined;
+}
+
+/**
+ * Returns the effects of the step that leads to a state: `reads turn = 1`, `fork[1] := 0`. It omits labels, channels
+ * and `hidden` variables, which the name of the step and its messages show.
+ */
+export function listEffects(trace: Trace, state: number, { step, owner }: Mover, hidden: readonly number[]): string[] {
+  if (step.says !== undefined) return [];
+  const names = hidden.map((slot) => trace.variables[slot]?.name);
+  const recorded = step.effects?.map(sanitize).filter((effect) => !names.includes(variablesIn(effect)[0]));
+  const changes = recorded?.some((effect) => CHANGES.test(effect)) === false ? [] : listChanges(trace, state, hidden);
+  const expand = (effect: string): readonly string[] => {
+    if (!CHANGES.test(effect)) return [effect];
+    const place = effect.replace(CHANGES, "");
+    const own = changes.filter(({ path }) => isWithin(path, place) || isWithin(place, path));
+    return own.length === 0 ? [`assigns ${place}`] : own.map(({ text }) => text);
+  };
+  const effects = new Set(recorded?.flatMap(expand) ?? changes.map(({ text }) => text));
+  return abridge([...effects].map((effect) => withoutIndex(effect, owner)));
+}
+
+/** Returns the variable that an effect reads or assigns, and the one that it copies. */
+export function variablesIn(effect: string): readonly string[] {
+  const [, source] = / := ([^\s.[(]+).* \((?!was |unchanged\))/.exec(effect) ?? [];
+  const [target = ""] = effect
+    .replace(READS, "")
+    .replace(CHANGES, "")
+    .split(/[\s.[(]/, 1);
+  return source === undefined ? [target] : [target, source];
+}
+
+function isWithin(path: string, outer: string): boolean {
+  return path === outer || path.startsWith(`${outer}[`) || path.startsWith(`${outer}.`);
+}
+
+/** In `next[1][2]`, the remaining index would look like that of another participant, so both stay. */
+function withoutIndex(effect: string, owner: string | undefined): string {
+  if (owner === undefined) return effect;
+  return effect.replace(/(?<=^|^\w+ | := )([\p{L}\d_]+)\[([^\]]*)\](?!\[)(\.?)/gu, (whole, name, key, dot) =>
+    key !== owner ? whole : dot === "" ? name : "",
+  );
+}
+
+/** Joins consecutive reads, and counts the effects that exceed the limits. */
+function abridge(effects: readonly string[]): string[] {
+  let [reads, assignments] = [0, 0];
+  const kept = effects.filter((each) => (READS.test(each) ? reads++ < MAX_READS : assignments++ < MAX_ASSIGNMENTS));
+  const isRead = kept.map((each) => READS.test(each));
+  const texts: string[] = [];
+  for (const [at, effect] of kept.entries()) {
+    const separator = isRead[at + 1] ? ", " : " and ";
+    texts.push(isRead[at] && isRead[at - 1] ? texts.pop() + effect.replace(READS, separator) : effect);
+  }
+  return kept.length < effects.length ? [...texts, `and ${effects.length - kept.length} more`] : texts;
+}
+
+function listChanges(trace: Trace, state: number, hidden: readonly number[]) {
+  const { states, variables, loop } = trace;
+  const [before, after] = [states[state - 1], states[state] ?? (loop && states[loop.start])];
+  if (before === undefined || after === undefined) return [];
+  return variables.flatMap((variable, slot) => {
+    if (variable.role === "pc" || variable.role === "channel" || hidden.includes(slot)) return [];
+    const [old, now] = withoutEqualEntries(before.values[slot] ?? null, after.values[slot] ?? null);
+    const parts = partsOf(variable, now, trace);
+    const found = partsOf(variable, old, trace).flatMap(({ path, value }, at) =>
+      findChanges(path, value, parts[at]?.value ?? null),
+    );
+    return found.map((change) => {
+      const path = variable.role === "local" ? localPath(change.path, variable.name) : change.path;
+      return { path, text: formatEffect(path, change.before, change.after) };
+    });
+  });
+}
+
+/** Formatting a path for each entry of each function would take longer than the rest of a diagram. */
+function withoutEqualEntries(before: Datum, after: Datum): readonly [Datum, Datum] {
+  const [old, now] = withSameKeys(before, after);
+  if (!hasForm(old, "function") || !hasForm(now, "function")) return [old, now];
+  // A function of TLA+ can gain and lose keys.
+  if (!isSameDatum(keysOf(old), keysOf(now))) return [old, now];
+  const isChanged = old.function.map(([, value], at) => {
+    const other = now.function[at]?.[1];
+    return value !== other && !isSameDatum(value, other);
+  });
+  const changed = (entries: typeof old.function): Datum => ({ function: entries.filter((_, at) => isChanged[at]) });
+  return [changed(old.function), changed(now.function)];
+}
+
+/** Only its own process assigns a local, so `P(1).j` becomes `j`. */
+function localPath(path: string, name: string): string {
+  return path.slice(path.indexOf(`.${name.split(".").at(-1)}`) + 1);
+}
+
+function formatEffect(path: string, before: Datum, after: Datum): string {
+  const value = formatDatum(after);
+  if (value.length <= MAX_VALUE) return `${path} := ${value}`;
+  const difference = formatChange({ path, before, after });
+  return difference.length <= 2 * MAX_VALUE ? `${path}: ${difference}` : `changes ${path}`;
+}

@@ -1,0 +1,170 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
+import { briefText, datumText, keyText } from "../../../engine/datum-text.js";
+import type { Expr, Model } from "../../ir/ir.js";
+import { toDatum } from "../../values/datum.js";
+import { same, type Value } from "../../values/value.js";
+import { isPlace } from "../semantics/access.js";
+import type { RunningProcess } from "../semantics/branches.js";
+import type { Assignment, Frame, Place, Read } from "../semantics/frame.js";
+
+/*
+ * Describes a branch by what it read and assigned. `report/messages/step-effects.ts` relies on these forms:
+ *
+ *   reads number[1] = 0        a value from before the step
+ *   j := 2                     the last assignment to a place
+ *   got := db (0)              a copy of another place, also with a number added or subtracted
+ *   vote[1] := 2 (was 1)       an assignment to a place that an earlier statement has read
+ *   changes log[1]             a long value, or many parts of one variable
+ */
+
+/** Characters of a value. */
+const MAX_VALUE = 40;
+/** Reads, and assignments, that are listed for one variable. */
+const MAX_PARTS = 4;
+/** More reads of a variable are omitted. Such a loop may run as compiled code, which records no values. */
+const MAX_READS = 1000;
+
+interface Effect<Use = Read | Assignment> {
+  readonly use: Use;
+  /** `number[1]` */
+  readonly name: string;
+  /** Its position among the uses of the branch. */
+  readonly at: number;
+}
+
+export function describeEffects(frame: Frame, running: RunningProcess | undefined): readonly string[] {
+  const names = new PlaceNames(frame.program.model, running);
+  const { reads, writes } = selectUses(frame.accesses?.uses() ?? [], names);
+  const texts: (readonly [at: number, text: string])[] = [];
+  for (const own of byVariable(writes.values())) {
+    const { use, at } = present(own[0]);
+    if (own.length > MAX_PARTS) texts.push([at, `changes ${names.variableOf(use)}`]);
+    else for (const write of own) texts.push([write.at, describeAssignment(write, reads, names)]);
+  }
+  // A process has assigned its own locals in earlier steps, so they are listed only if nothing else is.
+  const shared = [...reads.values()].filter(({ use }) => !names.isOwn(use));
+  const isIdle = texts.length + shared.length === 0 && !frame.trail?.some((event) => "message" in event);
+  for (const own of byVariable(isIdle ? reads.values() : shared)) {
+    // The last read decides a quantifier that ends early.
+    const omitted = own.length > MAX_PARTS ? own.splice(1, own.length - 2) : [];
+    for (const { use, name, at } of own) {
+      const value = shortText(use.value);
+      if (value !== undefined) texts.push([at, `reads ${name} ${names.isLabel(use) ? "at" : "="} ${value}`]);
+    }
+    const [first] = omitted;
+    if (first) texts.push([first.at, `reads ${names.variableOf(first.use)} in ${omitted.length} more places`]);
+  }
+  return texts.sort(([one], [other]) => one - other).map(([, text]) => text);
+}
+
+/** Returns the first read and the last assignment of each place, by its name. */
+function selectUses(uses: readonly (Read | Assignment)[], names: PlaceNames) {
+  const [reads, writes] = [new Map<string, Effect<Read>>(), new Map<string, Effect<Assignment>>()];
+  const counts: number[] = [];
+  for (const { kind, slot } of uses) if (kind === "read") counts[slot] = (counts[slot] ?? 0) + 1;
+  /** The places that contain an assigned one. */
+  const changed = new Set<string>();
+  for (const [at, use] of uses.entries()) {
+    if (use.kind === "read" && present(counts[use.slot]) > MAX_READS) continue;
+    const outer = names.along(use);
+    const name = present(outer.at(-1));
+    if (use.kind === "write") {
+      // The read in `n := n + 1` adds nothing.
+      if ((reads.get(name)?.at ?? -1) >= at - use.reads) reads.delete(name);
+      writes.set(name, { use, name, at });
+      for (const each of outer) changed.add(each);
+    } else if (!reads.has(name) && !changed.has(name) && !outer.some((each) => writes.has(each)))
+      reads.set(name, { use, name, at });
+  }
+  return { reads, writes };
+}
+
+function byVariable<Each extends Effect>(effects: Iterable<Each>): Iterable<Each[]> {
+  const groups = new Map<number, Each[]>();
+  for (const effect of effects) cached(groups, effect.use.slot, (): Each[] => []).push(effect);
+  return groups.values();
+}
+
+/** Removes the read that the text includes from `reads`. */
+function describeAssignment({ use, name }: Effect<Assignment>, reads: Map<string, Effect<Read>>, names: PlaceNames) {
+  const value = shortText(use.value);
+  if (value === undefined) return `changes ${name}`;
+  const offset = offsetOfCopy(use.expr, names.model);
+  const source = offset === undefined || use.lastRead === undefined ? name : present(names.along(use.lastRead).at(-1));
+  if (source !== name) {
+    if (same(reads.get(source)?.use.value ?? null, use.lastRead?.value ?? null)) reads.delete(source);
+    return `${name} := ${source}${offset} (${value})`;
+  }
+  const read = names.isOwn(use) ? undefined : reads.get(name);
+  const old = read && shortText(read.use.value);
+  reads.delete(name);
+  return `${name} := ${value}${old === undefined ? "" : old === value ? " (unchanged)" : ` (was ${old})`}`;
+}
+
+/** Returns ` + 1` for `seen + 1`, an empty text for `seen`, and undefined if the expression is no such copy. */
+function offsetOfCopy(expr: Expr, model: Model): string | undefined {
+  if (expr.kind === "check") return offsetOfCopy(expr.operand, model);
+  if (expr.kind !== "arithmetic") return isPlace(expr, model) ? "" : undefined;
+  const { left, operator, right } = expr;
+  const isOffset = (operator === "+" || operator === "-") && right.kind === "literal" && isPlace(left, model);
+  return isOffset ? ` ${operator} ${right.value}` : undefined;
+}
+
+/** The branches out of a state, and neighbouring states, share most values. */
+const shortTexts = new WeakMap<object, { readonly text: string | undefined }>();
+
+/** Undefined for a long value. */
+function shortText(value: Value): string | undefined {
+  if (value === null || typeof value !== "object") return datumText(value);
+  return cached(shortTexts, value, () => {
+    const text = briefText(toDatum(value), 10 * MAX_VALUE);
+    return { text: text.length > MAX_VALUE ? undefined : text };
+  }).text;
+}
+
+/** Names places as the running process does: `j` for its own local, and `P(2).j` for that of another. */
+class PlaceNames {
+  constructor(
+    readonly model: Model,
+    readonly running: RunningProcess | undefined,
+  ) {}
+
+  isLabel({ slot }: Place): boolean {
+    return this.model.variables[slot]?.role.kind === "pc";
+  }
+
+  isOwn(place: Place): boolean {
+    const { running } = this;
+    if (running === undefined || this.#processOf(place) !== running.process) return false;
+    const [member] = place.path;
+    if (running.instance === undefined) return true;
+    return member !== undefined && typeof member !== "string" && same(member, running.instance);
+  }
+
+  variableOf(place: Place): string {
+    if (this.isLabel(place)) return present(this.#processOf(place)).name;
+    return this.isOwn(place) ? present(this.along(place)[0]) : present(this.model.variables[place.slot]).name;
+  }
+
+  /** Returns the names from the variable to the place: `node`, `node[1]`, `node[1].term`. */
+  along(place: Place): readonly string[] {
+    const process = this.#processOf(place);
+    const path = place.path.map((part) => (typeof part === "string" ? `.${part}` : `[${keyText(toDatum(part))}]`));
+    let { name } = present(this.model.variables[place.slot]);
+    if (process !== undefined) {
+      const member = process.parameter && path.shift()?.slice(1, -1);
+      const owner = member === undefined ? process.name : `${process.name}(${member})`;
+      const local = name.slice(name.lastIndexOf(".") + 1);
+      name = this.isLabel(place) ? owner : this.isOwn(place) ? local : `${owner}.${local}`;
+    }
+    const names = [name];
+    for (const part of path) names.push(names.at(-1) + part);
+    return names;
+  }
+
+  #processOf({ slot }: Place) {
+    const { role } = present(this.model.variables[slot]);
+    return "process" in role ? this.model.processes[role.process] : undefined;
+  }
+}
