@@ -380,6 +380,8 @@ export interface TraceStep {
   readonly messages: readonly MessageEvent[];
   /** Records and variants that the step found in sets by `in`, `exists`, `pick` or a filter, each with its variable. */
   readonly witnesses?: readonly NamedValue[] | undefined;
+  /** For an action without parameters: the variables that it reads or assigns, which decide its participant. */
+  readonly variables?: readonly string[] | undefined;
   /** Positions of the arguments that are data by their names, such as a key. Present if the first is among them. */
   readonly dataArguments?: readonly Count[] | undefined;
 }

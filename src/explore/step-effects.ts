@@ -7,7 +7,7 @@ export { listEffects } from "../report/messages/step-effects.js";
 
 /** Compares steps without the members that a run of an earlier release lacks. */
 export function isSameStep(one: TraceStep, other: TraceStep): boolean {
-  const omitted = { effects: undefined, mark: undefined, actor: undefined };
+  const omitted = { effects: undefined, variables: undefined, mark: undefined, actor: undefined };
   return isSameDatum({ ...one, ...omitted }, { ...other, ...omitted });
 }
 

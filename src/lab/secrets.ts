@@ -96,7 +96,15 @@ const CANNOT_EVALUATE = "a hidden part of the lab cannot be evaluated here";
 
 /** Keeps the actor of a step and its messages. Its sentence, its reads and the names that it binds reveal its text. */
 export function withoutText(step: TraceStep): TraceStep {
-  return { ...step, says: undefined, effects: undefined, mark: undefined, bindings: [], witnesses: undefined };
+  return {
+    ...step,
+    says: undefined,
+    effects: undefined,
+    variables: undefined,
+    mark: undefined,
+    bindings: [],
+    witnesses: undefined,
+  };
 }
 
 function nameOf(declaration: Declaration): string | undefined {

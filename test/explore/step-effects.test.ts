@@ -14,8 +14,8 @@ process P(p in 0..1) {
 describe("the row of a step", () => {
   it("lists what a step without a sentence assigns", () => {
     const { causal, trace, model } = walker(philosophers)("P(1)", "P(1)");
-    expect(causal.events.map(({ effects }) => effects)).toEqual([["fork[1] := 1", "meals := 1"], undefined]);
-    expect(formatSpaceTimeSvg(trace, model)).toContain(">fork[1] := 1, meals := 1<");
+    expect(causal.events.map(({ effects }) => effects)).toEqual([["fork[1] := 1 (was none)", "meals := 1"], undefined]);
+    expect(formatSpaceTimeSvg(trace, model)).toContain(">fork[1] := 1 (was none), meals := 1<");
   });
 
   it("omits messages, the own index and derived names, but no choice", () => {
@@ -29,7 +29,7 @@ var node: 1..2 -> {up: bool} = [s in 1..2: {up: false}]
 action HandleAsk(m in msgs) { msgs := {}  node[2].up := true  term[1] := 0  next[2][1] := 1 }`)("Stand", "HandleAsk");
     expect(causal.events.map(({ label, effects }) => [label, effects])).toEqual([
       ["Stand(1) with n = 2", ["term := 1"]],
-      ["HandleAsk", ["term[1] := 0", "next[2][1] := 1", "up := true"]],
+      ["HandleAsk", ["up := true", "term[1] := 0", "next[2][1] := 1"]],
     ]);
   });
 

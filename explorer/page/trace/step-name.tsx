@@ -1,10 +1,12 @@
 import type { TraceStep } from "everystep";
+import { asLabelStep } from "../../../src/engine/label-step.js";
 import { formatBriefStep } from "../../../src/report/messages/message-label.js";
 import { sanitize } from "../../../src/report/printable-text.js";
 import { formatActor, formatMergedChoices, formatStep } from "../../../src/report/step.js";
 
 /** A step that was taken: the sentence of the spec first, then its name in the colour of its participant. */
-export function StepName({ step, hasChoices }: { readonly step: TraceStep; readonly hasChoices: boolean }) {
+export function StepName({ step: taken, hasChoices }: { readonly step: TraceStep; readonly hasChoices: boolean }) {
+  const step = asLabelStep(taken);
   const text = formatBriefStep(step, hasChoices);
   const isBrief = text !== formatStep(step);
   const action = isBrief ? sanitize(step.name) : text;

@@ -3,12 +3,11 @@ import { isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import type { Move } from "./message-variables.js";
 import type { SetMessages } from "./set-messages.js";
-import { variablesIn } from "./step-effects.js";
 
 /*
  * Actions without parameters name no participant, so a client and a server would share the column `system`. In a trace
- * with messages, such actions form one participant if they use the same variable or receive from the same channel. An
- * action that does neither joins those that send to the same channel.
+ * with messages, such actions form one participant if they use the same variable or receive from the same channel.
+ * If a step does not list its variables, those that it changes count.
  */
 
 interface Group {
@@ -31,20 +30,15 @@ export function groupActions(
   });
   const anonymous = plain.filter(({ step }) => step.actor === undefined);
   if (!anonymous.some(({ hasMessages }) => hasMessages)) return new Map();
-  const uses = anonymous.map(({ step, before, after }) => {
-    const named = step.effects?.flatMap(variablesIn) ?? [];
-    const own = variables.filter(
-      ({ name, role }, slot) =>
-        role !== "channel" && !slots.includes(slot) && (named.includes(name) || !isEqual(before[slot], after[slot])),
-    );
-    const channels = (wanted: string) => step.messages.flatMap(({ kind, channel }) => (kind === wanted ? channel : []));
-    const used = [...own.map(({ name }) => name), ...channels("receive")];
-    return { action: step.name, used, targets: channels("send").map((channel) => `to ${channel}`) };
-  });
-  const joining = new Set(uses.flatMap(({ used, targets }) => (used.length === 0 ? targets : [])));
   let groups: readonly Group[] = [];
-  for (const { action, used, targets } of uses)
-    groups = join(groups, action, [...used, ...targets.filter((target) => joining.has(target))]);
+  for (const { step, before, after } of anonymous) {
+    const own = variables.filter(({ name, role }, slot) => {
+      if (role === "channel" || slots.includes(slot)) return false;
+      return step.variables?.includes(name) ?? !isEqual(before[slot], after[slot]);
+    });
+    const channels = step.messages.filter(({ kind }) => kind === "receive").map(({ channel }) => channel);
+    groups = join(groups, step.name, [...own.map(({ name }) => name), ...channels]);
+  }
   if (groups.length === 1 && anonymous.length === plain.length) return new Map();
   return new Map(
     groups.flatMap(({ actions }) => [...actions].map((each) => [each, sanitize([...actions].sort().join(", "))])),

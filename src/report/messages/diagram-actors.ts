@@ -3,7 +3,7 @@ import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatActor, formatMailbox } from "../step.js";
-import { formatDatum } from "../values.js";
+import { formatArguments, formatDatum } from "../values.js";
 import { kindOf, mayBeParticipant } from "./message-fields.js";
 import type { SetEvent, StepMeaning } from "./set-messages.js";
 
@@ -168,7 +168,11 @@ export function keysOf(value: Datum): readonly Datum[] {
 }
 
 function listProcesses(trace: Trace): { readonly key: string; readonly name: string }[] {
-  return trace.variables.flatMap(({ process, role }, slot) => {
+  return trace.variables.flatMap(({ process, processes, role }, slot) => {
+    if (processes !== undefined)
+      return processes.flatMap(({ name, arguments: values, self }) =>
+        self === undefined ? [] : [{ key: formatDatum(self), name: sanitize(name) + formatArguments(values) }],
+      );
     if (role !== "pc") return [];
     const keys = keysOf(trace.states[0]?.values[slot] ?? null).map(formatDatum);
     return keys.map((key) => ({ key, name: `${sanitize(process ?? "")}(${key})` }));

@@ -154,7 +154,7 @@ function holdsMessages(variable: MessageVariable, form: Form, isTyped: boolean, 
 /** True if steps add to boxes of other participants only, and some step removes from a box that is its own. */
 function isFilledByOthers({ changes }: MessageVariable, moves: readonly Move[]): boolean {
   const uses = changes.flatMap((own, at) => {
-    const [actor] = moves[at]?.step.arguments ?? [];
+    const actor = moves[at]?.step.process?.self ?? moves[at]?.step.arguments[0];
     return own.map(({ keys, count }) => ({ count, keys, owns: keys.map((key) => isSameDatum(key, actor)) }));
   });
   const isTaken = uses.some(({ count, owns }) => count < 0 && owns.includes(true));

@@ -58,7 +58,8 @@ export function findSetMessages(trace: Trace, moves: readonly Move[]): SetMessag
 }
 
 /** Returns the arguments that can name a participant. */
-export function participantsIn({ kind, arguments: values, dataArguments }: TraceStep): readonly Datum[] {
+export function participantsIn({ kind, arguments: values, dataArguments, process }: TraceStep): readonly Datum[] {
+  if (process?.self !== undefined) return [process.self];
   return kind === "label"
     ? values
     : values.filter((value, at) => mayBeParticipant(value) && !dataArguments?.includes(at));

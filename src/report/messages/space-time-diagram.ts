@@ -1,3 +1,4 @@
+import { asLabelStep } from "../../engine/label-step.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { partsOf } from "../state.js";
@@ -111,7 +112,9 @@ function mergeMailboxes({ participants, steps, inTransit, ...rest }: SpaceTimeDi
 function listMoves({ states, loop }: Trace, failing: TraceStep | undefined) {
   const last = { step: loop?.back ?? failing, values: (loop?.back ? states[loop.start] : states.at(-1))?.values ?? [] };
   return [...states, last].flatMap(({ step, values }, state) =>
-    step === undefined ? [] : [{ step, state, before: states[state - 1]?.values ?? values, after: values }],
+    step === undefined
+      ? []
+      : [{ step: asLabelStep(step), state, before: states[state - 1]?.values ?? values, after: values }],
   );
 }
 

@@ -36,7 +36,7 @@ interface Mover {
 export function listEffects(trace: Trace, state: number, { step, owner }: Mover, hidden: readonly number[]): string[] {
   if (step.says !== undefined) return [];
   const names = hidden.map((slot) => trace.variables[slot]?.name);
-  const recorded = step.effects?.map(sanitize).filter((effect) => !names.includes(variablesIn(effect)[0]));
+  const recorded = step.effects?.map(sanitize).filter((effect) => !names.includes(variableOf(effect)));
   const changes = recorded?.some((effect) => CHANGES.test(effect)) === false ? [] : listChanges(trace, state, hidden);
   const expand = (effect: string): readonly string[] => {
     if (!CHANGES.test(effect)) return [effect];
@@ -48,14 +48,11 @@ export function listEffects(trace: Trace, state: number, { step, owner }: Mover,
   return abridge([...effects].map((effect) => withoutIndex(effect, owner)));
 }
 
-/** Returns the variable that an effect reads or assigns, and the one that it copies. */
-export function variablesIn(effect: string): readonly string[] {
-  const [, source] = / := ([^\s.[(]+).* \((?!was |unchanged\))/.exec(effect) ?? [];
-  const [target = ""] = effect
+function variableOf(effect: string): string | undefined {
+  return effect
     .replace(READS, "")
     .replace(CHANGES, "")
-    .split(/[\s.[(]/, 1);
-  return source === undefined ? [target] : [target, source];
+    .split(/[\s.[(]/, 1)[0];
 }
 
 function isWithin(path: string, outer: string): boolean {
@@ -89,6 +86,7 @@ function listChanges(trace: Trace, state: number, hidden: readonly number[]) {
   if (before === undefined || after === undefined) return [];
   return variables.flatMap((variable, slot) => {
     if (variable.role === "pc" || variable.role === "channel" || hidden.includes(slot)) return [];
+    if (variable.processes !== undefined) return [];
     const [old, now] = withoutEqualEntries(before.values[slot] ?? null, after.values[slot] ?? null);
     const parts = partsOf(variable, now, trace);
     const found = partsOf(variable, old, trace).flatMap(({ path, value }, at) =>
