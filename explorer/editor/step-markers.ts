@@ -1,4 +1,5 @@
 import { EditorView, ViewPlugin } from "@codemirror/view";
+import { byProcess } from "../page/next-steps/by-process.js";
 import type { Session } from "../page/session/session.js";
 
 /** Lets a click on the marker of a process take its step. If it has several, the focus moves to them in the list. */
@@ -8,7 +9,7 @@ export function stepMarkers(session: Session) {
     if (process === undefined || event.button !== 0) return;
     event.preventDefault();
     session.enqueue(({ view }) => {
-      const [first, ...others] = view.steps.filter(({ actor }) => actor === process);
+      const [first, ...others] = view.steps.filter((step) => byProcess(step).actor === process);
       if (first !== undefined && others.length === 0) return session.take(first);
       const blocked = document.querySelector<HTMLDetailsElement>(".next .blocked");
       if (first === undefined && blocked !== null) blocked.open = true;

@@ -1,6 +1,7 @@
 import { RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, GutterMarker, gutter } from "@codemirror/view";
 import { Source, type Span } from "../../src/base/source.js";
+import { byProcess } from "../page/next-steps/by-process.js";
 import type { Shown } from "../page/session/session.js";
 import { actorClass } from "../page/trace/actors.js";
 import { isTla, textOf } from "../spec-texts.js";
@@ -8,7 +9,7 @@ import { isTla, textOf } from "../spec-texts.js";
 /* Shows a state in the source: each process in the gutter at its label, and the statements of the last step. */
 
 /** Maximum width of the gutter, in characters. Each marker takes one more than its text. */
-const MAX_WIDTH = 12;
+const MAX_WIDTH = 7;
 
 const widthOf = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + text.length + 1, 0);
 
@@ -89,11 +90,14 @@ export function markState(editor: EditorView, shown: Shown | undefined, file: st
     ),
     width: Math.min(MAX_WIDTH, widthOf(processes)),
   });
-  const actor = shown.walk.steps[shown.position - 1]?.actor;
-  const target = editor.hasFocus ? undefined : (markers.find(({ process }) => process === actor) ?? taken);
+  const last = shown.walk.steps[shown.position - 1];
+  const actor = last && byProcess(last).actor;
+  // An algorithm of PlusCal often follows a long comment.
+  const first = isTla(shown.spec) ? markers[0] : undefined;
+  const target = editor.hasFocus ? undefined : (markers.find(({ process }) => process === actor) ?? taken ?? first);
   const yMargin = editor.scrollDOM.clientHeight / 4;
   // An action of TLA+ has many lines.
-  const y = isTla(shown.spec) ? "start" : "nearest";
+  const y = isTla(shown.spec) && processes.length === 0 ? "start" : "nearest";
   const scroll = target ? [EditorView.scrollIntoView(lineStart(target.start), { y, yMargin })] : [];
   // A gutter of another width wraps the lines anew, which can move the cursor out of sight.
   if (editor.hasFocus && effect.value.width !== editor.state.field(marks).width)

@@ -1,12 +1,12 @@
 import type { ClaimValue, Ending, StepperState, StepperStep } from "everystep";
 import type { TraceVariable } from "../../src/engine/result.js";
-import { actionsOf } from "../../src/explore/engine-of.js";
+import { actionsOf, engineOf } from "../../src/explore/engine-of.js";
 import { executedText } from "../../src/explore/executed-text.js";
 import { findStep, type Stepper } from "../../src/explore/stepper.js";
 import { processPositions } from "../../src/explore/walk-text.js";
 import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
-import { formatBindings, formatBrief } from "../../src/report/values.js";
+import { formatArguments, formatBindings, formatBrief } from "../../src/report/values.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { stepperOf } from "./compile.js";
@@ -21,7 +21,7 @@ export interface View {
   readonly markers: readonly Marker[];
   /** The statements of the step that led here. */
   readonly taken: Range | undefined;
-  /** The other TLA+ module that has that step. `taken` and `executed` then refer to its text. */
+  /** The other TLA+ module that has that step. `markers`, `taken` and `executed` then refer to its text. */
   readonly takenIn: string | undefined;
   /** The label or the head of that step, and those of its statements that ran. */
   readonly executed: readonly Range[];
@@ -63,14 +63,14 @@ interface StateRequest {
 export async function describeState({ spec, state, before, step }: StateRequest): Promise<View> {
   const stepper = await stepperOf(spec);
   const processes = processNames(stepper);
-  const positions = processPositions(stepper, state);
+  const markers = positionsIn(stepper, state).flatMap(({ process, span }) => (span ? [{ process, ...span }] : []));
   // The values of a state do not say if the step to it has violated an action constraint.
   const arrived =
     isTla(spec) && before && step ? findStep(stepper, before, { ...state, step: step.step })?.state : undefined;
   const { source } = stepper.model;
   const executed = step && before ? executedText(stepper.model, before, step) : [];
   const taken = isTla(spec) ? executed[0] : step && statementsOf(stepper, step);
-  const file = source.fileAt(taken?.start ?? 0);
+  const file = source.fileAt(taken?.start ?? (isTla(spec) ? markers[0]?.start : undefined) ?? 0);
   const inFile = (range: Range): Range => source.locate(range).span;
   // The statements of an imported macro are in another file.
   const isInFile = ({ start }: Range): boolean => source.fileAt(start).start === file.start;
@@ -80,7 +80,7 @@ export async function describeState({ spec, state, before, step }: StateRequest)
     blocked: groupBlocked(stepper.blocked(state)),
     ending: stepper.ending(arrived ?? state),
     claims: stepper.claims(state).map(describeClaim),
-    markers: positions.map(({ process, label }) => ({ process, ...label.span })),
+    markers: isTla(spec) ? markers.filter(isInFile).map((each) => ({ ...each, ...inFile(each) })) : markers,
     taken: taken && inFile(taken),
     takenIn: file.start === 0 ? undefined : file.source.name,
     executed: executed.filter(isInFile).map(inFile),
@@ -103,9 +103,18 @@ function describeClaim({ name, kind, value, why, fault }: ClaimValue): ClaimView
   };
 }
 
+/** Returns the processes, each with its label unless it is done. */
+function positionsIn(stepper: Stepper, state: StepperState): readonly { process: string; span: Range | undefined }[] {
+  const { actions, stateOf } = engineOf(stepper.model);
+  if (actions === undefined)
+    return processPositions(stepper, state).map(({ process, label }) => ({ process, span: label.span }));
+  const positions = actions.positions(stateOf(state.values));
+  return positions.map(({ process, span }) => ({ process: process.name + formatArguments(process.arguments), span }));
+}
+
 function processNames(stepper: Stepper): readonly string[] {
   const [first] = stepper.initialStates(1);
-  return first === undefined ? [] : processPositions(stepper, first).map(({ process }) => process);
+  return first === undefined ? [] : positionsIn(stepper, first).map(({ process }) => process);
 }
 
 /** Returns the range of an action, or the statements from a label to the next one. */

@@ -1,5 +1,4 @@
 import type { Diagnostic } from "../base/diagnostic.js";
-import type { Span } from "../base/source.js";
 import type { Calls } from "./calls.js";
 import type { Datum } from "./datum.js";
 import type { Language } from "./language.js";
@@ -7,7 +6,7 @@ import type { Outline } from "./outline.js";
 import type { Permutation } from "./permutations.js";
 import type { CheckResult, Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
 import type { SearchCounters } from "./search-counters.js";
-import type { StepCode } from "./step-code.js";
+import type { ActionCode, StepCode } from "./step-code.js";
 import type { TemporalSemantics } from "./temporal.js";
 import type { Fault, TransitionSystem } from "./transition-system.js";
 import type { Type } from "./types.js";
@@ -32,8 +31,8 @@ export interface Engine<S> {
   shows(state: S, after?: S): TraceState["shows"];
   /** Describes a branch, by its index among those of `TransitionSystem.successors`, up to an error if it fails. */
   describeStep(state: S, branch: number): TraceStep;
-  /** Describes all branches of `TransitionSystem.successors`, in the same order. */
-  branches(state: S): readonly Branch<S>[];
+  /** Describes all branches of `TransitionSystem.successors`, in the same order. Brief ones may lack `effects`. */
+  branches(state: S, isBrief?: boolean): readonly Branch<S>[];
   calls(): Calls<S>;
   /**
    * Compiles an expression about single states, which can use what the spec declares. The value of a `condition` is
@@ -42,6 +41,8 @@ export interface Engine<S> {
   query(text: string, kind: "value" | "condition"): Query<S> | { readonly diagnostics: readonly Diagnostic[] };
   /** Missing if the language has no statements. */
   readonly code?: StepCode<S>;
+  /** Present if `code` is missing. */
+  readonly actions?: ActionCode<S>;
   /** Explains the value of an invariant or reachable, by its index into `Outline.claims`. */
   explain(claim: number, state: S): Explanation;
   blocked(state: S): readonly Wait[];
@@ -74,8 +75,6 @@ export interface Branch<S> {
   readonly step: TraceStep;
   readonly next: S | undefined;
   readonly fault: Fault | undefined;
-  /** In a language without statements, the definition that names the step. */
-  readonly span?: Span;
 }
 
 /** An expression about a state that the spec does not contain, for example one that the user types. */

@@ -371,8 +371,8 @@ export interface TraceStep {
   readonly mark?: string | undefined;
   /** The participant that takes the step, if the spec names it: `lock service`. */
   readonly actor?: string | undefined;
-  /** For an action that translates a label of PlusCal: its process, and the label at which that arrives. */
-  readonly process?: (AlgorithmProcess & { readonly to: string | undefined }) | undefined;
+  /** For an action that translates a label of PlusCal: its process, and the labels before and after the step. */
+  readonly process?: (AlgorithmProcess & { readonly from: string; readonly to: string | undefined }) | undefined;
   readonly doc: string | undefined;
   /** Names bound by `pick`, `let` and `receive`, in order. */
   readonly bindings: readonly NamedValue[];

@@ -1,7 +1,7 @@
 import type { Span } from "../base/source.js";
 import type { Datum } from "./datum.js";
 import type { Branch } from "./engine.js";
-import type { TraceStep, Wait } from "./result.js";
+import type { AlgorithmProcess, TraceStep, Wait } from "./result.js";
 
 /** What the statements of steps do, in a language that has statements. Diagrams and replays use it. */
 export interface StepCode<S> {
@@ -16,12 +16,26 @@ export interface StepCode<S> {
   hasFewInstances(step: TraceStep): boolean;
 }
 
+/** What the formulas of steps do, in a language without statements. */
+export interface ActionCode<S> extends Pick<StepCode<S>, "branches" | "eachBlocked"> {
+  /** Returns the processes of PlusCal, in the order of the text. */
+  positions(state: S): readonly ProcessPosition[];
+}
+
+export interface ProcessPosition {
+  readonly process: AlgorithmProcess;
+  /** Its label in the algorithm; undefined if it is done. */
+  readonly span: Span | undefined;
+}
+
 /** A read or an assignment of a variable, by its index into `Engine.variables`. */
 export interface Access {
   readonly kind: "read" | "write";
   readonly slot: number;
   /** The element; undefined for the whole variable. */
   readonly key: Datum | undefined;
+  /** In TLA+, the keys that follow: `"term"` in `node[1].term`. */
+  readonly innerKeys?: readonly Datum[];
 }
 
 export interface ExecutedBranch<S> extends Branch<S> {

@@ -33,7 +33,7 @@ export async function buildInterpretedGraph(
   };
   const expand = (state: unknown, id: number): void => {
     const from = present(nodeOf[id]);
-    for (const { step, next } of engine.branches(state)) {
+    for (const { step, next } of engine.branches(state, true)) {
       if (next === undefined) continue;
       const whole = formatStep(step) + formatChoices(step);
       const to = present(nodeOf[traversal.add(next, 0, id)]);

@@ -175,7 +175,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
 
   blocked(state: StepperState): readonly BlockedStep[] {
     const from = this.#stateOf(state);
-    const enabled = new Set(this.#engine.branches(from).map(({ step }) => actorKey(step)));
+    const enabled = new Set(this.#engine.branches(from, true).map(({ step }) => actorKey(step)));
     return this.#engine
       .blocked(from)
       .filter((wait) => !enabled.has(actorKey({ ...wait, arguments: wait.ways[0]?.arguments ?? [] })))
@@ -187,7 +187,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const from = this.#stateOf(state);
     const outside = model.constraints.find((_, index) => system.constraint(index, from) === false);
     if (outside !== undefined) return { outside: outside.name };
-    if (this.#engine.branches(from).length > 0) return undefined;
+    if (this.#engine.branches(from, true).length > 0) return undefined;
     const mayTerminate = system.mayTerminate(from);
     if (typeof mayTerminate !== "boolean") return { fault: mayTerminate };
     return mayTerminate ? "done" : "deadlock";

@@ -178,7 +178,7 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/modules": { folders: ["base", "tla/core", "tla/syntax", "tla/library"] },
   "tla/memo": { folders: ["engine", "tla/values", "tla/library"] },
   "tla/evaluate": { folders: ["base", "engine", "tla/core", "tla/values", "tla/library", "tla/memo"] },
-  "tla/engine": { folders: [...tla, "tla/library", "tla/memo", "tla/evaluate"] },
+  "tla/engine": { folders: [...tla, "tla/syntax", "tla/library", "tla/memo", "tla/evaluate"] },
   "tla/temporal": { folders: [...outline, "tla/core", "tla/values", "tla/evaluate", "tla/engine"] },
   "tla/packed": { folders: [...tla, ...compiled, "search/storage", "tla/engine", "tla/temporal"] },
   /** What `everystep tlc` needs to know of a model. */

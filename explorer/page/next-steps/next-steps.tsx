@@ -8,6 +8,7 @@ import { takeRandomStep } from "../trace/playback.js";
 import { textWithoutActor } from "../trace/step-text.js";
 import { Prose } from "../widgets/prose.jsx";
 import { Avoidability } from "./avoidability.jsx";
+import { byProcess } from "./by-process.js";
 import { stepNumbers } from "./step-keys.js";
 
 /** More steps than these are shown on request. */
@@ -29,8 +30,14 @@ function Steps({ session, shown: { view, walk } }: { readonly session: Session; 
   const listed = all.value ? steps : steps.slice(0, MAX_LISTED);
   const groups = new Map<string, { readonly step: StepperStep; readonly number: number }[]>();
   const numbers = stepNumbers(view);
-  for (const [at, step] of listed.entries())
-    groups.set(step.actor, [...(groups.get(step.actor) ?? []), { step, number: numbers[at] ?? 0 }]);
+  for (const [at, step] of listed.entries()) {
+    const { actor } = byProcess(step);
+    groups.set(actor, [...(groups.get(actor) ?? []), { step, number: numbers[at] ?? 0 }]);
+  }
+  const rankOf = (actor: string): number => (processes.includes(actor) ? processes.indexOf(actor) : processes.length);
+  // A translation of PlusCal lists procedures and single processes first.
+  const isAlgorithm = steps.some(({ step }) => step.process !== undefined);
+  const sorted = [...groups].sort(([one], [other]) => (isAlgorithm ? rankOf(one) - rankOf(other) : 0));
   const list = useRef<HTMLElement>(null);
   // Taking a step can remove its button. The focus then stays in the list.
   const hadFocus = list.current?.contains(document.activeElement);
@@ -58,7 +65,7 @@ function Steps({ session, shown: { view, walk } }: { readonly session: Session; 
           <Prose text={endingText(ending)} />
         </p>
       )}
-      {[...groups].map(([actor, group]) => (
+      {sorted.map(([actor, group]) => (
         <div key={actor} class="group" data-actor={actor}>
           <h4 class={processes.includes(actor) && group[0] ? colourOf(group[0].step.step) : undefined}>{actor}</h4>
           <ol>
@@ -105,7 +112,8 @@ interface StepProps {
   readonly violated: readonly string[];
 }
 
-function Step({ session, step, number, violated }: StepProps) {
+function Step({ session, step: given, number, violated }: StepProps) {
+  const step = byProcess(given);
   const breaks = step.breaks.filter((name) => !violated.includes(name));
   const [name = "", ...sentence] = textWithoutActor(step).split(" — ");
   return (
@@ -114,7 +122,7 @@ function Step({ session, step, number, violated }: StepProps) {
       class={step.step.says ? "step has-sentence" : "step"}
       title={step.changes.join("\n")}
       disabled={step.state === undefined}
-      onClick={() => session.take(step)}
+      onClick={() => session.take(given)}
     >
       <span class="number">{number}</span>{" "}
       <span class="what">

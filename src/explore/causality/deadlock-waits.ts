@@ -1,3 +1,4 @@
+import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import type { BlockedBranch } from "../../engine/step-code.js";
@@ -41,8 +42,8 @@ export function withWaits(causality: Causality, trace: Trace, model: Outline): C
   engine.system.successors(state, { step: stop, fault: stop });
   if (isEnabled || engine.system.mayTerminate(state) !== false) return causality;
   const waits = causality.columns.map(() => new Map<string, readonly string[]>());
-  engine.code?.eachBlocked(state, (branch) => {
-    const { step } = branch;
+  (engine.code ?? engine.actions)?.eachBlocked(state, (branch) => {
+    const step = asLabelStep(branch.step);
     const column = causality.columns.indexOf(participantOf(step));
     const own = waits[column];
     if (own === undefined || own.size >= MAX_WAITS) return;
@@ -83,7 +84,7 @@ function variableCause(
   const text = value.length <= MAX_VALUE ? `${now.text} = ${value}` : now.text;
   const writes = causality.events.filter(({ state }) => !isSameDatum(at(state).valueBefore(), at(state).valueAfter()));
   // The last change of a collection need not concern the element that blocks.
-  if (/^[[{]/.test(value)) return { text, isExternal: writes.some((write) => write.column !== column) };
+  if (/^([[{]|<<)/.test(value)) return { text, isExternal: writes.some((write) => write.column !== column) };
   const writer = writes.at(-1)?.column;
   if (writer === undefined || writer === column) return { text, isExternal: false };
   return { text: `${text}, written by ${causality.columns[writer]}`, isExternal: true };

@@ -5,7 +5,8 @@ import type { Trace, TraceStep, TraceVariable } from "../../engine/result.js";
 import type { ExecutedBranch } from "../../engine/step-code.js";
 import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
-import { formatArguments, formatDatum, formatKey } from "../../report/values.js";
+import { entriesOf } from "../../report/untyped-values.js";
+import { currentNotation, formatArguments, formatDatum, formatKey } from "../../report/values.js";
 import { engineOf, valuesOf } from "../engine-of.js";
 
 /** A variable, one element of it, or the label of a process, which a step of a trace reads or writes. */
@@ -35,8 +36,7 @@ export function findSharedAccesses(
   failing: TraceStep | undefined,
 ): readonly (readonly SharedAccess[])[] {
   const engine = engineOf(model);
-  if (engine.code === undefined) return [];
-  const [code, { variables }] = [present(engine.code), engine];
+  const [code, { variables }] = [present(engine.code ?? engine.actions), engine];
   const after = trace.loop?.back ?? failing;
   const steps = [...trace.states.slice(1).map(({ step }) => step), ...(after === undefined ? [] : [after])];
   let state: unknown;
@@ -47,8 +47,13 @@ export function findSharedAccesses(
     const wanted = step && identityOf(step);
     const branches = (step ? code.branches(state, step) : []).filter((branch) => identityOf(branch.step) === wanted);
     // Each state follows from the one before it, so comparing the last one checks them all.
-    const isCertain = branches.length === 1 && at < steps.length - 1;
+    const isCertain = branches.length === 1 && at < steps.length - 1 && engine.code !== undefined;
     const branch = isCertain ? branches[0] : branches.find((each) => isSameDatum(valuesOf(engine, each.next), next));
+    // An action of TLA+ that reads a register or draws a number may have other branches than during the search.
+    if (branch === undefined && engine.code === undefined) {
+      state = undefined;
+      return [];
+    }
     if (branch === undefined || step === undefined) throw new RangeError(`step ${at + 1} is none of ${model.name}`);
     state = branch.next;
     return accessesOf(branch, step, variables).map((access) =>
@@ -93,9 +98,10 @@ export function describeAccess(
 ): SharedAccess {
   const valueIn = (values: readonly Datum[]): Datum => {
     const whole = values[slot] ?? null;
-    if (key === undefined || !hasForm(whole, "function")) return whole;
+    const isFunction = hasForm(whole, "function") || currentNotation().sequenceIsFunction;
+    if (key === undefined || !isFunction) return whole;
     const isKey = (each: Datum): boolean => (typeof key === "object" ? isSameDatum(each, key) : each === key);
-    return whole.function.find(([each]) => isKey(each))?.[1] ?? null;
+    return entriesOf(whole).find(([each]) => isKey(each))?.[1] ?? null;
   };
   const path = formatPath(variables[slot], key);
   const isLabel = variables[slot]?.role === "pc";

@@ -25,7 +25,7 @@ export function engineOf(
   claims: readonly number[],
   temporal: () => TemporalSemantics<State>,
 ): Engine<State> {
-  const { machine, spec } = model;
+  const { machine } = model;
   const ofKind = (kind: string) => claims.filter((claim) => present(machine.claims[claim]).kind === kind);
   const [invariants, stepInvariants] = [ofKind("invariant"), ofKind("step invariant")];
   const steps = new StepDescriber(machine);
@@ -37,12 +37,17 @@ export function engineOf(
     reachables: [],
     stepInvariants,
     constants: model.constants.map(({ value }) => value),
-    variables: spec.variables.map(({ name }) => ({ name, role: "variable", process: undefined })),
+    variables: steps.processes.variables(),
     values: ({ values }) => Array.from(values, (value) => toDatum(machine.heap, value)),
     stateOf: (values) => stateOf(machine, values),
     shows: compileAlias(machine),
     describeStep: (state, branch) => steps.step(state, branch),
-    branches: (state) => steps.branches(state),
+    branches: (state, isBrief) => steps.branches(state, isBrief),
+    actions: {
+      branches: (state) => steps.branches(state, true),
+      eachBlocked: (state, visit) => steps.eachBlocked(state, visit),
+      positions: (state) => steps.processes.positions(state),
+    },
     calls: () => callsOf(machine, steps, (other) => engineOf({ ...model, machine: other }, claims, temporal)),
     query: (text, kind) => {
       const query = queries.get(`${kind} ${text}`) ?? compileQuery(machine, text, kind);

@@ -2,6 +2,7 @@ import { type Diagnostic, error, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type { Algorithm } from "../syntax/ast.js";
 import { checksum, printedAlgorithm } from "./checksum.js";
+import { KEYWORD } from "./words.js";
 
 interface Found {
   readonly algorithm: Algorithm | undefined;
@@ -17,7 +18,7 @@ export function findAlgorithm(text: string, start: number): Found {
     start: start + index,
     end: start + index + match.length,
   });
-  const keyword = /--(?:algorithm|fair\s+algorithm)\b/.exec(text);
+  const keyword = KEYWORD.exec(text);
   if (keyword === null) return { algorithm: undefined, diagnostics: [] };
   const span = spanOf(keyword);
   const begin = /BEGIN +TRANSLATION(.*)/.exec(text);
@@ -49,7 +50,6 @@ function algorithmChecksum(text: string, keyword: RegExpExecArray): string | und
   if (keyword[0].startsWith("--fair")) return checksum("fair");
   const options = /PlusCal\s+options\s*\(([^)]{0,1000})/.exec(text)?.[1] ?? "";
   if (/version|labelRoot|termination/.test(options)) return undefined;
-  const lines = text.slice(text.lastIndexOf("\n", keyword.index) + 1).split(LINE_BREAK);
-  const printed = printedAlgorithm(lines, /\b[ws]f\b/.exec(options)?.[0] ?? "unfair");
+  const printed = printedAlgorithm(text, /\b[ws]f\b/.exec(options)?.[0] ?? "unfair");
   return printed === undefined ? undefined : checksum(printed);
 }

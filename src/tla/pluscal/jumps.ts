@@ -7,6 +7,7 @@ import {
   type Assignment,
   type Formula,
   hasInnerLabel,
+  isEndless,
   type Routine,
   type Statement,
   splitAtLabels,
@@ -111,11 +112,11 @@ export class Jumps {
 /** Sorts each multiple assignment by name, except those that follow `while TRUE` in its step. */
 function sortAssignments(block: readonly Statement[]): void {
   let isReached = true;
-  for (const { kind, label, formulas, assignments, blocks } of block) {
+  for (const each of block) {
+    const { label, assignments, blocks } = each;
     if (!isReached && label === "") continue;
     assignments.sort((one, other) => Number(one.name > other.name) - Number(one.name < other.name));
     for (const inner of blocks) sortAssignments(inner);
-    const condition = kind === "while" ? formulas.flat(2).map(({ text }) => text) : [];
-    isReached = !["TRUE", "(TRUE)"].includes(condition.join(""));
+    isReached = !isEndless(each);
   }
 }

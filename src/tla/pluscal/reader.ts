@@ -150,7 +150,9 @@ export class Reader {
   /** Reads a statement, a call of a macro or a block in braces, with its label. */
   #labelled(): Statement[] {
     const { words } = this;
+    const { offset } = words;
     const label = words.peek(1) === ":" ? words.next() : "";
+    const span = words.spanFrom(offset);
     if (label !== "") {
       words.next();
       if (words.accept("+")) this.#mentions.plusLabels.push(label);
@@ -160,27 +162,32 @@ export class Reader {
       if (words.at("{")) return this.#body("");
       return this.#macros.has(words.peek()) && words.peek(1) === "(" ? this.#macroCall() : [this.#statement()];
     });
-    if (label !== "" && statements[0] !== undefined) statements[0].label = label;
+    if (label !== "" && statements[0] !== undefined) {
+      statements[0].label = label;
+      statements[0].spans.unshift(span);
+    }
     return statements;
   }
 
   #statement(): Statement {
     const { words } = this;
-    if (words.accept("if")) return this.#closed(this.#if());
+    const { offset } = words;
+    if (words.accept("if")) return this.#closed(this.#if(offset));
     if (words.accept("while")) {
       const formulas = [this.#condition("do")];
-      return this.#closed(statement("while", { formulas, blocks: [this.#block()] }));
+      return this.#closed(statement("while", { formulas, spans: [words.spanFrom(offset)], blocks: [this.#block()] }));
     }
     if (words.accept("either")) {
+      const spans = [words.spanFrom(offset)];
       const blocks = [this.#block()];
       while (words.accept("or")) blocks.push(this.#block());
-      return this.#closed(statement("either", { blocks }));
+      return this.#closed(statement("either", { blocks, spans }));
     }
     if (words.accept("with")) {
       if (this.#hasBraces) words.expect("(");
-      return this.#closed(this.#with());
+      return this.#closed(this.#with(offset));
     }
-    const simple = this.#simple();
+    const simple = { ...this.#simple(), spans: [words.spanFrom(offset)] };
     words.accept(";");
     return simple;
   }
@@ -197,20 +204,25 @@ export class Reader {
     return condition;
   }
 
-  #if(): Statement {
+  #if(start: number): Statement {
     const formulas = [this.#condition("then")];
+    const spans = [this.words.spanFrom(start)];
     const blocks = [this.#block()];
-    if (this.words.accept("elsif")) blocks.push([this.#nested(() => this.#if())]);
+    const { offset } = this.words;
+    if (this.words.accept("elsif")) blocks.push([this.#nested(() => this.#if(offset))]);
     else blocks.push(this.words.accept("else") ? this.#block() : []);
-    return statement("if", { formulas, blocks });
+    return statement("if", { formulas, blocks, spans });
   }
 
-  #with(): Statement {
+  #with(start: number): Statement {
     const { words } = this;
     const binding = { name: words.next(), detail: words.next(), formulas: [words.formula()] };
+    const spans = [words.spanFrom(start)];
     words.accept(",", ";");
-    const body = words.accept(this.#hasBraces ? ")" : "do") ? this.#block() : [this.#nested(() => this.#with())];
-    return statement("with", { ...binding, blocks: [body] });
+    const body = words.accept(this.#hasBraces ? ")" : "do")
+      ? this.#block()
+      : [this.#nested(() => this.#with(words.offset))];
+    return statement("with", { ...binding, blocks: [body], spans });
   }
 
   #simple(): Statement {
@@ -237,11 +249,16 @@ export class Reader {
 
   #macroCall(): Statement[] {
     const { words } = this;
+    const { offset } = words;
     const { parameters = [], body = [] } = this.#macros.get(words.next()) ?? {};
     const operands = this.#inParentheses(() => words.formula());
+    const call = words.spanFrom(offset);
     words.accept(";");
     const values = new Map(parameters.map((name, index) => [name, operands[index] ?? []]));
-    return body.map((each) => this.#expand(each, values));
+    return body.map((each, at) => ({
+      ...this.#expand(each, values),
+      spans: at === 0 ? [call, ...each.spans] : each.spans,
+    }));
   }
 
   #expand(original: Statement, values: ReadonlyMap<string, Formula>): Statement {

@@ -1,8 +1,9 @@
 /*
- * The tree of a PlusCal algorithm. It serves only `chksum(pcal)`, the CRC-32 of the translator's own tree as text.
+ * The tree of a PlusCal algorithm. It locates labels, and yields `chksum(pcal)`, the CRC-32 of the translator's tree.
  * The translator prints that tree after it has changed it, so the files of this folder repeat those changes: macros
  * are expanded, labels added, clashing names renamed, and jumps in nested statements turned into assignments.
  */
+import type { Span } from "../../base/source.js";
 
 /** Thrown if the checksum of an algorithm cannot be computed. There is no warning then. */
 export class Unreadable extends Error {}
@@ -34,12 +35,14 @@ export interface Statement {
   assignments: Assignment[];
   /** The branches of `if` and `either`, or the body of `while` and `with`. */
   blocks: Statement[][];
+  /** Its label, the calls of macros that it comes from, and its own text without its blocks. */
+  spans: Span[];
   /** True for an `if` or `either` with a label at any depth. Set when the jumps are replaced. */
   isSplit?: boolean;
 }
 
 export function statement(kind: string, fields: Partial<Statement> = {}): Statement {
-  return { kind, label: "", name: "", detail: "", formulas: [], assignments: [], blocks: [], ...fields };
+  return { kind, label: "", name: "", detail: "", formulas: [], assignments: [], blocks: [], spans: [], ...fields };
 }
 
 export interface Variable {
@@ -89,6 +92,12 @@ export function splitAtLabels(statements: readonly Statement[]): { head: Stateme
     (groups.at(-1) ?? head).push(each);
   }
   return { head, groups };
+}
+
+/** True for `while TRUE`, which the translator does not test. */
+export function isEndless({ kind, formulas }: Statement): boolean {
+  const condition = kind === "while" ? formulas.flat(2).map(({ text }) => text) : [];
+  return ["TRUE", "(TRUE)"].includes(condition.join(""));
 }
 
 export function hasInnerLabel({ blocks }: Statement): boolean {

@@ -1,4 +1,5 @@
 /* The tokens of an algorithm. */
+import type { Span } from "../../base/source.js";
 import { endOfComment } from "../syntax/lexer.js";
 import { SPELLINGS } from "../syntax/operators.js";
 import { normalized } from "./formulas.js";
@@ -22,19 +23,33 @@ function tokenPattern(): RegExp {
   return new RegExp(`${others}|${symbols.join("|")}|\\n|\\S`, "g");
 }
 
-function withoutTabs(line: string): string {
-  return line.split("\t").reduce((text, part) => text + " ".repeat(8 - (text.length % 8)) + part);
+/** Replaces tabs by spaces and line ends by `\n`. `offsets` has the place in `written` of each character. */
+function normalize(written: string): { readonly text: string; readonly offsets: readonly number[] } {
+  const offsets: number[] = [];
+  let lineStart = 0;
+  const text = written.replace(/\r\n?|[\n\t]|[^\r\n\t]+/g, (part, offset: number) => {
+    const plain = part === "\t" ? " ".repeat(8 - ((offsets.length - lineStart) % 8)) : part.replace(/\r\n?/, "\n");
+    for (let at = 0; at < plain.length; at++) offsets.push(offset + at);
+    if (plain === "\n") lineStart = offsets.length;
+    return plain;
+  });
+  return { text, offsets };
 }
 
+export const KEYWORD = /--(?:algorithm|fair\s+algorithm)\b/;
+
 export class Words {
-  readonly #words: (Word & { readonly line: number })[] = [];
+  readonly #words: (Word & { readonly line: number; readonly offset: number })[] = [];
   #index = 0;
 
-  /** `lines` starts with the line of `--algorithm`. The tokens are those after it, up to the end of its comment. */
-  constructor(lines: readonly string[]) {
-    const text = lines.map(withoutTabs).join("\n");
+  /**
+   * `written` begins with the line of `--algorithm`, at the offset `start`. The tokens are those after that keyword, up
+   * to the end of its comment.
+   */
+  constructor(written: string, start: number) {
+    const { text, offsets } = normalize(written);
     const pattern = tokenPattern();
-    pattern.lastIndex = text.indexOf("--algorithm") + "--algorithm".length;
+    pattern.lastIndex = text.indexOf("algorithm", text.search(KEYWORD)) + "algorithm".length;
     let line = 0;
     let lineStart = 0;
     let commentEnd = 0;
@@ -44,8 +59,20 @@ export class Words {
       else if (index < commentEnd) pattern.lastIndex = Math.min(pattern.lastIndex, commentEnd);
       else if (word === "*)") break;
       else if (word === "(*") commentEnd = endOfComment(text, index) ?? text.length;
-      else if (!word.startsWith("\\*")) this.#words.push({ text: word, column: index - lineStart, line });
+      else if (!word.startsWith("\\*"))
+        this.#words.push({ text: word, column: index - lineStart, line, offset: start + (offsets[index] ?? 0) });
     }
+  }
+
+  /** The offset of the next token. */
+  get offset(): number {
+    return this.#words[this.#index]?.offset ?? 0;
+  }
+
+  /** Returns the text from an offset up to the last token that was read. */
+  spanFrom(start: number): Span {
+    const last = this.#words[this.#index - 1];
+    return { start, end: last === undefined ? start : last.offset + last.text.length };
   }
 
   peek(distance = 0): string {

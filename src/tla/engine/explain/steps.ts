@@ -1,14 +1,18 @@
 import { present } from "../../../base/present.js";
 import { lineAt } from "../../../base/sources/locate.js";
-import type { Branch } from "../../../engine/engine.js";
 import type { TraceStep, Wait } from "../../../engine/result.js";
+import type { BlockedBranch, ExecutedBranch } from "../../../engine/step-code.js";
 import { Level, type Term } from "../../evaluate/index.js";
+import { executedFrom } from "../../pluscal/labels.js";
 import { type NamedAction, wholeSpan } from "../actions.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
 import { type Ending, endingsOf } from "../system.js";
+import { accessesOf } from "./accesses.js";
 import { datumOf, namedValues, Parts } from "./parts.js";
 import { decidingParts } from "./predicate.js";
+import { Processes } from "./processes.js";
+import { effectsOf } from "./step-effects.js";
 import { oneLine } from "./text.js";
 import { Node, type Trail, Walk } from "./walk.js";
 import { witnessesOf } from "./witnesses.js";
@@ -18,11 +22,13 @@ const MAX_BLOCKED_VISITS = 10_000;
 
 /** Describes the steps of a machine, and why there are none. */
 export class StepDescriber {
+  readonly processes: Processes;
   readonly #machine: Machine;
   readonly #nodes = new Map<number, Node>();
 
   constructor(machine: Machine) {
     this.#machine = machine;
+    this.processes = new Processes(machine);
   }
 
   step(state: State, branch: number): TraceStep {
@@ -31,18 +37,33 @@ export class StepDescriber {
     // An action that reads registers may have other branches now than during the search.
     if (instance === undefined) return this.#describe(this.#whole());
     const own = endings.filter((each) => each.instance === instance);
-    return present(this.#stepsOf(state, instance, own).at(-1)).step;
+    return this.#withEffects(present(this.#stepsOf(state, instance, own).at(-1))).step;
   }
 
-  branches(state: State): readonly Branch<State>[] {
+  branches(state: State, isBrief = false): readonly ExecutedBranch<State>[] {
     const byInstance = new Map<number, Ending[]>();
     for (const ending of endingsOf(this.#machine, state)) {
       if (byInstance.get(ending.instance)?.push(ending) === undefined) byInstance.set(ending.instance, [ending]);
     }
-    return [...byInstance].flatMap(([instance, endings]) => {
-      const steps = this.#stepsOf(state, instance, endings);
-      return endings.map(({ next, fault }, at) => ({ ...present(steps[at]), next, fault }));
-    });
+    const all = [...byInstance].flatMap(([instance, endings]) => this.#stepsOf(state, instance, endings));
+    return isBrief ? all : all.map((branch) => this.#withEffects(branch));
+  }
+
+  /** Visits the blocked branches. A process of PlusCal has only those of the label at which it is. */
+  eachBlocked(state: State, visit: (branch: BlockedBranch) => void): void {
+    const { evaluator, instances } = this.#machine;
+    let process: Pick<TraceStep, "process"> = {};
+    const blocked = ({ action, evaluations }: Trail): boolean => {
+      const step = { ...this.#describe(action), ...process };
+      visit({ step, accesses: accessesOf(evaluator, evaluations), mailbox: undefined });
+      return true;
+    };
+    load(this.#machine, state);
+    const walk = new Walk(evaluator, false, { end: () => true, blocked }, MAX_BLOCKED_VISITS);
+    for (const [index, action] of instances.entries()) {
+      process = this.processes.describe(index, state);
+      if (process.process?.from === process.process?.to) walk.run([this.#nodeOf(index)], action);
+    }
   }
 
   /** Lists the first false guard of each branch, once for each action and place in the text. */
@@ -81,11 +102,7 @@ export class StepDescriber {
   }
 
   /** Describes branches of one instance. Each gets the choices of a walk that ends in the same successor. */
-  #stepsOf(
-    state: State,
-    instance: number,
-    endings: readonly Ending[],
-  ): readonly Pick<Branch<State>, "step" | "span">[] {
+  #stepsOf(state: State, instance: number, endings: readonly Ending[]): readonly ExecutedBranch<State>[] {
     const { evaluator, instances, next, effects } = this.#machine;
     const action = present(instances[instance]);
     const found = new Map(endings.map((each): [string, Trail[]] => [each.next?.values.join() ?? "fault", []]));
@@ -99,15 +116,36 @@ export class StepDescriber {
     effects.beginState();
     const walk = new Walk(evaluator, false, { end });
     if (!walk.run([this.#nodeOf(instance)], action) && walk.latest) found.get("fault")?.push(walk.latest);
+    // After an error, these are the values that the branch has assigned.
+    const partial = next.slice();
     return endings.map((ending) => {
       const trails = found.get(ending.next?.values.join() ?? "fault") ?? [];
       load(this.#machine, state, ending.next);
       const trail = trails.length > 1 ? trails.shift() : trails[0];
       const witnesses = witnessesOf(trail?.guards.filter(({ level }) => level === Level.state) ?? []);
       const named = trail?.action ?? action;
-      const step = { ...this.#describe(named), ...(witnesses.length > 0 && { witnesses }) };
-      return { step, span: wholeSpan(named, evaluator) };
+      const step = {
+        ...this.#describe(named),
+        ...(witnesses.length > 0 && { witnesses }),
+        ...this.processes.describe(instance, ending.next),
+      };
+      const accesses = () => {
+        load(this.#machine, state, ending.next);
+        if (ending.next === undefined) next.set(partial);
+        return accessesOf(evaluator, trail?.evaluations ?? []);
+      };
+      const label = this.processes.places[instance]?.label;
+      const executed = () => (label ? executedFrom(label, trail?.choices ?? []) : [wholeSpan(named, evaluator)]);
+      return { step, next: ending.next, fault: ending.fault, accesses, executed };
     });
+  }
+
+  /** A branch that no walk has found has no accesses, and gets no effects. */
+  #withEffects(branch: ExecutedBranch<State>): ExecutedBranch<State> {
+    const accesses = branch.accesses();
+    if (accesses.length === 0) return branch;
+    const effects = effectsOf(this.#machine, this.processes, branch.step, accesses);
+    return { ...branch, step: { ...branch.step, effects } };
   }
 
   #describe({ name, doc, arguments: terms, bindings }: NamedAction): TraceStep {

@@ -1,6 +1,6 @@
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Declaration, Expr, ExprNode } from "../../core.js";
-import { type Evaluator, Level, type Term } from "../../evaluate/index.js";
+import { type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
 import { force, forEach, subsets, UNSET, type Value, ValueError } from "../../values/index.js";
 import { type NamedAction, named } from "../actions.js";
 import { type Binding, calledDefinition, MAX_DEPTH, partOf, unfolded } from "../terms.js";
@@ -19,6 +19,18 @@ export interface Trail {
   /** The number of guards and assignments that it has passed. */
   readonly passed: number;
   readonly guards: readonly Node[];
+  readonly evaluations: readonly Evaluation[];
+  /** The index of the branch that it has taken at each `IF` and `\/` of actions. */
+  readonly choices: readonly number[];
+}
+
+/** A guard, a condition, a set to choose from, or the right side of an assignment. */
+export interface Evaluation {
+  readonly term: Term;
+  /** The index of the variable that it assigns. */
+  readonly assigns?: number;
+  /** True if the variable gets an element or a subset. */
+  readonly isChosen?: boolean;
 }
 
 /** Each function returns false to stop. */
@@ -107,7 +119,15 @@ export class Walk {
   run(nodes: readonly Node[], action: NamedAction): boolean {
     this.#assigned.fill(UNSET);
     this.#left = Math.max(this.#left, MIN_VISITS);
-    const trail = { action, mayRename: action.path.length <= 1, isInConjunction: false, passed: 0, guards: [] };
+    const trail = {
+      action,
+      mayRename: action.path.length <= 1,
+      isInConjunction: false,
+      passed: 0,
+      guards: [],
+      evaluations: [],
+      choices: [],
+    };
     try {
       this.#all(nodes, trail, (end) => this.#visitor.end(end), 0);
       return true;
@@ -137,18 +157,25 @@ export class Walk {
     if (this.#isGuard(node)) return this.#test(node, trail, rest);
     switch (expr.kind) {
       case "or":
-        return expr.items.every((item) => walk(item, { ...trail, mayRename: !trail.isInConjunction }));
+        return expr.items.every((item, at) =>
+          walk(item, { ...trail, mayRename: !trail.isInConjunction, choices: [...trail.choices, at] }),
+        );
       case "exists":
-        return this.#exists(node, expr, trail, rest, depth);
+        return this.#exists(node, expr, this.#reading(trail, node, setsOf(expr.binders)), rest, depth);
       case "forall": {
         const cases = node.cases(this.#left + 1).map((each) => each.node);
-        return this.#all(cases, chosen, rest, depth);
+        return this.#all(cases, this.#reading(chosen, node, setsOf(expr.binders)), rest, depth);
       }
-      case "if":
-        return walk(node.part(expr.condition).truth() ? expr.then : expr.else, chosen);
+      case "if": {
+        const here = this.#reading(chosen, node, [expr.condition]);
+        const isTrue = node.part(expr.condition).truth();
+        return walk(isTrue ? expr.then : expr.else, { ...here, choices: [...trail.choices, isTrue ? 0 : 1] });
+      }
       case "case": {
-        const arm = expr.arms.find(({ guard }) => node.part(guard).truth())?.value ?? expr.other;
-        return arm === undefined ? this.#test(node, trail, rest) : walk(arm, chosen);
+        const at = expr.arms.findIndex(({ guard }) => node.part(guard).truth());
+        const arm = expr.arms[at]?.value ?? expr.other;
+        const tested = expr.arms.slice(0, at < 0 ? undefined : at + 1).map(({ guard }) => guard);
+        return arm === undefined ? this.#test(node, trail, rest) : walk(arm, this.#reading(chosen, node, tested));
       }
       case "box":
         return walk(expr.action) && this.#unchanged(node.part(expr.subscript), node, trail, rest);
@@ -157,9 +184,11 @@ export class Walk {
       case "unary":
         if (expr.operator !== "unchanged") return this.#test(node, trail, rest);
         return this.#unchanged(node.part(expr.operand), node, trail, rest);
-      case "binary":
+      case "binary": {
         if (expr.operator !== "implies") return this.#assign(node, expr, trail, rest);
-        return node.part(expr.left).truth() ? walk(expr.right, chosen) : rest(trail);
+        const here = this.#reading(chosen, node, [expr.left]);
+        return node.part(expr.left).truth() ? walk(expr.right, here) : rest(here);
+      }
       default: {
         const inner = node.inner();
         if (inner === undefined) return this.#test(node, trail, rest);
@@ -176,7 +205,15 @@ export class Walk {
     return [...this.#evaluator.uses(term)].every((variable) => this.#assigned[this.#indexOf(variable)] !== UNSET);
   }
 
-  #test(node: Node, trail: Trail, rest: Rest): boolean {
+  /** Adds the parts of a node that the branch evaluates next. */
+  #reading(trail: Trail, { term }: Node, parts: readonly Expr[]): Trail {
+    const added = parts.map((expr) => ({ term: partOf(term, expr) }));
+    this.latest = { ...trail, evaluations: [...trail.evaluations, ...added] };
+    return this.latest;
+  }
+
+  #test(node: Node, before: Trail, rest: Rest): boolean {
+    const trail = this.#reading(before, node, [node.term.expr]);
     if (node.truth()) return rest({ ...trail, passed: trail.passed + 1, guards: [...trail.guards, node] });
     return this.#visitor.blocked?.(trail, node.term, undefined) ?? true;
   }
@@ -199,18 +236,21 @@ export class Walk {
     const index = ["equal", "in", "subsetEq"].includes(operator) ? this.#targetOf(partOf(node.term, left)) : -1;
     if (this.#assigned[index] !== UNSET) return this.#test(node, trail, rest);
     const { heap } = this.#evaluator;
+    const reading = this.#reading(trail, node, [right]);
+    const assignment = { term: partOf(node.term, right), assigns: index, isChosen: operator !== "equal" };
+    const after = { ...trail, passed: trail.passed + 1, evaluations: [...trail.evaluations, assignment] };
     let isEmpty = true;
     const visit = (value: Value): boolean => {
       isEmpty = false;
       this.#assigned[index] = force(heap, value);
-      const goesOn = --this.#left >= 0 && rest({ ...trail, passed: trail.passed + 1 });
+      const goesOn = --this.#left >= 0 && rest(after);
       this.#assigned[index] = UNSET;
       return goesOn;
     };
     const value = node.part(right).value();
     if (operator === "equal") return visit(value);
     if (!forEach(heap, operator === "in" ? value : subsets(heap, value), visit)) return false;
-    return !isEmpty || (this.#visitor.blocked?.(trail, node.term, partOf(node.term, right)) ?? true);
+    return !isEmpty || (this.#visitor.blocked?.(reading, node.term, partOf(node.term, right)) ?? true);
   }
 
   /** Assigns the variables of a tuple that have no value yet, and then tests `whole`. */

@@ -1,0 +1,107 @@
+import type { Datum } from "../../../engine/datum.js";
+import { isFieldName, notationOf } from "../../../engine/notation.js";
+import type { TraceStep } from "../../../engine/result.js";
+import type { Access } from "../../../engine/step-code.js";
+import { apply, fromDatum, kindOf, textOf, toDatum, tupleLength, type Value } from "../../values/index.js";
+import type { Machine } from "../machine.js";
+import { attempt } from "./parts.js";
+import type { Processes } from "./processes.js";
+
+/* Writes the accesses of a step as `TraceStep.effects`: `reads flag[2] = FALSE`, `turn := 1`, `changes log[1]`. */
+
+/** A longer value is left out. For `changes`, a report shows the difference of the two states. */
+const MAX_VALUE = 40;
+
+/** An access with the values of its part of the variable. They are undefined outside the domain. */
+interface Use {
+  readonly kind: Access["kind"];
+  readonly name: string;
+  readonly keys: readonly Datum[];
+  readonly path: string;
+  readonly before: Value | undefined;
+  readonly after: Value | undefined;
+}
+
+/**
+ * The machine must have the states of the step. The result omits the `pc` and `stack` of a process of PlusCal, and
+ * reads of what the step overwrites. It lists reads of own variables only if there are no others.
+ */
+export function effectsOf(
+  machine: Machine,
+  processes: Processes,
+  step: TraceStep,
+  accesses: readonly Access[],
+): string[] {
+  const { heap } = machine;
+  const self = JSON.stringify(step.process === undefined ? step.arguments[0] : step.process.self);
+  const brief = (value: Value | undefined): string | undefined => {
+    const text = value === undefined ? undefined : notationOf("tla").text(toDatum(heap, value), 2 * MAX_VALUE);
+    return text !== undefined && text.length <= MAX_VALUE && !text.includes("…") ? text : undefined;
+  };
+  const isLabel = (value: Value | undefined): value is Value => value !== undefined && kindOf(heap, value) === "string";
+  const distinct = new Map(accesses.map((access) => [JSON.stringify(access), access]));
+  const uses = [...distinct.values()].map((access) => useOf(machine, access));
+  const roleOf = ({ name, keys }: Use) => {
+    const isOwn = keys.length === 0 || self === undefined || JSON.stringify(keys[0]) === self;
+    return step.process !== undefined && isOwn ? processes.roleOf(name) : "shared";
+  };
+  const shared = uses.filter((use) => use.kind === "read" && roleOf(use) === "shared");
+  return uses.flatMap((use, at) => {
+    const { kind, name, keys, path, before, after } = use;
+    const role = roleOf(use);
+    const place = role === "local" && JSON.stringify(keys[0]) === self ? formatPath(name, keys.slice(1)) : path;
+    if (role === "control") return [];
+    if (kind === "read") {
+      const hides = (other: Use, index: number): boolean =>
+        other.kind === "write" && (index < at ? isWithin(use, other) : other.path === path);
+      const isOmitted = (role === "local" && shared.length > 0) || uses.some(hides);
+      const value = isOmitted ? undefined : brief(before);
+      return value === undefined ? [] : `reads ${place} = ${value}`;
+    }
+    if (name === "pc" && JSON.stringify(keys[0]) === self && keys.length <= 1 && isLabel(before) && isLabel(after))
+      return `${textOf(heap, before)} → ${textOf(heap, after)}`;
+    const value = keys.length === 0 && isSameShape(machine, use) ? undefined : brief(after);
+    if (value === undefined) return before === after ? [] : `changes ${path}`;
+    // A procedure resets its variables when it returns.
+    if (role === "local" && value === "defaultInitValue") return [];
+    if (before === after) return `${place} := ${value} (unchanged)`;
+    const isScalar = before !== undefined && !["set", "function"].includes(kindOf(heap, before));
+    const old = isScalar && shared.some((read) => read.path === path) ? brief(before) : undefined;
+    return `${place} := ${value}${old === undefined ? "" : ` (was ${old})`}`;
+  });
+}
+
+function useOf({ spec, heap, now, next }: Machine, { kind, slot, key, innerKeys = [] }: Access): Use {
+  const name = spec.variables[slot]?.name ?? "";
+  const keys = key === undefined ? [] : [key, ...innerKeys];
+  const partIn = (values: Int32Array) =>
+    attempt(() =>
+      keys.reduce<Value>((outer, each) => apply(heap, outer, fromDatum(heap, each)), values[slot] as Value),
+    );
+  return {
+    kind,
+    name,
+    keys,
+    path: formatPath(name, keys),
+    before: partIn(now),
+    after: partIn(kind === "read" ? now : next),
+  };
+}
+
+function isWithin(inner: Use, outer: Use): boolean {
+  return formatPath(inner.name, inner.keys.slice(0, outer.keys.length)) === outer.path;
+}
+
+/** True for two functions, unless they are sequences of different lengths. Their difference is easier to read. */
+function isSameShape({ heap }: Machine, { before, after }: Use): boolean {
+  if (before === undefined || after === undefined) return false;
+  return kindOf(heap, after) === "function" && tupleLength(heap, before) === tupleLength(heap, after);
+}
+
+function formatPath(name: string, keys: readonly Datum[]): string {
+  const parts = keys.map((key) => {
+    const isField = typeof key === "object" && key !== null && "string" in key && isFieldName(key.string);
+    return isField ? `.${key.string}` : `[${notationOf("tla").key(key)}]`;
+  });
+  return name + parts.join("");
+}
