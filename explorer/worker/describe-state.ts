@@ -1,11 +1,12 @@
 import type { ClaimValue, Ending, StepperState, StepperStep } from "everystep";
-import type { TraceVariable } from "../../src/engine/result.js";
+import type { TraceStep, TraceVariable, Wait } from "../../src/engine/result.js";
 import { actionsOf, engineOf } from "../../src/explore/engine-of.js";
 import { executedText } from "../../src/explore/executed-text.js";
 import { findStep, type Stepper } from "../../src/explore/stepper.js";
 import { processPositions } from "../../src/explore/walk-text.js";
 import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
+import { formatStep } from "../../src/report/step.js";
 import { formatArguments, formatBindings, formatBrief } from "../../src/report/values.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
@@ -62,6 +63,7 @@ interface StateRequest {
 
 export async function describeState({ spec, state, before, step }: StateRequest): Promise<View> {
   const stepper = await stepperOf(spec);
+  const steps = stepper.steps(state);
   const processes = processNames(stepper);
   const markers = positionsIn(stepper, state).flatMap(({ process, span }) => (span ? [{ process, ...span }] : []));
   // The values of a state do not say if the step to it has violated an action constraint.
@@ -76,8 +78,10 @@ export async function describeState({ spec, state, before, step }: StateRequest)
   const isInFile = ({ start }: Range): boolean => source.fileAt(start).start === file.start;
   return {
     variables: stepper.variables.map(({ name, role, process }) => ({ name, role, process })),
-    steps: stepper.steps(state),
-    blocked: groupBlocked(stepper.blocked(state)),
+    steps,
+    blocked: groupBlocked(
+      isTla(spec) && processes.length > 0 ? algorithmWaits(stepper, state, steps) : stepper.blocked(state),
+    ),
     ending: stepper.ending(arrived ?? state),
     claims: stepper.claims(state).map(describeClaim),
     markers: isTla(spec) ? markers.filter(isInFile).map((each) => ({ ...each, ...inFile(each) })) : markers,
@@ -110,6 +114,23 @@ function positionsIn(stepper: Stepper, state: StepperState): readonly { process:
     return processPositions(stepper, state).map(({ process, label }) => ({ process, span: label.span }));
   const positions = actions.positions(stateOf(state.values));
   return positions.map(({ process, span }) => ({ process: process.name + formatArguments(process.arguments), span }));
+}
+
+/** Returns the conditions that block each process of PlusCal at its label. */
+function algorithmWaits({ model }: Stepper, { values }: StepperState, steps: readonly StepperStep[]): readonly Wait[] {
+  const engine = engineOf(model);
+  const state = engine.stateOf(values);
+  const blocked = new Map<string, TraceStep["process"]>();
+  engine.actions?.eachBlocked(state, ({ step }) => blocked.set(formatStep(step), step.process));
+  for (const { step } of steps) blocked.delete(formatStep(step));
+  return engine.blocked(state).flatMap((wait) =>
+    wait.ways.flatMap((way): Wait[] => {
+      const process = blocked.get(wait.name + formatArguments(way.arguments));
+      if (process === undefined) return [];
+      const ways = [{ ...way, arguments: process.arguments }];
+      return [{ ...wait, kind: "label", name: process.name, from: process.from, ways, untold: 0 }];
+    }),
+  );
 }
 
 function processNames(stepper: Stepper): readonly string[] {

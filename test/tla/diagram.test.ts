@@ -27,7 +27,13 @@ async function draw(text: string, config: string) {
   const trace = present(fault?.trace ?? claim?.trace);
   const found = causality(trace, model, { failing: fault?.step });
   const rows = found.events.map(({ text, effects = [] }) => [text, ...effects].join(" | "));
-  return { ...found, trace, rows, report: formatReport(result, { model }), svg: formatReport(result, { model, format: "svg" }) };
+  return {
+    ...found,
+    trace,
+    rows,
+    report: formatReport(result, { model }),
+    svg: formatReport(result, { model, format: "svg" }),
+  };
 }
 
 describe("the diagram of PlusCal", () => {
@@ -54,8 +60,8 @@ describe("the diagram of PlusCal", () => {
     expect(rows.slice(-4)).toMatchInlineSnapshot(`
       [
         "Clerk("bob"): load → store | reads total = 0 | seen := 0 (unchanged)",
-        "Clerk("ann"): store → Done | total := 1 | paid := {"ann"} | seen := 0 (unchanged)",
-        "Clerk("bob"): store → Done | total := 1 (unchanged) | paid := {"ann", "bob"} | seen := 0 (unchanged)",
+        "Clerk("ann"): store → Done | total := 1 | paid := {"ann"}",
+        "Clerk("bob"): store → Done | total := 1 (unchanged) | paid := {"ann", "bob"}",
         "Auditor: start | reads paid = {"ann", "bob"} and total = 1",
       ]
     `);
@@ -122,8 +128,14 @@ describe("the effects of an action", () => {
     ["x' \\in {f[j].n : j \\in {3}} /\\ UNCHANGED <<f, pc>>", ["reads f[3].n = 3", "x := 3"]],
     ["x' = (IF f[2].n = 2 THEN x ELSE f[3].n) /\\ UNCHANGED <<f, pc>>", ["reads f[2].n = 2"]],
     ["f' = [j \\in 1..3 |-> 0] /\\ UNCHANGED <<x, pc>>", ["changes f"]],
-    ["x' = (LET s[k \\in Nat] == IF k = 0 THEN x ELSE s[k - 1] + 1 IN s[40]) /\\ UNCHANGED <<f, pc>>", ["x := 45 (was 5)"]],
-    ["x' = Sum(40) /\\ UNCHANGED <<f, pc>>", ["reads f[2].n = 2", "reads f = <<[n |-> 1], [n |-> 2], [n |-> 3]>>", "x := 80"]],
+    [
+      "x' = (LET s[k \\in Nat] == IF k = 0 THEN x ELSE s[k - 1] + 1 IN s[40]) /\\ UNCHANGED <<f, pc>>",
+      ["x := 45 (was 5)"],
+    ],
+    [
+      "x' = Sum(40) /\\ UNCHANGED <<f, pc>>",
+      ["reads f[2].n = 2", "reads f = <<[n |-> 1], [n |-> 2], [n |-> 3]>>", "x := 80"],
+    ],
     ['pc[i] = "a" /\\ pc\' = [pc EXCEPT ![i] = "b", ![2] = "c"] /\\ UNCHANGED <<f, x>>', ["a → b", 'pc[2] := "c"']],
     ["x' = 1 /\\ f[x].n = 1 /\\ UNCHANGED <<f, pc>>", ["x := 1 (was 5)"]],
   ])("%s", (action, effects) => {
@@ -152,6 +164,9 @@ One == ~(leader[1] /\ leader[2])
 ====`;
   const { columns, arrows, svg } = await draw(text, "INIT Init NEXT Next INVARIANT One");
   expect(columns).toEqual(["1", "2"]);
-  expect(arrows.map(({ kind, fromColumn, toColumn }) => `${kind} ${fromColumn} ${toColumn}`).sort()).toEqual(["received 0 1", "received 1 0"]);
+  expect(arrows.map(({ kind, fromColumn, toColumn }) => `${kind} ${fromColumn} ${toColumn}`).sort()).toEqual([
+    "received 0 1",
+    "received 1 0",
+  ]);
   expect(svg).toContain("TRUE");
 });

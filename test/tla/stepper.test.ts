@@ -98,8 +98,8 @@ describe("the stepper on TLA+", () => {
     expect(table).toMatchObject({ rows: [{ text: '"a"', cells: [{ text: "1" }, { text: "2" }] }] });
   });
 
-  it("refuses to say which steps are concurrent", () => {
-    expect(() => causality(stepper.trace(start, [first]), model)).toThrow("only for .steps specs");
+  it("orders the steps of a walk", () => {
+    expect(causality(stepper.trace(start, [first]), model).events).toMatchObject([{ state: 1, column: 0, after: [] }]);
   });
 });
 

@@ -46,6 +46,8 @@ export function effectsOf(
     return step.process !== undefined && isOwn ? processes.roleOf(name) : "shared";
   };
   const shared = uses.filter((use) => use.kind === "read" && roleOf(use) === "shared");
+  const stack = uses.find((use) => use.kind === "write" && use.name === "stack" && roleOf(use) === "control");
+  const [depth = 0, nextDepth = 0] = [stack?.before, stack?.after].map((value) => value && tupleLength(heap, value));
   return uses.flatMap((use, at) => {
     const { kind, name, keys, path, before, after } = use;
     const role = roleOf(use);
@@ -62,8 +64,8 @@ export function effectsOf(
       return `${textOf(heap, before)} → ${textOf(heap, after)}`;
     const value = keys.length === 0 && isSameShape(machine, use) ? undefined : brief(after);
     if (value === undefined) return before === after ? [] : `changes ${path}`;
-    // A procedure resets its variables when it returns.
-    if (role === "local" && value === "defaultInitValue") return [];
+    // A procedure resets its variables when it is called, and when it returns.
+    if (role === "local" && (value === "defaultInitValue" || nextDepth < depth)) return [];
     if (before === after) return `${place} := ${value} (unchanged)`;
     const isScalar = before !== undefined && !["set", "function"].includes(kindOf(heap, before));
     const old = isScalar && shared.some((read) => read.path === path) ? brief(before) : undefined;

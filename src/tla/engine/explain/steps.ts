@@ -145,7 +145,10 @@ export class StepDescriber {
     const accesses = branch.accesses();
     if (accesses.length === 0) return branch;
     const effects = effectsOf(this.#machine, this.processes, branch.step, accesses);
-    return { ...branch, step: { ...branch.step, effects } };
+    const used = this.#machine.spec.variables.filter((_, at) => accesses.some(({ slot }) => slot === at));
+    const isAnonymous = branch.step.arguments.length === 0 && branch.step.process === undefined;
+    const step = { ...branch.step, effects, ...(isAnonymous && { variables: used.map(({ name }) => name) }) };
+    return { ...branch, step };
   }
 
   #describe({ name, doc, arguments: terms, bindings }: NamedAction): TraceStep {
