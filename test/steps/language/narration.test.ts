@@ -64,12 +64,12 @@ describe("a narration", () => {
     ['narration { Send.get says "" }', "E0205", "get"],
     ['narration { Send says "b" }', "E0201", 'says "b"'],
     ['narration { P by "a" } narration { P by "b" }', "E0201", 'by "b"'],
-    ['narration { P.keep says "{n}" }', "E0200", "n"],
-    ['narration { P.keep marks "" if got }', "E0300", "got"],
+    ['narration { P.keep says "{n}" }', "E0203", "n"],
+    ['narration { P.keep marks "" if got }', "E0301", "got"],
     ['narration { P.keep says "{got\'}" }', "E0606", "got'"],
     ['model a { compare "" with b }', "E0650", "b"],
-    ['model a { compare "" view taken2 }', "E0200", "taken2"],
-    ['model a { compare "" view post ends 1 }', "E0300", "1"],
+    ['model a { compare "" view taken2 }', "E0203", "taken2"],
+    ['model a { compare "" view post ends 1 }', "E0301", "1"],
   ])("refuses %s", (rest, code, place) => {
     const { diagnostics, source } = compile(spec(rest, [send, ""]));
     expect(diagnostics.map(({ code, span }) => [code, span && source.slice(span)])).toEqual([[code, place]]);
