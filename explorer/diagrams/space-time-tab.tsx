@@ -1,6 +1,8 @@
 import { useSignal } from "@preact/signals";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
+import { isOverview } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";
+import { played, playing } from "../page/trace/playback.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
 import "./diagram.css";
 import { ExampleRun } from "./example-run.jsx";
@@ -23,7 +25,8 @@ interface CausalPanelProps {
   readonly shown: Shown;
 }
 
-function CausalPanel({ session, shown: { spec, walk, position, outcome } }: CausalPanelProps) {
+function CausalPanel({ session, shown }: CausalPanelProps) {
+  const { spec, walk, position, outcome } = shown;
   const withVariables = useSignal(false);
   const loop = outcome?.trace?.loop;
   const request: DiagramRequest = {
@@ -37,9 +40,16 @@ function CausalPanel({ session, shown: { spec, walk, position, outcome } }: Caus
   if (story === undefined) return null;
   const { events, arrows } = story.causality;
   if (events.length === 0) return <ExampleRun session={session} spec={spec} />;
+  const hidesFuture = playing.value !== undefined || played.value === shown;
   return (
-    <SpaceTime story={story} position={position} go={(state) => session.go(state)} fillsHeight>
-      {arrows.some(({ kind }) => kind !== "variable") && (
+    <SpaceTime
+      story={story}
+      position={position}
+      go={(state) => session.go(state)}
+      hidesFuture={hidesFuture}
+      fillsHeight
+    >
+      {!isOverview.value && arrows.some(({ kind }) => kind !== "variable") && (
         <label>
           <input
             type="checkbox"

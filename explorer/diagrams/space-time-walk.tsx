@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect } from "preact/hooks";
-import { formatFailure } from "../../src/explore/failure.js";
 import type { Story } from "../../src/pictures/space-time/layout.js";
 import type { Session } from "../page/session/session.js";
+import { coloursOfColumns } from "../page/trace/actors.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
 import { SpaceTime } from "./space-time.jsx";
 
@@ -36,18 +36,12 @@ export function useStory(session: Session, request: DiagramRequest, position: nu
     const steps = whole.steps.slice(first, first + size);
     const walk = { start: whole.steps[first - 1]?.state ?? whole.start, steps, back: isEnd ? whole.back : undefined };
     const end = isEnd ? failure : undefined;
-    session.workers.stepper.call("causalOrder", { spec, walk, order, failure: end }).then((found) => {
+    const part = { spec, walk, order, failure: end, stays: isEnd && stays, first };
+    session.workers.stepper.call("diagramStory", part).then((found) => {
       if (!isCurrent) return;
-      const taken = [...steps.map(({ step }) => step), walk.back?.step.step ?? end?.failing];
-      story.value = {
-        causality: { ...found, events: found.events.map((event) => ({ ...event, state: first + event.state })) },
-        sentences: found.events.map(({ state, label, text }) => taken[state - 1]?.says ?? label ?? text),
-        first,
-        states: whole.steps.length + 1,
-        loop: walk.back?.to,
-        stays: isEnd && stays,
-        failure: end && formatFailure(end),
-      };
+      const view = session.shown.peek()?.view;
+      const colours = view && coloursOfColumns(found.causality, whole, view);
+      story.value = { ...found, colours, states: whole.steps.length + 1 };
     }, session.reportError);
     return () => {
       isCurrent = false;

@@ -86,10 +86,10 @@ export const theme = EditorView.theme({
   ...actors,
 
   ".token-comment": { color: "var(--muted)", fontStyle: "italic" },
-  ".token-keyword": { color: "var(--actor-4)", fontWeight: "600" },
+  ".token-keyword": { color: "var(--actor-2)", fontWeight: "600" },
   ".token-string": { color: "var(--good)" },
   ".token-number": { color: "var(--actor-5)" },
   ".token-type, .token-class, .token-enumMember": { color: "var(--actor-5)" },
   ".token-function, .token-event, .token-macro": { color: "var(--accent)" },
-  ".token-label": { color: "var(--actor-2)" },
+  ".token-label": { color: "var(--actor-4)" },
 });

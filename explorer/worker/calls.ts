@@ -47,7 +47,7 @@ export const calls = {
   evaluate,
   listVariables,
   find,
-  causalOrder: lazy(async () => (await import("./causal-order.js")).causalOrder),
+  diagramStory: lazy(async () => (await import("./causal-order.js")).diagramStory),
   spaceTimeSvg: lazy(async () => (await import("./causal-order.js")).spaceTimeSvg),
   drawGraph: lazy(async () => (await import("./graph.js")).drawGraph),
   nodesOf: lazy(async () => (await import("./graph.js")).nodesOf),

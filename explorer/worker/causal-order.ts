@@ -1,5 +1,7 @@
-import { type Causality, type CausalOrder, causality, formatSpaceTimeSvg } from "everystep";
+import { type CausalOrder, formatSpaceTimeSvg, type Trace } from "everystep";
 import type { Failure } from "../../src/explore/failure.js";
+import type { Story } from "../../src/pictures/space-time/layout.js";
+import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
 
@@ -10,20 +12,28 @@ export interface DiagramRequest {
   readonly failure?: Failure | undefined;
   /** True if the behaviour stays in the last state for ever. */
   readonly stays?: boolean | undefined;
+  /** Index of the walk's first state, if it is a part of a longer one. */
+  readonly first?: number | undefined;
 }
 
-/** Returns the causal order of the steps of a walk. A step back to an earlier state, or a failing one, is the last. */
-export async function causalOrder({ spec, walk, order, failure }: DiagramRequest): Promise<Causality> {
+/** Returns the content of a walk's diagram. A step back to an earlier state, or a failing one, is the last. */
+export async function diagramStory(request: DiagramRequest): Promise<Story> {
+  const { spec, walk, order, failure, stays, first = 0 } = request;
   const { start, steps, back } = walk;
   const stepper = await stepperOf(spec);
-  const trace = stepper.trace(start, back === undefined ? steps : [...steps, back.step]);
-  return causality(trace, stepper.model, { order, failing: failure?.failing });
+  if (first === 0) return storyOf(await traceOf(request), stepper.model, { ...failure, order });
+  // The start of the loop, and the states that an explanation names, can lie before this part.
+  const part = { ...stepper.trace(start, back === undefined ? steps : [...steps, back.step]), omitted: first };
+  return { ...storyOf(part, stepper.model, { ...failure, why: undefined, order }), loop: back?.to, stays };
 }
 
 /** Returns the diagram of a whole walk as an SVG document. */
-export async function spaceTimeSvg({ spec, walk, order, failure, stays }: DiagramRequest): Promise<string> {
-  const { start, steps, back } = walk;
-  const stepper = await stepperOf(spec);
+export async function spaceTimeSvg(request: DiagramRequest): Promise<string> {
+  const { spec, order, failure } = request;
+  return formatSpaceTimeSvg(await traceOf(request), (await stepperOf(spec)).model, { ...failure, order });
+}
+
+async function traceOf({ spec, walk: { start, steps, back }, stays }: DiagramRequest): Promise<Trace> {
   const loop = back || stays ? { start: back?.to ?? steps.length, back: back?.step.step, fairness: [] } : undefined;
-  return formatSpaceTimeSvg({ ...stepper.trace(start, steps), loop }, stepper.model, { ...failure, order });
+  return { ...(await stepperOf(spec)).trace(start, steps), loop };
 }

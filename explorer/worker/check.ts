@@ -159,7 +159,7 @@ function outcomeOf(claim: ClaimResult, { model: name }: CheckResult, expectedToF
     status,
     text: formatOutcome(claim, name, selection),
     trace,
-    failure: status === "fails" ? { violated: claim.name } : undefined,
+    failure: status === "fails" ? { violated: claim.name, why: claim.why } : undefined,
     doc: claim.doc,
     formula: claim.why && isInvariant(claim.kind) ? formatOneLine(claim.why.text) : undefined,
     reasons: status === "fails" ? reasonsFor(claim) : [],

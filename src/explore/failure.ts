@@ -1,9 +1,11 @@
-import type { TraceStep } from "../engine/result.js";
+import type { Explanation, TraceStep } from "../engine/result.js";
 
 /** What goes wrong at the end of a trace. */
 export interface Failure {
   /** Name of the claim that the trace violates, or `deadlock`. */
   readonly violated?: string | undefined;
+  /** Why the claim is false. Only a temporal claim needs it, because an invariant is evaluated again. */
+  readonly why?: Explanation | undefined;
   /** The error of the spec in which the trace ends. */
   readonly error?: string | undefined;
   /** What has that error, if it is no step: `invariant Safe`. */

@@ -28,13 +28,14 @@ export function formatFigure(
   }
 }
 
-function formatPicture({ title, trace, failing, violated, error }: Figure, model: Outline): string {
+function formatPicture({ title, trace, failing, violated, why, error }: Figure, model: Outline): string {
   // The default title names a violation or an error, but no witness, and no counterexample to induction.
   const isNamed = title === undefined || error !== undefined || (violated !== undefined && !trace.arbitrary);
   return formatSpaceTimeSvg(trace, model, {
     title: isNamed ? undefined : `${model.name}: ${title}`,
     failing,
     violated,
+    why,
     error,
   });
 }

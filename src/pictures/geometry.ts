@@ -55,20 +55,6 @@ export function crosses(line: Line, box: Box): boolean {
   return line.some((to, at) => at > 0 && clip(line[at - 1] ?? to, to, box) !== undefined);
 }
 
-/** True if two lines cross. A common end does not count. */
-export function intersects(one: Line, other: Line): boolean {
-  const side = (from: Point, to: Point, { x, y }: Point): number =>
-    (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x);
-  return one.some((b, at) =>
-    other.some((d, otherAt) => {
-      if (at === 0 || otherAt === 0) return false;
-      const a = one[at - 1] ?? b;
-      const c = other[otherAt - 1] ?? d;
-      return side(a, b, c) * side(a, b, d) < -1e-6 && side(c, d, a) * side(c, d, b) < -1e-6;
-    }),
-  );
-}
-
 /** Returns the pieces of a line that are outside a box. */
 export function cutOut(line: Line, box: Box): readonly Line[] {
   const pieces: Point[][] = [line.slice(0, 1)];
@@ -92,7 +78,7 @@ export function curve(from: Point, control: Point, to: Point, segments: number):
   return line;
 }
 
-export function pointOfCurve(from: Point, control: Point, to: Point, share: number): Point {
+function pointOfCurve(from: Point, control: Point, to: Point, share: number): Point {
   return between(between(from, control, share), between(control, to, share), share);
 }
 

@@ -6,6 +6,7 @@ import {
   drawHeader,
   drawLanes,
   drawLegend,
+  drawRowText,
   drawText,
   group,
   type Palette,
@@ -15,34 +16,31 @@ import {
 import { type Font, wrap } from "./text.js";
 
 /** The colours of the explorer's light theme. */
-const PALETTE: Palette = {
+export const PALETTE: Palette = {
   panel: "#ffffff",
   hover: "#eceff4",
-  line: "#c9d0db",
+  line: "#d9dee6",
   text: "#1a2029",
   muted: "#566071",
-  accent: "#1f5fbf",
-  accentSoft: "#e4eefc",
-  warn: "#8a5300",
-  warnSoft: "#fdf1dc",
   bad: "#b3261e",
   badSoft: "#fdeceb",
+  mark: "#ffd84d",
+  markSoft: "#fff8d9",
+  onMark: "#1a2029",
+  actors: ["#1f5fbf", "#8232b4", "#1a7238", "#75600a", "#006b78", "#4a5a80"],
 };
-const STRIPE = "#f8f9fb";
 const FAMILY = "'Segoe UI', 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif";
 const TITLE: Font = { size: 20, lineHeight: 26, isBold: true };
 const CAPTION: Font = { size: 14, lineHeight: 19, isBold: false };
 const LEGEND: Font = { size: 12, lineHeight: 18, isBold: false };
 const MARGIN = 20;
 /** With its title, a short trace fills a slide of 16:9. */
-const ROOM = { width: 920, height: 400 };
-/** The room for each step of a longer trace. */
-const ROW = 28;
+const ROOM = { width: 1000, height: 460 };
 const MIN_WIDTH = 600;
 
 /** Returns an SVG document with a title, the paragraphs of a caption, the diagram and its legend. */
 export function formatStorySvg(story: Story, title: string, captions: readonly string[]): string {
-  const layout = layOut(story, { ...ROOM, height: Math.max(ROOM.height, ROW * (story.sentences.length + 2)) });
+  const layout = layOut(story, ROOM);
   const width = Math.max(MIN_WIDTH, layout.width, wrap([title], TITLE, ROOM.width).width);
   const [heading, caption] = [wrap([title], TITLE, width), wrap(captions, CAPTION, width)];
   const headerTop = heading.height + caption.height + 16;
@@ -52,16 +50,15 @@ export function formatStorySvg(story: Story, title: string, captions: readonly s
   const shapes = [
     ...drawText(heading, 0, 0, PALETTE.text),
     ...drawText(caption, 0, heading.height + 2, PALETTE.muted),
-    moved("header", 0, headerTop, drawHeader(layout, PALETTE)),
-    moved("body", 0, bodyTop, [
-      ...drawRows(layout, width),
-      ...drawLanes(layout, PALETTE),
-      ...layout.arrows.map((arrow) => drawArrow(arrow, PALETTE)),
-      ...layout.events.map((event) => drawEvent(event, PALETTE)),
-    ]),
+    moved("diagram", 0, headerTop, drawDiagram(layout, PALETTE, width)),
     moved("legend", 0, legendTop, legend.shapes),
   ];
-  const [wide, high] = [width + 2 * MARGIN, legendTop + legend.height + 2 * MARGIN];
+  return formatDocument(shapes, width, legendTop + legend.height, title);
+}
+
+/** Returns an SVG document with a margin around shapes of this size. */
+export function formatDocument(shapes: readonly Shape[], width: number, height: number, title: string): string {
+  const [wide, high] = [width + 2 * MARGIN, height + 2 * MARGIN];
   const size = `width="${wide}" height="${high}"`;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${wide} ${high}" ${size} role="img"`,
@@ -73,49 +70,45 @@ export function formatStorySvg(story: Story, title: string, captions: readonly s
   ].join("\n");
 }
 
-function drawRows({ rows, sentencesX, isFailure }: Layout, width: number): readonly Shape[] {
-  return rows.map(({ top, y, bottom, number, sentence, effects, note }, at) => {
-    const fill = isFailure && at === rows.length - 1 ? PALETTE.badSoft : at % 2 === 1 ? STRIPE : PALETTE.panel;
-    const textTop = y - sentence.height / 2;
-    return group("row", [
-      { tag: "rect", attributes: { y: top, width, height: bottom - top, fill } },
-      ...drawText(
-        wrap([number], { ...sentence.font, size: 11 }, width),
-        sentencesX - 12,
-        textTop,
-        PALETTE.muted,
-        "end",
-      ),
-      ...drawText(sentence, sentencesX, textTop, at === 0 ? PALETTE.muted : PALETTE.text),
-      ...drawText(effects, sentencesX, textTop + sentence.height, PALETTE.muted),
-      ...drawText(
-        note,
-        sentencesX,
-        textTop + sentence.height + effects.height,
-        isFailure ? PALETTE.bad : PALETTE.accent,
-      ),
-    ]);
+/** Draws the header and, below it, the rows at this width. */
+export function drawDiagram(layout: Layout, palette: Palette, width = layout.width): readonly Shape[] {
+  const rows = layout.rows.map((row, at, { length }) => {
+    const isFailure = layout.isFailure && at === length - 1;
+    const fill = isFailure ? palette.badSoft : row.emphasis === "marked" ? palette.markSoft : undefined;
+    const look = fill ? { fill } : { fill: palette.hover, "fill-opacity": 0.35 * (at % 2) };
+    const ground: Shape = { tag: "rect", attributes: { y: row.top, width, height: row.bottom - row.top, ...look } };
+    return group("row", [ground, ...drawRowText(row, layout, palette)]);
   });
+  return [
+    group("header", drawHeader(layout, palette)),
+    moved("body", 0, layout.headerHeight, [
+      ...rows,
+      ...drawLanes(layout, palette),
+      ...layout.arrows.map((arrow) => drawArrow(arrow, palette)),
+      ...layout.events.map((event) => drawEvent(event, palette)),
+    ]),
+  ];
 }
 
-function drawLegendLines(
-  { causality }: Story,
+export function drawLegendLines(
+  story: Story,
   width: number,
+  palette = PALETTE,
 ): { readonly shapes: readonly Shape[]; readonly height: number } {
   let [x, y] = [0, 0];
-  const shapes = drawLegend(causality.arrows, PALETTE).map(({ text, sample }) => {
+  const shapes = drawLegend(story, palette).map(({ text, sample }) => {
     const meaning = wrap([text], LEGEND, width);
     const own = SAMPLE.width + 6 + meaning.width;
     if (x + own > width) [x, y] = [0, y + LEGEND.lineHeight];
     const top = (SAMPLE.height - meaning.height) / 2;
-    const entry = moved("entry", x, y, [...sample, ...drawText(meaning, SAMPLE.width + 6, top, PALETTE.muted)]);
+    const entry = moved("entry", x, y, [...sample, ...drawText(meaning, SAMPLE.width + 6, top, palette.muted)]);
     x += own + 20;
     return entry;
   });
   return { shapes, height: shapes.length === 0 ? 0 : y + SAMPLE.height };
 }
 
-function moved(name: string, x: number, y: number, shapes: readonly Shape[]): Shape {
+export function moved(name: string, x: number, y: number, shapes: readonly Shape[]): Shape {
   return group(name, shapes, { transform: `translate(${x} ${y})` });
 }
 

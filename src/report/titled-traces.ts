@@ -1,4 +1,4 @@
-import type { CheckResult, Trace, TraceStep } from "../engine/result.js";
+import type { CheckResult, Explanation, Trace, TraceStep } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { formatBlocked } from "./blocked-steps.js";
 import { formatClaimName } from "./claims.js";
@@ -14,6 +14,7 @@ export interface TitledTrace {
   readonly failing?: TraceStep | undefined;
   /** The name of the claim that the trace violates, or `deadlock`. */
   readonly violated?: string | undefined;
+  readonly why?: Explanation | undefined;
   /** The error of the spec in which the trace ends. */
   readonly error?: string | undefined;
 }
@@ -48,7 +49,7 @@ export function listTraces(result: Pick<CheckResult, "faults" | "claims" | "cons
 }
 
 function listClaimTraces(claims: CheckResult["claims"], status: "fails" | "holds", verb: string): TitledTrace[] {
-  return claims.flatMap((claim) => {
+  return claims.flatMap((claim): TitledTrace[] => {
     if (claim.status !== status || claim.trace === undefined) return [];
     const title = claim.trace.arbitrary
       ? `${formatClaimName(claim)} is not inductive`
@@ -56,6 +57,6 @@ function listClaimTraces(claims: CheckResult["claims"], status: "fails" | "holds
     const violated = status === "fails" ? claim.name : undefined;
     if (claim.kind === "deadlock")
       return [{ title: "deadlock", trace: claim.trace, violated, notes: formatBlocked(claim.waits ?? []) }];
-    return [{ title, trace: claim.trace, violated }];
+    return [{ title, trace: claim.trace, violated, why: violated === undefined ? undefined : claim.why }];
   });
 }

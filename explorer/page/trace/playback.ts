@@ -9,6 +9,9 @@ const INTERVAL_MS = 1000;
 /** The timer of the next move; undefined while paused. */
 export const playing = signal<ReturnType<typeof setInterval> | undefined>(undefined);
 
+/** The result of the last move. While it is shown, the diagram leaves out the later steps. */
+export const played = signal<Shown | undefined>(undefined);
+
 export function togglePlay(session: Session): void {
   if (playing.peek() === undefined) play(session);
   else pause();
@@ -29,6 +32,7 @@ function play(session: Session): void {
     if (isRandom) await takeRandomStep(session, shown);
     else await session.go(latest === undefined && isAtEnd(shown) ? 0 : shown.position + 1);
     latest = session.shown.peek();
+    played.value = latest;
     if (latest === undefined || latest === shown || isFinished(latest, isRandom)) pause();
   };
   const timer = setInterval(() => (session.shown.peek() ? session.enqueue(move) : pause()), INTERVAL_MS);

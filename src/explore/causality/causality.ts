@@ -1,12 +1,12 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import { labelStep } from "../../report/messages/message-label.js";
-import type { Arrow } from "../../report/messages/space-time-diagram.js";
+import { type Arrow, drawSpaceTime } from "../../report/messages/space-time-diagram.js";
 import { formatChoices, formatStep } from "../../report/step.js";
+import { inLanguage } from "../../report/values.js";
 import { listEffects, withChoicesOnly } from "../step-effects.js";
 import { withWaits } from "./deadlock-waits.js";
-import { withLabels } from "./participant-labels.js";
-import { drawWithParticipants } from "./participants.js";
+import { type ColumnFinder, columnFinder, withLabels } from "./participant-labels.js";
 import { findSharedAccesses } from "./shared-accesses.js";
 import { withVariables } from "./variable-order.js";
 
@@ -83,7 +83,16 @@ export interface CausalityOptions {
  * @throws RangeError if the trace does not belong to this model
  */
 export function causality(trace: Trace, model: Outline, options: CausalityOptions = {}): Causality {
-  const { participants: columns, steps, inTransit, slots } = drawWithParticipants(trace, model, options.failing);
+  return inLanguage(trace.language, () => orderSteps(trace, model, options).causality);
+}
+
+/** Like `causality`, in the current language. It also returns a way to find the column of a participant. */
+export function orderSteps(
+  trace: Trace,
+  model: Outline,
+  options: CausalityOptions,
+): { readonly causality: Causality; readonly findColumn: ColumnFinder } {
+  const { participants: columns, steps, inTransit, slots, aliases } = drawSpaceTime(trace, options.failing);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
   const eventOf = (sent: number | undefined) => (sent === undefined ? undefined : eventAt.get(sent - 1));
@@ -126,6 +135,8 @@ export function causality(trace: Trace, model: Outline, options: CausalityOption
     const texts = { text, ...(label !== text && { label }), ...(effects.length > 0 && { effects }) };
     return { state, column, ...texts, isLoss: actor === undefined, after };
   });
-  const own = withWaits(withLabels({ order, columns, events, arrows: messages }, trace), trace, model);
-  return order === "messages" ? own : withVariables(own, findSharedAccesses(trace, model, options.failing));
+  const findColumn = columnFinder(columns, trace, aliases);
+  const own = withWaits(withLabels({ order, columns, events, arrows: messages }, trace, findColumn), trace, model);
+  if (order === "messages") return { causality: own, findColumn };
+  return { causality: withVariables(own, findSharedAccesses(trace, model, options.failing)), findColumn };
 }

@@ -1,7 +1,8 @@
+import type { Datum } from "../../engine/datum.js";
 import type { ShowLine, Trace } from "../../engine/result.js";
-import { hasForm } from "../../report/plain-data.js";
+import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
-import { formatDatum, formatKey } from "../../report/values.js";
+import { formatArguments, formatDatum, formatKey } from "../../report/values.js";
 import type { Causality } from "./causality.js";
 
 /*
@@ -10,9 +11,9 @@ import type { Causality } from "./causality.js";
  */
 
 /** Adds the labels of columns and events. */
-export function withLabels(causality: Causality, { states, loop }: Trace): Causality {
+export function withLabels(causality: Causality, { states, loop }: Trace, findColumn: ColumnFinder): Causality {
   const first = states[0]?.shows ?? [];
-  const owners = first.map((line) => columnOf(line, causality.columns));
+  const owners = first.map(({ name, key }) => (key === undefined ? -1 : findColumn(name, key)));
   const lines = causality.columns.map((_, column) => [...owners.keys()].filter((at) => owners[at] === column));
   if (lines.every((each) => each.length === 0)) return causality;
   const last = first.map(textOf);
@@ -31,17 +32,37 @@ export function withLabels(causality: Causality, { states, loop }: Trace): Causa
   return { ...causality, columnLabels, events };
 }
 
-/** If several processes have a member with this value, the `show` must have the name of one of them. */
-function columnOf({ name, key }: ShowLine, columns: readonly string[]): number {
-  if (key === undefined) return -1;
-  const exact = [sanitize(name), formatDatum(key)].map((text) => columns.indexOf(text)).find((at) => at >= 0);
-  if (exact !== undefined) return exact;
-  const [member, other] = columns.filter((column) => column.replace(/^[^(]*/, "") === `(${formatKey(key)})`);
-  return member === undefined || other !== undefined ? -1 : columns.indexOf(member);
+/**
+ * Returns the column of the participant with this name, or else with this value; -1 if there is none. If several
+ * processes have a member with the value, only the name can tell.
+ */
+export type ColumnFinder = (name: string, key?: Datum) => number;
+
+/** `aliases`: the columns of the participants that the spec renames. */
+export function columnFinder(
+  columns: readonly string[],
+  { variables }: Trace,
+  aliases?: ReadonlyMap<string, string>,
+): ColumnFinder {
+  const names = [...new Set([...columns, ...(aliases?.keys() ?? [])])];
+  const processes = variables.flatMap((variable) => variable.processes ?? []);
+  const namesOf = (key: Datum): readonly string[] => {
+    const own = processes.filter(({ self }) => isSameDatum(self, key));
+    const members = names.filter((name) => name.replace(/^[^(]*/, "") === `(${formatKey(key)})`);
+    return [
+      ...own.map((each) => each.name + formatArguments(each.arguments)),
+      formatDatum(key),
+      ...(members.length === 1 ? members : []),
+    ];
+  };
+  return (name, key) =>
+    [sanitize(name), ...(key === undefined ? [] : namesOf(key))]
+      .map((text) => columns.indexOf(columns.includes(text) ? text : (aliases?.get(text) ?? text)))
+      .find((column) => column >= 0) ?? -1;
 }
 
 /** `clock 3`, `leader`, `not leader`, or a sentence. */
-function textOf({ name, value }: ShowLine): string {
+export function textOf({ name, value }: ShowLine): string {
   if (hasForm(value, "said")) return sanitize(value.said);
   const word = sanitize(name.slice(0, name.indexOf("(")));
   if (hasForm(value, "fault")) return `${word} ?`;

@@ -1,37 +1,35 @@
+import type { Band } from "../../explore/causality/bands.js";
 import type { Causality } from "../../explore/causality/causality.js";
-import { type Box, cutOut, grow, type Line, roundCorners } from "../geometry.js";
-import { type Font, type Text, wrap, wrapEvenly } from "../text.js";
-import { directRouter } from "./direct-router.js";
-import { type ArrowStyle, boxAt, type Extent, measureParts, type Parts, type Router, type Row } from "./parts.js";
-import { trackRouter } from "./track-router.js";
+import { type Box, type Line, roundCorners } from "../geometry.js";
+import { type Text, wrap } from "../text.js";
+import { type Fold, findFolds, groupRows } from "./folds.js";
+import { type Extent, gapsOf, type Link, measureParts, type Node, type Parts, type Row } from "./parts.js";
+import { boxOf, type Placement, place } from "./placement.js";
+import { measureRows, numberOf, type RowText, SENTENCE } from "./row-texts.js";
 
 /*
  * The layout of a space-time diagram, for the explorer and for SVG files: a lane for each participant, a row for each
- * event with its sentence on the right, and a label on each arrow. No text is cut, no label touches another label or an
- * event, and no arrow passes through an event or a label. The diagram grows as far as that takes.
+ * event with its sentence on the right, and a label on each arrow. No text is cut, and no label touches another label
+ * or an event. Bookkeeping folds until the diagram fits its room. If that is not enough, the diagram grows.
  */
 
-const SENTENCE: Font = { size: 13, lineHeight: 16, isBold: false };
-const NOTE: Font = { ...SENTENCE, isBold: true };
-const EFFECTS: Font = { size: 12, lineHeight: 15, isBold: false };
 /** Widths at which labels can wrap. */
-const LABEL_WIDTHS = [210, 160, 124, 96, 68];
+const LABEL_WIDTHS = [300, 200, 160, 124, 96, 68];
 /** The diagram of a longer trace tries only one of them. */
 const MANY_EVENTS = 60;
-/** With at most this many arrows, the second best width is tried if the best one has no direct routes. */
-const FEW_ARROWS = 12;
-const [MIN_SENTENCE, MAX_SENTENCE] = [190, 520];
-/** In a room narrower than `PHONE`, sentences wrap earlier if that nearly fits them in. */
-const [PHONE, NARROW_SENTENCE] = [480, 130];
+const [MIN_SENTENCE, MAX_SENTENCE] = [190, 560];
+/** In a room narrower than `PHONE`, sentences can be as narrow as this. */
+const [PHONE, NARROW_SENTENCE] = [520, 140];
 /** Spare room widens the gaps between lanes and heightens the rows up to these sizes. */
 const [ROOMY_GAP, ROOMY_ROW] = [220, 84];
+/** Bookkeeping folds until the other rows can have this height. */
+const EASY_ROW = 32;
 const ROW_PADDING = 3;
-const HEADER_GAP = 10;
 const LOOP_WIDTH = 22;
-/** Tracks replace direct routes if these exceed the room by this factor more. */
-const TRACKS_COST = 1.2;
-/** If the rows have room for two lines, sentences wrap to leave this gap between lanes. */
-const [WIDE_GAP, WIDE_SENTENCE] = [150, 230];
+/** The least length of a band of the fault below its label. */
+const OVERLAP = 26;
+/** Sentences wrap down to this width, if wider gaps between the lanes make the diagram lower. */
+const [WIDE_GAP, WIDE_SENTENCE] = [60, 250];
 
 export interface Story {
   readonly causality: Causality;
@@ -47,13 +45,31 @@ export interface Story {
   readonly stays?: boolean | undefined;
   /** What goes wrong at the end: `IC2 is violated`. */
   readonly failure?: string | undefined;
+  /** Why the claim is false: `P(1) at cs and P(2) at cs`. */
+  readonly reason?: string | undefined;
+  /** Their states count from `first`. */
+  readonly bands?: readonly Band[] | undefined;
+  /** The states in which a cause of the failure changes, counted from `first`. Their rows never fold. */
+  readonly decisive?: readonly number[] | undefined;
+  /** For each event, the text with which the spec marks it. */
+  readonly marks?: readonly (string | undefined)[] | undefined;
+  /** For each column, the index of its colour. Default: that of the column. */
+  readonly colours?: readonly number[] | undefined;
+  /** The labels of all messages that are to be told apart. Default: those of this story. */
+  readonly contents?: readonly string[] | undefined;
+  /** A column that gets a tinted ground. */
+  readonly highlighted?: number | undefined;
 }
 
 /** The size that the diagram fills if it can. It never shrinks below what it needs. */
 export interface Room {
   readonly width: number;
-  /** Without it, the rows are as low as possible. */
+  /** Without it, the rows are as low as possible, and none folds. */
   readonly height?: number | undefined;
+  /** The least extents of the rows, to align two diagrams. With them, no row folds. */
+  readonly rows?: readonly (Extent | undefined)[] | undefined;
+  /** True if the rows have numbers but no texts. */
+  readonly isBare?: boolean | undefined;
 }
 
 export interface PlacedLabel {
@@ -61,20 +77,28 @@ export interface PlacedLabel {
   readonly text: Text;
 }
 
-export interface PlacedRow extends Row {
-  /** Of the state after its event, from 1. */
-  readonly number: string;
-  readonly sentence: Text;
-  /** Below the sentence: what the step assigns. */
-  readonly effects: Text;
-  /** Below the sentence of the last row: how the trace ends. */
-  readonly note: Text;
+export interface PlacedRow extends Row, RowText {}
+
+export interface PlacedNode extends PlacedLabel, Pick<Node, "kind"> {
+  readonly colour: number;
 }
 
-export interface PlacedArrow {
-  readonly style: ArrowStyle;
-  /** The parts of its line before and after its label. */
+export interface PlacedBand extends Pick<Row, "top" | "bottom">, Pick<Band, "isFault"> {
+  readonly x: number;
+  readonly colour: number;
+}
+
+export interface PlacedArrow extends Pick<Link, "style" | "tone"> {
+  /** The parts of its line that no label or event covers. */
   readonly pieces: readonly Line[];
+  readonly label: PlacedLabel;
+}
+
+interface PlacedColumn {
+  readonly x: number;
+  readonly colour: number;
+  readonly isHighlighted: boolean;
+  readonly name: PlacedLabel;
   readonly label: PlacedLabel;
 }
 
@@ -83,13 +107,17 @@ export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly headerHeight: number;
-  readonly columns: readonly { readonly x: number; readonly name: PlacedLabel; readonly label: PlacedLabel }[];
+  readonly columns: readonly PlacedColumn[];
   /** The x at which the lanes end and the numbers begin, and that of the sentences. */
   readonly numbersX: number;
   readonly sentencesX: number;
   /** The first is that of the state before the first event. */
   readonly rows: readonly PlacedRow[];
-  readonly events: readonly (PlacedLabel & { readonly isLoss: boolean; readonly isFailure: boolean })[];
+  /** One for each row after the first. */
+  readonly events: readonly PlacedNode[];
+  /** The labels of bands that begin without a step of their participant. */
+  readonly tags: readonly PlacedNode[];
+  readonly bands: readonly PlacedBand[];
   readonly arrows: readonly PlacedArrow[];
   /** At the foot of the lanes: what the participants of a deadlock wait for. */
   readonly waits: readonly PlacedLabel[];
@@ -97,106 +125,93 @@ export interface Layout {
   readonly isFailure: boolean;
 }
 
-/** A choice of label widths and router, with the places of the columns that follow from it. */
+/** How the width is divided: that at which labels wrap, and what each gap between lanes gets before the sentences. */
+interface Division {
+  readonly labels: number;
+  readonly gap: number;
+}
+
+/** The places of the columns, and the sizes of all parts. */
 interface Plan {
+  readonly division: Division;
   readonly parts: Parts;
-  readonly router: Router;
   readonly lanes: readonly number[];
   readonly numbersX: number;
   readonly sentencesX: number;
-  readonly texts: readonly Pick<PlacedRow, "number" | "sentence" | "effects" | "note">[];
+  readonly texts: readonly RowText[];
   readonly width: number;
-  /** Lower is better. */
-  readonly cost: number;
 }
 
-export function layOut(story: Story, room: Room): Layout {
-  const { events, arrows } = story.causality;
-  const widths = (story.states ?? events.length) > MANY_EVENTS ? LABEL_WIDTHS.slice(2, 3) : LABEL_WIDTHS;
-  const measured = widths.map((width) => measureParts(story.causality, width));
-  let best: { readonly layout: Layout; readonly cost: number } | undefined;
-  for (const createRouter of [directRouter, trackRouter]) {
-    const plans = measured.map((parts) => planOf(story, room, parts, createRouter(parts)));
-    for (const plan of plans.sort((one, other) => one.cost - other.cost).slice(0, arrows.length > FEW_ARROWS ? 1 : 2)) {
-      const layout = complete(story, room, plan);
-      if (layout === undefined) continue;
-      const excess = excessOf(layout, room);
-      if (excess === 1 && createRouter === directRouter) return layout;
-      const cost = excess * (createRouter === directRouter ? 1 : TRACKS_COST);
-      if (best === undefined || cost < best.cost) best = { layout, cost };
-      break;
-    }
+/** `opened`: an event that has a row of its own. The other rows fold as they do without it. */
+export function layOut(story: Story, room: Room, opened = -1): Layout {
+  const { height = 0 } = room;
+  const possible = room.height === undefined || room.rows !== undefined ? [] : findFolds(story);
+  let [plan, folds] = [choosePlan(story, room, possible), possible];
+  const fits = (each: Plan, pitch: number): boolean =>
+    each.texts.length * SENTENCE.lineHeight <= height && heightOf(each, stack(each, room, pitch)) <= height;
+  while (folds.length > 0) {
+    const longer = planOf(story, room, folds.slice(0, -1), plan.division);
+    if (!fits(longer, EASY_ROW)) break;
+    [plan, folds] = [longer, folds.slice(0, -1)];
   }
-  if (best === undefined) throw new Error("internal error: a diagram without routes");
-  return best.layout;
+  const closed = folds.filter(({ first, last }) => opened < first || opened > last);
+  if (closed.length < folds.length) plan = planOf(story, room, closed, plan.division);
+  let pitch = 0;
+  for (let step = 64; step >= 1; step /= 2) if (pitch + step <= ROOMY_ROW && fits(plan, pitch + step)) pitch += step;
+  return complete(story, plan, stack(plan, room, pitch));
 }
 
-/** Returns 1 for a diagram that fits its room, and more the larger it is. */
-function excessOf({ width, height, headerHeight }: Layout, room: Room): number {
-  const high = room.height === undefined ? 1 : (headerHeight + height) / Math.max(1, room.height);
-  return Math.max(1, width / Math.max(1, room.width)) * Math.max(1, high);
+/** Returns the plan that has to shrink least to fit the room, and of those the lowest. */
+function choosePlan(story: Story, room: Room, folds: readonly Fold[]): Plan {
+  const { events, arrows } = story.causality;
+  if (Math.max(story.states ?? events.length, arrows.length) > MANY_EVENTS)
+    return planOf(story, room, folds, { labels: 160, gap: WIDE_GAP });
+  const plans = LABEL_WIDTHS.flatMap((labels) =>
+    [WIDE_GAP, 0].map((gap) => planOf(story, room, folds, { labels, gap })),
+  );
+  const widest = Math.max(room.width, 1.1 * Math.min(...plans.map(({ width }) => width)));
+  const rated = plans
+    .filter(({ width }) => width <= widest)
+    .map((plan) => {
+      const height = heightOf(plan, stack(plan, { width: room.width }, 0));
+      const excess = Math.max(0, plan.width / Math.max(1, room.width) - 1);
+      return { plan, cost: height * (excess > 0 ? 1.3 + 4 * excess : 1) };
+    });
+  return rated.reduce((best, each) => (each.cost < best.cost ? each : best)).plan;
 }
 
-function planOf(story: Story, room: Room, parts: Parts, router: Router): Plan {
-  const { causality, first = 0, loop } = story;
-  const halves = parts.headers.map(
-    ({ name, label, wait }) => (Math.max(name.width, label.width, wait.width) + HEADER_GAP) / 2,
-  );
-  const least = router.gaps.map((gap, at) => Math.max(gap, (halves[at - 1] ?? 0) + (halves[at] ?? 0)));
-  const numbers = [first, ...causality.events.map(({ state }) => state)].map((state, row, { length }) =>
-    loop !== undefined && row === length - 1 ? `↺ ${loop + 1}` : `${state + 1}`,
-  );
-  const numbersWidth = wrap(numbers.slice(-2), SENTENCE, MAX_SENTENCE).width + 14;
-  const left = loop === undefined ? 0 : LOOP_WIDTH;
-  const fixed = left + sum(least) + numbersWidth + 6;
-  const isRoomy = parts.links.length > 0 && (room.height ?? 0) > 3 * SENTENCE.lineHeight * (numbers.length + 1);
-  const wanted = isRoomy ? sum(least.slice(1, -1).map((gap) => Math.max(0, WIDE_GAP - gap))) : 0;
-  const free = room.width - fixed;
-  const narrowest = free > NARROW_SENTENCE / 4 && room.width < PHONE ? NARROW_SENTENCE : MIN_SENTENCE;
+function planOf(story: Story, room: Room, folds: readonly Fold[], division: Division): Plan {
+  const rows = groupRows(story.causality.events.length, folds);
+  const parts = measureParts(story, rows, division.labels);
+  const least = gapsOf(parts);
+  const numbers = rows.map((row) => numberOf(story, row));
+  const numbersWidth = wrap(numbers, { ...SENTENCE, size: 11 }, MAX_SENTENCE).width + 14;
+  const left = story.loop === undefined ? 0 : LOOP_WIDTH;
+  const free = Math.floor(room.width - (left + sum(least) + numbersWidth + 6));
+  const wanted = parts.links.length > 0 ? division.gap * (least.length - 2) : 0;
+  const narrowest = room.width < PHONE ? NARROW_SENTENCE : MIN_SENTENCE;
   const wrapAt = Math.min(MAX_SENTENCE, Math.max(narrowest, Math.min(free, WIDE_SENTENCE), free - wanted));
-  const texts = numbers.map((number, row) => ({
-    number,
-    sentence: wrapEvenly([story.sentences[row - 1] ?? (first === 0 ? "Initial state" : "")], SENTENCE, wrapAt),
-    effects: wrap([causality.events[row - 1]?.effects?.join(", ") ?? ""], EFFECTS, wrapAt),
-    note: wrap(row === numbers.length - 1 ? notesOf(story) : [], NOTE, wrapAt),
-  }));
-  const textWidth = texts.reduce(
-    (most, { sentence, effects, note }) => Math.max(most, sentence.width, effects.width, note.width),
-    0,
-  );
+  const texts = measureRows(story, rows, room.isBare ? 0 : wrapAt);
+  const textWidth = texts.reduce((most, { width }) => Math.max(most, width), 0);
   const gaps = widen(least, free - textWidth, parts);
   const numbersX = left + sum(gaps);
-  const width = Math.ceil(numbersX + numbersWidth + textWidth + 6);
-  const heights = [
-    ...texts.map(({ sentence, effects }, row) =>
-      Math.max(sentence.height + effects.height, parts.marks[row]?.height ?? 0),
-    ),
-    footHeightOf(parts),
-    ...parts.links.map(({ label }) => label.height),
-  ];
-  return {
-    parts,
-    router,
-    lanes: parts.headers.map((_, column) => Math.round(left + sum(gaps.slice(0, column + 1)))),
-    numbersX,
-    sentencesX: numbersX + numbersWidth,
-    texts,
-    width,
-    cost: sum(heights) * (1 + (4 * Math.max(0, width - room.width)) / Math.max(1, room.width)),
-  };
+  const lanes = parts.headers.map((_, column) => Math.round(left + sum(gaps.slice(0, column + 1))));
+  const sentencesX = numbersX + numbersWidth;
+  return { division, parts, lanes, numbersX, sentencesX, texts, width: Math.ceil(sentencesX + textWidth + 6) };
+}
+
+function heightOf({ parts }: Plan, { rows }: Placement): number {
+  return headerOf(parts).headerHeight + (rows.at(-1)?.bottom ?? 0) + footHeightOf(parts);
+}
+
+function headerOf({ headers }: Parts): { readonly nameHeight: number; readonly headerHeight: number } {
+  const nameHeight = Math.max(0, ...headers.map(({ name }) => name.height)) + 4;
+  return { nameHeight, headerHeight: nameHeight + Math.max(0, ...headers.map(({ label }) => label.height)) + 3 };
 }
 
 function footHeightOf({ headers }: Parts): number {
   const height = Math.max(0, ...headers.map(({ wait }) => wait.height));
   return height === 0 ? 0 : height + 2 * ROW_PADDING;
-}
-
-function notesOf({ loop, stays, failure }: Story): readonly string[] {
-  return [
-    ...(loop === undefined ? [] : [`back to state ${loop + 1}, forever`]),
-    ...(stays ? ["stays here forever"] : []),
-    ...(failure === undefined ? [] : [`✗\u00a0${failure}`]),
-  ];
 }
 
 /** Spreads spare width over the gaps between lanes, the narrowest first. */
@@ -212,35 +227,31 @@ function raise(sizes: readonly number[], spare: number, limit: number): readonly
   return sizes.map((size) => Math.max(size, level));
 }
 
-function stackRows({ texts, parts }: Plan, extents: readonly Extent[], height: number): readonly Row[] {
-  const needed = texts.map(({ sentence, effects, note }, row) => {
-    const half = Math.max(SENTENCE.lineHeight, sentence.height, parts.marks[row]?.height ?? 0) / 2 + ROW_PADDING;
-    const { above = 0, below = 0 } = extents[row] ?? {};
-    const withNote = Math.max(half, sentence.height / 2 + effects.height + note.height + ROW_PADDING);
-    return { above: Math.ceil(Math.max(half, above)), below: Math.ceil(Math.max(withNote, below)) };
+/** `pitch`: the least height of a row. Bookkeeping gets less. */
+function stack({ texts, parts, lanes, numbersX }: Plan, room: Room, pitch: number): Placement {
+  const extents = texts.map(({ sentence, tail, emphasis }, row): Extent => {
+    const nodes = [parts.events[row] ?? [], parts.tags[row] ?? []].flat();
+    const node = Math.max(0, ...nodes.map(({ height }) => height));
+    const half = Math.max(SENTENCE.lineHeight, sentence.height, node) / 2 + ROW_PADDING;
+    const isFault = row === texts.length - 1 && nodes.some(({ kind }) => kind === "fault");
+    const under = Math.max(half, sentence.height / 2 + tail + ROW_PADDING, isFault ? node / 2 + OVERLAP : 0);
+    const own = row === 0 ? 0 : emphasis === "bookkeeping" ? 0.7 * pitch : pitch;
+    const spare = Math.max(0, own - half - (row === texts.length - 1 ? half : under)) / 2;
+    const { above = 0, below = 0 } = room.rows?.[row] ?? {};
+    return { above: Math.ceil(Math.max(half + spare, above)), below: Math.ceil(Math.max(under + spare, below)) };
   });
-  const least = needed.map(({ above, below }) => above + below);
-  const heights = [...least.slice(0, 1), ...raise(least.slice(1), height - sum(least), ROOMY_ROW)];
-  let top = 0;
-  return needed.map(({ above, below }, row) => {
-    const own = heights[row] ?? 0;
-    // The event is as near to the middle of its row as its extents allow.
-    const y = top + Math.min(own - below, Math.max(above, Math.round(own / 2)));
-    top += own;
-    return { top: top - own, y, bottom: top };
-  });
+  return place(parts, lanes, numbersX, extents);
 }
 
-function complete(story: Story, room: Room, plan: Plan): Layout | undefined {
-  const { parts, lanes, width, numbersX, sentencesX } = plan;
-  const nameHeight = Math.max(0, ...parts.headers.map(({ name }) => name.height)) + 4;
-  const headerHeight = nameHeight + Math.max(0, ...parts.headers.map(({ label }) => label.height)) + 5;
-  const footHeight = footHeightOf(parts);
-  const height = (room.height ?? 0) - headerHeight - footHeight;
-  const routing = plan.router.route(lanes, (extents) => stackRows(plan, extents, height));
-  if (routing === undefined) return undefined;
-  const foot = routing.rows.at(-1)?.bottom ?? 0;
-  const rows = routing.rows.map((row) => (row.bottom === foot ? { ...row, bottom: foot + footHeight } : row));
+function complete(story: Story, plan: Plan, placement: Placement): Layout {
+  const { parts, texts, lanes, width, numbersX, sentencesX } = plan;
+  const { nameHeight, headerHeight } = headerOf(parts);
+  const foot = placement.rows.at(-1)?.bottom ?? 0;
+  const height = foot + footHeightOf(parts);
+  const rows = placement.rows.flatMap((row, at) =>
+    texts[at] ? [{ ...row, ...texts[at], bottom: row.bottom === foot ? height : row.bottom }] : [],
+  );
+  const colourOf = (column: number): number => story.colours?.[column] ?? column;
   const waits = parts.headers.flatMap(({ wait: { text, width, height } }, column) =>
     width === 0 ? [] : [{ text, box: { x: lanes[column] ?? 0, y: foot + height / 2, width, height } }],
   );
@@ -248,6 +259,8 @@ function complete(story: Story, room: Room, plan: Plan): Layout | undefined {
     const x = lanes[column] ?? 0;
     return {
       x,
+      colour: colourOf(column),
+      isHighlighted: column === story.highlighted,
       name: { text: name, box: { x, y: nameHeight - 2 - name.height / 2, width: name.width, height: name.height } },
       label: {
         text: label.text,
@@ -255,41 +268,41 @@ function complete(story: Story, room: Room, plan: Plan): Layout | undefined {
       },
     };
   });
-  const isFailure = story.failure !== undefined;
-  const hasEnd = story.loop === undefined && !story.stays;
-  const events = story.causality.events.flatMap(({ isLoss }, event, { length }) => {
-    const text = parts.marks[event + 1]?.text;
-    const box = boxAt(parts, lanes, rows, event + 1);
-    return text ? [{ box, text, isLoss, isFailure: isFailure && hasEnd && event === length - 1 }] : [];
-  });
-  const arrows = parts.links.flatMap(({ style, fromRow, toRow = 0, label }, at): PlacedArrow[] => {
-    const route = routing.routes[at];
-    if (route === undefined) return [];
-    const ends = [fromRow, toRow].flatMap((row) => events[row - 1] ?? []).map(({ box }) => grow(box, 2));
-    const holes = label.width === 0 ? ends : [...ends, route.label];
-    const pieces = holes.reduce((lines, box) => lines.flatMap((line) => cutOut(line, box)), [route.line]);
-    return [{ style, pieces, label: { box: route.label, text: label.text } }];
-  });
+  const placeNode = (node: Node, row: number): PlacedNode => {
+    const { kind, text, column } = node;
+    return { kind, text, colour: colourOf(column), box: boxOf(node, lanes, rows[row]?.y ?? 0) };
+  };
+  const yOfState = new Map(rows.map(({ last, y }) => [last + 1, y]));
   return {
     width,
-    height: rows.at(-1)?.bottom ?? 0,
+    height,
     headerHeight,
     columns,
     numbersX,
     sentencesX,
-    rows: rows.flatMap((row, at) => (plan.texts[at] ? [{ ...row, ...plan.texts[at] }] : [])),
-    events,
-    arrows,
+    rows,
+    events: parts.events.flatMap((node, row) => (node ? [placeNode(node, row)] : [])),
+    tags: parts.tags.flatMap((nodes, row) => nodes.map((node) => placeNode(node, row))),
+    bands: (story.bands ?? []).map(({ column, from, to = -1, isFault }) => ({
+      x: lanes[column] ?? 0,
+      top: from === 0 && !isFault ? 0 : (yOfState.get(from) ?? 0),
+      bottom: yOfState.get(to) ?? foot,
+      colour: colourOf(column),
+      isFault,
+    })),
+    arrows: placement.finish().map(({ link: { style, tone, label }, pieces, label: box }) => {
+      return { style, tone, pieces, label: { box, text: label.text } };
+    }),
     waits,
     loop: loopOf(story, rows),
-    isFailure,
+    isFailure: story.failure !== undefined,
   };
 }
 
 /** Returns the arrow from the last row back to that of the state to which it returns. */
-function loopOf({ loop, first = 0 }: Story, rows: readonly Row[]): Line | undefined {
+function loopOf({ loop, first = 0 }: Story, rows: readonly PlacedRow[]): Line | undefined {
   if (loop === undefined) return undefined;
-  const [from, to] = [rows.at(-1)?.y ?? 0, rows[Math.max(0, loop - first)]?.y ?? 0];
+  const [from, to] = [rows.at(-1)?.y ?? 0, rows.find(({ last }) => last + 1 >= loop - first)?.y ?? 0];
   const [inner, outer] = [LOOP_WIDTH - 2, 3];
   const corners = [
     { x: inner, y: from },

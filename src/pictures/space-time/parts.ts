@@ -1,14 +1,18 @@
-import type { CausalArrow, Causality } from "../../explore/causality/causality.js";
-import type { Box, Line, Size } from "../geometry.js";
+import type { CausalArrow } from "../../explore/causality/causality.js";
+import type { Size } from "../geometry.js";
 import { type Font, type Text, wrap, wrapEvenly } from "../text.js";
+import { type Fold, findBookkeeping } from "./folds.js";
+import type { Story } from "./layout.js";
 
 /* The parts of a space-time diagram with their sizes, before they have a place. Row 0 is that of the first state. */
 
 const NAME: Font = { size: 14, lineHeight: 18, isBold: true };
 const LABEL: Font = { size: 12, lineHeight: 15, isBold: false };
-const DOT = 12;
+const [DOT, SMALL_DOT, FOLD_HEIGHT] = [12, 7, 17];
 /** How far before the lane of its receiver a message is lost. */
-const LOSS_OFFSET = 18;
+const LOSS_OFFSET = 22;
+/** The number of looks that tell messages apart. */
+const TONES = 4;
 
 /** A text with the size of the box around it. */
 export interface Label extends Size {
@@ -19,18 +23,19 @@ export type ArrowStyle = "message" | "in transit" | "lost" | "variable" | NonNul
 
 export interface Link {
   readonly style: ArrowStyle;
+  /** Equal for messages with the same contents, or of the same kind. Undefined for a variable. */
+  readonly tone: number | undefined;
   readonly fromRow: number;
   /** Undefined for a message in transit. */
   readonly toRow: number | undefined;
   readonly fromColumn: number;
   readonly toColumn: number;
-  /** 1 if it leaves its column to the right, as a message to oneself does. */
-  readonly side: 1 | -1;
   readonly label: Label;
 }
 
-/** An event: a dot, a box around its labels, or the cross of a loss. */
-export interface Mark extends Label {
+/** What stands on a lane: a dot, a box around labels, the cross of a loss, or the dots of a fold. */
+export interface Node extends Label {
+  readonly kind: "step" | "fold" | "loss" | "marked" | "fault";
   readonly column: number;
   /** Of its centre from the lane. */
   readonly offset: number;
@@ -39,14 +44,16 @@ export interface Mark extends Label {
 export interface Parts {
   readonly headers: readonly { readonly name: Text; readonly label: Label; readonly wait: Label }[];
   /** By row; undefined in row 0. */
-  readonly marks: readonly (Mark | undefined)[];
+  readonly events: readonly (Node | undefined)[];
+  /** By row: the labels of the bands that begin there without a step of their own participant. */
+  readonly tags: readonly (readonly Node[])[];
   readonly links: readonly Link[];
 }
 
 /** The height that a row needs above and below its event. */
 export interface Extent {
-  above: number;
-  below: number;
+  readonly above: number;
+  readonly below: number;
 }
 
 export interface Row {
@@ -56,56 +63,74 @@ export interface Row {
   readonly bottom: number;
 }
 
-/** The place of an arrow. Its line joins the centres of its events, and passes through its label. */
-export interface Route {
-  readonly line: Line;
-  readonly label: Box;
-}
-
-export interface Routing {
-  readonly rows: readonly Row[];
-  /** One for each link. */
-  readonly routes: readonly Route[];
-}
-
-/** A way to draw the arrows. */
-export interface Router {
-  /** The least distances from the left edge to the first lane, from lane to lane, and on to the right edge. */
-  readonly gaps: readonly number[];
-  /** `lanes`: the x of each. `stack` places rows that need these extents for arrows. Returns undefined if it fails. */
-  route(lanes: readonly number[], stack: (extents: readonly Extent[]) => readonly Row[]): Routing | undefined;
-}
-
 /** `width`: that at which labels wrap. */
-export function measureParts({ columns, columnLabels, waits, events, arrows }: Causality, width: number): Parts {
-  const links = arrows.map((arrow): Link => {
-    const { from, to, fromColumn, toColumn } = arrow;
+export function measureParts(story: Story, rows: readonly Fold[], width: number): Parts {
+  const { causality, bands = [], marks } = story;
+  const rowOf = new Map(rows.map(({ last }, row) => [last, row]));
+  const toneOf = tonesOf(story);
+  const links = causality.arrows.map((arrow): Link => {
+    const { kind, from = -1, to, fromColumn, toColumn, label = arrow.text } = arrow;
     return {
       style: styleOf(arrow),
-      fromRow: (from ?? -1) + 1,
-      toRow: to === undefined ? undefined : to + 1,
+      tone: kind === "variable" ? undefined : toneOf(label),
+      fromRow: rowOf.get(from) ?? 0,
+      toRow: to === undefined ? undefined : rowOf.get(to),
       fromColumn,
       toColumn,
-      side: toColumn < fromColumn ? -1 : 1,
-      label: labelOf([arrow.label ?? arrow.text], width, 4, 1),
+      label: labelOf([label], width, kind === "variable" ? 2 : 5, 1),
     };
   });
-  const marks = events.map(({ column, isLoss, labels = [] }, event): Mark => {
-    const label = labelOf(isLoss ? [] : labels, 0.75 * width, 6, 2);
-    const lost = isLoss ? links.find(({ toRow }) => toRow === event + 1) : undefined;
-    const offset = lost === undefined ? 0 : LOSS_OFFSET * (lost.fromColumn < column ? -1 : 1);
-    return { ...label, width: label.width || DOT, height: label.height || DOT, column, offset };
+  const boxOf = (labels: readonly string[] = []): Label => labelOf(labels, Math.min(170, 0.85 * width), 6, 2);
+  const bookkeeping = findBookkeeping(story);
+  const events = rows.map(({ first, last }, row): Node | undefined => {
+    const event = causality.events[last];
+    if (event === undefined) return undefined;
+    const { column, isLoss, labels = [] } = event;
+    const dot = { ...boxOf(), width: DOT, height: DOT, column, offset: 0 };
+    if (first < last) return { ...dot, kind: "fold", width: SMALL_DOT, height: FOLD_HEIGHT };
+    if (isLoss) {
+      const sender = links.find(({ toRow }) => toRow === row)?.fromColumn ?? column;
+      return { ...dot, kind: "loss", offset: sender < column ? -LOSS_OFFSET : LOSS_OFFSET };
+    }
+    if (bookkeeping[last]) return { ...dot, kind: "step", width: SMALL_DOT, height: SMALL_DOT };
+    const band = bands.find((each) => each.from === last + 1 && each.column === column);
+    const mark = marks?.[last];
+    const box = boxOf([...new Set([...(mark === undefined ? [] : [mark]), ...labels, ...(band?.labels ?? [])])]);
+    return { ...dot, ...(box.width > 0 && box), kind: band?.isFault ? "fault" : mark ? "marked" : "step" };
   });
-  const headers = columns.map((name, column) => ({
-    name: wrap([name], NAME, width),
-    label: labelOf(columnLabels?.[column] ?? [], 0.75 * width, 6, 2),
-    wait: labelOf(waits?.[column] ?? [], 0.75 * width, 5, 2),
+  const tags = rows.map(({ last }, row) =>
+    bands
+      .filter(({ from, column, labels }) => from === last + 1 && column !== events[row]?.column && labels.length > 0)
+      .map(
+        ({ column, labels, isFault }): Node => ({
+          ...boxOf(labels),
+          column,
+          offset: 0,
+          kind: isFault ? "fault" : "step",
+        }),
+      ),
+  );
+  const headers = causality.columns.map((name, column) => ({
+    name: wrap([name], NAME, Math.min(170, width)),
+    label: boxOf(causality.columnLabels?.[column]),
+    wait: boxOf(causality.waits?.[column]),
   }));
-  return { headers, marks: [undefined, ...marks], links };
+  return { headers, events, tags, links };
 }
 
 export function styleOf({ kind, access }: CausalArrow): ArrowStyle {
   return kind === "received" ? "message" : kind === "variable" ? (access ?? kind) : kind;
+}
+
+/** Tells messages apart by their first words, or else by their whole labels, if there are enough looks for that. */
+function tonesOf({ causality, contents }: Story): (label: string) => number {
+  const labels =
+    contents ?? causality.arrows.flatMap(({ kind, label, text }) => (kind === "variable" ? [] : (label ?? text)));
+  for (const keyOf of [(label: string) => label.replace(/[ ,].*/, ""), (label: string) => label]) {
+    const keys = [...new Set(labels.map(keyOf))].sort();
+    if (keys.length > 1 && keys.length <= TONES) return (label) => Math.max(0, keys.indexOf(keyOf(label)));
+  }
+  return () => 0;
 }
 
 function labelOf(paragraphs: readonly string[], width: number, padX: number, padY: number): Label {
@@ -114,21 +139,27 @@ function labelOf(paragraphs: readonly string[], width: number, padX: number, pad
   return { text, width: text.width + 2 * padX, height: text.height + 2 * padY };
 }
 
-/** Returns the index into `Router.gaps` of the gap through which a link reaches its column. */
-export function lastGapOf({ fromColumn, toColumn }: Link): number {
-  return fromColumn < toColumn ? toColumn : toColumn + 1;
-}
-
-/** Returns for each column how far its events reach from its lane. */
-export function halfWidthsOf({ headers, marks }: Parts): readonly number[] {
-  const halves = headers.map(() => DOT / 2);
-  for (const mark of marks)
-    if (mark) halves[mark.column] = Math.max(halves[mark.column] ?? 0, mark.width / 2 + Math.abs(mark.offset));
-  return halves;
-}
-
-/** Returns the box of the event in a row. In row 0 it is a point on the lane of `column`. */
-export function boxAt({ marks }: Parts, lanes: readonly number[], rows: readonly Row[], row: number, column = 0): Box {
-  const { width = 0, height = 0, offset = 0, column: own = column } = marks[row] ?? {};
-  return { x: (lanes[own] ?? 0) + offset, y: rows[row]?.y ?? 0, width, height };
+/** Returns the least distances from the left edge to the first lane, from lane to lane, and on to the right edge. */
+export function gapsOf({ headers, events, tags, links }: Parts): readonly number[] {
+  const heads = headers.map(({ name, label, wait }) => Math.max(name.width, label.width, wait.width) / 2 + 4);
+  const gaps = [0, ...heads].map((_, gap) => (heads[gap - 1] ?? 0) + (heads[gap] ?? 0));
+  const need = (gap: number, width: number): void => {
+    gaps[gap] = Math.ceil(Math.max(gaps[gap] ?? 0, width));
+  };
+  const reachOf = (node: Node | undefined): number => (node ? node.width / 2 + Math.abs(node.offset) : 0);
+  for (const [row, event] of events.entries()) {
+    const nodes = [...(event ? [event] : []), ...(tags[row] ?? [])];
+    for (const node of nodes) {
+      const next = nodes.find(({ column }) => column === node.column + 1);
+      need(node.column, reachOf(node) + (node.column > 0 ? 18 : 6));
+      need(node.column + 1, reachOf(node) + reachOf(next) + (node.column + 1 in heads ? 18 : 6));
+    }
+  }
+  for (const { fromColumn, toColumn, fromRow, toRow, label } of links) {
+    const [left, span] = [Math.min(fromColumn, toColumn), Math.abs(fromColumn - toColumn)];
+    const ends = reachOf(events[fromRow]) + reachOf(events[toRow ?? 0]);
+    if (span === 0) need(left + 1, label.width + ends + 52);
+    for (let gap = left + 1; gap <= left + span; gap++) need(gap, (label.width + ends / 3 + 28) / span);
+  }
+  return gaps;
 }

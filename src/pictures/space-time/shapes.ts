@@ -1,109 +1,159 @@
-import type { CausalArrow } from "../../explore/causality/causality.js";
 import { type Box, between, distance, type Line, type Point, pointAt } from "../geometry.js";
 import type { Text } from "../text.js";
-import type { Layout, PlacedArrow, PlacedLabel } from "./layout.js";
+import type { Layout, PlacedArrow, PlacedLabel, PlacedNode, PlacedRow, Story } from "./layout.js";
 import { type ArrowStyle, styleOf } from "./parts.js";
+import { INLINE_GAP } from "./row-texts.js";
 
 /*
  * The SVG elements of a layout, as plain data. The explorer renders them, and `formatSpaceTimeSvg` prints them. They
  * carry their look in attributes, because presentation programs ignore style sheets.
+ *
+ * A colour has one meaning: red is the fault, yellow a step that the spec marks, and any other a participant. Arrows
+ * are black or grey.
  */
 
 export interface Shape {
-  readonly tag: "g" | "path" | "rect" | "text";
+  readonly tag: "g" | "path" | "rect" | "text" | "tspan";
   readonly attributes: Readonly<Record<string, string | number>>;
   /** A string is text, never markup. */
   readonly content?: string | readonly Shape[];
 }
 
-export type Palette = Readonly<
-  Record<
-    "panel" | "hover" | "line" | "text" | "muted" | "accent" | "accentSoft" | "warn" | "warnSoft" | "bad" | "badSoft",
-    string
-  >
->;
+type Colour = "panel" | "hover" | "line" | "text" | "muted" | "bad" | "badSoft" | "mark" | "markSoft" | "onMark";
+
+export interface Palette extends Readonly<Record<Colour, string>> {
+  readonly actors: readonly string[];
+}
 
 interface Look {
   readonly legend: string;
-  readonly colour: keyof Palette;
-  /** Behind the label. */
-  readonly ground: keyof Palette;
+  readonly colour: Colour;
   readonly dashes?: string;
   readonly head: "filled" | "hollow" | "open" | "none";
 }
 
 const LOOKS: Readonly<Record<ArrowStyle, Look>> = {
-  message: { legend: "message", colour: "text", ground: "hover", head: "filled" },
-  "in transit": { legend: "still in transit", colour: "muted", ground: "hover", dashes: "4 4", head: "hollow" },
-  lost: { legend: "lost", colour: "bad", ground: "badSoft", head: "none" },
-  "write-read": { legend: "write, then read", colour: "accent", ground: "accentSoft", head: "open" },
-  "read-write": { legend: "read, then write", colour: "warn", ground: "warnSoft", dashes: "8 4", head: "open" },
-  "write-write": { legend: "write, then write", colour: "muted", ground: "hover", dashes: "1 4", head: "open" },
-  variable: { legend: "shared variable", colour: "muted", ground: "hover", head: "open" },
+  message: { legend: "message", colour: "text", head: "filled" },
+  "in transit": { legend: "still in transit", colour: "muted", dashes: "4 4", head: "hollow" },
+  lost: { legend: "lost", colour: "muted", head: "none" },
+  "write-read": { legend: "write, then read", colour: "muted", head: "open" },
+  "read-write": { legend: "read, then write", colour: "muted", dashes: "6 4", head: "open" },
+  "write-write": { legend: "write, then write", colour: "muted", dashes: "1 4", head: "open" },
+  variable: { legend: "shared variable", colour: "muted", head: "open" },
 };
+/** The looks of messages with different contents: their labels, and the widths of their lines. */
+const TONES = [
+  { fill: "panel", edge: "text", ink: "text", rx: 3, weight: 1.3 },
+  { fill: "text", edge: "text", ink: "panel", rx: 3, weight: 2.2 },
+  { fill: "line", edge: "line", ink: "text", rx: 3, weight: 1.3 },
+  { fill: "muted", edge: "muted", ink: "panel", rx: 9, weight: 1.3 },
+] as const;
 const HEAD_LENGTH = 9;
+const [BAND, FAULT_BAND, HIGHLIGHT] = [16, 24, 64];
 export const SAMPLE = { width: 36, height: 14 } as const;
 
 export function drawHeader({ columns }: Layout, palette: Palette): readonly Shape[] {
-  return columns.map(({ name, label }) =>
-    group("column", [
-      ...drawLabel(name, palette.text),
-      ...drawBox(label.box, { fill: palette.panel, stroke: palette.muted, rx: 7 }),
+  return columns.map(({ name, label, colour }) => {
+    const own = colourOf(colour, palette);
+    return group("column", [
+      ...drawLabel(name, own),
+      ...drawBox(label.box, { fill: own, "fill-opacity": 0.12, rx: 9 }),
       ...drawLabel(label, palette.text),
-    ]),
-  );
+    ]);
+  });
 }
 
-export function drawLanes(
-  { columns, rows, height, loop, waits, isFailure }: Layout,
-  palette: Palette,
-): readonly Shape[] {
-  const lanes = columns.map(({ x }) => `M${x} 0V${height}`).join("");
-  const colour = isFailure ? palette.bad : palette.accent;
+/** Draws all that lies behind the arrows and the events. */
+export function drawLanes(layout: Layout, palette: Palette): readonly Shape[] {
+  const { columns, rows, height, bands, tags, loop, waits, isFailure } = layout;
+  const colour = isFailure ? palette.bad : palette.text;
   const back = loop && rows.length > 1 ? [stroke([loop], colour, 2), drawHead(loop, "filled", colour, palette)] : [];
+  const strip = (x: number, width: number, fill: string, opacity: number, top = 0, bottom = height) =>
+    drawBox({ x, y: (top + bottom) / 2, width, height: bottom - top }, { fill, "fill-opacity": opacity });
   return [
-    { tag: "path", attributes: { d: lanes, stroke: palette.line, "stroke-width": 2 } },
-    ...(back.length === 0 ? [] : [group("loop", back)]),
-    ...waits.map((wait) =>
-      group("wait", [
-        ...drawBox(wait.box, { fill: palette.panel, stroke: palette.bad, "stroke-width": 1.5, rx: 3 }),
-        ...drawLabel(wait, palette.bad),
+    ...columns.map(({ x, colour, isHighlighted }) =>
+      group("lane", [
+        ...(isHighlighted ? strip(x, HIGHLIGHT, colourOf(colour, palette), 0.1) : []),
+        ...strip(x, 1.5, colourOf(colour, palette), 0.4),
       ]),
     ),
+    ...bands.map(({ x, top, bottom, colour, isFault }) =>
+      isFault
+        ? group("band fault", strip(x, FAULT_BAND, palette.bad, 0.6, top, bottom))
+        : group("band", strip(x, BAND, colourOf(colour, palette), 0.2, top, bottom)),
+    ),
+    ...tags.map((tag) => group("tag", drawNode(tag, palette))),
+    ...(back.length === 0 ? [] : [group("loop", back)]),
+    ...waits.map((wait) => group("wait", drawNode({ ...wait, kind: "fault", colour: 0 }, palette))),
   ];
 }
 
-export function drawArrow({ style, pieces, label }: PlacedArrow, palette: Palette): Shape {
-  const { colour, ground } = LOOKS[style];
+export function drawArrow({ style, tone, pieces, label }: PlacedArrow, palette: Palette): Shape {
+  const look = tone === undefined ? undefined : TONES[tone];
+  const { fill = "hover", edge = "hover", ink = "text", rx = 3, weight } = look ?? {};
   return group(`arrow ${style.replace(" ", "-")}`, [
-    ...drawLine(style, pieces, palette),
-    ...drawBox(label.box, { fill: palette[ground], rx: 3 }),
-    ...drawLabel(label, palette[colour]),
+    ...(pieces.length === 0 ? [] : drawLine(style, pieces, palette, style === "message" ? weight : undefined)),
+    ...drawBox(label.box, { fill: palette[fill], stroke: palette[edge], rx }),
+    ...drawLabel(label, palette[ink]),
   ]);
 }
 
-export function drawEvent(event: Layout["events"][number], palette: Palette): Shape {
-  const { box, text, isLoss, isFailure } = event;
-  if (isLoss) return group("event loss", [drawCross(box, palette)]);
-  const isDot = text.lines.length === 0;
-  const colour = isFailure ? palette.bad : palette.text;
-  const fill = isDot ? colour : isFailure ? palette.badSoft : palette.panel;
-  const look = { fill, stroke: colour, "stroke-width": isFailure ? 2.5 : 1.5, rx: isDot ? box.width / 2 : 7 };
-  return group(`event${isDot ? " dot" : ""}${isFailure ? " failure" : ""}`, [
-    ...drawBox(box, look),
-    ...drawLabel(event, palette.text),
-  ]);
+export function drawEvent(event: PlacedNode, palette: Palette): Shape {
+  return group(`event ${event.kind}-node`, drawNode(event, palette));
 }
 
-/** Returns a short arrow of the size `SAMPLE` and its meaning, for each style that occurs. */
-export function drawLegend(arrows: readonly CausalArrow[], palette: Palette) {
+function drawNode(node: PlacedNode, palette: Palette): readonly Shape[] {
+  const { kind, box, text } = node;
+  const own = colourOf(node.colour, palette);
+  if (kind === "loss") return [drawCross(box, palette)];
+  if (kind === "fold")
+    return [-6, 0, 6].flatMap((dy) => drawBox({ x: box.x, y: box.y + dy, width: 5, height: 5 }, { fill: own, rx: 3 }));
+  if (text.lines.length === 0) return drawBox(box, { fill: own, stroke: palette.panel, rx: box.width / 2 });
+  const { fill, edge, ink } = {
+    step: { fill: palette.panel, edge: own, ink: own },
+    marked: { fill: palette.mark, edge: own, ink: palette.onMark },
+    fault: { fill: palette.bad, edge: palette.bad, ink: palette.panel },
+  }[kind];
+  return [...drawBox(box, { fill, stroke: edge, "stroke-width": 1.5, rx: 9 }), ...drawLabel(node, ink)];
+}
+
+/** Draws the number and the texts of a row. */
+export function drawRowText(row: PlacedRow, { sentencesX: x, isFailure }: Layout, palette: Palette): readonly Shape[] {
+  const { y, number, sentence, effects, isInline, note, reason, emphasis, tail } = row;
+  const [top, bottom] = [y - Math.max(sentence.height, sentence.font.lineHeight) / 2, y + sentence.height / 2];
+  const digits = { ...sentence, lines: [number], font: { ...sentence.font, size: 11 } };
+  const lines = drawText(sentence, x, top, emphasis === "bookkeeping" ? palette.muted : palette.text);
+  const look = { dx: INLINE_GAP, fill: palette.muted, "font-size": effects.font.size };
+  const spans: readonly Shape[] = [
+    { tag: "tspan", attributes: {}, content: `${sentence.lines[0]} ` },
+    { tag: "tspan", attributes: look, content: effects.lines.join() },
+  ];
+  return [
+    group("number", drawText(digits, x - 10, top, palette.muted, "end")),
+    ...(isInline
+      ? lines.map((line) => ({ ...line, content: spans }))
+      : [...lines, ...drawText(effects, x, bottom, palette.muted)]),
+    ...drawText(note, x, bottom + tail - reason.height - note.height, isFailure ? palette.bad : palette.text),
+    ...drawText(reason, x, bottom + tail - reason.height, palette.bad),
+  ];
+}
+
+/** Returns a sample of the size `SAMPLE` and its meaning, for each style of arrow that occurs and for the fault. */
+export function drawLegend({ causality: { arrows }, bands }: Story, palette: Palette) {
   const y = SAMPLE.height / 2;
   const styles = (Object.keys(LOOKS) as ArrowStyle[]).filter((each) => arrows.some((arrow) => styleOf(arrow) === each));
-  return styles.map((style) => {
+  const entries = styles.map((style) => {
     const end = { x: SAMPLE.width - (style === "lost" ? 7 : 1), y };
     const line = drawLine(style, [[{ x: 1, y }, end]], palette);
     return { text: LOOKS[style].legend, sample: style === "lost" ? [...line, drawCross(end, palette)] : line };
   });
+  if (!bands?.some(({ isFault }) => isFault)) return entries;
+  const box = { x: SAMPLE.width - FAULT_BAND / 2, y, width: FAULT_BAND, height: 12 };
+  return [...entries, { text: "breaks the claim", sample: drawBox(box, { fill: palette.bad, "fill-opacity": 0.6 }) }];
+}
+
+function colourOf(index: number, { actors, text }: Palette): string {
+  return actors[index % actors.length] ?? text;
 }
 
 /** Draws lines of text below `top`. */
@@ -129,9 +179,9 @@ function drawBox({ x, y, width, height }: Box, look: Shape["attributes"]): reado
   return [{ tag: "rect", attributes: { x: round(x - width / 2), y: round(y - height / 2), width, height, ...look } }];
 }
 
-function drawLine(style: ArrowStyle, pieces: readonly Line[], palette: Palette): readonly Shape[] {
+function drawLine(style: ArrowStyle, pieces: readonly Line[], palette: Palette, weight = 1.3): readonly Shape[] {
   const { colour, dashes, head } = LOOKS[style];
-  const { attributes } = stroke(pieces, palette[colour], style === "write-write" ? 2 : 1.5);
+  const { attributes } = stroke(pieces, palette[colour], style === "write-write" ? 2 : weight);
   const line: Shape = {
     tag: "path",
     attributes: { ...attributes, class: "line", ...(dashes && { "stroke-dasharray": dashes }) },
@@ -156,7 +206,7 @@ function drawCross({ x, y }: Point, palette: Palette): Shape {
     { x: x - 5, y: y - dy },
     { x: x + 5, y: y + dy },
   ]);
-  return stroke(diagonals, palette.bad, 2.5);
+  return stroke(diagonals, palette.text, 2.5);
 }
 
 function stroke(lines: readonly Line[], colour: string, width: number): Shape {

@@ -1,7 +1,11 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Trace } from "../../engine/result.js";
-import { type CausalityOptions, causality } from "../../explore/causality/causality.js";
+import { changesOf, findBands, isLabel } from "../../explore/causality/bands.js";
+import { type CausalArrow, type CausalityOptions, orderSteps } from "../../explore/causality/causality.js";
+import { findCauses } from "../../explore/causality/claim-causes.js";
+import { formatReason } from "../../explore/causality/claim-reason.js";
 import { type Failure, formatFailure } from "../../explore/failure.js";
+import { inLanguage } from "../../report/values.js";
 import { formatStorySvg } from "../svg-file.js";
 import type { Story } from "./layout.js";
 
@@ -27,17 +31,39 @@ export function formatSpaceTimeSvg(trace: Trace, model: Outline, options: SpaceT
 
 /** Returns the content of a trace's diagram. */
 export function storyOf(trace: Trace, model: Outline, options: CausalityOptions & Failure): Story {
+  return inLanguage(trace.language, () => composeStory(trace, model, options));
+}
+
+function composeStory(trace: Trace, model: Outline, options: CausalityOptions & Failure): Story {
   const { states, loop, omitted: first = 0 } = trace;
-  const found = causality(trace, model, options);
+  const { causality: found, findColumn } = orderSteps(trace, model, options);
+  const { why = options.why, causes = [] } = (options.violated && findCauses(trace, model, options.violated)) || {};
   const steps = [...states.map(({ step }) => step), loop?.back ?? options.failing];
   return {
-    causality: { ...found, events: found.events.map((event) => ({ ...event, state: first + event.state })) },
+    causality: {
+      ...found,
+      events: found.events.map((event) => ({ ...event, state: first + event.state })),
+      arrows: found.arrows.map((arrow) => withNames(arrow, found.columns)),
+    },
     sentences: found.events.map(({ state, label, text }) => steps[state]?.says ?? label ?? text),
     first,
     loop: loop?.back && first + loop.start,
     stays: loop !== undefined && loop.back === undefined,
     failure: formatFailure(options),
+    reason: why && formatReason(why, trace),
+    bands: findBands({ trace, causality: found, findColumn }, causes, why),
+    decisive: causes.filter((cause) => !isLabel(cause)).flatMap(changesOf),
+    marks: found.events.map(({ state }) => steps[state]?.mark),
   };
+}
+
+/** Names the reader and the writer in the label of a shared variable. */
+function withNames(arrow: CausalArrow, columns: readonly string[]): CausalArrow {
+  const { access, label = arrow.text, fromColumn, toColumn } = arrow;
+  const [earlier, later] = [columns[fromColumn], columns[toColumn]];
+  if (access === undefined) return arrow;
+  if (access !== "read-write") return { ...arrow, label: `${later} ${label} from\u00a0${earlier}` };
+  return { ...arrow, label: `${earlier} ${label.replace(/this write$/, "")}${later} writes` };
 }
 
 function commentsOf({ chosen, claims }: Outline, violated: string | undefined): readonly string[] {

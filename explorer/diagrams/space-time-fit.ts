@@ -1,0 +1,66 @@
+import { useSignal } from "@preact/signals";
+import type { RefObject } from "preact";
+import { useLayoutEffect } from "preact/hooks";
+import { type Layout, layOut, type Room, type Story } from "../../src/pictures/space-time/layout.js";
+
+/** Height that stays free, against rounding. */
+const SLACK = 4;
+const [MAX_ZOOM, MIN_ZOOM] = [1.2, 0.78];
+/** A magnified diagram keeps this height for each row, and this width, before it is magnified. */
+const [ROOMY_ROW, MIN_MAGNIFIED] = [48, 540];
+/** The height of the caption below a diagram without sentences. */
+const CAPTION = 100;
+/** A longer trace fits no room, so it is shrunk only for its width. */
+const MAX_FITTED_ROWS = 30;
+
+export interface Fit {
+  /** Before the zoom. */
+  readonly room: Room;
+  readonly layout: Layout;
+  readonly zoom: number;
+}
+
+/** Returns the size of an element, which does not depend on its scroll bars. */
+export function useRoom(frame: RefObject<HTMLElement | null>, hasHeight: boolean): Room | undefined {
+  const room = useSignal<Room | undefined>(undefined);
+  useLayoutEffect(() => {
+    const element = frame.current;
+    if (element === null) return undefined;
+    const measure = (): void => {
+      const [width, height] = [element.clientWidth - 1, hasHeight ? element.offsetHeight - SLACK : undefined];
+      if (width !== room.peek()?.width || height !== room.peek()?.height) room.value = { width, height };
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [frame, hasHeight, room]);
+  return room.value;
+}
+
+/**
+ * Magnifies a short trace, and shrinks a diagram that is a little too large. If the sentences have no room beside the
+ * lanes, it leaves them out.
+ */
+export function fitInto(story: Story, { width, height }: Room): Fit {
+  const fitAt = (zoom: number, isBare = false): Fit => {
+    const room = { width: width / zoom, height: height && (height - (isBare ? CAPTION : 0)) / zoom, isBare };
+    return { room, zoom, layout: layOut(story, room) };
+  };
+  const across = ({ layout }: Fit): number => width / layout.width;
+  const whole = (fit: Fit): number =>
+    Math.min(across(fit), (height ?? Infinity) / (fit.layout.headerHeight + fit.layout.height));
+  const isShort = (story.sentences.length + 2) * ROOMY_ROW * MAX_ZOOM <= (height ?? 0);
+  const large = isShort && width >= MIN_MAGNIFIED * MAX_ZOOM ? fitAt(MAX_ZOOM) : undefined;
+  if (large && whole(large) >= MAX_ZOOM) return large;
+  const plain = fitAt(1);
+  if (whole(plain) >= 1 || (across(plain) >= 1 && plain.layout.rows.length > MAX_FITTED_ROWS)) return plain;
+  let small = plain;
+  for (const zoom of [0.92, 0.85, MIN_ZOOM]) {
+    small = fitAt(zoom);
+    if (whole(small) >= zoom) return small;
+  }
+  if (across(small) >= MIN_ZOOM) return small;
+  const bare = fitAt(1, true);
+  return { ...bare, zoom: Math.max(MIN_ZOOM, Math.min(1, across(bare))) };
+}

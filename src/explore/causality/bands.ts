@@ -1,0 +1,145 @@
+import type { Datum } from "../../engine/datum.js";
+import type { Explanation, Trace } from "../../engine/result.js";
+import { hasForm, isSameDatum } from "../../report/plain-data.js";
+import { sanitize } from "../../report/printable-text.js";
+import { isCompound } from "../../report/untyped-values.js";
+import { formatArguments, formatBrief, formatDatum } from "../../report/values.js";
+import type { Causality } from "./causality.js";
+import type { Cause } from "./claim-causes.js";
+import { listFailings } from "./claim-reason.js";
+import { type ColumnFinder, textOf } from "./participant-labels.js";
+
+/** A state of a participant that lasts. Its ends are indices of states. */
+export interface Band {
+  readonly column: number;
+  readonly from: number;
+  /** Undefined if it lasts beyond the last step. */
+  readonly to: number | undefined;
+  /** What is new at its start: `in critical section`, `role = leader`. */
+  readonly labels: readonly string[];
+  /** True if this state makes the claim false. */
+  readonly isFault: boolean;
+}
+
+interface Scene {
+  readonly trace: Trace;
+  readonly causality: Causality;
+  readonly findColumn: ColumnFinder;
+}
+
+const [MAX_LABELS, MAX_VALUE] = [3, 30];
+
+/** Returns the bands of all lanes. A lane has at most one band of the fault, and that is its last. */
+export function findBands(scene: Scene, causes: readonly Cause[], why: Explanation | undefined): readonly Band[] {
+  const { trace, causality, findColumn } = scene;
+  const owners = (trace.states[0]?.shows ?? []).map(({ name, key }) =>
+    key === undefined ? -1 : findColumn(name, key),
+  );
+  const starved = why && starvationOf(scene, why);
+  return causality.columns.flatMap((_, column) => {
+    const lines = [...owners.keys()].filter((at) => owners[at] === column);
+    const own = causes
+      .filter((cause) => (ownerOf(scene, cause) ?? causality.events[cause.since - 1]?.column) === column)
+      .sort((one, other) => other.since - one.since);
+    const bands = lines.length > 0 ? bandsOfShows(scene, column, lines) : bandsOfCause(scene, column, own);
+    const fault = starved?.column === column ? starved : faultOf(scene, column, own, lines);
+    if (fault === undefined) return bands;
+    const earlier = bands.filter(({ from }) => from < fault.from);
+    return [...earlier.map((band) => ({ ...band, to: Math.min(band.to ?? fault.from, fault.from) })), fault];
+  });
+}
+
+/** True for the label of a process, which nearly every step changes. */
+export function isLabel({ variable }: Cause): boolean {
+  return variable.role === "pc" || variable.name === "pc";
+}
+
+/** Returns the indices of the states in which a cause has a new value. */
+export function changesOf({ history }: Cause): readonly number[] {
+  return [...history.keys()].filter((state) => state > 0 && !isSameDatum(history[state], history[state - 1]));
+}
+
+/** A text that never changes stands under the name of its column, and has no band. */
+function bandsOfShows({ trace, causality }: Scene, column: number, lines: readonly number[]): readonly Band[] {
+  const changing = lines.filter((line) => new Set(trace.states.map((_, at) => shownIn(trace, at, [line])[0])).size > 1);
+  const own = causality.events.filter((event) => event.column === column && !event.isLoss);
+  const starts = [{ state: 0, labels: [] }, ...own.filter(({ state }) => state < trace.states.length)]
+    .map(({ state, labels = [] }) => ({ state, labels, text: shownIn(trace, state, changing).join() }))
+    .filter(({ text }, at, all) => text !== all[at - 1]?.text);
+  return starts.flatMap(({ state, labels, text }, at) =>
+    text === "" ? [] : [{ column, from: state, to: starts[at + 1]?.state, labels, isFault: false }],
+  );
+}
+
+function shownIn({ states }: Trace, state: number, lines: readonly number[]): readonly string[] {
+  return lines.flatMap((at) => {
+    const line = states[state]?.shows[at];
+    return (line !== undefined && line.value !== false && textOf(line)) || [];
+  });
+}
+
+/** Without a `show`, a lane has the earlier values of its latest cause. */
+function bandsOfCause(scene: Scene, column: number, causes: readonly Cause[]): readonly Band[] {
+  const cause = causes.find((each) => !isLabel(each) && isScalar(each) && ownerOf(scene, each) === column);
+  if (cause === undefined) return [];
+  return changesOf(cause).map((from, at, changes) => {
+    const labels = [formatCause(scene, cause, cause.history[from] ?? null)];
+    return { column, from, to: changes[at + 1], labels, isFault: false };
+  });
+}
+
+/** The band begins once all causes of its participant hold. A `show` that depends on a cause speaks for it. */
+function faultOf(scene: Scene, column: number, causes: readonly Cause[], lines: readonly number[]): Band | undefined {
+  const from = causes[0]?.since;
+  if (from === undefined) return undefined;
+  const plain = causes.filter((cause) => isScalar(cause) || cause.shows.some((line) => lines.includes(line)));
+  const labels = (plain.length > 0 ? plain : causes).flatMap((cause) => {
+    const own = cause.shows.filter((line) => lines.includes(line));
+    const shown = shownIn(scene.trace, from, own);
+    return shown.length > 0 ? shown : [formatCause(scene, cause, cause.history[from] ?? null)];
+  });
+  return { column, from, to: undefined, labels: [...new Set(labels)].slice(0, MAX_LABELS), isFault: true };
+}
+
+/** Returns the band of the participant for which something never happens. */
+function starvationOf({ trace, findColumn }: Scene, why: Explanation): Band | undefined {
+  const [column, other] = why.bindings.map(({ value }) => findColumn("", value)).filter((each) => each >= 0);
+  if (column === undefined || other !== undefined) return undefined;
+  const bandOf = (from: number, goal: string): Band => {
+    const labels = [goal.length > MAX_VALUE ? "waits forever" : `never: ${goal}`];
+    return { column, from, to: undefined, labels, isFault: true };
+  };
+  return listFailings(why).flatMap((failing) => {
+    if (failing.kind === "leads to nothing") return bandOf(failing.state, failing.right);
+    if (failing.kind === "never true") return bandOf(failing.state, failing.text);
+    return failing.kind === "no more" ? bandOf(trace.loop?.start ?? 0, failing.text) : [];
+  })[0];
+}
+
+function isScalar({ history }: Cause): boolean {
+  return !isCompound(history.at(-1) ?? null);
+}
+
+/** Returns the column of the participant that a cause belongs to; undefined for a shared variable. */
+function ownerOf({ findColumn, causality }: Scene, cause: Cause): number | undefined {
+  const { variable, keys } = cause;
+  const { process } = variable;
+  if (process !== undefined)
+    return [process + formatArguments(keys.slice(0, 1)), process].map((name) => findColumn(name)).find((at) => at >= 0);
+  const column = findColumn("", keys[0]);
+  // A number can also be the index of a slot, which other participants write.
+  const isSlot =
+    typeof keys[0] === "number" && changesOf(cause).some((at) => causality.events[at - 1]?.column !== column);
+  return column < 0 || isSlot ? undefined : column;
+}
+
+/** `at cs`, `role = leader`. It omits the key that names the participant. */
+function formatCause(scene: Scene, cause: Cause, value: Datum): string {
+  const { variable, selectors } = cause;
+  const isOwned = ownerOf(scene, cause) !== undefined;
+  if (isLabel(cause) && isOwned) return `at ${hasForm(value, "string") ? sanitize(value.string) : formatDatum(value)}`;
+  const hasOwnKey = isOwned && (variable.process === undefined || scene.findColumn(variable.process) < 0);
+  const name = sanitize(variable.role === "local" ? variable.name.replace(/.*\./, "") : variable.name);
+  const isIndexOmitted = hasOwnKey && !selectors[1]?.startsWith("[");
+  return `${name}${selectors.slice(isIndexOmitted ? 1 : 0).join("")} = ${formatBrief(value, MAX_VALUE)}`;
+}

@@ -1,0 +1,52 @@
+import type { Explanation, Failing, NamedValue, Trace } from "../../engine/result.js";
+import { formatFailing } from "../../report/explain-violation.js";
+import { sanitize } from "../../report/printable-text.js";
+import { formatBrief, formatDatum } from "../../report/values.js";
+
+/* Says in a line or two why a claim is false. */
+
+const [MAX_PARTS, MAX_TEXT, MAX_VALUE] = [4, 70, 40];
+/** A string, or a name that is neither a field nor an operator of TLA+. */
+const NAME = /"[^"]*"|(?<![\p{L}\d_\\]|[^.]\.)[\p{L}_][\p{L}\d_]*(?![\p{L}\d_]| \|->)/gu;
+
+/** Replaces bound names by their values, if these are short: `P(i) at cs` becomes `P(1) at cs`. */
+export function withValues(text: string, bindings: readonly NamedValue[]): string {
+  return sanitize(text.replace(/\s+/g, " "))
+    .replace(NAME, (word) => {
+      const bound = bindings.find(({ name }) => name === word);
+      const value = bound === undefined ? word : formatDatum(bound.value);
+      return value.length > MAX_VALUE / 2 ? word : value;
+    })
+    .replace(/(?<=\w)\[\(([^()]*)\)\]/g, "[$1]");
+}
+
+/** Returns how a temporal claim fails, with values in place of bound names. */
+export function listFailings({ failing = [], bindings }: Explanation): readonly Failing[] {
+  return failing.map((each) => {
+    const fill = (text: string): string => withValues(text, [...(each.bindings ?? []), ...bindings]);
+    if ("left" in each) return { ...each, bindings: [], left: fill(each.left), right: fill(each.right) };
+    return "text" in each ? { ...each, bindings: [], text: fill(each.text) } : each;
+  });
+}
+
+/** `P(1) at cs and P(2) at cs`, or `cache = 0 and db = 1, so cache == db is false`. */
+export function formatReason(why: Explanation, trace: Trace): string {
+  const failings = listFailings(why).map((each) => formatFailing(each, trace).replaceAll("`", ""));
+  if (failings.length > 0) return failings.slice(0, 2).join("; ");
+  const isBound = (word: string): boolean => why.bindings.some(({ name }) => name === word);
+  const parts = why.parts
+    .filter(({ text }) => text.includes(".") || !(text.match(NAME) ?? []).every(isBound))
+    .map(({ text, value }) => ({ text: withValues(text, why.bindings), value }))
+    .filter(({ text, value }) => text.length <= MAX_TEXT && text !== formatDatum(value));
+  const hasOperands = (whole: string): boolean => parts.some(({ text }) => text !== whole && whole.includes(text));
+  const leaves = parts.filter(({ text, value }) => typeof value !== "boolean" || !hasOperands(text));
+  const texts = leaves.map(({ text, value }) => {
+    if (typeof value !== "boolean") return `${text} = ${formatBrief(value, MAX_VALUE)}`;
+    return value && text.includes(" ") ? text : `${text} is ${value}`;
+  });
+  const shown = [...new Set(texts)].slice(-MAX_PARTS);
+  const list = [shown.slice(0, -1).join(", "), ...shown.slice(-1)].filter((each) => each !== "").join(" and ");
+  const test = parts.findLast(({ value }) => typeof value === "boolean");
+  const isConcluded = test?.value === false && !leaves.includes(test) && list.length <= MAX_TEXT;
+  return isConcluded ? `${list}, so ${test.text} is false` : list;
+}
