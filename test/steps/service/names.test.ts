@@ -29,8 +29,9 @@ describe("names in an editor", () => {
     const declaredAt = (use: ReturnType<typeof at>) => service.definition(uri, use)?.range.start;
     expect(declaredAt(at("number[j])"))).toEqual(at("number: Proc"));
     expect(declaredAt(at("Proc: false"))).toEqual(at("Proc = 1..N"));
-    expect(declaredAt(at("L1 }"))).toEqual(at("L1 says"));
-    expect(declaredAt(at("L3} =>"))).toEqual(at("L3 says"));
+    expect(declaredAt(at("L1 }"))).toEqual(at("L1:"));
+    expect(declaredAt(at("L3} =>"))).toEqual(at("L3:"));
+    expect(declaredAt(at("L3   says"))).toEqual(at("L3:"));
     expect(declaredAt(at("ticket == 0)"))).toEqual(at("ticket: Ticket"));
     expect(declaredAt(at("i} enters the doorway"))).toEqual(at("i in Proc) {"));
     expect(declaredAt(at("other, j)"))).toEqual(at("other = number"));
@@ -54,8 +55,8 @@ describe("names in an editor", () => {
       "i in Proc) {",
       "Proc =",
       "N = 2",
-      "cs says",
-      "L3 says",
+      "cs:",
+      "L3   says",
       "ticket: T",
       "P(",
       "other =",
