@@ -77,7 +77,7 @@ export async function describeState({ spec, state, before, step }: StateRequest)
   // The statements of an imported macro are in another file.
   const isInFile = ({ start }: Range): boolean => source.fileAt(start).start === file.start;
   return {
-    variables: stepper.variables.map(({ name, role, process }) => ({ name, role, process })),
+    variables: stepper.variables,
     steps,
     blocked: groupBlocked(
       isTla(spec) && processes.length > 0 ? algorithmWaits(stepper, state, steps) : stepper.blocked(state),

@@ -5,6 +5,7 @@ import { isVisible, sizeOf } from "../panels.js";
 import type { Session, Shown } from "../session/session.js";
 import { colourByParticipant } from "../trace/actors.js";
 import { takeRandomStep } from "../trace/playback.js";
+import { describeNext } from "../trace/step-phrases.js";
 import { textWithoutActor } from "../trace/step-text.js";
 import { Prose } from "../widgets/prose.jsx";
 import { Avoidability } from "./avoidability.jsx";
@@ -22,7 +23,8 @@ export function NextSteps({ session }: { readonly session: Session }) {
   return shown === undefined ? null : <Steps session={session} shown={shown} />;
 }
 
-function Steps({ session, shown: { view, walk } }: { readonly session: Session; readonly shown: Shown }) {
+function Steps({ session, shown }: { readonly session: Session; readonly shown: Shown }) {
+  const { view, walk } = shown;
   const all = useSignal(false);
   const { steps, blocked, processes, ending, claims } = view;
   const colourOf = colourByParticipant(walk, view);
@@ -71,7 +73,13 @@ function Steps({ session, shown: { view, walk } }: { readonly session: Session; 
           <ol>
             {group.map(({ step, number }) => (
               <li key={number} class={colourOf(step.step)}>
-                <Step session={session} step={step} number={number} violated={violated} />
+                <Step
+                  session={session}
+                  changes={describeNext(shown, step)}
+                  step={step}
+                  number={number}
+                  violated={violated}
+                />
               </li>
             ))}
           </ol>
@@ -107,12 +115,13 @@ function Steps({ session, shown: { view, walk } }: { readonly session: Session; 
 interface StepProps {
   readonly session: Session;
   readonly step: StepperStep;
+  readonly changes: readonly string[];
   readonly number: number;
   /** Invariants that are false before the step. */
   readonly violated: readonly string[];
 }
 
-function Step({ session, step: given, number, violated }: StepProps) {
+function Step({ session, step: given, changes, number, violated }: StepProps) {
   const step = byProcess(given);
   const breaks = step.breaks.filter((name) => !violated.includes(name));
   const [name = "", ...sentence] = textWithoutActor(step).split(" — ");
@@ -133,7 +142,7 @@ function Step({ session, step: given, number, violated }: StepProps) {
             {sentence.join(" — ")} <span class="muted">{name}</span>
           </>
         )}
-        {step.changes.map((change) => (
+        {changes.map((change) => (
           <span key={change} class="change">
             {change}
           </span>

@@ -12,11 +12,13 @@ export function StepName({ step: taken, hasChoices }: { readonly step: TraceStep
   const action = isBrief ? sanitize(step.name) : text;
   const actor = step.kind === "label" ? formatActor(step) : step.kind === "action" ? action : "lose";
   const rest = text.slice(actor.length).replace(/^:/, "");
+  // The message shows the names that `receive` binds.
+  const isReceiving = step.messages.some(({ kind }) => kind === "receive");
   const name = (
     <>
       <span class="actor">{actor}</span>
       {isBrief ? <span class="message">{rest}</span> : rest}
-      {(hasChoices || !(step.says || isBrief)) && formatMergedChoices(step)}
+      {(hasChoices || !(step.says || isBrief || isReceiving)) && formatMergedChoices(step)}
     </>
   );
   if (!step.says) return name;

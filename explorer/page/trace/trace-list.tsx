@@ -1,10 +1,11 @@
 import type { StepperStep, TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { sanitize, truncate } from "../../../src/report/printable-text.js";
-import type { Session } from "../session/session.js";
+import type { Session, Shown } from "../session/session.js";
 import { moveFocus, rovingItem } from "../widgets/roving-focus.js";
 import { colourByParticipant } from "./actors.js";
 import { StepName } from "./step-name.jsx";
+import { describeTaken, NEARBY_STEPS } from "./step-phrases.js";
 import { endOf } from "./trace-end.js";
 import "./trace-list.css";
 
@@ -60,6 +61,7 @@ export function TraceList({ session }: { readonly session: Session }) {
           <Steps
             key={first}
             session={session}
+            shown={shown}
             steps={walk.steps.slice(first, first + CHUNK_SIZE)}
             first={first}
             current={first < position && position <= first + CHUNK_SIZE ? position : undefined}
@@ -111,6 +113,7 @@ function colourOfEnd(step: TraceStep | undefined, colourOf: StepsProps["colourOf
 
 interface StepsProps {
   readonly session: Session;
+  readonly shown: Shown;
   readonly steps: readonly StepperStep[];
   /** Index of the first of them in the walk. */
   readonly first: number;
@@ -120,8 +123,11 @@ interface StepsProps {
   readonly failure: string | undefined;
 }
 
-function Steps({ session, steps, first, current, colourOf, failure }: StepsProps) {
+function Steps({ session, shown, steps, first, current, colourOf, failure }: StepsProps) {
   const colours = steps.map(({ step }) => colourOf(step));
+  const end = first + steps.length;
+  const lastNearby = shown.walk.steps[end + NEARBY_STEPS] ?? shown.walk.steps.at(-1);
+  const phrases = useMemo(() => describeTaken(shown, first, end), [first, lastNearby]);
   // A step by hand replaces the rest of the walk, so the last step identifies a chunk.
   return useMemo(
     () => (
@@ -139,7 +145,11 @@ function Steps({ session, steps, first, current, colourOf, failure }: StepsProps
                   <StepName step={step.step} hasChoices={at === current} />
                   <Mark step={step.step} />
                   {breaks.length > 0 && <span class="breaks"> ✗ {breaks.join(", ")}</span>}
-                  <Changes step={step} isWhole={at === current} />
+                  {phrases[index] ? (
+                    <span class="change">{phrases[index].map((text) => ` ${text}`).join(";")}</span>
+                  ) : (
+                    <Changes step={step} isWhole={at === current} />
+                  )}
                 </span>
               </button>
             </li>
@@ -147,7 +157,7 @@ function Steps({ session, steps, first, current, colourOf, failure }: StepsProps
         })}
       </>
     ),
-    [session, steps.at(-1), first, current, colours.join(), failure],
+    [session, steps.at(-1), first, current, colours.join(), failure, phrases],
   );
 }
 

@@ -47,8 +47,8 @@ export class Actors {
       if (step.kind === "label") return formatActor(step);
       return participant === undefined ? (groups.get(step.name) ?? SYSTEM) : this.#nameOf(participant);
     });
+    this.aliases = findAliases(this.#steps, guesses);
     this.ofStep = this.#steps.map(({ actor }, at) => (actor === undefined ? guesses[at] : sanitize(actor)));
-    this.aliases = findAliases(this.#steps, guesses, this.ofStep);
     for (const [at, { events }] of meanings.entries()) {
       for (const destination of events.filter(({ kind }) => kind === "receive").map(destinationOf))
         this.#readers.set(destination, (this.#readers.get(destination) ?? new Set()).add(this.ofStep[at] ?? SYSTEM));
@@ -140,15 +140,18 @@ export class Actors {
 }
 
 /**
- * Returns the participants whose steps all have the same `by`. For an action, that text must contain the participant:
- * `Expire(c) by "lock service"` does not rename the client.
+ * Returns the participants whose steps all have a `by` with one name for them. For an action, that name contains the
+ * participant: `Expire(c) by "lock service"` does not rename the client.
  */
-function findAliases(steps: readonly TraceStep[], guesses: Actors["ofStep"], actors: Actors["ofStep"]) {
+function findAliases(steps: readonly TraceStep[], guesses: Actors["ofStep"]): ReadonlyMap<string, string> {
   const aliases = new Map<string, string>();
-  for (const [guess, own] of groupBy(steps.keys(), (at) => guesses[at] ?? SYSTEM)) {
-    const isAbout = (at: number): boolean => steps[at]?.kind === "label" || actors[at]?.includes(guess) === true;
-    const [name, other] = new Set(own.filter(isAbout).map((at) => actors[at]));
-    if (guess !== SYSTEM && name !== undefined && name !== guess && other === undefined) aliases.set(guess, name);
+  for (const [guess, own] of groupBy(steps.entries(), ([at]) => guesses[at] ?? SYSTEM)) {
+    if (own.some(([, { actor }]) => actor === undefined)) continue;
+    const names = own.flatMap(([, { kind, actor = "" }]) =>
+      kind === "label" || actor.includes(guess) ? sanitize(actor) : [],
+    );
+    const [name, other] = new Set(names);
+    if (guess !== SYSTEM && name !== undefined && other === undefined) aliases.set(guess, name);
   }
   return aliases;
 }

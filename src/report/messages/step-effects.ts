@@ -38,11 +38,12 @@ export function listEffects(trace: Trace, state: number, { step, owner }: Mover,
   const names = hidden.map((slot) => trace.variables[slot]?.name);
   const recorded = step.effects?.map(sanitize).filter((effect) => !names.includes(variableOf(effect)));
   const changes = recorded?.some((effect) => CHANGES.test(effect)) === false ? [] : listChanges(trace, state, hidden);
+  const isUnfinished = state === trace.states.length && trace.loop === undefined;
   const expand = (effect: string): readonly string[] => {
     if (!CHANGES.test(effect)) return [effect];
     const place = effect.replace(CHANGES, "");
     const own = changes.filter(({ path }) => isWithin(path, place) || isWithin(place, path));
-    return own.length === 0 ? [`assigns ${place}`] : own.map(({ text }) => text);
+    return own.length === 0 ? [isUnfinished ? effect : `leaves ${place} unchanged`] : own.map(({ text }) => text);
   };
   const effects = new Set(recorded?.flatMap(expand) ?? changes.map(({ text }) => text));
   return abridge([...effects].map((effect) => withoutIndex(effect, owner)));

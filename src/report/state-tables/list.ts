@@ -149,16 +149,15 @@ function leastOf({ text, width }: { readonly text: string; readonly width: numbe
   return Math.max(text.length, Math.min(width, MAX_UNWRAPPED_WIDTH));
 }
 
-/** Returns the fields that get a column: all if they fit, otherwise the first of those that every variant has. */
+/** Returns the fields that get a column: those that every variant has, as far as they fit. */
 function chooseFields(shape: Shape, room: number) {
   const all = [...shape.fields].map(([field, inner]) => ({
     field,
     text: shape.is("tuple") ? "" : sanitize(field),
     width: widthOfCell(inner),
-    isCommon: inner.count === shape.count || inner.forms.has("none"),
+    isCommon: shape.isCommon(inner),
   }));
   const isFitting = (columns: typeof all): boolean => sum(columns.map((column) => leastOf(column) + PADDING)) <= room;
-  if (isFitting(all)) return all;
   const chosen: typeof all = [];
   for (const column of all)
     if (chosen.length === 0 || (column.isCommon && isFitting([...chosen, column]))) chosen.push(column);

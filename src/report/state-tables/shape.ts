@@ -32,6 +32,7 @@ export class Shape {
   readonly keys = new Map<string, Key>();
   /** The number of values that were added, other than `none`. */
   count = 0;
+  #nones = 0;
   #element: Shape | undefined;
 
   /** The shape of the elements of sets and sequences, and of the values of functions. */
@@ -45,10 +46,16 @@ export class Shape {
     return this.count > 0 && [...this.forms].every((form) => form === "none" || forms.includes(form));
   }
 
+  /** True if every value other than `none` has this field. */
+  isCommon(field: Shape): boolean {
+    return field.count + field.#nones >= this.count;
+  }
+
   /** Adds a value, and returns the approximate width of its text. */
   add(datum: Datum): number {
     this.forms.add(formOf(datum));
     if (datum !== null) this.count += 1;
+    else this.#nones += 1;
     const width = this.#addParts(datum);
     this.width = Math.max(this.width, width);
     return width;

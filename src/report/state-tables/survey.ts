@@ -183,11 +183,12 @@ function asFunction(source: Source): Part {
   return { ...source, keys: new Map(keys), shape: source.shape.element, read };
 }
 
-/** Splits a function to records, or to long variants, into a function for each field. */
+/** Splits a function to records, or to long variants with the same fields, into a function for each field. */
 function splitEntries(part: Part): readonly Part[] {
   const { shape, read } = part;
   const isLongVariant = shape.is("variant", "name") && shape.forms.has("variant") && shape.width > MAX_VARIANT_WIDTH;
-  if (!shape.is("record") && !isLongVariant) return [part];
+  const hasSameFields = [...shape.fields.values()].every((field) => shape.isCommon(field));
+  if (!shape.is("record") && !(isLongVariant && hasSameFields)) return [part];
   return [...shape.fields].flatMap(([field, inner]) => {
     if (shape.forms.has("none")) inner.add(null);
     const readField = (state: State): Datum => {

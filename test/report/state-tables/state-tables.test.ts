@@ -155,12 +155,27 @@ describe("the tables of a state", () => {
 
   it("list a set of messages with its added and removed rows", () => {
     const { text } = run(messages, "Reply");
-    expect(text()).toEqual(["sent||src|urgent|until_when", "−|Ask|1|true|", "|Ask|2|false|", "+|Grant|2||9"]);
+    expect(text()).toEqual(["sent||src|", "−|Ask|1|urgent true", "|Ask|2|urgent false", "+|Grant|2|until_when 9"]);
     expect(text({ room: 24 })).toEqual([
       "sent||src",
       "−|Ask|1|urgent true",
       "|Ask|2|urgent false",
       "+|Grant|2|until_when 9",
+    ]);
+  });
+
+  it("show only its own fields for each variant", () => {
+    const { text } = run(`
+      type Role = Follower(votedFor: 1..2?) | Candidate(votes: set of 1..2, round: 0..9)
+      var role: 1..2 -> Role = [1: Follower(none), 2: Candidate({2}, 1)]
+      var seen: set of Role = {Follower(none), Candidate({2}, 1)}`);
+    expect(text()).toEqual([
+      "|role",
+      "1|Follower(none)",
+      "2|Candidate(votes: {2}, round: 1)",
+      "seen||",
+      "|Follower|votedFor none",
+      "|Candidate|votes 2|round 1",
     ]);
   });
 
