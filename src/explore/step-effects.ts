@@ -7,8 +7,17 @@ export { listEffects } from "../report/messages/step-effects.js";
 
 /** Compares steps without the members that a run of an earlier release lacks. */
 export function isSameStep(one: TraceStep, other: TraceStep): boolean {
-  const omitted = { effects: undefined, variables: undefined, mark: undefined, actor: undefined };
-  return isSameDatum({ ...one, ...omitted }, { ...other, ...omitted });
+  const identityOf = ({ kind, name, arguments: values, from, to, says, bindings, messages }: TraceStep) => [
+    kind,
+    name,
+    values,
+    from,
+    to,
+    says,
+    bindings,
+    messages,
+  ];
+  return isSameDatum(identityOf(one), identityOf(other));
 }
 
 /** Keeps only the names from `pick`. Those from `let` and `receive` show in the effects and on the arrows. */

@@ -29,6 +29,7 @@ import { formatArguments, formatDatum, inLanguage } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import { engineOf, plainState } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
+import { isSameStep } from "./step-effects.js";
 
 /*
  * Walks through a model by hand. States and steps are plain data that survive JSON: a state that was stored can be
@@ -334,6 +335,5 @@ function actorKey({ kind, name, arguments: values }: Pick<TraceStep, "name" | "a
 export function findStep(stepper: Stepper, from: StepperState, next: TraceState): StepperStep | undefined {
   const leading = stepper.steps(from).filter(({ state }) => isSameDatum(state?.values, next.values));
   // Several steps can lead to the same state.
-  const identity = (step?: TraceStep) => ({ ...step, witnesses: undefined, dataArguments: undefined });
-  return leading.find(({ step }) => isSameDatum(identity(step), identity(next.step))) ?? leading[0];
+  return leading.find(({ step }) => next.step !== undefined && isSameStep(step, next.step)) ?? leading[0];
 }

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import type { Trace } from "../../../src/engine/result.js";
 import { isSameStep } from "../../../src/explore/step-effects.js";
+import { findStep } from "../../../src/explore/stepper.js";
 import { createStepper } from "../../../src/index.js";
 import { withoutText } from "../../../src/lab/secrets.js";
 import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.js";
@@ -78,6 +79,13 @@ process P(i in 1..2) {
     const states = trace.states.map((state) => ({ ...state, step: state.step && withoutText(state.step) }));
     expect(linesOf({ ...trace, states })).toEqual(["got := 2"]);
     expect(isSameStep(present(states[1]?.step), present(trace.states[1]?.step))).toBe(true);
+  });
+
+  it("is found in a run without effects, among steps with the same successor", () => {
+    const stepper = createStepper(modelOf("spec Test\nvar n: 0..1 = 0\naction A { n := 1 }\naction B { n := 1 }"));
+    const start = present(stepper.initialStates()[0]);
+    const { step, state } = present(stepper.steps(start)[1]);
+    expect(findStep(stepper, start, { ...present(state), step: withoutText(step) })?.description).toBe("B");
   });
 
   it("keeps its participant and its reads if it ends in an error", () => {
