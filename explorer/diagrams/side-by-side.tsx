@@ -1,72 +1,50 @@
-import { signal } from "@preact/signals";
-import { Fragment } from "preact";
+import { type ComponentChildren, Fragment } from "preact";
 import { useMemo } from "preact/hooks";
 import type { RunCell, RunTitle, TwoRuns } from "../../src/explore/two-runs.js";
 import { type Compared, openRun } from "../page/session/earlier-run.js";
 import type { Session } from "../page/session/session.js";
-import { isTla } from "../spec-texts.js";
+import { Prose } from "../page/widgets/prose.jsx";
 import type { SpecRun } from "../worker/two-runs.js";
-import { WalkDiagram } from "./space-time-walk.jsx";
 
-const isDiagrams = signal(false);
-
-interface Props {
-  readonly session: Session;
-  readonly compared: Compared;
+export function Conclusion({ compared: { runs } }: { readonly compared: Compared }) {
+  return (
+    <div class={`conclusion is-${runs.tone}`}>
+      <p>
+        <strong>
+          <Prose text={runs.headline} />
+        </strong>
+      </p>
+      {runs.details.map((detail) => (
+        <p key={detail}>
+          <Prose text={detail} />
+        </p>
+      ))}
+    </div>
+  );
 }
 
-/** Two runs in two columns: their steps in aligned rows, or their space-time diagrams. */
-export function SideBySide({ session, compared: { runs, first, second } }: Props) {
-  const sides = second === undefined ? [first] : [first, second];
-  const hasDiagrams = !sides.some(({ spec }) => isTla(spec));
+/** The steps of two runs in aligned rows, with a column for each title. */
+export function StepTable({ runs, titles }: { readonly runs: TwoRuns; readonly titles: readonly ComponentChildren[] }) {
   // A step by hand does not render the rows again.
-  const rows = useMemo(() => <Rows runs={runs} columns={sides.length} />, [runs, sides.length]);
-  const titles = sides.map((run, side) => (
-    <Title key={side} session={session} run={run} title={runs.titles[side === 0 ? 0 : 1]} />
-  ));
+  const rows = useMemo(() => <Rows runs={runs} columns={titles.length} />, [runs, titles.length]);
   return (
-    <>
-      {hasDiagrams && (
-        <label class="as-diagrams">
-          <input
-            type="checkbox"
-            checked={isDiagrams.value}
-            onChange={({ currentTarget }) => (isDiagrams.value = currentTarget.checked)}
-          />{" "}
-          As space-time diagrams
-        </label>
-      )}
-      {hasDiagrams && isDiagrams.value ? (
-        <div class="two-diagrams">
-          {sides.map(({ spec, walk, failure }, side) => (
-            <div key={side}>
-              {titles[side]}
-              <div class="causal">
-                <WalkDiagram session={session} spec={spec} walk={walk} failure={failure} />
-              </div>
-            </div>
+    <table class="side-by-side">
+      <thead>
+        <tr>
+          {titles.map((title, side) => (
+            <th key={side} scope="col">
+              {title}
+            </th>
           ))}
-        </div>
-      ) : (
-        <table class="side-by-side">
-          <thead>
-            <tr>
-              {titles.map((title, side) => (
-                <th key={side} scope="col">
-                  {title}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          {rows}
-        </table>
-      )}
-    </>
+        </tr>
+      </thead>
+      {rows}
+    </table>
   );
 }
 
 /** The name of a run. The panels can show the run if it is of the current text. */
-function Title({
+export function Title({
   session,
   run,
   title,

@@ -1,9 +1,11 @@
 import { effect, signal } from "@preact/signals";
-import { type Compared, earlierRun, runOf } from "../page/session/earlier-run.js";
+import type { DeclaredComparison } from "../../src/base/claims.js";
+import { type Compared, earlierRun } from "../page/session/earlier-run.js";
 import { messageOf, type Session, type Shown } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";
-import type { Comparison, SpecRun } from "../worker/two-runs.js";
-import { SideBySide } from "./side-by-side.jsx";
+import { Conclusion, StepTable, Title } from "./side-by-side.jsx";
+import { compareShown } from "./two-runs-question.js";
+import { unlinked } from "./two-runs-window.jsx";
 import "./two-runs.css";
 
 /* The questions and their answers are kept here, so that they outlast a change of the tab. */
@@ -15,7 +17,12 @@ type Answer =
   | { readonly kind: "running"; readonly cancel: () => void }
   | { readonly kind: "error"; readonly message: string }
   /** `isNeutral`: the question was asked while the verdict was hidden, so the answer does not give it away. */
-  | { readonly kind: "compared"; readonly compared: Compared; readonly isNeutral?: boolean };
+  | { readonly kind: "compared"; readonly compared: Compared; readonly isNeutral?: boolean; readonly asked?: Asked };
+
+interface Asked {
+  readonly shown: Shown;
+  readonly question: DeclaredComparison;
+}
 
 const mode = signal<Mode>("replay");
 const view = signal("");
@@ -62,8 +69,29 @@ export function TwoRunsTab({ session }: { readonly session: Session }) {
         )}
         {answer?.kind === "compared" && <Conclusion compared={answer.compared} />}
       </div>
-      {answer?.kind === "compared" && <SideBySide session={session} compared={answer.compared} />}
+      {answer?.kind === "compared" && <SideBySide session={session} compared={answer.compared} asked={answer.asked} />}
     </div>
+  );
+}
+
+function SideBySide({ session, compared, asked }: { session: Session; compared: Compared; asked: Asked | undefined }) {
+  const { runs, first, second } = compared;
+  const titles = (second === undefined ? [first] : [first, second]).map((run, side) => (
+    <Title key={side} session={session} run={run} title={runs.titles[side === 0 ? 0 : 1]} />
+  ));
+  const draw = (): void => {
+    const shown = session.shown.peek();
+    const isOfShown = asked && asked.shown.walk === shown?.walk && asked.shown.position === shown.position;
+    if (isOfShown) session.comparison.value = asked.question;
+    else unlinked.value = compared;
+  };
+  return (
+    <>
+      <button type="button" class="as-diagrams" onClick={draw}>
+        As space-time diagrams
+      </button>
+      <StepTable runs={runs} titles={titles} />
+    </>
   );
 }
 
@@ -85,14 +113,13 @@ function Question({ session, shown }: { readonly session: Session; readonly show
     (isView ? current : (models.find((name) => name !== current) ?? current));
   const submit = (event: Event): void => {
     event.preventDefault();
-    const spec = model === current ? shown.spec : { ...shown.spec, model, constants: {} };
-    const first = isView ? runUpTo(shown) : runOf(shown);
-    const { search } = session.workers;
-    const isNeutral = session.verdict.value === "hidden";
-    const question = { first, spec, isNeutral, view: view.value, condition: condition.value };
-    void ask(mode.value, first, isNeutral, (signal) =>
-      search.call(isView ? "findRun" : "replayRun", question, { signal }),
-    );
+    const question = {
+      title: "Two runs",
+      model: model === current ? undefined : model,
+      view: isView ? view.value : undefined,
+      ends: isView ? condition.value : undefined,
+    };
+    void ask(session, { shown, question });
   };
   return (
     <form onSubmit={submit}>
@@ -143,46 +170,15 @@ function Field({ label, text, placeholder }: { label: string; text: typeof view;
   );
 }
 
-function Conclusion({ compared: { runs } }: { readonly compared: Compared }) {
-  return (
-    <div class={`conclusion is-${runs.tone}`}>
-      <p>
-        <strong>
-          <Prose text={runs.headline} />
-        </strong>
-      </p>
-      {runs.details.map((detail) => (
-        <p key={detail}>
-          <Prose text={detail} />
-        </p>
-      ))}
-    </div>
-  );
-}
-
-/** Returns the run up to the state that is shown. */
-function runUpTo(shown: Shown): SpecRun {
-  const { spec, walk, position } = shown;
-  if (position === walk.steps.length && walk.back === undefined) return runOf(shown);
-  return { spec, walk: { start: walk.start, steps: walk.steps.slice(0, position) } };
-}
-
-async function ask(
-  of: Mode,
-  first: SpecRun,
-  isNeutral: boolean,
-  call: (signal: AbortSignal) => Promise<Comparison | undefined>,
-): Promise<void> {
-  const answer = answers[of];
+async function ask(session: Session, asked: Asked): Promise<void> {
+  const answer = answers[mode.value];
+  const isNeutral = session.verdict.value === "hidden";
   if (answer.value?.kind === "running") answer.value.cancel();
   const controller = new AbortController();
   const running: Answer = { kind: "running", cancel: () => controller.abort() };
   answer.value = running;
-  const result = await call(controller.signal).then(
-    (comparison): Answer =>
-      comparison === undefined
-        ? { kind: "error", message: "This model has no initial state." }
-        : { kind: "compared", compared: { ...comparison, first }, isNeutral },
+  const result = await compareShown(session, asked.shown, asked.question, controller.signal).then(
+    (compared): Answer => ({ kind: "compared", compared, isNeutral, asked }),
     (error): Answer => ({ kind: "error", message: messageOf(error) }),
   );
   if (answer.value === running) answer.value = result;

@@ -82,7 +82,7 @@ invariant Small: digits[1] < 10
     await nodes.filter({ hasText: "P(0), P(1) at wait" }).first().click();
     await expectState(page).toBe("State 6 of 6");
     await poll(() => page.locator(".state-graph .edge.taken").count()).toBe(6);
-    await expectText(page, ".node[aria-current] text").toBe("7");
+    await expectText(page, ".node[aria-current] text").toBe("6");
     expect(await axeViolations(page)).toEqual([]);
   });
 

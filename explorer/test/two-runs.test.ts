@@ -1,5 +1,6 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { axeViolations, chromium, expectState, expectText, openBrowser, poll } from "./open-browser.js";
+import { axeViolations, chooseFromMenu, chromium, expectState, expectText, openBrowser, poll } from "./open-browser.js";
 
 describe.skipIf(chromium === undefined)("two runs in the explorer", { timeout: 90_000 }, () => {
   const opened = openBrowser("/");
@@ -22,7 +23,7 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", { timeout: 9
     await page.selectOption("#model", "swapped");
     await expectState(page).toBe("State 8 of 8");
     await page.selectOption("#model", "right");
-    await expectText(page, ".replay-offer p").toContain("model swapped: Step 7, P(1): wait → cs, is blocked.");
+    await expectText(page, ".replay-offer p").toContain("model swapped: Step 6, P(1): wait → cs, is blocked.");
     await expectState(page).toBe("State 5 of 5");
     expect(await axeViolations(page)).toEqual([]);
     await page.getByRole("button", { name: "Side by side" }).click();
@@ -31,14 +32,32 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", { timeout: 9
 
     await page.selectOption("#model", "swapped");
     await expectText(page, ".conclusion").toContain("MutualExclusion is still violated");
-    await page.getByRole("button", { name: "Hide verdict" }).click();
+    await chooseFromMenu(page, "Hide verdict");
     await expectState(page).toBe("State 0");
     expect(await page.locator(".conclusion, .side-by-side").count()).toBe(0);
   });
 
   it("finds the run that Zoe cannot tell from the counterexample, and opens it", async () => {
-    const page = await opened.open("#specs/byzantine.steps");
+    const page = await opened.open("#specs/byzantine.steps", { viewport: { width: 1280, height: 720 } });
     await expectState(page).toBe("State 4 of 4");
+    const name = "What Zoe cannot tell apart";
+    const rows = page.locator(".two-diagrams .row");
+    await page.getByRole("button", { name }).click();
+    await poll(() => rows.count()).toBe(10);
+    const box = await page.locator(".two-diagrams svg").boundingBox();
+    expect(box && [box.width > 1200, box.x + box.width <= 1280, box.y + box.height <= 720]).toEqual([true, true, true]);
+    const dialog = page.getByRole("dialog", { name });
+    const [saved] = await Promise.all([page.waitForEvent("download"), dialog.getByText("Save as SVG").click()]);
+    expect(readFileSync(await saved.path(), "utf8")).toContain(`<title>${name}</title>`);
+    await dialog.getByRole("button", { name: "Copy link" }).click();
+    await page.getByRole("dialog", { name: "Save and share" }).getByRole("button", { name: "Close" }).click();
+    const link = page.url();
+    await page.goto(`${opened.address}#examples/01-counter.steps`);
+    await poll(() => dialog.count()).toBe(0);
+    await page.goto(link);
+    await poll(() => rows.count()).toBe(10);
+    await page.keyboard.press("Escape");
+
     await page.keyboard.press("c");
     await page.getByRole("button", { name: "Same view" }).click();
     const view = page.getByLabel("View", { exact: true });
@@ -54,13 +73,14 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", { timeout: 9
     await expectText(page, ".conclusion").toContain("Found");
     const cells = await page.locator(".side-by-side tr.seen:not(.band)").last().locator("td").allTextContents();
     expect(cells).toEqual([expect.stringContaining("Zoe hears from Michael"), cells[0]]);
-    await page.getByLabel("As space-time diagrams").check();
-    await poll(() => page.locator(".two-diagrams .space-time li").count()).toBe(10);
+    await page.getByRole("button", { name: "As space-time diagrams" }).click();
+    await poll(() => rows.count()).toBe(10);
     expect(await axeViolations(page)).toEqual([]);
+    await page.keyboard.press("Escape");
 
     await page.getByRole("button", { name: "Step through" }).click();
     await poll(() => page.locator("#model").inputValue()).toBe("three_false_commander");
-    await poll(() => page.locator(".two-diagrams > div").last().getByText("Step through").count()).toBe(0);
+    await poll(() => page.locator(".side-by-side th").last().getByText("Step through").count()).toBe(0);
     await expectState(page).toBe("State 4 of 4");
   });
 });

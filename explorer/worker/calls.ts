@@ -41,6 +41,7 @@ export const calls = {
   findLinkedTrace,
   replayRun: lazy(async () => (await import("./two-runs.js")).replayRun),
   findRun: lazy(async () => (await import("./two-runs.js")).findRun),
+  twoStories: lazy(async () => (await import("./two-runs.js")).twoStories),
   describeState,
   sampleStates,
   avoidability,

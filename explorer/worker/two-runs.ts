@@ -4,6 +4,7 @@ import { firstRunOf } from "../../src/explore/first-run.js";
 import type { Stepper } from "../../src/explore/stepper.js";
 import { describeIndistinguishable, describeReplay, type FirstRun, type TwoRuns } from "../../src/explore/two-runs.js";
 import { walkResult } from "../../src/explore/walk-result.js";
+import { storiesOf, type TwoStories } from "../../src/pictures/two-runs-stories.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import type { SpecInput, Walk } from "../types.js";
 import type { Context } from "./calls.js";
@@ -64,6 +65,22 @@ export async function findRun(
     throw new Error(`The view has no value in state ${result.state}: ${result.fault.message}.`);
   const second = result.kind === "found" ? { spec, walk: { start: result.start, steps: result.steps } } : undefined;
   return { runs: describeIndistinguishable(run, other, result, { view, condition }), second, isIdentical: false };
+}
+
+/** Returns the content of the diagrams of both runs. */
+export async function twoStories({
+  runs,
+  first,
+  second,
+  isNeutral,
+}: Comparison & Omit<Request, "spec">): Promise<TwoStories> {
+  const withModel = async (run: SpecRun) => {
+    const stepper = await stepperOf(run.spec);
+    const own = toFirstRun(run, stepper);
+    const claim = run === first ? own.claim : run.failure?.violated;
+    return { ...own, model: stepper.model, claim: isNeutral ? undefined : claim };
+  };
+  return storiesOf(runs, await withModel(first), second && (await withModel(second)));
 }
 
 function toFirstRun({ walk: { start, steps }, trace, failure }: SpecRun, stepper: Stepper): FirstRun {

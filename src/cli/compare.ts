@@ -3,12 +3,14 @@ import type { Outline } from "../engine/outline.js";
 import { firstRunOf } from "../explore/first-run.js";
 import { findIndistinguishable } from "../explore/indistinguishable.js";
 import { replay } from "../explore/replay.js";
-import { describeIndistinguishable, describeReplay, type FirstRun } from "../explore/two-runs.js";
+import { describeIndistinguishable, describeReplay, type FirstRun, type TwoRuns } from "../explore/two-runs.js";
 import { formatTwoRuns } from "../explore/two-runs-text.js";
 import { type CheckResult, check, createStepper, type Stepper } from "../index.js";
 import { type FileCompilation, refuseUnknownClaims, type SpecOptions } from "../node/compile-file.js";
 import { callError, runOfOtherSpec } from "../node/errors.js";
 import { loadRun } from "../node/saved-run.js";
+import { type RunOfModel, storiesOf } from "../pictures/two-runs-stories.js";
+import { formatTwoRunsSvg } from "../pictures/two-runs-svg.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { loadFile, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
@@ -26,6 +28,13 @@ export interface CompareCommand extends SpecOptions {
   readonly view?: string | undefined;
   readonly ends?: string | undefined;
   readonly maxStates?: number | undefined;
+  readonly format: "text" | "svg";
+}
+
+interface Compared {
+  readonly runs: TwoRuns;
+  readonly second: RunOfModel | undefined;
+  readonly status: ExitStatus;
 }
 
 type Saved = ReturnType<typeof loadRun> & { readonly file: string };
@@ -42,34 +51,46 @@ interface Origin {
  *
  * @throws CallError if the options do not say what to compare, or if there is no first run
  */
-export async function runCompare(path: string, command: CompareCommand): Promise<ExitStatus> {
+export async function runCompare(path: string, given: CompareCommand): Promise<ExitStatus> {
   // The main thread has ended the computation, and there is nothing to report.
   if (termination() !== undefined) return status.incomplete;
-  const { view, ends: condition } = command;
-  if ((view === undefined) !== (condition === undefined))
+  if ((given.view === undefined) !== (given.ends === undefined))
     throw nothingToCompare(
       "`--view` and `--ends` need each other",
       "write `--view 'heard[Zoe]' --ends 'Romanos in Traitors'`",
     );
-  if (view === undefined && command.with === undefined && command.from === undefined)
-    throw nothingToCompare("there is no second run", "name another model with `--with`, or give `--view` and `--ends`");
+  const isDeclared = given.view === undefined && given.with === undefined && given.from === undefined;
+  const own = isDeclared ? (await loadFile(path, firstOptions(given))).model : undefined;
+  if (isDeclared && own === undefined) return status.wrong;
+  const declared = own?.chosen?.comparison;
+  if (isDeclared && declared === undefined)
+    throw nothingToCompare(
+      "there is no second run",
+      "name another model with `--with`, give `--view` and `--ends`, or write `compare` in the model",
+    );
+  const command = declared ? { ...given, with: declared.model, view: declared.view, ends: declared.ends } : given;
+  const { view, ends: condition = "true", maxStates } = command;
   const saved = command.from === undefined ? undefined : { file: command.from, ...loadRun(command.from) };
   if (saved !== undefined && (saved.result.language ?? "steps") !== languageOfFile(path))
     throw nothingToCompare(
       `\`${saved.file}\` is a run in another language than \`${path}\``,
       "name the spec of the run",
     );
-  const { model: other } = await loadFile(path, secondOptions(command, saved));
+  const other = own && command.with === undefined ? own : (await loadFile(path, secondOptions(command, saved))).model;
   if (other === undefined) return status.wrong;
   const interrupt = new Interrupt();
   try {
     const { signal } = interrupt;
+    const loaded = command.with === undefined ? other : own;
     const first =
-      saved === undefined ? await checkFirst(path, command, other, signal) : await loadFirst(path, saved, command);
+      saved === undefined ? await checkFirst(path, command, loaded, signal) : await loadFirst(path, saved, command);
     if (typeof first === "number") return first;
     const stepper = createStepper(other);
-    if (view === undefined || condition === undefined) return printReplay(first, stepper, command.from ?? path);
-    return await printSearch(first, stepper, { view, condition, maxStates: command.maxStates, signal });
+    const compared =
+      view === undefined
+        ? compareReplay(first, stepper, command.from ?? path)
+        : await compareViews(first, stepper, { view, condition, maxStates, signal });
+    return typeof compared === "number" ? compared : print(first, compared, command.format, declared?.title);
   } finally {
     interrupt.release();
   }
@@ -99,10 +120,10 @@ function nothingToCompare(message: string, hint: string): Error {
 async function checkFirst(
   path: string,
   command: CompareCommand,
-  other: Outline,
+  loaded: Outline | undefined,
   signal: AbortSignal,
 ): Promise<Origin | ExitStatus> {
-  const model = command.with === undefined ? other : (await loadFile(path, firstOptions(command))).model;
+  const model = loaded ?? (await loadFile(path, firstOptions(command))).model;
   if (model === undefined) return status.wrong;
   const { claim, maxStates } = command;
   if (claim !== undefined) refuseUnknownClaims(model, [claim]);
@@ -136,23 +157,41 @@ function noFirstRun(name: string, claim: string | undefined): Error {
   return nothingToCompare(`\`${name}\` has no trace${claim === undefined ? "" : ` of \`${claim}\``}`, hint);
 }
 
-function printReplay({ run, model }: Origin, stepper: Stepper<Outline>, origin: string): ExitStatus {
+function print(first: Origin, compared: Compared, format: CompareCommand["format"], title?: string): ExitStatus {
+  const { run, model } = first;
+  const { runs, second } = compared;
+  if (format === "text") writeOut(formatTwoRuns(runs, styleFor(process.stdout), title));
+  else if (model === undefined) return printErrors(first);
+  else writeOut(formatTwoRunsSvg(storiesOf(runs, { ...run, model }, second), title ?? `${model.name}: two runs`));
+  return compared.status;
+}
+
+function printErrors({ compilation }: Origin): ExitStatus {
+  if (compilation !== undefined) printDiagnostics(compilation, "text");
+  return status.wrong;
+}
+
+function compareReplay({ run, model }: Origin, stepper: Stepper<Outline>, origin: string): Compared {
   const replayed = replay(stepper, run.trace, { ...run, of: model });
   if (replayed === undefined) throw runOfOtherSpec(origin, stepper.about.file);
   const runs = describeReplay(run, stepper, replayed);
-  writeOut(formatTwoRuns(runs, styleFor(process.stdout)));
-  return runs.tone === "bad" ? status.fails : runs.tone === "caution" ? status.incomplete : status.holds;
+  const { start, steps, claim } = replayed;
+  const isViolated = claim?.status === "violated" && claim.state === steps.length;
+  return {
+    runs,
+    second: { trace: stepper.trace(start, steps), model: stepper.model, claim: isViolated ? claim.name : undefined },
+    status: runs.tone === "bad" ? status.fails : runs.tone === "caution" ? status.incomplete : status.holds,
+  };
 }
 
-async function printSearch(
+async function compareViews(
   first: Origin,
   stepper: Stepper<Outline>,
   question: Parameters<typeof findIndistinguishable>[2],
-): Promise<ExitStatus> {
-  const { run, model, compilation } = first;
+): Promise<Compared | ExitStatus> {
+  const { run, model } = first;
   if (run.trace.omitted) throw nothingToCompare("the first steps of the trace are left out", "use a shorter run");
-  if (model === undefined && compilation !== undefined) printDiagnostics(compilation, "text");
-  if (model === undefined) return status.wrong;
+  if (model === undefined) return printErrors(first);
   const result = await findIndistinguishable(createStepper(model), run.trace, { ...question, in: stepper });
   if (result.kind === "fault")
     throw nothingToCompare(
@@ -163,6 +202,10 @@ async function printSearch(
     writeError(formatDiagnostics(result.diagnostics, undefined, styleFor(process.stderr)));
     return status.wrong;
   }
-  writeOut(formatTwoRuns(describeIndistinguishable(run, stepper, result, question), styleFor(process.stdout)));
-  return { found: status.holds, none: status.fails, undecided: status.incomplete }[result.kind];
+  return {
+    runs: describeIndistinguishable(run, stepper, result, question),
+    second:
+      result.kind === "found" ? { trace: stepper.trace(result.start, result.steps), model: stepper.model } : undefined,
+    status: { found: status.holds, none: status.fails, undecided: status.incomplete }[result.kind],
+  };
 }

@@ -1,4 +1,6 @@
-import type { TraceStep } from "../engine/result.js";
+import type { Trace, TraceStep } from "../engine/result.js";
+import { drawSpaceTime, type SpaceTimeDiagram } from "../report/messages/space-time-diagram.js";
+import { describeStep } from "../report/messages/step-description.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatMergedChoices, formatMessages, formatStep } from "../report/step.js";
 
@@ -6,13 +8,23 @@ import { formatMergedChoices, formatMessages, formatStep } from "../report/step.
 export function sentenceOf(step: TraceStep): string | undefined {
   if (step.says !== undefined)
     return step.kind === "label" ? `${formatStep(step)} — ${sanitize(step.says)}` : sanitize(step.says);
-  const deeds = [...(step.effects ?? []).map(sanitize), ...formatMessages(step)];
-  return deeds.length === 0 ? undefined : `${formatStep(step)} — ${deeds.join(", ")}`;
+  const phrases = [...(step.effects ?? []).map(sanitize), ...formatMessages(step)];
+  return phrases.length === 0 ? undefined : `${formatStep(step)} — ${phrases.join(", ")}`;
 }
 
-/** Names a step among the branches of its action. A value that it sends stands with its receiver. */
-export function formatBranch(step: TraceStep): string {
-  const isSending = step.messages.some(({ kind }) => kind === "send");
-  if (!isSending) return `\`${formatStep(step)}${formatMergedChoices(step)}\``;
-  return `\`${formatStep(step)}\` ${formatMessages(step).join(", ")}`;
+const diagrams = new WeakMap<Trace, SpaceTimeDiagram>();
+
+/** Lists the messages of the step that leads to a state, and its effects unless it has a sentence. */
+export function phrasesOf(trace: Trace, state: number): readonly string[] {
+  const diagram = diagrams.get(trace) ?? drawSpaceTime(trace, undefined);
+  diagrams.set(trace, diagram);
+  return describeStep(trace, diagram, state).map(({ text }) => text);
+}
+
+/** Names a step among the branches of its action. Unlike its bindings, its phrases name the receivers. */
+export function formatBranch(step: TraceStep, phrases: readonly string[]): string {
+  const isSending = phrases.length > 0 && step.messages.some(({ kind }) => kind === "send");
+  return isSending
+    ? `\`${formatStep(step)}\` ${phrases.join(", ")}`
+    : `\`${formatStep(step)}${formatMergedChoices(step)}\``;
 }

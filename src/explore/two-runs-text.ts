@@ -1,5 +1,5 @@
 import { groupDigits, joinBlocks } from "../report/phrases.js";
-import { padToWidth, widthOf } from "../report/printable-text.js";
+import { padToWidth, sanitize, widthOf } from "../report/printable-text.js";
 import { plain, type Style } from "../report/style.js";
 import type { RunCell, TwoRuns } from "./two-runs.js";
 
@@ -12,7 +12,7 @@ interface Line {
 }
 
 /** Formats two runs in two columns, and the result below them. */
-export function formatTwoRuns(runs: TwoRuns, style: Style = plain): string {
+export function formatTwoRuns(runs: TwoRuns, style: Style = plain, title?: string): string {
   const digits = groupDigits(runs.rows.length - 1).length;
   const hasSecond = runs.rows.some(({ cells }) => cells[1] !== undefined);
   const titles = runs.titles.map(({ name, constants }) => [
@@ -35,7 +35,8 @@ export function formatTwoRuns(runs: TwoRuns, style: Style = plain): string {
     ...join(rows[at] ?? []),
     ...(view === undefined ? [] : [style.changed(`${"─".repeat(digits + 1)} view: ${view}`)]),
   ]);
-  return joinBlocks([[...join(titles), ...body], formatResultLines(runs, style)]);
+  const heading = title === undefined ? [] : [style.strong(sanitize(title))];
+  return joinBlocks([heading, [...join(titles), ...body], formatResultLines(runs, style)]);
 }
 
 export function formatResultLines({ headline, details, tone }: TwoRuns, style: Style): string[] {

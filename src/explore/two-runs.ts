@@ -6,13 +6,13 @@ import { hasForm, isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { isSparseMap } from "../report/sparse-maps.js";
 import { describeChanges } from "../report/state-changes.js";
-import { formatMergedChoices, formatMessageLines, formatStep } from "../report/step.js";
+import { formatMergedChoices, formatStep } from "../report/step.js";
 import { formatBrief, formatDatum } from "../report/values.js";
 import { formatFailure } from "./failure.js";
 import type { Indistinguishable, IndistinguishableOptions, ViewChange } from "./indistinguishable.js";
 import type { Replay } from "./replay.js";
 import { differencesOf, isSameValue, namedParts, type ValueDifference } from "./state-differences.js";
-import { formatBranch, sentenceOf } from "./step-sentence.js";
+import { formatBranch, phrasesOf, sentenceOf } from "./step-sentence.js";
 import type { Stepper } from "./stepper.js";
 
 /* Arranges two runs in rows, for the terminal and the page. A step has the number of the state that it leads to. */
@@ -56,6 +56,8 @@ export interface RunTitle {
 export interface TwoRuns {
   readonly titles: readonly [RunTitle, RunTitle];
   readonly rows: readonly RunRow[];
+  /** The expression of the view; undefined in a replay. */
+  readonly view?: string | undefined;
   /** Sentences, with code in backquotes. */
   readonly headline: string;
   readonly details: readonly string[];
@@ -110,7 +112,7 @@ export function describeReplay(first: FirstRun, stepper: Stepper, replay: Replay
     rows.push({ cells: [stop.original > done ? left(stop.original) : undefined, cell] });
     for (let at = done + 2; at < first.trace.states.length; at++) rows.push({ cells: [left(at), undefined] });
   }
-  return { titles: titlesOf(first, stepper, "replay"), rows, ...summarizeReplay(first, replay) };
+  return { titles: titlesOf(first, stepper, "replay"), rows, ...summarizeReplay(first, stepper, replay) };
 }
 
 const STOPS = {
@@ -125,7 +127,11 @@ function formatSubject(claim: string): string {
   return claim === "deadlock" ? "`done when`" : sanitize(claim);
 }
 
-function summarizeReplay(first: FirstRun, replay: Replay): Pick<TwoRuns, "headline" | "details" | "tone"> {
+function summarizeReplay(
+  first: FirstRun,
+  stepper: Stepper,
+  replay: Replay,
+): Pick<TwoRuns, "headline" | "details" | "tone"> {
   const { stop, pairs, startNote, difference, isLoopClosed } = replay;
   const name = (at: number): string => `Step ${groupDigits(at)}, \`${formatStep(present(recordedStep(first, at)))}\`,`;
   const noted = pairs.filter(({ notes }) => notes.length > 0).length;
@@ -135,9 +141,15 @@ function summarizeReplay(first: FirstRun, replay: Replay): Pick<TwoRuns, "headli
   if (stop !== undefined) {
     headline.push(`${name(stop.original)} ${STOPS[stop.kind].verb}.`);
     details.push(...stop.reasons.map((reason) => `Why: ${reason}`));
-    details.push(
-      ...abridge(stop.instead.map(({ step }) => formatBranch(step))).map((each) => `Enabled instead: ${each}.`),
-    );
+    const { start, steps } = replay;
+    const others = stop.instead.map((other, at) => {
+      const isListed = at < MAX_LISTED && other.state !== undefined;
+      return formatBranch(
+        other.step,
+        isListed ? phrasesOf(stepper.trace(start, [...steps, other]), steps.length + 1) : [],
+      );
+    });
+    details.push(...abridge(others).map((each) => `Enabled instead: ${each}.`));
     if (turned >= 0) details.push(`Before that, ${pairs[turned]?.turn}`);
   } else if (turned >= 0) {
     headline.push("The schedule replays, but a process takes another branch.");
@@ -227,7 +239,12 @@ export function describeIndistinguishable(
     }));
   });
   const where = stepper.about.model === undefined ? "this spec" : `model ${sanitize(stepper.about.model)}`;
-  return { titles: titlesOf(first, stepper, "another run"), rows, ...summarizeSearch(result, view, condition, where) };
+  return {
+    titles: titlesOf(first, stepper, "another run"),
+    rows,
+    view,
+    ...summarizeSearch(result, view, condition, where),
+  };
 }
 
 function summarizeSearch(
@@ -334,7 +351,10 @@ function firstCell(first: FirstRun, at: number): RunCell {
 function stepCell(trace: Trace, state: number): RunCell {
   const [before, after] = [present(trace.states[state - 1]), present(trace.states[state])];
   const step = present(after.step);
-  const changes = [...formatMessageLines(trace, before, after, step), ...describeChanges(trace, before, after)];
+  const changes = [
+    ...phrasesOf(trace, state),
+    ...(step.says === undefined ? [] : describeChanges(trace, before, after)),
+  ];
   return { state, text: formatText(step), changes, notes: [] };
 }
 

@@ -13,6 +13,16 @@ describe("everystep compare", () => {
     expect(everystep([...swapped, "--with", "swapped"]).status).toBe(1);
   });
 
+  it("draws the comparison that the model declares, unless options name another one", () => {
+    const generals = ["compare", join(root, "specs/byzantine.steps")];
+    const { status, stdout } = everystep([...generals, "--format", "svg"]);
+    expect(status).toBe(0);
+    expect(stdout).toMatch(/^<svg.*<title>What Zoe cannot tell apart<.*Found.*model three_false_commander/s);
+    expect(everystep([...generals, "--with", "four"]).stdout).toMatch(
+      /Step 3, `Obey\(Michael\)`.*\n.*\nEnabled instead: .*retreat\S* to Zoe, sends .*attack\S* to John\./,
+    );
+  });
+
   it("has a status for found, none and undecided", () => {
     const cwd = folderWith({});
     everystep(["step", peterson, "--const", "Swapped=true"], { cwd, input: "P(0) P(0)\nsave a.run\n" });
@@ -32,7 +42,7 @@ describe("everystep compare", () => {
     const steps = "action Up { when x < 3  x := x + 1 }\naction Stop { when x == 0  x := 4 }";
     const cwd = folderWith({ "a.steps": `spec A\nvar x: 0..4 = 0\n${steps}\nreachable Three: x == 3\n` });
     const found = everystep(["compare", "a.steps", "--claim", "Three", "--view", "x", "--ends", "true"], { cwd });
-    expect(found).toMatchObject({ status: 0, stdout: expect.stringContaining("x: 2 → 3") });
+    expect(found).toMatchObject({ status: 0, stdout: expect.stringContaining("x := 3") });
   });
 
   it.each([

@@ -48,7 +48,9 @@ describe("a state graph as a slide", () => {
     const svg = graphSlide(await graphOf(peterson, "swapped"), dagre);
     expect([dotsOf(svg).length, countTaken(svg)]).toEqual([72, 8]);
     expect(textsOf(svg, "verdict")).toEqual(["MutualExclusion fails after 8 steps"]);
-    expect(textsOf(svg, "step").slice(-2)).toEqual(["P(0): second → wait", "P(0): wait → cs"]);
+    expect(textsOf(svg, "step").join(" ")).toMatch(
+      /P\(0\): second → wait — .*flag\[0\] := true P\(0\): wait → cs — reads [^P]*$/,
+    );
     expect(textsOf(svg, "state")).toContain("P(0), P(1) at cs");
   });
 
@@ -63,6 +65,15 @@ describe("a state graph as a slide", () => {
     expect([textsOf(svg, "verdict")[0], countTaken(svg)]).toEqual([verdict, steps]);
     expect(textsOf(svg, "step").length).toBeLessThan(19);
     expect(countTaken(graphSvg(graph, dagre))).toBe(steps);
+  });
+
+  it("wraps the sentences of steps, and cuts nothing", async () => {
+    const sentence = "the only process counts up by one, and says so at a length that no line of the list can hold";
+    const graph = await graphOf(chain(1).replace("Up", `Up says "${sentence}"`));
+    expect(graph.edges).toEqual([{ from: 0, to: 1, steps: ["Up"], sentences: [sentence] }]);
+    const lines = textsOf(graphSlide(graph, dagre), "step");
+    expect([lines.length, lines.join(" ")]).toEqual([4, `initial state ${sentence}`]);
+    expect(graphSvg(graph, dagre).replace(/(<[^>]*>)+/g, " ")).toContain(sentence);
   });
 
   it("marks no path between groups, which need not be a trace", async () => {

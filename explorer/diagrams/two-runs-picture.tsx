@@ -1,0 +1,58 @@
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import type { TwoStories } from "../../src/pictures/two-runs-stories.js";
+import { drawSideBySide, drawStacked } from "../../src/pictures/two-runs-svg.js";
+import { StepTable } from "./side-by-side.jsx";
+import { PALETTE, render } from "./space-time-shapes.jsx";
+
+export { formatTwoRunsSvg } from "../../src/pictures/two-runs-svg.js";
+
+/** Below this width, the diagrams are stacked, and a table has their sentences. */
+const NARROW = 760;
+/** The picture shrinks to fit. If it would have to shrink more than this, it scrolls. */
+const SCALES = [1, 0.9, 0.8, 0.7];
+
+/** The space-time diagrams of two runs. Screen readers get the table of their steps. */
+export function TwoDiagrams({ two }: { readonly two: TwoStories }) {
+  const frame = useRef<HTMLElement>(null);
+  const [[width, height], setSize] = useState<readonly [number, number]>([0, 0]);
+  useLayoutEffect(() => {
+    const element = frame.current;
+    if (element === null) return;
+    const observer = new ResizeObserver(() => setSize([element.clientWidth, element.offsetHeight]));
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  const picture = useMemo(() => {
+    if (width === 0) return null;
+    const { drawing, scale } = drawToFit(two, width, height);
+    const size = { width: Math.floor(scale * drawing.width), height: Math.floor(scale * drawing.height) };
+    return (
+      <svg viewBox={`0 0 ${drawing.width} ${drawing.height}`} {...size} aria-hidden="true">
+        {drawing.shapes.map(render)}
+      </svg>
+    );
+  }, [two, width, height]);
+  return (
+    <section ref={frame} class="two-diagrams" aria-label="Diagrams of both runs" tabindex={0}>
+      {picture}
+      <div class={width < NARROW ? undefined : "hidden"}>
+        <StepTable runs={two.runs} titles={two.stories.map((_, side) => two.runs.titles[side]?.name)} />
+      </div>
+    </section>
+  );
+}
+
+/** Returns the largest drawing that fits, or else the largest that fits the width. */
+function drawToFit(two: TwoStories, width: number, height: number) {
+  const isNarrow = width < NARROW;
+  const tried = [];
+  for (const scale of SCALES) {
+    const room = { width: Math.floor(width / scale), height: height / scale };
+    const drawing = isNarrow ? drawStacked(two, room.width, PALETTE) : drawSideBySide(two, room, PALETTE);
+    const isTooWide = drawing.width > room.width;
+    const mayScroll = isNarrow || drawing.height > 2 * room.height;
+    if (!isTooWide && (mayScroll || drawing.height <= room.height)) return { drawing, scale };
+    tried.push({ drawing, scale, isTooWide });
+  }
+  return tried.reduce((best, each) => (best.isTooWide ? each : best));
+}

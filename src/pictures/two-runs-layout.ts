@@ -1,0 +1,91 @@
+import { present } from "../base/present.js";
+import type { RunRow } from "../explore/two-runs.js";
+import { type Layout, layOut, type Story } from "./space-time/layout.js";
+import type { Extent, Row } from "./space-time/parts.js";
+
+/*
+ * Aligns the rows of two space-time diagrams. Each shared row takes the larger extents of its two steps. Higher rows
+ * move the arrows, whose labels may need more room, so the diagrams are laid out again until no row grows.
+ */
+
+const MAX_ROUNDS = 6;
+/** Spare room heightens a row by at most this. */
+const MAX_SPARE = 40;
+
+export interface AlignedRuns {
+  readonly layouts: readonly Layout[];
+  /** One for each row of the comparison, below the headers. */
+  readonly rows: readonly Row[];
+}
+
+/**
+ * @param least for each row, the extents of what is drawn beside the diagrams
+ * @param room the size of one diagram with its header
+ */
+export function alignRuns(
+  stories: readonly Story[],
+  pairs: readonly RunRow[],
+  least: readonly Extent[],
+  room: { readonly width: number; readonly height: number },
+): AlignedRuns {
+  const shared = least.map((extent) => ({ ...extent }));
+  const heightOf = (): number => shared.reduce((sum, { above, below }) => sum + above + below, 0);
+  const layOutAll = () =>
+    stories.map((story, side) =>
+      layOutRun(
+        story,
+        pairs.map(({ cells }) => cells[side]?.state),
+        shared,
+        room.width,
+      ),
+    );
+  let layouts = layOutAll();
+  const free = room.height - Math.max(...layouts.map(({ headerHeight }) => headerHeight)) - heightOf();
+  const spare = Math.floor(Math.min(MAX_SPARE, Math.max(0, free) / shared.length) / 2);
+  for (const extent of shared.slice(1)) {
+    extent.above += spare;
+    extent.below += spare;
+  }
+  for (let round = 0, height = 0; round < MAX_ROUNDS && height < heightOf(); round++) {
+    height = heightOf();
+    layouts = layOutAll();
+  }
+  let bottom = 0;
+  const rows = shared.map(({ above, below }) => {
+    bottom += above + below;
+    return { top: bottom - below - above, y: bottom - below, bottom };
+  });
+  return { layouts, rows };
+}
+
+/** Lays a run out in the shared rows, and enlarges those that are too low. `states`: its state in each, if any. */
+function layOutRun(
+  story: Story,
+  states: readonly (number | undefined)[],
+  shared: readonly Extent[],
+  width: number,
+): Layout {
+  const rows: Extent[] = [];
+  let last = 0;
+  let skipped = 0;
+  for (const [at, state] of states.entries()) {
+    const { above, below } = present(shared[at]);
+    if (state === undefined) skipped += above + below;
+    else {
+      rows[state] = { above, below };
+      present(rows[last]).below += skipped;
+      [last, skipped] = [state, 0];
+    }
+  }
+  // The foot of a deadlock is added below the extent of the last row, which would then grow in every round.
+  const hasFoot = story.causality.waits?.some(({ length }) => length > 0);
+  const asked = rows.map((row, state) => (hasFoot && state === last ? { ...row, below: 0 } : row));
+  const layout = layOut(story, { width, rows: asked });
+  for (const [at, state = -1] of states.entries()) {
+    const [row, given, extent] = [layout.rows[state], rows[state], present(shared[at])];
+    if (row === undefined || given === undefined) continue;
+    extent.above += Math.max(0, row.y - row.top - given.above);
+    extent.below += Math.max(0, row.bottom - row.y - given.below);
+  }
+  return layout;
+}
