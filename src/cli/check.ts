@@ -6,12 +6,12 @@ import { cannotWrite } from "../node/errors.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";
 import { isSameFile, refuseUnwritable } from "../node/files.js";
 import type { ResumableCheck } from "../node/resumable-check.js";
-import { formatSurprises } from "../report/expected-result.js";
+import { failsAsExpected, formatSurprises } from "../report/expected-result.js";
 import { formatResult, selectionOf } from "../report/formats/format-result.js";
 import { type Format, isFigureFormat, isOfKind } from "../report/formats/formats.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatProfile, type TimedProfile } from "../report/profile.js";
-import { figureOf } from "../report/titled-traces.js";
+import { describeFigure, figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { useLanguage } from "../report/values.js";
 import { formatVerdictLines } from "../report/verdict.js";
@@ -80,7 +80,8 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   const options = { ...command, style: styleFor(process.stdout), source, ...selectionOf(model, command.claims) };
   const timed = profile && { start, compile, ...profile };
   const { format } = command;
-  if (!isOfKind(format, "result")) printVerdict(result, timed);
+  if (!isOfKind(format, "result")) printVerdict(result, timed, failsAsExpected(result, options.chosen));
+  if (isOfKind(format, "trace", "table", "picture")) writeError(describeFigure(result));
   let hasRightColumns = true;
   if (isFigureFormat(format)) hasRightColumns = printFigure(figureOf(result), format, command, () => model);
   else if (format === "html") writeOut(formatHtml(explorerSpec(check.file, compilation, command), result));
@@ -128,9 +129,9 @@ function printResumeHint({ writer, from }: ResumableCheck): void {
 }
 
 /** Prints the verdict to standard error, for formats that contain only a trace. */
-function printVerdict(result: CheckResult, timed: TimedProfile | undefined): void {
+function printVerdict(result: CheckResult, timed: TimedProfile | undefined, isExpected: boolean): void {
   const style = styleFor(process.stderr);
-  writeError(`${formatVerdictLines(result, style).join("\n")}\n`);
+  writeError(`${formatVerdictLines(result, style, isExpected).join("\n")}\n`);
   if (timed !== undefined) writeError(formatProfile(timed, style));
 }
 

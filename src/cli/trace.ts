@@ -2,7 +2,7 @@ import { isStackOverflow } from "../base/limits.js";
 import type { Outline } from "../engine/outline.js";
 import { damagedRun, noTrace } from "../node/errors.js";
 import { loadRun, type Run } from "../node/saved-run.js";
-import { formatResult } from "../report/formats/format-result.js";
+import { formatResult, selectionOf } from "../report/formats/format-result.js";
 import { type FigureFormat, type Format, isFigureFormat, isOfKind } from "../report/formats/formats.js";
 import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
@@ -12,7 +12,7 @@ import { type ExitStatus, status } from "./exit-status.js";
 import { explorerSpec } from "./explorer-spec.js";
 import { type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
-import { compileAnySaved } from "./saved-model.js";
+import { compileAnySaved, compileSaved } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 export interface TraceCommand extends TraceDisplay, ColumnOptions {
@@ -30,13 +30,13 @@ export async function runTrace(path: string, { format, ...display }: TraceComman
   useLanguage(result.language);
   if (format === "html") return printPage(run);
   if (isFigureFormat(format)) return printRunFigure(path, run, format, display);
+  const hasModel = format === "text" && result.language !== "tla" && result.model !== undefined;
   const options = {
     style: styleFor(process.stdout),
     ...display,
     source,
+    ...selectionOf(hasModel ? compileSaved(source.name, run).compilation.model : undefined, undefined),
     hasWitnesses: true,
-    expectedToFail: new Set<string>(),
-    isSelectedByName: false,
   };
   const report = formatResult(result, source, format, options);
   if (report === undefined) throw noTrace(path);

@@ -70,7 +70,15 @@ function traceLinesOf({ made, subject: { graph } }: Run, trace: Trace, failing: 
   const step = failing && graph.describe(failing);
   // The outcome is open, so only what the driver has chosen is shown.
   const bindings = step?.bindings.filter(({ name }) => read.has(name)) ?? [];
-  const begun = step && { ...step, bindings, to: undefined, says: undefined, messages: [] };
+  const begun = step && {
+    ...step,
+    bindings,
+    to: undefined,
+    says: undefined,
+    effects: undefined,
+    mark: undefined,
+    messages: [],
+  };
   return formatTraceLines(trace, { style: plain, lanes: false }, begun);
 }
 

@@ -83,8 +83,8 @@ async function formatNoReturn(
     const then = await avoiding(state);
     if (then === "no") continue;
     if (then === "unknown") return `${style.bad("Last chance: not known.")} From here, ${event} is unavoidable.`;
-    const title = style.bad(`Last chance: state ${groupDigits(at + 1)}.`);
+    const title = style.bad(`Last chance: state ${groupDigits(at)}.`);
     return `${title} From there, ${event} could still be avoided${formatCaveat(then === "open")}.`;
   }
-  return style.bad(`From state 1 on, ${event} is unavoidable.`);
+  return style.bad(`From state 0 on, ${event} is unavoidable.`);
 }

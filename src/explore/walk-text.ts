@@ -5,9 +5,9 @@ import { formatBlockedLines } from "../report/blocked-steps.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
 import { hasForm } from "../report/plain-data.js";
 import { padToWidth, sanitize, widthOf } from "../report/printable-text.js";
+import { formatShowLines } from "../report/show-lines.js";
 import { formatFixedLines, partsOf } from "../report/state.js";
 import type { Style } from "../report/style.js";
-import { formatShowLines } from "../report/trace.js";
 import { actionsOf } from "./engine-of.js";
 import type { Ending, Stepper, StepperState, StepperStep } from "./stepper.js";
 
@@ -26,7 +26,7 @@ const MAX_ALIGNED_WIDTH = 48;
 /** Changes that would make a line longer go below it. Longer ones are cut off. */
 const MAX_LINE_WIDTH = 110;
 
-/** Describes the state with a number, counted from 1. Lines that differ from the state before are marked. */
+/** Describes the state with a number, counted from 0. Lines that differ from the state before are marked. */
 export function formatVisitLines(
   stepper: Stepper,
   number: number,

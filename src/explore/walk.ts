@@ -67,7 +67,8 @@ export class Walk {
     if (word === "") return { text: "", isError: false };
     if (/^(quit|exit|q)$/.test(word)) return { text: "", isError: false, isEnd: true };
     try {
-      const steps = Object.hasOwn(this.#commands, word) ? undefined : this.#readSteps(line.trim());
+      // A spec may have an action named `state`.
+      const steps = word !== "state" && Object.hasOwn(this.#commands, word) ? undefined : this.#readSteps(line.trim());
       if (steps !== undefined) return { text: joinLines(this.#take(steps)), isError: false };
       return { text: joinLines(await this.#findCommand(word).run(argument, signal)), isError: false };
     } catch (error) {
@@ -86,7 +87,11 @@ export class Walk {
 
   readonly #commands: Readonly<Record<string, Command>> = {
     back: { use: "back [N]", help: "take back the last step, or N steps", run: (steps) => this.#goBack(steps) },
-    goto: { use: "goto N", help: "go to state N of this trace", run: (number) => this.#goto(number) },
+    goto: {
+      use: "goto N",
+      help: "like `state`, but count the states from 1",
+      run: (number) => this.#goto(parseNumber(number, "goto")),
+    },
     print: { use: "print EXPR", help: "show the value of an expression here", run: (text) => this.#print(text) },
     until: {
       use: "until EXPR",
@@ -104,6 +109,11 @@ export class Walk {
       run: () => formatCodeLines(this.#stepper, this.#here?.state, this.#style),
     },
     steps: { use: "steps", help: "show this state again, with all its steps", run: () => this.#view(true) },
+    state: {
+      use: "state N",
+      help: "go to state N of this trace",
+      run: (number) => this.#goto(parseNumber(number, "state") + 1),
+    },
     trace: { use: "trace", help: "list the steps so far", run: () => this.#formatSteps(0, this.#visits.length) },
     save: { use: "save FILE", help: "save this trace; `everystep trace` shows it", run: (path) => this.#save(path) },
     help: { use: "help", help: "list the commands", run: () => this.#help() },
@@ -127,7 +137,7 @@ export class Walk {
     if (here === undefined) return formatInitialLines(this.#stepper, this.#initial, this.#style, isUnabridged);
     const before = this.#visits[this.#at - 2];
     return [
-      ...formatVisitLines(this.#stepper, this.#at, here, before, this.#style),
+      ...formatVisitLines(this.#stepper, this.#at - 1, here, before, this.#style),
       ...formatChoiceLines(this.#stepper, here.state, this.#steps, this.#style, isUnabridged),
     ];
   }
@@ -201,8 +211,8 @@ export class Walk {
     return this.#move(this.#at - steps);
   }
 
-  #goto(argument: string): string[] {
-    const number = parseNumber(argument, "goto");
+  /** `number` counts the states from 1. */
+  #goto(number: number): string[] {
     if (number > this.#visits.length || number < 1)
       throw new CommandError(`this trace has ${pluralize(this.#visits.length, "state")}`);
     return this.#move(number);
@@ -273,9 +283,9 @@ export class Walk {
   #formatSteps(from: number, to: number): string[] {
     const digits = Math.max(3, String(to).length);
     return this.#visits.slice(from, to).map(({ step }, index) => {
-      const number = from + index + 1;
+      const number = from + index;
       const text = step === undefined ? "initial state" : [step.description, ...step.changes].join("; ");
-      const here = number === this.#at && to === this.#visits.length && from === 0 ? "   ← here" : "";
+      const here = number === this.#at - 1 && to === this.#visits.length && from === 0 ? "   ← here" : "";
       return `${this.#style.faint(groupDigits(number).padStart(digits))}  ${text}${this.#style.strong(here)}`;
     });
   }

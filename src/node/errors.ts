@@ -133,7 +133,7 @@ export function noTrace(path: string): CallError {
 
 export function runOfOtherSpec(path: string, spec: string): CallError {
   const hint = "a replay needs an initial state, and a variable that the run has too";
-  return callError("E0724", `\`${spec}\` does not reach state 1 of the run \`${path}\``, hint);
+  return callError("E0724", `\`${spec}\` does not reach state 0 of the run \`${path}\``, hint);
 }
 
 export function malformedConstant(text: string): CallError {

@@ -1,4 +1,5 @@
 import type { CheckResult, ClaimResult } from "../engine/result.js";
+import { fillLines, REPORT_WIDTH } from "./fill-lines.js";
 import { formatWhen } from "./loop-fairness.js";
 import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
@@ -19,19 +20,31 @@ export function formatClaimName(claim: ClaimResult): string {
   return claim.kind === "deadlock" ? deadlock : sanitize(claim.name);
 }
 
-/** Returns one line with name and status for each claim. If some were selected, the others are only counted. */
+/** Lists the claims. Those undecided for one reason share a line. If some were selected, the others are counted. */
 export function formatClaimLines(result: CheckResult, selection: ClaimSelection, style: Style): string[] {
   const claims = wholeClaims(result);
   const selected = selection.isSelectedByName
     ? claims.filter((claim) => claim.status !== "not selected" || isAllowedDeadlock(claim))
     : claims;
-  const column = Math.max(0, ...selected.map((claim) => widthOf(formatClaimName(claim))));
-  const lines = selected.map((claim) => {
+  const keyOf = (claim: ClaimResult) => (claim.status === "undecided" ? `? ${claim.reason}` : formatClaimName(claim));
+  const groups = [...groupBy(selected, keyOf).values()];
+  const single = groups.flatMap((group) => (group.length === 1 ? group : []));
+  const column = Math.max(0, ...single.map((claim) => widthOf(formatClaimName(claim))));
+  const lines = single.map((claim) => {
     const outcome = formatOutcome(claim, result.model, selection);
     return `  ${formatMark(claim, style)} ${padToWidth(formatClaimName(claim), column)}   ${outcome}`;
   });
+  lines.push(...groups.flatMap((group) => (group.length === 1 ? [] : formatUndecidedLines(group, style))));
   const others = claims.length - selected.length;
   return others === 0 ? lines : [...lines, style.faint(`  – ${pluralize(others, "claim")} not selected`)];
+}
+
+function formatUndecidedLines(claims: readonly [ClaimResult, ...ClaimResult[]], style: Style): string[] {
+  const [{ reason }] = claims;
+  const names = `undecided: ${claims.map(formatClaimName).join(", ")}`;
+  const why = reason === undefined ? [] : [`(${sanitize(reason)})`];
+  const lines = fillLines([...names.split(/(?<=,) /), ...why], " ", REPORT_WIDTH - 4);
+  return lines.map((line, at) => `  ${at === 0 ? formatMark(claims[0], style) : " "} ${line}`);
 }
 
 /** Returns one result for each name. */

@@ -1,4 +1,4 @@
-import type { Expectation } from "../base/claims.js";
+import type { ChosenModel, Expectation } from "../base/claims.js";
 import { compareExpectations } from "../check/expectations.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
@@ -20,7 +20,7 @@ export interface Surprises {
 }
 
 /** Returns undefined if the check has no model, or one without expectations. Undecided claims are no surprise. */
-export function findSurprises(result: CheckResult, { chosen }: Outline): Surprises | undefined {
+export function findSurprises(result: CheckResult, { chosen }: Pick<Outline, "chosen">): Surprises | undefined {
   if (chosen === undefined || chosen.expectations.length === 0) return undefined;
   const expects = `Model ${sanitize(chosen.name)} expects`;
   const failing = chosen.expectations.filter(({ kind }) => kind === "fails" || kind === "deadlock");
@@ -42,6 +42,19 @@ export function findSurprises(result: CheckResult, { chosen }: Outline): Surpris
       .filter(({ span, passed }) => span !== undefined && !passed)
       .map(({ text, message }) => sanitize(`${expects} \`${text}\`, but ${message}.`)),
   };
+}
+
+export function failsAsExpected(result: CheckResult, chosen: ChosenModel | undefined): boolean {
+  const surprises = result.status === "fails" ? findSurprises(result, { chosen }) : undefined;
+  return surprises !== undefined && surprises.missing.length + surprises.unexpected.length === 0;
+}
+
+/** Returns the constraints that cut states off, and that the model names after `within`. */
+export function listExpectedBounds({ findings }: CheckResult, chosen: ChosenModel | undefined): string[] {
+  const named = chosen?.expectations.flatMap((each) => (each.kind === "holds" ? each.within : [])) ?? [];
+  return findings.flatMap((each) =>
+    each.kind === "cut off by a constraint" && named.includes(each.name) ? [each.name] : [],
+  );
 }
 
 /** Returns the claims about which the model expects something, and which this check has not decided. */

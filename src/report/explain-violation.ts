@@ -1,5 +1,6 @@
 import type { Explanation, Failing, Loop, Trace } from "../engine/result.js";
 import type { Fault } from "../engine/transition-system.js";
+import { fits, REPORT_WIDTH } from "./fill-lines.js";
 import { pluralize } from "./phrases.js";
 import { padToWidth, sanitize, widthOf } from "./printable-text.js";
 import type { Style } from "./style.js";
@@ -20,6 +21,7 @@ export function formatWhyLines(
   where: string,
   style: Style,
   { failing, position }: LoopExplanation = { failing: [], position: "" },
+  isBrief = false,
 ): string[] {
   const value = why.value ? style.good("true") : style.bad("false");
   const witnesses = why.bindings.length === 0 ? "" : `, for ${style.strong(formatBindings(why.bindings))}`;
@@ -27,7 +29,7 @@ export function formatWhyLines(
     `${style.strong("Why:")} ${sanitize(name)} is ${value} ${where}${witnesses}`,
     ...formatClaim(why.text),
     ...failing.map((text) => `     ${text}`),
-    ...formatPartLines(why, style, position),
+    ...((isBrief && position === "" && formatGroupedParts(why, style)) || formatPartLines(why, style, position)),
   ];
 }
 
@@ -41,6 +43,24 @@ export function formatPartLines({ parts }: Pick<Explanation | Fault, "parts">, s
     return `       ${padToWidth(texts[at] ?? "", column)}   ${style.faint("is")} ${brief}`;
   });
   return [`     where${position}`, ...lines];
+}
+
+/** Puts the operands of each condition on its line. Undefined if a line would be too wide. */
+function formatGroupedParts({ parts }: Explanation, style: Style): string[] | undefined {
+  const groups: { readonly text: string; readonly value: string; readonly operands: string[] }[] = [];
+  for (const part of parts) {
+    const text = formatOneLine(part.text);
+    const value = `${style.faint("is")} ${style.changed(formatBrief(part.value, MAX_VALUE_LENGTH))}`;
+    const last = groups.at(-1);
+    if (typeof part.value !== "boolean" && last?.text.includes(text)) last.operands.push(`${text} ${value}`);
+    else groups.push({ text, value, operands: [] });
+  }
+  const column = Math.max(0, ...groups.map(({ text }) => widthOf(text)));
+  const lines = groups.map(({ text, value, operands }, at) => {
+    const reason = operands.length === 0 ? "" : `: ${operands.join(", ")}`;
+    return `     ${at === 0 ? "where" : "     "} ${padToWidth(text, column)}   ${value}${reason}`;
+  });
+  return lines.every((line) => fits(line, REPORT_WIDTH)) ? lines : undefined;
 }
 
 /** Values after longer texts are not aligned. */
@@ -91,7 +111,7 @@ function formatFailure(failing: Exclude<Failing, { readonly kind: "and so on" }>
   switch (failing.kind) {
     case "leads to nothing":
       return (
-        `in state ${failing.state + 1} ${quote(failing.left)} is true, ` +
+        `in state ${failing.state} ${quote(failing.left)} is true, ` +
         `and from then on, ${quote(failing.right)} is never true`
       );
     case "not until":
@@ -100,9 +120,9 @@ function formatFailure(failing: Exclude<Failing, { readonly kind: "and so on" }>
     case "not before of step":
       return formatNotBefore(failing, formatTransition(failing.state, trace.states.length, loop.start));
     case "no more":
-      return `from state ${loop.start + 1} on, ${quote(failing.text)} is never true again`;
+      return `from state ${loop.start} on, ${quote(failing.text)} is never true again`;
     case "no more of step":
-      return `from state ${loop.start + 1} on, ${quote(failing.text)} is true of no step`;
+      return `from state ${loop.start} on, ${quote(failing.text)} is true of no step`;
     default:
       return formatInOneState(failing, trace, loop);
   }
@@ -121,11 +141,11 @@ function formatInOneState(
   const step = formatTransition(state, states.length, start);
   switch (failing.kind) {
     case "false":
-      return `in state ${state + 1} ${text} is false`;
+      return `in state ${state} ${text} is false`;
     case "false of step":
       return `${text} is false of ${step}`;
     case "true":
-      return `in state ${state + 1} ${text} is true`;
+      return `in state ${state} ${text} is true`;
     case "true of step":
       return `${text} is true of ${step}`;
     case "true from here":
@@ -138,7 +158,7 @@ function formatInOneState(
       return `${from}${text} is true of no step`;
     case "false again": {
       const later = back === undefined ? "stays so" : "again in each iteration of the loop";
-      return `in state ${state + 1} ${text} is false, and ${later}`;
+      return `in state ${state} ${text} is false, and ${later}`;
     }
     case "false again of step":
       return `${text} is false of ${step}, in each iteration of the loop`;
@@ -149,20 +169,18 @@ function formatInOneState(
 export function positionOfParts({ partsOf }: Explanation, trace: Trace): string {
   if (partsOf === undefined) return "";
   const { state, step } = partsOf;
-  return step
-    ? ` along ${formatTransition(state, trace.states.length, loopOf(trace).start)}`
-    : ` in state ${state + 1}`;
+  return step ? ` along ${formatTransition(state, trace.states.length, loopOf(trace).start)}` : ` in state ${state}`;
 }
 
 function formatTransition(state: number, states: number, start: number): string {
-  const next = state + 1 < states ? `to state ${state + 2}` : `back to state ${start + 1}`;
-  return `the step from state ${state + 1} ${next}`;
+  const next = state + 1 < states ? `to state ${state + 1}` : `back to state ${start}`;
+  return `the step from state ${state} ${next}`;
 }
 
 function formatNotUntil({ from, state, left, right }: Extract<Failing, { kind: "not until" }>): string {
-  if (from === state) return `in state ${state + 1} neither ${quote(left)} nor ${quote(right)} is true`;
+  if (from === state) return `in state ${state} neither ${quote(left)} nor ${quote(right)} is true`;
   const never = `${formatFrom(from)}up to there ${quote(right)} is never true`;
-  return `in state ${state + 1} ${quote(left)} is false, and ${never}`;
+  return `in state ${state} ${quote(left)} is false, and ${never}`;
 }
 
 type NotBefore = Extract<Failing, { kind: "not before" | "not before of step" }>;
@@ -171,12 +189,12 @@ type NotBefore = Extract<Failing, { kind: "not before" | "not before of step" }>
 function formatNotBefore({ kind, from, state, text }: NotBefore, step: string): string {
   if (kind === "not before of step") {
     if (from === state) return `and ${quote(text)} is false of ${step}`;
-    return `and ${quote(text)} is true of no step ${formatFrom(from)}up to the one out of state ${state + 1}`;
+    return `and ${quote(text)} is true of no step ${formatFrom(from)}up to the one out of state ${state}`;
   }
-  if (from === state) return `and in state ${state + 1} ${quote(text)} is false`;
-  return `and ${formatFrom(from)}up to state ${state + 1} ${quote(text)} is never true`;
+  if (from === state) return `and in state ${state} ${quote(text)} is false`;
+  return `and ${formatFrom(from)}up to state ${state} ${quote(text)} is never true`;
 }
 
 function formatFrom(state: number): string {
-  return state === 0 ? "" : `from state ${state + 1} `;
+  return state === 0 ? "" : `from state ${state} `;
 }

@@ -76,7 +76,7 @@ function formatStepLines(claim: ClaimResult, induction: InductionResult, style: 
 function formatReachableStepLines(claim: ClaimResult, style: Style): string[] {
   const { status, trace, induction } = claim;
   if (status !== "fails" || trace === undefined || induction !== undefined || trace.states.length < 2) return [];
-  const last = trace.states.length;
+  const last = trace.states.length - 1;
   const to = `leads to state ${last}, in which ${formatClaimName(claim)} is false`;
   return [
     style.strong("Inductive step"),

@@ -28,7 +28,7 @@ export function formatFairnessLines({ fairness, back, start }: Loop, style: Styl
     const may = back === undefined ? "stop for ever in any state" : "repeat this loop for ever";
     return [`${title} ${advice().noFairness}, so a behaviour may ${may}`];
   }
-  const where = back === undefined ? `in state ${start + 1}` : "in the loop";
+  const where = back === undefined ? `in state ${start}` : "in the loop";
   const lines = [
     ...describeGroups(fairness, ({ treatment }) => treatment === "taken").map(
       ({ text, isSingular }) => `${text} ${isSingular ? "takes" : "take"} steps in the loop`,
@@ -71,7 +71,7 @@ function formatInterruptedLines(fairness: readonly LoopFairness[]): string[] {
     describeGroups(fairness, (group) => isInterrupted(group) && stateOf(group) === at).map(({ text, isSingular }) => {
       const never = `${text} ${isSingular ? "is" : "are"} never continuously enabled`;
       const [they, them] = isSingular ? ["it", "it"] : ["they", "them"];
-      const disabled = `in state ${at + 1} ${they} can take no step that changes anything`;
+      const disabled = `in state ${at} ${they} can take no step that changes anything`;
       return `${never} (${disabled}), so weak fairness does not force ${them}`;
     }),
   );

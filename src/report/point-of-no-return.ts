@@ -5,7 +5,7 @@ import { groupDigits, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { describeChanges } from "./state-changes.js";
-import { formatChoices, formatMessages, formatSentence, formatStep } from "./step.js";
+import { formatChoices, formatMessages, formatSentenceFirst, formatStep } from "./step.js";
 import type { Style } from "./style.js";
 import { formatArguments } from "./values.js";
 
@@ -52,7 +52,7 @@ function formatOthers(others: readonly OtherChoice[], trace: Trace, at: number):
 
 /** A step with a sentence shows its choices only if the sentence is not unique. */
 function formatChoice({ step }: OtherChoice, all: readonly OtherChoice[]): string {
-  const format = (each: TraceStep, choices = ""): string => formatStep(each) + choices + formatSentence(each);
+  const format = (each: TraceStep, choices = ""): string => formatSentenceFirst(each, choices);
   const isUnique = all.filter((other) => format(other.step) === format(step)).length < 2;
   return format(step, step.says !== undefined && isUnique ? "" : formatChoices(step));
 }
@@ -126,14 +126,14 @@ export function formatNoReturnLines(choices: Choices, states: number, avoided: A
     return [`${title} ${formatPoint(choices, last, states, avoided)}`, ...formatLegend(choices, style)];
   if (choices.initial === undefined)
     return [`${title} not known; the search for it ended after at most ${groupDigits(MAX_STATES)} states.`];
-  const at = choices.states.length === 0 ? "the initial state already fails" : `from state 1 on, ${avoided.always}`;
+  const at = choices.states.length === 0 ? "the initial state already fails" : `from state 0 on, ${avoided.always}`;
   return [`${title} none; ${at}.`, ...formatInitialStateLines(choices.initial)];
 }
 
 function formatPoint({ states: all }: Choices, last: number, states: number, avoided: AvoidanceText): string {
   const caveat = formatCaveat(all[last]?.avoidable === "open");
-  const then = last + 2 >= states ? `the next step ${avoided.byStep}` : `from state ${last + 2} on, ${avoided.always}`;
-  return `state ${last + 1}. From there, ${avoided.avoidable}${caveat}; ${then}.`;
+  const then = last + 2 >= states ? `the next step ${avoided.byStep}` : `from state ${last + 1} on, ${avoided.always}`;
+  return `state ${last}. From there, ${avoided.avoidable}${caveat}; ${then}.`;
 }
 
 function formatInitialStateLines({ states, avoidable, open, unknown = 0 }: NonNullable<Choices["initial"]>): string[] {

@@ -58,6 +58,11 @@ export function formatSentence({ says }: TraceStep, paint = (text: string): stri
   return says === undefined ? "" : ` — ${paint(sanitize(says))}`;
 }
 
+/** `1 writes to 2 — Send(1, 2)`. `choices` follow the name. */
+export function formatSentenceFirst(step: TraceStep, choices = ""): string {
+  return (step.says ? `${sanitize(step.says)} — ` : "") + formatStep(step) + choices;
+}
+
 /** `road[John]`. A tuple of TLA+ is a `seq`, so a `tuple` stands for the keys of nested functions: `net[1][2]`. */
 export function formatMailbox(channel: string, key: MessageEvent["key"]): string {
   const keys = key === undefined ? [] : hasForm(key, "tuple") && currentNotation().tupleIsSequence ? key.tuple : [key];

@@ -31,3 +31,7 @@ export const coloured: Style = {
   place: paint(36, 39),
   changed: paint(33, 39),
 };
+
+export function withoutStyle(text: string): string {
+  return text.replace(/\p{Cc}\[\d+m/gu, "");
+}

@@ -1,9 +1,11 @@
-import { isRefinement } from "../base/claims.js";
+import { type ChosenModel, isRefinement } from "../base/claims.js";
 import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines } from "./blocked-steps.js";
 import { type ClaimSelection, formatClaimLines, formatClaimName } from "./claims.js";
+import { failsAsExpected, listExpectedBounds } from "./expected-result.js";
 import { formatFailing, formatWhyLines, type LoopExplanation, positionOfParts } from "./explain-violation.js";
+import { fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
 import { formatFindingLines } from "./findings.js";
 import { formatFairnessLines, formatWhen } from "./loop-fairness.js";
 import { formatAfterSteps, joinBlocks, joinWords, pluralize } from "./phrases.js";
@@ -11,13 +13,15 @@ import { describeAvoidance, formatNoReturnLines } from "./point-of-no-return.js"
 import { sanitize } from "./printable-text.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
-import { formatTraceLines, type SourceDisplay, type TraceOptions } from "./trace.js";
+import { formatTraceLines, isBrief, type SourceDisplay, type TraceOptions } from "./trace.js";
 import { formatBrief, inLanguage } from "./values.js";
 import { formatVerdictLines, hasOnlyAssumptions } from "./verdict.js";
 
 export interface ReportOptions extends ClaimSelection, SourceDisplay {
   /** True if the traces of `reachable` claims that hold are shown. */
   readonly hasWitnesses: boolean;
+  /** The model, if its comment and its expectations apply. */
+  readonly chosen?: ChosenModel | undefined;
   /** True if findings count as failures. */
   readonly strict?: boolean;
   /** True with `--why`: the report then lists the failures for which it cannot compute a point of no return. */
@@ -27,20 +31,51 @@ export interface ReportOptions extends ClaimSelection, SourceDisplay {
 /** Formats the report of `check`. Traces come first and the verdict last, because a terminal shows the end. */
 export function formatCheck(result: CheckResult, options: ReportOptions): string {
   return inLanguage(result.language, () => {
-    const { style } = options;
+    const { style, chosen, full, strict } = options;
+    const isExpected = failsAsExpected(result, chosen);
+    const shown = result.claims.filter((claim) => isShown(claim, options));
+    // The comment of a model that expects another result follows the verdict.
+    const hasComment = isExpected || chosen?.expectations.length === 0;
+    const commented = hasComment ? shown.find(({ status }) => status === "fails") : undefined;
+    const bounds = full || strict ? [] : listExpectedBounds(result, chosen);
+    const findings = result.findings.filter(
+      (each) => each.kind !== "cut off by a constraint" || !bounds.includes(each.name),
+    );
+    const claims =
+      isExpected && !full ? result.claims.filter(({ status }) => status !== "not selected") : result.claims;
     const blocks = [
       formatHeadingLines(result, style),
       ...result.faults.map((fault) => formatFaultLines(fault, options)),
-      ...result.claims.filter((claim) => isShown(claim, options)).map((claim) => formatClaimBlock(claim, options)),
-      formatSection("Findings", formatFindingLines(result, options.source, style), style),
-      formatSection("Claims", hasOnlyAssumptions(result) ? [] : formatClaimLines(result, options, style), style),
+      ...shown.map((claim) => formatClaimBlock(claim, options, claim === commented ? chosen?.doc : undefined)),
+      formatSection("Findings", formatFindingLines({ ...result, findings }, options.source, style), style),
+      formatSection(
+        "Claims",
+        hasOnlyAssumptions(result) ? [] : formatClaimLines({ ...result, claims }, options, style),
+        style,
+      ),
       [
-        ...formatVerdictLines(result, style),
+        ...formatVerdictLines(result, style, isExpected),
+        ...formatBoundLines(bounds),
         ...formatStrictLines(result, options),
         ...formatMissingNoReturnLines(result, options),
       ],
     ];
     return joinBlocks(blocks);
+  });
+}
+
+function formatBoundLines(names: readonly string[]): string[] {
+  if (names.length === 0) return [];
+  return [`A run that leaves the constraint ${joinWords(names.map(sanitize), "or")} is not checked any further.`];
+}
+
+/** Keeps the lines of a comment if they fit, and otherwise fills its paragraphs. */
+function formatCommentLines(comment: string | undefined): string[] {
+  const width = REPORT_WIDTH - 2;
+  return (comment?.split("\n\n") ?? []).flatMap((paragraph) => {
+    const lines = paragraph.split("\n").map(sanitize);
+    const filled = lines.every((line) => fits(line, width)) ? lines : wrapWords(lines.join(" "), width);
+    return filled.map((line) => `  ${line}`);
   });
 }
 
@@ -88,19 +123,21 @@ function isShown({ status, kind, trace }: ClaimResult, { hasWitnesses: witnesses
   return status === "fails" || (witnesses && kind === "reachable");
 }
 
-/** Formats a claim with its counterexample or witness, and the reasons. */
-export function formatClaimBlock(claim: ClaimResult, options: TraceOptions): string[] {
+/** Formats a claim with its counterexample or witness, and the reasons. `comment` is that of the model. */
+export function formatClaimBlock(claim: ClaimResult, options: TraceOptions, comment?: string): string[] {
   const { style } = options;
   const name = formatClaimName(claim);
   if (claim.trace === undefined) return [];
   const states = claim.trace.states.length;
-  const doc = claim.doc === undefined ? [] : claim.doc.split("\n").map((line) => style.faint(`  ${sanitize(line)}`));
-  const where = formatWhere(claim, states);
-  const why = claim.why && formatWhyLines(name, claim.why, where, style, explainLoop(claim.why, claim.trace));
+  const doc = [...formatCommentLines(comment), ...formatCommentLines(claim.doc).map(style.faint)];
+  const where = formatWhere(claim, states - 1);
+  const why =
+    claim.why &&
+    formatWhyLines(name, claim.why, where, style, explainLoop(claim.why, claim.trace), isBrief(claim.trace, options));
   const reason = why === undefined ? formatReasonLines(claim, style) : ["", ...why];
   const note = claim.kind === "always possible" && claim.reason !== undefined ? [sanitize(claim.reason)] : [];
   const deadlock =
-    claim.why === undefined && claim.kind === "deadlock" ? ["", formatDeadlock(claim, states, style)] : [];
+    claim.why === undefined && claim.kind === "deadlock" ? ["", formatDeadlock(claim, states - 1, style)] : [];
   const marked = formatMark(claim, claim.trace);
   const fair = claim.trace.loop === undefined ? [] : formatFairnessLines(claim.trace.loop, style);
   const { choices } = claim;
@@ -145,16 +182,16 @@ function formatTitle(claim: ClaimResult, trace: Trace, style: Style): string {
   return `${style.bad(claim.kind === "deadlock" ? "Deadlock" : `${name} fails`)} ${formatWhen(trace)}:`;
 }
 
-/** Returns the position at which a claim has the explained value. `states`: the length of the trace. */
-function formatWhere({ kind, status, trace }: ClaimResult, states: number): string {
+/** Returns the position at which a claim has the explained value. `last`: the number of the last state. */
+function formatWhere({ kind, status, trace }: ClaimResult, last: number): string {
   if (kind === "property") return trace?.loop ? "of this behaviour" : "of every behaviour that begins like this";
-  if (kind === "step invariant") return `of the step from state ${states - 1} to state ${states}`;
-  if (kind === "always possible" && status === "fails") return `in state ${states}, and in every state that can follow`;
-  return `in state ${states}`;
+  if (kind === "step invariant") return `of the step from state ${last - 1} to state ${last}`;
+  if (kind === "always possible" && status === "fails") return `in state ${last}, and in every state that can follow`;
+  return `in state ${last}`;
 }
 
-function formatDeadlock({ waits = [] }: ClaimResult, states: number, style: Style): string {
-  const why = `state ${states} has no enabled step${advice().deadlock}`;
+function formatDeadlock({ waits = [] }: ClaimResult, last: number, style: Style): string {
+  const why = `state ${last} has no enabled step${advice().deadlock}`;
   return `${style.strong("Why:")} ${why}${waits.length === 0 ? "" : ":"}`;
 }
 
@@ -167,18 +204,18 @@ function formatInductionLines(claim: ClaimResult, style: Style): string[] {
   const why = error === undefined ? [] : ["", `${style.strong("Why:")} the step fails: ${sanitize(error.message)}`];
   if (reachable === undefined) {
     const because = error === undefined ? ", because not every reachable state was visited" : "";
-    return [...why, "", `It is not known whether state 1 is reachable${because}.`];
+    return [...why, "", `It is not known whether state 0 is reachable${because}.`];
   }
-  if (reachable) return [...why, "", "State 1 is reachable: the search found the same failure there."];
+  if (reachable) return [...why, "", "State 0 is reachable: the search found the same failure there."];
   const because =
     error === undefined
-      ? `state 2 would be, too, and ${name} is true in every reachable state`
+      ? `state 1 would be, too, and ${name} is true in every reachable state`
       : "the search would have found the step that fails";
   return [
     ...why,
     "",
-    `State 1 is not reachable: if it were, ${because}.`,
+    `State 0 is not reachable: if it were, ${because}.`,
     `So ${name} is an invariant, but too weak to be inductive. Add a condition that is true in all reachable`,
-    "states and false in state 1.",
+    "states and false in state 0.",
   ];
 }

@@ -2,6 +2,8 @@ import type { CheckResult, Explanation, Trace, TraceStep } from "../engine/resul
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { formatBlocked } from "./blocked-steps.js";
 import { formatClaimName } from "./claims.js";
+import { formatWhen } from "./loop-fairness.js";
+import { sanitize } from "./printable-text.js";
 import { formatFaultTitle } from "./runtime-errors.js";
 
 /** A trace of a result, with a title such as `Together fails`. */
@@ -27,6 +29,15 @@ export function figureOf(result: CheckResult | SimulationResult): Figure | undef
   if (!("runs" in result)) return listTraces(result)[0];
   const { sample: trace } = result;
   return listTraces({ ...result, constraints: [] })[0] ?? (trace?.states.length ? { trace } : undefined);
+}
+
+/** Returns a line that names the trace of `figureOf`. It is empty if the verdict names that trace and no other. */
+export function describeFigure(result: CheckResult): string {
+  const [first] = listTraces(result);
+  const failures = result.faults.length + result.claims.filter(({ status }) => status === "fails").length;
+  if (first === undefined || (failures === 1 && (first.violated ?? first.error) !== undefined)) return "";
+  const when = first.trace.arbitrary ? "" : ` ${formatWhen(first.trace)}`;
+  return `The output shows one trace: ${sanitize(first.title)}${when}.\n`;
 }
 
 /**

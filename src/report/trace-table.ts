@@ -50,15 +50,19 @@ export function listRows({ trace, failing }: Figure): Row[] {
   if (failing !== undefined)
     rows.push({ ...end, kind: "failing", state: undefined, step: failing, note: "ends in an error" });
   else if (loop?.back !== undefined) {
-    const note = `back to state ${loop.start + 1}, for ever`;
+    const note = formatLoopNote(loop.start);
     rows.push({ ...end, kind: "loop", state: loop.start, step: loop.back, note });
   } else if (loop !== undefined) rows.push({ ...end, kind: "stuttering", state: last, text: "stays here for ever" });
   return rows;
 }
 
+export function formatLoopNote(state: number): string {
+  return `back to state ${state}, for ever`;
+}
+
 /** Returns the number of the state, or a sign for a row after the last state. */
 export function markerOf({ kind, state = 0 }: Row): string {
-  return kind === "state" ? String(state + 1) : kind === "failing" ? "✗" : "↻";
+  return kind === "state" ? String(state) : kind === "failing" ? "✗" : "↻";
 }
 
 /** Formats the whole value of a cell. */

@@ -1,21 +1,24 @@
 import type { Source } from "../base/source.js";
-import type { Choices, Shown, Trace, TraceState, TraceStep } from "../engine/result.js";
+import type { Choices, Trace, TraceState, TraceStep } from "../engine/result.js";
+import { fillLines, fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
 import { type Lanes, lanesOf } from "./messages/message-lanes.js";
+import { findLoopCounters, isNarrated, listInitialShows, listInitialValues } from "./narrated-trace.js";
 import { pluralize } from "./phrases.js";
-import { hasForm, isSameDatum } from "./plain-data.js";
+import { isSameDatum } from "./plain-data.js";
 import { formatAlternativeLines } from "./point-of-no-return.js";
-import { sanitize, widthOf } from "./printable-text.js";
-import { formatFixedLines, formatStateLines, formatValueLines } from "./state.js";
-import { describeChanges, findChanges, formatChangeLines } from "./state-changes.js";
-import { formatChoices, formatMessageLines, formatMessages, formatSentence, formatStep } from "./step.js";
-import type { Style } from "./style.js";
-import { formatShown } from "./trace-table.js";
+import { sanitize } from "./printable-text.js";
+import { formatShowLines } from "./show-lines.js";
+import { formatFixedLines, formatStateLines } from "./state.js";
+import { describeChanges } from "./state-changes.js";
+import { formatChoices, formatMessageLines, formatMessages, formatStep } from "./step.js";
+import { type Style, withoutStyle } from "./style.js";
+import { formatLoopNote } from "./trace-table.js";
 
 /* Formats a trace as text. Each numbered line names a step, and the lines below it show what the step changed. */
 
 /** How a trace is printed. */
 export interface TraceDisplay {
-  /** Whole states, with changes marked by `*`. */
+  /** Whole states, with changes marked by `*`, and all bindings and messages. */
   readonly full?: boolean;
   /** A lane for each participant, with arrows for messages. Undefined: if there are messages. */
   readonly lanes?: boolean | undefined;
@@ -45,13 +48,38 @@ interface TraceContext {
   readonly trace: Trace;
   readonly options: TraceOptions;
   readonly lanes: Lanes | undefined;
+  /** Columns beside the numbers and the lanes. */
+  readonly width: number;
+  /** Slots of the variables that a step with a sentence does not report. */
+  readonly counters: ReadonlySet<number>;
+}
+
+/** A step and its states. A step that ends in an error has none. */
+interface Move {
+  readonly step: TraceStep;
+  /** The number of the step, from 1. */
+  readonly index: number;
+  readonly marker: number | string;
+  /** Follows the name of the step: `← the loop begins here`. */
+  readonly note: string;
+  readonly states?: readonly [before: TraceState, after: TraceState];
+}
+
+/** Many lanes leave at least these columns to the text. */
+const MIN_TEXT_WIDTH = 50;
+
+/** True if sentences stand for the details of a trace. */
+export function isBrief(trace: Trace, { full }: TraceDisplay): boolean {
+  return !full && isNarrated(trace);
 }
 
 /** Returns the indented lines of a trace. `failing` is a step that began in its last state and ended in an error. */
 export function formatTraceLines(trace: Trace, options: TraceOptions, failing?: TraceStep): string[] {
-  const digits = Math.max(3, String(trace.states.length).length + 1);
-  const lanes = lanesOf(trace, failing, options.lanes, options.style);
-  const context = { trace, options, lanes };
+  const digits = Math.max(3, String(trace.states.length - 1).length + 1);
+  const lanes = lanesOf(trace, failing, options.lanes, options.style, isBrief(trace, options));
+  const width = Math.max(MIN_TEXT_WIDTH, REPORT_WIDTH - digits - 2 - (lanes?.width ?? 0));
+  const counters = isBrief(trace, options) ? findLoopCounters(trace) : new Set<number>();
+  const context = { trace, options, lanes, width, counters };
   const rows: Row[] = [
     ...(lanes?.head ?? []).map((head) => ({ lanes: head, text: "" })),
     ...formatStateRows(context),
@@ -71,177 +99,139 @@ function formatMarker(marker: number | string | undefined, digits: number, style
 }
 
 function formatLoopRows(context: TraceContext): Row[] {
-  const { trace, lanes, options } = context;
-  const { loop, states } = trace;
+  const { loop, states } = context.trace;
   if (loop === undefined) return [];
-  const { style } = options;
+  const { style } = context.options;
   const marker = "↻";
-  if (loop.back === undefined)
-    return [{ marker, text: `${style.place("stops")}: it stays in state ${states.length} for ever` }];
-  const [last, first] = [states.at(-1), states[loop.start]];
-  const mark = formatMark(`back to state ${loop.start + 1}, for ever`, style);
-  const row: Row = { marker, lanes: lanes?.drawHeading(states.length), text: formatHeading(loop.back, style) + mark };
-  if (last === undefined || first === undefined) return [row];
-  return [row, ...formatBodyRows(context, last, { ...first, step: loop.back, seen: loop.seen }, states.length)];
+  const { back: step, start, seen } = loop;
+  if (step === undefined)
+    return [{ marker, text: `${style.place("stops")}: it stays in state ${states.length - 1} for ever` }];
+  const [last, first] = [states.at(-1), states[start]];
+  const move = { step, index: states.length, marker, note: formatNote(formatLoopNote(start), style) };
+  return formatStepRows(context, last && first ? { ...move, states: [last, { ...first, step, seen }] } : move);
 }
 
 function formatStateRows(context: TraceContext): Row[] {
-  const { trace, lanes, options } = context;
-  const start = trace.omitted ? `the state after ${pluralize(trace.omitted, "step")}` : "initial state";
-  const first = trace.arbitrary ? "a type-correct state" : start;
+  const { trace, options } = context;
+  const { style, marked, choices } = options;
   return trace.states.flatMap((state, index) => {
-    const before = trace.states[index - 1];
-    const body =
-      before === undefined
-        ? formatInitialBody(trace, state, options).map((text) => ({ text: `  ${text}` }))
-        : formatBodyRows(context, before, state, index);
-    const { style, marked, choices } = options;
+    const [before, { step }] = [trace.states[index - 1], state];
     const last = index > 0 && index === trace.states.length - 1 && marked;
     const loop = trace.loop?.back !== undefined && trace.loop.start === index && "the loop begins here";
     const noReturn = choices?.pointOfNoReturn === index && "the last chance";
-    const text =
-      formatHeading(state.step, style, first) + formatMark(last || loop, style) + formatMark(noReturn, style);
+    const note = formatNote(last || loop, style) + formatNote(noReturn, style);
+    if (before === undefined || step === undefined) return formatInitialRows(context, state, note);
     return [
-      { marker: index + 1, lanes: lanes?.drawHeading(index), text },
-      ...body,
-      ...formatAlternativeRows(index - 1, trace, options),
+      ...formatStepRows(context, { step, index, marker: index, note, states: [before, state] }),
+      ...formatAlternativeRows(index - 1, context),
     ];
   });
 }
 
-function formatAlternativeRows(from: number, trace: Trace, { choices, style, full }: TraceOptions): Row[] {
-  if (choices === undefined || from < 0) return [];
-  return formatAlternativeLines(choices, trace, from, style, full).map((line) => ({ text: `  ${line}` }));
-}
-
-function formatMark(text: string | false | undefined, style: Style): string {
-  return text ? `   ${style.bad(`← ${text}`)}` : "";
-}
-
-function formatFailingRows({ trace, lanes, options }: TraceContext, failing: TraceStep | undefined): Row[] {
-  if (failing === undefined) return [];
-  const index = trace.states.length;
-  const row: Row = { marker: "✗", lanes: lanes?.drawHeading(index), text: formatHeading(failing, options.style) };
-  const messages = formatMessageRows(
-    [...formatMessages(failing), ...(lanes?.formatSetMessages(index) ?? [])],
-    index,
-    lanes,
-  );
+function formatFailingRows(context: TraceContext, step: TraceStep | undefined): Row[] {
+  if (step === undefined) return [];
+  const index = context.trace.states.length;
   return [
-    row,
-    ...formatChoiceRows(failing, options.style),
-    ...messages,
-    ...formatAlternativeRows(index - 1, trace, options),
+    ...formatStepRows(context, { step, index, marker: "✗", note: "" }),
+    ...formatAlternativeRows(index - 1, context),
   ];
 }
 
-function formatMessageRows(lines: readonly string[], index: number, lanes: Lanes | undefined): Row[] {
-  return lines.map((line, at) => ({
+function formatAlternativeRows(from: number, { trace, options: { choices, style, full } }: TraceContext): Row[] {
+  if (choices === undefined || from < 0) return [];
+  return formatAlternativeLines(choices, trace, from, style, full).map(indent);
+}
+
+function formatNote(text: string | false | undefined, style: Style): string {
+  return text ? `   ${style.bad(`← ${text}`)}` : "";
+}
+
+function indent(text: string): Row {
+  return { text: `  ${text}` };
+}
+
+/** Fills indented lines. The lines of a long value are indented themselves, and stay apart. */
+function fillRows(items: readonly string[], { width }: TraceContext): Row[] {
+  const hasLongValue = items.some((item) => withoutStyle(item).startsWith(" "));
+  return (hasLongValue ? items : fillLines(items, "; ", width - 2)).map(indent);
+}
+
+function formatInitialRows(context: TraceContext, state: TraceState, note: string): Row[] {
+  const { trace, options, width, counters } = context;
+  const { style, full } = options;
+  const start = trace.omitted ? `the state after ${pluralize(trace.omitted, "step")}` : "initial state";
+  const title = style.place(trace.arbitrary ? "a type-correct state" : start);
+  const heading = { marker: 0, text: title + note };
+  if (!isBrief(trace, options) || trace.arbitrary || trace.omitted) {
+    const lines = (full ? formatFixedLines : formatStateLines)(trace, state.values);
+    const values = lines.map(({ text }) => (full ? `  ${text}` : text));
+    return [heading, ...[...values, ...formatShowLines(undefined, state, style)].map(indent)];
+  }
+  const values = listInitialValues(trace, state, counters);
+  const shows = fillRows(formatShowLines(undefined, { ...state, shows: listInitialShows(trace) }, style, ""), context);
+  const text = `${title}: ${values.join("; ")}${note}`;
+  if (values.length > 0 && fits(text, width)) return [{ marker: 0, text }, ...shows];
+  return [heading, ...fillRows(values, context), ...shows];
+}
+
+function formatStepRows(context: TraceContext, move: Move): Row[] {
+  const { lanes, options } = context;
+  const { step, index, marker } = move;
+  const isShort = Boolean(step.says) && !options.full;
+  const { lines, rest } = formatHeading(context, move);
+  const [text = "", ...more] = lines;
+  const summary = isShort ? lanes?.summarize(index) : undefined;
+  const heading = [{ marker, lanes: summary?.heading ?? lanes?.drawHeading(index), text }, ...more.map(indent)];
+  const messages = formatMessageRows(context, move);
+  const changes = formatChanges(context, move, messages.length > 0);
+  if (summary === undefined) {
+    const effects = fillRows((step.effects ?? []).map(sanitize), context);
+    const body = isShort ? fillRows(changes, context) : changes.map(indent);
+    return [...heading, ...rest.map(indent), ...messages, ...effects, ...body];
+  }
+  const body = fillRows([...rest, ...summary.texts, ...changes], context);
+  return [...heading, ...body.map((row, at) => (at === 0 ? { ...row, lanes: summary.sends } : row))];
+}
+
+/** Formats the sentence, the name and the bindings of a step. `rest` has those for which the line has no room. */
+function formatHeading({ options: { style, full }, width }: TraceContext, { step, note }: Move) {
+  const name = style.place(formatStep(step));
+  const choices = full || !(step.says || step.effects?.length) ? formatChoices(step) : "";
+  const end = formatNote(step.mark && sanitize(step.mark), style) + note;
+  const sentence = step.says ? wrapWords(sanitize(step.says), width - 2).map(style.strong) : [];
+  const last = sentence.pop();
+  const named = last === undefined ? name : `${last} — ${name}`;
+  const endWith = (line: string, ...rest: string[]) => ({ lines: [...sentence, line + end], rest });
+  if (fits(named + choices + end, width)) return endWith(named + style.faint(choices));
+  if (last !== undefined && !fits(named + end, width)) return endWith(last, name + style.faint(choices));
+  return choices === "" ? endWith(named) : endWith(named, style.faint(choices.trimStart()));
+}
+
+function formatMessageRows({ trace, lanes }: TraceContext, { step, index, states }: Move): Row[] {
+  const lines = states === undefined ? formatMessages(step) : formatMessageLines(trace, ...states, step);
+  return [...lines, ...(lanes?.formatSetMessages(index) ?? [])].map((line, at) => ({
     lanes: lanes?.drawMessage(index, at),
     text: `  ${line}${lanes?.formatSent(index, at) ?? ""}`,
   }));
 }
 
-/** `first`: a description of the state if no step leads to it. */
-function formatHeading(step: TraceStep | undefined, style: Style, first = ""): string {
-  if (step === undefined) return style.place(first);
-  const choices = hasRoom(step) ? formatChoices(step) : "";
-  return style.place(formatStep(step)) + style.faint(choices) + formatSentence(step, style.strong);
-}
-
-/** If the line of a step would be longer with its choices, they go on the next line. */
-const MAX_STEP_WIDTH = 110;
-
-function hasRoom(step: TraceStep): boolean {
-  const line = formatStep(step) + formatChoices(step) + formatSentence(step);
-  return widthOf(line) <= MAX_STEP_WIDTH;
-}
-
-function formatChoiceRows(step: TraceStep | undefined, style: Style): Row[] {
-  if (step === undefined || hasRoom(step) || formatChoices(step) === "") return [];
-  return [{ text: ` ${style.faint(formatChoices(step))}` }];
-}
-
-function formatInitialBody(trace: Trace, state: TraceState, { style, full }: TraceOptions): string[] {
-  const lines = (full ? formatFixedLines : formatStateLines)(trace, state.values).map(({ text }) =>
-    full ? `  ${text}` : text,
-  );
-  return [...lines, ...formatShowLines(undefined, state, style)];
-}
-
-function formatBodyRows(
-  { trace, lanes, options }: TraceContext,
-  before: TraceState,
-  after: TraceState,
-  index: number,
-): Row[] {
-  const messages = after.step === undefined ? [] : formatMessageLines(trace, before, after, after.step);
-  messages.push(...(lanes?.formatSetMessages(index) ?? []));
-  const old = lanes === undefined || options.full ? before : lanes.hideSetMessages(index, before, after);
-  const rest = formatStepBody(trace, old, after, messages.length > 0, options).map((line) => ({
-    text: `  ${line}`,
-  }));
-  return [...formatChoiceRows(after.step, options.style), ...formatMessageRows(messages, index, lanes), ...rest];
-}
-
-/** Formats what a step changed beyond its messages. */
-function formatStepBody(
-  trace: Trace,
-  before: TraceState,
-  after: TraceState,
-  hasMessageLines: boolean,
-  { style, full }: TraceOptions,
-): string[] {
+/** Formats what a step changed beyond its messages and its effects. */
+function formatChanges(context: TraceContext, { step, index, states }: Move, hasMessages: boolean): string[] {
+  if (states === undefined) return [];
+  const { trace, lanes, options, counters } = context;
+  const { style, full } = options;
+  const [before, after] = states;
   if (full) return [...formatWholeState(trace, before, after, style), ...formatShowLines(undefined, after, style)];
-  const lines = describeChanges(trace, before, after, style);
-  if (lines.length === 0 && !hasMessageLines && isSameDatum(before.values, after.values))
-    lines.push(style.faint("nothing changes"));
-  return [...lines, ...formatShowLines(before, after, style)];
+  const values = (lanes?.hideSetMessages(index, before, after) ?? before).values.map((value, slot) =>
+    step.says && counters.has(slot) ? (after.values[slot] ?? null) : value,
+  );
+  const lines = describeChanges(trace, { values }, after, style);
+  if (!hasMessages && isSameDatum(before.values, after.values)) lines.push(style.faint("nothing changes"));
+  return [...lines, ...formatShowLines(before, after, style, step.says ? "" : undefined)];
 }
 
 function formatWholeState(trace: Trace, before: TraceState, after: TraceState, style: Style): string[] {
   return formatFixedLines(trace, after.values, before.values).map(({ text, changed }) =>
     changed ? style.changed(`* ${text}`) : `  ${text}`,
-  );
-}
-
-type ShowValue = Exclude<Shown, { readonly said: string }>;
-
-/** Formats the values of `show` declarations, and the step of a refined spec. After the first state, only changes. */
-export function formatShowLines(before: TraceState | undefined, after: TraceState, style: Style): string[] {
-  const abstractStep = after.seen === undefined ? [] : [formatAbstractStepLine(after.seen, style)];
-  const valueTexts = after.shows.flatMap(({ name, value }, at) => {
-    // Variables of an abstract spec have a dot in their name, and a `show` has none.
-    const path = name.includes(".") ? sanitize(name) : `show ${sanitize(name)}`;
-    const old = before?.shows[at]?.value;
-    if (hasForm(value, "said")) {
-      const isSilent = value.said === "" || isSameDatum(old, value);
-      return isSilent ? [] : [style.faint(`${path}: `) + style.changed(sanitize(value.said))];
-    }
-    return old === undefined ? formatWholeLines(path, value, style) : formatChangedLines(path, old, value, style);
-  });
-  return [...abstractStep, ...valueTexts];
-}
-
-function formatAbstractStepLine({ name, step }: NonNullable<TraceState["seen"]>, style: Style): string {
-  return `${style.faint(`${sanitize(name)}:`)} ${style.place(formatStep(step))}${formatSentence(step)}`;
-}
-
-function formatWholeLines(path: string, value: ShowValue, style: Style): string[] {
-  const lines = hasForm(value, "fault")
-    ? [`${path} = ${formatShown(value)}`]
-    : formatValueLines(path, value).map(({ text }) => text);
-  return lines.map((line) => style.changed(line));
-}
-
-function formatChangedLines(path: string, old: Shown, value: ShowValue, style: Style): string[] {
-  if (hasForm(old, "said")) return formatWholeLines(path, value, style);
-  if (hasForm(old, "fault") || hasForm(value, "fault")) {
-    const [was, is] = [formatShown(old), formatShown(value)];
-    return was === is ? [] : [`${style.faint(`${path}: `)}${style.changed(`${was} → ${is}`)}`];
-  }
-  if (isSameDatum(old, value)) return [];
-  return formatChangeLines(findChanges(path, old, value)).map(
-    ({ paths, text }) => `${style.faint(`${paths}: `)}${style.changed(text)}`,
   );
 }

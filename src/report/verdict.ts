@@ -12,10 +12,10 @@ export const UNMEMOISED =
   "The verdict is not affected. Please report this spec as a bug of Everystep.";
 
 /** Returns the last lines of a report: the verdict and the counts. The verdict says if the search was cut off. */
-export function formatVerdictLines(result: CheckResult, style: Style): string[] {
+export function formatVerdictLines(result: CheckResult, style: Style, isExpected = false): string[] {
   if (hasOnlyAssumptions(result)) return [formatHeadline(result, style)];
   const lines = [
-    formatHeadline(result, style),
+    formatHeadline(result, style, isExpected),
     ...formatBlockedLines(result.noStart ?? [], style),
     formatBasis(result),
   ];
@@ -38,7 +38,7 @@ export function formatVerdictLines(result: CheckResult, style: Style): string[] 
   const help = formatCutHint(result.cut);
   if (help !== undefined) lines.push(style.faint(help));
   if (result.symmetry !== undefined) lines.push(formatSymmetry(result.symmetry));
-  if (result.status === "fails" && !result.exact && result.cut === undefined) {
+  if (result.status === "fails" && !isExpected && !result.exact && result.cut === undefined) {
     lines.push(
       style.faint("With --continue, the search goes on after the first violation and decides the other claims."),
     );
@@ -61,8 +61,8 @@ function formatSymmetry({ types, permutations, unreduced }: SymmetryUsed): strin
 }
 
 /** `Fails: MutualExclusion.` */
-export function formatHeadline(result: CheckResult, style: Style): string {
-  return [formatStatus(result, style), ...listCaveats(result).map((each) => style.caution(each))].join(" ");
+export function formatHeadline(result: CheckResult, style: Style, isExpected = false): string {
+  return [formatStatus(result, style, isExpected), ...listCaveats(result).map((each) => style.caution(each))].join(" ");
 }
 
 /** Returns sentences about what limits the worth of a verdict. */
@@ -79,14 +79,14 @@ export function listCaveats({ findings, claims }: CheckResult): string[] {
   ];
 }
 
-function formatStatus(result: CheckResult, style: Style): string {
+function formatStatus(result: CheckResult, style: Style, isExpected: boolean): string {
   const cut = formatCut(result);
   switch (result.status) {
     case "holds":
       if (!hasOnlyAssumptions(result)) return formatHolding(result, style);
       return `${style.good(style.strong("Holds"))}: every \`ASSUME\` is true. The configuration names no behaviour.`;
     case "fails": {
-      const fails = `${style.bad("Fails")}: ${joinWords(listFailures(result))}.`;
+      const fails = `${style.bad("Fails")}${isExpected ? ", as expected" : ""}: ${joinWords(listFailures(result))}.`;
       return cut === undefined ? fails : `${fails} The search was ${cut}.`;
     }
     case "incomplete": {

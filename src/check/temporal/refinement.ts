@@ -84,7 +84,7 @@ export class RefinementCheck<S> {
       // A mapped value outside the type of an abstract variable is a violation. Anything else is an error.
       const variable = this.mapping.outsideType(fault);
       if (variable === undefined) return { fault, path };
-      return fail(`state ${path.length} maps to no state of ${name}: for ${variable}, ${fault.message}`);
+      return fail(`state ${path.length - 1} maps to no state of ${name}: for ${variable}, ${fault.message}`);
     }
     const [first = 0, second] = mapped.filter((each) => typeof each === "number");
     if (second === undefined)

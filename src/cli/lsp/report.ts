@@ -11,7 +11,7 @@ import { formatDuration, pluralize } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
 import { formatStateLines } from "../../report/state.js";
 import { describeChanges } from "../../report/state-changes.js";
-import { formatSentence, formatStep } from "../../report/step.js";
+import { formatSentenceFirst, formatStep } from "../../report/step.js";
 import { plain } from "../../report/style.js";
 import { formatBindings } from "../../report/values.js";
 import { formatHeadline } from "../../report/verdict.js";
@@ -161,13 +161,12 @@ class Report {
         before === undefined
           ? formatStateLines(trace, state.values).map(({ text }) => text)
           : describeChanges(trace, before, state);
-      const title = step === undefined ? "initial state" : formatStep(step) + formatSentence(step);
-      return this.#related(this.#placeOf(step) ?? this.#start, [`${index + 1}  ${title}`, ...changes].join("; "));
+      const title = step === undefined ? "initial state" : formatSentenceFirst(step);
+      return this.#related(this.#placeOf(step) ?? this.#start, [`${index}  ${title}`, ...changes].join("; "));
     });
     const { loop } = trace;
     if (loop !== undefined) {
-      const back =
-        loop.back === undefined ? "stops here for ever" : `${formatStep(loop.back)}, back to ${loop.start + 1}`;
+      const back = loop.back === undefined ? "stops here for ever" : `${formatStep(loop.back)}, back to ${loop.start}`;
       const last = loop.back ?? trace.states.at(-1)?.step;
       all.push(this.#related(this.#placeOf(last) ?? this.#start, `↻  ${back}`));
     }

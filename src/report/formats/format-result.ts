@@ -64,7 +64,10 @@ export function formatForTool(titled: TitledTrace, format: FormatOfKind<"trace">
 /** Returns what a report says about the claims of a model. `claims`: those that were selected by name. */
 export function selectionOf(model: Outline | undefined, claims: readonly string[] | undefined) {
   const isSelectedByName = claims !== undefined;
+  // The value of a constant from outside is a text without a path.
+  const hasOtherConstants = model?.source.others.some(({ path }) => path === undefined);
   return {
+    chosen: hasOtherConstants ? undefined : model?.chosen,
     hasWitnesses: isSelectedByName,
     expectedToFail: model ? expectedToFail(model) : new Set<string>(),
     isSelectedByName,

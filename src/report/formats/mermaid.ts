@@ -56,14 +56,13 @@ function drawSteps(
   const lines: Line[] = [];
   for (const [index, step] of steps.entries()) {
     if (index === from && from < to)
-      lines.push({ note: `states ${groupDigits(from + 1)} to ${groupDigits(to)} are left out of this diagram` });
-    if (step !== undefined && (index < from || index >= to))
-      lines.push(...formatStepLines(step, index + 1, trace, idOf));
+      lines.push({ note: `states ${groupDigits(from)} to ${groupDigits(to - 1)} are left out of this diagram` });
+    if (step !== undefined && (index < from || index >= to)) lines.push(...formatStepLines(step, index, trace, idOf));
     if (isLoop && index === loop.start) lines.push("loop infinitely often");
   }
   if (isLoop) lines.push("end");
   else lines.push(...formatInTransitLines(inTransit, idOf));
-  if (loop !== undefined && !isLoop) lines.push({ note: `stays in state ${trace.states.length} for ever` });
+  if (loop !== undefined && !isLoop) lines.push({ note: `stays in state ${trace.states.length - 1} for ever` });
   lines.push(...[title, ...notes].map((note) => ({ note })));
   if (present.size === 0) present.add(0);
   const ids = [...present].sort((left, right) => left - right);
@@ -84,18 +83,21 @@ function formatStepLines(
 ): string[] {
   const received = arrows.flatMap(({ kind, from, to, message, sent }) => {
     if (kind === "send") return [];
-    const late = sent !== undefined && sent < state - 1 ? `, sent at ${sent}` : "";
+    const late = sent !== undefined && sent < state ? `, sent at ${sent - 1}` : "";
     return [`${idOf(from)}${kind === "receive" ? "->>" : "-x"}${idOf(to)}:${formatLabel(message, late)}`];
   });
   if (actor === undefined) return received;
-  const number = state > trace.states.length ? "" : `${state}. `;
+  const number = state >= trace.states.length ? "" : `${state}. `;
   const caption = step.says ?? (step.kind === "label" ? `${step.from} → ${step.to}` : formatStep(step));
-  return [...received, `Note over ${idOf(actor)}:${formatLabel(number + caption)}`];
+  return [
+    ...received,
+    `Note over ${idOf(actor)}:${formatLabel(number + caption, step.mark ? ` ← ${sanitize(step.mark)}` : "")}`,
+  ];
 }
 
 function formatInTransitLines(inTransit: readonly Arrow[], idOf: (name: string) => string): Line[] {
   const arrows = inTransit.slice(0, MAX_IN_TRANSIT).map(({ from, to, message, sent }) => {
-    const since = sent === undefined ? "there from the start" : `sent at ${sent}, still in transit`;
+    const since = sent === undefined ? "there from the start" : `sent at ${sent - 1}, still in transit`;
     return `${idOf(from)}--)${idOf(to)}:${formatLabel(message, `, ${since}`)}`;
   });
   const more = inTransit.length - arrows.length;

@@ -1,20 +1,22 @@
 import { sanitize } from "../printable-text.js";
 import { formatMergedChoices, formatStep } from "../step.js";
-import { formatShown, type TraceTable } from "../trace-table.js";
+import { formatLoopNote, formatShown, type TraceTable } from "../trace-table.js";
 
-/** Formats a table as CSV. Every cell has its whole value. The last row has the title in its note. */
+/** Formats a table as CSV, with whole values and states numbered from 1. The last row has the title in its note. */
 export function formatCsv({ title, rows, groups }: TraceTable): string {
   const columns = groups.flatMap((group) => group.columns);
   const hasSentences = rows.some(({ step }) => step?.says !== undefined);
   const own = ["state", "step", ...(hasSentences ? ["says"] : [])];
   // A reader that finds cells by their heading needs distinct ones.
   const names = columns.map(({ name }) => (own.includes(name) || name === "note" ? `(${name})` : name));
-  const body = rows.map(({ state, step, text, note }, at) => [
+  const body = rows.map(({ kind, state, step, text, note }, at) => [
     state === undefined ? "" : String(state + 1),
     step === undefined ? text : formatStep(step) + formatMergedChoices(step),
     ...(hasSentences ? [step?.says ?? ""] : []),
     ...columns.map(({ values }) => (state === undefined ? "" : formatShown(values[state] ?? null))),
-    [note, at === rows.length - 1 ? title : ""].filter(Boolean).join(": "),
+    [kind === "loop" ? formatLoopNote((state ?? 0) + 1) : note, at === rows.length - 1 ? title : ""]
+      .filter(Boolean)
+      .join(": "),
   ]);
   return [[...own, ...names, "note"], ...body].map(formatCsvRow).join("");
 }

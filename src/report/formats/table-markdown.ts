@@ -35,7 +35,7 @@ function formatStepCell({ step, text, note }: Row): string {
   const says = step?.says?.trim();
   const what =
     step === undefined ? text : says ? `${says} — ${formatStep(step)}` : formatStep(step) + formatMergedChoices(step);
-  return escapeMarkdown(what) + (note === "" ? "" : ` ← *${note}*`);
+  return escapeMarkdown(step?.mark ? `${what} ← ${step.mark}` : what) + (note === "" ? "" : ` ← *${note}*`);
 }
 
 function formatCell({ lines, isChanged }: Cell): string {

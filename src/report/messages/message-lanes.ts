@@ -1,4 +1,6 @@
 import type { Trace, TraceState, TraceStep } from "../../engine/result.js";
+import { joinWords } from "../phrases.js";
+import { groupBy } from "../plain-data.js";
 import { padToWidth, widthOf } from "../printable-text.js";
 import type { Style } from "../style.js";
 import { type Arrow, drawSpaceTime, type SpaceTimeDiagram, SYSTEM } from "./space-time-diagram.js";
@@ -12,6 +14,9 @@ import { type Arrow, drawSpaceTime, type SpaceTimeDiagram, SYSTEM } from "./spac
 /** Columns from one lane to the next. */
 const LANE_WIDTH = 4;
 
+/** A brief trace spends up to these columns on having all names in one line. */
+const MAX_WIDENING = 8;
+
 /** More lanes are drawn only on request. */
 const MAX_LANES = 10;
 
@@ -24,11 +29,12 @@ export function lanesOf(
   failing: TraceStep | undefined,
   isWanted: boolean | undefined,
   style: Style,
+  isBrief: boolean,
 ): Lanes | undefined {
   if (isWanted === false) return undefined;
   const diagram = drawSpaceTime(trace, failing);
   if (isWanted === undefined && !hasMessagesBetweenActors(diagram)) return undefined;
-  return new Lanes(diagram, trace.loop === undefined && failing === undefined, style);
+  return new Lanes(diagram, trace.loop === undefined && failing === undefined, style, isBrief);
 }
 
 function hasMessagesBetweenActors({ participants, steps }: SpaceTimeDiagram): boolean {
@@ -38,7 +44,17 @@ function hasMessagesBetweenActors({ participants, steps }: SpaceTimeDiagram): bo
   return arrows.length > 0 && actors.length > 1 && participants.length <= MAX_LANES;
 }
 
+/** The messages of a step with a sentence. */
+interface MessageSummary {
+  /** The lanes beside the sentence, with the arrow of the received message. */
+  readonly heading: string;
+  /** The lanes beside the next line, with the arrows of all sent messages. */
+  readonly sends: string | undefined;
+  readonly texts: readonly string[];
+}
+
 export class Lanes {
+  readonly width: number;
   /** The names of the participants. */
   readonly head: readonly string[];
   /** The lanes beside a line without a step. */
@@ -47,17 +63,45 @@ export class Lanes {
   readonly inTransit: readonly { readonly lanes: string; readonly text: string }[];
   readonly #diagram: SpaceTimeDiagram;
   readonly #style: Style;
+  readonly #empty: string;
+  readonly #columns: readonly number[];
+  /** The sent messages, by `routeOf`. */
+  readonly #routes: ReadonlyMap<string, readonly Arrow[]>;
 
-  constructor(diagram: SpaceTimeDiagram, hasInTransitLines: boolean, style: Style) {
+  constructor(diagram: SpaceTimeDiagram, hasInTransitLines: boolean, style: Style, isBrief: boolean) {
+    const { participants, steps, inTransit } = diagram;
     this.#diagram = diagram;
     this.#style = style;
-    this.head = formatHeadLines(diagram.participants, style);
-    this.idle = style.faint(drawEmptyLanes(diagram.participants.length).join(""));
-    this.inTransit = diagram.inTransit.flatMap((arrow) => {
-      if (!hasInTransitLines) return [];
-      const since = arrow.sent === undefined ? "there from the start" : `sent at ${arrow.sent}`;
-      return [{ lanes: this.#drawArrow(arrow), text: `${arrow.message} is in transit to ${arrow.mailbox}, ${since}` }];
+    const { head, widths } = layOutNames(participants, isBrief, style);
+    this.head = head;
+    this.#empty = drawEmptyLanes(widths);
+    this.#columns = [...this.#empty].flatMap((sign, column) => (sign === " " ? [] : [column]));
+    this.#routes = groupBy(
+      steps.flatMap((step) => step?.arrows.filter(isSend) ?? []),
+      routeOf,
+    );
+    this.width = this.#empty.length;
+    this.idle = style.faint(this.#empty);
+    this.inTransit = (hasInTransitLines && !isBrief ? inTransit : []).map((arrow) => {
+      const since = arrow.sent === undefined ? "there from the start" : `sent at ${arrow.sent - 1}`;
+      return { lanes: this.#drawArrow(arrow), text: `${arrow.message} is in transit to ${arrow.mailbox}, ${since}` };
     });
+  }
+
+  /** Undefined if two lines cannot show the arrows. A receipt has no text if its sender sent nothing else that way. */
+  summarize(index: number): MessageSummary | undefined {
+    const { actor, arrows = [] } = this.#diagram.steps[index] ?? {};
+    const [received, another] = arrows.filter((arrow) => !isSend(arrow));
+    if (actor === undefined || another !== undefined || received?.kind === "lose") return undefined;
+    const sent = arrows.filter(isSend);
+    const texts = [...groupBy(sent, ({ label }) => label)].map(
+      ([label, equal]) => `sends ${label} to ${joinWords(equal.map(({ to }) => to))}`,
+    );
+    if (received !== undefined && (received.sent === undefined || this.#routes.get(routeOf(received))?.length !== 1))
+      texts.unshift(`receives ${received.label}${this.formatSent(index, arrows.indexOf(received))}`);
+    const heading = this.#drawSigns(received === undefined ? [] : [received]).with(this.#column(actor), "●");
+    const sends = sent.length === 0 ? undefined : this.#style.place(this.#drawSigns(sent).join(""));
+    return { heading: heading.join(""), sends, texts };
   }
 
   /** Returns the lanes beside the step that led to the state with this index, which may be one after the last. */
@@ -65,7 +109,7 @@ export class Lanes {
     const step = this.#diagram.steps[index];
     if (step === undefined) return this.idle;
     if (step.actor === undefined) return step.step.kind === "lose" ? this.drawMessage(index, 0) : this.idle;
-    const signs = drawEmptyLanes(this.#diagram.participants.length);
+    const signs = [...this.#empty];
     signs[this.#column(step.actor)] = "●";
     return signs.join("");
   }
@@ -96,40 +140,53 @@ export class Lanes {
   /** Returns the step that sent the message, for the end of its line. */
   formatSent(index: number, at: number): string {
     const arrow = this.#diagram.steps[index]?.arrows[at];
-    return arrow?.kind === "send" || arrow?.sent === undefined ? "" : `, sent at ${arrow.sent}`;
+    return arrow?.kind === "send" || arrow?.sent === undefined ? "" : `, sent at ${arrow.sent - 1}`;
   }
 
-  #drawArrow({ kind, from, to }: Arrow): string {
-    const signs = drawEmptyLanes(this.#diagram.participants.length);
-    const [start, end] = [this.#column(from), this.#column(to)];
-    if (start === end) drawToSelf(signs, start, kind);
-    else if (kind === "send") drawSend(signs, start, end);
-    else drawArrival(signs, start, end, kind);
-    return this.#style.place(signs.join(""));
+  #drawArrow(arrow: Arrow): string {
+    return this.#style.place(this.#drawSigns([arrow]).join(""));
+  }
+
+  #drawSigns(arrows: readonly Arrow[]): string[] {
+    const signs = [...this.#empty];
+    for (const { kind, from, to } of arrows) {
+      const [start, end] = [this.#column(from), this.#column(to)];
+      if (start === end) drawToSelf(signs, start, kind);
+      else if (kind === "send") drawSend(signs, start, end);
+      else drawArrival(signs, start, end, kind);
+      if (signs[start - 1] === "─" && signs[start + 1] !== " ") signs[start] = "┼";
+    }
+    return signs;
   }
 
   #column(name: string): number {
-    return this.#diagram.participants.indexOf(name) * LANE_WIDTH;
+    return this.#columns[this.#diagram.participants.indexOf(name)] ?? 0;
   }
 }
 
-/** Returns one line if the names are short enough, and otherwise one line for each name. */
-function formatHeadLines(names: readonly string[], style: Style): string[] {
-  if (names.every((name) => widthOf(name) < LANE_WIDTH)) {
-    return [
-      style.place(
-        names
-          .map((name) => padToWidth(name, LANE_WIDTH))
-          .join("")
-          .trimEnd(),
-      ),
-    ];
-  }
-  return names.map((name, at) => style.faint(drawEmptyLanes(at).join("")) + style.place(name));
+function isSend({ kind }: Arrow): boolean {
+  return kind === "send";
 }
 
-function drawEmptyLanes(lanes: number): string[] {
-  return Array.from({ length: lanes * LANE_WIDTH }, (_, column) => (column % LANE_WIDTH === 0 ? "│" : " "));
+function routeOf({ from, to }: Arrow): string {
+  return `${from} → ${to}`;
+}
+
+/** Returns the width of each lane, and one line of names if they are short enough, or else one line for each name. */
+function layOutNames(names: readonly string[], mayWiden: boolean, style: Style) {
+  const narrow = names.map(() => LANE_WIDTH);
+  const wide = names.map((name, at) => Math.max(LANE_WIDTH, at === names.length - 1 ? 0 : widthOf(name) + 1));
+  const widening = wide.reduce((sum, width) => sum + width - LANE_WIDTH, 0);
+  if (widening <= (mayWiden ? MAX_WIDENING : 0)) {
+    const line = names.map((name, at) => padToWidth(name, wide[at] ?? 0)).join("");
+    return { head: [style.place(line.trimEnd())], widths: wide };
+  }
+  const head = names.map((name, at) => style.faint(drawEmptyLanes(narrow.slice(0, at))) + style.place(name));
+  return { head, widths: narrow };
+}
+
+function drawEmptyLanes(widths: readonly number[]): string {
+  return widths.map((width) => "│".padEnd(width)).join("");
 }
 
 function drawToSelf(signs: string[], column: number, kind: Arrow["kind"]): void {
@@ -148,7 +205,7 @@ function drawSend(signs: string[], start: number, end: number): void {
 function drawArrival(signs: string[], start: number, end: number, kind: Arrow["kind"]): void {
   const isRightwards = end > start;
   for (let column = Math.min(start, end) + 1; column < Math.max(start, end); column++)
-    signs[column] = column % LANE_WIDTH === 0 ? "┼" : "─";
+    signs[column] = signs[column] === "│" ? "┼" : "─";
   signs[start] = isRightwards ? "├" : "┤";
   signs[end + (isRightwards ? -1 : 1)] = kind === "lose" ? "✗" : isRightwards ? "►" : "◄";
 }

@@ -1,0 +1,98 @@
+import type { Datum } from "../engine/datum.js";
+import type { ShowLine, Trace, TraceState } from "../engine/result.js";
+import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
+import { sanitize } from "./printable-text.js";
+import { isSparseMap } from "./sparse-maps.js";
+import { formatValueLines, partsOf } from "./state.js";
+import { formatActor } from "./step.js";
+import { formatDatum } from "./values.js";
+
+/* What the text of a trace leaves to `--full` if the spec has sentences for its steps. */
+
+export function isNarrated({ states, loop }: Trace): boolean {
+  return Boolean(loop?.back?.says) || states.some(({ step }) => step?.says);
+}
+
+/**
+ * Returns the slots of the locals that count the iterations of a loop. Such a local changes by one whenever it changes
+ * in a step that returns to a label. All other steps that change it set it to the same number.
+ */
+export function findLoopCounters(trace: Trace): ReadonlySet<number> {
+  const visited = new Set<string>();
+  const moves = trace.states.flatMap(({ step, values }, at) => {
+    if (step?.kind !== "label") return [];
+    const actor = formatActor(step);
+    const isReturn = visited.add(`${actor} ${step.from}`).has(`${actor} ${step.to}`);
+    return [{ step, isReturn, before: trace.states[at - 1]?.values ?? values, after: values }];
+  });
+  const slots = trace.variables.flatMap((variable, slot) => {
+    if (variable.role !== "local") return [];
+    const own = moves.filter(({ step }) => step.name === variable.process);
+    // A process that stays at one label keeps its data in locals, such as a clock.
+    if (own.every(({ step }) => step.from === step.to)) return [];
+    const changes = own.flatMap(({ isReturn, before, after }) => {
+      const old = partsOf(variable, before[slot] ?? null, trace);
+      return partsOf(variable, after[slot] ?? null, trace).flatMap(({ value }, at) => {
+        const was = old[at]?.value;
+        return isSameDatum(was, value) ? [] : [{ value, isCount: isReturn && differByOne(was, value) }];
+      });
+    });
+    const starts = new Set(changes.flatMap(({ value, isCount }) => (isCount ? [] : [value])));
+    return starts.size <= 1 && changes.some(({ isCount }) => isCount) ? [slot] : [];
+  });
+  return new Set(slots);
+}
+
+function differByOne(one: Datum | undefined, other: Datum): boolean {
+  return typeof one === "number" && typeof other === "number" && Math.abs(one - other) === 1;
+}
+
+/** Returns the values of an initial state, without labels, empty mailboxes, functions to `none` and loop counters. */
+export function listInitialValues(trace: Trace, { values }: TraceState, counters: ReadonlySet<number>): string[] {
+  return trace.variables.flatMap((variable, slot) => {
+    const value = values[slot] ?? null;
+    const { role, name } = variable;
+    if (role === "pc" || counters.has(slot) || (hasForm(value, "function") && isNone(value))) return [];
+    if (role === "variable") return formatInitialValue(sanitize(name), value);
+    const parts = partsOf(variable, value, trace).filter(
+      (part) => role === "local" || !isSameDatum(part.value, { seq: [] }),
+    );
+    return [...groupBy(parts, (part) => formatDatum(part.value))].map(
+      ([text, equal]) => `${equal.map(({ path }) => path).join(", ")} = ${text}`,
+    );
+  });
+}
+
+function formatInitialValue(name: string, value: Datum): string[] {
+  const uniform = formatUniform(value);
+  return uniform === undefined ? formatValueLines(name, value).map(({ text }) => text) : [`${name} = ${uniform}`];
+}
+
+function isNone(value: Datum): boolean {
+  return value === null || (hasForm(value, "function") && value.function.every(([, each]) => isNone(each)));
+}
+
+/** Returns `[_: 0]` for a function of more than two keys with equal values. */
+function formatUniform(value: Datum): string | undefined {
+  if (!hasForm(value, "function") || isSparseMap(value) || value.function.length <= 2) return undefined;
+  const [first = null, ...rest] = value.function.map(([, each]) => each);
+  if (!rest.every((each) => isSameDatum(each, first))) return undefined;
+  return `[_: ${formatUniform(first) ?? formatDatum(first)}]`;
+}
+
+/** Returns the first lines of the `show` declarations, without those of participants that take no part. */
+export function listInitialShows({ states }: Trace): ShowLine[] {
+  const steps = states.flatMap(({ step }) => step ?? []);
+  const named = steps.flatMap((step) => [...step.arguments, ...step.messages.flatMap(({ key }) => key ?? [])]);
+  const participants = new Set(named.map(formatDatum));
+  const isOfParticipant = ({ key }: ShowLine): boolean => key !== undefined && participants.has(formatDatum(key));
+  const declarationOf = ({ name }: ShowLine) => name.split("(")[0];
+  const first = states[0]?.shows ?? [];
+  const aboutParticipants = new Set(first.filter(isOfParticipant).map(declarationOf));
+  return first.filter(
+    (line, at) =>
+      isOfParticipant(line) ||
+      !aboutParticipants.has(declarationOf(line)) ||
+      states.some(({ shows }) => !isSameDatum(shows[at]?.value, line.value)),
+  );
+}

@@ -1,0 +1,54 @@
+import type { Shown, TraceState } from "../engine/result.js";
+import { hasForm, isSameDatum } from "./plain-data.js";
+import { sanitize } from "./printable-text.js";
+import { formatValueLines } from "./state.js";
+import { findChanges, formatChangeLines } from "./state-changes.js";
+import { formatSentence, formatStep } from "./step.js";
+import type { Style } from "./style.js";
+import { formatShown } from "./trace-table.js";
+
+type ShowValue = Exclude<Shown, { readonly said: string }>;
+
+/** Formats the values of `show` declarations, and the step of a refined spec. After the first state, only changes. */
+export function formatShowLines(
+  before: TraceState | undefined,
+  after: TraceState,
+  style: Style,
+  prefix = "show ",
+): string[] {
+  const abstractStep = after.seen === undefined ? [] : [formatAbstractStepLine(after.seen, style)];
+  const valueTexts = after.shows.flatMap(({ name, value }, at) => {
+    // Variables of an abstract spec have a dot in their name, and a `show` has none.
+    const path = name.includes(".") ? sanitize(name) : prefix + sanitize(name);
+    const old = before?.shows[at]?.value;
+    if (hasForm(value, "said")) {
+      const isSilent = value.said === "" || isSameDatum(old, value);
+      return isSilent ? [] : [style.faint(`${path}: `) + style.changed(sanitize(value.said))];
+    }
+    return old === undefined ? formatWholeLines(path, value, style) : formatChangedLines(path, old, value, style);
+  });
+  return [...abstractStep, ...valueTexts];
+}
+
+function formatAbstractStepLine({ name, step }: NonNullable<TraceState["seen"]>, style: Style): string {
+  return `${style.faint(`${sanitize(name)}:`)} ${style.place(formatStep(step))}${formatSentence(step)}`;
+}
+
+function formatWholeLines(path: string, value: ShowValue, style: Style): string[] {
+  const lines = hasForm(value, "fault")
+    ? [`${path} = ${formatShown(value)}`]
+    : formatValueLines(path, value).map(({ text }) => text);
+  return lines.map((line) => style.changed(line));
+}
+
+function formatChangedLines(path: string, old: Shown, value: ShowValue, style: Style): string[] {
+  if (hasForm(old, "said")) return formatWholeLines(path, value, style);
+  if (hasForm(old, "fault") || hasForm(value, "fault")) {
+    const [was, is] = [formatShown(old), formatShown(value)];
+    return was === is ? [] : [`${style.faint(`${path}: `)}${style.changed(`${was} → ${is}`)}`];
+  }
+  if (isSameDatum(old, value)) return [];
+  return formatChangeLines(findChanges(path, old, value)).map(
+    ({ paths, text }) => `${style.faint(`${paths}: `)}${style.changed(text)}`,
+  );
+}
