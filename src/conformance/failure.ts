@@ -79,7 +79,7 @@ function traceLinesOf({ made, subject: { graph } }: Run, trace: Trace, failing: 
     mark: undefined,
     messages: [],
   };
-  return formatTraceLines(trace, { style: plain, lanes: false }, begun);
+  return formatTraceLines(trace, { style: plain, lanes: false, hasBindings: true }, begun);
 }
 
 function reasonOf({ made, subject }: Run, failure: Failure, outcomes: readonly Edge[]): string[] {

@@ -43,7 +43,9 @@ function formatUndecidedLines(claims: readonly [ClaimResult, ...ClaimResult[]], 
   const [{ reason }] = claims;
   const names = `undecided: ${claims.map(formatClaimName).join(", ")}`;
   const why = reason === undefined ? [] : [`(${sanitize(reason)})`];
-  const lines = fillLines([...names.split(/(?<=,) /), ...why], " ", REPORT_WIDTH - 4);
+  const fill = (end: readonly string[]) => fillLines([...names.split(/(?<=,) /), ...end], " ", REPORT_WIDTH - 4);
+  // The usual reason is not worth another line.
+  const lines = reason?.endsWith("first violation") && fill(why).length > 1 ? fill([]) : fill(why);
   return lines.map((line, at) => `  ${at === 0 ? formatMark(claims[0], style) : " "} ${line}`);
 }
 

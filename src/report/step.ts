@@ -69,6 +69,8 @@ export function formatMailbox(channel: string, key: MessageEvent["key"]): string
   return sanitize(channel) + keys.map((each) => `[${formatKey(each)}]`).join("");
 }
 
+export const KEEPS_COPY = ", which keeps a copy";
+
 /**
  * Returns one line for each message that a step sent or received. A `lose` step has none, because its own line names
  * the message.
@@ -81,7 +83,7 @@ export function formatMessageLines(trace: Trace, before: TraceState, after: Trac
     const box = formatMailbox(event.channel, event.key);
     const events = eventsOf(step, box);
     const remaining = countCopiesLeft(findMailbox(trace, before, box), findMailbox(trace, after, box), events);
-    return remaining > 0 && remaining === countRemoved(events) ? `${line}, which keeps a copy` : line;
+    return remaining > 0 && remaining === countRemoved(events) ? line + KEEPS_COPY : line;
   });
 }
 

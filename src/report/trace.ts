@@ -2,6 +2,7 @@ import type { Source } from "../base/source.js";
 import type { Choices, Trace, TraceState, TraceStep } from "../engine/result.js";
 import { fillLines, fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
 import { type Lanes, lanesOf } from "./messages/message-lanes.js";
+import { listEffects } from "./messages/step-effects.js";
 import { findLoopCounters, isNarrated, listInitialShows, listInitialValues } from "./narrated-trace.js";
 import { pluralize } from "./phrases.js";
 import { isSameDatum } from "./plain-data.js";
@@ -10,7 +11,7 @@ import { sanitize } from "./printable-text.js";
 import { formatShowLines } from "./show-lines.js";
 import { formatFixedLines, formatStateLines } from "./state.js";
 import { describeChanges } from "./state-changes.js";
-import { formatChoices, formatMessageLines, formatMessages, formatStep } from "./step.js";
+import { formatChoices, formatMessageLines, formatMessages, formatStep, KEEPS_COPY } from "./step.js";
 import { type Style, withoutStyle } from "./style.js";
 import { formatLoopNote } from "./trace-table.js";
 
@@ -28,6 +29,8 @@ export interface TraceDisplay {
 
 export interface TraceOptions extends TraceDisplay {
   readonly style: Style;
+  /** True if each step has its bindings, also without `full`. */
+  readonly hasBindings?: boolean;
   readonly marked?: string | undefined;
 }
 
@@ -176,27 +179,45 @@ function formatInitialRows(context: TraceContext, state: TraceState, note: strin
 
 function formatStepRows(context: TraceContext, move: Move): Row[] {
   const { lanes, options } = context;
-  const { step, index, marker } = move;
-  const isShort = Boolean(step.says) && !options.full;
-  const { lines, rest } = formatHeading(context, move);
+  const { step, index, marker, states } = move;
+  const messages = formatMessageRows(context, move);
+  const isDescribed = Boolean(step.says || step.effects?.length || messages.length);
+  const hasBindings = options.full || options.hasBindings || states === undefined || !isDescribed;
+  const { lines, rest } = formatHeading(context, move, hasBindings ? formatChoices(step) : "");
   const [text = "", ...more] = lines;
+  const isShort = Boolean(step.says) && !options.full;
   const summary = isShort ? lanes?.summarize(index) : undefined;
   const heading = [{ marker, lanes: summary?.heading ?? lanes?.drawHeading(index), text }, ...more.map(indent)];
-  const messages = formatMessageRows(context, move);
-  const changes = formatChanges(context, move, messages.length > 0);
-  if (summary === undefined) {
-    const effects = fillRows((step.effects ?? []).map(sanitize), context);
-    const body = isShort ? fillRows(changes, context) : changes.map(indent);
-    return [...heading, ...rest.map(indent), ...messages, ...effects, ...body];
+  const { effects, isComplete } = selectEffects(context, move);
+  const changes = formatChanges(context, move, { hasMessages: messages.length > 0, isComplete });
+  if (summary !== undefined) {
+    const body = fillRows([...rest, ...summary.texts, ...changes], context);
+    return [...heading, ...body.map((row, at) => (at === 0 ? { ...row, lanes: summary.sends } : row))];
   }
-  const body = fillRows([...rest, ...summary.texts, ...changes], context);
-  return [...heading, ...body.map((row, at) => (at === 0 ? { ...row, lanes: summary.sends } : row))];
+  const isLate = (row: MessageRow): boolean => row.isSend && effects.length > 0;
+  return [
+    ...heading,
+    ...rest.map(indent),
+    ...messages.filter((row) => !isLate(row)),
+    ...fillRows(effects, context),
+    ...messages.filter(isLate),
+    ...(isShort ? fillRows(changes, context) : changes.map(indent)),
+  ];
+}
+
+/** Returns the recorded effects if they have every assigned value. Otherwise the reads, and the states show the rest. */
+function selectEffects({ trace, lanes, options }: TraceContext, { step, index, states }: Move) {
+  if (step.says !== undefined || step.effects === undefined) return { effects: [], isComplete: false };
+  const all = listEffects(trace, index, { step, owner: undefined }, lanes?.slotsShownAt(index) ?? []);
+  const isRead = (text: string): boolean => /^reads (?!:=)/.test(text);
+  const isComplete =
+    states === undefined || (!options.full && all.every((text) => isRead(text) || text.includes(" := ")));
+  return { effects: isComplete ? all : all.filter(isRead), isComplete };
 }
 
 /** Formats the sentence, the name and the bindings of a step. `rest` has those for which the line has no room. */
-function formatHeading({ options: { style, full }, width }: TraceContext, { step, note }: Move) {
+function formatHeading({ options: { style }, width }: TraceContext, { step, note }: Move, choices: string) {
   const name = style.place(formatStep(step));
-  const choices = full || !(step.says || step.effects?.length) ? formatChoices(step) : "";
   const end = formatNote(step.mark && sanitize(step.mark), style) + note;
   const sentence = step.says ? wrapWords(sanitize(step.says), width - 2).map(style.strong) : [];
   const last = sentence.pop();
@@ -207,24 +228,40 @@ function formatHeading({ options: { style, full }, width }: TraceContext, { step
   return choices === "" ? endWith(named) : endWith(named, style.faint(choices.trimStart()));
 }
 
-function formatMessageRows({ trace, lanes }: TraceContext, { step, index, states }: Move): Row[] {
+interface MessageRow extends Row {
+  readonly isSend: boolean;
+}
+
+/** Beside lanes, a message has the participant at its other end. Otherwise, and with `--full`, it has its mailbox. */
+function formatMessageRows({ trace, lanes, options }: TraceContext, { step, index, states }: Move): MessageRow[] {
   const lines = states === undefined ? formatMessages(step) : formatMessageLines(trace, ...states, step);
-  return [...lines, ...(lanes?.formatSetMessages(index) ?? [])].map((line, at) => ({
-    lanes: lanes?.drawMessage(index, at),
-    text: `  ${line}${lanes?.formatSent(index, at) ?? ""}`,
+  const phrases =
+    (options.full ? undefined : lanes?.describeMessages(trace, index)) ??
+    [...lines, ...(lanes?.formatSetMessages(index) ?? [])].map((text, at) => ({ text, arrows: [at] }));
+  const copyOf = (at = 0): string =>
+    lanes && !options.full && lines[at]?.endsWith(KEEPS_COPY) ? ", and a copy stays" : "";
+  return phrases.map(({ text, arrows }) => ({
+    lanes: lanes?.drawMessages(index, arrows),
+    text: `  ${text}${lanes?.formatSent(index, arrows[0] ?? 0) ?? ""}${copyOf(arrows[0])}`,
+    isSend: text.startsWith("sends "),
   }));
 }
 
-/** Formats what a step changed beyond its messages and its effects. */
-function formatChanges(context: TraceContext, { step, index, states }: Move, hasMessages: boolean): string[] {
+/** Formats what a step changed beyond its messages. `isComplete`: its effects show all assignments. */
+function formatChanges(
+  context: TraceContext,
+  { step, index, states }: Move,
+  { hasMessages, isComplete }: Readonly<Record<"hasMessages" | "isComplete", boolean>>,
+): string[] {
   if (states === undefined) return [];
   const { trace, lanes, options, counters } = context;
   const { style, full } = options;
   const [before, after] = states;
   if (full) return [...formatWholeState(trace, before, after, style), ...formatShowLines(undefined, after, style)];
-  const values = (lanes?.hideSetMessages(index, before, after) ?? before).values.map((value, slot) =>
-    step.says && counters.has(slot) ? (after.values[slot] ?? null) : value,
-  );
+  const isHidden = (slot: number): boolean =>
+    lanes?.slotsShownAt(index).includes(slot) ||
+    (step.says ? counters.has(slot) : isComplete && trace.variables[slot]?.role !== "channel");
+  const values = before.values.map((value, slot) => (isHidden(slot) ? (after.values[slot] ?? null) : value));
   const lines = describeChanges(trace, { values }, after, style);
   if (!hasMessages && isSameDatum(before.values, after.values)) lines.push(style.faint("nothing changes"));
   return [...lines, ...formatShowLines(before, after, style, step.says ? "" : undefined)];

@@ -40,17 +40,17 @@ Holds: every reachable state was visited.
 Both fails after 4 steps:
   When both are done, both counted.
 
-  1  initial state
+  0  initial state
        count = 0
        P(1), P(2) at read
        P(1).seen, P(2).seen = 0
-  2  P(1): read → write
-  3  P(2): read → write
-  4  P(1): write → done — 1 writes 1
+  1  P(1): read → write
+  2  P(2): read → write
+  3  P(1): write → done — 1 writes 1
        count: 0 → 1
-  5  P(2): write → done — 2 writes 1
+  4  P(2): write → done — 2 writes 1
 
-Why: Both is false in state 5
+Why: Both is false in state 4
        (forall i in Proc: P(i) at done) => count == 2
      where
        forall i in Proc: P(i) at done   is true
@@ -81,7 +81,7 @@ With --continue, the search goes on after the first violation and decides the ot
     const { stdout, status } = check(light, "--const", "Lamps=3", "--claim", "Lit");
     expect(status).toBe(0);
     expect(stdout).toContain(" with Lamps = 3\n");
-    expect(stdout).toContain("Lit is reached after 1 step:\n\n  1  initial state\n");
+    expect(stdout).toContain("Lit is reached after 1 step:\n\n  0  initial state\n");
     expect(stdout).toContain("\n  – 1 claim not selected\n");
   });
 
@@ -247,9 +247,9 @@ With --continue, the search goes on after the first violation and decides the ot
     expect(mermaid.stdout).toBe(`sequenceDiagram
     participant p1 as Michael
     participant p2 as John
-    Note over p1: 2. Write(Michael)
+    Note over p1: 1. Write(Michael)
     p1->>p2: Plan(1)
-    Note over p2: 3. John reads letter 1
+    Note over p2: 2. John reads letter 1
     Note over p1,p2: Never fails
 `);
     const nothing = check(

@@ -217,11 +217,11 @@ describe("simulate", () => {
 
 The last trace:
 
-  1  initial state
+  0  initial state
        on = [1: false]
-  2  Switch(1)
+  1  Switch(1)
        on[1]: false → true
-  3  Switch(1)
+  2  Switch(1)
        on[1]: true → false
 
 Not checked, because only \`everystep check\` can decide them:

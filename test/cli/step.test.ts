@@ -9,7 +9,7 @@ describe("everystep step", () => {
   it("ends with status 0 when the commands end, or at `quit`", () => {
     const ended = everystep(["step", spec], { input: "1\nquit\n2\n" });
     expect([ended.status, ended.stderr]).toEqual([0, ""]);
-    expect(ended.stdout).toMatch(/\n> 1\n\nState 2, after P\(0\): /);
+    expect(ended.stdout).toMatch(/\n> 1\n\nState 1, after P\(0\): /);
     expect(ended.stdout).toMatch(/\n> quit\n$/);
     expect(everystep(["step", spec]).status).toBe(0);
   });
@@ -19,7 +19,7 @@ describe("everystep step", () => {
     expect(status).toBe(2);
     expect(stdout).toContain("there is no step 7 here");
     expect(stdout).toContain("did you mean `turn`?");
-    expect(stdout).toContain("State 2");
+    expect(stdout).toContain("State 1");
   });
 
   it("saves a trace that `trace` shows and `--from` takes up, also in another model", () => {
@@ -27,9 +27,9 @@ describe("everystep step", () => {
     everystep(["step", spec, "--model", "swapped"], { cwd, input: "1 1 1 1\nsave a.run\n" });
     expect(everystep(["trace", "a.run"], { cwd }).stdout).toContain("LastState is reached after 4 steps");
     const again = everystep(["step", spec, "--model", "swapped", "--from", "a.run"], { cwd });
-    expect(again.stdout).toContain("State 5, after P(0): wait → cs");
+    expect(again.stdout).toContain("State 4, after P(0): wait → cs");
     const other = everystep(["step", spec, "--model", "right", "--from", "a.run"], { cwd });
-    expect([other.status, other.stdout]).toEqual([0, expect.stringContaining("The states first differ in state 3")]);
+    expect([other.status, other.stdout]).toEqual([0, expect.stringContaining("The states first differ in state 2")]);
     const foreign = everystep(["step", join(root, "specs/byzantine.steps"), "--from", "a.run"], { cwd });
     expect([foreign.status, foreign.stderr]).toEqual([2, expect.stringContaining("error E0724")]);
     expect(everystep(["step", spec], { cwd, input: "save no/folder.run\n" })).toMatchObject({ status: 2 });
@@ -40,6 +40,6 @@ describe("everystep step", () => {
       "twins.steps": "spec Twins\nvar x: 0..1 = 0\naction One { x := 1 }\naction Two { x := 1 }\ninvariant I: x < 2\n",
     });
     everystep(["step", "twins.steps"], { cwd, input: "Two\nsave a.run\n" });
-    expect(everystep(["step", "twins.steps", "--from", "a.run"], { cwd }).stdout).toContain("State 2, after Two");
+    expect(everystep(["step", "twins.steps", "--from", "a.run"], { cwd }).stdout).toContain("State 1, after Two");
   });
 });

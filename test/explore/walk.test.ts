@@ -24,11 +24,11 @@ const swapped = (): Walk => walkOf(peterson("swapped"));
 describe("a walk by commands", () => {
   it("takes steps, goes back and forward", async () => {
     const walk = swapped();
-    expect(await answerTo(walk, "1", "2")).toMatch(/^State 3, after P\(1\): ncs → ask\n/);
-    expect(await answerTo(walk, "back")).toMatch(/^State 2, after P\(0\)/);
-    expect(await answerTo(walk, "goto 3")).toMatch(/^State 3/);
-    expect(await answerTo(walk, "back 2")).toMatch(/^State 1, the initial state/);
-    expect(await answerTo(walk, "1, 1 1")).toMatch(/^State 4/);
+    expect(await answerTo(walk, "1", "2")).toMatch(/^State 2, after P\(1\): ncs → ask\n/);
+    expect(await answerTo(walk, "back")).toMatch(/^State 1, after P\(0\)/);
+    expect(await answerTo(walk, "goto 3")).toMatch(/^State 2/);
+    expect(await answerTo(walk, "back 2")).toMatch(/^State 0, the initial state/);
+    expect(await answerTo(walk, "1, 1 1")).toMatch(/^State 3/);
     expect(await answerTo(walk, "tr")).toMatch(/ 4 {2}P\(0\): give → wait; flag\[0\]: false → true {3}← here$/);
   });
 
@@ -60,7 +60,7 @@ describe("a walk by commands", () => {
 
   it("takes the step of a process by its name, and says why there is none", async () => {
     const walk = walkOf(peterson("right"));
-    expect(await answerTo(walk, "P(1)", "P(1)", "P(0): ncs", "P(1)")).toMatch(/^State 5, after P\(1\): give → wait/);
+    expect(await answerTo(walk, "P(1)", "P(1)", "P(0): ncs", "P(1)")).toMatch(/^State 4, after P\(1\): give → wait/);
     expect(await answerTo(walk, "P(0)", "P(1)")).toMatch(/^it is blocked: P\(1\) at wait, line 10/);
     const { isError, text } = await walkOf(peterson("right")).answer("P(2)");
     expect([isError, text]).toEqual([true, "there is no command `P(2)`: `help` lists the commands\n"]);
@@ -117,7 +117,7 @@ invariant Low: x < 9`;
     const walk = walkOf(stepperOf("specs/conformance/dijkstra.steps", "two"));
     expect(walk.show()).toMatch(/2 initial states: choose one[\s\S]*\n {2}1 {2}k = 1\n {2}2 {2}k = 2\n$/);
     expect(await answerTo(walk, "print k")).toBe("choose an initial state first");
-    expect(await answerTo(walk, "2")).toMatch(/^State 1, the initial state[\s\S]* k = 2\n/);
+    expect(await answerTo(walk, "2")).toMatch(/^State 0, the initial state[\s\S]* k = 2\n/);
     expect(await answerTo(walk, "back")).toContain("2 initial states");
   });
 

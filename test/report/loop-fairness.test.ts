@@ -24,7 +24,7 @@ test("a few groups are reported by name, by reason", () => {
   expect(formatLoop(...fairness)).toEqual([
     "Fair: P(1) and P(3) take steps in the loop",
     "      P(2) can take no step in the loop that changes anything, so fairness does not force it",
-    "      P(4) is never continuously enabled (in state 5 it can take no step that changes anything), so weak fairness does not force it",
+    "      P(4) is never continuously enabled (in state 4 it can take no step that changes anything), so weak fairness does not force it",
   ]);
 });
 
@@ -32,7 +32,7 @@ test("many groups of one action are reported together", () => {
   const pairs = [1, 2, 3].flatMap((p) => [1, 2, 3].filter((q) => q !== p).map((q) => `Tell(${p}, ${q})`));
   const all = pairs.map((name) => group(name, "never possible"));
   expect(formatFairnessLines({ start: 3, back: undefined, fairness: all }, plain)).toEqual([
-    "Fair: each Tell(_, _) can take no step in state 4 that changes anything, so fairness does not force it",
+    "Fair: each Tell(_, _) can take no step in state 3 that changes anything, so fairness does not force it",
   ]);
   expect(formatLoop(group("Stop", "taken"), group("Tell(4, {1, (2, 3)})", "taken"), ...all)).toEqual([
     "Fair: Stop and Tell(4, {1, (2, 3)}) take steps in the loop",
@@ -47,11 +47,11 @@ test("several that are interrupted are reported with the states in which they ar
   expect(
     formatLoop(group("P(1)", "impossible", 6), group("P(2)", "impossible", 4), group("P(3)", "impossible", 6)),
   ).toEqual([
-    "Fair: P(2) is never continuously enabled (in state 5 it can take no step that changes anything), so weak fairness does not force it",
-    "      P(1) and P(3) are never continuously enabled (in state 7 they can take no step that changes anything), so weak fairness does not force them",
+    "Fair: P(2) is never continuously enabled (in state 4 it can take no step that changes anything), so weak fairness does not force it",
+    "      P(1) and P(3) are never continuously enabled (in state 6 they can take no step that changes anything), so weak fairness does not force them",
   ]);
   expect(formatLoop(group("P(1)", "impossible", 6), group("P(2)", "impossible", 6))).toEqual([
-    "Fair: P(1) and P(2) are never continuously enabled (in state 7 they can take no step that changes anything), so weak fairness does not force them",
+    "Fair: P(1) and P(2) are never continuously enabled (in state 6 they can take no step that changes anything), so weak fairness does not force them",
   ]);
 });
 
@@ -64,9 +64,9 @@ test("declared groups are not counted among those of an action", () => {
 test("only a few of many states with a disabled group are listed", () => {
   const fairness = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => group(`P(${n})`, "impossible", 2 + n));
   expect(formatLoop(...fairness)).toEqual([
-    "Fair: P(1) is never continuously enabled (in state 4 it can take no step that changes anything), so weak fairness does not force it",
-    "      P(2) is never continuously enabled (in state 5 it can take no step that changes anything), so weak fairness does not force it",
-    "      P(3) is never continuously enabled (in state 6 it can take no step that changes anything), so weak fairness does not force it",
+    "Fair: P(1) is never continuously enabled (in state 3 it can take no step that changes anything), so weak fairness does not force it",
+    "      P(2) is never continuously enabled (in state 4 it can take no step that changes anything), so weak fairness does not force it",
+    "      P(3) is never continuously enabled (in state 5 it can take no step that changes anything), so weak fairness does not force it",
     "      the same holds for P(4), P(5) and 3 more of P, in other states",
   ]);
 });

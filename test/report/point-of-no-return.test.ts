@@ -37,25 +37,25 @@ describe("the point of no return", () => {
   it("is marked, with what else was possible beside each step", async () => {
     expect(await printedFor(walk("invariant Safe: place < 4"))).toBe(`Safe fails after 4 steps:
 
-  1  initial state
+  0  initial state
        place = 0
-  2  Walk — on to 1
+  1  Walk — on to 1
        place: 0 → 1
-  3  Walk — on to 2   ← the last chance
+  2  Walk — on to 2   ← the last chance
        place: 1 → 2
        instead ✓ Back
-  4  Walk — on to 3
+  3  Walk — on to 3
        place: 2 → 3
        instead ✓ Back
-  5  Walk — on to 4
+  4  Walk — on to 4
        place: 3 → 4
 
-Why: Safe is false in state 5
+Why: Safe is false in state 4
        place < 4
      where
        place < 4   is false
        place       is 4
-Last chance: state 3. From there, Safe could still hold for ever; from state 4 on, a violation of Safe is unavoidable.
+Last chance: state 2. From there, Safe could still hold for ever; from state 3 on, a violation of Safe is unavoidable.
      instead ✓: after that step, the failure could still be avoided.`);
   });
 
@@ -92,7 +92,7 @@ Last chance: state 3. From there, Safe could still hold for ever; from state 4 o
       "instead ✓ Back",
       "instead ✓ Jump with n = 2 — a jump",
       "instead ✗ Jump with n = 4 — a jump",
-      "Last chance: state 2. From there, Slow could still hold for ever; the next step breaks it.",
+      "Last chance: state 1. From there, Slow could still hold for ever; the next step breaks it.",
     ]);
   });
 
@@ -122,11 +122,11 @@ action Leap { when place == 2  either { place := 3 } or { place := 4 } }`,
   it("of an error, of a deadlock, and where there is none", async () => {
     const broken = walk("invariant Any: place >= 0", "action Fall { when place == 3  assert false }");
     expect(lines(await printedFor(broken), "Last chance:")).toEqual([
-      "Last chance: state 4. From there, the failure could still be avoided; the next step leads to it.",
+      "Last chance: state 3. From there, the failure could still be avoided; the next step leads to it.",
     ]);
     const stuck = walk("invariant Any: place >= 0").replace("done when true", "");
     expect(lines(await printedFor(stuck), "Last chance:")).toEqual([
-      "Last chance: state 3. From there, a deadlock could still be avoided; from state 4 on, a deadlock is unavoidable.",
+      "Last chance: state 2. From there, a deadlock could still be avoided; from state 3 on, a deadlock is unavoidable.",
     ]);
     const lost = walk("invariant Safe: place < 4").replace("place: 0..4 = 0", "place: 0..4 in {2, 3, 4}");
     const no = ["Last chance", "initial states"];
@@ -135,7 +135,7 @@ action Leap { when place == 2  either { place := 3 } or { place := 4 } }`,
       "From 1 of the 3 initial states, it can be avoided.",
     ]);
     expect(lines(await printedFor(lost.replace("{2, 3, 4}", "{2, 3}")), ...no)).toEqual([
-      "Last chance: none; from state 1 on, a violation of Safe is unavoidable.",
+      "Last chance: none; from state 0 on, a violation of Safe is unavoidable.",
       "From 1 of the 2 initial states, it can be avoided.",
     ]);
     const result = await resultOf(lost);

@@ -18,20 +18,20 @@ it("both levels of a refinement stand side by side, in text, JSON and saved runs
   const text = formatCheck(result, { ...options, expectedToFail: new Set(), isSelectedByName: false });
   expect(/\n\n([\s\S]*?)\n\nClaims\n/.exec(text)?.[1]).toBe(`Clock fails after 4 steps:
 
-  1  initial state
+  0  initial state
        h = 1
        half = false
        Clock.hr = 1
-  2  Half
+  1  Half
        half: false → true
-  3  Half
+  2  Half
        h: 1 → 2
        half: true → false
        Clock: Tick — it is 2
        Clock.hr: 1 → 2
-  4  Half
+  3  Half
        half: false → true
-  5  Half   ← this is not a step of Clock
+  4  Half   ← this is not a step of Clock
        h: 2 → 4
        half: true → false
        Clock.hr: 2 → 4
@@ -66,18 +66,18 @@ fair action Turn { when open  up := not up }
 refines Door from "door.steps" with { painted = false }`;
   expect(await printedFor(handle, door)).toBe(`Door fails in a loop of 2 steps after 1 step:
 
-  1  initial state
+  0  initial state
        open = false
        up = false
        Door.open = false
        Door.painted = false
-  2  Open   ← the loop begins here
+  1  Open   ← the loop begins here
        open: false → true
        Door: Open
        Door.open: false → true
-  3  Turn
+  2  Turn
        up: false → true
-  ↻  Turn   ← back to state 2, for ever
+  ↻  Turn   ← back to state 1, for ever
        up: true → false`);
 });
 
@@ -88,15 +88,15 @@ fair action Swing { open := not open }
 refines Door from "door.steps" with { painted = false }`;
   expect(await printedFor(hinge, door)).toBe(`Door fails in a loop of 2 steps from the start:
 
-  1  initial state   ← the loop begins here
+  0  initial state   ← the loop begins here
        open = false
        Door.open = false
        Door.painted = false
-  2  Swing
+  1  Swing
        open: false → true
        Door: Open
        Door.open: false → true
-  ↻  Swing   ← back to state 1, for ever
+  ↻  Swing   ← back to state 0, for ever
        open: true → false
        Door: Close
        Door.open: true → false`);

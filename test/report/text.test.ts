@@ -33,18 +33,18 @@ Together fails after 2 steps:
      Michael
      │   John
      │   │   system
-  1  │   │   │   initial state
+  0  │   │   │   initial state
      │   │   │     written = [Michael: 1, John: 0]
      │   │   │     read = [Michael: 0, John: 0]
      │   │   │     road[John] = [Plan(1)]
-  2  │   ●   │   Read(John) with r = 1 — John reads letter 1
+  1  │   ●   │   Read(John) with r = 1 — John reads letter 1
      │   │◄──┤     receives Plan(1) from road[John]
      │ ◁─┤   │     sends Plan(2) to road[Michael]
      │   │   │     written[John]: 0 → 2
      │   │   │     read[John]: 0 → 1
-  3  │✗──┤   │   lose road[Michael]: Plan(2)
+  2  │✗──┤   │   lose road[Michael]: Plan(2)
 
-Why: Together is false in state 3
+Why: Together is false in state 2
        road[Michael] == [] and road[John] == [] =>
          (attacks(Michael) <=> attacks(John))
      where
@@ -67,18 +67,18 @@ With --continue, the search goes on after the first violation and decides the ot
 
   it("shows whole states when asked, what changed marked", () => {
     const text = formatCheck(generalsResult, { ...options, full: true, lanes: false });
-    expect(text.slice(text.indexOf("  1  initial"), text.indexOf("\nWhy"))).toBe(
-      `  1  initial state
+    expect(text.slice(text.indexOf("  0  initial"), text.indexOf("\nWhy"))).toBe(
+      `  0  initial state
          written = [Michael: 1, John: 0]
          read = [Michael: 0, John: 0]
          road[John] = [Plan(1)]
-  2  Read(John) with r = 1 — John reads letter 1
+  1  Read(John) with r = 1 — John reads letter 1
        receives Plan(1) from road[John]
        sends Plan(2) to road[Michael]
        * written = [Michael: 1, John: 2]
        * read = [Michael: 0, John: 1]
        * road[Michael] = [Plan(2)]
-  3  lose road[Michael]: Plan(2)
+  2  lose road[Michael]: Plan(2)
          written = [Michael: 1, John: 2]
          read = [Michael: 0, John: 1]
        * road empty
@@ -101,7 +101,7 @@ With --continue, the search goes on after the first violation and decides the ot
     const why = { text: "forall i, j in Proc: p", value: false, bindings: [{ name: "i", value: 1 }], parts: [] };
     const failing = claim("Mutex", "fails", { trace: mutexTrace, why });
     expect(formatCheck(result({ status: "fails", claims: [failing] }), options)).toContain(
-      "Why: Mutex is false in state 5, for i = 1\n       forall i, j in Proc: p\n\nClaims",
+      "Why: Mutex is false in state 4, for i = 1\n       forall i, j in Proc: p\n\nClaims",
     );
   });
 
@@ -109,7 +109,7 @@ With --continue, the search goes on after the first violation and decides the ot
     const failing = claim("deadlock", "fails", { kind: "deadlock", trace: mutexTrace });
     const text = formatCheck(result({ status: "fails", claims: [failing] }), options);
     expect(text).toContain("Deadlock after 4 steps:\n");
-    expect(text).toContain("Why: state 5 has no enabled step, and no `done when` condition allows stopping there\n");
+    expect(text).toContain("Why: state 4 has no enabled step, and no `done when` condition allows stopping there\n");
     expect(text).toContain("  ✗ no deadlock   fails after 4 steps\n\nFails: deadlock.\n");
   });
 });
@@ -131,18 +131,18 @@ describe("an error of the spec", () => {
 
 An error of the spec in A, after 4 steps:
 
-  1  initial state
+  0  initial state
        b = [1: true, 2: true]
        k = 1
        P(1), P(2) at Li0
        P(1).unchecked, P(2).unchecked = {}
-  2  P(1): Li0 → Li4
+  1  P(1): Li0 → Li4
        b[1]: true → false
-  3  P(1): Li4 → Li5 with j = 2 — 1 still has to look at 2
+  2  P(1): Li4 → Li5 with j = 2 — 1 still has to look at 2
        P(1).unchecked: {} → {2}
-  4  P(1): Li5 → cs
+  3  P(1): Li5 → cs
        P(1).unchecked: {2} → {}
-  5  P(2): Li0 → Li0
+  4  P(2): Li0 → Li0
        nothing changes
   ✗  A
 

@@ -105,8 +105,8 @@ var objects: 0..1 = 0
 fair action Put { when objects == 0  objects := 1 }
 fair action Noop { skip }
 property Empty: eventually always objects == 0`);
-    expect(text).toContain("\n  ↻  stops: it stays in state 2 for ever\n");
-    expect(text).toMatch(/Fair: Put and Noop can take no step in state 2 that changes anything, so /);
+    expect(text).toContain("\n  ↻  stops: it stays in state 1 for ever\n");
+    expect(text).toMatch(/Fair: Put and Noop can take no step in state 1 that changes anything, so /);
   });
 });
 
@@ -114,34 +114,34 @@ describe("a behaviour with a loop", () => {
   it("is reported with where the loop begins, and why it is fair", async () => {
     expect(await printedFor(lamp("eventually blown"))).toBe(`Claim fails in a loop of 2 steps from the start:
 
-  1  initial state   ← the loop begins here
+  0  initial state   ← the loop begins here
        on = false
        blown = false
-  2  On
+  1  On
        on: false → true
-  ↻  Off   ← back to state 1, for ever
+  ↻  Off   ← back to state 0, for ever
        on: true → false
 
 Why: Claim is false of this behaviour
        eventually blown
      \`blown\` never becomes true
 Fair: On and Off take steps in the loop
-      Blow is never continuously enabled (in state 1 it can take no step that changes anything), so weak fairness does not force it`);
+      Blow is never continuously enabled (in state 0 it can take no step that changes anything), so weak fairness does not force it`);
   });
 
   it("is reported when it stops for ever", async () => {
     expect(await printedFor(lamp("on ~> not on", ""))).toBe(`Claim fails by stopping after 1 step:
 
-  1  initial state
+  0  initial state
        on = false
        blown = false
-  2  On
+  1  On
        on: false → true
-  ↻  stops: it stays in state 2 for ever
+  ↻  stops: it stays in state 1 for ever
 
 Why: Claim is false of this behaviour
        on ~> not on
-     in state 2 \`on\` is true, and from then on, \`not on\` is never true
+     in state 1 \`on\` is true, and from then on, \`not on\` is never true
 Fair: no action or process is declared \`fair\`, so a behaviour may stop for ever in any state`);
   });
 
@@ -150,15 +150,15 @@ Fair: no action or process is declared \`fair\`, so a behaviour may stop for eve
     expect(lines.slice(-4)).toEqual(
       [
         "       eventually always on",
-        "     in state 3 `on` is false, and stays so",
-        "Fair: On, Off and Blow can take no step in state 3 that changes anything, so fairness does not force them",
+        "     in state 2 `on` is false, and stays so",
+        "Fair: On, Off and Blow can take no step in state 2 that changes anything, so fairness does not force them",
       ].toSpliced(0, 0, "Why: Claim is false of this behaviour"),
     );
   });
 
   it.each([
-    ["always not on", "in state 2 `not on` is false"],
-    ["always eventually on", "from state 3 on, `on` is never true again"],
+    ["always not on", "in state 1 `not on` is false"],
+    ["always eventually on", "from state 2 on, `on` is never true again"],
     ["eventually (on and blown)", "`on and blown` never becomes true"],
   ])("says what %s misses", async (property, sentence) => {
     expect(await printedFor(lamp(property))).toContain(`\n     ${sentence}\nFair: `);
@@ -183,7 +183,7 @@ Fair: no action or process is declared \`fair\`, so a behaviour may stop for eve
       "sequenceDiagram",
       "participant p1 as system",
       "loop infinitely often",
-      "Note over p1: 2. On",
+      "Note over p1: 1. On",
       "Note over p1: Off",
       "end",
       "Note over p1: Claim fails",
@@ -203,16 +203,16 @@ describe("a claim about steps", () => {
   it("is reported with the step marked", async () => {
     expect(await printedFor(clock("step invariant Up: x' > x"))).toBe(`Up fails after 3 steps:
 
-  1  initial state
+  0  initial state
        x = 0
-  2  Tick
+  1  Tick
        x: 0 → 1
-  3  Tick
+  2  Tick
        x: 1 → 2
-  4  Back   ← this step breaks Up
+  3  Back   ← this step breaks Up
        x: 2 → 0
 
-Why: Up is false of the step from state 3 to state 4
+Why: Up is false of the step from state 2 to state 3
        x' > x
      where
        x' > x   is false
@@ -222,7 +222,7 @@ Why: Up is false of the step from state 3 to state 4
 
   it("or with the state from which something is no longer possible", async () => {
     expect((await printedFor(clock("always possible Start: x == 0"))).split("\n").slice(-5)).toEqual([
-      "Why: Start is false in state 4, and in every state that can follow",
+      "Why: Start is false in state 3, and in every state that can follow",
       "       x == 0",
       "     where",
       "       x == 0   is false",
@@ -279,26 +279,26 @@ Inductive step
 
 NotFive is not inductive:
 
-  1  a type-correct state
+  0  a type-correct state
        x = 3
-  2  Odd   ← this step breaks NotFive
+  1  Odd   ← this step breaks NotFive
        x: 3 → 5
 
-Why: NotFive is false in state 2
+Why: NotFive is false in state 1
        x != 5
      where
        x != 5   is false
        x        is 5
 
-State 1 is not reachable: if it were, state 2 would be, too, and NotFive is true in every reachable state.
+State 0 is not reachable: if it were, state 1 would be, too, and NotFive is true in every reachable state.
 So NotFive is an invariant, but too weak to be inductive. Add a condition that is true in all reachable
-states and false in state 1.
+states and false in state 0.
 
 Not inductive: NotFive is true in all 5 reachable states, but not preserved by every step.
 `);
     const cut = await report(jump(8), "NotFive", { maxStates: 2 });
     expect(cut).toContain(
-      "\nIt is not known whether state 1 is reachable, because not every reachable state was visited.\n",
+      "\nIt is not known whether state 0 is reachable, because not every reachable state was visited.\n",
     );
     expect(cut).toContain("\nNot inductive: NotFive is not refuted, but not preserved by every step.\n");
   });
@@ -306,13 +306,13 @@ Not inductive: NotFive is true in all 5 reachable states, but not preserved by e
   it("shows the error that a step causes", async () => {
     const up = "var x: 0..9 = 0\naction Up { when x != 4  x := x + 2 }\ninvariant Even: x mod 2 == 0";
     expect(await report(`spec Up\n${up}`, "Even")).toContain(`
-  1  a type-correct state
+  0  a type-correct state
        x = 8
   ✗  Up
 
 Why: the step fails: \`x + 2\` is 10, which is not in 0..9
 
-State 1 is not reachable: if it were, the search would have found the step that fails.
+State 0 is not reachable: if it were, the search would have found the step that fails.
 So Even is an invariant, but`);
   });
 
@@ -320,16 +320,16 @@ So Even is an invariant, but`);
     const up = "var n: 0..9 = 0\naction Add { n := n + 1  assert n < 4 }\ninvariant Any: n >= 0";
     const text = await report(`spec Up\n${up}`, "Any");
     expect(text).toContain("\n  ✗ a step out of the last of them fails\n");
-    expect(text).toContain("\nState 1 is reachable: the search found the same failure there.\n");
+    expect(text).toContain("\nState 0 is reachable: the search found the same failure there.\n");
     // The search keeps the first state in which it found a failure, and type-correct states come in another order.
     const down = "var n: 0..9 = 9\naction Sub { assert n == 9  n := n - 1 }\ninvariant Any: n >= 0";
-    expect(await report(`spec Down\n${down}`, "Any")).toContain("\nIt is not known whether state 1 is reachable.\n");
+    expect(await report(`spec Down\n${down}`, "Any")).toContain("\nIt is not known whether state 0 is reachable.\n");
   });
 
   it("says when it is no invariant, and where its base case fails", async () => {
     const never = jump(8).replace("x != 5", "x != 4");
     expect(await report(never, "NotFive")).toMatch(
-      /\nInductive step\n {2}✗ the step out of state 2, which is reachable, leads to state 3, in which NotFive is false\n\n[\s\S]*\nNot an invariant: NotFive fails after 2 steps.\n$/,
+      /\nInductive step\n {2}✗ the step out of state 1, which is reachable, leads to state 2, in which NotFive is false\n\n[\s\S]*\nNot an invariant: NotFive fails after 2 steps.\n$/,
     );
     const base = await report(jump(8).replace("x != 5", "x != 0"), "NotFive");
     expect(base).toContain("\nBase case\n  ✗ NotFive is false in an initial state\n");

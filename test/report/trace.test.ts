@@ -23,11 +23,11 @@ describe("a behaviour", () => {
       ],
     };
     expect(lines(trace)).toEqual([
-      "  1  initial state",
+      "  0  initial state",
       "       c empty",
       "       P at a",
       "       P.x = 0",
-      "  2  P: a → b",
+      "  1  P: a → b",
       "       sends 7 to c",
       "       P.x: 0 → 1",
     ]);
@@ -39,7 +39,7 @@ describe("a behaviour", () => {
       variables: [{ name: "c", role: "channel", process: undefined }],
       states: [state(undefined, [seq(7)]), state(step("A", [], { messages: [received] }), [seq(7)])],
     };
-    expect(lines(trace).slice(2)).toEqual(["  2  A", "       receives 7 from c, which keeps a copy"]);
+    expect(lines(trace).slice(2)).toEqual(["  1  A", "       receives 7 from c, which keeps a copy"]);
   });
 
   it("shows mailboxes that no message explains", () => {
@@ -47,7 +47,7 @@ describe("a behaviour", () => {
       variables: [{ name: "c", role: "channel", process: undefined }],
       states: [state(undefined, [seq(7)]), state(step("A", []), [seq()])],
     };
-    expect(lines(trace).slice(2)).toEqual(["  2  A", "       c: [7] → []"]);
+    expect(lines(trace).slice(2)).toEqual(["  1  A", "       c: [7] → []"]);
   });
 
   it("has the values of show declarations where they change", () => {
@@ -62,15 +62,15 @@ describe("a behaviour", () => {
       ],
     };
     expect(lines(trace)).toEqual([
-      "  1  initial state",
+      "  0  initial state",
       "       x = 0",
       "       show even = true",
-      "  2  A",
+      "  1  A",
       "       x: 0 → 1",
       "       show even: true → false",
-      "  3  A",
+      "  2  A",
       "       x: 1 → 3",
-      "  4  A",
+      "  3  A",
       "       x: 3 → 4",
       "       show even: false → ? (division by zero)",
     ]);
@@ -88,10 +88,10 @@ describe("a behaviour", () => {
       ],
     };
     expect(lines(trace)).toEqual([
-      "  1  initial state",
+      "  0  initial state",
       "       show rows = [3: retreat and retreat, retreat, retreat,",
       "                    _: attack and retreat, retreat, retreat]",
-      "  2  A",
+      "  1  A",
       "       nothing changes",
       "       show rows[3]: retreat and retreat, retreat, retreat → attack and retreat, retreat, retreat",
     ]);
@@ -109,12 +109,12 @@ describe("a behaviour", () => {
       ],
     };
     expect(lines(trace)).toEqual([
-      "  1  initial state",
+      "  0  initial state",
       "       x = 0",
       "       show row: C: none",
-      "  2  A",
+      "  1  A",
       "       x: 0 → 1",
-      "  3  A",
+      "  2  A",
       "       x: 1 → 2",
       "       show row: C: attack → attack",
     ]);
@@ -133,10 +133,10 @@ describe("a behaviour", () => {
       ],
     };
     expect(lines(trace)).toEqual([
-      "  1  initial state",
-      "  2  A(1) with o = 1, o = 2 — everybody hears of it",
+      "  0  initial state",
+      "  1  A(1) with o = 1, o = 2 — everybody hears of it",
       "       nothing changes",
-      "  3  A(1) — everybody hears of it",
+      "  2  A(1) — everybody hears of it",
       `       with some = {${Array.from({ length: 30 }, (_, at) => at).join(", ")}}`,
       "       nothing changes",
     ]);
@@ -149,7 +149,7 @@ describe("a behaviour", () => {
     ];
     const seen = { function: [[1, false] as const] };
     expect(lines({ variables, states: [state(undefined, [variant("a"), seen])] })).toEqual([
-      "  1  initial state",
+      "  0  initial state",
       "       P at a",
       "       P.seen = [1: false]",
     ]);
@@ -160,7 +160,7 @@ describe("a behaviour", () => {
     const variables: Trace["variables"] = [{ name: "m", role: "variable", process: undefined }];
     const value = functionOf(...keys.map((key) => [key, key === 7 || key === 9 ? variant("Yes") : null] as const));
     expect(lines({ variables, states: [state(undefined, [value])] })).toEqual([
-      "  1  initial state",
+      "  0  initial state",
       "       m = [7: Yes, 9: Yes, _: none]",
     ]);
     const distinct = functionOf(...keys.map((key) => [key, key] as const));
@@ -182,7 +182,7 @@ describe("a behaviour", () => {
       state(step("P", [1], { kind: "label", from: "a", to: "b" }), [table(2), boxes(2), at("b", "a", "b")]),
     ];
     expect(formatTraceLines({ variables, states }, { style: plain, full: true }).slice(7)).toEqual([
-      "  2  P(1): a → b",
+      "  1  P(1): a → b",
       "         m = [0: Yes,",
       "       *      1: Yes,",
       "              _: none]",

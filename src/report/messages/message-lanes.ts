@@ -1,9 +1,10 @@
-import type { Trace, TraceState, TraceStep } from "../../engine/result.js";
+import type { Trace, TraceStep } from "../../engine/result.js";
 import { joinWords } from "../phrases.js";
 import { groupBy } from "../plain-data.js";
 import { padToWidth, widthOf } from "../printable-text.js";
 import type { Style } from "../style.js";
 import { type Arrow, drawSpaceTime, type SpaceTimeDiagram, SYSTEM } from "./space-time-diagram.js";
+import { describeStep, type StepPhrase } from "./step-description.js";
 
 /*
  * The space-time diagram beside the text of a trace: a lane for each participant, with time going down. The line of a
@@ -84,7 +85,7 @@ export class Lanes {
     this.idle = style.faint(this.#empty);
     this.inTransit = (hasInTransitLines && !isBrief ? inTransit : []).map((arrow) => {
       const since = arrow.sent === undefined ? "there from the start" : `sent at ${arrow.sent - 1}`;
-      return { lanes: this.#drawArrow(arrow), text: `${arrow.message} is in transit to ${arrow.mailbox}, ${since}` };
+      return { lanes: this.#drawArrows([arrow]), text: `${arrow.message} is in transit to ${arrow.mailbox}, ${since}` };
     });
   }
 
@@ -100,7 +101,7 @@ export class Lanes {
     if (received !== undefined && (received.sent === undefined || this.#routes.get(routeOf(received))?.length !== 1))
       texts.unshift(`receives ${received.label}${this.formatSent(index, arrows.indexOf(received))}`);
     const heading = this.#drawSigns(received === undefined ? [] : [received]).with(this.#column(actor), "●");
-    const sends = sent.length === 0 ? undefined : this.#style.place(this.#drawSigns(sent).join(""));
+    const sends = sent.length === 0 ? undefined : this.#drawArrows(sent);
     return { heading: heading.join(""), sends, texts };
   }
 
@@ -108,7 +109,7 @@ export class Lanes {
   drawHeading(index: number): string {
     const step = this.#diagram.steps[index];
     if (step === undefined) return this.idle;
-    if (step.actor === undefined) return step.step.kind === "lose" ? this.drawMessage(index, 0) : this.idle;
+    if (step.actor === undefined) return step.step.kind === "lose" ? this.drawMessages(index, [0]) : this.idle;
     const signs = [...this.#empty];
     signs[this.#column(step.actor)] = "●";
     return signs.join("");
@@ -123,18 +124,20 @@ export class Lanes {
     });
   }
 
-  /** Returns the state before a step, without the differences that the lines of `formatSetMessages` show. */
-  hideSetMessages(index: number, before: TraceState, after: TraceState): TraceState {
-    const { steps, slots } = this.#diagram;
-    if (steps[index]?.arrows.length === steps[index]?.step.messages.length) return before;
-    const values = before.values.map((value, slot) => (slots.includes(slot) ? (after.values[slot] ?? null) : value));
-    return { ...before, values };
+  describeMessages(trace: Trace, index: number): readonly StepPhrase[] {
+    return describeStep(trace, this.#diagram, index).filter(({ arrows }) => arrows.length > 0);
   }
 
-  /** Returns the lanes beside a message of that step, counted from 0. */
-  drawMessage(index: number, at: number): string {
-    const arrow = this.#diagram.steps[index]?.arrows[at];
-    return arrow === undefined ? this.idle : this.#drawArrow(arrow);
+  /** Returns the variables whose changes in this step are drawn as messages. */
+  slotsShownAt(index: number): readonly number[] {
+    const { steps, slots } = this.#diagram;
+    return steps[index]?.arrows.length === steps[index]?.step.messages.length ? [] : slots;
+  }
+
+  /** Returns the lanes beside some messages of that step, counted from 0. */
+  drawMessages(index: number, positions: readonly number[]): string {
+    const arrows = positions.flatMap((at) => this.#diagram.steps[index]?.arrows[at] ?? []);
+    return arrows.length === 0 ? this.idle : this.#drawArrows(arrows);
   }
 
   /** Returns the step that sent the message, for the end of its line. */
@@ -143,8 +146,8 @@ export class Lanes {
     return arrow?.kind === "send" || arrow?.sent === undefined ? "" : `, sent at ${arrow.sent - 1}`;
   }
 
-  #drawArrow(arrow: Arrow): string {
-    return this.#style.place(this.#drawSigns([arrow]).join(""));
+  #drawArrows(arrows: readonly Arrow[]): string {
+    return this.#style.place(this.#drawSigns(arrows).join(""));
   }
 
   #drawSigns(arrows: readonly Arrow[]): string[] {

@@ -128,7 +128,7 @@ refines Clock from "clock.steps" with { hr = h }`;
     const nothing = "the initial state maps to no initial state of Clock";
     expect(await judged("1, 2", "h < 2")).toEqual(["fails", nothing, 1]);
     expect(await judged("2", "h < 2")).toEqual(["fails", nothing, 1]);
-    const none = "state 1 maps to no state of Clock: for hr, `h` is 0, which is not in 1..4";
+    const none = "state 0 maps to no state of Clock: for hr, `h` is 0, which is not in 1..4";
     expect(await judged("0", "h > 0")).toEqual(["fails", none, 1]);
     expect(await judged("1", "h > 1")).toEqual(["undecided", "there is no initial state inside C", undefined]);
   });
@@ -160,7 +160,7 @@ refines Clock from "clock.steps" with { hr = h }`;
     const claim = await refined(lock("", right.replace("= counted[i]", "= if counted[i] == 1 then 4 else counted[i]")));
     expect(claim).toMatchObject({ status: "fails" });
     const value = "`if counted[i] == 1 then 4 else counted[i]` is 4, which is not in 0..3";
-    expect(claim.reason).toBe(`state 5 maps to no state of Mutex: for P.times, ${value}`);
+    expect(claim.reason).toBe(`state 4 maps to no state of Mutex: for P.times, ${value}`);
     expect(claim.trace?.states).toHaveLength(5);
   });
 

@@ -52,7 +52,7 @@ describe("Mermaid", () => {
     participant p2 as John
     participant p3 as system
     p3->>p2: Plan(1)
-    Note over p2: 2. John reads letter 1
+    Note over p2: 1. John reads letter 1
     p2-xp1: Plan(2)
     Note over p1,p3: Together fails
 `);
@@ -80,12 +80,12 @@ reachable First: 1 in got and P(1) at done`,
     participant p1 as P(1)
     participant p2 as P(2)
     participant p3 as P(3)
-    Note over p1: 2. ask → end
-    Note over p1: 3. end → done
-    p1->>p2: 1, sent at 2
-    Note over p2: 4. Hear(2, 1)
+    Note over p1: 1. ask → end
+    Note over p1: 2. end → done
+    p1->>p2: 1, sent at 1
+    Note over p2: 3. Hear(2, 1)
     p3--)p1: 7, there from the start
-    p1--)p3: 2, sent at 2, still in transit
+    p1--)p3: 2, sent at 1, still in transit
     Note over p1,p3: First is reached
 `);
   });
@@ -104,7 +104,7 @@ reachable First: 1 in got and P(1) at done`,
   it("says of a behaviour that stays where it is that it does", () => {
     const trace = { ...generalsTrace, loop: { start: 2, back: undefined, fairness: [] } };
     expect(formatMermaid({ title: "F fails", trace }).split("\n").slice(-3)).toEqual([
-      "    Note over p1,p3: stays in state 3 for ever",
+      "    Note over p1,p3: stays in state 2 for ever",
       "    Note over p1,p3: F fails",
       "",
     ]);
@@ -116,7 +116,7 @@ reachable First: 1 in got and P(1) at done`,
       states: [state(undefined, []), state(step("A", [], { says: "a;b #1: <i>\n%%x nowrap: $$x$$" }), [])],
     };
     expect(formatMermaid({ title: "x", trace })).toContain(
-      "Note over p1: 2. a#59;b #35;1: #60;i#62;␊#37;#37;x nowrap#58; #36;#36;x#36;#36;\n",
+      "Note over p1: 1. a#59;b #35;1: #60;i#62;␊#37;#37;x nowrap#58; #36;#36;x#36;#36;\n",
     );
   });
 

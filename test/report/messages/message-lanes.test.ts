@@ -44,67 +44,67 @@ describe("lanes", () => {
   it("have arrows from who sends to who receives", () => {
     expect(lines(talk([send(1, 3), send(3, 2, 8), hear(3), hear(2, 8)]))).toEqual([
       "     1   2   3",
-      "  1  │   │   │   initial state",
+      "  0  │   │   │   initial state",
       "     │   │   │     net empty",
-      "  2  ●   │   │   Send(1, 3)",
+      "  1  ●   │   │   Send(1, 3)",
       "     ├─▷ │   │     sends 7 to net[3]",
-      "  3  │   │   ●   Send(3, 2)",
+      "  2  │   │   ●   Send(3, 2)",
       "     │   │ ◁─┤     sends 8 to net[2]",
-      "  4  │   │   ●   Hear(3)",
-      "     ├───┼──►│     receives 7 from net[3], sent at 2",
-      "  5  │   ●   │   Hear(2)",
-      "     │   │◄──┤     receives 8 from net[2], sent at 3",
+      "  3  │   │   ●   Hear(3)",
+      "     ├───┼──►│     receives 7 from net[3], sent at 1",
+      "  4  │   ●   │   Hear(2)",
+      "     │   │◄──┤     receives 8 from net[2], sent at 2",
     ]);
   });
 
   it("show the oldest of equal messages first, and what is still in transit", () => {
     expect(lines(talk([send(1, 2), send(3, 2), hear(2)])).slice(7)).toEqual([
-      "  4  │   ●   │   Hear(2)",
-      "     ├──►│   │     receives 7 from net[2], sent at 2",
-      "     │   │ ◁─┤     7 is in transit to net[2], sent at 3",
+      "  3  │   ●   │   Hear(2)",
+      "     ├──►│   │     receives 7 from net[2], sent at 1",
+      "     │   │ ◁─┤     7 is in transit to net[2], sent at 2",
     ]);
   });
 
   it("end at a cross where a message is lost", () => {
     const lose = step("net", [2], { kind: "lose", messages: [event("lose", 2)] });
-    expect(lines(talk([send(1, 2), lose])).slice(5)).toEqual(["  3  ├──✗│   lose net[2]: 7"]);
+    expect(lines(talk([send(1, 2), lose])).slice(5)).toEqual(["  2  ├──✗│   lose net[2]: 7"]);
   });
 
   it("come from the one who sent a message that is received twice", () => {
     expect(lines(talk([send(1, 2), hear(2), hear(2)], true)).at(-1)).toBe(
-      "     ├──►│     receives 7 from net[2], which keeps a copy, sent at 2",
+      "     ├──►│     receives 7 from net[2], which keeps a copy, sent at 1",
     );
   });
 
   it("come back to who writes to itself", () => {
     expect(lines(talk([send(1, 2), send(1, 1, 8), hear(1, 8)])).slice(5)).toEqual([
-      "  3  ●   │   Send(1, 1)",
+      "  2  ●   │   Send(1, 1)",
       "     ├╮  │     sends 8 to net[1]",
-      "  4  ●   │   Hear(1)",
-      "     ├◄╯ │     receives 8 from net[1], sent at 3",
-      "     ├─▷ │     7 is in transit to net[2], sent at 2",
+      "  3  ●   │   Hear(1)",
+      "     ├◄╯ │     receives 8 from net[1], sent at 2",
+      "     ├─▷ │     7 is in transit to net[2], sent at 1",
     ]);
   });
 
   it("continue through a loop, without messages in transit", () => {
     const loop = { start: 0, back: hear(2), fairness: [] };
     expect(lines(talk([send(1, 2)], false, { loop })).slice(-2)).toEqual([
-      "  ↻  │   ●   Hear(2)   ← back to state 1, for ever",
-      "     ├──►│     receives 7 from net[2], sent at 2",
+      "  ↻  │   ●   Hear(2)   ← back to state 0, for ever",
+      "     ├──►│     receives 7 from net[2], sent at 1",
     ]);
   });
 
   it("are drawn for a step that meets an error", () => {
     const described = formatTraceLines(talk([send(1, 2)]), { style: plain, full: false }, hear(2));
-    expect(described.slice(-2)).toEqual(["  ✗  │   ●   Hear(2)", "     ├──►│     receives 7 from net[2], sent at 2"]);
+    expect(described.slice(-2)).toEqual(["  ✗  │   ●   Hear(2)", "     ├──►│     receives 7 from net[2], sent at 1"]);
   });
 
   it("stand where messages pass, by default", () => {
-    expect(lines(mutexTrace)[0]).toBe("  1  initial state");
-    expect(lines(mutexTrace, true).slice(0, 3)).toEqual(["     P(1)", "     │   P(2)", "  1  │   │   initial state"]);
-    expect(lines(talk([send(1, 2)]), false)[0]).toBe("  1  initial state");
+    expect(lines(mutexTrace)[0]).toBe("  0  initial state");
+    expect(lines(mutexTrace, true).slice(0, 3)).toEqual(["     P(1)", "     │   P(2)", "  0  │   │   initial state"]);
+    expect(lines(talk([send(1, 2)]), false)[0]).toBe("  0  initial state");
     const many = Array.from({ length: 11 }, (_, at) => send(at + 1, 1, at));
-    expect(lines(talk(many))[0]).toBe("  1  initial state");
+    expect(lines(talk(many))[0]).toBe("  0  initial state");
     expect(lines(talk(many.slice(1, 10)))[0]).toBe("     1   2   3   4   5   6   7   8   9   10");
   });
 });
@@ -115,25 +115,25 @@ describe("who is at the other end", () => {
 
   it("is the last part of a key", () => {
     const sent = step("A", [1], { messages: [event("send", pair(1, 2))] });
-    expect(last(talk([sent]))).toBe("     ├─▷ │     7 is in transit to net[1, 2], sent at 2");
+    expect(last(talk([sent]))).toBe("     ├─▷ │     7 is in transit to net[1, 2], sent at 1");
   });
 
   it("is the part that does not name the sender", () => {
     const sent = step("A", [2], { messages: [event("send", pair(1, 2))] });
-    expect(last(talk([sent]))).toBe("     │ ◁─┤     7 is in transit to net[1, 2], sent at 2");
+    expect(last(talk([sent]))).toBe("     │ ◁─┤     7 is in transit to net[1, 2], sent at 1");
   });
 
   it("is the part that names the receivers of other messages", () => {
     const heard = step("B", [1], { messages: [event("receive", pair(1, 2))] });
     const sent = (key: MessageEvent["key"]): TraceStep => step("A", [2], { messages: [event("send", key)] });
     expect(last(talk([sent(pair(1, 2)), heard, sent(pair(3, 2))]))).toBe(
-      "     │   ├─▷ │     7 is in transit to net[3, 2], sent at 4",
+      "     │   ├─▷ │     7 is in transit to net[3, 2], sent at 3",
     );
   });
 
   it("is the mailbox itself if no key names a participant", () => {
     const sent = step("A", [1], { messages: [event("send", undefined)] });
-    expect(lines(talk([sent]))[0]).toBe("  1  initial state");
+    expect(lines(talk([sent]))[0]).toBe("  0  initial state");
     expect(lines(talk([sent]), true)[0]).toBe("     1   net");
   });
 });
