@@ -84,10 +84,10 @@ describe("the last row of a table", () => {
 
   it("goes back to the start of a loop", async () => {
     expect((await markdown(blink("fair"))).slice(4)).toEqual([
-      "| 1 | initial state | 0 |",
-      "| 2 | Up ← *the loop begins here* | **1** |",
-      "| 3 | Up | **2** |",
-      "| ↻ | Up ← *back to state 2, for ever* | **1** |",
+      "| 0 | initial state | 0 |",
+      "| 1 | Up ← *the loop begins here* | **1** |",
+      "| 2 | Up | **2** |",
+      "| ↻ | Up ← *back to state 1, for ever* | **1** |",
     ]);
     expect((await report(blink("fair"))).at(-1)).toBe('2,Up,1,"back to state 2, for ever: Ends fails"');
   });
@@ -109,7 +109,7 @@ it("shows only the changes of a long set in Markdown, and its whole value in CSV
     var n: 0..2 = 0
     action A { if n == 0 { s := (s \\ {3}) union {33} }  n := n + 1 }
     invariant Few: n < 2`;
-  expect((await markdown(text)).slice(-2)).toEqual(["| 2 | A | **− 3, + 33** | **1** |", "| 3 | A | … | **2** |"]);
+  expect((await markdown(text)).slice(-2)).toEqual(["| 1 | A | **− 3, + 33** | **1** |", "| 2 | A | … | **2** |"]);
   expect((await report(text)).at(-1)).toContain("18, 19, 33}");
 });
 
@@ -157,6 +157,6 @@ describe("text of a spec", () => {
     ["https://a.example", "https:&#8288;/&#8288;/a.example"],
   ])("%j is %j in Markdown", (text, cell) => {
     const line = formatTrace(traceOf(text), { format: "markdown" }).split("\n")[2];
-    expect(line?.replace(/ +/g, " ")).toBe(`| 1 | initial state | ${cell} |`);
+    expect(line?.replace(/ +/g, " ")).toBe(`| 0 | initial state | ${cell} |`);
   });
 });

@@ -26,10 +26,11 @@ describe("a walk by commands", () => {
     const walk = swapped();
     expect(await answerTo(walk, "1", "2")).toMatch(/^State 2, after P\(1\): ncs → ask\n/);
     expect(await answerTo(walk, "back")).toMatch(/^State 1, after P\(0\)/);
+    expect(await answerTo(walk, "state 0")).toMatch(/^State 0, the initial state/);
     expect(await answerTo(walk, "goto 3")).toMatch(/^State 2/);
     expect(await answerTo(walk, "back 2")).toMatch(/^State 0, the initial state/);
     expect(await answerTo(walk, "1, 1 1")).toMatch(/^State 3/);
-    expect(await answerTo(walk, "tr")).toMatch(/ 4 {2}P\(0\): give → wait; flag\[0\]: false → true {3}← here$/);
+    expect(await answerTo(walk, "tr")).toMatch(/ 3 {2}P\(0\): give → wait; flag\[0\]: false → true {3}← here$/);
   });
 
   it("refuses what is wrong, and stays where it is", async () => {

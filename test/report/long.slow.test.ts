@@ -26,5 +26,7 @@ it.each([
   if (model === undefined) throw new Error("the spec does not compile");
   const lines = formatCheck(await check(model), options).split("\n");
   expect(lines).toContain(title);
-  expect(lines.map((line) => line.trim())).toContain("n: 69999 → 70000");
+  expect(lines.map((line) => line.trim())).toContain(
+    body.startsWith("assert") ? "n := 70000 (was 69999)" : "n := 70000",
+  );
 });

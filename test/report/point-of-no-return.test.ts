@@ -37,24 +37,21 @@ describe("the point of no return", () => {
   it("is marked, with what else was possible beside each step", async () => {
     expect(await printedFor(walk("invariant Safe: place < 4"))).toBe(`Safe fails after 4 steps:
 
-  0  initial state
-       place = 0
-  1  Walk — on to 1
+  0  initial state: place = 0
+  1  on to 1 — Walk
        place: 0 → 1
-  2  Walk — on to 2   ← the last chance
+  2  on to 2 — Walk   ← the last chance
        place: 1 → 2
        instead ✓ Back
-  3  Walk — on to 3
+  3  on to 3 — Walk
        place: 2 → 3
        instead ✓ Back
-  4  Walk — on to 4
+  4  on to 4 — Walk
        place: 3 → 4
 
 Why: Safe is false in state 4
        place < 4
-     where
-       place < 4   is false
-       place       is 4
+     where place < 4   is false: place is 4
 Last chance: state 2. From there, Safe could still hold for ever; from state 3 on, a violation of Safe is unavoidable.
      instead ✓: after that step, the failure could still be avoided.`);
   });
@@ -65,13 +62,13 @@ Last chance: state 2. From there, Safe could still hold for ever; from state 3 o
       "0..5",
     );
     expect(lines(await printedFor(swim), "instead ✓ ", "instead ✗ ")).toEqual([
-      "instead ✓ Walk — on to 2",
+      "instead ✓ on to 2 — Walk",
       "instead ✓ Back",
       "instead ✓ Swim(0) or Swim(2)",
       "instead ✗ Swim(3) or Swim(5)",
     ]);
     expect(lines(await printedFor(swim, true), "instead ✓ ", "instead ✗ ")).toEqual([
-      "instead ✓ Walk — on to 2",
+      "instead ✓ on to 2 — Walk",
       "instead ✓ Back",
       "instead ✓ Swim(0)",
       "instead ✓ Swim(2)",
@@ -87,11 +84,11 @@ Last chance: state 2. From there, Safe could still hold for ever; from state 3 o
     );
     const report = await printedFor(two);
     expect(lines(report, "instead ✓ ", "instead ✗ ", "ast chance")).toEqual([
-      "2  Walk — on to 1   ← the last chance",
-      "instead ✓ Walk — on to 2",
+      "1  on to 1 — Walk   ← the last chance",
+      "instead ✓ on to 2 — Walk",
       "instead ✓ Back",
-      "instead ✓ Jump with n = 2 — a jump",
-      "instead ✗ Jump with n = 4 — a jump",
+      "instead ✓ a jump — Jump with n = 2",
+      "instead ✗ a jump — Jump with n = 4",
       "Last chance: state 1. From there, Slow could still hold for ever; the next step breaks it.",
     ]);
   });
@@ -105,9 +102,9 @@ action Turn(n in 1..2) { when place == 2  either { side := not side } or { place
 action Leap { when place == 2  either { place := 3 } or { place := 4 } }`,
     ).replace("place in {1, 2}", "false");
     expect(lines(await printedFor(turns), "Leap", "instead")).toEqual([
-      "4  Leap",
+      "3  Leap",
       "instead ✓ 4 steps of Turn(1) and Turn(2)",
-      "instead ✗ Walk — on to 3",
+      "instead ✗ on to 3 — Walk",
       "instead ✗ Leap; place: 2 → 3",
       "instead ✓: after that step, the failure could still be avoided; instead ✗: after that step, the failure could not be avoided.",
     ]);

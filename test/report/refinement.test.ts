@@ -23,17 +23,15 @@ it("both levels of a refinement stand side by side, in text, JSON and saved runs
        half = false
        Clock.hr = 1
   1  Half
-       half: false → true
+       half := true; h := 1
   2  Half
-       h: 1 → 2
-       half: true → false
+       half := false; h := 2
        Clock: Tick — it is 2
        Clock.hr: 1 → 2
   3  Half
-       half: false → true
+       half := true; h := 2
   4  Half   ← this is not a step of Clock
-       h: 2 → 4
-       half: true → false
+       half := false; h := 4
        Clock.hr: 2 → 4
 
 Why: this step changes the mapped state of Clock, but no step of Clock does that: there it can only take Tick. Tick of Clock sets hr to 3. This step sets it to 4`);
@@ -72,13 +70,13 @@ refines Door from "door.steps" with { painted = false }`;
        Door.open = false
        Door.painted = false
   1  Open   ← the loop begins here
-       open: false → true
+       open := true (was false)
        Door: Open
        Door.open: false → true
   2  Turn
-       up: false → true
+       reads open = true; up := true
   ↻  Turn   ← back to state 1, for ever
-       up: true → false`);
+       reads open = true; up := false`);
 });
 
 it("a step of the refined spec that closes the loop is shown", async () => {
@@ -93,11 +91,11 @@ refines Door from "door.steps" with { painted = false }`;
        Door.open = false
        Door.painted = false
   1  Swing
-       open: false → true
+       open := true
        Door: Open
        Door.open: false → true
   ↻  Swing   ← back to state 0, for ever
-       open: true → false
+       open := false
        Door: Close
        Door.open: true → false`);
 });

@@ -30,28 +30,22 @@ describe("a claim that fails", () => {
 Together fails after 2 steps:
   When no letter is on its way, both attack or none does.
 
-     Michael
-     │   John
-     │   │   system
-  0  │   │   │   initial state
-     │   │   │     written = [Michael: 1, John: 0]
-     │   │   │     read = [Michael: 0, John: 0]
-     │   │   │     road[John] = [Plan(1)]
-  1  │   ●   │   Read(John) with r = 1 — John reads letter 1
-     │   │◄──┤     receives Plan(1) from road[John]
-     │ ◁─┤   │     sends Plan(2) to road[Michael]
-     │   │   │     written[John]: 0 → 2
-     │   │   │     read[John]: 0 → 1
-  2  │✗──┤   │   lose road[Michael]: Plan(2)
+     Michael John system
+  0  │       │    │   initial state
+     │       │    │     written = [Michael: 1, John: 0]; read = [Michael: 0, John: 0]
+     │       │    │     road[John] = [Plan(1)]
+  1  │       ●◄───┤   John reads letter 1 — Read(John)
+     │     ◁─┤    │     receives Plan 1; sends Plan 2 to Michael; written[John]: 0 → 2
+     │       │    │     read[John]: 0 → 1
+  2  │✗──────┤    │   lose road[Michael]: Plan(2)
 
 Why: Together is false in state 2
        road[Michael] == [] and road[John] == [] =>
          (attacks(Michael) <=> attacks(John))
-     where
-       road[Michael] == []   is true
-       road[John] == []      is true
-       attacks(Michael)      is false
-       attacks(John)         is true
+     where road[Michael] == []   is true
+           road[John] == []      is true
+           attacks(Michael)      is false
+           attacks(John)         is true
 
 Claims
   ? no deadlock   undecided
@@ -72,7 +66,7 @@ With --continue, the search goes on after the first violation and decides the ot
          written = [Michael: 1, John: 0]
          read = [Michael: 0, John: 0]
          road[John] = [Plan(1)]
-  1  Read(John) with r = 1 — John reads letter 1
+  1  John reads letter 1 — Read(John) with r = 1
        receives Plan(1) from road[John]
        sends Plan(2) to road[Michael]
        * written = [Michael: 1, John: 2]
@@ -131,14 +125,10 @@ describe("an error of the spec", () => {
 
 An error of the spec in A, after 4 steps:
 
-  0  initial state
-       b = [1: true, 2: true]
-       k = 1
-       P(1), P(2) at Li0
-       P(1).unchecked, P(2).unchecked = {}
+  0  initial state: b = [1: true, 2: true]; k = 1; P(1).unchecked, P(2).unchecked = {}
   1  P(1): Li0 → Li4
        b[1]: true → false
-  2  P(1): Li4 → Li5 with j = 2 — 1 still has to look at 2
+  2  1 still has to look at 2 — P(1): Li4 → Li5
        P(1).unchecked: {} → {2}
   3  P(1): Li5 → cs
        P(1).unchecked: {2} → {}
@@ -320,7 +310,7 @@ describe("witnesses", () => {
   it("are shown when asked for", () => {
     expect(formatCheck(reached, options)).not.toContain("Read(John)");
     expect(formatCheck(reached, { ...options, hasWitnesses: true })).toContain(
-      "Some is reached after 2 steps:\n\n     Michael\n",
+      "Some is reached after 2 steps:\n\n     Michael John system\n",
     );
   });
 });

@@ -118,9 +118,9 @@ describe("a behaviour with a loop", () => {
        on = false
        blown = false
   1  On
-       on: false → true
+       reads blown = false; on := true (was false)
   ↻  Off   ← back to state 0, for ever
-       on: true → false
+       on := false (was true)
 
 Why: Claim is false of this behaviour
        eventually blown
@@ -136,7 +136,7 @@ Fair: On and Off take steps in the loop
        on = false
        blown = false
   1  On
-       on: false → true
+       reads blown = false; on := true (was false)
   ↻  stops: it stays in state 1 for ever
 
 Why: Claim is false of this behaviour
@@ -206,11 +206,11 @@ describe("a claim about steps", () => {
   0  initial state
        x = 0
   1  Tick
-       x: 0 → 1
+       x := 1 (was 0)
   2  Tick
-       x: 1 → 2
+       x := 2 (was 1)
   3  Back   ← this step breaks Up
-       x: 2 → 0
+       x := 0 (was 2)
 
 Why: Up is false of the step from state 2 to state 3
        x' > x
@@ -282,7 +282,7 @@ NotFive is not inductive:
   0  a type-correct state
        x = 3
   1  Odd   ← this step breaks NotFive
-       x: 3 → 5
+       x := 5 (was 3)
 
 Why: NotFive is false in state 1
        x != 5
@@ -309,6 +309,7 @@ Not inductive: NotFive is true in all 5 reachable states, but not preserved by e
   0  a type-correct state
        x = 8
   ✗  Up
+       reads x = 8
 
 Why: the step fails: \`x + 2\` is 10, which is not in 0..9
 

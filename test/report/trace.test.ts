@@ -132,11 +132,11 @@ describe("a behaviour", () => {
         state(step("A", [1], { says: said, bindings: [chosen("some", all)] }), []),
       ],
     };
-    expect(lines(trace)).toEqual([
+    expect(formatTraceLines(trace, { style: plain, hasBindings: true })).toEqual([
       "  0  initial state",
-      "  1  A(1) with o = 1, o = 2 — everybody hears of it",
+      "  1  everybody hears of it — A(1) with o = 1, o = 2",
       "       nothing changes",
-      "  2  A(1) — everybody hears of it",
+      "  2  everybody hears of it — A(1)",
       `       with some = {${Array.from({ length: 30 }, (_, at) => at).join(", ")}}`,
       "       nothing changes",
     ]);

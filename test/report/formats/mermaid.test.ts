@@ -138,7 +138,7 @@ reachable First: 1 in got and P(1) at done`,
     const trace = { ...generalsTrace, states: [state(undefined, []), state(step("A", [], { says }), [])] };
     const [described = ""] = /Note over p1: (.*)/.exec(formatMermaid({ title: "x", trace })) ?? [];
     const lines = described.replace("Note over p1: ", "").split("<br/>");
-    expect(lines.slice(0, 2)).toEqual(["2. shows a long story a long", "story a long story a long story"]);
+    expect(lines.slice(0, 2)).toEqual(["1. shows a long story a long", "story a long story a long story"]);
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(32);
     expect(lines.join(" ")).toHaveLength(301);
     expect(lines.at(-1)).toMatch(/…$/);
@@ -157,7 +157,7 @@ reachable First: 1 in got and P(1) at done`,
     expect(diagram).not.toContain(`: ${first}. step`);
     expect(diagram).not.toContain(`: ${last}. step`);
     expect(diagram).toContain(`: ${Number(last) + 1}. step`);
-    expect(diagram).toContain(": 5001. step 4999 #38; more");
+    expect(diagram).toContain(": 5000. step 4999 #38; more");
   });
 
   it.each([

@@ -47,20 +47,20 @@ describe("lanes", () => {
       "  0  │   │   │   initial state",
       "     │   │   │     net empty",
       "  1  ●   │   │   Send(1, 3)",
-      "     ├─▷ │   │     sends 7 to net[3]",
+      "     ├─▷ │   │     sends 7 to 3",
       "  2  │   │   ●   Send(3, 2)",
-      "     │   │ ◁─┤     sends 8 to net[2]",
+      "     │   │ ◁─┤     sends 8 to 2",
       "  3  │   │   ●   Hear(3)",
-      "     ├───┼──►│     receives 7 from net[3], sent at 1",
+      "     ├───┼──►│     receives 7 from 1, sent at 1",
       "  4  │   ●   │   Hear(2)",
-      "     │   │◄──┤     receives 8 from net[2], sent at 2",
+      "     │   │◄──┤     receives 8 from 3, sent at 2",
     ]);
   });
 
   it("show the oldest of equal messages first, and what is still in transit", () => {
     expect(lines(talk([send(1, 2), send(3, 2), hear(2)])).slice(7)).toEqual([
       "  3  │   ●   │   Hear(2)",
-      "     ├──►│   │     receives 7 from net[2], sent at 1",
+      "     ├──►│   │     receives 7 from 1, sent at 1",
       "     │   │ ◁─┤     7 is in transit to net[2], sent at 2",
     ]);
   });
@@ -72,16 +72,16 @@ describe("lanes", () => {
 
   it("come from the one who sent a message that is received twice", () => {
     expect(lines(talk([send(1, 2), hear(2), hear(2)], true)).at(-1)).toBe(
-      "     ├──►│     receives 7 from net[2], which keeps a copy, sent at 1",
+      "     ├──►│     receives 7 from 1, sent at 1, and a copy stays",
     );
   });
 
   it("come back to who writes to itself", () => {
     expect(lines(talk([send(1, 2), send(1, 1, 8), hear(1, 8)])).slice(5)).toEqual([
       "  2  ●   │   Send(1, 1)",
-      "     ├╮  │     sends 8 to net[1]",
+      "     ├╮  │     sends 8 to 1",
       "  3  ●   │   Hear(1)",
-      "     ├◄╯ │     receives 8 from net[1], sent at 2",
+      "     ├◄╯ │     receives 8 from 1, sent at 2",
       "     ├─▷ │     7 is in transit to net[2], sent at 1",
     ]);
   });
@@ -90,18 +90,24 @@ describe("lanes", () => {
     const loop = { start: 0, back: hear(2), fairness: [] };
     expect(lines(talk([send(1, 2)], false, { loop })).slice(-2)).toEqual([
       "  ↻  │   ●   Hear(2)   ← back to state 0, for ever",
-      "     ├──►│     receives 7 from net[2], sent at 1",
+      "     ├──►│     receives 7 from 1, sent at 1",
     ]);
   });
 
   it("are drawn for a step that meets an error", () => {
     const described = formatTraceLines(talk([send(1, 2)]), { style: plain, full: false }, hear(2));
-    expect(described.slice(-2)).toEqual(["  ✗  │   ●   Hear(2)", "     ├──►│     receives 7 from net[2], sent at 1"]);
+    expect(described.slice(-2)).toEqual(["  ✗  │   ●   Hear(2)", "     ├──►│     receives 7 from 1, sent at 1"]);
   });
 
   it("stand where messages pass, by default", () => {
-    expect(lines(mutexTrace)[0]).toBe("  0  initial state");
-    expect(lines(mutexTrace, true).slice(0, 3)).toEqual(["     P(1)", "     │   P(2)", "  0  │   │   initial state"]);
+    expect(lines(mutexTrace)[0]).toBe(
+      "  0  initial state: b = [1: true, 2: true]; k = 1; P(1).unchecked, P(2).unchecked = {}",
+    );
+    expect(lines(mutexTrace, true).slice(0, 3)).toEqual([
+      "     P(1) P(2)",
+      "  0  │    │   initial state: b = [1: true, 2: true]; k = 1; P(1).unchecked, P(2).unchecked = {}",
+      "  1  ●    │   P(1): Li0 → Li4",
+    ]);
     expect(lines(talk([send(1, 2)]), false)[0]).toBe("  0  initial state");
     const many = Array.from({ length: 11 }, (_, at) => send(at + 1, 1, at));
     expect(lines(talk(many))[0]).toBe("  0  initial state");
