@@ -38,7 +38,8 @@ export interface BlockedGroup {
 /** Groups the processes and action instances that the same condition blocks with the same values. */
 export function groupBlocked(waits: readonly Wait[]): readonly BlockedGroup[] {
   const groups = new Map<string, { readonly wait: Wait; readonly values: string; readonly actors: string[] }>();
-  for (const wait of waits) {
+  const relevant = waits.filter((wait) => !isAtOtherLabel(wait));
+  for (const wait of relevant.length > 0 ? relevant : waits) {
     for (const branch of wait.ways) {
       const values = formatValues(wait, branch);
       const key = JSON.stringify([wait.kind, wait.name, wait.from, wait.line, wait.text, values]);
@@ -53,6 +54,11 @@ export function groupBlocked(waits: readonly Wait[]): readonly BlockedGroup[] {
     text: formatGroup(wait, processes),
     values,
   }));
+}
+
+/** True for the guard `pc[self] = "try"` of the action `try`, as PlusCal generates it. */
+function isAtOtherLabel({ name, text }: Wait): boolean {
+  return /^pc(?:\[.*\])? = "(\w+)"$/.exec(text)?.[1] === name;
 }
 
 /** `P(1) and P(2) at wait, line 23: when not chosen[3]` */

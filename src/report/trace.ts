@@ -1,4 +1,5 @@
 import type { Source } from "../base/source.js";
+import { asLabelStep } from "../engine/label-step.js";
 import type { Choices, Trace, TraceState, TraceStep } from "../engine/result.js";
 import { fillLines, fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
 import { type Lanes, lanesOf } from "./messages/message-lanes.js";
@@ -217,7 +218,7 @@ function selectEffects({ trace, lanes, options }: TraceContext, { step, index, s
 
 /** Formats the sentence, the name and the bindings of a step. `rest` has those for which the line has no room. */
 function formatHeading({ options: { style }, width }: TraceContext, { step, note }: Move, choices: string) {
-  const name = style.place(formatStep(step));
+  const name = style.place(formatStep(asLabelStep(step)));
   const end = formatNote(step.mark && sanitize(step.mark), style) + note;
   const sentence = step.says ? wrapWords(sanitize(step.says), width - 2).map(style.strong) : [];
   const last = sentence.pop();
@@ -258,9 +259,12 @@ function formatChanges(
   const { style, full } = options;
   const [before, after] = states;
   if (full) return [...formatWholeState(trace, before, after, style), ...formatShowLines(undefined, after, style)];
-  const isHidden = (slot: number): boolean =>
-    lanes?.slotsShownAt(index).includes(slot) ||
-    (step.says ? counters.has(slot) : isComplete && trace.variables[slot]?.role !== "channel");
+  const isHidden = (slot: number): boolean => {
+    const variable = trace.variables[slot];
+    if (variable?.processes !== undefined) return step.process !== undefined;
+    if (lanes?.slotsShownAt(index).includes(slot)) return true;
+    return step.says ? counters.has(slot) : isComplete && variable?.role !== "channel";
+  };
   const values = before.values.map((value, slot) => (isHidden(slot) ? (after.values[slot] ?? null) : value));
   const lines = describeChanges(trace, { values }, after, style);
   if (!hasMessages && isSameDatum(before.values, after.values)) lines.push(style.faint("nothing changes"));

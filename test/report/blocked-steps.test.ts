@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { check, compile } from "../../src/index.js";
-import { formatBlockedLines } from "../../src/report/blocked-steps.js";
+import { formatBlocked, formatBlockedLines } from "../../src/report/blocked-steps.js";
 import { formatJson } from "../../src/report/formats/json.js";
 import { formatMermaid } from "../../src/report/formats/mermaid.js";
 import { plain } from "../../src/report/style.js";
@@ -103,4 +103,12 @@ describe.each(["reference", "generated"] as const)("by the %s engine", (engine) 
       "Incomplete: there is no initial state inside K.",
     ]);
   });
+});
+
+it("a deadlock of PlusCal omits the labels at which no process is, unless nothing else is blocked", () => {
+  const ways = [{ arguments: [1], bindings: [], parts: [] }];
+  const wait = { kind: "action", from: undefined, reason: "false", line: 5, ways, untold: 0 } as const;
+  const elsewhere = { ...wait, name: "cs", text: 'pc[self] = "cs"' };
+  expect(formatBlocked([elsewhere, { ...wait, name: "try", text: "free" }])).toEqual(["try(1), line 5: free"]);
+  expect(formatBlocked([elsewhere])).toEqual(['cs(1), line 5: pc[self] = "cs"']);
 });
