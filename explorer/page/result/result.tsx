@@ -194,14 +194,14 @@ interface OutcomeProps {
 
 function OutcomeLine({ session, spec, outcome }: OutcomeProps) {
   const [sign, tone] = signs[outcome.status];
+  const isPlain = outcome.status === "holds" || (outcome.status === "holds within" && !hasDetails.value);
   const content = (
     <>
       <span class={`sign ${tone}`} aria-hidden="true">
         {sign}
       </span>
       <span>
-        <span class="name">{outcome.name}</span>{" "}
-        <span class={outcome.status === "holds" ? "text brief" : "text"}>{outcome.text}</span>
+        <span class="name">{outcome.name}</span> <span class={isPlain ? "text brief" : "text"}>{outcome.text}</span>
       </span>
     </>
   );

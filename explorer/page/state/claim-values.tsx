@@ -1,10 +1,11 @@
 import type { ClaimView } from "../../worker/describe-state.js";
+import { hasDetails } from "../layout.js";
 
-/** The claims in the state that is shown. Violated invariants come first, with the parts that make them false. */
+/** The invariants that the state violates, with the parts that make them false. The details add the other claims. */
 export function ClaimValues({ claims }: { readonly claims: readonly ClaimView[] }) {
-  if (claims.length === 0) return null;
   const isViolated = ({ kind, value }: ClaimView): boolean => kind !== "reachable" && value !== true;
-  const ordered = [...claims.filter(isViolated), ...claims.filter((claim) => !isViolated(claim))];
+  const ordered = [...claims.filter(isViolated), ...claims.filter((claim) => hasDetails.value && !isViolated(claim))];
+  if (ordered.length === 0) return null;
   return (
     <div class="claims">
       <h3>Claims in this state</h3>

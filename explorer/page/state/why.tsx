@@ -48,7 +48,7 @@ export function Why({
       {claim && (
         <>
           <p class="bad">
-            is false in state {position}
+            {!outcome.formula && claim.name} is false in state {position}
             {claim.witnesses && ` for ${claim.witnesses}`}
           </p>
           <ClaimParts
