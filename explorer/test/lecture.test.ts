@@ -61,9 +61,10 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
       await expectState(page).toBe(key === "2" ? "State 1 of 1" : "State 2 of 2");
       expect(await shownText()).not.toMatch(/Alone|fail|✗|Neither/i);
     }
-    const readable = `[...document.querySelector(".editor").shadowRoot.querySelectorAll(".cm-line")].map((line) =>
-      [...line.childNodes].filter((part) => part.nodeType !== 1 || getComputedStyle(part).filter === "none")
-        .map((part) => part.textContent).join("")).join("")`;
+    const readable = `(function sharpText(node) {
+      if (node.nodeType !== 1) return node.textContent;
+      return getComputedStyle(node).filter === "none" ? [...node.childNodes].map(sharpText).join("") : "";
+    })(document.querySelector(".editor").shadowRoot.querySelector(".cm-content"))`;
     await poll(() => page.evaluate(readable)).toMatch(/inside <= Mostmodel narrowmodel widemodel hopeful$/);
     await page.getByRole("button", { name: "Reveal" }).click();
     await poll(() => page.locator(".trace li").last().textContent()).toMatch(/P\(1\).*✗ Alone/);
@@ -109,6 +110,7 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout
     await page.getByRole("button", { name: "Menu" }).click();
     await page.getByRole("checkbox", { name: "State" }).uncheck();
     await page.reload();
+    await showDetails(page);
     await expectState(page).toBe("State 2 of 2");
     expect([await page.locator(".current").isVisible(), (await widthOfSide()) > 500]).toEqual([false, true]);
   });
