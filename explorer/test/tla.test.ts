@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { modelOfFiles, modelsOfFolder } from "../page/files/tla-files.js";
@@ -5,7 +6,16 @@ import { mergeFile } from "../page/session/edits.js";
 import { linkTo } from "../page/session/link.js";
 import { withText } from "../spec-texts.js";
 import { tlaTokens } from "../tla-tokens.js";
-import { chromium, expectState, expectText, expectVerdict, openBrowser, poll } from "./open-browser.js";
+import {
+  chooseFromMenu,
+  chromium,
+  expectState,
+  expectText,
+  expectVerdict,
+  openBrowser,
+  poll,
+  showTab,
+} from "./open-browser.js";
 
 const FILES = {
   "Lamp.tla": `---- MODULE Lamp ----
@@ -49,6 +59,8 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", { timeout: 120_0
 
   it("opens a model from the disk, follows its trace, edits its configuration and links to it", async () => {
     const page = await opened.open();
+    await expectVerdict(page).toContain("Fails");
+    await showTab(page, "Spec");
     await page.waitForSelector(".token-keyword");
     const scripts = () => page.evaluate<string>("performance.getEntriesByType('resource').map((e) => e.name).join()");
     expect(await scripts()).not.toContain("/tla");
@@ -58,8 +70,9 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", { timeout: 120_0
     await expectVerdict(page).toBe("Fails: Few.");
     await expectState(page).toContain("State 3");
     await expectText(page, ".values .scalars").toContain("TRUE");
+    await expectText(page, ".tab-panel").toContain("presses := 3");
+    await showTab(page, "Spec");
     await expectText(page, ".cm-line.taken").toContain("Press == presses < Most");
-    expect(await page.getByRole("button", { name: "Space-time" }).count()).toBe(1);
 
     await fileTab(page, "Room.cfg").click();
     await page.locator(".cm-line", { hasText: "CONSTANT" }).click();
@@ -78,12 +91,35 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", { timeout: 120_0
     await page.keyboard.press("Control+Enter");
     await expectVerdict(page).toContain("Holds");
 
-    await page.getByRole("button", { name: "Copy link" }).first().click();
+    await chooseFromMenu(page, "Copy link");
     await poll(() => page.url()).toContain("#1.");
     const linked = await opened.open(new URL(page.url()).hash);
     await expectVerdict(linked).toContain("Holds");
     await linked.keyboard.press("g");
     await expectText(linked, ".tab-panel").toContain("lit = TRUE");
+  });
+
+  it("shows the processes of PlusCal in the algorithm, which another module extends", async () => {
+    const flags = readFileSync(new URL("../../test/tla/pluscal/algorithms/Flags.tla", import.meta.url), "utf8");
+    const files = { "Flags.tla": flags, "MC.cfg": "SPECIFICATION Spec INVARIANT Mutex" };
+    const spec = {
+      file: "MC.tla",
+      text: "---- MODULE MC ----\nEXTENDS Flags\n====",
+      files,
+      model: undefined,
+      constants: {},
+    };
+    const page = await opened.open(new URL(await linkTo({ spec }, opened.address)).hash);
+    const texts = (selector: string) => poll(() => page.locator(selector).allTextContents());
+    await expectText(page, ".tab-panel").toContain("reads flag[2] = FALSE");
+    await page.screenshot({ path: "/tmp/s/tla/p0.png" });
+    await showTab(page, "Spec");
+    await texts(".executed").toEqual(["raise", "flag[self] := TRUE"]);
+    await texts(".next h4").toEqual(["P(1)", "P(2)"]);
+    await page.locator('[data-process="P(2)"]').click();
+    await texts(".executed").toEqual(["cs", "skip"]);
+    await expectText(page, '.next [data-actor="P(2)"]').toContain("lower → look");
+    await page.screenshot({ path: "/tmp/s/tla/p1.png" });
   });
 
   it("shows the same strings from a link, also from one that has none in its checksums", async () => {
@@ -103,7 +139,7 @@ NoAbort == outcome # "abort"
     const page = await opened.open(new URL(earlier).hash);
     await expectText(page, ".notice").toContain("fits several traces");
     await expectText(page, ".values .scalars").toContain("abort");
-    await page.getByRole("button", { name: "Copy link" }).first().click();
+    await chooseFromMenu(page, "Copy link");
     await poll(() => page.url()).not.toBe(earlier);
     const linked = await opened.open(new URL(page.url()).hash);
     await expectVerdict(linked).toBe("Fails: NoAbort.");

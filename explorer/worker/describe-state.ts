@@ -123,14 +123,15 @@ function algorithmWaits({ model }: Stepper, { values }: StepperState, steps: rea
   const blocked = new Map<string, TraceStep["process"]>();
   engine.actions?.eachBlocked(state, ({ step }) => blocked.set(formatStep(step), step.process));
   for (const { step } of steps) blocked.delete(formatStep(step));
-  return engine.blocked(state).flatMap((wait) =>
-    wait.ways.flatMap((way): Wait[] => {
+  return engine.blocked(state).flatMap((wait) => {
+    const own = wait.ways.flatMap((way): Wait[] => {
       const process = blocked.get(wait.name + formatArguments(way.arguments));
       if (process === undefined) return [];
       const ways = [{ ...way, arguments: process.arguments }];
       return [{ ...wait, kind: "label", name: process.name, from: process.from, ways, untold: 0 }];
-    }),
-  );
+    });
+    return own.length > 0 && wait.untold > 0 ? [...own, { ...wait, ways: [] }] : own;
+  });
 }
 
 function processNames(stepper: Stepper): readonly string[] {

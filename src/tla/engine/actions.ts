@@ -25,6 +25,8 @@ export interface NamedAction {
   readonly arguments: readonly Term[];
   /** The names that `\E` has bound since the definition was entered. */
   readonly bindings: readonly Binding[];
+  /** The index of its disjunct in each `\/` since then. */
+  readonly choices?: readonly number[];
   /** The names of the instances around it: `Buffer!`. */
   readonly prefix: string;
   /** The definitions that were entered, outermost first. */
@@ -81,9 +83,10 @@ export function wholeSpan({ span, body = span }: NamedAction, { spec: { source }
 }
 
 function disjunctsOf(evaluator: Evaluator, action: NamedAction, room: number): readonly NamedAction[] | undefined {
-  const { term, bindings } = action;
+  const { term, bindings, choices = [] } = action;
   const { expr } = term;
-  if (expr.kind === "or") return expr.items.map((item) => ({ ...action, term: partOf(term, item) }));
+  if (expr.kind === "or")
+    return expr.items.map((item, at) => ({ ...action, term: partOf(term, item), choices: [...choices, at] }));
   if (expr.kind === "exists") {
     const cases = constantCases(evaluator, term, room + 1) ?? [];
     if (cases.length === 0 || cases.length > room) return undefined;

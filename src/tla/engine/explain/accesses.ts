@@ -2,6 +2,7 @@ import type { Datum } from "../../../engine/datum.js";
 import type { Access } from "../../../engine/step-code.js";
 import type { Binder, Expr, ExprNode } from "../../core.js";
 import { childrenOf, type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
+import { kindOf, type Value } from "../../values/index.js";
 import { partOf, unfolded } from "../terms.js";
 import { attempt, datumOf, truthOf } from "./parts.js";
 import type { Evaluation } from "./walk.js";
@@ -12,7 +13,7 @@ import type { Evaluation } from "./walk.js";
  */
 
 /** Beyond these limits, a term counts as reading the whole of each variable that it names. */
-const MAX_VISITS = 1000;
+const MAX_VISITS = 400;
 const MAX_CASES = 64;
 const MAX_DEPTH = 24;
 
@@ -35,6 +36,8 @@ interface Path {
 
 class AccessFinder {
   readonly found: Access[] = [];
+  /** The variables that are read and are no functions, so that further reads add nothing. */
+  readonly #known = new Set<number>();
   #visits = 0;
   #depth = 0;
 
@@ -48,15 +51,17 @@ class AccessFinder {
       if (value === undefined) break;
       values.push(value);
     }
+    const { heap, now } = this.evaluator;
+    if (kind === "read" && kindOf(heap, now[slot] as Value) !== "function") this.#known.add(slot);
     this.found.push({ kind, slot, key: values[0], innerKeys: values.slice(1) });
   }
 
-  assign(slot: number, value: Term): void {
+  assign(slot: number, value: Term, depth = 0): void {
     const term = unfolded(this.evaluator, value);
     const { expr } = term;
     const base = this.#pathOf(expr.kind === "except" ? partOf(term, expr.function) : term);
-    if (expr.kind === "if" && ++this.#visits < MAX_DEPTH) {
-      this.assign(slot, partOf(term, this.#test(partOf(term, expr.condition)) ? expr.then : expr.else));
+    if (expr.kind === "if" && depth < MAX_DEPTH) {
+      this.assign(slot, partOf(term, this.#test(partOf(term, expr.condition)) ? expr.then : expr.else), depth + 1);
     } else if (base?.slot !== slot || base.keys.length > 0) {
       this.read(term);
       this.add("write", { slot, keys: [] });
@@ -69,12 +74,12 @@ class AccessFinder {
   read(term: Term): void {
     const { evaluator } = this;
     if (evaluator.level(term) === Level.constant) return;
+    const used = evaluator.uses(term);
+    const slots = evaluator.spec.variables.flatMap((each, slot) => (used.has(each) ? slot : []));
+    if (slots.every((slot) => this.#known.has(slot))) return;
     this.#depth += 1;
-    if (++this.#visits > MAX_VISITS || this.#depth > MAX_DEPTH || !this.#readParts(term)) {
-      const used = evaluator.uses(term);
-      for (const [slot, each] of evaluator.spec.variables.entries())
-        if (used.has(each)) this.add("read", { slot, keys: [] });
-    }
+    const isDivided = ++this.#visits <= MAX_VISITS && this.#depth <= MAX_DEPTH && this.#readParts(term);
+    if (!isDivided || this.#visits > MAX_VISITS) for (const slot of slots) this.add("read", { slot, keys: [] });
     this.#depth -= 1;
   }
 
@@ -131,6 +136,7 @@ class AccessFinder {
     if (cases === undefined || cases.length > MAX_CASES) return false;
     for (const set of setsOf(binders)) this.read(partOf(term, set));
     for (const each of cases) {
+      if (++this.#visits > MAX_VISITS) break;
       if (kind !== "forall" && kind !== "exists") this.read(each.term);
       else if (this.#test(each.term) !== (kind === "forall")) break;
     }

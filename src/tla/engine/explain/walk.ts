@@ -126,7 +126,7 @@ export class Walk {
       passed: 0,
       guards: [],
       evaluations: [],
-      choices: [],
+      choices: action.choices ?? [],
     };
     try {
       this.#all(nodes, trail, (end) => this.#visitor.end(end), 0);
