@@ -112,14 +112,12 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", { timeout: 120_0
     const page = await opened.open(new URL(await linkTo({ spec }, opened.address)).hash);
     const texts = (selector: string) => poll(() => page.locator(selector).allTextContents());
     await expectText(page, ".tab-panel").toContain("reads flag[2] = FALSE");
-    await page.screenshot({ path: "/tmp/s/tla/p0.png" });
     await showTab(page, "Spec");
     await texts(".executed").toEqual(["raise", "flag[self] := TRUE"]);
     await texts(".next h4").toEqual(["P(1)", "P(2)"]);
     await page.locator('[data-process="P(2)"]').click();
     await texts(".executed").toEqual(["cs", "skip"]);
     await expectText(page, '.next [data-actor="P(2)"]').toContain("lower → look");
-    await page.screenshot({ path: "/tmp/s/tla/p1.png" });
   });
 
   it("shows the same strings from a link, also from one that has none in its checksums", async () => {

@@ -59,7 +59,7 @@ describe("the diagram of PlusCal", () => {
     expect(columns).toEqual(['Clerk("ann")', 'Clerk("bob")', "Auditor"]);
     expect(rows.slice(-4)).toMatchInlineSnapshot(`
       [
-        "Clerk("bob"): load → store | reads total = 0 | seen := 0 (unchanged)",
+        "Clerk("bob"): load → store | reads total = 0 | seen := 0",
         "Clerk("ann"): store → Done | total := 1 | paid := {"ann"}",
         "Clerk("bob"): store → Done | total := 1 (unchanged) | paid := {"ann", "bob"}",
         "Auditor: start | reads paid = {"ann", "bob"} and total = 1",
@@ -169,4 +169,20 @@ One == ~(leader[1] /\ leader[2])
     "received 1 0",
   ]);
   expect(svg).toContain("TRUE");
+});
+
+it("draws the messages of a quorum, gives data no column, and names the set that breaks the claim", async () => {
+  const text = String.raw`---- MODULE M ----
+VARIABLES msgs, chosen
+Values == {"x", "y"}
+Init == msgs = {} /\ chosen = {}
+Vote(i) == msgs' = msgs \cup {[type |-> "vote", from |-> i]} /\ UNCHANGED chosen
+Choose(v) == (\A i \in {1, 2} : \E m \in msgs : m.from = i) /\ chosen' = chosen \cup {v} /\ UNCHANGED msgs
+Next == (\E i \in {1, 2} : Vote(i)) \/ \E v \in Values : Choose(v)
+One == \A v, w \in chosen : v = w
+====`;
+  const { columns, arrows, report } = await draw(text, "INIT Init NEXT Next INVARIANT One");
+  expect(columns).toEqual(["1", "2", "system"]);
+  expect(arrows.map(({ kind, from, to }) => `${kind} ${from} ${to}`)).toEqual(["received 0 2", "received 1 2"]);
+  expect(report).toMatch(/chosen +is \{"x", "y"\}/);
 });

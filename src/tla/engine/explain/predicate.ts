@@ -1,7 +1,7 @@
 import type { Explanation } from "../../../engine/result.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Expr, ExprNode } from "../../core.js";
-import { type Evaluator, Level, type Term } from "../../evaluate/index.js";
+import { type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
 import { type Binding, type Conjunct, calledDefinition, MAX_DEPTH, partOf, unfolded } from "../terms.js";
 import { closestFirst, MAX_EVALUATIONS } from "./closest.js";
 import { explainMembership } from "./membership.js";
@@ -142,6 +142,11 @@ class Explainer {
     if (!isDecidedByOne && !truth && this.evaluator.level(term) === Level.action) return this.#explainClosest(cases);
     const found = isDecidedByOne ? attempt(() => this.evaluator.cases(term, 1, truth)[0]) : undefined;
     if (found === undefined || !this.#tryBind(found.bindings)) return false;
+    // In `\A p, q \in crit : p = q`, only the set depends on the state.
+    if ("binders" in term.expr && this.evaluator.level(found.term) === Level.constant) {
+      const sets = setsOf(term.expr.binders).map((set) => partOf(term, set));
+      for (const set of sets) if (this.evaluator.level(set) > Level.constant) this.#parts.add(set);
+    }
     this.explain(found.term);
     return true;
   }

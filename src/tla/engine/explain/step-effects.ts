@@ -33,7 +33,9 @@ export function effectsOf(
   accesses: readonly Access[],
 ): string[] {
   const { heap } = machine;
-  const self = JSON.stringify(step.process === undefined ? step.arguments[0] : step.process.self);
+  const self = JSON.stringify(
+    step.process === undefined ? (step.arguments[0] ?? step.bindings[0]?.value) : step.process.self,
+  );
   const brief = (value: Value | undefined): string | undefined => {
     const text = value === undefined ? undefined : notationOf("tla").text(toDatum(heap, value), 2 * MAX_VALUE);
     return text !== undefined && text.length <= MAX_VALUE && !text.includes("…") ? text : undefined;
@@ -46,6 +48,7 @@ export function effectsOf(
     return step.process !== undefined && isOwn ? processes.roleOf(name) : "shared";
   };
   const shared = uses.filter((use) => use.kind === "read" && roleOf(use) === "shared");
+  const hasInput = shared.some((read) => !uses.some(({ kind, path }) => kind === "write" && path === read.path));
   const stack = uses.find((use) => use.kind === "write" && use.name === "stack" && roleOf(use) === "control");
   const [depth = 0, nextDepth = 0] = [stack?.before, stack?.after].map((value) => value && tupleLength(heap, value));
   return uses.flatMap((use, at) => {
@@ -56,7 +59,7 @@ export function effectsOf(
     if (kind === "read") {
       const hides = (other: Use, index: number): boolean =>
         other.kind === "write" && (index < at ? isWithin(use, other) : other.path === path);
-      const isOmitted = (role === "local" && shared.length > 0) || uses.some(hides);
+      const isOmitted = (role === "local" && hasInput) || uses.some(hides);
       const value = isOmitted ? undefined : brief(before);
       return value === undefined ? [] : `reads ${place} = ${value}`;
     }
@@ -66,7 +69,7 @@ export function effectsOf(
     if (value === undefined) return before === after ? [] : `changes ${path}`;
     // A procedure resets its variables when it is called, and when it returns.
     if (role === "local" && (value === "defaultInitValue" || nextDepth < depth)) return [];
-    if (before === after) return `${place} := ${value} (unchanged)`;
+    if (before === after && role !== "local") return `${place} := ${value} (unchanged)`;
     const isScalar = before !== undefined && !["set", "function"].includes(kindOf(heap, before));
     const old = isScalar && shared.some((read) => read.path === path) ? brief(before) : undefined;
     return `${place} := ${value}${old === undefined ? "" : ` (was ${old})`}`;

@@ -9,6 +9,7 @@ import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
 import { type Ending, endingsOf } from "../system.js";
 import { accessesOf } from "./accesses.js";
+import { dataArgumentsOf } from "./data-arguments.js";
 import { datumOf, namedValues, Parts } from "./parts.js";
 import { decidingParts } from "./predicate.js";
 import { Processes } from "./processes.js";
@@ -124,8 +125,11 @@ export class StepDescriber {
       const trail = trails.length > 1 ? trails.shift() : trails[0];
       const witnesses = witnessesOf(trail?.guards.filter(({ level }) => level === Level.state) ?? []);
       const named = trail?.action ?? action;
+      const label = this.processes.places[instance]?.label;
+      const dataArguments = label ? [] : dataArgumentsOf(evaluator, named);
       const step = {
         ...this.#describe(named),
+        ...(dataArguments.includes(0) && { dataArguments }),
         ...(witnesses.length > 0 && { witnesses }),
         ...this.processes.describe(instance, ending.next),
       };
@@ -134,7 +138,6 @@ export class StepDescriber {
         if (ending.next === undefined) next.set(partial);
         return accessesOf(evaluator, trail?.evaluations ?? []);
       };
-      const label = this.processes.places[instance]?.label;
       const executed = () => (label ? executedFrom(label, trail?.choices ?? []) : [wholeSpan(named, evaluator)]);
       return { step, next: ending.next, fault: ending.fault, accesses, executed };
     });
@@ -146,7 +149,8 @@ export class StepDescriber {
     if (accesses.length === 0) return branch;
     const effects = effectsOf(this.#machine, this.processes, branch.step, accesses);
     const used = this.#machine.spec.variables.filter((_, at) => accesses.some(({ slot }) => slot === at));
-    const isAnonymous = branch.step.arguments.length === 0 && branch.step.process === undefined;
+    const { arguments: values, dataArguments = [], process } = branch.step;
+    const isAnonymous = values.length === dataArguments.length && process === undefined;
     const step = { ...branch.step, effects, ...(isAnonymous && { variables: used.map(({ name }) => name) }) };
     return { ...branch, step };
   }

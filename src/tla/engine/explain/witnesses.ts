@@ -7,6 +7,8 @@ import type { Node } from "./walk.js";
 
 /** Definitions and conjunctions of a guard are followed down to this depth. */
 const MAX_DEPTH = 8;
+/** Cases of a `\A`, such as the members of a quorum. */
+const MAX_CASES = 8;
 
 /** Returns the records that true guards have found in sets, by `\in` or `\E`. A diagram shows them as received. */
 export function witnessesOf(guards: readonly Node[]): readonly NamedValue[] {
@@ -31,6 +33,8 @@ function foundBy(guard: Node, depth: number): readonly NamedValue[] {
       const own = set && first?.bindings.map(({ value }) => ({ name: oneLine(evaluator, set), value }));
       return [...namedValues(evaluator, own ?? []), ...within(first?.node)];
     }
+    case "forall":
+      return guard.cases(MAX_CASES).flatMap(({ node }) => within(node));
     case "binary":
       if (expr.operator !== "in" || !isOfState(expr.right)) return [];
       return namedValues(evaluator, [{ name: oneLine(evaluator, expr.right), value: guard.part(expr.left).value() }]);
