@@ -112,7 +112,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     await expectText(page, ".space-time").toContain("Zoe hears from Michael");
     const text = (await page.locator(".result, .side").allInnerTexts()).join();
     expect(text.match(/IC\d|\d+ states|Next steps|Your expressions|Nearest state/g)).toEqual(["IC2"]);
-    expect(text).toMatch(/Michael lies.*heard.*is false in state 4 for g = Zoe/s);
+    expect(text).toMatch(/Michael lies.*heard.*Required in every state.*obeys\(g\) == wanted/s);
     const room = await page.locator(".tab-panel").boundingBox();
     expect(room?.width).toBeGreaterThanOrEqual(880);
     expect(room?.height).toBeGreaterThanOrEqual(520);

@@ -21,26 +21,19 @@ export function ClaimValues({ claims }: { readonly claims: readonly ClaimView[] 
                 {claim.witnesses && <> for {claim.witnesses}</>}
               </summary>
               {claim.error && <p class="error">{claim.error}</p>}
-              <ClaimParts parts={claim.parts} />
+              <dl>
+                {claim.parts.map(({ text, value }) => (
+                  <div key={text}>
+                    <dt>{text}</dt>
+                    <dd>{value}</dd>
+                  </div>
+                ))}
+              </dl>
             </details>
           </li>
         ))}
       </ul>
     </div>
-  );
-}
-
-/** The parts that decide a claim, with their values. */
-export function ClaimParts({ parts }: Pick<ClaimView, "parts">) {
-  return (
-    <dl class="parts">
-      {parts.map(({ text, value }) => (
-        <div key={text}>
-          <dt>{text}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
   );
 }
 

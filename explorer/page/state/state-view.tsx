@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
-import { hasDetails, isAtFailure, isOverview } from "../layout.js";
+import { hasDetails, isOverview } from "../layout.js";
 import type { Session } from "../session/session.js";
 import { ClaimValues } from "./claim-values.jsx";
 import { Expressions } from "./expressions.jsx";
@@ -23,7 +23,7 @@ export function StateView({ session }: { readonly session: Session }) {
       {position === 0 && !isOverview.value && <InitialStates session={session} spec={shown.spec} />}
       <StateValues session={session} shown={shown} />
       <Why session={session} shown={shown} />
-      {(hasDetails.value || !isAtFailure.value) && <ClaimValues claims={view.claims} />}
+      {!isOverview.value && <ClaimValues claims={view.claims} />}
       {(hasDetails.value || session.expressions.value.length > 0) && <Expressions session={session} />}
       {hasDetails.value && <FindState session={session} />}
     </section>
