@@ -29,7 +29,7 @@ var node: 1..2 -> {up: bool} = [s in 1..2: {up: false}]
 action HandleAsk(m in msgs) { msgs := {}  node[2].up := true  term[1] := 0  next[2][1] := 1 }`)("Stand", "HandleAsk");
     expect(causal.events.map(({ label, effects }) => [label, effects])).toEqual([
       ["Stand(1) with n = 2", ["term := 1"]],
-      ["HandleAsk", ["up := true", "term[1] := 0", "next[2][1] := 1"]],
+      ["HandleAsk", ["up := true", "term[1] := 0 (was 1)", "next[2][1] := 1"]],
     ]);
   });
 

@@ -24,8 +24,9 @@ export function groupActions(
 ): ReadonlyMap<string, string> {
   const plain = moves.flatMap((move, at) => {
     const { participant, isLoss, events = [] } = meanings[at] ?? {};
-    const { kind, arguments: values, messages } = move.step;
-    const isPlain = kind === "action" && values.length === 0 && participant === undefined && !isLoss;
+    const { kind, arguments: values, messages, variables: used } = move.step;
+    const isPlain =
+      kind === "action" && (values.length === 0 || used !== undefined) && participant === undefined && !isLoss;
     return isPlain ? [{ ...move, hasMessages: messages.length + events.length > 0 }] : [];
   });
   const anonymous = plain.filter(({ step }) => step.actor === undefined);

@@ -1,5 +1,5 @@
 import type { Datum } from "../../engine/datum.js";
-import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
+import type { AlgorithmProcess, MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatActor, formatMailbox } from "../step.js";
@@ -171,15 +171,21 @@ export function keysOf(value: Datum): readonly Datum[] {
 }
 
 function listProcesses(trace: Trace): { readonly key: string; readonly name: string }[] {
-  return trace.variables.flatMap(({ process, processes, role }, slot) => {
-    if (processes !== undefined)
-      return processes.flatMap(({ name, arguments: values, self }) =>
-        self === undefined ? [] : [{ key: formatDatum(self), name: sanitize(name) + formatArguments(values) }],
-      );
+  const declared = trace.variables.flatMap(({ process, processes, role }, slot) => {
+    if (processes !== undefined) return processes.flatMap(memberOf);
     if (role !== "pc") return [];
     const keys = keysOf(trace.states[0]?.values[slot] ?? null).map(formatDatum);
     return keys.map((key) => ({ key, name: `${sanitize(process ?? "")}(${key})` }));
   });
+  if (declared.length > 0) return declared;
+  // A translation of PlusCal has no `pc` if each process is one endless loop.
+  const stepping = trace.states.flatMap(({ step }) => (step?.process === undefined ? [] : memberOf(step.process)));
+  const distinct = [...new Map(stepping.map((member) => [member.name, member])).values()];
+  return distinct.sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
+}
+
+function memberOf({ name, arguments: values, self }: AlgorithmProcess) {
+  return self === undefined ? [] : [{ key: formatDatum(self), name: sanitize(name) + formatArguments(values) }];
 }
 
 /** Returns the keys of functions, and the parts of these keys, in the form in which steps name their actors. */

@@ -4,7 +4,8 @@ import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { formatActor, formatMailbox } from "../step.js";
-import { currentNotation, formatDatum } from "../values.js";
+import { entriesOf } from "../untyped-values.js";
+import { currentLanguage, currentNotation, formatDatum } from "../values.js";
 import { addressOf, type End, fieldsOf, mayBeParticipant } from "./message-fields.js";
 import { type Change, findMessageVariables, hasFields, type MessageVariable, type Move } from "./message-variables.js";
 
@@ -44,8 +45,9 @@ export interface SetMessages {
 export function findSetMessages(trace: Trace, moves: readonly Move[]): SetMessages {
   const variables = findMessageVariables(trace, moves);
   if (variables.length === 0) {
-    const steps = moves.map(({ step }) => ({
-      participant: participantsIn(step)[0],
+    const isTla = (trace.language ?? currentLanguage()) === "tla";
+    const steps = moves.map((move) => ({
+      participant: participantsIn(move.step)[0] ?? (isTla ? findChosenKey(move) : undefined),
       isLoss: false,
       events: [],
       duplicates: [],
@@ -63,6 +65,14 @@ export function participantsIn({ kind, arguments: values, dataArguments, process
   return kind === "label"
     ? values
     : values.filter((value, at) => mayBeParticipant(value) && !dataArguments?.includes(at));
+}
+
+/** Returns the `p` of `Enter == \E p \in Proc : …`, if it is a key of a variable and not named like data. */
+function findChosenKey({ step, before }: Move): Datum | undefined {
+  const [first] = step.bindings;
+  if (first === undefined || !mayBeParticipant(first.value)) return undefined;
+  if (isNameOfData(first.name) || /^[kv]$/.test(first.name)) return undefined;
+  return before.some((value) => entriesOf(value).some(([key]) => isEqual(key, first.value))) ? first.value : undefined;
 }
 
 /** A message in a box, with all its copies. */
@@ -211,8 +221,11 @@ class StepReader {
   #findWrittenKeys({ before, after }: Move): readonly Datum[] {
     return after.flatMap((now, slot) => {
       const [old, value] = withSameKeys(before[slot] ?? null, now);
-      if (this.#slots.has(slot) || !hasForm(value, "function") || !hasForm(old, "function")) return [];
-      const changed = value.function.filter(([, each], at) => !isEqual(each, old.function[at]?.[1]));
+      if (this.#slots.has(slot)) return [];
+      const [entries, earlier] = [entriesOf(value), entriesOf(old)];
+      const isFunction = hasForm(value, "function") && hasForm(old, "function");
+      if (!isFunction && !(currentNotation().sequenceIsFunction && entries.length === earlier.length)) return [];
+      const changed = entries.filter(([, each], at) => !isEqual(each, earlier[at]?.[1]));
       return changed.map(([key]) => (hasForm(key, "tuple") ? (key.tuple[0] ?? key) : key));
     });
   }

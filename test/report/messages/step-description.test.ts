@@ -8,6 +8,7 @@ import { createStepper } from "../../../src/index.js";
 import { withoutText } from "../../../src/lab/secrets.js";
 import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.js";
 import { describeStep } from "../../../src/report/messages/step-description.js";
+import { compileTla } from "../../../src/tla/index.js";
 import { walker } from "../../explore/diagram-lines.js";
 import { modelOf } from "../../support/spec.js";
 
@@ -47,7 +48,7 @@ process P(i in 1..2) {
     ["got := db  db := 4", "got := db (0); db := 4"],
     ["db := 4  got := db  db := 5", "got := db (4); db := 5"],
     ["got := node[i].log[nodeOf(2).term]", "reads node[2].term = 2; got := node[1].log[2] (8)"],
-    ["node[i].log[2] := 3  link[i, 2] := true", "node[1].log[2] := 3; link[1, 2] := true"],
+    ["node[i].log[2] := 3  link[i, 2] := true", "node[1].log[2] := 3 (was 8); link[1, 2] := true"],
     ["when P(2) at go and P(2).got == got", "reads P(2) at go and P(2).got = 0"],
     ["when got == 0", "reads got = 0"],
     ["either { when db == 1 } or { when number[2] == 0  reads := 1 }", "reads number[2] = 0; reads := 1"],
@@ -55,6 +56,8 @@ process P(i in 1..2) {
     ["for k in 1..9 { number[k] := k div 8 }", "number[8] := 1; number[9] := 1"],
     ["when 1 in seen  seen := seen union {40}", "seen: + 40"],
     ["seen := seen union {1}", "leaves seen unchanged"],
+    ["node[2].term := node[2].term + 1", "node[2].term := 3"],
+    ["node[2].term := 5  node[2].term := 6", "node[2].term := 6 (was 2)"],
     ["skip", ""],
   ])("describes %s", (body, text) => {
     expect(linesOf(run(body))).toEqual([text]);
@@ -112,6 +115,21 @@ action Store { receive _ from toStore }`;
   ])("are the same in text and pictures: %s", (narration, columns) => {
     const { trace, causal } = walker(`${lease}\n${narration}`)("Grant", "Expire", "Store");
     expect([drawSpaceTime(trace).participants, causal.columns]).toEqual([columns, columns]);
+  });
+
+  it.each([
+    ["p", ["1"]],
+    ["key", ["system"]],
+  ])("follow the %s that an action of TLA+ chooses, unless it is data", (name, columns) => {
+    const text = String.raw`---- MODULE M ----
+VARIABLE up
+Init == up = <<FALSE, FALSE>>
+Raise == ~up[1] /\ \E ${name} \in {1, 2} : up' = [up EXCEPT ![${name}] = TRUE]
+====`;
+    const { model } = compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: "INIT Init NEXT Raise" } });
+    const stepper = createStepper(present(model));
+    const start = present(stepper.initialStates()[0]);
+    expect(drawSpaceTime(stepper.trace(start, stepper.steps(start).slice(0, 1))).participants).toEqual(columns);
   });
 
   it("have the name from `by` also for messages in transit", () => {

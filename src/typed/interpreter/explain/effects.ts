@@ -14,7 +14,7 @@ import type { Assignment, Frame, Place, Read } from "../semantics/frame.js";
  *   reads number[1] = 0        a value from before the step
  *   j := 2                     the last assignment to a place
  *   got := db (0)              a copy of another place, also with a number added or subtracted
- *   vote[1] := 2 (was 1)       an assignment to a place that an earlier statement has read
+ *   vote[1] := 2 (was 1)       it replaces a value that an earlier statement has read, or one that is not blank
  *   changes log[1]             a long value, or many parts of one variable
  */
 
@@ -31,6 +31,8 @@ interface Effect<Use = Read | Assignment> {
   readonly name: string;
   /** Its position among the uses of the branch. */
   readonly at: number;
+  /** The value that an assignment overwrites, unless that is blank or goes into the new one. */
+  readonly lost?: Value | undefined;
 }
 
 export function describeEffects(frame: Frame, running: RunningProcess | undefined): readonly string[] {
@@ -61,6 +63,7 @@ export function describeEffects(frame: Frame, running: RunningProcess | undefine
 /** Returns the first read and the last assignment of each place, by its name. */
 function selectUses(uses: readonly (Read | Assignment)[], names: PlaceNames) {
   const [reads, writes] = [new Map<string, Effect<Read>>(), new Map<string, Effect<Assignment>>()];
+  const overwritten = new Map<string, Value>();
   const counts: number[] = [];
   for (const { kind, slot } of uses) if (kind === "read") counts[slot] = (counts[slot] ?? 0) + 1;
   /** The places that contain an assigned one. */
@@ -69,15 +72,21 @@ function selectUses(uses: readonly (Read | Assignment)[], names: PlaceNames) {
     if (use.kind === "read" && present(counts[use.slot]) > MAX_READS) continue;
     const outer = names.along(use);
     const name = present(outer.at(-1));
+    const isFirst = !changed.has(name) && !outer.some((each) => writes.has(each));
     if (use.kind === "write") {
       // The read in `n := n + 1` adds nothing.
       if ((reads.get(name)?.at ?? -1) >= at - use.reads) reads.delete(name);
-      writes.set(name, { use, name, at });
+      else if (isFirst && !isBlank(use.old)) overwritten.set(name, use.old);
+      writes.set(name, { use, name, at, lost: overwritten.get(name) });
       for (const each of outer) changed.add(each);
-    } else if (!reads.has(name) && !changed.has(name) && !outer.some((each) => writes.has(each)))
-      reads.set(name, { use, name, at });
+    } else if (isFirst && !reads.has(name)) reads.set(name, { use, name, at });
   }
   return { reads, writes };
+}
+
+/** True for the usual initial values, and for truth values. */
+function isBlank(value: Value): boolean {
+  return typeof value === "boolean" || ["none", "0", "{}", "[]"].includes(shortText(value) ?? "");
 }
 
 function byVariable<Each extends Effect>(effects: Iterable<Each>): Iterable<Each[]> {
@@ -87,7 +96,11 @@ function byVariable<Each extends Effect>(effects: Iterable<Each>): Iterable<Each
 }
 
 /** Removes the read that the text includes from `reads`. */
-function describeAssignment({ use, name }: Effect<Assignment>, reads: Map<string, Effect<Read>>, names: PlaceNames) {
+function describeAssignment(
+  { use, name, lost }: Effect<Assignment>,
+  reads: Map<string, Effect<Read>>,
+  names: PlaceNames,
+) {
   const value = shortText(use.value);
   if (value === undefined) return `changes ${name}`;
   const offset = offsetOfCopy(use.expr, names.model);
@@ -96,8 +109,8 @@ function describeAssignment({ use, name }: Effect<Assignment>, reads: Map<string
     if (same(reads.get(source)?.use.value ?? null, use.lastRead?.value ?? null)) reads.delete(source);
     return `${name} := ${source}${offset} (${value})`;
   }
-  const read = names.isOwn(use) ? undefined : reads.get(name);
-  const old = read && shortText(read.use.value);
+  const before = reads.has(name) ? reads.get(name)?.use.value : lost;
+  const old = before === undefined || names.isOwn(use) ? undefined : shortText(before);
   reads.delete(name);
   return `${name} := ${value}${old === undefined ? "" : old === value ? " (unchanged)" : ` (was ${old})`}`;
 }

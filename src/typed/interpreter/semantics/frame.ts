@@ -41,6 +41,7 @@ export interface Read extends Access, Place {
 
 export interface Assignment extends Access, Place {
   readonly kind: "write";
+  readonly old: Value;
   /** The right side. */
   readonly expr: Expr;
   /** The number of reads in the statement. */

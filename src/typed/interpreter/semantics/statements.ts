@@ -79,9 +79,11 @@ function assign({ slot, path, value: expr }: StatementNode<"assign">, frame: Fra
   const variable = present(frame.program.model.variables[slot]);
   const parts: Place["path"] | undefined = accesses && [];
   let value: Value = null;
+  let replaced: Value = null;
   const change = (old: Value, type: Type, depth: number): Value => {
     const access = path[depth];
     if (access === undefined) {
+      replaced = old;
       value = evaluate(expr, frame);
       return value;
     }
@@ -91,14 +93,14 @@ function assign({ slot, path, value: expr }: StatementNode<"assign">, frame: Fra
     const part = present(componentsOf(whole).at(access.kind === "field" ? access.field : -1));
     return updatePart(old, access, (inner) => change(inner, part, depth + 1), { text, type: whole, parts }, frame);
   };
-  const compute = (): Value => change(path.length === 0 ? null : frame.value(slot), variable.type, 0);
+  const compute = (): Value => change(frame.values[slot] ?? null, variable.type, 0);
   if (accesses === undefined || parts === undefined) return frame.assign(slot, compute());
   const earlier = accesses.reads;
   // The elements that `msgs := {m in msgs: …}` keeps are no witnesses.
   const assigned = accesses.withoutWitnesses(slot, compute);
   const key = path[0]?.kind === "key" && typeof parts[0] !== "string" ? parts[0] : undefined;
-  const { reads, lastRead } = accesses;
-  accesses.addAssignment({ kind: "write", slot, key, path: parts, value, expr, reads: reads - earlier, lastRead });
+  const [reads, lastRead] = [accesses.reads - earlier, accesses.lastRead];
+  accesses.addAssignment({ kind: "write", slot, key, path: parts, value, old: replaced, expr, reads, lastRead });
   return frame.assign(slot, assigned);
 }
 
