@@ -130,6 +130,6 @@ Unseen == ~seen
 ====`;
     const config = { name: "Ping.cfg", text: "SPECIFICATION Spec INVARIANT Unseen" };
     const model = present(compileTla(text, { name: "Ping.tla", config }).model);
-    expect(formatReport(await check(model))).toContain('receives [type |-> "ping"] from msgs');
+    expect(formatReport(await check(model))).toContain('receives [type |-> "ping"] from 1');
   },
 );
