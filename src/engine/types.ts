@@ -1,8 +1,11 @@
 export type Type =
   | { readonly kind: "bool" }
   | { readonly kind: "int" }
-  /** May be empty only if no value of the type is ever stored. */
-  | { readonly kind: "range"; readonly low: number; readonly high: number }
+  /**
+   * May be empty only if no value of the type is ever stored. `isOpen`: the type is `low..`, which has no upper bound.
+   * `high` is then the greatest int that the engines can compute.
+   */
+  | { readonly kind: "range"; readonly low: number; readonly high: number; readonly isOpen?: true | undefined }
   /**
    * An enumeration or a tagged union; `name` is the declared one. Also used for the labels of a process (see
    * `Process`).
@@ -96,6 +99,11 @@ export function withAllInts(type: Type): Type {
   return type.kind !== "variants" && componentsOf(type).some(hasInt) ? mapComponents(type, withAllInts) : type;
 }
 
+/** True for `int` and `low..`. */
+export function isUnboundedInt(type: Type): boolean {
+  return type.kind === "int" || (type.kind === "range" && type.isOpen === true);
+}
+
 function hasInt(type: Type): boolean {
   return type.kind === "int" || (type.kind !== "variants" && componentsOf(type).some(hasInt));
 }
@@ -112,7 +120,7 @@ export function typeName(type: Type): string {
     case "int":
       return type.kind;
     case "range":
-      return type === ALL_INTS ? "int" : `${type.low}..${type.high}`;
+      return type === ALL_INTS ? "int" : `${type.low}..${type.isOpen ? "" : type.high}`;
     case "variants":
     case "symmetric":
       return type.name;

@@ -43,3 +43,10 @@ export function constantCycle(span: Span, names: readonly string[]): Diagnostic 
   const cycle = names.map((name) => `\`${name}\``).join(" → ");
   return error("E0406", span, `with these values, the constants depend on each other: ${cycle}`);
 }
+
+/** The first word of the declaration after `0..`, in a file that might import it as a name. */
+export function keywordAsBound(span: Span, word: string): Diagnostic {
+  return error("E0204", span, `\`${word}\` is the upper bound of a range here, but it is not declared`, {
+    hint: "if the range has no upper bound, put it in parentheses: `(0..)`",
+  });
+}

@@ -143,7 +143,7 @@ function reportErrorsOfBounds({ span }: ast.Node, context: Context, check: () =>
 }
 
 /** Returns the text of the range; undefined if both bounds are numbers. */
-function rangeText({ low, high }: Extract<ast.TypeExpr, { kind: "rangeType" }>): string | undefined {
+function rangeText(low: ast.Expr, high: ast.Expr): string | undefined {
   return low.kind === "int" && high.kind === "int" ? undefined : `${boundText(low)}..${boundText(high)}`;
 }
 
@@ -152,8 +152,9 @@ function checkType(type: ast.TypeExpr, context: Context): void {
   if (type.kind === "symmetricType") requirePositive(type.size, "the number of values of a `symmetric` type", context);
   if (type.kind !== "rangeType") return;
   const low = evaluateBound(type.low, context);
+  if (type.high === undefined) return;
   const high = evaluateBound(type.high, context);
-  if (low > high) throw new ConstantError(emptyRange(type.span, low, high, rangeText(type)));
+  if (low > high) throw new ConstantError(emptyRange(type.span, low, high, rangeText(type.low, type.high)));
 }
 
 function requirePositive(expr: ast.Expr, what: string, context: Context): void {

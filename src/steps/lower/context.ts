@@ -234,6 +234,8 @@ export class Context {
       case "int":
         return { kind: type.kind };
       case "range":
+        if (type.high === undefined)
+          return { kind: "range", low: this.evaluateBound(type.low), high: Number.MAX_SAFE_INTEGER, isOpen: true };
         return { kind: "range", low: this.evaluateBound(type.low), high: this.evaluateBound(type.high) };
       case "variants":
       case "symmetric":

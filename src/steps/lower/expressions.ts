@@ -7,6 +7,7 @@ import type * as ast from "../syntax/ast.js";
 import { lowerField, lowerIndex, lowerWith } from "./access.js";
 import { lowerBuiltin } from "./builtins.js";
 import { asKind, type Context } from "./context.js";
+import { lowerFold, lowerSeqMap } from "./loops.js";
 import { asCompared, emptyMap, functionNode, lowerEntries, withOwnKeys } from "./maps.js";
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
 import { passByName, warnOfKeptStep } from "./primed-parameters.js";
@@ -62,6 +63,8 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
       return { kind: "if", ...node, condition: value(expr.condition), then: lower(expr.then), else: lower(expr.else) };
     case "fold":
       return lowerFold(expr, node, context);
+    case "seqMap":
+      return lowerSeqMap(expr, node, context);
     case "filter":
       return { kind: "filter", ...node, binder: lowerBinder(expr, context), predicate: value(expr.predicate) };
     case "map": {
@@ -210,13 +213,6 @@ function lowerUnary(expr: ast.ExprNode<"unary">, node: NodeBase, context: Contex
     case "eventually":
       return { kind: expr.operator, ...node, operand };
   }
-}
-
-function lowerFold(expr: ast.ExprNode<"fold">, node: NodeBase, context: Context): ir.Expr {
-  const initial = lowerExpr(expr.initial, context);
-  const binder = lowerBinder(expr, context);
-  const accumulator = context.bindingOf(expr.accumulator);
-  return { kind: "fold", ...node, accumulator, initial, binder, body: lowerExpr(expr.body, context) };
 }
 
 /** Fields are in the order of the type, not of the literal. They have the types of their values, so none is checked. */

@@ -4,7 +4,7 @@ import { componentsOf } from "../../typed/ir/ir.js";
 import { subpatternsOf } from "../../typed/ir/visit.js";
 import type * as ast from "../syntax/ast.js";
 import { namesIn } from "../syntax/visit.js";
-import { asKind, BOOL, type Context } from "./context.js";
+import { asKind, BOOL, type Context, readBinding } from "./context.js";
 import { lowerExpr, lowerValue } from "./expressions.js";
 import { asSet, byPosition } from "./sequence-binders.js";
 
@@ -90,9 +90,8 @@ export function lowerBinderOver(set: ir.Expr, binder: ast.Binder, context: Conte
 }
 
 /** Lowers a binder with one pattern: `the x in S: p`. */
-export function lowerBinder(e: ast.ExprNode<"fold" | "the" | "filter">, context: Context): ir.Binder {
-  const condition = e.kind === "fold" ? e.condition : undefined;
-  return lowerSelectingBinder({ pattern: e.pattern, set: lowerValue(e.set, context), condition }, context);
+export function lowerBinder({ pattern, set }: ast.ExprNode<"the" | "filter">, context: Context): ir.Binder {
+  return lowerSelectingBinder({ pattern, set: lowerValue(set, context), condition: undefined }, context);
 }
 
 interface SelectingBinder {
@@ -101,10 +100,48 @@ interface SelectingBinder {
   readonly condition: ast.Expr | undefined;
 }
 
-export function lowerSelectingBinder({ pattern, set, condition }: SelectingBinder, context: Context): ir.Binder {
-  const type = asKind(set.type, "set");
+export function lowerSelectingBinder(written: SelectingBinder, context: Context): ir.Binder {
+  return { set: selectElements(written, context), patterns: [lowerPattern(written.pattern, context)] };
+}
+
+function selectElements(written: SelectingBinder, context: Context): ir.Expr {
+  const { set } = written;
+  const { of } = asKind(set.type, "set");
+  const test = lowerTest(written, context);
+  if (isIrrefutable(test.pattern, of))
+    return test.predicate === undefined ? set : filter(set, test.pattern, test.predicate, test.span);
+  const binding = context.newBinding("", of);
+  return filter(
+    set,
+    { kind: "binding", binding },
+    applyTest(test, readBinding(binding, written.pattern.span)),
+    test.span,
+  );
+}
+
+/** Like `byPosition`, for a binder whose `set` is a sequence. It leaves out the positions of skipped elements. */
+export function selectPositions(written: SelectingBinder, context: Context): ReturnType<typeof byPosition> {
+  const { of } = asKind(written.set.type, "seq");
+  const test = lowerTest(written, context);
+  const all = byPosition(written.set, of, context);
+  if (isIrrefutable(test.pattern, of) && test.predicate === undefined) return all;
+  const { binder, element } = byPosition(written.set, of, context);
+  // An explanation leaves out a part without text.
+  const span = { start: test.span.end, end: test.span.end };
+  const set: ir.Expr = { kind: "filter", type: binder.set.type, span, binder, predicate: applyTest(test, element) };
+  return { ...all, binder: { ...all.binder, set } };
+}
+
+/** An element is taken if it matches the pattern, and the predicate is then true. */
+interface ElementTest {
+  readonly pattern: ir.Pattern;
+  readonly predicate: ir.Expr | undefined;
+  readonly span: Span;
+}
+
+function lowerTest({ pattern, set, condition }: SelectingBinder, context: Context): ElementTest {
   // The names are bound twice: to an element that may be skipped, and to one that is taken.
-  const selected = context.withRebound(namesIn(pattern), () => {
+  return context.withRebound(namesIn(pattern), () => {
     const compared: ComparedPart[] = [];
     const tested = lowerPattern(pattern, context, compared);
     const tests = compared.map((each) => lowerComparison(each, context));
@@ -114,20 +151,16 @@ export function lowerSelectingBinder({ pattern, set, condition }: SelectingBinde
       (right, left) => (right === undefined ? left : { kind: "and", type: BOOL, span, left, right }),
       undefined,
     );
-    if (isIrrefutable(tested, type.of)) {
-      if (predicate === undefined) return set;
-      return filter(set, tested, predicate, span);
-    }
-    const element = context.newBinding("", type.of);
-    const subject: ir.Expr = { kind: "binding", type: type.of, span: pattern.span, binding: element };
-    const arms = [
-      { pattern: tested, body: predicate ?? booleanLiteral(true, span) },
-      { pattern: { kind: "wildcard" as const }, body: booleanLiteral(false, span) },
-    ];
-    const match: ir.Expr = { kind: "match", type: BOOL, span, subject, arms };
-    return filter(set, { kind: "binding", binding: element }, match, span);
+    return { pattern: tested, predicate, span };
   });
-  return { set: selected, patterns: [lowerPattern(pattern, context)] };
+}
+
+function applyTest({ pattern, predicate, span }: ElementTest, subject: ir.Expr): ir.Expr {
+  const arms = [
+    { pattern, body: predicate ?? booleanLiteral(true, span) },
+    { pattern: { kind: "wildcard" as const }, body: booleanLiteral(false, span) },
+  ];
+  return { kind: "match", type: BOOL, span, subject, arms };
 }
 
 function filter(set: ir.Expr, pattern: ir.Pattern, predicate: ir.Expr, span: Span): ir.Expr {
@@ -151,4 +184,19 @@ function isIrrefutable(pattern: ir.Pattern, type: ir.Type): boolean {
   if (type.kind === "variants" ? type.variants.length > 1 : type.kind !== pattern.kind) return false;
   const parts = componentsOf(type);
   return [...subpatternsOf(pattern)].every(([index, inner]) => isIrrefutable(inner, parts[index] ?? type));
+}
+
+/** The head of a `let` that the text does not have. */
+export interface Naming {
+  readonly pattern: ir.Pattern;
+  readonly value: ir.Expr;
+}
+
+export function withNaming(naming: Naming | undefined, body: ir.Expr): ir.Expr {
+  return naming === undefined ? body : { kind: "let", type: body.type, span: body.span, ...naming, body };
+}
+
+/** Returns a `let` that traces do not list. */
+export function namingBlock(naming: Naming | undefined): ir.Block {
+  return naming === undefined ? [] : [{ kind: "let", span: naming.value.span, ...naming, isParameter: true }];
 }

@@ -122,7 +122,7 @@ function addSources(expr: ir.Expr, later: Set<number>, definitions: readonly ir.
     if (usesOf(called, definitions).later.has(called.parameters[at]?.number ?? -1)) addBindings(value, later);
 }
 
-function usesIn(body: ir.Expr, definitions: readonly ir.Definition[]): Uses {
+export function usesIn(body: ir.Expr, definitions: readonly ir.Definition[]): Uses {
   const uses: Uses = { byName: new Set(), primed: new Set(), later: new Set() };
   eachExpr(body, (operator) => {
     if (!isPrime(operator) && ownLevelOf(operator) !== "temporal") return;

@@ -4,6 +4,7 @@ import type { DefinitionSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { asKind, type Context, lookUp } from "./context.js";
 import { asArgument, lowerExpr, type NodeBase } from "./expressions.js";
+import { withPatternsOf } from "./pattern-parameters.js";
 import { isAlwaysInType, withAnyBounds } from "./range-checks.js";
 
 /*
@@ -22,8 +23,9 @@ export function lowerComponent(members: readonly DefinitionSymbol[], context: Co
   for (const [use, symbol] of definitionUses(bodies, context.typed.resolved.symbolOf))
     if (members.includes(symbol)) context.recursiveUses.set(use, first + members.indexOf(symbol));
   for (const [at, head] of heads.entries()) {
-    const body = bodies[at];
-    if (body !== undefined) context.definitions[first + at] = { ...head, body: lowerAs(body, head.result, context) };
+    const { declaration } = asKind(members[at], "definition");
+    const body = withPatternsOf(declaration, head.parameters, lowerAs(declaration.body, head.result, context), context);
+    context.definitions[first + at] = { ...head, body };
   }
   return first;
 }
@@ -31,6 +33,8 @@ export function lowerComponent(members: readonly DefinitionSymbol[], context: Co
 function headOf(symbol: DefinitionSymbol, context: Context): ir.Definition & { readonly result: ir.Type } {
   const { doc, span } = symbol.declaration;
   const parameters = symbol.declaration.parameters.map((parameter) => {
+    if (parameter.pattern !== undefined)
+      return context.newBinding(parameter.name.text, withAnyBounds(context.patternType(parameter.pattern)));
     const name = asKind(context.symbol(parameter), "binding");
     const binding = context.newBinding(name.name, withAnyBounds(context.bindingType(name)));
     context.alias(name, binding);

@@ -3,6 +3,7 @@ import { type AnySymbol, type DefinitionSymbol, type ProcessSymbol, processNamed
 import type * as ast from "../syntax/ast.js";
 import { asKind, type Context, lookUp, readBinding } from "./context.js";
 import { asFormula, lowerArgument, lowerExpr, lowerPart, type NodeBase } from "./expressions.js";
+import { withPatternsOf } from "./pattern-parameters.js";
 import { lowerCallOfRecursive, lowerComponent } from "./recursion.js";
 import { readTarget } from "./var-parameters.js";
 
@@ -122,8 +123,13 @@ export function lowerDefinition(symbol: DefinitionSymbol, use: ast.Expr, context
   }
   const definition = context.inInstance(substitution, (): ir.Definition => {
     const { declaration } = symbol;
-    const parameters = declaration.parameters.map((parameter) => context.bindingOf(parameter));
-    const body = asFormula(lowerExpr(declaration.body, context), context);
+    const parameters = declaration.parameters.map((parameter) =>
+      parameter.pattern === undefined
+        ? context.bindingOf(parameter)
+        : context.newBinding(parameter.name.text, context.patternType(parameter.pattern)),
+    );
+    const value = asFormula(lowerExpr(declaration.body, context), context);
+    const body = withPatternsOf(declaration, parameters, value, context);
     return { name: symbol.name, parameters, body, doc: declaration.doc, span: declaration.span };
   });
   const index = context.definitions.push(definition) - 1;

@@ -1,12 +1,12 @@
 import type * as ir from "../../typed/ir/ir.js";
-import { eachStatement, hasPart } from "../../typed/ir/visit.js";
 import type { BindingSymbol, ProcessSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { fieldIndex, fieldType, lowerKey, lowerPosition } from "./access.js";
-import { asKind, type Context, lookUp, readBinding } from "./context.js";
+import { asKind, type Context, lookUp } from "./context.js";
 import { asArgument, lowerChecked, lowerExpr, lowerLet, lowerValue } from "./expressions.js";
+import { lowerFor } from "./loops.js";
 import { lowerMailbox, lowerReceive } from "./messages.js";
-import { lowerBinderOver, lowerBinders, lowerPattern } from "./patterns.js";
+import { lowerBinders, lowerPattern, namingBlock } from "./patterns.js";
 import { currentInstance, labelIndex } from "./references.js";
 import { bindVarParameter, type Target } from "./var-parameters.js";
 
@@ -158,41 +158,6 @@ function lowerRoot(target: ast.ExprNode<"name">, context: Context): Target {
   return { ...root, whole, path: [{ kind: "key", key, span: target.span }] };
 }
 
-/** A binder that selects evaluates its set for each pattern. So a set that the body can change gets a `let`. */
-function lowerFor(loop: ast.StatementNode<"for">, lowerBody: () => ir.Block, context: Context): ir.Block {
-  const lowered = loop.binders.map((written) => {
-    const set = lowerValue(written.set, context);
-    return { written, set, binders: lowerBinderOver(set, written, context) };
-  });
-  let body = lowerBody();
-  let pending: ir.Binder[] = [];
-  const close = (): ir.Block =>
-    pending.length > 0 ? [{ kind: "for", span: loop.span, binders: pending, body }] : body;
-  for (const { written, set, binders } of lowered.toReversed()) {
-    if (binders.length === 1 || !hasPart(set, context.definitions, (part) => isChangedBy(body, part, context))) {
-      pending.unshift(...binders);
-      continue;
-    }
-    const binding = context.newBinding("", set.type);
-    pending.unshift(...lowerBinderOver(readBinding(binding, set.span), written, context));
-    body = [{ kind: "let", span: set.span, pattern: { kind: "binding", binding }, value: set }, ...close()];
-    pending = [];
-  }
-  return close();
-}
-
-/** True if the expression is a variable or a channel that the block may change. */
-function isChangedBy(block: ir.Block, expr: ir.Expr, { channelOf, slotOf }: Context): boolean {
-  if (expr.kind !== "variable") return false;
-  const channel = [...channelOf].find(([declaration]) => slotOf.get(declaration) === expr.slot)?.[1];
-  let isChanged = false;
-  const statement = (each: ir.Statement): void => {
-    isChanged ||= "slot" in each ? each.slot === expr.slot : "channel" in each && each.channel === channel;
-  };
-  eachStatement(block, { statement });
-  return isChanged;
-}
-
 /**
  * Lowers the use of a macro to its statements. A parameter is the value that its argument has before the first of them.
  * A `var` parameter is the part of a variable that its argument names then.
@@ -206,6 +171,12 @@ function expandMacro(use: ast.StatementNode<"macro">, context: Context): ir.Bloc
   );
   return context.inMacro(use, () => {
     const bound = given.flatMap((value, i) => {
+      const pattern = parameters[i]?.pattern;
+      if (pattern !== undefined && "kind" in value)
+        return namingBlock({
+          pattern: lowerPattern(pattern, context),
+          value: asArgument(value, context.patternType(pattern)),
+        });
       const parameter = parameters[i] && context.symbol(parameters[i]);
       const symbol = asKind(parameter, "binding");
       return "kind" in value ? bindParameter(symbol, value, context) : bindVarParameter(symbol, value, context);

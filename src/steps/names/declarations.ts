@@ -10,6 +10,7 @@ import { narratedName } from "../syntax/narration.js";
 import { declarationExpressions, labelsIn, repeatedNames, statementsIn, typesIn } from "../syntax/visit.js";
 import { resolveBinders, resolveExpression } from "./expressions.js";
 import { declareStep, resolveComparison } from "./narration.js";
+import { resolvePattern } from "./patterns.js";
 import { resolveStep } from "./processes.js";
 import { bind, globalContext, type NameContext, type NameResolver, nestedContext, type Scope } from "./scope.js";
 import { resolveBlock } from "./statements.js";
@@ -76,7 +77,8 @@ function resolveParameters(r: NameResolver, context: NameContext, parameters: re
   const within = nestedContext(context);
   for (const parameter of parameters) {
     if (parameter.type !== undefined) resolveType(r, context, parameter.type);
-    bind(r, within, parameter, parameter.name.text);
+    if (parameter.pattern === undefined) bind(r, within, parameter, parameter.name.text);
+    else resolvePattern(r, within, parameter.pattern, "let");
   }
   return within;
 }

@@ -51,6 +51,7 @@ export function resolveExpression(r: NameResolver, context: NameContext, e: ast.
       resolveExpression(r, resolveBinders(r, context, e.binders), e.body);
       return;
     case "map":
+    case "seqMap":
       resolveExpression(r, resolveBinders(r, context, e.binders), e.element);
       return;
     case "the":

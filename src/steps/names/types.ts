@@ -1,6 +1,8 @@
 import { suggest } from "../../base/suggest.js";
+import { keywordAsBound } from "../errors/constants.js";
 import { notAType, unknownType } from "../errors/names.js";
 import type * as ast from "../syntax/ast.js";
+import { KEYWORD_NAMES } from "../syntax/tokens.js";
 import { allTypes, typeExpressions } from "../syntax/visit.js";
 import { resolveExpression } from "./expressions.js";
 import { reportRepeatedFields } from "./patterns.js";
@@ -12,7 +14,12 @@ export function resolveType(r: NameResolver, context: NameContext, type: ast.Typ
     if (part.kind === "recordType") reportRepeatedFields(r, part.fields);
     if (part.kind === "variantsType") for (const variant of part.variants) reportRepeatedFields(r, variant.fields);
   }
-  for (const bound of typeExpressions(type)) resolveExpression(r, context, bound);
+  const upperBounds = allTypes([type]).map((part) => part.kind === "rangeType" && part.high);
+  for (const bound of typeExpressions(type)) {
+    const isKeyword = bound.kind === "name" && KEYWORD_NAMES.has(bound.text) && !context.scope.find(bound.text);
+    if (isKeyword && upperBounds.includes(bound)) r.report(keywordAsBound(bound.span, bound.text));
+    else resolveExpression(r, context, bound);
+  }
 }
 
 function resolveTypeName(r: NameResolver, context: NameContext, name: ast.Name): void {
@@ -32,7 +39,8 @@ function resolveTypeName(r: NameResolver, context: NameContext, name: ast.Name):
 
 function foreignType(name: string): string | undefined {
   if (/^bool(ean)?$/i.test(name)) return "bool";
-  if (/^(int(eger)?|nat(ural)?|number)$/i.test(name)) return "int";
+  if (/^nat(ural)?$/i.test(name)) return "0..";
+  if (/^(int(eger)?|number)$/i.test(name)) return "int";
   if (/^(list|array|sequence)$/i.test(name)) return "seq of …";
   return undefined;
 }

@@ -23,7 +23,7 @@ function parametersOf(d: ast.Declaration): readonly string[] {
   switch (d.kind) {
     case "def":
     case "macro":
-      return d.parameters.map(({ name }) => name.text);
+      return d.parameters.flatMap(({ name, pattern }) => (pattern === undefined ? [name.text] : textsIn([pattern])));
     case "action":
     case "show":
       return textsIn(d.parameters.flatMap(({ patterns }) => patterns));

@@ -62,7 +62,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["skip", "`skip` does nothing."],
   ["either", "`either { … } or { … }` gives one step for each branch."],
   ["pick", "`pick x in S { … }` gives one step for each element. If S is empty, the step is not enabled."],
-  ["for", "`for x in S` ranges over all elements, in order. A `for` statement runs within one step."],
+  ["for", "`for x in S` ranges over a set or a sequence, in order. A `for` statement runs within one step."],
   ["while", "`while p { … }` repeats while p is true. Each iteration must reach a label."],
   ["goto", "`goto L` ends the step. The process continues at the label L."],
   ["send, to", "`send m to c[k]` adds a message to a mailbox."],

@@ -120,6 +120,8 @@ export interface MacroDeclaration extends Declared {
 export interface Parameter extends Node {
   /** Present for `var a`: the parameter stands for a variable, or a part of one. */
   readonly isVariable?: true;
+  /** Present for `(a, b): Pair`. `name` then has the text of the pattern, and the parameter has no symbol. */
+  readonly pattern?: Pattern;
   readonly name: Name;
   readonly type: TypeExpr | undefined;
 }

@@ -1,7 +1,7 @@
 import { limits } from "../../base/limits.js";
 import grammar from "./generated/everystep.ohm-bundle.js";
 import { referencesAmong } from "./references.js";
-import type { Token } from "./tokens.js";
+import { KEYWORD_NAMES, type Token } from "./tokens.js";
 
 /* The grammar, with rules that it cannot express itself: a limit of nesting, and which names are macros or aliases. */
 
@@ -121,6 +121,14 @@ intercept("qualifiedType", (_, match) => (hasAliases || declared?.has(ANY_IMPORT
 
 let hasAliases = false;
 
+/* After `const step = 2`, `0..step invariant I: p` has an upper bound. The set of macros then has `=step`. */
+
+intercept("undeclaredWord", ({ inputStream }, match) => {
+  const start = inputStream.pos;
+  if (declared?.has(ANY_IMPORTED) || !match()) return false;
+  return !declared?.has(`=${inputStream.source.slice(start, inputStream.pos)}`);
+});
+
 /** Runs `parse`, in which these macros are known. */
 export function withMacros<T>(macros: ReadonlySet<string>, parse: () => T): T {
   const outer = [declared, hasAliases] as const;
@@ -140,6 +148,8 @@ const DECLARING: ReadonlySet<string> = new Set(["def", "macro", "procedure", "in
 export function macrosIn(tokens: readonly Token[]): ReadonlySet<string> {
   const imports = referencesAmong(tokens).filter(({ kind }) => kind === "import");
   const macros = new Set(imports.map(({ alias }) => importedMacros(alias)));
+  for (const [at, { text }] of tokens.entries())
+    if (KEYWORD_NAMES.has(text) && ["const", "def"].includes(tokens[at - 1]?.text ?? "")) macros.add(`=${text}`);
   let name: string | undefined;
   let depth = 0;
   let before = "";

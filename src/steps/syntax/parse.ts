@@ -43,7 +43,11 @@ export interface SurroundingNames {
 export function parse(source: Source, around?: SurroundingNames): Parsed {
   const repair = (text: Source) => recover(text, "Spec", around?.declared);
   const { tree, diagnostics, repaired } = parseRule(source, "Spec", buildSpec, repair, around?.macros);
-  if (repaired !== undefined) return repairedErrors(diagnostics, repaired, around?.macros);
+  if (repaired !== undefined) {
+    // The uses of a macro remain statements if a repair takes its body for a value.
+    const macros = [source, repaired].flatMap(({ text }) => [...macrosIn(scan(text).tokens)]);
+    return repairedErrors(diagnostics, repaired, around?.macros ?? new Set(macros));
+  }
   if (tree === undefined) return { spec: undefined, diagnostics, repaired: undefined };
   if (diagnostics.length > 0)
     return { spec: undefined, diagnostics, repaired: repairedSpec(tree, tracedText(source.text), diagnostics) };
@@ -58,11 +62,7 @@ export function parseWithoutRecovery(source: Source, { macros }: SurroundingName
 }
 
 /** Returns the errors of a repaired text that only its tree shows. */
-function repairedErrors(
-  found: readonly Diagnostic[],
-  repaired: RepairedText,
-  macros: ReadonlySet<string> | undefined,
-): Parsed {
+function repairedErrors(found: readonly Diagnostic[], repaired: RepairedText, macros: ReadonlySet<string>): Parsed {
   const { tree, diagnostics } = parseRule(new Source("", repaired.text), "Spec", buildSpec, undefined, macros);
   const others = diagnostics.filter(({ span }) => span !== undefined && !isInBrokenPiece(repaired, span));
   const all = [...found, ...others.map((diagnostic) => inOriginal(repaired, diagnostic))];

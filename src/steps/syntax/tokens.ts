@@ -138,3 +138,9 @@ export const SECOND_WORDS: ReadonlyMap<string, readonly string[]> = new Map([
   ["always", ["possible"]],
   ["done", ["when"]],
 ]);
+
+/** The words that begin a declaration, and can also be names. */
+export const KEYWORD_NAMES: ReadonlySet<string> = new Set([
+  ...[...DECLARING].filter((word) => word !== "possible"),
+  ..."assume fair fairness import inductive init narration refines step strongly".split(" "),
+]);

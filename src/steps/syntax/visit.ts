@@ -29,6 +29,7 @@ export function subexpressions(e: ast.Expr): readonly ast.Expr[] {
     case "function":
       return [...e.binders.flatMap(binderExpressions), e.body];
     case "map":
+    case "seqMap":
       return [e.element, ...e.binders.flatMap(binderExpressions)];
     case "the":
       return [e.set, ...comparedIn(e.pattern), e.body];
@@ -92,6 +93,7 @@ export function patternsOf(e: ast.Expr): readonly ast.Pattern[] {
     case "quantifier":
     case "function":
     case "map":
+    case "seqMap":
       return e.binders.flatMap((binder) => binder.patterns);
     case "the":
     case "filter":
@@ -142,7 +144,7 @@ export function boundsIn(d: ast.Declaration): readonly ast.Expr[] {
 export function typeExpressions(t: ast.TypeExpr): readonly ast.Expr[] {
   switch (t.kind) {
     case "rangeType":
-      return [t.low, t.high];
+      return definedOnly([t.low, t.high]);
     case "seqType":
       return [...typeExpressions(t.of), ...(t.max === undefined ? [] : [t.max])];
     case "symmetricType":

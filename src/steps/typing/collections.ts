@@ -2,31 +2,30 @@ import { cover } from "../../base/source.js";
 import { differentParts, orderOfSymmetric } from "../errors/types.js";
 import type * as ast from "../syntax/ast.js";
 import { levelOf } from "../syntax/operator-precedence.js";
-import { allExpressions, namesIn } from "../syntax/visit.js";
+import { allExpressions, binderExpressions, namesIn } from "../syntax/visit.js";
 import { keyOf, unifyKeys } from "./access.js";
 import type { Inference } from "./context.js";
 import { iterateKeysHint, sequenceAsSetHint, sumInsteadHint } from "./error-hints.js";
 import { missingCases } from "./exhaustive-match.js";
 import { check, infer, inferAlternatives } from "./expressions.js";
-import { symmetricTypeIn } from "./infinite-types.js";
+import { symmetricOrderOf } from "./infinite-types.js";
 import { expectedFunction, inferEmptyMap } from "./maps.js";
-import { inferElements, isConstantBound } from "./operators.js";
+import { type Collections, inferElements, isConstantBound } from "./operators.js";
 import { inferPattern } from "./patterns.js";
 import type { Type } from "./typed-spec.js";
-import { BOOL, ERROR_TYPE, optional, setOf, unbounded } from "./unify.js";
+import { BOOL, ERROR_TYPE, optional, seqOf, setOf, unbounded } from "./unify.js";
 
 /** Infers the types over which the patterns of binders range, in order. `where`: "a quantifier". */
 export function inferBinders(
   t: Inference,
   binders: readonly ast.Binder[],
   where: string,
-  mayBeSequence = false,
+  over: Collections = "a set",
 ): readonly Type[] {
   return binders.flatMap((binder) => {
-    const over = mayBeSequence ? "a set or a sequence" : "a set";
     const but = `${where} ${where.startsWith("the ") ? "range" : "ranges"} over ${over}`;
-    const advice = where === "`for`" ? iterateKeysHint : sequenceAsSetHint;
-    const of = inferElements(t, binder.set, but, undefined, advice, mayBeSequence);
+    const advice = ["`for`", "a sequence comprehension"].includes(where) ? iterateKeysHint : sequenceAsSetHint;
+    const of = inferElements(t, binder.set, but, undefined, advice, over);
     for (const pattern of binder.patterns) inferPattern(t, pattern, of);
     inferCondition(t, binder.condition);
     return binder.patterns.map(() => of);
@@ -43,7 +42,7 @@ function inferComprehension(t: Inference, e: ast.ExprNode<"the" | "filter">, whe
 }
 
 export function inferQuantifier(t: Inference, e: ast.ExprNode<"quantifier">): Type {
-  inferBinders(t, e.binders, `\`${e.quantifier}\``, true);
+  inferBinders(t, e.binders, `\`${e.quantifier}\``, "a set or a sequence");
   check(t, e.body, BOOL, `the condition of a \`${e.quantifier}\` must be a bool`);
   return BOOL;
 }
@@ -65,7 +64,7 @@ export function inferFilter(t: Inference, e: ast.ExprNode<"filter">): Type {
 }
 
 export function inferMap(t: Inference, e: ast.ExprNode<"map">, hint: Type | undefined): Type {
-  inferBinders(t, e.binders, "a set comprehension", true);
+  inferBinders(t, e.binders, "a set comprehension", "a set or a sequence");
   return setOf(infer(t, e.element, elementHint(t, hint, "set")));
 }
 
@@ -79,6 +78,21 @@ export function inferSeq(t: Inference, e: ast.ExprNode<"seq">, hint: Type | unde
   const expected = elementHint(t, hint, "seq");
   const of = unbounded(t.types.prune(inferAll(t, e.elements, "the elements of a sequence", expected)));
   return { kind: "seq", of, max: undefined, isLiteral: true, origin: e.elements.length === 0 ? e : undefined };
+}
+
+/** `[e for x in s]` */
+export function inferSeqMap(t: Inference, e: ast.ExprNode<"seqMap">, hint: Type | undefined): Type {
+  inferBinders(t, e.binders, "a sequence comprehension", "a sequence or a set");
+  t.finalChecks.push(() => {
+    for (const [at, { patterns, set }] of e.binders.entries()) {
+      const symmetric = symmetricOrderOf(t, set);
+      const body = [...e.binders.slice(at + 1).flatMap(binderExpressions), e.element];
+      if (symmetric !== undefined && usesElement(t, patterns, body))
+        t.report(orderOfSymmetric(set.span, "this sequence", symmetric, "for a set, write `{e for x in S}`"));
+    }
+  });
+  const of = inferAll(t, [e.element], "the elements of a sequence", elementHint(t, hint, "seq"));
+  return seqOf(unbounded(t.types.prune(of)), true);
 }
 
 function inferAll(t: Inference, elements: readonly ast.Expr[], what: string, expected: Type | undefined): Type {
@@ -173,19 +187,26 @@ function intendedBody(t: Inference, e: ast.ExprNode<"fold">, type: Type): ast.Ex
 }
 
 /** False if the body is the same for each element, so that only their number matters. */
-function usesElement(t: Inference, { pattern, body }: ast.ExprNode<"fold">): boolean {
-  const own = new Set(namesIn(pattern).map((node) => t.symbol(node)));
-  return allExpressions([body]).some((e) => t.symbol(e)?.kind === "binding" && own.has(t.symbol(e)));
+function usesElement(t: Inference, patterns: readonly ast.Pattern[], body: readonly ast.Expr[]): boolean {
+  const own = new Set(patterns.flatMap(namesIn).map((node) => t.symbol(node)));
+  return allExpressions(body).some((e) => t.symbol(e)?.kind === "binding" && own.has(t.symbol(e)));
 }
 
 /** `fold acc = e0 for x in S: e`: the accumulator has the join of the types of e0 and e. */
 export function inferFold(t: Inference, e: ast.ExprNode<"fold">, hint: Type | undefined): Type {
-  const of = inferElements(t, e.set, "`fold` ranges over a set", undefined, iterateKeysHint);
+  const of = inferElements(
+    t,
+    e.set,
+    "`fold` ranges over a set or a sequence",
+    undefined,
+    iterateKeysHint,
+    "a set or a sequence",
+  );
   inferPattern(t, e.pattern, of);
   inferCondition(t, e.condition);
   t.finalChecks.push(() => {
-    const symmetric = symmetricTypeIn(t, of);
-    if (symmetric !== undefined && usesElement(t, e))
+    const symmetric = symmetricOrderOf(t, e.set);
+    if (symmetric !== undefined && usesElement(t, [e.pattern], [e.body]))
       t.report(orderOfSymmetric(e.set.span, "`fold`", symmetric, sumInsteadHint(e)));
   });
   const accumulator = t.symbol(e.accumulator);

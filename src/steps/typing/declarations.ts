@@ -10,6 +10,7 @@ import { givenType } from "./given-types.js";
 import { requireFinite } from "./infinite-types.js";
 import { inferElements } from "./operators.js";
 import { settleOrdered } from "./order.js";
+import { inferPattern, refuseComparison } from "./patterns.js";
 import { inferRecursive } from "./recursion.js";
 import { inferRefines } from "./refinement.js";
 import { inferBlock, inferTemplate } from "./statements.js";
@@ -166,8 +167,8 @@ export function inferSignature(t: Inference, symbol: DefinitionSymbol | MacroSym
   const firstId = t.types.nextId;
   const firstOrdered = t.ordered.length;
   const { declaration: d } = symbol;
-  const parameters = inferParameters(t, d);
   const reported = t.diagnostics.length;
+  const parameters = inferParameters(t, d);
   const result = inferBody(t, d);
   t.runDeferred();
   markIfOpen(t, [symbol], reported);
@@ -183,6 +184,10 @@ export function inferParameters(t: Inference, d: ast.DefDeclaration | ast.MacroD
     const type = parameter.type === undefined ? startingType(t, parameter) : inferAnnotation(t, parameter.type);
     const binding = t.symbol(parameter);
     if (binding?.kind === "binding") t.bindingType.set(binding, type);
+    if (parameter.pattern !== undefined) {
+      inferPattern(t, parameter.pattern, type);
+      refuseComparison(t, parameter.pattern, "def");
+    }
     return type;
   });
 }

@@ -19,7 +19,7 @@ export class TypeDescriber {
       case "int":
         return t.kind;
       case "range":
-        return `${boundText(t.low)}..${boundText(t.high)}`;
+        return `${boundText(t.low)}..${t.high === undefined ? "" : boundText(t.high)}`;
       case "variants":
       case "symmetric":
         return t.declaration.name.text;

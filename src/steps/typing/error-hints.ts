@@ -40,7 +40,7 @@ export function sumInsteadHint(fold: ast.ExprNode<"fold">): string | undefined {
 
 /** For `fold` and `for`: returns an iteration over the keys. */
 export function iterateKeysHint(t: Inference, e: ast.Expr, type: Type): string | undefined {
-  if (type.kind !== "seq" && (type.kind !== "function" || symmetricTypeIn(t, type.key) !== undefined)) return undefined;
+  if (type.kind !== "function" || symmetricTypeIn(t, type.key) !== undefined) return undefined;
   const key = freeName(KEY_NAMES, isTaken(t));
   const loop = `for ${key} in domain(${shortText(e) ?? "…"})`;
   return `iterate over its keys with \`${loop}\`, and read each value with \`${targetText(e)}[${key}]\``;

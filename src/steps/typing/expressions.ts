@@ -11,6 +11,7 @@ import {
   inferMap,
   inferQuantifier,
   inferSeq,
+  inferSeqMap,
   inferSet,
   inferThe,
 } from "./collections.js";
@@ -111,6 +112,8 @@ function inferKind(t: Inference, e: ast.Expr, hint: Type | undefined): Type {
       return inferFold(t, e, hint);
     case "filter":
       return inferFilter(t, e);
+    case "seqMap":
+      return inferSeqMap(t, e, hint);
     case "map":
       return inferMap(t, e, hint);
     case "set":

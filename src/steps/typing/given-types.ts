@@ -17,7 +17,7 @@ export function givenType(t: Inference, type: ir.Type, span: Span): Type {
     case "int":
       return { kind: type.kind };
     case "range":
-      return { kind: "range", low: bound(type.low), high: bound(type.high) };
+      return { kind: "range", low: bound(type.low), high: type.isOpen ? undefined : bound(type.high) };
     case "variants":
     case "symmetric": {
       const symbol = t.resolved.globals.get(type.name);

@@ -19,6 +19,8 @@ export function whyInfinite(t: Inference, type: Type): string | undefined {
   switch (pruned.kind) {
     case "int":
       return "";
+    case "range":
+      return pruned.high === undefined ? ": it has no upper bound" : undefined;
     case "seq":
       return pruned.max === undefined ? ": a sequence without `max` can be of any length" : whyInfinite(t, pruned.of);
     case "variants":
@@ -42,4 +44,10 @@ export function symmetricTypeIn(t: Inference, type: Type): string | undefined {
   if (pruned.kind === "symmetric") return pruned.declaration.name.text;
   const parts = pruned.kind === "variants" ? variantParts(t, pruned) : partsOf(pruned);
   return parts.map((part) => symmetricTypeIn(t, part)).find((found) => found !== undefined);
+}
+
+/** Returns the symmetric type whose order would decide the order of a loop. A sequence has an order of its own. */
+export function symmetricOrderOf(t: Inference, values: ast.Expr): string | undefined {
+  const type = t.typeOf.get(values);
+  return type !== undefined && t.types.nonOptional(type).kind === "set" ? symmetricTypeIn(t, type) : undefined;
 }

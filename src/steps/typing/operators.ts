@@ -204,21 +204,24 @@ function subsetHint(t: Inference, left: Type, of: Type, isNegated: boolean): str
 /** Returns a replacement for a value of this type, which is no set. Undefined if the general hint is best. */
 export type MismatchHint = (t: Inference, e: ast.Expr, type: Type) => string | undefined;
 
+/** What a name may range over. A value of an undetermined type is taken for the first. */
+export type Collections = "a set" | "a set or a sequence" | "a sequence or a set";
+
 export function inferElements(
   t: Inference,
   e: ast.Expr,
   but: string,
   hint?: Type,
   advice?: MismatchHint,
-  mayBeSequence = false,
+  over: Collections = "a set",
 ): Type {
   const before = t.diagnostics.length;
   const type = t.types.nonOptional(infer(t, e, hint));
-  if (type.kind === "set" || (type.kind === "seq" && mayBeSequence)) return type.of;
+  if (type.kind === "set" || (type.kind === "seq" && over !== "a set")) return type.of;
   if (type === ERROR_TYPE) return ERROR_TYPE;
   if (type.kind === "unknown") {
     const of = t.fresh();
-    t.types.unify(type, setOf(of));
+    t.types.unify(type, over === "a sequence or a set" ? seqOf(of) : setOf(of));
     return of;
   }
   if (t.diagnostics.length > before) return ERROR_TYPE;

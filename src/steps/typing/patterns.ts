@@ -119,8 +119,8 @@ function inferRecordPattern(t: Inference, pattern: Extract<ast.Pattern, { kind: 
     inferPattern(t, inner, requireField(t, name, type) ?? ERROR_TYPE);
 }
 
-/** Refuses `== e` in a pattern that takes a value apart: in `let` and `match`. */
-export function refuseComparison(t: Inference, pattern: ast.Pattern, where: "let" | "match"): void {
+/** Refuses `== e` in a pattern that takes a value apart: in `let`, `match` and the parameters of a `def`. */
+export function refuseComparison(t: Inference, pattern: ast.Pattern, where: "let" | "match" | "def"): void {
   const [value] = comparedIn(pattern);
   if (value !== undefined) t.report(comparesInPattern(value, where));
 }

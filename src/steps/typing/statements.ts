@@ -51,7 +51,7 @@ function inferStatement(t: Inference, s: ast.Statement): void {
       return;
     case "pick":
     case "for":
-      inferBinders(t, s.binders, `\`${s.kind}\``);
+      inferBinders(t, s.binders, `\`${s.kind}\``, s.kind === "for" ? "a set or a sequence" : "a set");
       inferBlock(t, s.body);
       if (s.kind === "for") t.finalChecks.push(() => checkSymmetricFor(t, s));
       return;

@@ -3,7 +3,7 @@ import { type AnySymbol, varArgumentsOf } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { allExpressions, keysOf, rootOf, statementExpressions, statementsIn } from "../syntax/visit.js";
 import type { Inference } from "./context.js";
-import { symmetricTypeIn } from "./infinite-types.js";
+import { symmetricOrderOf } from "./infinite-types.js";
 
 type For = ast.StatementNode<"for">;
 
@@ -13,11 +13,8 @@ type For = ast.StatementNode<"for">;
  */
 export function checkSymmetricFor(t: Inference, loop: For): void {
   for (const binder of loop.binders) {
-    for (const pattern of binder.patterns) {
-      const type = t.patternType.get(pattern);
-      const symmetric = type === undefined ? undefined : symmetricTypeIn(t, type);
-      if (symmetric !== undefined) checkPaths(t, loop, pattern, symmetric);
-    }
+    const symmetric = symmetricOrderOf(t, binder.set);
+    if (symmetric !== undefined) for (const pattern of binder.patterns) checkPaths(t, loop, pattern, symmetric);
   }
 }
 

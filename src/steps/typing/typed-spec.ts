@@ -63,7 +63,7 @@ export interface KeyUse {
 export type Type =
   | { readonly kind: "bool" }
   | { readonly kind: "int" }
-  | { readonly kind: "range"; readonly low: ast.Expr; readonly high: ast.Expr }
+  | { readonly kind: "range"; readonly low: ast.Expr; readonly high: ast.Expr | undefined }
   | { readonly kind: "variants"; readonly declaration: ast.TypeDeclaration }
   | { readonly kind: "symmetric"; readonly declaration: ast.TypeDeclaration }
   | (Updatable & {

@@ -281,7 +281,7 @@ export interface StatementOf {
   assign: { readonly slot: number; readonly path: readonly Access[]; readonly value: Expr };
   when: { readonly condition: Expr };
   assert: { readonly condition: Expr };
-  /** `isParameter`: binds a parameter of a macro, which a trace does not list. */
+  /** `isParameter`: binds a parameter of a macro or the name of a `for`, which a trace does not list. */
   let: { readonly pattern: Pattern; readonly value: Expr; readonly isParameter?: boolean };
   if: { readonly condition: Expr; readonly then: Block; readonly else: Block };
   either: { readonly branches: readonly Block[] };

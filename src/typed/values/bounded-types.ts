@@ -34,6 +34,7 @@ const storedTypes = new WeakMap<Type, Type>();
 export function withBounds(type: Type): Type {
   return cached(storedTypes, type, (fresh) => {
     if (fresh.kind === "int") return { kind: "range", low: MIN_STORED_INT, high: MAX_STORED_INT };
+    if (fresh.kind === "range" && fresh.isOpen) return range(fresh.low, fresh.high);
     return mapComponents(fresh, withBounds);
   });
 }

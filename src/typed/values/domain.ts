@@ -2,7 +2,7 @@ import { Map as ImmutableMap, List } from "immutable";
 import { cached } from "../../base/cached.js";
 import { limits } from "../../base/limits.js";
 import { present } from "../../base/present.js";
-import { MAX_DENSE_KEYS } from "../../engine/types.js";
+import { isUnboundedInt, MAX_DENSE_KEYS } from "../../engine/types.js";
 import { componentsOf, type FieldType, type Type } from "../ir/ir.js";
 import { isSparse, sizeOf } from "../ir/sizes.js";
 import {
@@ -165,7 +165,8 @@ export function domainOf(type: Type): SetValue {
 export function isEnumerable(type: Type): boolean {
   switch (type.kind) {
     case "int":
-      return false;
+    case "range":
+      return !isUnboundedInt(type);
     case "set":
       return sizeOf(type.of) <= MAX_SET_SIZE;
     case "seq":
@@ -186,7 +187,7 @@ export function hasCollections(type: Type): boolean {
 export function magnitudeOf(type: Type): number | undefined {
   if (type.kind === "seq") return magnitudeOfSequences(magnitudeOf(type.of), type.max);
   const parts = componentsOf(type).map(magnitudeOf);
-  if (type.kind === "int" || !parts.every((part) => part !== undefined)) return undefined;
+  if (isUnboundedInt(type) || !parts.every((part) => part !== undefined)) return undefined;
   const [first = 0, second = 0] = parts;
   const ofProduct = (factors: readonly number[]): number => factors.reduce((total, each) => total + each, 0);
   switch (type.kind) {

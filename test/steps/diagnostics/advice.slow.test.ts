@@ -50,6 +50,7 @@ process P(i in Id) { var v: 0..9 = 0  cs: when false }
 action Up(u in Id) { when false }
 `;
 const FILES: Readonly<Record<string, string>> = {
+  "empty.steps": "spec Empty\n",
   "file.steps": "spec Abstract\nvar count: 0..9 = 1\n",
   "process.steps": "spec Three\nprocess P(i in 1..3) { cs: when false }\n",
 };

@@ -55,7 +55,7 @@ invariant Same: forall a, b in c: a == b`);
     expect(symmetry).toMatchObject({ permutations: 6, unreduced: undefined });
   });
 
-  it.each(["pick n in q { skip }", "for n in q { skip }", "assert (fold t = 0 for n in q: t) == 0"])(
+  it.each(["pick n in q { skip }", "assert (the n in q: true) == 1", "assert {n in q: true} == {}"])(
     "is refused in %s",
     (body) => expect(refusal(actionSpec(body, "var q: seq of 1..3 = []"))).toEqual([expect.stringMatching(/^E0301/)]),
   );

@@ -48,11 +48,15 @@ const NOT_DRAWN =
   /^(Import|Narrat|Compar|qualified|Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
 
 /** Rules that only look ahead, and so are in no tree. */
-const LOOKAHEAD = /^(AfterName|StatementStart|leadingWord)/;
+const LOOKAHEAD = /^(AfterName|StatementStart|leadingWord|AfterOpenRange|wordAfterType|undeclaredWord)/;
+
+/** Rules of the random specs in sequence-loops.test.ts. */
+const DRAWN_ELSEWHERE = /^(AtomType_open|Bracket_map|PatternParameter)$/;
 
 test("random specs use every rule of the grammar", () => {
   const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));
-  expect(unusedRules(specs).filter((rule) => !NOT_DRAWN.test(rule) && !LOOKAHEAD.test(rule))).toEqual([]);
+  const excused = [NOT_DRAWN, LOOKAHEAD, DRAWN_ELSEWHERE];
+  expect(unusedRules(specs).filter((rule) => !excused.some((rules) => rules.test(rule)))).toEqual([]);
 });
 
 test("random specs are what the parser reads of their text", async () => {

@@ -46,7 +46,7 @@ export class ValueGrower extends Chance {
       () => ({ kind: "boolType", span }),
       () => ({ kind: "intType", span }),
       () => ({ kind: "namedType", name: this.name(), span }),
-      () => ({ kind: "rangeType", low: this.bound(depth), high: this.bound(depth), span }),
+      () => ({ kind: "rangeType", low: this.bound(depth), high: this.perhaps(() => this.bound(depth)), span }),
       () => ({ kind: "symmetricType", size: this.bound(depth), span }),
     ];
     if (depth <= 0) return this.one(...leaves);
@@ -137,6 +137,7 @@ export class ValueGrower extends Chance {
         span,
       }),
       () => ({ kind: "filter", pattern: pattern(), set: tight(), predicate: inner(), span }),
+      () => ({ kind: "seqMap", element: inner(), binders: binders(), span }),
       () => ({ kind: "map", element: inner(), binders: binders(), hasBraces: true, span }),
       () => ({
         kind: "call",

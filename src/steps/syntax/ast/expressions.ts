@@ -99,6 +99,8 @@ export interface ExprOf {
   };
   /** `[]` is also the empty map. */
   seq: { readonly elements: readonly Expr[] };
+  /** `[e for x in s, y in t]` */
+  seqMap: { readonly element: Expr; readonly binders: readonly Binder[] };
   record: { readonly fields: readonly { readonly name: Name; readonly value: Expr }[] };
   tuple: { readonly items: readonly Expr[] };
   match: { readonly subject: Expr; readonly arms: readonly Arm<Expr>[] };
@@ -158,7 +160,8 @@ export interface Comment extends Node {
 export type TypeExpr =
   | { readonly kind: "boolType"; readonly span: Span }
   | { readonly kind: "intType"; readonly span: Span }
-  | { readonly kind: "rangeType"; readonly span: Span; readonly low: Expr; readonly high: Expr }
+  /** `0..` has no `high`. */
+  | { readonly kind: "rangeType"; readonly span: Span; readonly low: Expr; readonly high: Expr | undefined }
   | { readonly kind: "namedType"; readonly span: Span; readonly name: Name }
   /** Two or more variants, or one with fields. */
   | { readonly kind: "variantsType"; readonly span: Span; readonly variants: readonly VariantDeclaration[] }

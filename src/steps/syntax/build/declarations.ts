@@ -13,6 +13,7 @@ import type {
   VarDeclaration,
 } from "../ast.js";
 import type { EverystepActionDict } from "../generated/everystep.ohm-bundle.js";
+import { patternText } from "../print/expressions.js";
 import { conditionOf, templateOf } from "./expressions.js";
 import { comparisonOf, narratedStepOf } from "./narration.js";
 import {
@@ -22,6 +23,7 @@ import {
   listOf,
   nameOf,
   optional,
+  patternOf,
   spanOf,
   statementOf,
   stepReferenceOf,
@@ -56,13 +58,15 @@ function varOf(phrase: Node): VarDeclaration {
   return { kind: "var", name: nameOf(name), type: typeOf(type), initial: initialOf(initial), ...baseOf(phrase) };
 }
 
+function parameterOf(phrase: Node): Parameter {
+  const rest = { type: optional(phrase.child(2), typeOf), span: spanOf(phrase) };
+  if (phrase.ctorName === "Parameter")
+    return { ...(phrase.child(0).numChildren > 0 && { isVariable: true }), name: nameOf(phrase.child(1)), ...rest };
+  const pattern = patternOf(phrase.child(1));
+  return { pattern, name: { text: patternText(pattern), span: pattern.span }, ...rest };
+}
+
 function parametersOf(phrase: Node): readonly Parameter[] {
-  const parameterOf = (parameter: Node): Parameter => ({
-    ...(parameter.child(0).numChildren > 0 && { isVariable: true }),
-    name: nameOf(parameter.child(1)),
-    type: optional(parameter.child(2), typeOf),
-    span: spanOf(parameter),
-  });
   return optional(phrase, (list) => listOf(list.child(1)).map(parameterOf)) ?? [];
 }
 

@@ -185,6 +185,9 @@ export const expressions: EverystepActionDict<Expr> = {
   Bracket_seq(_open, elements, _close) {
     return exprNode(this, "seq", { elements: listOf(elements).map(exprOf) });
   },
+  Bracket_map(_open, element, _for, binders, _close) {
+    return exprNode(this, "seqMap", { element: exprOf(element), binders: bindersOf(binders) });
+  },
   Bracket_entries(_open, list, others, _close) {
     const entries = listOf(list).map((entry) => ({
       key: exprOf(entry.child(0)),

@@ -61,6 +61,9 @@ export const types: EverystepActionDict<TypeExpr> = {
   AtomType_range(low, _dots, high) {
     return { kind: "rangeType", low: exprOf(low), high: exprOf(high), span: spanOf(this) };
   },
+  AtomType_open(low, _dots) {
+    return { kind: "rangeType", low: exprOf(low), high: undefined, span: spanOf(this) };
+  },
   AtomType_named(name) {
     return { kind: "namedType", name: nameOf(name), span: spanOf(this) };
   },

@@ -20,7 +20,7 @@ import { braced, bracketed, commaSeparated, type SequenceItem, sequence } from "
 import { comparisonDoc, narrationDoc } from "./narration.js";
 import { type Doc, group, join, line, nest } from "./pretty-printer.js";
 import { blockGroup, bodyIndent, inside, statementItems } from "./statements.js";
-import { mayTakeMax, parenthesise, typeDoc } from "./types.js";
+import { lastTypeDoc, mayTakeMax, parenthesise, typeDoc } from "./types.js";
 
 const FAIRNESS = { none: "", weak: "fair ", strong: "strongly fair " };
 
@@ -40,7 +40,7 @@ function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
     case "assume":
       return ["assume ", exprDoc(declaration.condition, ctx)];
     case "type":
-      return [`type ${declaration.name.text} = `, typeDoc(declaration.definition, ctx)];
+      return [`type ${declaration.name.text} = `, lastTypeDoc(declaration.definition, declaration, ctx)];
     case "var":
       return varDoc(declaration, ctx);
     case "init":
@@ -139,11 +139,12 @@ function channelDoc(channel: ChannelDeclaration, ctx: PrintContext): Doc {
   const docs: Doc[] = [`channel ${name.text}`];
   if (key !== undefined) docs.push(": ", typeDoc(key, ctx));
   docs.push(" of ");
-  if (max === undefined) docs.push(typeDoc(message, ctx));
+  const options = (["fifo", "lossy", "duplicating"] as const).filter((option) => channel[option]);
+  if (max === undefined) docs.push(options.length > 0 ? typeDoc(message, ctx) : lastTypeDoc(message, channel, ctx));
   else {
     docs.push(mayTakeMax(message) ? parenthesise(message, ctx) : typeDoc(message, ctx), " max ", exprDoc(max, ctx));
   }
-  for (const option of ["fifo", "lossy", "duplicating"] as const) if (channel[option]) docs.push(`, ${option}`);
+  for (const option of options) docs.push(`, ${option}`);
   return docs;
 }
 

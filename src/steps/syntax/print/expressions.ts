@@ -77,6 +77,8 @@ function uncommentedDoc(expr: Expr, ctx: PrintContext): Doc {
       const doc = [exprDoc(expr.element, ctx), " for ", bindersDoc(expr.binders, ctx)];
       return expr.hasBraces ? ["{", doc, "}"] : doc;
     }
+    case "seqMap":
+      return ["[", exprDoc(expr.element, ctx), " for ", bindersDoc(expr.binders, ctx), "]"];
     case "function":
       return [scopeDoc(["[", bindersDoc(expr.binders, ctx)], expr.binders.at(-1)?.span, expr.body, ctx), "]"];
     case "set":

@@ -1,4 +1,4 @@
-import type { FieldDeclaration, TypeExpr, VariantDeclaration } from "../ast.js";
+import type { FieldDeclaration, Node, TypeExpr, VariantDeclaration } from "../ast.js";
 import type { PrintContext } from "./context.js";
 import { exprDoc } from "./expressions.js";
 import { bracketed } from "./lists.js";
@@ -13,7 +13,7 @@ export function typeDoc(type: TypeExpr, ctx: PrintContext): Doc {
     case "namedType":
       return type.name.text;
     case "rangeType":
-      return [exprDoc(type.low, ctx), "..", exprDoc(type.high, ctx)];
+      return [exprDoc(type.low, ctx), "..", type.high === undefined ? "" : exprDoc(type.high, ctx)];
     case "symmetricType":
       return ["symmetric ", exprDoc(type.size, ctx)];
     case "recordType":
@@ -48,9 +48,11 @@ function isLooserThanOption({ kind }: TypeExpr): boolean {
   return kind === "setType" || kind === "seqType" || kind === "functionType" || kind === "optionType";
 }
 
-/** True if the type ends in a `seq of` without bound, which would take a following `max`. */
+/** True if the type ends in a `seq of` or a range without bound, which may take a following `max`. */
 export function mayTakeMax(type: TypeExpr): boolean {
   switch (type.kind) {
+    case "rangeType":
+      return type.high === undefined;
     case "seqType":
       return type.max === undefined || mayTakeMax(type.of);
     case "setType":
@@ -60,6 +62,19 @@ export function mayTakeMax(type: TypeExpr): boolean {
     default:
       return false;
   }
+}
+
+/** Prints the type at the end of a declaration. `(0..)` keeps its parentheses: the next word might become its bound. */
+export function lastTypeDoc(type: TypeExpr, declaration: Node, ctx: PrintContext): Doc {
+  const last = lastPartOf(type);
+  const isOpen = last.kind === "rangeType" && last.high === undefined;
+  const isBare = ctx.source !== undefined && last.span.end === declaration.span.end;
+  return isOpen && !isBare ? parenthesise(type, ctx) : typeDoc(type, ctx);
+}
+
+function lastPartOf(type: TypeExpr): TypeExpr {
+  if (type.kind === "functionType") return lastPartOf(type.value);
+  return type.kind === "setType" || (type.kind === "seqType" && type.max === undefined) ? lastPartOf(type.of) : type;
 }
 
 export function parenthesise(type: TypeExpr, ctx: PrintContext): Doc {

@@ -8,6 +8,7 @@ import { PHRASES } from "./mistake-tables/phrases.js";
 import { SIGNS } from "./mistake-tables/signs.js";
 import { TYPES, VARIANTS } from "./mistake-tables/types.js";
 import { WORDS } from "./mistake-tables/words.js";
+import { narratedSteps } from "./mistakes/narrated-steps.js";
 import {
   bodiesWithoutBraces,
   calledSteps,
@@ -19,6 +20,8 @@ import {
   missingBody,
   namedFields,
   strayBrackets,
+  undeclaredVariants,
+  valuesInBraces,
 } from "./mistakes/structure.js";
 import {
   missingKeywords,
@@ -296,6 +299,7 @@ function placeholdersFor(line: readonly Token[]): readonly Edit[] {
 /** Tables of phrases, and code for what no pattern of tokens describes. Where two get equally far, the first wins. */
 const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly Repair[]))[] = [
   reservedWordsDeclared,
+  narratedSteps,
   PHRASES,
   foreignComments,
   namedFields,
@@ -303,9 +307,11 @@ const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly 
   malformedSentences,
   SIGNS,
   TYPES,
+  undeclaredVariants,
   WORDS,
   misspeltKeywords,
   calledSteps,
+  valuesInBraces,
   DECLARATIONS,
   misplacedWords,
   unknownOptions,

@@ -94,7 +94,7 @@ function repairTokens(text: string): readonly RepairedToken[] {
   const { tokens } = scan(text);
   for (const [index, token] of tokens.entries()) {
     if (token.span.start < from) continue;
-    if (token.kind === "string" && ["says", "else"].includes(tokens[index - 1]?.text ?? ""))
+    if (token.kind === "string" && ["says", "marks", "by", "else"].includes(tokens[index - 1]?.text ?? ""))
       found.push(...repairTemplate(token.text, token.span.start));
     const repaired = repairJunction(text, tokens, index) ?? repairToken(text, token);
     if (repaired === undefined) continue;

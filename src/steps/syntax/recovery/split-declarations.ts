@@ -19,7 +19,7 @@ export function isDeclarationStart(first: Token, second: Token | undefined): boo
   if (FOREIGN_WORDS.has(first.text.toLowerCase())) return second.kind === "word" && !isReserved(second.text);
   if (WORDS_BEFORE_NAMES.has(first.text)) return second.kind === "word";
   if (first.text === "import") return second.kind === "string";
-  if (first.text === "init") return second.text === "{";
+  if (first.text === "init" || first.text === "narration") return second.text === "{";
   return SECOND_WORDS.get(first.text)?.includes(second.text) ?? false;
 }
 

@@ -162,7 +162,7 @@ function drawValue(type: Type, below: Below, rejected: number): Value {
     case "bool":
       return below(2) === 1;
     case "range":
-      return type.low + below(type.high - type.low + 1);
+      return type.low + below(Math.min(type.high - type.low, type.isOpen ? GREATEST : Number.POSITIVE_INFINITY) + 1);
     case "variants":
     case "record":
     case "tuple": {

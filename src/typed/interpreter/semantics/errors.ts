@@ -147,7 +147,7 @@ function valueText(value: Value): string {
 function typeText(type: Type): string {
   switch (type.kind) {
     case "range":
-      return `in ${type.low}..${type.high}`;
+      return type.isOpen ? `in \`${typeName(type)}\`` : `in ${type.low}..${type.high}`;
     case "int":
       return `in ${MIN_STORED_INT}..${MAX_STORED_INT}`;
     case "option":

@@ -21,7 +21,7 @@ import { tooLarge } from "./errors.js";
 import { evaluate, holds } from "./expressions.js";
 import type { Frame } from "./frame.js";
 import { recordWitness } from "./witnesses.js";
-import { countingCollections, evaluateLoop } from "./work.js";
+import { countingCollections, countWork, evaluateLoop } from "./work.js";
 
 /*
  * Evaluates sets, if possible without building them. A quantifier takes the elements one after another in canonical
@@ -132,6 +132,7 @@ function collect(elements: Elements, set: Expr, frame: Frame): readonly Value[] 
 export function materializeSet(set: Expr, frame: Frame): SetValue {
   if (set.kind === "domain" && !hasCollections(set.of) && sizeOf(set.of) <= MAX_SET_SIZE) return domainOf(set.of);
   const elements = collect(enumerateSet(set, frame), set, frame);
+  countWork(elements.length);
   if (frame.accesses !== undefined) for (const element of elements) recordWitness(set, element, frame);
   return setOfSorted(elements);
 }

@@ -31,7 +31,10 @@ export class InformativeParts {
   /** Adds the informative parts of expressions: names, look-ups and calls, but not literals. */
   addWithin(exprs: readonly Expr[], frame: Frame, also: readonly Expr["kind"][] = []): void {
     for (const expr of exprs) {
-      if (REPORTED.has(expr.kind) || also.includes(expr.kind)) this.add(expr, frame);
+      // Lowering puts a `let` around a `fold` over a computed sequence.
+      const { kind } =
+        expr.kind === "let" && expr.body.span.start === expr.span.start && expr.body.kind === "fold" ? expr.body : expr;
+      if (REPORTED.has(kind) || also.includes(expr.kind)) this.add(expr, frame);
       this.addWithin(evaluableParts(expr), frame, also);
     }
   }

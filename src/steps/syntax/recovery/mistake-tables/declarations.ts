@@ -32,9 +32,6 @@ export const DECLARATIONS: readonly string[] = [
   "process $p ( $a… «, $b…» ) # process $p($a) # process P(i in S, j in S) { skip } # " +
     "E0129 a process has one parameter # " +
     "declare `type Pair = (A, B)`, write `process $p(pair in Pair)`, and in a step `let (a, b) = pair`",
-  "def $f $p… «{» $b⋮ } # def $f = 0 # def f(x) { x } # " +
-    "E0132 the value of a definition is one expression after `=` # " +
-    "write `def $f(…) = e`; braces are for statements: `def $f(…) { x := e }`",
   "$w=action/process/fairness/show $a… ( $p… «$x» : # $w $a($p $x in # action Up(x: S) { n := x } # " +
     "E0133 the parameter `$x` needs a set to range over # write `$x in S`, with a type or a set for `S`",
   "$w=action/process/fairness/show $a… ( $p… «$x» $z=)/, # $w $a($p $x in x$z # action Up(x) { n := x } # " +

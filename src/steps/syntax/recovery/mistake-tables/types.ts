@@ -16,6 +16,8 @@ export const VARIANTS: readonly string[] = [
 
 export const TYPES: readonly string[] = [
   // A type where a set is needed
+  "in «$a=1/x ..» ! # in $a..1 # invariant I: forall x in 0..: true # " +
+    "E0114 the upper bound is missing after `$0` # a range without one is infinite, so it is only a type",
   "in «$v ?» # in $v # invariant I: forall x in T?: true # " +
     "E0152 to use `$0` as the set of its values, give it a name # " +
     "declare `type Choice = $0` and write `Choice` here",
@@ -36,10 +38,9 @@ export const TYPES: readonly string[] = [
   "$c=:/of/-> «{ true , false }» # $c «bool» # var x: {true, false} = true # E0147",
   "$c=:/of/->/= «[ $k… -> $v… ]» # $c «$k -> $v» # var x: [S -> T] = [k in S: 1] # E0147",
   "$c=:/of/->/= «[/{ $a… .. $b… ]/}» # $c «$a..$b» # var x: {0..3} = 1 # E0147",
-  "$c=:/of/-> «{ $v… , $w… }» # $c bool # var c: {red, green} = red # " +
+  "$c=:/of/-> «{ 1 , … }» # $c int # var n: {1, 2} = 1 # E0147 a set of numbers is not a type # write a range: `a..b`",
+  "$c=:/of/-> «{ $v , $w… }» # $c bool # var c: {red, green} = red # " +
     "E0147 variants need a declaration of their own # write `type T = $v | $w|`, and use `T` here",
-  "$c=:/of/-> «$v | $w…» $z==/)/, # $c bool $z # var c: red | green = red # " +
-    "E0147 variants need a declaration of their own # write `type T = $v | $w`, and use `T` here",
   "$c=:/of/-> «( $v | $w… )» # $c bool # var c: (red | green) = red # " +
     "E0147 variants need a declaration of their own # write `type T = $v | $w`, and use `T` here",
   "$c=:/of/->/= «{ $t… }» # $c «set of $t» # var x: {T} = {} # E0147",

@@ -13,7 +13,7 @@ import { DECLARATION_WORDS } from "./words.js";
 /** A head without `{` on its line, if the draft has one closing brace too many. */
 export function headWithoutBrace(failure: ParseFailure): Repair | undefined {
   if (failure.balance >= 0) return undefined;
-  const words = ["action", "process", "init", "model"];
+  const words = ["action", "process", "init", "model", "narration"];
   const head = failure.tokens.findIndex(({ text, span: { start } }) => {
     const before = lineBefore(failure.text, start).trim();
     return words.includes(text) && ["", "fair", "strongly fair"].includes(before);
@@ -23,7 +23,7 @@ export function headWithoutBrace(failure: ParseFailure): Repair | undefined {
   const end = failure.lineEnd(word.span.start);
   if (failure.slice({ start: word.span.start, end }).includes("{")) return undefined;
   const span = { start: end, end };
-  const owner = word.text === "init" ? "init" : `${word.text} ${name.text}`;
+  const owner = ["init", "narration"].includes(word.text) ? word.text : `${word.text} ${name.text}`;
   return { diagnostic: errors.missingBody(span, owner), edits: [insert(end, " { ")] };
 }
 
@@ -152,7 +152,7 @@ export function foreignComments(failure: ParseFailure): readonly Repair[] {
 /** A sentence with malformed expressions: `"n is {n"`, `"{}"`. The grammar accepts the whole sentence or nothing. */
 export function malformedSentences(failure: ParseFailure): readonly Repair[] {
   const { token } = failure;
-  if (token.kind !== "string" || !["says", "else"].includes(failure.before.text)) return [];
+  if (token.kind !== "string" || !["says", "marks", "by", "else"].includes(failure.before.text)) return [];
   const hint = "for a brace itself, write `{{`";
   const holes = [...token.text.replaceAll("{{", "  ").matchAll(/\{[^}]*\}?/g)].map(({ 0: text, index }) => {
     const start = token.span.start + index;
@@ -194,4 +194,56 @@ export function namedFields(failure: ParseFailure): readonly Repair[] {
   const message = `here the fields of \`${variant.text}\` are written in order, without their names`;
   const edits = fields.map((field) => remove(failure.span(field, field + 1)));
   return [{ diagnostic: error("E0149", failure.span(-1, 0), message), edits }];
+}
+
+/** No expression has one of these. */
+const ONLY_IN_STATEMENTS = ":= skip assert either pick while goto send receive".split(" ");
+
+/** `def f(x) { x + 1 }`. If the body seems to have statements, it is a macro, whose errors are those of an action. */
+export function valuesInBraces(failure: ParseFailure): readonly Repair[] {
+  const { head, tokens, index } = failure;
+  if (head?.text !== "def") return [];
+  const name = tokens.indexOf(head) + 1 - index;
+  const afterParameters = (failure.at(name + 1).text === "(" ? (failure.partner(name + 1) ?? name) : name) + 1;
+  const hasResultType = failure.at(afterParameters).text === ":";
+  const open = hasResultType ? 0 : afterParameters;
+  const close = failure.at(open).text === "{" ? failure.partner(open) : undefined;
+  if (close === undefined || open > 0 || close < 0) return [];
+  const body = tokens.slice(index + open + 1, index + close).map(({ text }) => text);
+  if (!hasResultType && body.some((_, at) => isOfStatement(failure, open + 1 + at))) return [];
+  const { text } = failure.at(name);
+  const diagnostic = error("E0132", failure.at(open).span, "the value of a definition is one expression after `=`", {
+    hint: `write \`def ${text}(…) = e\`; braces are for statements: \`def ${text}(…) { x := e }\``,
+  });
+  // Such a body is no expression either: `{ return x }`, `{ if p { 1 } else { 2 } }`.
+  const isForeign = hasResultType || body.includes("return") || ["if", "let", "match"].includes(body[0] ?? "");
+  const edits = isForeign
+    ? [replace(failure.span(open, close), "= 0")]
+    : [replace(failure.at(open).span, "= ("), replace(failure.at(close).span, ")")];
+  return [{ diagnostic, edits }];
+}
+
+/** True if the token at a distance shows a statement. A call of a name with a capital letter is probably a macro. */
+function isOfStatement(failure: ParseFailure, distance: number): boolean {
+  const { text } = failure.at(distance);
+  if (ONLY_IN_STATEMENTS.includes(text)) return true;
+  if (text === "=") return !["let", "fold"].includes(failure.at(distance - 2).text);
+  const isAtStart = failure.isFirstOnLine(distance) || ["{", "}", ";"].includes(failure.at(distance - 1).text);
+  const isCall = /^\p{Lu}/u.test(text) && failure.at(distance + 1).text === "(";
+  const next = failure.at((failure.partner(distance + 1) ?? distance) + 1);
+  const isOperand = next.kind === "symbol" ? !["}", ";"].includes(next.text) : ["and", "or"].includes(next.text);
+  return isAtStart && ((isCall && !isOperand) || ["when", "await", "for"].includes(text));
+}
+
+/** `var c: red | green`, `{kind: get | put}`: variants within another declaration or type. */
+export function undeclaredVariants(failure: ParseFailure): readonly Repair[] {
+  if (failure.token.text !== "|" || failure.before.kind !== "word") return [];
+  let last = -1;
+  while (failure.at(last + 1).text === "|" && failure.at(last + 2).kind === "word")
+    last = (failure.at(last + 3).text === "(" ? failure.partner(last + 3) : undefined) ?? last + 2;
+  const span = failure.span(-1, last);
+  const hint = `write \`type T = ${failure.slice(span).replace(/\s+/g, " ")}\`, and use \`T\` here`;
+  const diagnostic = error("E0147", span, "variants need a declaration of their own", { hint });
+  // Only a type can be `int`, so this repairs no expression.
+  return [{ diagnostic, edits: [replace(span, "int")] }];
 }

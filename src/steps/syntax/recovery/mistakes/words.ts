@@ -27,6 +27,7 @@ export const DECLARATION_WORDS = [
   "show",
   "refines",
   "model",
+  "narration",
 ];
 
 /** Words that begin or join statements and expressions, and are long enough to be recognised if misspelt. */
@@ -87,7 +88,7 @@ export function missingKeywords(failure: ParseFailure): readonly Repair[] {
   });
 }
 
-const EXPECTATIONS = ["holds", "fails", "deadlock", "states", "steps", "depth"];
+const EXPECTATIONS = ["holds", "fails", "deadlock", "states", "steps", "depth", "compare"];
 const CHANNEL_WORDS = ["fifo", "lossy", "duplicating"];
 
 /** A word that is no expectation of a model, or no property of a channel. */
@@ -98,6 +99,7 @@ export function unknownOptions(failure: ParseFailure): readonly Repair[] {
     return [{ diagnostic, edits: [replace(token.span, "fifo")] }];
   }
   if (head?.text !== "model" || failure.depth === 0) return [];
+  if (failure.tokens[failure.lastIndexOf(EXPECTATIONS)]?.text === "compare" && !failure.isFirstOnLine(0)) return [];
   return [before, token].flatMap(({ kind, text, span }) => {
     if (kind !== "word" || EXPECTATIONS.includes(text)) return [];
     const meant = suggest(text, EXPECTATIONS);
@@ -174,7 +176,8 @@ function isBinding(failure: ParseFailure, distance: number): boolean {
   const [before, after] = [failure.at(distance - 1), failure.at(distance + 1)];
   if (DECLARING.has(before.text) && AFTER_DECLARED.has(after.text)) return true;
   if (failure.head?.text === "type" && (before.text === "|" || after.text === "|")) return true;
-  if (failure.head?.text === "def" && ["(", ","].includes(before.text) && after.text === ":") return true;
+  const isInParameters = failure.head?.text === "def" && failure.depthAt(distance) === 1;
+  if (isInParameters && ["(", ","].includes(before.text) && after.text === ":") return true;
   if (LITERALS.has(failure.at(distance).text)) return false;
   return (OPENING.has(before.text) && isBeforeSet(failure, distance)) || isInPattern(failure, distance);
 }

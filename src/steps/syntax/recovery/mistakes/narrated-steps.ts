@@ -1,0 +1,27 @@
+import { error } from "../../../../base/diagnostic.js";
+import { insert, type ParseFailure, type Repair, remove, replace } from "../parse-failure.js";
+
+/** `A(p) says "…"` and `A: "…"` in a narration, and `marks` or `by` outside one. */
+export function narratedSteps(failure: ParseFailure): readonly Repair[] {
+  const { token, before, after, gap } = failure;
+  if (failure.head?.text !== "narration") {
+    if (!["marks", "by"].includes(token.text) || after.kind !== "string") return [];
+    const diagnostic = error("E0136", token.span, `\`${token.text}\` is allowed only in a \`narration\``, {
+      hint: `write \`narration { A ${token.text} "…" }\` for an action, with \`P.L\` in place of \`A\` for a label`,
+    });
+    return [replace(token.span, "says"), replace(token.span, "if true else"), replace(token.span, "else")].map(
+      (edit) => ({ diagnostic, edits: [edit] }),
+    );
+  }
+  if (before.kind !== "word") return [];
+  if (token.text === "(") {
+    const span = failure.span(0, failure.partner(0) ?? 0);
+    const diagnostic = error("E0131", span, `a narration names \`${before.text}\` without parameters`, {
+      hint: "remove them; the sentence can use the parameters by their declared names",
+    });
+    return [{ diagnostic, edits: [remove(span)] }];
+  }
+  const diagnostic = error("E0114", gap, `\`says\` is missing after \`${before.text}\``);
+  if (token.kind === "string") return [{ diagnostic, edits: [insert(gap.end, " says ")] }];
+  return token.text === ":" && after.kind === "string" ? [{ diagnostic, edits: [replace(token.span, " says ")] }] : [];
+}
