@@ -5,7 +5,8 @@ import type { Page } from "playwright-core";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { axeViolations, chromium, expectState, expectText, linkTo, openBrowser, poll } from "./open-browser.js";
 
-const lab = `spec CarPark
+const lab = `/// Keep the cars few.
+spec CarPark
 const Places = 3
 var cars: 0..Places + 1 = 0
 
@@ -56,7 +57,7 @@ const answer = (page: Page, body: string) => replace(page, /def mayEnter = .*/, 
 describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_000 }, () => {
   const opened = openBrowser("/");
 
-  async function open(hash = linkTo(lab), headline = "Not solved"): Promise<Page> {
+  async function open(hash = linkTo(lab), headline = "Not started"): Promise<Page> {
     const page = await opened.open(hash);
     await expectHeadline(page).toBe(headline);
     await page.locator(".cm-content").waitFor();
@@ -65,7 +66,8 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_0
 
   it("shows the handout, and grades what is typed at the cursor", async () => {
     const page = await open();
-    await expectText(page, ".lab .verdict").toContain("One car too many gets in.");
+    await expectText(page, ".lab-task").toMatch(/^Keep the cars few\..*Places = 3$/);
+    expect(await page.locator(".answer-line").last().textContent()).toBe("def mayEnter = true");
     await expectState(page).toBe("State 4 of 4");
     await poll(() => page.locator(".cm-focused").count()).toBe(1);
     expect(await axeViolations(page)).toEqual([]);
@@ -81,7 +83,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_0
     await answer(page, "cars < Places and cars < 3");
     await expectText(page, ".hint-run").toMatch(/hidden model larger/);
     await expectState(page).toBe("State 3 of 3");
-    expect(await page.getByLabel("Places").inputValue()).toBe("5");
+    await expectText(page, ".lab-task").toContain("Places = 5");
     await page.locator(".trace li button").first().click();
     await expectState(page).toBe("State 0 of 3");
     await page.getByLabel("Model").selectOption("tiny");
@@ -98,6 +100,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_0
     const page = await open();
     await replace(page, /invariant Fits.*|\/\/ @.*|model .*/g, "");
     await expectText(page, ".lab .ignored").toMatch(/invariant Fits.* are ignored/);
+    await expectText(page, ".lab .verdict").toContain("One car too many gets in.");
     await expectHeadline(page).toBe("Not solved");
     await expectState(page).toBe("State 4 of 4");
     await answer(page, "missing");
@@ -113,7 +116,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_0
     await page.getByRole("button", { name: "Save …" }).click();
     const link = page.getByRole("textbox", { name: "Link" });
     await poll(() => link.inputValue()).toContain("#1.");
-    await expectText(await open(new URL(await link.inputValue()).hash), ".hint-run").toMatch(/larger/);
+    await expectText(await open(new URL(await link.inputValue()).hash, "Not solved"), ".hint-run").toMatch(/larger/);
     const later = await page.context().newPage();
     await later.goto(opened.address + linkTo(lab));
     await later.getByRole("button", { name: "Restore" }).click();
@@ -133,7 +136,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_0
     await choose((await editorText(page)).replace("= true", "= cars < Places and cars < 3"));
     await expectText(page, ".lab").toMatch(/^Solved.*visible models only/);
     await choose(lab.replace("@exact", "@exakt"));
-    await expectText(page, ".lab").toMatch(/^The lab has errors.*Line 27 of the lab's file.*exakt/);
+    await expectText(page, ".lab").toMatch(/^The lab has errors.*Line 28 of the lab's file.*exakt/);
     await poll(() => editorText(page)).toBe("");
   });
 

@@ -42,7 +42,7 @@ export async function runOfHint(answer: SpecInput, lab: Lab, grade: Grade): Prom
   const answered = withoutHiddenClaims(hint.source, lab);
   let best: HintRun | undefined;
   for (const each of ignored.length === 0 ? [own, answered] : [answered]) {
-    const spec = { ...answer, text: each, model: model.name.text, constants: {}, allClaims: false };
+    const spec = { ...answer, text: each, model: model.name.text, constants: grade.constants ?? {}, allClaims: false };
     const steps = await countReplayed(spec, trace);
     if (steps === undefined || steps <= (best?.steps ?? -1)) continue;
     const editorText = each === own ? answer.text : undefined;

@@ -2,7 +2,7 @@ import type { Diagnostic } from "everystep";
 import { Source } from "../../src/base/source.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
-import { handoutOf } from "../../src/lab/handout.js";
+import { handoutOf, isUntouched } from "../../src/lab/handout.js";
 import type { Grade, Lab } from "../../src/lab/lab.js";
 import { marksIn } from "../../src/lab/marks.js";
 import { readLab } from "../../src/lab/read-lab.js";
@@ -27,6 +27,9 @@ export interface LabReport {
   readonly ignored?: readonly string[];
   /** Names of the declarations that the student writes. */
   readonly exercises?: readonly string[];
+  readonly notes?: readonly string[] | undefined;
+  /** True if the answer is wrong, and still that of the handout. */
+  readonly isUntouched?: boolean;
   readonly isHandout?: boolean;
 }
 
@@ -58,7 +61,8 @@ export async function gradeLab({ spec, lab: text, seconds }: GradeRequest, { sig
     const errors = diagnostics.map((each) => errorOf({ source, ...locateDiagnostic(each, source) }, answer));
     return { status: "broken", cause: "the lab has errors", errors };
   }
-  const grade = await gradeAnswer(lab, answer, { seconds, memory: MEMORY, signal, hint: true });
+  const clock = (): number => performance.now() / 1000;
+  const grade = await gradeAnswer(lab, answer, { seconds, memory: MEMORY, signal, hint: true, clock });
   const report: LabReport = {
     status: grade.status,
     cause: grade.status === "right" ? "your answer passes every model of the lab" : grade.cause,
@@ -68,6 +72,8 @@ export async function gradeLab({ spec, lab: text, seconds }: GradeRequest, { sig
     run: await runOfHint(spec, lab, grade),
     ignored: grade.ignored,
     exercises: lab.exercises.map(({ declaration }) => declaration.name.text),
+    notes: grade.notes,
+    isUntouched: grade.status === "wrong" && isUntouched(lab, spec.text),
     isHandout: !lab.hasSolution,
   };
   if (grade.status !== "limit" && !signal.aborted) latest = { key, report };

@@ -2,8 +2,8 @@ import { isOverlapping, type Source, type Span } from "../base/source.js";
 import type { AnySymbol, ResolvedSpec } from "../steps/names/symbols.js";
 import type { Declaration, Name } from "../steps/syntax/ast.js";
 import { scan } from "../steps/syntax/tokens.js";
-import { variantsIn } from "../steps/syntax/visit.js";
-import type { Answerable, Lab } from "./lab.js";
+import { declarationsOf, variantsIn } from "../steps/syntax/visit.js";
+import type { Answerable, Lab, Trial } from "./lab.js";
 
 /** Returns the global names that a declaration introduces. */
 export function namesOf(d: Declaration): readonly Name[] {
@@ -59,12 +59,35 @@ export function reachedFrom(roots: Iterable<Declaration>, next: (d: Declaration)
   return reached;
 }
 
-/** Returns the declarations of a lab, without the hidden helpers that only its solution uses. */
-export function keptDeclarations({ spec, hidden, exercises, resolved }: Lab): ReadonlySet<Declaration> {
+/** Returns the declarations of a lab, without hidden narration and the hidden helpers that only its solution uses. */
+export function keptDeclarations({ spec, hidden, exercises, resolved, tests }: Lab): ReadonlySet<Declaration> {
   return reachedFrom(
-    spec.declarations.filter((d) => !(hidden.includes(d) && isHelper(d))),
+    [...spec.declarations.filter((d) => !(hidden.includes(d) && (isHelper(d) || d.kind === "narration"))), ...tests],
     (d) => (exercises.some(({ declaration }) => declaration === d) ? [] : usesIn(d, resolved).map(declarationOf)),
   );
+}
+
+/** Returns the models and then the tests of a lab, in the order in which they check an answer. */
+export function trialsOf({ spec, tests }: Lab): readonly Trial[] {
+  return [...declarationsOf(spec.declarations, "model"), ...tests];
+}
+
+/**
+ * Returns the visible narration of the actions and processes that a student writes, with the comments around it. It is
+ * a part of the solution, whose labels and names it uses.
+ */
+export function solutionNarration({ spec, exercises, hidden, source: { text } }: Lab): readonly Span[] {
+  const withComment = (end: number): number =>
+    end + (/^[ \t,;]*(\/\/[^\r\n]*)?/.exec(text.slice(end))?.[0].length ?? 0);
+  const visible = declarationsOf(spec.declarations, "narration").filter((d) => !hidden.includes(d));
+  return visible.flatMap(({ steps, span: whole }) => {
+    const spans = steps.flatMap(({ owner, span }, at) => {
+      if (!exercises.some(({ declaration }) => declaration.name.text === owner.text)) return [];
+      const start = steps[at - 1]?.span.end ?? text.indexOf("{", whole.start) + 1;
+      return [{ start: withComment(start), end: withComment(span.end) }];
+    });
+    return spans.length === steps.length ? [whole] : spans;
+  });
 }
 
 export interface Replacement {

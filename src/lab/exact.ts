@@ -122,8 +122,8 @@ class Walk {
   #extraStep(path: readonly PathState<State>[]): RunComparison {
     const why =
       path.length === 1
-        ? "State 1 should not be an initial state."
-        : `The step to state ${path.length} should not be enabled.`;
+        ? "State 0 should not be an initial state."
+        : `The step to state ${path.length - 1} should not be enabled.`;
     const topic = { lead: "Your answer allows a run that it should forbid." };
     const hint = this.#hints.build("allows", topic, { trace: this.#answer.traceOf(path) }, [why]);
     return { status: "differs", cause: `it allows ${formatRun(path.length - 1)} that the solution forbids`, hint };

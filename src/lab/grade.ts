@@ -1,17 +1,25 @@
+import { cached } from "../base/cached.js";
 import type { Diagnostic } from "../base/diagnostic.js";
+import { present } from "../base/present.js";
 import type { Source } from "../base/source.js";
 import { type CheckOptions, check } from "../check/check.js";
 import { compareExpectations, unreducedOptions } from "../check/expectations.js";
-import type { CheckResult } from "../engine/result.js";
+import type { CheckResult, Finding } from "../engine/result.js";
+import { joinWords } from "../report/phrases.js";
+import { sanitize } from "../report/printable-text.js";
 import { type Compiler, createTreeCompiler } from "../steps/compile.js";
 import type { Model } from "../steps/model.js";
-import { declarationsOf } from "../steps/syntax/visit.js";
 import type { ChosenModel } from "../typed/ir/ir.js";
+import { constantsOf, formatWith } from "./cases.js";
 import { checkQuickly } from "./check-quickly.js";
+import { trialsOf } from "./declarations.js";
 import { compareRuns } from "./exact.js";
 import { findHint } from "./hint.js";
-import { insertAnswer } from "./insert-answer.js";
-import type { Grade, Lab } from "./lab.js";
+import { indent } from "./hint-builder.js";
+import { type AnsweredLab, insertAnswer } from "./insert-answer.js";
+import type { Case, Grade, Lab, Trial } from "./lab.js";
+import { findDeadLabel, suspectFindings, withoutKnown } from "./new-findings.js";
+import { runTest } from "./run-test.js";
 import { Secrets } from "./secrets.js";
 import { takeAnswer } from "./take-answer.js";
 
@@ -20,53 +28,150 @@ export interface GradeOptions extends Pick<CheckOptions, "memory" | "signal" | "
   readonly seconds?: number | undefined;
   /** Finds a run that shows why the answer is wrong. Default true. */
   readonly hint?: boolean | undefined;
+  /** Called before each case of a model or test. */
+  readonly onStage?: ((stage: Stage) => void) | undefined;
+  /** Cases of tests that exceeded a limit in an earlier attempt. They count as too costly. */
+  readonly costly?: readonly Stage[] | undefined;
+  /** Returns seconds, best of processor time. Without it, only the count of evaluated nodes bounds a test. */
+  readonly clock?: (() => number) | undefined;
 }
+
+export interface Stage {
+  readonly model: string;
+  readonly isTest: boolean;
+  /** Continues the cause of a limit: "in the model `b`; `a` passed". */
+  readonly text: string;
+}
+
+/** The time for one test. Built-in functions on large values take long, but count as one node. */
+const TEST_SECONDS = 2;
 
 /**
- * Checks the marked declarations of an answer inside the lab, with each of its models. The limits apply to searches. To
- * end a single evaluation that takes too long, run this in a process or worker of its own.
+ * Checks the marked declarations of an answer inside the lab, with each model and test. The limits apply to searches.
+ * To end a single evaluation that takes too long, run this in a process or worker of its own.
  */
 export async function gradeAnswer(given: Lab, file: Source, options: GradeOptions = {}): Promise<Grade> {
-  const { seconds, hint: isHinted = true, ...limits } = options;
-  const deadline = seconds === undefined ? undefined : performance.now() + seconds * 1000;
-  const remaining = (): CheckOptions => ({
-    ...limits,
-    seconds: deadline === undefined ? undefined : Math.max(0.001, (deadline - performance.now()) / 1000),
-  });
   const taken = takeAnswer(given, file);
   const { ignored } = taken;
-  if ("diagnostics" in taken) return invalid(taken.diagnostics, ignored);
-  const right: Grade = { status: "right", cause: "", diagnostics: [], ignored };
-  const known = rightAnswers.get(given) ?? new Set();
+  if ("diagnostics" in taken) return { ...invalid(taken.diagnostics), ignored };
+  const known = cached(rightAnswers, given, () => new Map<string, Verdict>());
   const key = JSON.stringify([...taken.written, ...taken.helpers].map(({ span }) => taken.source.slice(span)));
-  if (known.has(key)) return right;
-  const { lab, compile } = insertAnswer(given, taken);
-  for (const { name } of declarationsOf(lab.spec.declarations, "model")) {
-    const answer = compile(name.text);
-    if (answer.model?.chosen === undefined) return invalid(answer.diagnostics, ignored);
-    const grade = (status: Grade["status"], cause: string): Grade => {
-      return { status, cause, diagnostics: [], ignored, model: name.text };
-    };
-    const secrets = new Secrets(lab, answer.model);
-    const { result, cause, isCut } = await checkModel(given, answer.model, answer.model.chosen, secrets, remaining);
-    const input = () => {
-      const solution = lab.hasSolution ? solutionOf(lab)({ model: name.text }) : undefined;
-      return { lab, answer, solution, result, options: remaining() };
-    };
-    if (cause !== undefined) {
-      const hint = isHinted ? await findHint(input()) : undefined;
-      return { ...grade("wrong", cause), ...(hint && { hint }) };
-    }
-    const runs = !isCut && lab.exact.has(name.text) ? await compareRuns(input()) : undefined;
-    if (runs?.status === "differs") return { ...grade("wrong", runs.cause), ...(isHinted && { hint: runs.hint }) };
-    if (isCut || runs?.status === "limit") return grade("limit", describeLimit(result, options));
-  }
-  rightAnswers.set(given, known.add(key));
-  return right;
+  const verdict = known.get(key) ?? (await new Grading(given, insertAnswer(given, taken), options).run());
+  if (verdict.status === "right") known.set(key, verdict);
+  return { ...verdict, ignored };
 }
 
-/** The declarations of the answers that were right. In a class, many right answers have the same ones. */
-const rightAnswers = new WeakMap<Lab, Set<string>>();
+type Verdict = Omit<Grade, "ignored">;
+
+/** The grades of right answers, by their declarations. In a class, many right answers have the same ones. */
+const rightAnswers = new WeakMap<Lab, Map<string, Verdict>>();
+
+/** The findings of the solution, by the case of a model. */
+const solutionFindings = new WeakMap<Lab, Map<Case, readonly Finding[]>>();
+
+class Grading {
+  readonly #notes = new Set<string>();
+  readonly #start = performance.now();
+
+  constructor(
+    readonly given: Lab,
+    readonly answered: AnsweredLab,
+    readonly options: GradeOptions,
+  ) {}
+
+  async run(): Promise<Verdict> {
+    const { lab } = this.answered;
+    const { onStage, costly = [], clock = () => 0 } = this.options;
+    const passed: string[] = [];
+    for (const [at, trial] of trialsOf(lab).entries()) {
+      const model = trial.name.text;
+      const end = clock() + TEST_SECONDS;
+      for (const values of present(lab.cases[at])) {
+        const where = `the ${trial.kind === "model" ? "model" : "test"} \`${model}\`${formatWith(values)}`;
+        const text = `in ${where}${passed.length === 0 ? "" : `; ${joinWords(passed)} passed`}`;
+        const isTest = trial.kind !== "model";
+        onStage?.({ model, isTest, text });
+        const isCostly = costly.some((each) => each.text === text);
+        const test = () => (isCostly ? "undecided" : this.#test(trial, values, () => clock() < end));
+        const found = isTest ? test() : await this.#check(model, values);
+        if (found === undefined) continue;
+        if (found === "undecided") {
+          this.#notes.add(`too costly for ${where}, so its later cases were skipped`);
+          break;
+        }
+        if (found.status === "invalid") return found;
+        const cause = found.status === "limit" ? `${found.cause} ${text}` : found.cause + formatWith(values);
+        return { ...found, cause, model, ...(values.length > 0 && { constants: constantsOf(values) }) };
+      }
+      passed.push(`\`${model}\``);
+    }
+    return { status: "right", cause: "", diagnostics: [], ...(this.#notes.size > 0 && { notes: [...this.#notes] }) };
+  }
+
+  readonly #remaining = (): CheckOptions => {
+    const { seconds, memory, signal, engine } = this.options;
+    const spent = (performance.now() - this.#start) / 1000;
+    return { memory, signal, engine, seconds: seconds === undefined ? undefined : Math.max(0.001, seconds - spent) };
+  };
+
+  /** Returns undefined if the answer passes. */
+  async #check(name: string, values: Case): Promise<Verdict | undefined> {
+    const { lab, compile } = this.answered;
+    const answer = compile(name, values);
+    const { model } = answer;
+    if (model?.chosen === undefined) return invalid(answer.diagnostics);
+    const secrets = new Secrets(lab, model);
+    const { result, cause, isCut } = await checkModel(this.given, model, model.chosen, secrets, this.#remaining);
+    const input = () => {
+      const solution = lab.hasSolution ? solutionOf(lab)({ model: name, constants: constantsOf(values) }) : undefined;
+      return { lab, answer, solution, result, options: this.#remaining() };
+    };
+    const limit = (of: CheckResult): Verdict => ({
+      status: "limit",
+      cause: describeLimit(of, this.options),
+      diagnostics: [],
+    });
+    if (cause !== undefined)
+      return this.#wrong(cause, this.options.hint === false ? undefined : await findHint(input()));
+    const runs = !isCut && lab.exact.has(name) ? await compareRuns(input()) : undefined;
+    if (runs?.status === "differs") return this.#wrong(runs.cause, runs.hint);
+    if (isCut || runs?.status === "limit") return limit(result);
+
+    const suspect = suspectFindings(result);
+    const known = cached(solutionFindings, lab, () => new Map<Case, readonly Finding[]>());
+    const solution = suspect.length > 0 && !known.has(values) && input().solution?.model;
+    if (solution) {
+      const own = await checkQuickly(this.given, solution, () => ({ ...this.#remaining(), continue: true }));
+      if (own.cut !== undefined) return limit(own);
+      known.set(values, own.findings);
+    }
+    const findings = withoutKnown(suspect, known.get(values) ?? []);
+    if (lab.hasSolution) for (const finding of findings) this.#notes.add(secrets.finding(finding));
+    const dead = findDeadLabel(findings, model, result);
+    if (dead === undefined) return undefined;
+    const why = `no run reaches the label \`${dead.label}\`, which \`${dead.claim}\` names`;
+    const text = `With your answer, ${why}.\n  The claim checks the work at this label, so do that work there.`;
+    if (lab.hasSolution) return this.#wrong(why, { kind: "forbids", text, result: undefined, source: answer.source });
+    // Only the solution shows whether a right answer reaches the label.
+    this.#notes.add(why);
+    return undefined;
+  }
+
+  #test({ name, doc }: Trial, values: Case, hasTime: () => boolean): Verdict | "undecided" | undefined {
+    const { source } = this.answered;
+    const outcome = runTest(this.answered, name.text, values, hasTime);
+    if (outcome.status !== "failed") return outcome.status === "passed" ? undefined : outcome.status;
+    const { cause, state } = outcome;
+    const given = [...values.map((each) => `${each.name.text} = ${each.text}`), ...state];
+    const where = given.length === 0 ? [] : [`The test has ${given.join(", ")}.`];
+    const text = [`Your answer fails a test: ${cause}.`, ...where, ...indent(doc)].map(sanitize).join("\n");
+    return this.#wrong(cause, { kind: "allows", text, result: undefined, source });
+  }
+
+  #wrong(cause: string, hint: Grade["hint"]): Verdict {
+    return { status: "wrong", cause, diagnostics: [], ...(this.options.hint !== false && hint && { hint }) };
+  }
+}
 
 const solutions = new WeakMap<Lab, Compiler>();
 
@@ -76,8 +181,8 @@ function solutionOf(lab: Lab): Compiler {
   return compiler;
 }
 
-function invalid(diagnostics: readonly Diagnostic[], ignored: readonly string[]): Grade {
-  return { status: "invalid", cause: diagnostics[0]?.message ?? "the answer has errors", diagnostics, ignored };
+function invalid(diagnostics: readonly Diagnostic[]): Verdict {
+  return { status: "invalid", cause: diagnostics[0]?.message ?? "the answer has errors", diagnostics };
 }
 
 interface Checked {

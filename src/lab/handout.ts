@@ -8,12 +8,13 @@ import {
   nestingOf,
   scan,
 } from "../steps/syntax/tokens.js";
-import { type Replacement, replaceSpans } from "./declarations.js";
+import { type Replacement, replaceSpans, solutionNarration } from "./declarations.js";
 import type { Exercise, Lab } from "./lab.js";
 import { marksIn } from "./marks.js";
 
 /** Returns the text for students: without the solution, hidden declarations and their comments. It is a lab too. */
-export function handoutOf({ source, spec, exercises, hidden, hasSolution }: Lab): string {
+export function handoutOf(lab: Lab): string {
+  const { source, spec, exercises, hidden, hasSolution } = lab;
   if (!hasSolution) return source.text;
   const { text } = source;
   const removed = hidden.map((d) => {
@@ -26,11 +27,17 @@ export function handoutOf({ source, spec, exercises, hidden, hasSolution }: Lab)
   const header = lineStart(text, scan(text).tokens[0]?.span.start ?? 0);
   const handout = replaceSpans(text, [
     { span: { start: header, end: header }, text: "// @handout\n" },
-    ...[...removed, ...marks].map((span) => ({ span, text: "" })),
+    ...[...removed, ...marks, ...solutionNarration(lab)].map((span) => ({ span, text: "" })),
     ...exercises.map((exercise) => startOf(exercise, source)),
   ]);
   const lines = handout.replace(/\r?\n([ \t]*\r?\n){2,}/g, "\n\n").trimEnd();
   return `${lines}\n`.replace(/\r?\n/g, text.includes("\r\n") ? "\r\n" : "\n");
+}
+
+/** True if a text is the handout, apart from layout and comments. Of a handout, only a default start is known. */
+export function isUntouched(lab: Lab, text: string): boolean {
+  const codeOf = (each: string): string => JSON.stringify(scan(each).tokens.map((token) => token.text));
+  return codeOf(text) === codeOf(handoutOf({ ...lab, hasSolution: true }));
 }
 
 /** Returns the end of a declaration with its last comments: on its line, and indented more than it below. */

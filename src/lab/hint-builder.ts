@@ -70,7 +70,12 @@ export class HintBuilder {
     const values = constants.map(({ name, value }) => `${name} = ${formatBrief(value, MAX_CONSTANT_LENGTH)}`);
     const { name, doc } = present(this.model.chosen);
     const model = `The model is \`${name}\`${values.length === 0 ? "" : `, with ${values.join(", ")}`}.`;
-    const lines = [lead, ...indent(claim?.doc), model, ...indent(doc), ...(why.length === 0 ? [] : ["", ...why])];
+    const isHidden = (kind: string, text: string): boolean =>
+      this.#input.lab.hidden.some((d) => d.kind === kind && "name" in d && d.name.text === text);
+    // A hint has one comment. If a claim fails only in a hidden model, the model says what is special about it.
+    const isOfClaim = claim?.status === "fails" && (!isHidden("model", name) || isHidden("claim", claim.name));
+    const about = claim?.doc && (isOfClaim || !doc) ? [...indent(claim.doc), model] : [model, ...indent(doc)];
+    const lines = [lead, ...about, ...(why.length === 0 ? [] : ["", ...why])];
     return {
       kind,
       text: lines.map(sanitize).join("\n"),
@@ -105,7 +110,7 @@ export class HintBuilder {
     const instead =
       others.length === 0 ? ["With your answer, it is not enabled."] : ["Your answer does this instead:", ...others];
     return this.build("forbids", topic, { trace: run }, [
-      `In state ${run.states.length}, the solution can take this step:`,
+      `In state ${run.states.length - 1}, the solution can take this step:`,
       ...formatEffect(after.step, effect),
       ...(isBlocked ? ["With your answer, it is blocked:", ...blocked] : instead),
     ]);
@@ -132,6 +137,6 @@ function formatEffect(step: TraceStep, changes: readonly string[]): string[] {
   return [`  ${formatStep(step)}`, ...lines.map((line) => `    ${line}`)];
 }
 
-function indent(comment: string | undefined): string[] {
+export function indent(comment: string | undefined): string[] {
   return (comment?.split("\n") ?? []).filter((line) => line.trim() !== "").map((line) => `  ${line}`);
 }

@@ -179,7 +179,7 @@ class HintFinder {
       return hints.missingStep(topic, run, { step, values: sides.answer.valuesFrom(sides.solution, values) });
     }
     const { name, kind } = claim;
-    const last = run.states.length;
+    const last = run.states.length - 1;
     if (kind === "deadlock") {
       const why = `No step should be enabled in state ${last}, and the run should not count as done there.`;
       const enabled = createStepper(hints.model).steps(present(run.states.at(-1)));
@@ -216,7 +216,9 @@ class HintFinder {
     const blocked = step && stop.kind === "blocked" ? this.#hints.explainBlocked(stop.waits) : [];
     return this.#hints.build("forbids", topic, { trace: run }, [
       "This run follows one of the solution, as far as your process has steps like it.",
-      ...(step && blocked.length > 0 ? [`In state ${run.states.length}, its next step is blocked:`, ...blocked] : []),
+      ...(step && blocked.length > 0
+        ? [`In state ${run.states.length - 1}, its next step is blocked:`, ...blocked]
+        : []),
       ...(goal.length === 0
         ? []
         : [`The run of the solution has ${pluralize(trace.states.length - 1, "step")}, and ends with:`, ...goal]),

@@ -5,9 +5,11 @@ import { UNKNOWN_NAME } from "../steps/errors/names.js";
 import { resolveNames } from "../steps/names/resolve-names.js";
 import type { ResolvedSpec } from "../steps/names/symbols.js";
 import { occurrencesIn } from "../steps/service/occurrences.js";
-import type { Declaration } from "../steps/syntax/ast.js";
+import type { Declaration, MacroDeclaration } from "../steps/syntax/ast.js";
 import { parse } from "../steps/syntax/parse.js";
+import { declarationsOf } from "../steps/syntax/visit.js";
 import { inferTypes } from "../steps/typing/infer-types.js";
+import { constantsOf, modelOf } from "./cases.js";
 import {
   declarationOf,
   headingOf,
@@ -17,12 +19,13 @@ import {
   type Replacement,
   reachedFrom,
   replaceSpans,
+  solutionNarration,
   usesIn,
   wordsIn,
 } from "./declarations.js";
 import * as errors from "./errors.js";
 import { hiddenFiles, withSecretAliases } from "./hidden-imports.js";
-import type { Lab } from "./lab.js";
+import type { Case, Lab } from "./lab.js";
 import { markedLab } from "./read-lab.js";
 import type { TakenAnswer } from "./take-answer.js";
 
@@ -30,8 +33,12 @@ import type { TakenAnswer } from "./take-answer.js";
 export interface AnsweredLab {
   /** The lab itself, with other names where the answer has the same ones. */
   readonly lab: Lab;
+  /** Its text with the answer in it. */
+  readonly source: Source;
   /** Compiles a model. The errors have their `source`, and show nothing that is hidden. */
-  readonly compile: (model: string) => Compilation;
+  readonly compile: (model: string, values?: Case) => Compilation;
+  /** The same for a case of a test. The tests are actions of this model. */
+  readonly compileTest: (values: Case) => Compilation;
 }
 
 /** A declaration in the answered lab. `from`: where it starts in `TakenAnswer.source`, if the student wrote it. */
@@ -47,11 +54,16 @@ export function insertAnswer(original: Lab, answer: TakenAnswer): AnsweredLab {
   const locate = (found: readonly Diagnostic[]) =>
     locateErrors(withoutHiddenImports(found, lab, answer), source, pieces, answer);
   const refuse = (found: readonly Diagnostic[]): AnsweredLab => {
-    return { lab, compile: () => ({ model: undefined, models: [], source, diagnostics: locate(found) }) };
+    const compile = () => ({ model: undefined, models: [], source, diagnostics: locate(found) });
+    return { lab, source, compile, compileTest: compile };
   };
   const parsed = parse(source);
   if (parsed.spec === undefined) return refuse(parsed.diagnostics);
-  const spec = { ...parsed.spec, original: lab.spec.declarations };
+  const tests = declarationsOf(parsed.spec.declarations, "macro").filter((d) =>
+    lab.tests.some(({ name }) => name.text === d.name.text),
+  );
+  const declarations = parsed.spec.declarations.filter((d) => d.kind !== "macro" || !tests.includes(d));
+  const spec = { ...parsed.spec, declarations, original: lab.spec.declarations };
   const resolved = resolveNames(spec, lab.read, source);
   const isWritten = (d: Declaration) => pieces.some((p) => p.from !== undefined && isOverlapping(p.span, d.span));
   const forbidden = forbiddenUses(lab, resolved.resolved, isWritten);
@@ -61,11 +73,27 @@ export function insertAnswer(original: Lab, answer: TakenAnswer): AnsweredLab {
     resolved,
     typed: inferTypes(resolved.resolved),
   });
-  const compile = (model: string): Compilation => {
-    const compilation = compiler({ model });
-    return { ...compilation, diagnostics: locate(compilation.diagnostics.filter(isError)) };
+  const tester = createTreeCompiler({ ...spec, declarations: withTests(declarations, tests, lab) }, source, lab.read);
+  const located = (each: Compilation): Compilation => ({
+    ...each,
+    diagnostics: locate(each.diagnostics.filter(isError)),
+  });
+  return {
+    lab,
+    source,
+    compile: (model, values = []) => located(compiler({ model, constants: constantsOf(values) })),
+    compileTest: (values) => located(tester({ model: modelOf(values).name.text })),
   };
-  return { lab, compile };
+}
+
+/** Adds an action for each test and a model for each case, so that names and types are examined once for all. */
+function withTests(declarations: readonly Declaration[], tests: readonly MacroDeclaration[], lab: Lab): Declaration[] {
+  const models = lab.cases.flat().map(modelOf);
+  return [
+    ...declarations,
+    ...tests.map((d) => ({ ...d, kind: "action", fairness: "none", parameters: [], says: undefined }) as const),
+    ...new Map(models.map((model) => [model.name.text, model])).values(),
+  ];
 }
 
 /**
@@ -96,7 +124,7 @@ function edited(lab: Lab, replacements: readonly Replacement[]): Lab {
   if (replacements.length === 0) return lab;
   const renamed = new Source(lab.source.name, replaceSpans(lab.source.text, replacements));
   const { spec } = parse(renamed);
-  return spec === undefined ? lab : markedLab(spec, renamed, lab.read);
+  return spec === undefined ? lab : { ...markedLab(spec, renamed, lab.read), cases: lab.cases };
 }
 
 /** Replaces the solution, drops the hidden helpers that only it uses, and appends the helpers of the answer. */
@@ -105,6 +133,8 @@ function combine(lab: Lab, answer: TakenAnswer): { readonly source: Source; read
     lab.exercises.map(({ declaration }, at) => [declaration as Declaration, answer.written[at]]),
   );
   const needed = keptDeclarations(lab);
+  const blanks = solutionNarration(lab).map((span) => ({ span, text: lab.source.slice(span).replace(/\S/g, " ") }));
+  const given = new Source(lab.source.name, replaceSpans(lab.source.text, blanks));
   const pieces: Piece[] = [];
   let text = "";
   const add = (d: Declaration, from: Source): void => {
@@ -120,7 +150,7 @@ function combine(lab: Lab, answer: TakenAnswer): { readonly source: Source; read
     copied = d.span.end;
     const written = replaced.get(d);
     if (written !== undefined) add(written, answer.source);
-    else if (needed.has(d)) add(d, lab.source);
+    else if (needed.has(d)) add(d, given);
     // A blank line keeps the documentation of a dropped helper from the next declaration.
     else text += "\n";
   }

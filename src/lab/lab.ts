@@ -3,7 +3,7 @@ import type { Source } from "../base/source.js";
 import type { CheckResult } from "../engine/result.js";
 import type { CompileOptions } from "../steps/compile.js";
 import type { ResolvedSpec } from "../steps/names/symbols.js";
-import type { Declaration, Spec } from "../steps/syntax/ast.js";
+import type { Declaration, Expr, MacroDeclaration, ModelDeclaration, Name, Spec } from "../steps/syntax/ast.js";
 
 /** A spec with marks in comments, such as `// @answer`. `docs/teaching/grading.md` describes them. */
 export interface Lab {
@@ -16,9 +16,19 @@ export interface Lab {
   readonly hidden: readonly Declaration[];
   /** Names of the models in which an answer must allow the runs of the solution, and no others. */
   readonly exact: ReadonlySet<string>;
+  /** The macros that are marked `@test`. They are hidden too. */
+  readonly tests: readonly MacroDeclaration[];
+  /** The cases of each of `trialsOf(lab)`, in the same order. Without `@each`, there is one, which has no values. */
+  readonly cases: readonly (readonly Case[])[];
   /** False for a handout: its marked declarations are only a start. */
   readonly hasSolution: boolean;
 }
+
+/** A model or a test. */
+export type Trial = ModelDeclaration | MacroDeclaration;
+
+/** Values for some constants. */
+export type Case = readonly { readonly name: Name; readonly value: Expr; readonly text: string }[];
 
 export type Answerable = Extract<Declaration, { kind: "def" | "macro" | "action" | "process" | "claim" | "const" }>;
 
@@ -44,8 +54,12 @@ export interface Grade {
   readonly diagnostics: readonly Diagnostic[];
   /** The lab's other declarations that the answer's file changes, such as `invariant Fits`. They have no effect. */
   readonly ignored: readonly string[];
-  /** The first model that shows that the answer is wrong, or that reached a limit. */
+  /** The first model or test that shows that the answer is wrong, or that reached a limit. */
   readonly model?: string;
+  /** The values of its `@each` marks, as text. */
+  readonly constants?: Readonly<Record<string, string>>;
+  /** Of a right answer: its findings that the solution does not have, and the tests for which it is too costly. */
+  readonly notes?: readonly string[];
   readonly hint?: Hint;
 }
 

@@ -1,12 +1,14 @@
 import { type Diagnostic, inTextOrder, isError } from "../base/diagnostic.js";
-import { Source } from "../base/source.js";
+import { present } from "../base/present.js";
+import { isInside, Source } from "../base/source.js";
 import { type CompileOptions, compile, createTreeCompiler } from "../steps/compile.js";
 import { resolveNames } from "../steps/names/resolve-names.js";
 import type { Declaration, Spec } from "../steps/syntax/ast.js";
 import { parse } from "../steps/syntax/parse.js";
 import { isFirstOnLine } from "../steps/syntax/tokens.js";
 import { declarationsOf } from "../steps/syntax/visit.js";
-import { declarationOf, isAnswerable, namesOf, usesIn } from "./declarations.js";
+import { constantsOf, EACH, formatWith, readCases } from "./cases.js";
+import { declarationOf, isAnswerable, namesOf, solutionNarration, trialsOf, usesIn } from "./declarations.js";
 import * as errors from "./errors.js";
 import { handoutOf } from "./handout.js";
 import { importedNames } from "./hidden-imports.js";
@@ -34,7 +36,23 @@ export function readLab(text: string, { name, read }: Pick<CompileOptions, "name
   if (broken !== undefined) return refuse(broken.diagnostics.filter(isError));
 
   const found: Diagnostic[] = [];
-  const lab = markedLab(spec, source, read, (each) => found.push(each));
+  const marked = markedLab(spec, source, read, (each) => found.push(each));
+  if (found.length > 0) return refuse(found);
+  const cases = trialsOf(marked).map((trial, at) => {
+    const all = readCases(marked, trial, present((compilations[at] ?? compilations[0])?.model));
+    if ("code" in all) {
+      found.push(all);
+      return [];
+    }
+    // The values of a set have one type, so one case shows whether they fit.
+    const [first = []] = all;
+    const choice = { model: models[at]?.name.text, constants: constantsOf(first) };
+    const problem = first.length > 0 && compileModel(choice).diagnostics.find(isError);
+    if (problem)
+      found.push(errors.misplacedMark(trial.name.span, `\`@each\` fails${formatWith(first)}: ${problem.message}`));
+    return all;
+  });
+  const lab = { ...marked, cases };
   if (found.length > 0) return refuse(found);
   if (lab.exercises.length === 0) return refuse([errors.incompleteLab(spec.name.span, "answer")]);
   if (models.length === 0) return refuse([errors.incompleteLab(spec.name.span, "model")]);
@@ -46,7 +64,7 @@ export function readLab(text: string, { name, read }: Pick<CompileOptions, "name
 
 type Report = (diagnostic: Diagnostic) => void;
 
-/** Returns the lab that the marks of a spec describe. */
+/** Returns the lab that the marks of a spec describe, without its cases. */
 export function markedLab(spec: Spec, source: Source, read: Lab["read"], report: Report = () => {}): Lab {
   const all = marksIn(source.text);
   const marks = all.flatMap((mark) => {
@@ -58,7 +76,8 @@ export function markedLab(spec: Spec, source: Source, read: Lab["read"], report:
   });
   const marksOf = (d: Declaration, word: string) => marks.filter((mark) => mark.below === d && mark.word === word);
   const marked = (word: string) => spec.declarations.filter((d) => marksOf(d, word).length > 0);
-  const hidden = marked("hidden");
+  const tests = declarationsOf(marked("test"), "macro");
+  const hidden = spec.declarations.filter((d) => marksOf(d, "hidden").length + marksOf(d, "test").length > 0);
   const { resolved } = resolveNames(spec, read, source);
   const visible = [
     ...spec.declarations.flatMap((d) => (hidden.includes(d) ? [] : namesOf(d).map(({ text }) => text))),
@@ -78,10 +97,12 @@ export function markedLab(spec: Spec, source: Source, read: Lab["read"], report:
   for (const { word, span, below } of marks) {
     if (word === "start" && marks.length === all.length && !exercises.some(({ declaration }) => declaration === below))
       report(errors.misplacedMark(span, "`@start` needs `@answer` on the same declaration"));
+    if (word === "each" && !(below?.kind === "model" ? hidden : tests).some((d) => d === below))
+      report(errors.misplacedMark(span, "`@each` needs `@hidden` on its model, or `@test` on its macro"));
     if (word === "exact" && !hasSolution) report(errors.misplacedMark(span, "a handout has no solution to compare"));
   }
   const exact = new Set(declarationsOf(marked("exact"), "model").map(({ name }) => name.text));
-  return { source, spec, resolved, read, exercises, hidden, exact, hasSolution };
+  return { source, spec, resolved, read, exercises, hidden, exact, tests, cases: [], hasSolution };
 }
 
 const ANSWERABLE = { above: "a definition, macro, action, process, claim or constant", fits: isAnswerable };
@@ -92,6 +113,8 @@ const PLACES = new Map<string, { readonly above: string; readonly fits: (d: Decl
   ["start", ANSWERABLE],
   ["hidden", { above: "a declaration", fits: () => true }],
   ["exact", { above: "a model", fits: ({ kind }) => kind === "model" }],
+  ["each", { above: "a model or a test", fits: ({ kind }) => kind === "model" || kind === "macro" }],
+  ["test", { above: "a macro without parameters", fits: (d) => d.kind === "macro" && d.parameters.length === 0 }],
   ["handout", { above: "`spec`", fits: () => false }],
 ]);
 
@@ -109,7 +132,9 @@ function problemOf(mark: Mark, below: Declaration | undefined, spec: Spec, sourc
       : below && below.span.start > span.start && place.fits(below);
   if (!fits || !isFirstOnLine(source, span.start))
     return errors.misplacedMark(span, `\`@${word}\` needs a line of its own above ${place.above}`);
-  if (word === "start" || rest.trim() === "") return undefined;
+  if (word === "each" && !EACH.test(rest.trim()))
+    return errors.misplacedMark(span, "`@each` needs a constant and a set", "write `@each N in 1..9`");
+  if (word === "start" || word === "each" || rest.trim() === "") return undefined;
   if (word !== "answer") return errors.misplacedMark(span, `\`@${word}\` takes no text`, "give each mark a line");
   if (/^uses\s+[^\s,]+(\s*,\s*[^\s,]+)*$/.test(rest.trim())) return undefined;
   return errors.misplacedMark(span, "only a list of names can follow `@answer`", "write `uses a, b` or `uses nothing`");
@@ -124,11 +149,17 @@ function handoutErrors(lab: Lab): readonly Diagnostic[] {
   const { spec, hidden, exercises, resolved, read } = lab;
   const answers = exercises.map(({ declaration }): Declaration => declaration);
   const imported = importedNames(lab, true);
+  const omitted = solutionNarration(lab);
   const named = spec.declarations
     .filter((d) => !hidden.includes(d) && !answers.includes(d))
     .flatMap((d) => usesIn(d, resolved))
+    .filter((use) => !omitted.some((span) => isInside(use.span, span)))
     .filter((use) => hidden.includes(declarationOf(use)) || imported.includes(use.symbol));
   if (named.length > 0) return named.map(({ span, symbol }) => errors.hiddenIsUsed(span, symbol.name));
+  const compared = declarationsOf(spec.declarations, "model")
+    .flatMap((d) => (hidden.includes(d) ? [] : (d.comparison?.model ?? [])))
+    .filter(({ text }) => declarationsOf(hidden, "model").some(({ name }) => name.text === text));
+  if (compared.length > 0) return compared.map(({ span, text }) => errors.hiddenIsUsed(span, text));
   const problem = compile(handoutOf(lab), read && { read }).diagnostics.find(isError);
   const suspect = exercises.find(({ start }) => start === undefined) ?? exercises[0];
   return problem && suspect ? [errors.brokenHandout(suspect.declaration.name.span, problem.message)] : [];

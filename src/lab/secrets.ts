@@ -1,5 +1,7 @@
 import { lineAt } from "../base/sources/locate.js";
-import type { ClaimResult, FaultResult, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
+import type { ClaimResult, FaultResult, Finding, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
+import type { Fault } from "../engine/transition-system.js";
+import { formatFinding } from "../report/findings.js";
 import type { Model } from "../steps/model.js";
 import type { Declaration } from "../steps/syntax/ast.js";
 import { hiddenFiles } from "./hidden-imports.js";
@@ -15,6 +17,7 @@ export class Secrets {
 
   constructor(lab: Lab, model: Model) {
     const keys = new Set(lab.hidden.map((each) => `${each.kind} ${nameOf(each) ?? lab.source.slice(each.span)}`));
+    for (const { name } of lab.tests) keys.add(`action ${name.text}`);
     this.#model = model;
     const files = hiddenFiles(lab);
     this.#hidden = model.tree.spec.declarations.filter((each) => {
@@ -47,14 +50,22 @@ export class Secrets {
   }
 
   fault({ fault, during, step, trace }: FaultResult): FaultResult {
-    const isHidden = this.#hidden.some(({ span }) => span.start <= fault.span.start && fault.span.start < span.end);
+    return { fault: this.error(fault), during, step: step && this.#step(step), trace: this.trace(trace) };
+  }
+
+  error(fault: Fault): Fault {
     const message = fault.kind === "assert" ? "a hidden assertion is false" : CANNOT_EVALUATE;
-    return {
-      fault: isHidden ? { kind: fault.kind, message, span: { start: 0, end: 0 }, parts: [] } : fault,
-      during,
-      step: step && this.#step(step),
-      trace: this.trace(trace),
-    };
+    return this.#covers(fault) ? { kind: fault.kind, message, span: { start: 0, end: 0 }, parts: [] } : fault;
+  }
+
+  /** Returns the sentence of a finding. */
+  finding(finding: Finding): string {
+    if (!this.#covers(finding)) return formatFinding(finding);
+    return `${"claim" in finding ? finding.claim : "a hidden part of the lab"} has the finding "${finding.kind}"`;
+  }
+
+  #covers({ span: { start } }: Fault | Finding): boolean {
+    return this.#hidden.some(({ span }) => span.start <= start && start < span.end);
   }
 
   waits(waits: readonly Wait[]): readonly Wait[] {
@@ -94,14 +105,14 @@ export class Secrets {
 
 const CANNOT_EVALUATE = "a hidden part of the lab cannot be evaluated here";
 
-/** Keeps the actor of a step and its messages. Its sentence, its reads and the names that it binds reveal its text. */
+/** Keeps the name of a step and its messages, without its narration, its statements and the names that it binds. */
 export function withoutText(step: TraceStep): TraceStep {
   return {
     ...step,
     says: undefined,
     effects: undefined,
-    variables: undefined,
     mark: undefined,
+    actor: undefined,
     bindings: [],
     witnesses: undefined,
   };

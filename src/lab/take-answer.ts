@@ -117,11 +117,11 @@ function tokensOf(span: Span, source: Source): string {
     .join(" ");
 }
 
-/** Returns the headings of what differs between the lab and the rest of an answer. Layout and comments do not count. */
+/** Returns the headings of what the rest of an answer changes. Layout, comments and narration do not count. */
 function editsOf(lab: Lab, rest: readonly Declaration[], source: Source, isWhole: boolean): readonly string[] {
   const given = lab.spec.declarations.filter((d) => !lab.exercises.some(({ declaration }) => declaration === d));
   const [inLab, inAnswer] = [new Set(given.map((d) => tokensOf(d.span, lab.source))), new Set(rest.map(headingOf))];
   const changed = rest.filter((d) => !inLab.has(tokensOf(d.span, source)));
   const deleted = isWhole ? given.filter((d) => !lab.hidden.includes(d) && !inAnswer.has(headingOf(d))) : [];
-  return [...new Set([...changed, ...deleted].map(headingOf))];
+  return [...new Set([...changed, ...deleted].filter(({ kind }) => kind !== "narration").map(headingOf))];
 }

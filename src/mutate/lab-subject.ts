@@ -50,7 +50,8 @@ async function checkAnswer(
   baselines: readonly Baseline[],
   limits: Limits,
 ): Promise<Outcome> {
-  const taken = takeAnswer(given, new Source(given.source.name, applyMutant(given.source.text, mutant)));
+  const file = new Source(given.source.name, applyMutant(given.source.text, mutant));
+  const taken = takeAnswer(given, file);
   if ("diagnostics" in taken) return skipped(taken);
   const { lab, compile } = insertAnswer(given, taken);
   const passed: Passed[] = [];
@@ -70,6 +71,11 @@ async function checkAnswer(
     ({ answer: { model }, result }) =>
       model?.chosen && compareExpectations(result, model.chosen).some((e) => !e.passed),
   );
+  if (!isRejectedByCount) {
+    const { status, model, cause } = await gradeAnswer(given, file, { ...limits, hint: false });
+    if (status === "limit") return { status: "undecided", reason: cause };
+    if (status !== "right") return { status: "noticed", by: { kind: "grade", model, message: cause } };
+  }
   const isSame = outcome.effect === "same runs" || outcome.effect === "same counts";
   const other = mutant.isOfFairness ? "other fairness" : isOfClaim(given, mutant) ? "other claim" : undefined;
   return { ...outcome, effect: (isSame && other) || outcome.effect, isRejectedByCount };

@@ -1,8 +1,11 @@
 import type { Mutant } from "./mutant.js";
 
-/** What noticed a mutant. `exact`: a model of a lab that requires the runs of the solution. */
+/**
+ * What noticed a mutant. `exact`: a model of a lab that requires the runs of the solution. `grade`: a test of a lab, a
+ * case of its `@each`, or a label that is never reached.
+ */
 export interface Notice {
-  readonly kind: "claim" | "deadlock" | "assertion" | "error" | "exact";
+  readonly kind: "claim" | "deadlock" | "assertion" | "error" | "exact" | "grade";
   /** The name of the claim. */
   readonly name?: string | undefined;
   readonly model: string | undefined;
@@ -31,6 +34,8 @@ export interface Size {
 export interface Unnoticed extends Size {
   readonly status: "unnoticed";
   readonly effect: Effect;
+  /** In a small model: the initial states and non-stuttering steps that only the original has, and only the mutant. */
+  readonly difference?: { readonly lost: number; readonly added: number } | undefined;
   /** True if the grade of a lab is `wrong` all the same, because of an expected count or length of a trace. */
   readonly isRejectedByCount?: boolean | undefined;
 }

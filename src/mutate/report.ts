@@ -1,7 +1,6 @@
 import type { Source } from "../base/source.js";
 import { groupDigits, joinBlocks, joinWords, pluralize } from "../report/phrases.js";
-import { formatTable, sanitize } from "../report/printable-text.js";
-import { formatLocatedLines, formatPosition } from "../report/source-excerpt.js";
+import { formatTable, sanitize, truncate } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
 import type { Baseline } from "./check-mutant.js";
 import type { Effect, Notice, Outcome, Tried, Unnoticed } from "./outcome.js";
@@ -16,8 +15,12 @@ export interface MutationReport {
 
 const STATUSES: readonly Outcome["status"][] = ["noticed", "unnoticed", "undecided", "skipped", "not checked"];
 
+/** Characters of a line of the spec. */
+const MAX_CODE = 100;
+
 /** What a reader can conclude from each effect. */
-const ADVICE: Readonly<Record<Effect, string>> = {
+const ADVICE: Readonly<Record<Effect | "other runs", string>> = {
+  "other runs": "The change replaces some steps with others. Add a `reachable` for what they must achieve.",
   "more states": "The change allows something new. If that is wrong, add an invariant.",
   "more steps": "The change allows new steps. If they are wrong, add a `step invariant`.",
   "fewer states": "The change rules something out. If that must happen, add a `reachable` or a property.",
@@ -26,13 +29,14 @@ const ADVICE: Readonly<Record<Effect, string>> = {
   "forbids runs": "If these runs must happen, add a `reachable` or a property, or mark the model `@exact`.",
   "other claim": "If this claim is wrong, add a model in which its verdict differs from the solution's.",
   "other fairness": "No checked claim needs this fairness. Add a property that does, or remove it.",
-  "same counts": "As many states and steps as the original: probably no change in behaviour, but read the change.",
-  "same runs": "Exactly the runs of the solution in every model: a right answer, as far as the models show.",
+  "same counts": "As many states and steps as the original. The runs are too many to compare, and may differ.",
+  "same runs": "Exactly the runs of the original, with these constants. Only `--format json` lists these changes.",
 };
 
 const NOTICED_BY: Readonly<Record<Notice["kind"], string>> = {
   claim: "by a claim",
   exact: "by an `@exact` model",
+  grade: "by a `@test`, a case of `@each`, or a label that is never reached",
   deadlock: "by a deadlock",
   assertion: "by an assertion",
   error: "by an error of the spec, such as a value out of range",
@@ -46,33 +50,58 @@ export function totalsOf(tried: readonly Tried[]): Readonly<Record<Outcome["stat
 
 export function formatMutationReport(report: MutationReport, style: Style): string {
   const { source, isLab, baselines, tried } = report;
-  const margin = String(source.lineCount).length;
-  const entry = ({ mutant: { focus, description } }: Tried, note: string): readonly string[] => [
-    `${style.place(formatPosition(source, focus.start))}: ${style.strong(sanitize(description))} (${sanitize(note)})`,
-    ...formatLocatedLines(source, focus, { style, margin, mark: "^", paint: style.caution }).slice(2, 4),
-  ];
+  /** Groups the changes by line. The worst change comes first, with the others of its line. */
   const section = (title: string, noteOf: (outcome: Outcome) => string | false): (readonly string[])[] => {
-    const entries = tried.flatMap((each) => {
-      const note = noteOf(each.outcome);
-      return note === false ? [] : [entry(each, note)];
-    });
-    return entries.length === 0 ? [] : [[style.strong(title)], ...entries];
+    const lines = new Map<number, string[]>();
+    for (const { mutant, outcome } of tried.toSorted((a, b) => weightOf(b, baselines) - weightOf(a, baselines))) {
+      const note = noteOf(outcome);
+      if (note === false) continue;
+      const { line, column } = source.position(mutant.focus.start);
+      const code = truncate(sanitize(source.line(line).trim()), MAX_CODE);
+      const block = lines.get(line) ?? [`${style.place(`${sanitize(source.name)}:${line}`)}: ${code}`];
+      lines.set(line, block);
+      block.push(
+        `  ${style.faint(`column ${column}:`)} ${style.strong(sanitize(mutant.description))} (${sanitize(note)})`,
+      );
+    }
+    return lines.size === 0 ? [] : [[style.strong(title)], ...lines.values()];
   };
   const effects = Object.entries(ADVICE).flatMap(([effect, advice]) => {
-    const count = tried.filter(({ outcome }) => outcome.status === "unnoticed" && outcome.effect === effect).length;
+    const count = tried.filter(
+      ({ outcome }) => outcome.status === "unnoticed" && shownEffect(outcome) === effect,
+    ).length;
     return count === 0 ? [] : [[groupDigits(count), `${effect}:`, advice]];
   });
   return joinBlocks([
     baselines.map((baseline) => sanitize(describeBaseline(baseline, source))),
     ...section(
       isLab ? "No model notices these changes of the solution:" : "No claim notices these changes:",
-      (outcome) => outcome.status === "unnoticed" && describeEffect(outcome, report),
+      (outcome) => outcome.status === "unnoticed" && !isFolded(outcome) && describeEffect(outcome, report),
     ),
     ...section("These changes are undecided:", (outcome) => outcome.status === "undecided" && outcome.reason),
     titled("Unnoticed:", formatTable(effects, [1, 2])),
     titled("Noticed:", formatTable(noticeRows(tried), [1])),
     [style.strong(describeTotals(tried))],
   ]);
+}
+
+/** The comparison of the runs says more than the counts. */
+function shownEffect({ effect, difference }: Unnoticed): keyof typeof ADVICE {
+  if (difference === undefined) return effect;
+  if (difference.lost + difference.added === 0) return "same runs";
+  return effect === "same counts" ? "other runs" : effect;
+}
+
+function isFolded(outcome: Unnoticed): boolean {
+  return shownEffect(outcome) === "same runs" && !outcome.isRejectedByCount;
+}
+
+/** Returns the number of steps that a change loses or adds, or at least the difference of the counts. */
+function weightOf({ outcome }: Tried, baselines: readonly Baseline[]): number {
+  if (outcome.status !== "unnoticed") return 0;
+  const { difference, steps, model } = outcome;
+  if (difference !== undefined) return difference.lost + difference.added;
+  return Math.abs(steps - (baselines.find((each) => each.model === model)?.steps ?? 0));
 }
 
 function titled(title: string, lines: readonly string[]): readonly string[] {
@@ -91,7 +120,9 @@ function describeBaseline({ model, states, steps, claims }: Baseline, source: So
 }
 
 function describeEffect(outcome: Unnoticed, { baselines, isLab }: MutationReport): string {
-  const { effect, model } = outcome;
+  const { effect, model, difference } = outcome;
+  if (difference !== undefined && effect === "same counts")
+    return `other runs: ${pluralize(difference.lost, "step")} lost, ${groupDigits(difference.added)} new`;
   const isAboutCount = /^(?:more|fewer)/.test(effect);
   const counted = effect.endsWith("states") ? "states" : "steps";
   const before = baselines.find((each) => each.model === model)?.[counted] ?? 0;

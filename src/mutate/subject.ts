@@ -1,9 +1,12 @@
+import { present } from "../base/present.js";
 import { type CheckOptions, check } from "../check/check.js";
+import { MAX_TRANSITIONS, transitionsOf } from "../lab/transitions.js";
 import { type Compilation, type CompileOptions, compile, createCompiler } from "../steps/compile.js";
+import type { Model } from "../steps/model.js";
 import { parseOnce } from "../steps/modules/load.js";
 import { type Baseline, baselineOf, checkMutant, describeCut } from "./check-mutant.js";
 import { applyMutant, type Mutant } from "./mutant.js";
-import type { Outcome } from "./outcome.js";
+import type { Outcome, Unnoticed } from "./outcome.js";
 
 export type Limits = Pick<CheckOptions, "maxStates" | "memory" | "signal">;
 
@@ -22,6 +25,7 @@ export interface Subject {
 export function specSubject(text: string, options: CompileOptions & Pick<CheckOptions, "claims">): Subject {
   const { claims } = options;
   const original = parseOnce(text).spec?.declarations;
+  let compare: ReturnType<typeof comparerOf> | undefined;
   return {
     checkOriginal: (limits) => checkOriginals([compile(text, options)], { ...limits, claims }),
     async checkMutant(mutant, [baseline], limits) {
@@ -29,8 +33,23 @@ export function specSubject(text: string, options: CompileOptions & Pick<CheckOp
       const { model, diagnostics } = createCompiler(applyMutant(text, mutant), options, original)(options);
       if (model === undefined) return skipped({ diagnostics });
       const { outcome } = await checkMutant(model, baseline, { ...limits, claims });
-      return outcome.status === "unnoticed" && mutant.isOfFairness ? { ...outcome, effect: "other fairness" } : outcome;
+      if (outcome.status !== "unnoticed") return outcome;
+      if (mutant.isOfFairness) return { ...outcome, effect: "other fairness" };
+      if (Math.max(baseline.steps, outcome.steps) > MAX_TRANSITIONS) return outcome;
+      compare ??= comparerOf(present(compile(text, options).model));
+      return { ...outcome, difference: compare(model) };
     },
+  };
+}
+
+function comparerOf(original: Model): (mutant: Model) => Unnoticed["difference"] {
+  const numbers = new Map<string, number>();
+  const before = transitionsOf(original, numbers);
+  return (mutant) => {
+    const after = before && transitionsOf(mutant, new Map(numbers));
+    if (before === undefined || after === undefined) return undefined;
+    const common = [...after].filter((each) => before.has(each)).length;
+    return { lost: before.size - common, added: after.size - common };
   };
 }
 

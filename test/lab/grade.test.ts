@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { Source } from "../../src/base/source.js";
-import { gradeAnswer } from "../../src/lab/grade.js";
-import { handoutOf } from "../../src/lab/handout.js";
+import { formatGrades } from "../../src/cli/pool/grade-report.js";
+import { gradeAnswer, type Stage } from "../../src/lab/grade.js";
+import { handoutOf, isUntouched } from "../../src/lab/handout.js";
 import type { Lab } from "../../src/lab/lab.js";
 import { readLab } from "../../src/lab/read-lab.js";
 
@@ -194,6 +195,103 @@ model lab { holds Other }`);
   });
 });
 
+describe("cases and tests", () => {
+  const lab = labOf(`${PARK.replace("0..9", "0..Places + 7").replace("model larger", "// @each Places in 3..5\n$&")}
+/// Try large numbers.
+// @test
+// @each Places in {20, 5000, 9000000000}
+def Sizes { pick n in {0, Places - 1, Places} { cars := n  assert mayEnter == (room(n) > 0) } }`);
+
+  test("are not in the handout", () => {
+    expect(handoutOf(lab)).not.toMatch(/@each|@test|Sizes|large/);
+    expect([handoutOf(park), edited("cars < 8")].map((text) => isUntouched(park, text))).toEqual([true, false]);
+  });
+
+  test.each([
+    ["cars < min(Places, 4)", "`Opens` fails with Places = 5"],
+    ["cars < min(Places, Sizes)\ndef Sizes = 99", "`mayEnter` is false with Places = 5000"],
+    ["cars < Places and [1][1 + cars div 9] == 1", "`mayEnter` has an error: position 3 is outside"],
+    ["cars < Places and cars * 1000000000000000 >= 0", "exceeds the limit"],
+    ["cars < Top\nconst Top = [1, 2, 3, 4, 5][Places]", "position 20 is outside"],
+  ])("reject %s", async (body, cause) => {
+    expect(await grade(lab, `def mayEnter = ${body}`)).toMatchObject({
+      status: "wrong",
+      cause: expect.stringContaining(cause),
+    });
+  });
+
+  test("name each stage, and skip one that exceeded a limit", async () => {
+    const file = new Source("answer", "def mayEnter = cars < min(Places, 30)");
+    const stages: Stage[] = [];
+    await gradeAnswer(lab, file, { onStage: (stage) => stages.push(stage) });
+    expect(stages.at(-1)?.text).toBe("in the test `Sizes` with Places = 5000; `lab` and `larger` passed");
+    expect((await gradeAnswer(lab, file, { costly: stages.slice(-1) })).notes).toHaveLength(1);
+  });
+
+  test("give a hint with the state, and without the text of the test", async () => {
+    expect((await grade(lab, "def mayEnter = cars < min(Places, 9)")).hint?.text).toBe(
+      "Your answer fails a test: `mayEnter` is false.\nThe test has Places = 20, cars = 19.\n  Try large numbers.",
+    );
+  });
+
+  test.each([
+    ["exists s in powerset(1..Places): size(s) > cars", 20],
+    ["count(cars) < Places\ndef count(k: int): int = if k == 0 then 0 else 1 + count(k - 1)", 5000],
+    ["cars * cars < Places * Places", 9000000000],
+    ["cars < Top\nconst Top = max({k + 0 for k in 1..Places})", 9000000000],
+  ])("accept %s as far as it can be evaluated", async (body, places) => {
+    const notes = [`too costly for the test \`Sizes\` with Places = ${places}, so its later cases were skipped`];
+    expect(await grade(lab, `def mayEnter = ${body}`)).toMatchObject({ status: "right", notes });
+  });
+});
+
+describe("a process as the answer", () => {
+  const lab = labOf(`spec Door
+var taken: bool = false
+// @answer
+// @start cs: skip
+process P { secret: when not taken  taken := true  cs: taken := false  goto secret }
+process Q { ask: when not taken  taken := true  cs: taken := false  goto ask }
+def isInside = P at cs
+invariant Alone: not (isInside and Q at cs)
+narration {
+  // A secret.
+  P.secret says "locks" // secret too
+  Q.ask says "Q enters"
+}
+model lab { holds Alone }`);
+
+  test("is wrong if it never reaches a label that a claim names", async () => {
+    const text = "process P { work: goto work  cs: skip }";
+    const cause = "no run reaches the label `P.cs`, which `Alone` names";
+    expect(await grade(lab, text)).toMatchObject({ status: "wrong", cause });
+    expect(await grade(labOf(handoutOf(lab)), text)).toMatchObject({ status: "right", notes: [cause] });
+  });
+
+  test("has its other findings as notes, and none of the solution's narration", async () => {
+    expect(handoutOf(lab)).toContain('narration {\n  Q.ask says "Q enters"\n}');
+    const body = "get: when not taken  taken := true  cs: taken := false  goto get  spare: skip";
+    expect(await grade(lab, handoutOf(lab).replace("cs: skip", body))).toMatchObject({
+      status: "right",
+      ignored: [],
+      notes: ["label P.spare is never reached"],
+    });
+  });
+});
+
+test("an answer that reaches a limit has no score", () => {
+  const row = {
+    name: "ada",
+    file: "a",
+    status: "limit",
+    model: "large",
+    cause: "slow",
+    ignored: [],
+    seconds: 1,
+  } as const;
+  expect(formatGrades("lab", [row], "csv")).toContain("ada,,limit,large,slow,,a");
+});
+
 test.each([
   ["// @hidden\nmodel", "// @hiden\nmodel", "E0801"],
   ["// @hidden\nmodel", "/// @hidden\nmodel", "E0801"],
@@ -201,6 +299,18 @@ test.each([
   ["model lab { holds Fits }", "model lab { holds Fits } // @hidden", "E0801"],
   ["var cars", "// @answer\nvar cars", "E0801"],
   ["action Leave", "// @start skip\naction Leave", "E0801"],
+  ["model lab", "// @each Places in 1..2\nmodel lab", "E0801"],
+  ["action Leave", "// @test\naction Leave", "E0801"],
+  ...[
+    "Places",
+    "cars in {1}",
+    "Places in 3",
+    "Places in {cars}",
+    "Places in 1..",
+    "Places in {true}",
+    "Places in 0..1000",
+  ].map((rest): [string, string, string] => ["model larger", `// @each ${rest}\nmodel larger`, "E0801"]),
+  ["{ holds Fits }", '{ holds Fits  compare "Both" with larger }', "E0803"],
   ["uses cars, Places", "cars", "E0801"],
   [/\/\/ @(answer|start).*\n/g, "", "E0802"],
   ["Fits, Opens", "Fits", "E0802"],

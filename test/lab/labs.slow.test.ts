@@ -57,6 +57,14 @@ it("has answers for every lab, and a cause for every file", () => {
   expect(specsIn("test/lab/answers").map(nameOf).sort()).toEqual(Object.keys(files).sort());
 });
 
+it("accepts a quorum that is defined by overlap, which takes exponential time", async () => {
+  const text = `def isEnough(votes: int) =
+    forall a, b in powerset(Server): size(a) >= votes and size(b) >= votes => a intersect b != {}`;
+  const lab = labOf(textOf("docs/teaching/labs/7-quorum.steps"));
+  const notes = [expect.stringContaining("too costly for the test `Sizes`")];
+  expect(await gradeAnswer(lab, new Source("answer.steps", text))).toMatchObject({ status: "right", notes });
+});
+
 describe.each(Object.entries(answers))("lab %s", (name, { form, right, wrong, rightMutants = {} }) => {
   const text = textOf(`docs/teaching/labs/${name}.steps`);
   const lab = labOf(text);
@@ -65,7 +73,8 @@ describe.each(Object.entries(answers))("lab %s", (name, { form, right, wrong, ri
   it("accepts its solution and rejects its start, also as a handout", async () => {
     const handout = handoutOf(lab);
     for (const each of [lab, labOf(handout)]) {
-      expect(await verdictOf(each, text)).toBe("right");
+      const { status, notes } = await grade(each, text);
+      expect([status, notes]).toEqual(["right", undefined]);
       expect((await grade(each, handout)).status).toBe("wrong");
     }
   });

@@ -28,15 +28,27 @@ export function LabResult({ session, spec, report }: LabProps) {
       </div>
     );
   }
+  if (report.isUntouched) {
+    return (
+      <div class="lab">
+        <div class="verdict" role="status">
+          <strong>Not started</strong>
+          <Sentence text={`Write ${listOf(exercises)} at the mark in the editor, then choose Check.`} />
+          {report.run && <Sentence text="The steps show what goes wrong without your answer." kind="comment" />}
+        </div>
+      </div>
+    );
+  }
+  const [lead = `${cause.charAt(0).toUpperCase()}${cause.slice(1)}.`, ...lines] = hint?.split(/\n+/) ?? [];
   const headline = status === "right" ? "Solved" : status === "broken" ? "The lab has errors" : "Not solved";
   return (
     <div class="lab">
       <div class={`verdict ${TONES[status]}`} role="status">
         <strong>{headline}</strong>
-        {errors.length === 0 && <Sentence text={`${cause.charAt(0).toUpperCase()}${cause.slice(1)}.`} />}
+        {errors.length === 0 && <Sentence text={lead} />}
         {errors.length > 0 && <SpecErrors session={session} errors={errors} />}
         {comment && <Sentence text={comment} kind="comment" />}
-        {hint?.split(/\n+/).map((line, at) => (
+        {lines.map((line, at) => (
           <Sentence key={at} text={line} kind={line.startsWith(" ") ? "comment indented" : "comment"} />
         ))}
         {status === "wrong" && (
@@ -49,16 +61,14 @@ export function LabResult({ session, spec, report }: LabProps) {
         {report.run && <HintRun session={session} run={report.run} />}
         {ignored.length > 0 && (
           <p class="ignored">
-            <Prose text={`Your edits of ${listOf(ignored)} are ignored.`} />
-          </p>
-        )}
-        {exercises.length > 0 && (
-          <p class="task">
             <Prose
-              text={`You write ${listOf(exercises)}, and any helpers. Edits of other declarations and of marks are ignored.`}
+              text={`Your edits of ${listOf(ignored)} are ignored. You write ${listOf(exercises)}, and any helpers.`}
             />
           </p>
         )}
+        {report.notes?.map((note) => (
+          <Sentence key={note} text={`Note: ${note}.`} kind="comment" />
+        ))}
         {report.isHandout && (
           <p>This file is a handout, so Solved covers its visible models only. The teacher may have more.</p>
         )}

@@ -1,6 +1,6 @@
 import { Source } from "../../base/source.js";
 import { type StoredFile, storedReader } from "../../base/sources/read-log.js";
-import { gradeAnswer } from "../../lab/grade.js";
+import { gradeAnswer, type Stage } from "../../lab/grade.js";
 import { formatHint } from "../../lab/hint-text.js";
 import type { Hint } from "../../lab/lab.js";
 import { readLab } from "../../lab/read-lab.js";
@@ -22,6 +22,7 @@ export interface GradeJob {
   /** Undefined for the lab's own solution. */
   readonly answer: { readonly file: string; readonly text: string } | undefined;
   readonly hasDetails: boolean;
+  readonly costly?: readonly Stage[];
 }
 
 /** Number of diagnostics that are reported for one answer. */
@@ -32,9 +33,10 @@ export function prepareGrading({ path, text, files, isColoured }: GradeSetup): J
   const { lab } = readLab(text, { name: path, read: storedReader(files) });
   if (lab === undefined) throw new Error("the lab has errors");
   const style = isColoured ? coloured : plain;
-  return async ({ answer, hasDetails }, { memory }) => {
+  return async ({ answer, hasDetails, costly }, { memory }, onStage) => {
     const source = answer === undefined ? lab.source : new Source(answer.file, answer.text);
-    const { diagnostics: all, hint, ...grade } = await gradeAnswer(lab, source, { memory, hint: hasDetails });
+    const options = { memory, hint: hasDetails, onStage, costly, clock: () => process.cpuUsage().user / 1e6 };
+    const { diagnostics: all, hint, ...grade } = await gradeAnswer(lab, source, options);
     if (!hasDetails) return grade;
     const diagnostics = all.slice(0, MAX_DIAGNOSTICS);
     const texts = diagnostics.map((diagnostic) => formatDiagnostic(diagnostic, source, style));

@@ -11,7 +11,7 @@ import type { Absence } from "./grade-answers.js";
 import type { GradeFormat } from "./grade-command.js";
 
 /** A `Grade` as plain data. `crashed`: a bug of Everystep, or a signal, ended the process that graded the answer. */
-export interface Verdict extends Pick<Grade, "cause" | "ignored" | "model"> {
+export interface Verdict extends Pick<Grade, "cause" | "ignored" | "model" | "constants" | "notes"> {
   readonly status: Grade["status"] | Absence["status"] | "crashed";
   readonly diagnostics?: readonly DiagnosticJson[];
   readonly hint?: Pick<Hint, "kind" | "text"> & { readonly result: CheckDocument | undefined };
@@ -63,10 +63,12 @@ export function formatGrades(lab: string, rows: readonly GradeRow[], format: Gra
   }
 }
 
-function toCells({ name, status, model = "", cause, ignored, file }: GradeRow): string[] {
+function toCells({ name, status, model = "", cause, notes = [], ignored, file }: GradeRow): string[] {
   // A spreadsheet reads these two words as truth values.
   const text = /^(true|false)$/i.test(name) ? `'${name}` : name;
-  return [text, status === "right" ? "1" : "0", status, model, truncate(cause, MAX_CAUSE), ignored.join(", "), file];
+  // An answer that reached a limit may be right, so a teacher has to decide.
+  const score = status === "right" ? "1" : status === "limit" ? "" : "0";
+  return [text, score, status, model, truncate(cause || notes.join("; "), MAX_CAUSE), ignored.join(", "), file];
 }
 
 /** Returns the width of the names, for `formatRow`. */
@@ -76,19 +78,20 @@ export function measureColumn(rows: readonly { readonly name: string }[]): numbe
 
 /** Formats a row of the table, with its details below it. */
 export function formatRow(row: GradeRow, column: number, style: Style): string {
-  const [mark, paint] = row.status === "right" ? ["✓", style.good] : ["✗", style.bad];
+  const [mark, paint] =
+    row.status === "right" ? ["✓", style.good] : row.status === "limit" ? ["?", style.caution] : ["✗", style.bad];
   const remark = remarkOf(row);
   const status = remark === "" ? paint(row.status) : `${paint(row.status.padEnd("unreadable".length))}  ${remark}`;
   const details = row.details === undefined ? "" : `\n${row.details.replace(/^(?=.)/gm, "    ")}\n\n`;
   return `${paint(mark)} ${padToWidth(sanitize(row.name), column)}  ${status}\n${details}`;
 }
 
-/** Returns the cause, and the changes that had no effect, on one line. */
-function remarkOf({ cause, ignored }: Verdict): string {
+/** Returns the cause, the notes, and the changes that had no effect, on one line. */
+function remarkOf({ cause, notes = [], ignored }: Verdict): string {
   const listed = ignored.slice(0, MAX_IGNORED);
   if (ignored.length > MAX_IGNORED) listed.push(`${ignored.length - MAX_IGNORED} more`);
   const note = listed.length === 0 ? "" : `ignored changes to ${joinWords(listed)}`;
-  const parts = [cause, note].filter((part) => part !== "");
+  const parts = [cause, notes.join("; "), note].filter((part) => part !== "");
   return sanitize(parts.map((part) => truncate(part, MAX_CAUSE)).join("; "));
 }
 

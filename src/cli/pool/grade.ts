@@ -21,7 +21,7 @@ import { sanitize } from "../../report/printable-text.js";
 import { plain } from "../../report/style.js";
 import { otherFiles } from "../../steps/syntax/spec-graph.js";
 import { type ExitStatus, status } from "../exit-status.js";
-import { styleFor, writeError, writeOut } from "../terminal.js";
+import { quoteForShell, styleFor, writeError, writeOut } from "../terminal.js";
 import { findSubmissions, isSameInode, type Submission } from "./grade-answers.js";
 import type { GradeFormat } from "./grade-command.js";
 import type { GradeJob, GradeSetup } from "./grade-job.js";
@@ -40,6 +40,9 @@ export interface GradeCommand {
   readonly root: string | undefined;
   readonly handout: boolean | undefined;
 }
+
+/** How often an answer is graded again because one evaluation in a test exceeded a limit. */
+const MAX_COSTLY = 3;
 
 type Graded = Verdict & { readonly seconds: number };
 type Grader = (job: GradeJob) => Promise<Graded>;
@@ -127,6 +130,9 @@ async function gradeIn(pool: ProcessPool<GradeJob, Verdict>, job: GradeJob, comm
   const outcome = await pool.run(job);
   const seconds = Math.round(outcome.seconds * 1000) / 1000;
   if (outcome.kind === "done") return { ...outcome.value, seconds };
+  const { costly = [] } = job;
+  if (outcome.kind !== "crash" && outcome.stage?.isTest && costly.length < MAX_COSTLY)
+    return gradeIn(pool, { ...job, costly: [...costly, outcome.stage] }, command);
   // The search for a hint may be what exceeded the limit, and a grade must not depend on it.
   if (job.hasDetails) return gradeIn(pool, { ...job, hasDetails: false }, command);
   if (outcome.kind === "crash")
@@ -135,7 +141,9 @@ async function gradeIn(pool: ProcessPool<GradeJob, Verdict>, job: GradeJob, comm
     outcome.kind === "memory"
       ? `${formatSize(command.memory)} of memory`
       : `${formatTimeLimit(command.time)} of processor time`;
-  return { status: "limit", cause: `not decided within ${limit}`, ignored: [], seconds };
+  const { stage } = outcome;
+  const cause = `not decided within ${limit}${stage === undefined ? "" : ` ${stage.text}`}`;
+  return { status: "limit", cause, ignored: [], ...(stage && { model: stage.model }), seconds };
 }
 
 async function gradeSubmission(submission: Submission, hasDetails: boolean, grader: Grader): Promise<GradeRow> {
@@ -153,7 +161,8 @@ async function checkLab(lab: Lab, grader: Grader, { time }: GradeCommand): Promi
   const pending = grader({ answer: undefined, hasDetails: false });
   const start = grader({ answer: { file: "handout", text: handoutOf(lab) }, hasDetails: false });
   const solution = await pending;
-  if (solution.status !== "right") throw failingSolution(lab.source.name, solution);
+  if (solution.status !== "right") throw failingSolution(lab, solution);
+  for (const note of solution.notes ?? []) warn(`the solution is ${sanitize(note)}`);
   if ((await start).status === "right")
     warn("the unchanged handout is already a right answer: change its `// @start`, or add a model that rejects it");
   if (solution.seconds > time / 2)
@@ -201,8 +210,15 @@ async function report(
   return rows;
 }
 
-function failingSolution(path: string, { status, cause, model }: Verdict): CallError {
-  const check = `\`everystep check ${path}${model === undefined ? "" : ` --model ${model}`} --continue\` shows more`;
+function failingSolution(
+  { source: { name: path }, tests }: Lab,
+  { status, cause, model, constants }: Verdict,
+): CallError {
+  const values = Object.entries(constants ?? {}).map(([name, text]) => ` --const ${quoteForShell(`${name}=${text}`)}`);
+  const choice = model === undefined ? "" : ` --model ${model}${values.join("")}`;
+  const check = tests.some(({ name }) => name.text === model)
+    ? `correct the solution, or the test \`${model}\``
+    : `\`everystep check ${path}${choice} --continue\` shows more`;
   const hint = status === "limit" ? "raise `--time` or `--memory`, or make the models smaller" : check;
   return callError("E0820", `the solution in \`${path}\` does not pass its own lab: ${cause}`, hint);
 }

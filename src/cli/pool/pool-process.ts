@@ -1,4 +1,5 @@
 import { Worker } from "node:worker_threads";
+import type { Stage } from "../../lab/grade.js";
 import { STACK_MIB } from "../supervisor/supervise.js";
 import type { CommandData, CommandMessage } from "../supervisor/supervisor-messages.js";
 import type { JobLimits, JobOutcome, PoolRequest, ThreadReply } from "./pool-protocol.js";
@@ -23,18 +24,20 @@ export function runPoolProcess(script: URL): void {
   process.channel?.ref();
   let thread: Worker | undefined;
   let meter: Meter | undefined;
+  let stage: Stage | undefined;
   const report = (outcome: (seconds: number) => JobOutcome<unknown>): void => {
     if (meter !== undefined) process.send?.(outcome(meter.stop()), () => {});
     meter = undefined;
   };
   const crash = (message: string): void => report((seconds) => ({ kind: "crash", message, seconds }));
-  const exceed = (kind: "time" | "memory"): void => report((seconds) => ({ kind, seconds }));
+  const exceed = (kind: "time" | "memory"): void => report((seconds) => ({ kind, seconds, stage }));
   const start = ({ memory }: JobLimits): Worker => {
     const workerData: CommandData = { isTerminal: { stdout: false, stderr: false }, termination: undefined };
     const resourceLimits = { stackSizeMb: STACK_MIB, maxOldGenerationSizeMb: Math.ceil(memory / 2 ** 20) };
     return new Worker(script, { argv: process.argv.slice(2), workerData, resourceLimits })
       .on("message", (message: ThreadReply | CommandMessage) => {
         if (message.kind === "done") report((seconds) => ({ ...message, seconds }));
+        else if (message.kind === "stage") stage = message.stage;
         else if (message.kind === "threw") crash(message.message);
         else if (message.kind === "print") process.stderr.write(message.text);
       })
@@ -47,6 +50,7 @@ export function runPoolProcess(script: URL): void {
   process.on("message", (request: PoolRequest) => {
     const { seconds, memory } = request.limits;
     meter = new Meter({ seconds: request.kind === "setup" ? seconds + SETUP_SECONDS : seconds, memory }, exceed);
+    stage = undefined;
     thread ??= start(request.limits);
     thread.postMessage(request);
   });

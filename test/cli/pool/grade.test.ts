@@ -145,7 +145,7 @@ describe("everystep grade", () => {
   it("goes on after an answer that exceeds a limit", () => {
     const cwd = folderWith({ "1.steps": ENDLESS, "2.steps": RIGHT, "3.steps": GROWING });
     expect(rowsOf(cwd, "1.steps", "2.steps", "--time", "1.5s")).toEqual({
-      1: "limit not decided within 1.5 s of processor time",
+      1: "limit not decided within 1.5 s of processor time in the model `lab`",
       2: "right",
     });
     expect(rowsOf(cwd, "3.steps", "2.steps", "--time", "1m", "--memory", "170m")).toEqual({

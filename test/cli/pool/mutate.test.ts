@@ -32,6 +32,8 @@ describe("everystep mutate", () => {
     expect(changes["`==` to `!=`"]).toMatchObject({ status: "noticed", by: { kind: "deadlock" } });
     expect(changes["`2` to `1`"]).toMatchObject({ status: "unnoticed", effect: "fewer states", states: 2 });
     expect(changes["`==` to `<=`"]).toMatchObject({ status: "unnoticed", effect: "same counts" });
+    expect(changes["`==` to `<=`"]).toMatchObject({ difference: { lost: 0, added: 0 } });
+    expect(changes["drop `cars := 0`"]).toMatchObject({ effect: "same counts", difference: { lost: 2, added: 0 } });
   });
 
   it("notices an expected failure that disappears", () => {

@@ -1,0 +1,34 @@
+import type { CheckResult, Finding } from "../engine/result.js";
+import { formatFinding } from "../report/findings.js";
+import type { Model } from "../steps/model.js";
+import type { Expr } from "../typed/ir/ir.js";
+import { hasPart } from "../typed/ir/visit.js";
+
+/** Returns the findings of an answer that can mean that it passes a model vacuously. */
+export function suspectFindings({ findings }: CheckResult): readonly Finding[] {
+  return findings.filter(({ kind }) => kind !== "cut off by a constraint" && kind !== "no model checks");
+}
+
+/** Returns those of the findings that the solution does not have. */
+export function withoutKnown(findings: readonly Finding[], known: readonly Finding[]): readonly Finding[] {
+  const texts = new Set(known.map(formatFinding));
+  return findings.filter((finding) => !texts.has(formatFinding(finding)));
+}
+
+/** Returns a label that is never reached, with a checked claim that names it. */
+export function findDeadLabel(findings: readonly Finding[], { processes, ...model }: Model, { claims }: CheckResult) {
+  const checked = claims.filter(({ status }) => status !== "not selected").map(({ name }) => name);
+  for (const finding of findings) {
+    if (finding.kind !== "label never reached") continue;
+    const isLabel = (expr: Expr): boolean => {
+      if (expr.kind !== "at") return false;
+      const process = processes[expr.process];
+      return expr.labels.some((at) => `${process?.name}.${process?.labels[at]?.name}` === finding.name);
+    };
+    const claim = model.claims.find(
+      ({ name, predicate }) => checked.includes(name) && predicate && hasPart(predicate, model.definitions, isLabel),
+    );
+    if (claim !== undefined) return { label: finding.name, claim: claim.name };
+  }
+  return undefined;
+}
