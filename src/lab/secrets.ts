@@ -105,12 +105,13 @@ export class Secrets {
 
 const CANNOT_EVALUATE = "a hidden part of the lab cannot be evaluated here";
 
-/** Keeps the name of a step and its messages, without its narration, its statements and the names that it binds. */
+/** Keeps the name of a step and its messages, without its narration, its reads and the names that it binds. */
 export function withoutText(step: TraceStep): TraceStep {
   return {
     ...step,
     says: undefined,
     effects: undefined,
+    variables: undefined,
     mark: undefined,
     actor: undefined,
     bindings: [],

@@ -12,6 +12,8 @@ export interface Mutant {
   readonly description: string;
   /** True if only fairness changes, so that states and steps stay the same. */
   readonly isOfFairness?: boolean;
+  /** True if the initial value of a variable changes. */
+  readonly isOfStart?: boolean;
 }
 
 export function applyMutant(text: string, { span, replacement }: Mutant): string {

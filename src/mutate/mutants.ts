@@ -88,6 +88,9 @@ function declarationMutants(d: ast.Declaration, context: Context): readonly Muta
       return [dropped, ...weak].map((mutant) => ({ ...mutant, isOfFairness: true }));
     }
     case "var":
+      return declarationExpressions(d)
+        .flatMap((e) => expressionMutants(e, context))
+        .map((mutant) => ({ ...mutant, isOfStart: true }));
     case "const":
       return declarationExpressions(d).flatMap((e) => expressionMutants(e, context));
     default:

@@ -97,8 +97,9 @@ function isFolded(outcome: Unnoticed): boolean {
 }
 
 /** Returns the number of steps that a change loses or adds, or at least the difference of the counts. */
-function weightOf({ outcome }: Tried, baselines: readonly Baseline[]): number {
-  if (outcome.status !== "unnoticed") return 0;
+function weightOf({ mutant, outcome }: Tried, baselines: readonly Baseline[]): number {
+  // Another initial value often only shifts all states.
+  if (outcome.status !== "unnoticed" || mutant.isOfStart) return 0;
   const { difference, steps, model } = outcome;
   if (difference !== undefined) return difference.lost + difference.added;
   return Math.abs(steps - (baselines.find((each) => each.model === model)?.steps ?? 0));

@@ -238,7 +238,7 @@ def Sizes { pick n in {0, Places - 1, Places} { cars := n  assert mayEnter == (r
     ["exists s in powerset(1..Places): size(s) > cars", 20],
     ["count(cars) < Places\ndef count(k: int): int = if k == 0 then 0 else 1 + count(k - 1)", 5000],
     ["cars * cars < Places * Places", 9000000000],
-    ["cars < Top\nconst Top = max({k + 0 for k in 1..Places})", 9000000000],
+    ["cars < Top\nconst Top = size(1..Places)", 9000000000],
   ])("accept %s as far as it can be evaluated", async (body, places) => {
     const notes = [`too costly for the test \`Sizes\` with Places = ${places}, so its later cases were skipped`];
     expect(await grade(lab, `def mayEnter = ${body}`)).toMatchObject({ status: "right", notes });

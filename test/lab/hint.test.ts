@@ -59,7 +59,7 @@ describe("a run that the answer allows", () => {
     ["invariant Any: n >= 0", "holds Any", up("true"), 10, "there is an error in Up"],
     ["invariant Any: n >= 0", "holds Any", up("n < Top", "7"), 2, "ends in a deadlock."],
     ["invariant Any: n >= 0\nconstraint Small: n < 5", "holds Any", up("n < 9"), 6, "leaves the constraint Small"],
-    ["", "states 4", up("n < 5", "(n + 1) mod 5"), 5, "The step to state 5 should not be enabled"],
+    ["", "states 4", up("n < 5", "(n + 1) mod 5"), 5, "The step to state 4 should not be enabled"],
   ])("%s, %s", async (claim, expected, answer, states, sentence) => {
     const hint = await grade(counter(`${RESET}${claim}\nmodel m { ${expected} }`), answer);
     expect(hint).toMatchObject({ kind: "allows", states });
@@ -91,7 +91,7 @@ describe("a run that the answer allows", () => {
 });
 
 describe("a run of the solution that the answer forbids", () => {
-  test("has the comments, the constants and the false condition", async () => {
+  test("has one comment, the constants and the false condition", async () => {
     const rest =
       "done when true\n/// Count to the end.\nreachable Full: n == Top\n" +
       "/// Short.\nmodel m with Top = 2 { holds Full }";
@@ -100,14 +100,13 @@ describe("a run of the solution that the answer forbids", () => {
     ).toBe(`Some run should reach Full, but with your answer none does.
   Count to the end.
 The model is \`m\`, with Top = 2.
-  Short.
 
   1  initial state
        n = 0
   2  Up
        n: 0 → 1
 
-In state 2, the solution can take this step:
+In state 1, the solution can take this step:
   Up
     n: 1 → 2
 With your answer, it is blocked:
