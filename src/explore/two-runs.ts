@@ -253,9 +253,10 @@ function summarizeSearch(
   condition: string,
   where: string,
 ): Pick<TwoRuns, "headline" | "details" | "tone"> {
+  const ending = condition === "true" ? "" : `, and ends with \`${condition}\` true`;
   if (result.kind === "found")
     return {
-      headline: `Found: the second run has the same views, and ends with \`${condition}\` true.`,
+      headline: `Found: the second run has the same views${ending}.`,
       details: [`An observer whose view is \`${view}\` cannot tell the two runs apart.`],
       tone: "strong",
     };

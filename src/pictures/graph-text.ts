@@ -34,8 +34,12 @@ function wrapLine(line: string, columns = MAX_LABEL_LENGTH): string[] {
   return lines;
 }
 
+/** The sentence after the name of a step begins a new line. */
 export function formatEdgeLines(steps: readonly string[], columns?: number): string[] {
-  const shown = steps.slice(0, MAX_STEPS).flatMap((step) => wrapLine(sanitize(step), columns));
+  const shown = steps
+    .slice(0, MAX_STEPS)
+    .flatMap((step) => step.split(" — "))
+    .flatMap((line) => wrapLine(sanitize(line), columns));
   const omitted = Math.max(0, steps.length - MAX_STEPS);
   return omitted === 0 ? shown : [...shown, `and ${omitted} more`];
 }

@@ -9,8 +9,10 @@ import type { Extent, Row } from "./space-time/parts.js";
  */
 
 const MAX_ROUNDS = 6;
-/** Spare room heightens a row by at most this. */
-const MAX_SPARE = 40;
+/** Spare room stretches the rows by at most this factor. */
+const MAX_STRETCH = 2;
+
+type GrowingExtent = Record<keyof Extent, number>;
 
 export interface AlignedRuns {
   readonly layouts: readonly Layout[];
@@ -40,11 +42,11 @@ export function alignRuns(
       ),
     );
   let layouts = layOutAll();
-  const free = room.height - Math.max(...layouts.map(({ headerHeight }) => headerHeight)) - heightOf();
-  const spare = Math.floor(Math.min(MAX_SPARE, Math.max(0, free) / shared.length) / 2);
-  for (const extent of shared.slice(1)) {
-    extent.above += spare;
-    extent.below += spare;
+  const free = room.height - Math.max(...layouts.map(({ headerHeight }) => headerHeight));
+  const stretch = Math.max(1, Math.min(MAX_STRETCH, free / heightOf()));
+  for (const extent of shared) {
+    extent.above = Math.floor(stretch * extent.above);
+    if (extent !== shared.at(-1)) extent.below = Math.floor(stretch * extent.below);
   }
   for (let round = 0, height = 0; round < MAX_ROUNDS && height < heightOf(); round++) {
     height = heightOf();
@@ -62,10 +64,10 @@ export function alignRuns(
 function layOutRun(
   story: Story,
   states: readonly (number | undefined)[],
-  shared: readonly Extent[],
+  shared: readonly GrowingExtent[],
   width: number,
 ): Layout {
-  const rows: Extent[] = [];
+  const rows: GrowingExtent[] = [];
   let last = 0;
   let skipped = 0;
   for (const [at, state] of states.entries()) {

@@ -12,6 +12,8 @@ export interface TwoStories {
   readonly runs: TwoRuns;
   /** Only that of the first run if no second one was found. */
   readonly stories: readonly Story[];
+  /** The comments of the two models, if they differ. */
+  readonly comments: readonly string[];
   /** The participant that has the view. */
   readonly observer: string | undefined;
 }
@@ -30,7 +32,8 @@ export function storiesOf(runs: TwoRuns, first: RunOfModel, second: RunOfModel |
     contents: messages.map(({ label, text }) => label ?? text),
     highlighted: observer === undefined ? undefined : story.causality.columns.indexOf(observer),
   }));
-  return { runs, stories, observer };
+  const comments = [first, second].map((run) => run?.model.chosen?.doc?.replace(/\s+/g, " ") ?? "");
+  return { runs, stories, comments: comments[0] === comments[1] ? [] : comments, observer };
 }
 
 /** Returns the only participant that the view names, or else the only one whose steps change the view. */

@@ -25,7 +25,7 @@ export interface Drawing extends Size {
 
 /** Returns an SVG document with a title, the result of the comparison, and both diagrams. */
 export function formatTwoRunsSvg(two: TwoStories, title: string): string {
-  const sentences = [two.runs.headline, ...two.runs.details].map((text) => text.replaceAll("`", ""));
+  const sentences = [two.runs.headline, ...two.runs.details].map((text) => text.replace(/`([^`]*)`/g, "“$1”"));
   const head = stack(
     [paragraph([title], TITLE, SLIDE.width, PALETTE.text), paragraph(sentences, CAPTION, SLIDE.width, PALETTE.muted)],
     2,
@@ -42,7 +42,9 @@ export function drawSideBySide(two: TwoStories, room: Size, palette: Palette): D
   const heading = wrap(headingOf(two), { ...NOTE, isBold: true }, NOTE_WIDTH);
   const middle = notes.reduce((most, { width }) => Math.max(most, width), heading.width) + 3 * GAP;
   const width = Math.floor((room.width - middle) / stories.length);
-  const titles = stories.map((_, side) => drawTitle(two, side, width, palette));
+  const titles = stories.map((_, side) =>
+    stack([drawTitle(two, side, width, palette), paragraph([two.comments[side] ?? ""], NOTE, width, palette.muted)], 2),
+  );
   const titleHeight = Math.max(...titles.map(({ height }) => height)) + GAP;
   const legend = drawLegend(two, room.width, palette);
   const least = notes.map(({ height }) => Math.ceil(height / 2) + 5).map((half) => ({ above: half, below: half }));
@@ -96,7 +98,11 @@ function headingOf({ runs, stories, observer = "The observer" }: TwoStories): re
 
 function notesOf({ view, isFirstDifference, cells: [, second] }: RunRow): readonly string[] {
   const notes = second?.mark === "stop" ? [] : (second?.notes ?? []).map((note) => `! ${note}`);
-  return [view ?? "", isFirstDifference ? "the states first differ here" : "", ...notes];
+  return [
+    ...(view?.split(/ (?== )|(?<=,) (?=\S+ = )/) ?? []),
+    isFirstDifference ? "the states first differ here" : "",
+    ...notes,
+  ];
 }
 
 function drawNote(text: Text, x: number, y: number, width: number, palette: Palette): readonly Shape[] {
