@@ -23,7 +23,14 @@ export function inferBuiltin(t: Inference, e: ast.ExprNode<"call">, name: string
       checkSequence(t, first, "`len` needs a sequence", undefined);
       return INT;
     case "sum": {
-      const of = inferElements(t, first, "`sum` needs a set or a sequence", undefined, addEachHint, true);
+      const of = inferElements(
+        t,
+        first,
+        "`sum` needs a set or a sequence",
+        undefined,
+        addEachHint,
+        "a set or a sequence",
+      );
       if (requireNoSymmetric(t, first, of, "`sum`")) checkElements(t, first, of, INT, "`sum` adds ints");
       return INT;
     }
