@@ -106,7 +106,7 @@ it("shows and replays a saved run without its files", () => {
   const checked = command("check Count.tla --out count.run");
   writeFileSync(join(cwd, "Limit.tla"), limit(9));
   const compared = command("compare Count.tla --from count.run --with short");
-  expect(compared.stdout).toContain("Step 4, `Step`, is blocked.");
+  expect(compared.stdout).toContain("Step 3, `Step`, is blocked.");
   for (const name of Object.keys(files)) rmSync(join(cwd, name));
   expect(command("trace count.run").stdout).toBe(checked.stdout);
   const table = command("trace count.run --format csv --column x.n>Limit");
