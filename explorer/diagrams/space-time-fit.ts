@@ -50,16 +50,18 @@ export function fitInto(story: Story, { width, height }: Room): Fit {
   const across = ({ layout }: Fit): number => width / layout.width;
   const whole = (fit: Fit): number =>
     Math.min(across(fit), (height ?? Infinity) / (fit.layout.headerHeight + fit.layout.height));
-  const isShort = (story.sentences.length + 2) * ROOMY_ROW * MAX_ZOOM <= (height ?? 0);
+  const isShort =
+    (Math.max(story.sentences.length, 1.5 * story.causality.arrows.length) + 2) * ROOMY_ROW * MAX_ZOOM <= (height ?? 0);
   const large = isShort && width >= MIN_MAGNIFIED * MAX_ZOOM ? fitAt(MAX_ZOOM) : undefined;
   if (large && whole(large) >= MAX_ZOOM) return large;
   const plain = fitAt(1);
   if (whole(plain) >= 1 || (across(plain) >= 1 && plain.layout.rows.length > MAX_FITTED_ROWS)) return plain;
   let small = plain;
-  for (const zoom of [0.92, 0.85, MIN_ZOOM]) {
+  for (const zoom of [0.9, MIN_ZOOM]) {
     small = fitAt(zoom);
     if (whole(small) >= zoom) return small;
   }
+  if (across(plain) >= 1 && whole(small) < MIN_ZOOM / 1.5) return plain;
   if (across(small) >= MIN_ZOOM) return small;
   const bare = fitAt(1, true);
   return { ...bare, zoom: Math.max(MIN_ZOOM, Math.min(1, across(bare))) };

@@ -4,25 +4,9 @@ import type { Story } from "../../src/pictures/space-time/layout.js";
 import type { Session } from "../page/session/session.js";
 import { coloursOfColumns } from "../page/trace/actors.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
-import { SpaceTime } from "./space-time.jsx";
 
 /** A longer walk is drawn in part: `PART` steps around the state that is shown. With 100, a step takes over 50 ms. */
 const [MAX_STEPS, PART] = [100, 48];
-
-export interface WalkDiagramProps extends Pick<DiagramRequest, "spec" | "walk" | "failure"> {
-  /** Provides the worker and reports errors. Its walk and position play no part. */
-  readonly session: Session;
-  /** Index of the state to mark, if any. */
-  readonly position?: number | undefined;
-  /** Called with the index of the state whose row is chosen. */
-  readonly go?: ((position: number) => void) | undefined;
-}
-
-/** The space-time diagram of any walk. It takes the width of its parent, and the height that it needs. */
-export function WalkDiagram({ session, spec, walk, failure, position, go }: WalkDiagramProps) {
-  const story = useStory(session, { spec, walk, failure, order: undefined }, position ?? walk.steps.length);
-  return story === undefined ? null : <SpaceTime story={story} position={position} go={go} />;
-}
 
 /** Returns the content of a walk's diagram around a state. Until the worker answers, that of the previous request. */
 export function useStory(session: Session, request: DiagramRequest, position: number): Story | undefined {

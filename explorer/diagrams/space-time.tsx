@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useMemo, useRef } from "preact/hooks";
-import { type Layout, layOut, type PlacedRow, type Story } from "../../src/pictures/space-time/layout.js";
+import { type Layout, layOut, type Story } from "../../src/pictures/space-time/layout.js";
 import { notesOf, numberOf, sentenceOf } from "../../src/pictures/space-time/row-texts.js";
 import { drawHeader, drawLegend, drawRowText, SAMPLE } from "../../src/pictures/space-time/shapes.js";
 import "./space-time.css";
@@ -137,12 +137,12 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
                 tabIndex={-1}
                 class={`row ${at === rows.length - 1 && layout.isFailure ? "failure" : row.emphasis}`}
                 title={row.first < row.last ? "Show these steps" : undefined}
-                aria-label={describeRow(story, row)}
                 aria-selected={at === active}
                 aria-current={at === currentRow ? "step" : undefined}
                 onPointerMove={point(at)}
               >
                 {drawn.rows[at]}
+                {row.emphasis === "marked" && <span class="hidden">{story.marks?.[row.last]}</span>}
                 {relations[row.last] && row.last !== selected && <span class="relation">{relations[row.last]}</span>}
               </div>
             ))}
@@ -166,7 +166,7 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
 /** The texts of one row, below a diagram that has no room for them. */
 function Caption({ story, event }: { readonly story: Story; readonly event: number }) {
   return (
-    <div class="caption">
+    <div class="caption" aria-live="polite">
       <span class="muted">{numberOf(story, { first: event, last: event })}</span> {sentenceOf(story, event)}{" "}
       <span class="muted">{story.causality.events[event]?.effects?.join(", ")}</span>
       {event === story.sentences.length - 1 && (
@@ -178,19 +178,12 @@ function Caption({ story, event }: { readonly story: Story; readonly event: numb
   );
 }
 
-function describeRow(story: Story, { number, last }: PlacedRow): string {
-  const { causality, marks, reason } = story;
-  const end = last === causality.events.length - 1 ? [...notesOf(story), reason] : [];
-  const texts = [number, sentenceOf(story, last), marks?.[last], ...(causality.events[last]?.effects ?? []), ...end];
-  return texts.filter((text) => text).join(", ");
-}
-
 /** Returns the parts that only the layout changes. Preact skips them while it stays the same. */
 function draw(layout: Layout) {
   return {
     header: drawHeader(layout, PALETTE).map(render),
     rows: layout.rows.map((row) => (
-      <svg key="texts" width={layout.width} height={row.bottom - row.top} aria-hidden="true">
+      <svg key="texts" width={layout.width} height={row.bottom - row.top} role="presentation">
         {drawRowText({ ...row, y: row.y - row.top }, layout, PALETTE).map(render)}
       </svg>
     )),

@@ -15,10 +15,12 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeou
   it("mark what is before, after and concurrent with a step", async () => {
     const page = await open("#specs/request_queue.steps", "Space-time");
     await page.getByRole("button", { name: /Unheard/ }).click();
-    const rows = page.locator(".space-time li");
+    const rows = page.locator(".space-time .row");
     await poll(() => rows.count()).toBe(9);
     expect(await page.locator(".arrow text").first().textContent()).toBe("Ask at 1");
-    await rows.nth(5).getByRole("button").focus();
+    expect(await page.locator(".space-time .relation").count()).toBe(0);
+    await page.getByRole("listbox", { name: "Steps of the diagram" }).focus();
+    for (let row = 8; row > 5; row--) await page.keyboard.press("ArrowUp");
     const relations = page.locator(".space-time .relation");
     await poll(() => relations.allTextContents()).toEqual([
       "before",
@@ -29,7 +31,7 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeou
       "after",
       "after",
     ]);
-    expect(await page.locator(".space-time [role=status]").textContent()).toContain("concurrent: 4");
+    expect(await page.locator(".space-time [role=status]").textContent()).toContain("concurrent: 3");
     await page.keyboard.press("ArrowUp");
     await page.keyboard.press("Enter");
     await expectState(page).toBe("State 4 of 8");
@@ -39,22 +41,34 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeou
   it("show an example run of a model that holds, until one is taken", async () => {
     const page = await open("#specs/clocks.steps", "Space-time");
     await expectText(page, ".causal .example").toMatch(/^One run/);
-    await poll(() => page.locator(".space-time li").count()).toBe(7);
+    await poll(() => page.locator(".space-time .row").count()).toBe(7);
     expect(await page.locator(".arrow text").count()).toBeGreaterThan(1);
     await expectState(page).toBe("State 0");
-    await page.locator(".space-time li").nth(2).click();
+    await page.locator(".space-time .row").nth(2).click();
     await expectState(page).toBe("State 2 of 6");
     await poll(() => page.locator(".causal .example").count()).toBe(0);
   });
 
-  it("show where an infinite behaviour returns", async () => {
+  it("show where an infinite behaviour returns, play it, and fold it in a small window", async () => {
     const page = await open("#specs/dijkstra.steps", "Space-time");
-    const rows = page.locator(".space-time li");
+    const rows = page.locator(".space-time .row");
+    await page.setViewportSize({ width: 1440, height: 1200 });
     await poll(() => rows.count()).toBe(16);
-    expect(await rows.last().textContent()).toContain("↺ 2P(2): rest → Li0");
+    expect(await rows.last().textContent()).toContain("↺ 1P(2): rest → Li0");
     expect(await page.locator(".trace li").last().textContent()).toContain("back to state 1, for ever");
     await page.getByRole("button", { name: "Forward" }).click();
     await expectState(page).toBe("State 1 of 14");
+    await page.getByRole("button", { name: "Play" }).click();
+    await page.getByRole("button", { name: "Pause" }).click();
+    await poll(() => rows.last().getAttribute("aria-current")).toBe("step");
+    await poll(async () => (await rows.count()) - (await page.locator(".space-time .event").count())).toBe(1);
+    await page.keyboard.press("End");
+    await page.setViewportSize({ width: 1440, height: 500 });
+    await rows.filter({ hasText: "7–8" }).click();
+    await expectText(page, ".space-time [aria-current] .number").toBe("7");
+    await page.setViewportSize({ width: 240, height: 700 });
+    await page.keyboard.press("End");
+    await expectText(page, ".space-time .caption").toContain("StarvationFree is violated");
   });
 
   it("stop drawing a graph of 10^8 states", async () => {

@@ -3,6 +3,8 @@ export interface Inspection {
   readonly flaws: readonly string[];
   /** Labels without white space, and the indices of the events that the ends touch, or -1. */
   readonly arrows: readonly { readonly label: string; readonly from: number; readonly to: number }[];
+  /** The number of each row: `7`, or `4–6` for a fold. */
+  readonly numbers: readonly string[];
   /** Without white space. */
   readonly rows: readonly string[];
 }
@@ -19,21 +21,16 @@ export function inspectDiagram(root: Element): Inspection {
     distance(outer, new DOMPoint(left, top)) < 1 && distance(outer, new DOMPoint(right, bottom)) < 1;
 
   const texts = all("text").map((element) => ({ element, box: boxOf(element) }));
-  const sentences = all(".what").map((element) => {
-    const range = document.createRange();
-    range.selectNodeContents(element);
-    return { element, box: boxOf(range) };
-  });
-  for (const { element, box } of [...texts, ...sentences]) {
-    const frames = [element.closest("svg, button"), element.parentElement?.querySelector(":scope > rect")];
+  for (const { element, box } of texts) {
+    const frames = [element.closest("svg"), element.parentElement?.querySelector(":scope > rect")];
     const isName = element.matches(".column [font-weight]");
     if (frames.slice(0, isName ? 1 : 2).some((frame) => frame && box.width > 0 && !contains(boxOf(frame), box)))
       flaws.add(`${squeeze(element)} is cut`);
   }
 
   const events = all(".event").map((element) => ({ element, box: boxOf(element) }));
-  const grounds = all(".arrow rect, .column rect").map((element) => ({ element, box: boxOf(element) }));
-  const solids = [...events, ...grounds, ...texts, ...sentences];
+  const grounds = all(".arrow rect, .column rect, .tag rect").map((element) => ({ element, box: boxOf(element) }));
+  const solids = [...events, ...grounds, ...texts];
   const isOwnText = (text: Element, other: Element): boolean =>
     text.matches("text") && !other.matches("text") && [other, other.parentElement].includes(text.parentElement);
   for (const [at, { element, box }] of solids.entries()) {
@@ -61,5 +58,5 @@ export function inspectDiagram(root: Element): Inspection {
     );
     return { label: squeeze(arrow), from, to };
   });
-  return { flaws: [...flaws], arrows, rows: all(".row").map(squeeze) };
+  return { flaws: [...flaws], arrows, numbers: all(".row .number").map(squeeze), rows: all(".row").map(squeeze) };
 }

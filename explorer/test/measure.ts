@@ -127,7 +127,7 @@ async function measureLongTrace(browser: Browser, address: string, name: string,
   await page.goto(`${address}#1.${link}`);
   await page.getByText("of 1000", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Details" }).click();
-  await page.waitForSelector(".space-time li.failure");
+  await page.waitForSelector(".space-time .row.failure");
   const times: number[] = [];
   for (let time = 0; time < 4 * TIMES; time++) {
     const took = `(async () => {

@@ -30,12 +30,16 @@ async function counterexampleOf(model: Model): Promise<{ readonly violated: stri
 
 const squeeze = (text: string): string => text.replace(/\s/g, "");
 
-function expectReadable({ flaws, arrows, rows }: Inspection, { causality, sentences }: Story): void {
+function expectReadable({ flaws, arrows, numbers, rows }: Inspection, { causality, sentences }: Story): void {
   expect(flaws).toEqual([]);
-  expect(arrows).toEqual(
+  const events = numbers
+    .slice(1)
+    .map((text) => (text.startsWith("↺") ? sentences.length : Number(text.split("–").at(-1))) - 1);
+  expect(events.at(-1) ?? -1).toBe(sentences.length - 1);
+  expect(arrows.map(({ label, from, to }) => ({ label, from: events[from] ?? -1, to: events[to] ?? -1 }))).toEqual(
     causality.arrows.map(({ label, text, from = -1, to = -1 }) => ({ label: squeeze(label ?? text), from, to })),
   );
-  expect(rows.slice(1)).toEqual(sentences.map((sentence) => expect.stringContaining(squeeze(sentence))));
+  expect(rows.slice(1)).toEqual(events.map((event) => expect.stringContaining(squeeze(sentences[event] ?? "?"))));
 }
 
 describe.skipIf(chromium === undefined)("space-time diagrams in a browser", { timeout: 120_000 }, () => {
@@ -58,7 +62,7 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", { ti
     const page = await opened.open(link, { viewport: { width: 1440, height: 900 } });
     await page.locator("#state-title").waitFor({ state: "attached" });
     await page.getByRole("button", { name: "Space-time" }).click();
-    await page.locator(".space-time li.failure").waitFor();
+    await page.locator(".space-time .row.failure").waitFor();
     return page;
   }
 
@@ -137,9 +141,9 @@ action Take {
 }
 `;
     const page = await openDiagram(linkTo(text));
-    const last = page.locator(".space-time li").last();
+    const last = page.locator(".space-time .row").last();
     expect(await last.textContent()).toContain("an assertion fails in Take");
-    await page.locator(".space-time li").first().click();
+    await page.locator(".space-time .row").first().click();
     await expectState(page).toBe("State 0 of 1");
     await last.click();
     await expectState(page).toBe("State 1 of 1");
@@ -149,7 +153,7 @@ action Take {
     await page.getByRole("button", { name: "Save as SVG" }).click();
     const { flaws, rows } = await inspectSvg(readFileSync(await (await saving).path(), "utf8"));
     expect(flaws).toEqual([]);
-    expect(rows).toEqual(["1Initialstate", "2</text><script>alert(1)</script>&", expect.stringContaining("assertion")]);
+    expect(rows).toEqual(["0Initialstate", "1</text><script>alert(1)</script>&", expect.stringContaining("assertion")]);
     expect(await blank.locator("script").count()).toBe(0);
   });
 });

@@ -3,8 +3,6 @@ import type { TraceStep } from "../engine/result.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { engineOf } from "./engine-of.js";
 
-export { listEffects } from "../report/messages/step-effects.js";
-
 /** Compares steps without the members that a run of an earlier release lacks. */
 export function isSameStep(one: TraceStep, other: TraceStep): boolean {
   const identityOf = ({ kind, name, arguments: values, from, to, says, bindings, messages }: TraceStep) => [

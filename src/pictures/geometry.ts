@@ -95,15 +95,17 @@ export function roundCorners(corners: Line, radius: number): Line {
 /** Returns the point of a line at this distance from its start, or else its end. */
 export function pointAt(line: Line, length: number): Point {
   let left = length;
-  for (const [at, to] of line.entries()) {
-    const from = line[at - 1] ?? to;
+  let from = line[0];
+  for (const to of line) {
+    from ??= to;
     const own = distance(from, to);
     if (own > left) return between(from, to, left / own);
     left -= own;
+    from = to;
   }
   return line.at(-1) ?? { x: 0, y: 0 };
 }
 
 export function lengthOf(line: Line): number {
-  return line.reduce((sum, to, at) => sum + distance(line[at - 1] ?? to, to), 0);
+  return line.reduce((sum, to, at) => (at === 0 ? 0 : sum + distance(line[at - 1] ?? to, to)), 0);
 }

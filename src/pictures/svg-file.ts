@@ -36,11 +36,17 @@ const LEGEND: Font = { size: 12, lineHeight: 18, isBold: false };
 const MARGIN = 20;
 /** With its title, a short trace fills a slide of 16:9. */
 const ROOM = { width: 1000, height: 460 };
+/** A crowded diagram gets this width for each lane, and this height for each arrow. */
+const [LANE, ARROW] = [190, 56];
 const MIN_WIDTH = 600;
 
 /** Returns an SVG document with a title, the paragraphs of a caption, the diagram and its legend. */
 export function formatStorySvg(story: Story, title: string, captions: readonly string[]): string {
-  const layout = layOut(story, ROOM);
+  const { columns, arrows } = story.causality;
+  const layout = layOut(story, {
+    width: Math.max(ROOM.width, LANE * (columns.length + 2)),
+    height: Math.max(ROOM.height, ARROW * Math.min(arrows.length, story.sentences.length)),
+  });
   const width = Math.max(MIN_WIDTH, layout.width, wrap([title], TITLE, ROOM.width).width);
   const [heading, caption] = [wrap([title], TITLE, width), wrap(captions, CAPTION, width)];
   const headerTop = heading.height + caption.height + 16;
@@ -101,7 +107,10 @@ export function drawLegendLines(
     const own = SAMPLE.width + 6 + meaning.width;
     if (x + own > width) [x, y] = [0, y + LEGEND.lineHeight];
     const top = (SAMPLE.height - meaning.height) / 2;
-    const entry = moved("entry", x, y, [...sample, ...drawText(meaning, SAMPLE.width + 6, top, palette.muted)]);
+    const entry = moved("entry", x, y, [
+      group("sample", sample),
+      ...drawText(meaning, SAMPLE.width + 6, top, palette.muted),
+    ]);
     x += own + 20;
     return entry;
   });

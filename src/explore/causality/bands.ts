@@ -29,16 +29,17 @@ interface Scene {
 
 const [MAX_LABELS, MAX_VALUE] = [3, 30];
 
-/** Returns the bands of all lanes. A lane has at most one band of the fault, and that is its last. */
+/** Returns the bands of all lanes. A band of the fault is the last of its lane. */
 export function findBands(scene: Scene, causes: readonly Cause[], why: Explanation | undefined): readonly Band[] {
   const { trace, causality, findColumn } = scene;
   const owners = (trace.states[0]?.shows ?? []).map(({ name, key }) =>
     key === undefined ? -1 : findColumn(name, key),
   );
+  const drawn = causes.flatMap((cause) => splitShared(scene, cause));
   const starved = why && starvationOf(scene, why);
   return causality.columns.flatMap((_, column) => {
     const lines = [...owners.keys()].filter((at) => owners[at] === column);
-    const own = causes
+    const own = drawn
       .filter((cause) => (ownerOf(scene, cause) ?? causality.events[cause.since - 1]?.column) === column)
       .sort((one, other) => other.since - one.since);
     const bands = lines.length > 0 ? bandsOfShows(scene, column, lines) : bandsOfCause(scene, column, own);
@@ -46,6 +47,14 @@ export function findBands(scene: Scene, causes: readonly Cause[], why: Explanati
     if (fault === undefined) return bands;
     const earlier = bands.filter(({ from }) => from < fault.from);
     return [...earlier.map((band) => ({ ...band, to: Math.min(band.to ?? fault.from, fault.from) })), fault];
+  });
+}
+
+/** Returns a band for each participant of a deadlock, from its last step on. */
+export function findWaitingBands({ waits = [], events }: Causality): readonly Band[] {
+  return waits.flatMap((lines, column) => {
+    const from = events.findLast((event) => event.column === column && !event.isLoss)?.state ?? 0;
+    return lines.length === 0 ? [] : [{ column, from, to: undefined, labels: [], isFault: true }];
   });
 }
 
@@ -57,6 +66,20 @@ export function isLabel({ variable }: Cause): boolean {
 /** Returns the indices of the states in which a cause has a new value. */
 export function changesOf({ history }: Cause): readonly number[] {
   return [...history.keys()].filter((state) => state > 0 && !isSameDatum(history[state], history[state - 1]));
+}
+
+/** Splits a set of participants into a cause for each. Drops a shared value that is too long for a label. */
+function splitShared(scene: Scene, cause: Cause): readonly Cause[] {
+  if (ownerOf(scene, cause) !== undefined) return [cause];
+  const elementsOf = (value: Datum | undefined): readonly Datum[] => (hasForm(value, "set") ? value.set : []);
+  const value = cause.history.at(-1) ?? null;
+  const members = elementsOf(value).map((key): Cause => {
+    const history = cause.history.map((old) => elementsOf(old).some((each) => isSameDatum(each, key)));
+    return { ...cause, keys: [key], history, since: history.lastIndexOf(false) + 1, isMembership: true };
+  });
+  const isParticipant = (member: Cause): boolean => ownerOf(scene, member) !== undefined && !mayBeData(scene, member);
+  if (members.length > 0 && members.every(isParticipant)) return members;
+  return formatDatum(value).length > 2 * MAX_VALUE ? [] : [cause];
 }
 
 /** A text that never changes stands under the name of its column, and has no band. */
@@ -82,7 +105,8 @@ function shownIn({ states }: Trace, state: number, lines: readonly number[]): re
 function bandsOfCause(scene: Scene, column: number, causes: readonly Cause[]): readonly Band[] {
   const cause = causes.find((each) => !isLabel(each) && isScalar(each) && ownerOf(scene, each) === column);
   if (cause === undefined) return [];
-  return changesOf(cause).map((from, at, changes) => {
+  return changesOf(cause).flatMap((from, at, changes) => {
+    if (cause.isMembership && !cause.history[from]) return [];
     const labels = [formatCause(scene, cause, cause.history[from] ?? null)];
     return { column, from, to: changes[at + 1], labels, isFault: false };
   });
@@ -121,25 +145,36 @@ function isScalar({ history }: Cause): boolean {
 }
 
 /** Returns the column of the participant that a cause belongs to; undefined for a shared variable. */
-function ownerOf({ findColumn, causality }: Scene, cause: Cause): number | undefined {
+function ownerOf(scene: Scene, cause: Cause): number | undefined {
+  const { findColumn } = scene;
   const { variable, keys } = cause;
   const { process } = variable;
   if (process !== undefined)
     return [process + formatArguments(keys.slice(0, 1)), process].map((name) => findColumn(name)).find((at) => at >= 0);
   const column = findColumn("", keys[0]);
-  // A number can also be the index of a slot, which other participants write.
-  const isSlot =
-    typeof keys[0] === "number" && changesOf(cause).some((at) => causality.events[at - 1]?.column !== column);
-  return column < 0 || isSlot ? undefined : column;
+  const isEverOwn = changesOf(cause).some((at) => scene.causality.events[at - 1]?.column === column);
+  return column < 0 || (mayBeData(scene, cause) && !isEverOwn && typeof cause.history.at(-1) !== "boolean")
+    ? undefined
+    : column;
+}
+
+/** True if the key is a number under which other participants write. It can then be the index of a slot, or a value. */
+function mayBeData({ findColumn, causality }: Scene, cause: Cause): boolean {
+  const [key] = cause.keys;
+  return (
+    typeof key === "number" && changesOf(cause).some((at) => causality.events[at - 1]?.column !== findColumn("", key))
+  );
 }
 
 /** `at cs`, `role = leader`. It omits the key that names the participant. */
 function formatCause(scene: Scene, cause: Cause, value: Datum): string {
   const { variable, selectors } = cause;
+  if (cause.isMembership) return `in ${sanitize(variable.name)}${selectors.join("")}`;
   const isOwned = ownerOf(scene, cause) !== undefined;
   if (isLabel(cause) && isOwned) return `at ${hasForm(value, "string") ? sanitize(value.string) : formatDatum(value)}`;
   const hasOwnKey = isOwned && (variable.process === undefined || scene.findColumn(variable.process) < 0);
   const name = sanitize(variable.role === "local" ? variable.name.replace(/.*\./, "") : variable.name);
-  const isIndexOmitted = hasOwnKey && !selectors[1]?.startsWith("[");
+  const isIndexOmitted =
+    hasOwnKey && (variable.role === "local" || !mayBeData(scene, cause)) && !selectors[1]?.startsWith("[");
   return `${name}${selectors.slice(isIndexOmitted ? 1 : 0).join("")} = ${formatBrief(value, MAX_VALUE)}`;
 }

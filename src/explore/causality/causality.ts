@@ -1,10 +1,11 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import { labelStep } from "../../report/messages/message-label.js";
-import { type Arrow, drawSpaceTime } from "../../report/messages/space-time-diagram.js";
+import { type Arrow, drawSpaceTime, type SpaceTimeDiagram } from "../../report/messages/space-time-diagram.js";
+import { listEffects } from "../../report/messages/step-effects.js";
 import { formatChoices, formatStep } from "../../report/step.js";
 import { inLanguage } from "../../report/values.js";
-import { listEffects, withChoicesOnly } from "../step-effects.js";
+import { withChoicesOnly } from "../step-effects.js";
 import { withWaits } from "./deadlock-waits.js";
 import { type ColumnFinder, columnFinder, withLabels } from "./participant-labels.js";
 import { findSharedAccesses } from "./shared-accesses.js";
@@ -86,12 +87,12 @@ export function causality(trace: Trace, model: Outline, options: CausalityOption
   return inLanguage(trace.language, () => orderSteps(trace, model, options).causality);
 }
 
-/** Like `causality`, in the current language. It also returns a way to find the column of a participant. */
+/** Like `causality`, in the current language, with what a picture needs besides. */
 export function orderSteps(
   trace: Trace,
   model: Outline,
   options: CausalityOptions,
-): { readonly causality: Causality; readonly findColumn: ColumnFinder } {
+): { readonly causality: Causality; readonly findColumn: ColumnFinder; readonly steps: SpaceTimeDiagram["steps"] } {
   const { participants: columns, steps, inTransit, slots, aliases } = drawSpaceTime(trace, options.failing);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
@@ -137,6 +138,6 @@ export function orderSteps(
   });
   const findColumn = columnFinder(columns, trace, aliases);
   const own = withWaits(withLabels({ order, columns, events, arrows: messages }, trace, findColumn), trace, model);
-  if (order === "messages") return { causality: own, findColumn };
-  return { causality: withVariables(own, findSharedAccesses(trace, model, options.failing)), findColumn };
+  if (order === "messages") return { causality: own, findColumn, steps };
+  return { causality: withVariables(own, findSharedAccesses(trace, model, options.failing)), findColumn, steps };
 }

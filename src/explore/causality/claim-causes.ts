@@ -31,6 +31,8 @@ export interface Cause extends Cell {
   readonly since: number;
   /** Indices of the `show` lines that depend on it. */
   readonly shows: readonly number[];
+  /** True if the variable is a set, and the values say whether it contains the key. */
+  readonly isMembership?: boolean;
 }
 
 /** A cell has at most this many keys. An element with more entries than this is one cell. */

@@ -1,11 +1,14 @@
-import type { Explanation, Failing, NamedValue, Trace } from "../../engine/result.js";
+import { excerptOf, type Outline } from "../../engine/outline.js";
+import type { Explanation, Failing, NamedValue, Trace, TraceStep } from "../../engine/result.js";
 import { formatFailing } from "../../report/explain-violation.js";
+import { isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
 import { formatBrief, formatDatum } from "../../report/values.js";
+import { engineOf } from "../engine-of.js";
 
 /* Says in a line or two why a claim is false. */
 
-const [MAX_PARTS, MAX_TEXT, MAX_VALUE] = [4, 70, 40];
+const [MAX_PARTS, MAX_TEXT, MAX_VALUE] = [5, 70, 40];
 /** A string, or a name that is neither a field nor an operator of TLA+. */
 const NAME = /"[^"]*"|(?<![\p{L}\d_\\]|[^.]\.)[\p{L}_][\p{L}\d_]*(?![\p{L}\d_]| \|->)/gu;
 
@@ -29,6 +32,19 @@ export function listFailings({ failing = [], bindings }: Explanation): readonly 
   });
 }
 
+/** Returns the text at which a step out of the last state has its error, with the values that it reads. */
+export function formatErrorReason(trace: Trace, model: Outline, failing: TraceStep): string | undefined {
+  const [engine, last] = [engineOf(model), trace.states.at(-1)];
+  const keyOf = (step: TraceStep) => [step.name, step.arguments, step.bindings];
+  const branches = last === undefined ? [] : engine.branches(engine.stateOf(last.values));
+  const fault = branches.find((each) => each.fault && isSameDatum(keyOf(each.step), keyOf(failing)))?.fault;
+  if (fault === undefined) return undefined;
+  const values = formatReason({ text: "", value: false, bindings: [], parts: fault.parts }, trace);
+  if (fault.kind === "assert" && values.endsWith(" is false")) return values;
+  const text = sanitize(fault.kind === "assert" ? excerptOf(fault.span, model) : fault.message);
+  return values === "" ? text : `${text}, with ${values}`;
+}
+
 /** `P(1) at cs and P(2) at cs`, or `cache = 0 and db = 1, so cache == db is false`. */
 export function formatReason(why: Explanation, trace: Trace): string {
   const failings = listFailings(why).map((each) => formatFailing(each, trace).replaceAll("`", ""));
@@ -44,7 +60,7 @@ export function formatReason(why: Explanation, trace: Trace): string {
     if (typeof value !== "boolean") return `${text} = ${formatBrief(value, MAX_VALUE)}`;
     return value && text.includes(" ") ? text : `${text} is ${value}`;
   });
-  const shown = [...new Set(texts)].slice(-MAX_PARTS);
+  const shown = [...new Set(texts)].filter((_, at, { length }) => at === 0 || at > length - MAX_PARTS);
   const list = [shown.slice(0, -1).join(", "), ...shown.slice(-1)].filter((each) => each !== "").join(" and ");
   const test = parts.findLast(({ value }) => typeof value === "boolean");
   const isConcluded = test?.value === false && !leaves.includes(test) && list.length <= MAX_TEXT;

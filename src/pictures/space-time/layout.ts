@@ -1,35 +1,18 @@
 import type { Band } from "../../explore/causality/bands.js";
 import type { Causality } from "../../explore/causality/causality.js";
 import { type Box, type Line, roundCorners } from "../geometry.js";
-import { type Text, wrap } from "../text.js";
-import { type Fold, findFolds, groupRows } from "./folds.js";
-import { type Extent, gapsOf, type Link, measureParts, type Node, type Parts, type Row } from "./parts.js";
-import { boxOf, type Placement, place } from "./placement.js";
-import { measureRows, numberOf, type RowText, SENTENCE } from "./row-texts.js";
+import type { Text } from "../text.js";
+import { fitPlan } from "./fitting.js";
+import type { Extent, Link, Node, Row } from "./parts.js";
+import { boxOf } from "./placement.js";
+import { footHeightOf, headerOf, LOOP_WIDTH } from "./plan.js";
+import type { RowText } from "./row-texts.js";
 
 /*
  * The layout of a space-time diagram, for the explorer and for SVG files: a lane for each participant, a row for each
  * event with its sentence on the right, and a label on each arrow. No text is cut, and no label touches another label
  * or an event. Bookkeeping folds until the diagram fits its room. If that is not enough, the diagram grows.
  */
-
-/** Widths at which labels can wrap. */
-const LABEL_WIDTHS = [300, 200, 160, 124, 96, 68];
-/** The diagram of a longer trace tries only one of them. */
-const MANY_EVENTS = 60;
-const [MIN_SENTENCE, MAX_SENTENCE] = [190, 560];
-/** In a room narrower than `PHONE`, sentences can be as narrow as this. */
-const [PHONE, NARROW_SENTENCE] = [520, 140];
-/** Spare room widens the gaps between lanes and heightens the rows up to these sizes. */
-const [ROOMY_GAP, ROOMY_ROW] = [220, 84];
-/** Bookkeeping folds until the other rows can have this height. */
-const EASY_ROW = 32;
-const ROW_PADDING = 3;
-const LOOP_WIDTH = 22;
-/** The least length of a band of the fault below its label. */
-const OVERLAP = 26;
-/** Sentences wrap down to this width, if wider gaps between the lanes make the diagram lower. */
-const [WIDE_GAP, WIDE_SENTENCE] = [60, 250];
 
 export interface Story {
   readonly causality: Causality;
@@ -125,125 +108,9 @@ export interface Layout {
   readonly isFailure: boolean;
 }
 
-/** How the width is divided: that at which labels wrap, and what each gap between lanes gets before the sentences. */
-interface Division {
-  readonly labels: number;
-  readonly gap: number;
-}
-
-/** The places of the columns, and the sizes of all parts. */
-interface Plan {
-  readonly division: Division;
-  readonly parts: Parts;
-  readonly lanes: readonly number[];
-  readonly numbersX: number;
-  readonly sentencesX: number;
-  readonly texts: readonly RowText[];
-  readonly width: number;
-}
-
-/** `opened`: an event that has a row of its own. The other rows fold as they do without it. */
+/** `opened`: an event that does not fold. */
 export function layOut(story: Story, room: Room, opened = -1): Layout {
-  const { height = 0 } = room;
-  const possible = room.height === undefined || room.rows !== undefined ? [] : findFolds(story);
-  let [plan, folds] = [choosePlan(story, room, possible), possible];
-  const fits = (each: Plan, pitch: number): boolean =>
-    each.texts.length * SENTENCE.lineHeight <= height && heightOf(each, stack(each, room, pitch)) <= height;
-  while (folds.length > 0) {
-    const longer = planOf(story, room, folds.slice(0, -1), plan.division);
-    if (!fits(longer, EASY_ROW)) break;
-    [plan, folds] = [longer, folds.slice(0, -1)];
-  }
-  const closed = folds.filter(({ first, last }) => opened < first || opened > last);
-  if (closed.length < folds.length) plan = planOf(story, room, closed, plan.division);
-  let pitch = 0;
-  for (let step = 64; step >= 1; step /= 2) if (pitch + step <= ROOMY_ROW && fits(plan, pitch + step)) pitch += step;
-  return complete(story, plan, stack(plan, room, pitch));
-}
-
-/** Returns the plan that has to shrink least to fit the room, and of those the lowest. */
-function choosePlan(story: Story, room: Room, folds: readonly Fold[]): Plan {
-  const { events, arrows } = story.causality;
-  if (Math.max(story.states ?? events.length, arrows.length) > MANY_EVENTS)
-    return planOf(story, room, folds, { labels: 160, gap: WIDE_GAP });
-  const plans = LABEL_WIDTHS.flatMap((labels) =>
-    [WIDE_GAP, 0].map((gap) => planOf(story, room, folds, { labels, gap })),
-  );
-  const widest = Math.max(room.width, 1.1 * Math.min(...plans.map(({ width }) => width)));
-  const rated = plans
-    .filter(({ width }) => width <= widest)
-    .map((plan) => {
-      const height = heightOf(plan, stack(plan, { width: room.width }, 0));
-      const excess = Math.max(0, plan.width / Math.max(1, room.width) - 1);
-      return { plan, cost: height * (excess > 0 ? 1.3 + 4 * excess : 1) };
-    });
-  return rated.reduce((best, each) => (each.cost < best.cost ? each : best)).plan;
-}
-
-function planOf(story: Story, room: Room, folds: readonly Fold[], division: Division): Plan {
-  const rows = groupRows(story.causality.events.length, folds);
-  const parts = measureParts(story, rows, division.labels);
-  const least = gapsOf(parts);
-  const numbers = rows.map((row) => numberOf(story, row));
-  const numbersWidth = wrap(numbers, { ...SENTENCE, size: 11 }, MAX_SENTENCE).width + 14;
-  const left = story.loop === undefined ? 0 : LOOP_WIDTH;
-  const free = Math.floor(room.width - (left + sum(least) + numbersWidth + 6));
-  const wanted = parts.links.length > 0 ? division.gap * (least.length - 2) : 0;
-  const narrowest = room.width < PHONE ? NARROW_SENTENCE : MIN_SENTENCE;
-  const wrapAt = Math.min(MAX_SENTENCE, Math.max(narrowest, Math.min(free, WIDE_SENTENCE), free - wanted));
-  const texts = measureRows(story, rows, room.isBare ? 0 : wrapAt);
-  const textWidth = texts.reduce((most, { width }) => Math.max(most, width), 0);
-  const gaps = widen(least, free - textWidth, parts);
-  const numbersX = left + sum(gaps);
-  const lanes = parts.headers.map((_, column) => Math.round(left + sum(gaps.slice(0, column + 1))));
-  const sentencesX = numbersX + numbersWidth;
-  return { division, parts, lanes, numbersX, sentencesX, texts, width: Math.ceil(sentencesX + textWidth + 6) };
-}
-
-function heightOf({ parts }: Plan, { rows }: Placement): number {
-  return headerOf(parts).headerHeight + (rows.at(-1)?.bottom ?? 0) + footHeightOf(parts);
-}
-
-function headerOf({ headers }: Parts): { readonly nameHeight: number; readonly headerHeight: number } {
-  const nameHeight = Math.max(0, ...headers.map(({ name }) => name.height)) + 4;
-  return { nameHeight, headerHeight: nameHeight + Math.max(0, ...headers.map(({ label }) => label.height)) + 3 };
-}
-
-function footHeightOf({ headers }: Parts): number {
-  const height = Math.max(0, ...headers.map(({ wait }) => wait.height));
-  return height === 0 ? 0 : height + 2 * ROW_PADDING;
-}
-
-/** Spreads spare width over the gaps between lanes, the narrowest first. */
-function widen(gaps: readonly number[], spare: number, { links }: Parts): readonly number[] {
-  const limit = links.reduce((most, { label }) => Math.max(most, 2 * label.width, ROOMY_GAP), ROOMY_GAP / 2);
-  return [...gaps.slice(0, 1), ...raise(gaps.slice(1, -1), spare, limit), ...gaps.slice(1).slice(-1)];
-}
-
-/** Raises the smallest sizes to a common level of at most `limit`, so that their sum grows by at most `spare`. */
-function raise(sizes: readonly number[], spare: number, limit: number): readonly number[] {
-  let level = spare > 0 ? limit : 0;
-  while (level > 0 && sum(sizes.map((size) => Math.max(0, level - size))) > spare) level--;
-  return sizes.map((size) => Math.max(size, level));
-}
-
-/** `pitch`: the least height of a row. Bookkeeping gets less. */
-function stack({ texts, parts, lanes, numbersX }: Plan, room: Room, pitch: number): Placement {
-  const extents = texts.map(({ sentence, tail, emphasis }, row): Extent => {
-    const nodes = [parts.events[row] ?? [], parts.tags[row] ?? []].flat();
-    const node = Math.max(0, ...nodes.map(({ height }) => height));
-    const half = Math.max(SENTENCE.lineHeight, sentence.height, node) / 2 + ROW_PADDING;
-    const isFault = row === texts.length - 1 && nodes.some(({ kind }) => kind === "fault");
-    const under = Math.max(half, sentence.height / 2 + tail + ROW_PADDING, isFault ? node / 2 + OVERLAP : 0);
-    const own = row === 0 ? 0 : emphasis === "bookkeeping" ? 0.7 * pitch : pitch;
-    const spare = Math.max(0, own - half - (row === texts.length - 1 ? half : under)) / 2;
-    const { above = 0, below = 0 } = room.rows?.[row] ?? {};
-    return { above: Math.ceil(Math.max(half + spare, above)), below: Math.ceil(Math.max(under + spare, below)) };
-  });
-  return place(parts, lanes, numbersX, extents);
-}
-
-function complete(story: Story, plan: Plan, placement: Placement): Layout {
+  const { plan, placement } = fitPlan(story, room, opened);
   const { parts, texts, lanes, width, numbersX, sentencesX } = plan;
   const { nameHeight, headerHeight } = headerOf(parts);
   const foot = placement.rows.at(-1)?.bottom ?? 0;
@@ -311,8 +178,4 @@ function loopOf({ loop, first = 0 }: Story, rows: readonly PlacedRow[]): Line | 
     { x: inner, y: to },
   ];
   return roundCorners(corners, 6);
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, each) => total + each, 0);
 }

@@ -52,8 +52,8 @@ export interface Parts {
 
 /** The height that a row needs above and below its event. */
 export interface Extent {
-  readonly above: number;
-  readonly below: number;
+  above: number;
+  below: number;
 }
 
 export interface Row {
@@ -95,7 +95,8 @@ export function measureParts(story: Story, rows: readonly Fold[], width: number)
     if (bookkeeping[last]) return { ...dot, kind: "step", width: SMALL_DOT, height: SMALL_DOT };
     const band = bands.find((each) => each.from === last + 1 && each.column === column);
     const mark = marks?.[last];
-    const box = boxOf([...new Set([...(mark === undefined ? [] : [mark]), ...labels, ...(band?.labels ?? [])])]);
+    const lasting = band?.labels.filter((text) => !labels.includes(text)) ?? [];
+    const box = boxOf([...(mark === undefined ? [] : [mark]), ...labels, ...lasting]);
     return { ...dot, ...(box.width > 0 && box), kind: band?.isFault ? "fault" : mark ? "marked" : "step" };
   });
   const tags = rows.map(({ last }, row) =>

@@ -1,4 +1,15 @@
-import { type Box, crosses, curve, cutOut, grow, type Line, lengthOf, overlaps, pointAt } from "../geometry.js";
+import {
+  type Box,
+  crosses,
+  curve,
+  cutOut,
+  grow,
+  type Line,
+  lengthOf,
+  overlaps,
+  type Point,
+  pointAt,
+} from "../geometry.js";
 import type { Extent, Link, Node, Parts, Row } from "./parts.js";
 
 /*
@@ -17,7 +28,7 @@ const [TAIL, HEAD] = [6, 14];
 const [SHORT, DROP] = [16, 18];
 /** The label of a long arrow is first tried at this distance from its head. */
 const NEAR_HEAD = 220;
-const PLACES = 24;
+const PLACES = 14;
 /** With more arrows, crossings are too many to avoid. */
 const MAX_TIDY = 80;
 const STRIP = 64;
@@ -31,6 +42,8 @@ interface Route {
 
 export interface Placement {
   readonly rows: readonly Row[];
+  /** Counts how often a line passes behind a label, near an event or along another line. */
+  clutter(): number;
   /** Returns for each link its label, and the visible pieces of its line. */
   finish(): readonly { readonly link: Link; readonly pieces: readonly Line[]; readonly label: Box }[];
 }
@@ -48,7 +61,12 @@ class Boxes {
   }
 
   touches(box: Box): boolean {
-    for (const strip of this.#stripsOf(box)) for (const other of strip) if (overlaps(box, other)) return true;
+    for (
+      let strip = Math.max(0, Math.floor((box.y - box.height / 2) / STRIP));
+      strip * STRIP <= box.y + box.height / 2;
+      strip++
+    )
+      for (const other of this.#strips[strip] ?? []) if (overlaps(box, other)) return true;
     return false;
   }
 
@@ -75,7 +93,7 @@ export function place(parts: Parts, lanes: readonly number[], width: number, ext
     if (previous !== undefined) rows.push({ ...previous, bottom: top });
     rows.push({ top, y, bottom: Math.max(y + below, row === extents.length - 1 ? placer.bottom : 0) });
   }
-  return { rows, finish: () => placer.finish() };
+  return { rows, clutter: () => placer.clutter(), finish: () => placer.finish() };
 }
 
 class Placer {
@@ -90,6 +108,7 @@ class Placer {
   readonly #tips = new Boxes();
   readonly #inTransit: Line[] = [];
   #start = 0;
+  #isTidy = false;
 
   constructor(
     readonly parts: Parts,
@@ -116,9 +135,33 @@ class Placer {
     return y;
   }
 
-  finish(): ReturnType<Placement["finish"]> {
+  clutter(): number {
+    const routes = this.#tidyRoutes();
+    let count = 0;
+    for (const { link, line, label } of routes) {
+      const ends = [this.#events[link.fromRow], this.#events[link.toRow ?? 0]];
+      for (const box of this.#nodes)
+        if (!ends.includes(box) && crosses(line, grow(box, 2 * PASSING))) count += crosses(line, grow(box, 2)) ? 3 : 1;
+      const probes = [0.3, 0.5, 0.7].map((share) => squareAt(pointAt(line, share * lengthOf(line)), 12));
+      for (const other of routes.filter((each) => each.link !== link)) {
+        if (crosses(other.line, grow(label, 1))) count += 2;
+        if (probes.filter((box) => crosses(other.line, box)).length > 1) count += 2;
+      }
+    }
+    return count;
+  }
+
+  /** Returns all routes. The first call moves their labels aside for the lines that came later. */
+  #tidyRoutes(): readonly Route[] {
     const routes = this.parts.links.flatMap((link) => this.#routes.get(link) ?? []);
-    if (routes.length <= MAX_TIDY) for (const route of [...routes, ...routes]) this.#moveLabel(route, routes);
+    if (!this.#isTidy && routes.length <= MAX_TIDY)
+      for (const route of [...routes, ...routes]) this.#moveLabel(route, routes);
+    this.#isTidy = true;
+    return routes;
+  }
+
+  finish(): ReturnType<Placement["finish"]> {
+    const routes = this.#tidyRoutes();
     const holes = [...this.#nodes.map((box) => grow(box, 1.5)), ...routes.map(({ label }) => label)];
     return routes.map(({ link, line, label }) => {
       const crossed = holes.filter((box) => box.width > 0 && crosses(line, box));
@@ -163,7 +206,7 @@ class Placer {
     for (let drop = DROP; ; drop += stepAfter(drop)) {
       const tip = { x, y: y + drop, width: 10, height: 10 };
       if ([this.#kept, this.#labels, this.#tips].some((boxes) => boxes.touches(tip))) continue;
-      const line = this.#lineOf(link, { ...tip, width: 0, height: 0 });
+      const line = this.#lineOf(link, squareAt(tip, 0));
       if (!this.#tryRoute(link, line)) continue;
       this.#tips.add(tip);
       this.#inTransit.push(line);
@@ -198,7 +241,7 @@ class Placer {
   *#freePlaces({ label: { width, height } }: Link, line: Line): Generator<Box> {
     const length = lengthOf(line);
     const middle = Math.max(length / 2, length - NEAR_HEAD);
-    const ends = [0, TAIL, length - HEAD, length].map((at) => ({ ...pointAt(line, at), width: 0, height: 0 }));
+    const ends = [0, TAIL, length - HEAD, length].map((at) => squareAt(pointAt(line, at), 0));
     for (let at = 0; at < 2 * PLACES; at++) {
       const { x, y } = pointAt(
         line,
@@ -219,6 +262,7 @@ class Placer {
     };
     const bottom = Math.max(this.bottom, this.#events.at(-1)?.y ?? 0);
     let least = costOf(route.label);
+    if (least === 0) return;
     this.#labels.delete(route.label);
     for (const box of this.#freePlaces(route.link, route.line)) {
       if (least === 0) break;
@@ -227,6 +271,10 @@ class Placer {
     }
     this.#labels.add(route.label);
   }
+}
+
+function squareAt({ x, y }: Point, size: number): Box {
+  return { x, y, width: size, height: size };
 }
 
 /** Steps grow with the distance, so that a crowded row takes few attempts. */

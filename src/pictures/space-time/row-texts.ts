@@ -8,6 +8,7 @@ import type { Story } from "./layout.js";
 export const SENTENCE: Font = { size: 13, lineHeight: 17, isBold: false };
 const NOTE: Font = { size: 14, lineHeight: 21, isBold: true };
 const EFFECTS: Font = { size: 12, lineHeight: 16, isBold: false };
+const MAX_FOLDED_EFFECTS = 4;
 /** Between a sentence and effects on the same line. */
 export const INLINE_GAP = 8;
 
@@ -36,8 +37,11 @@ export function measureRows(story: Story, rows: readonly Fold[], width: number):
     const [own, end] = [width > 0 ? story : undefined, width > 0 && at === rows.length - 1 ? story : undefined];
     const hidden = own && first < last ? [`+\u00a0${pluralize(last - first, "step").replace(" ", "\u00a0")}`] : [];
     const sentence = wrapEvenly(own ? [sentenceOf(own, last)] : [], SENTENCE, width);
-    const effects = wrap([[...(own?.causality.events[last]?.effects ?? []), ...hidden].join(", ")], EFFECTS, width);
-    const [note, reason] = [wrap(end ? notesOf(end) : [], NOTE, width), wrap([end?.reason ?? ""], SENTENCE, width)];
+    const effects = wrap([[...(own ? effectsOf(own, row) : []), ...hidden].join(", ")], EFFECTS, width);
+    const [note, reason] = [
+      wrap(end ? notesOf(end) : [], NOTE, width),
+      wrap(end?.reason?.split(/(?<=,) (?=so )/) ?? [], SENTENCE, width),
+    ];
     const joined = sentence.width + 2 * INLINE_GAP + effects.width;
     const isInline = sentence.lines.length === 1 && effects.lines.length === 1 && joined <= width;
     return {
@@ -53,6 +57,15 @@ export function measureRows(story: Story, rows: readonly Fold[], width: number):
       tail: (isInline ? 0 : effects.height) + note.height + reason.height,
     };
   });
+}
+
+/** A fold lists the last assignment to each variable. */
+function effectsOf({ causality: { events } }: Story, { first, last }: Fold): readonly string[] {
+  if (first === last) return events[last]?.effects ?? [];
+  const assignments = events
+    .slice(first, last + 1)
+    .flatMap(({ effects = [] }) => effects.filter((each) => each.includes(" := ")));
+  return [...new Map(assignments.map((each) => [each.split(" := ")[0], each])).values()].slice(-MAX_FOLDED_EFFECTS);
 }
 
 /** The event -1 stands for the first state. */

@@ -139,7 +139,7 @@ export function drawRowText(row: PlacedRow, { sentencesX: x, isFailure }: Layout
 }
 
 /** Returns a sample of the size `SAMPLE` and its meaning, for each style of arrow that occurs and for the fault. */
-export function drawLegend({ causality: { arrows }, bands }: Story, palette: Palette) {
+export function drawLegend({ causality: { arrows }, bands, failure }: Story, palette: Palette) {
   const y = SAMPLE.height / 2;
   const styles = (Object.keys(LOOKS) as ArrowStyle[]).filter((each) => arrows.some((arrow) => styleOf(arrow) === each));
   const entries = styles.map((style) => {
@@ -149,7 +149,13 @@ export function drawLegend({ causality: { arrows }, bands }: Story, palette: Pal
   });
   if (!bands?.some(({ isFault }) => isFault)) return entries;
   const box = { x: SAMPLE.width - FAULT_BAND / 2, y, width: FAULT_BAND, height: 12 };
-  return [...entries, { text: "breaks the claim", sample: drawBox(box, { fill: palette.bad, "fill-opacity": 0.6 }) }];
+  return [
+    ...entries,
+    {
+      text: failure === "deadlock" ? "waits forever" : "breaks the claim",
+      sample: drawBox(box, { fill: palette.bad, "fill-opacity": 0.6 }),
+    },
+  ];
 }
 
 function colourOf(index: number, { actors, text }: Palette): string {

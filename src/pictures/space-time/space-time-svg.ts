@@ -1,10 +1,12 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Trace } from "../../engine/result.js";
-import { changesOf, findBands, isLabel } from "../../explore/causality/bands.js";
+import { changesOf, findBands, findWaitingBands, isLabel } from "../../explore/causality/bands.js";
 import { type CausalArrow, type CausalityOptions, orderSteps } from "../../explore/causality/causality.js";
 import { findCauses } from "../../explore/causality/claim-causes.js";
-import { formatReason } from "../../explore/causality/claim-reason.js";
+import { formatErrorReason, formatReason } from "../../explore/causality/claim-reason.js";
 import { type Failure, formatFailure } from "../../explore/failure.js";
+import type { DiagramStep } from "../../report/messages/space-time-diagram.js";
+import { describeArrow } from "../../report/messages/step-description.js";
 import { inLanguage } from "../../report/values.js";
 import { formatStorySvg } from "../svg-file.js";
 import type { Story } from "./layout.js";
@@ -35,26 +37,43 @@ export function storyOf(trace: Trace, model: Outline, options: CausalityOptions 
 }
 
 function composeStory(trace: Trace, model: Outline, options: CausalityOptions & Failure): Story {
-  const { states, loop, omitted: first = 0 } = trace;
-  const { causality: found, findColumn } = orderSteps(trace, model, options);
+  const { loop, omitted: first = 0 } = trace;
+  const { causality: found, findColumn, steps } = orderSteps(trace, model, options);
   const { why = options.why, causes = [] } = (options.violated && findCauses(trace, model, options.violated)) || {};
-  const steps = [...states.map(({ step }) => step), loop?.back ?? options.failing];
   return {
     causality: {
       ...found,
-      events: found.events.map((event) => ({ ...event, state: first + event.state })),
+      events: found.events.map((event) => ({
+        ...event,
+        state: first + event.state,
+        effects: withMessages(event.effects, steps[event.state]),
+      })),
       arrows: found.arrows.map((arrow) => withNames(arrow, found.columns)),
     },
-    sentences: found.events.map(({ state, label, text }) => steps[state]?.says ?? label ?? text),
+    sentences: found.events.map(({ state, label, text }) => steps[state]?.step.says ?? label ?? text),
     first,
     loop: loop?.back && first + loop.start,
     stays: loop !== undefined && loop.back === undefined,
     failure: formatFailure(options),
-    reason: why && formatReason(why, trace),
-    bands: findBands({ trace, causality: found, findColumn }, causes, why),
+    reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace),
+    bands: [
+      ...findBands({ trace, causality: found, findColumn }, causes, why),
+      ...(options.violated === "deadlock" ? findWaitingBands(found) : []),
+    ],
     decisive: causes.filter((cause) => !isLabel(cause)).flatMap(changesOf),
-    marks: found.events.map(({ state }) => steps[state]?.mark),
+    marks: found.events.map(({ state }) => steps[state]?.step.mark),
   };
+}
+
+/** A row leaves a longer description of its messages to their arrows. */
+const MAX_MESSAGES_LENGTH = 60;
+
+/** Adds what a step without a sentence receives. If its row would be empty, adds what it sends. */
+function withMessages(effects: readonly string[] | undefined, taken: DiagramStep | undefined) {
+  if (taken === undefined || taken.step.says !== undefined) return effects;
+  const received = taken.arrows.filter(({ kind }) => kind === "receive");
+  const texts = (effects || received.length > 0 ? received : taken.arrows).map(describeArrow);
+  return texts.join().length > MAX_MESSAGES_LENGTH ? effects : [...texts, ...(effects ?? [])];
 }
 
 /** Names the reader and the writer in the label of a shared variable. */

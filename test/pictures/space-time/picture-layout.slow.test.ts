@@ -40,6 +40,9 @@ function randomStory(random: Random): Story {
   return {
     causality: { order: "messages", columns, columnLabels: columns.map(labels), events, arrows },
     sentences: events.map((event) => event.text),
+    bands: columns.flatMap((_, column) =>
+      random(4) > 0 ? [] : [{ column, from: 0, to: undefined, labels: [text(2)], isFault: true }],
+    ),
     loop: events.length > 0 && random(4) === 0 ? random(events.length) : undefined,
     failure: random(2) === 0 ? "Safe is violated" : undefined,
   };
@@ -70,7 +73,7 @@ function findOverlaps(labels: readonly PlacedLabel[]): string[] {
 }
 
 function findFlaws({ causality }: Story, layout: Layout): string[] {
-  const labels = [...layout.events, ...layout.arrows.map(({ label }) => label)];
+  const labels = [...layout.events, ...layout.tags, ...layout.arrows.map(({ label }) => label)];
   const headers = layout.columns.flatMap(({ name, label }) => [name, label]).filter(({ box }) => box.width > 0);
   const isOutside = ({ x, y, width, height }: Box, bottom: number): boolean =>
     x < width / 2 || x + width / 2 > layout.numbersX || y < height / 2 || y + height / 2 > bottom;
@@ -81,41 +84,48 @@ function findFlaws({ causality }: Story, layout: Layout): string[] {
     const isInside = y - sentence.height / 2 >= top && y + sentence.height / 2 + note.height <= bottom;
     if (!isInside || layout.sentencesX + sentence.width > layout.width) flaws.push(`${sentence.lines} is cut`);
   }
-  for (const [at, { from = -1, to = -1 }] of causality.arrows.entries()) {
+  for (const [at, { from = -1, to = -1, fromColumn, toColumn }] of causality.arrows.entries()) {
     const { pieces = [], label } = layout.arrows[at] ?? {};
     const points = pieces.flatMap(pointsOf);
     if (labels.some(({ box }) => points.some((point) => distanceTo(box, point) < -0.01)))
       flaws.push(`arrow ${at} crosses a label or an event`);
     if (points.some((point) => isOutside({ ...point, width: 0, height: 0 }, layout.height)))
       flaws.push(`arrow ${at} is cut`);
-    const [tail = [], head = []] = pieces;
+    const eventOf = (event: number) => layout.events[layout.rows.findIndex(({ last }) => last === event) - 1];
+    const [tail, head] = [pieces[0]?.[0], pieces.at(-1)?.at(-1)];
     const joints = [
-      [tail[0], layout.events[from]],
-      [tail.at(-1), label],
-      [head[0], label],
-      [head.at(-1), layout.events[to]],
+      [tail, eventOf(from)],
+      [head, eventOf(to)],
     ] as const;
-    if (pieces.length !== 2 || joints.some(([point, end]) => point && end && distanceTo(end.box, point) > 2.01))
+    const gap = pieces.findIndex((piece, index) => {
+      const [before, after] = [pieces[index - 1]?.at(-1), piece[0]];
+      return label && before && after && Math.max(distanceTo(label.box, before), distanceTo(label.box, after)) < 0.01;
+    });
+    if (gap < 0 || joints.some(([point, end]) => point && end && distanceTo(end.box, point) > 2.01))
       flaws.push(`arrow ${at} does not join its events and its label`);
+    if (fromColumn !== toColumn && tail && head && !isSlanted(tail, head, points))
+      flaws.push(`arrow ${at} is not straight`);
   }
   return flaws;
 }
 
-/** True if some arrow runs straight down, as those on tracks do. */
-function hasTracks({ arrows }: Layout): boolean {
-  return arrows.some(({ pieces: [tail = []] }) => tail.some(({ x }, at) => x === tail[at - 1]?.x));
+/** True if all points lie on one line that goes down. */
+function isSlanted(tail: Point, head: Point, points: Line): boolean {
+  const [dx, dy] = [head.x - tail.x, head.y - tail.y];
+  return dy > 0 && points.every(({ x, y }) => Math.abs((x - tail.x) * dy - (y - tail.y) * dx) < 0.01);
 }
 
 describe("the layout of a space-time diagram", () => {
   it("keeps texts whole, and arrows, labels and events apart, in random diagrams", () => {
     const squeeze = (texts: readonly string[]): string => texts.join("").replaceAll(" ", "");
-    const routed = { direct: 0, tracks: 0 };
     for (let seed = 1; seed <= 250; seed++) {
       const random = seeded(seed);
       const story = randomStory(random);
       const layout = layOut(story, { width: 300 + random(1200), height: random(2) === 0 ? random(900) : undefined });
       expect(findFlaws(story, layout), `seed ${seed}`).toEqual([]);
-      const { arrows, events } = story.causality;
+      const { arrows } = story.causality;
+      const events = layout.rows.flatMap(({ last }) => story.causality.events[last] ?? []);
+      expect(layout.rows.reduce((sum, { first, last }) => sum + last - first + 1, -1)).toBe(story.sentences.length);
       expect(layout.arrows.map(({ label }) => squeeze(label.text.lines))).toEqual(
         arrows.map(({ text }) => squeeze([text])),
       );
@@ -123,11 +133,9 @@ describe("the layout of a space-time diagram", () => {
         events.map(({ isLoss, labels = [] }) => (isLoss ? "" : squeeze(labels))),
       );
       expect(layout.rows.slice(1).map(({ sentence }) => squeeze(sentence.lines))).toEqual(
-        story.sentences.map((sentence) => squeeze([sentence])),
+        events.map(({ text }) => squeeze([text])),
       );
-      if (arrows.length > 2) routed[hasTracks(layout) ? "tracks" : "direct"]++;
     }
-    expect(Math.min(routed.direct, routed.tracks)).toBeGreaterThan(15);
   });
 
   const event = (state: number, column: number): CausalEvent => ({ state, column, text: "", isLoss: false, after: [] });
@@ -141,7 +149,7 @@ describe("the layout of a space-time diagram", () => {
     sentences: ["A sends", "B receives", "C receives"],
   };
 
-  it("bends a broadcast around the first receiver", () => {
+  it("leads a broadcast past the first receiver", () => {
     const { arrows, events } = layOut(broadcast, { width: 600, height: 400 });
     const distances = arrows[1]?.pieces.flatMap(pointsOf).map((point) => events[1] && distanceTo(events[1].box, point));
     expect(distances?.toSorted((one = 0, other = 0) => one - other)[0]).toBeGreaterThan(7);

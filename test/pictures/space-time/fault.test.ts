@@ -1,0 +1,144 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { check } from "../../../src/check/check.js";
+import type { Outline } from "../../../src/engine/outline.js";
+import { withValues } from "../../../src/explore/causality/claim-reason.js";
+import { compile } from "../../../src/index.js";
+import { layOut, type Story } from "../../../src/pictures/space-time/layout.js";
+import { layoutUntil } from "../../../src/pictures/space-time/moment.js";
+import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
+import { figureOf } from "../../../src/report/titled-traces.js";
+import { compileTla } from "../../../src/tla/index.js";
+import { compileSpec } from "../../support/models.js";
+
+async function failureOf({ model }: { readonly model: Outline | undefined }): Promise<Story> {
+  const figure = present(figureOf(await check(present(model), { engine: "reference" })));
+  return storyOf(figure.trace, present(model), figure);
+}
+
+function bandsOf({ bands = [], causality }: Story): readonly string[] {
+  return bands.map(({ column, from, to = "", labels, isFault }) =>
+    `${isFault ? "red " : ""}${causality.columns[column]} ${from}..${to} ${labels.join()}`.trim(),
+  );
+}
+
+const door = (claim: string, guard = "") =>
+  compile(`spec Door
+var inside: set of 1..2 = {}
+process P(i in 1..2) {
+  out: inside := inside union {i}
+  cs: ${guard} inside := inside \\ {i}
+}
+${claim}`);
+const bakery = await failureOf(compileSpec("specs/broken/bakery_no_choosing.steps", "two"));
+const generals = await failureOf(compileSpec("specs/byzantine.steps", "three"));
+
+describe("the bands of a diagram", () => {
+  it("last as long as a `show`, and are red where they break the claim", () => {
+    expect(bandsOf(bakery)).toEqual([
+      "P(1) 10..15 number 1",
+      "red P(1) 15.. in critical section",
+      "P(2) 7..18 number 1",
+      "red P(2) 18.. in critical section",
+    ]);
+    expect(bakery.reason).toBe("P(1) at cs and P(2) at cs");
+    expect(bandsOf(generals)).toEqual(["red Zoe 4.. no majority: retreats"]);
+  });
+
+  it.each([
+    ["size({i in 1..2: P(i) at cs}) <= 1", ["red P(1) 1.. at cs", "red P(2) 2.. at cs"]],
+    ["size(inside) <= 1", ["red P(1) 1.. in inside", "red P(2) 2.. in inside"]],
+    ["not P(2) at cs", ["red P(2) 1.. at cs"]],
+  ])("need no `show` for %s", async (claim, bands) => {
+    expect(bandsOf(await failureOf(door(`invariant Alone: ${claim}`)))).toEqual(bands);
+  });
+
+  it("follow a function of TLA+", async () => {
+    const text = `---- MODULE Vote ----
+VARIABLE role
+Init == role = [s \\in {1, 2} |-> "idle"]
+Rise(s) == role' = [role EXCEPT ![s] = IF @ = "idle" THEN "running" ELSE "leader"]
+Next == \\E s \\in {1, 2} : Rise(s)
+One == role[1] = "leader" => role[2] # "leader"
+====`;
+    const config = { name: "Vote.cfg", text: "INIT Init NEXT Next INVARIANT One" };
+    const story = await failureOf(compileTla(text, { name: "Vote.tla", config }));
+    expect(bandsOf(story)).toEqual([
+      '1 1..2 role = "running"',
+      'red 1 2.. role = "leader"',
+      '2 3..4 role = "running"',
+      'red 2 4.. role = "leader"',
+    ]);
+  });
+
+  it("show the processes that wait in a deadlock, and the one that starves", async () => {
+    expect(bandsOf(await failureOf(door("", "when size(inside) == 1")))).toEqual(["red P(1) 1..", "red P(2) 2.."]);
+    expect(bandsOf(await failureOf(compileSpec("specs/dijkstra.steps", "two")))).toContain(
+      "red P(1) 0.. never: P(1) at cs",
+    );
+  });
+});
+
+describe("the reason in the last row", () => {
+  it("has values for bound names, but not for fields or in strings", () => {
+    expect(withValues('f[i].i = "i" /\\ ii \\in 1..i', [{ name: "i", value: 2 }])).toBe(
+      'f[2].i = "i" /\\ ii \\in 1..2',
+    );
+  });
+
+  it("quotes a failing assertion", async () => {
+    const { reason } = await failureOf(door("", "assert size(inside) == 1"));
+    expect(reason).toContain("size(inside) == 1");
+    expect(reason).toContain("inside = {1, 2}");
+  });
+});
+
+describe("the rows and arrows of a diagram", () => {
+  const room = { width: 880, height: 520 };
+  const foldsOf = (height: number, opened?: number) =>
+    layOut(bakery, { ...room, height }, opened)
+      .rows.filter(({ first, last }) => first < last)
+      .map(({ number }) => number);
+
+  it("fold bookkeeping until the trace fits", () => {
+    const { width, height, headerHeight } = layOut(bakery, room);
+    expect(width).toBeLessThanOrEqual(room.width);
+    expect(headerHeight + height).toBeLessThanOrEqual(room.height);
+    expect(foldsOf(520)).toEqual(["4–6", "11–13", "16–17"]);
+    expect(foldsOf(520, 11)).toEqual(["4–6", "16–17"]);
+    expect(foldsOf(1000)).toEqual([]);
+  });
+
+  it("name the reader and the writer of a variable", () => {
+    expect(bakery.causality.arrows.map(({ label }) => label)).toEqual([
+      "P(1) reads number[2] = 0 before P(2) writes",
+      "P(2) reads number[1] = 0 before P(1) writes",
+      "P(1) reads number[2] = 1 from\u00a0P(2)",
+    ]);
+  });
+
+  it("set the lie apart", () => {
+    const { events, arrows } = layOut(generals, room);
+    expect(events.map(({ kind }) => kind)).toEqual(["step", "step", "marked", "fault"]);
+    expect(events[2]?.text.lines).toEqual(["lie"]);
+    expect(arrows.map(({ label, tone }) => `${label.text.lines} ${tone}`)).toEqual([
+      "attack 0",
+      "attack 0",
+      "retreat 1",
+      "attack 0",
+    ]);
+  });
+
+  it("end at the present while a run plays", () => {
+    const layout = layOut(generals, room);
+    const now = present(layout.rows[1]).y + 10;
+    const { events, bands, arrows } = layoutUntil(layout, now);
+    expect([events.length, bands.length]).toEqual([1, 0]);
+    expect(arrows.map(({ pieces }) => pieces.at(-1)?.at(-1)?.y)).toEqual([
+      expect.closeTo(now),
+      expect.closeTo(now),
+      undefined,
+      undefined,
+    ]);
+  });
+});
