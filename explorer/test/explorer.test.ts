@@ -222,7 +222,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
     await expectState(page).toBe("State 14 of 14");
     await page.keyboard.press("Home");
     await showDetails(page);
-    await page.getByLabel("Initial state").selectOption("k = 2");
+    await page.getByRole("combobox", { name: "Initial state" }).selectOption("k = 2");
     await expectState(page).toBe("State 0");
     expect(await page.locator(".values").textContent()).toContain("k = 2");
   });

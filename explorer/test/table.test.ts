@@ -114,7 +114,7 @@ invariant Open: not won[2]`);
     expect(await page.locator(".trace li").last().textContent()).toBe("✗ Up error in Up");
     expect(await rows.count()).toBeLessThan(600);
     await page.keyboard.press("Home");
-    await expectText(page, ".trace-table .selected").toBe("1 initial state0");
+    await expectText(page, ".trace-table .selected").toBe("0 initial state0");
     expect(await rows.last().textContent()).toMatch(/later$/);
     await page.keyboard.press("s");
     await page.locator(".trace").getByRole("button", { name: "860 later" }).click();
