@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useMemo, useRef } from "preact/hooks";
-import { type Layout, layOut, type Story } from "../../src/pictures/space-time/layout.js";
+import { type Layout, layOut, type PlacedRow, type Story } from "../../src/pictures/space-time/layout.js";
 import { notesOf, numberOf, sentenceOf } from "../../src/pictures/space-time/row-texts.js";
 import { drawHeader, drawLegend, drawRowText, SAMPLE } from "../../src/pictures/space-time/shapes.js";
 import "./space-time.css";
@@ -142,7 +142,7 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
                 onPointerMove={point(at)}
               >
                 {drawn.rows[at]}
-                {row.emphasis === "marked" && <span class="hidden">{story.marks?.[row.last]}</span>}
+                <span class="hidden">{describeRow(story, row)}</span>
                 {relations[row.last] && row.last !== selected && <span class="relation">{relations[row.last]}</span>}
               </div>
             ))}
@@ -178,12 +178,19 @@ function Caption({ story, event }: { readonly story: Story; readonly event: numb
   );
 }
 
+function describeRow(story: Story, { number, last }: PlacedRow): string {
+  const { causality, marks, reason } = story;
+  const end = last === causality.events.length - 1 ? [...notesOf(story), reason] : [];
+  const texts = [number, sentenceOf(story, last), marks?.[last], ...(causality.events[last]?.effects ?? []), ...end];
+  return texts.filter((text) => text).join(", ");
+}
+
 /** Returns the parts that only the layout changes. Preact skips them while it stays the same. */
 function draw(layout: Layout) {
   return {
     header: drawHeader(layout, PALETTE).map(render),
     rows: layout.rows.map((row) => (
-      <svg key="texts" width={layout.width} height={row.bottom - row.top} role="presentation">
+      <svg key="texts" width={layout.width} height={row.bottom - row.top} aria-hidden="true">
         {drawRowText({ ...row, y: row.y - row.top }, layout, PALETTE).map(render)}
       </svg>
     )),

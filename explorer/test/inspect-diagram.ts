@@ -58,5 +58,10 @@ export function inspectDiagram(root: Element): Inspection {
     );
     return { label: squeeze(arrow), from, to };
   });
-  return { flaws: [...flaws], arrows, numbers: all(".row .number").map(squeeze), rows: all(".row").map(squeeze) };
+  return {
+    flaws: [...flaws],
+    arrows,
+    numbers: all(".row .number").map(squeeze),
+    rows: all("g.row, .row > svg").map(squeeze),
+  };
 }

@@ -41,6 +41,8 @@ const [MAX_KEYS, MAX_INNER_ENTRIES] = [2, 16];
 const MAX_VALUES = 8;
 /** Bounds the evaluations of the claim: their number, and the sum of their states' lengths as JSON. */
 const [MAX_TRIALS, MAX_WORK] = [400, 1_000_000];
+/** A trace that is longer as JSON is not searched. */
+const MAX_TRACE_SIZE = 4_000_000;
 
 /** Returns undefined unless the claim of this name is an invariant or a step invariant that is false at the end. */
 export function findCauses(
@@ -62,7 +64,9 @@ export function findCauses(
     const why = explain(last.values);
     if (why?.value !== false) continue;
     const named = why.parts.map(({ text }) => withValues(text, why.bindings));
-    let trials = Math.min(MAX_TRIALS, MAX_WORK / JSON.stringify(last.values).length);
+    const size = JSON.stringify(last.values).length;
+    if (size * trace.states.length > MAX_TRACE_SIZE) return { why, causes: [] };
+    let trials = Math.min(MAX_TRIALS, MAX_WORK / size);
     const causes = listCells(trace).flatMap((cell): Cause[] => {
       const { variable, slot, keys, selectors, history } = cell;
       for (const [state, value] of earlierValues(history)) {

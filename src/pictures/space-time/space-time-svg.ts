@@ -33,7 +33,9 @@ export function formatSpaceTimeSvg(trace: Trace, model: Outline, options: SpaceT
 
 /** Returns the content of a trace's diagram. */
 export function storyOf(trace: Trace, model: Outline, options: CausalityOptions & Failure): Story {
-  return inLanguage(trace.language, () => composeStory(trace, model, options));
+  // The end of a longer trace can have the step that leads to its first state. That step has no row.
+  const states = trace.states.map((state, at) => (at === 0 ? { ...state, step: undefined } : state));
+  return inLanguage(trace.language, () => composeStory({ ...trace, states }, model, options));
 }
 
 function composeStory(trace: Trace, model: Outline, options: CausalityOptions & Failure): Story {
