@@ -68,7 +68,7 @@ export async function axeViolations(page: Page): Promise<readonly string[]> {
     violations.map(({ id, nodes }) => id + ": " + nodes.map(({ html }) => html).join()))`);
 }
 
-/** Opens a tab, which then stays open when a check fails. "Spec" has the editor, the steps so far and the next steps. */
+/** Opens a tab, which stays open when a check fails. "Spec" has the editor, the steps so far and the next steps. */
 export async function showTab(page: Page, name: string): Promise<void> {
   await page.getByRole("navigation", { name: "Views" }).getByRole("button", { name, exact: true }).click();
 }

@@ -94,7 +94,7 @@ model five with N = 5 { holds Same }
     const lab = VOTING["specs/vote.steps"].replace("invariant", "// @answer uses Q.isQuorum, voted\ninvariant");
     writeFiles(folder, { "specs/vote.steps": `${lab}done when true\n` });
     const page = await open(await explore(folder));
-    await expectText(page, ".lab .verdict strong").toBe("Not solved");
+    await expectText(page, ".lab .verdict strong").toBe("Not started");
     await page.locator(".cm-line", { hasText: "invariant Open: true" }).click();
     await page.keyboard.press("End");
     await page.keyboard.insertText(" and not Q.isQuorum(voted)");
