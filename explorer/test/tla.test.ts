@@ -45,6 +45,12 @@ describe("the files of TLA+ models", () => {
     expect(mergeFile(page, { original }, withText(original, "Room.cfg", "saved")).hasConflict).toBe(true);
   });
 
+  it("colours a PlusCal algorithm as code", () => {
+    const text = "(* if --algorithm A { (* while *) await x } *) skip == 1";
+    const keywords = tlaTokens(text, false).filter(({ type }) => type === "keyword");
+    expect(keywords.map(({ start, end }) => text.slice(start, end))).toEqual(["algorithm", "await"]);
+  });
+
   it("colours nested comments, and the text around a module", () => {
     const text = 'IF\n---- MODULE M ----\nF(x) == (* a (* b *) IF *) x \\in {"IF"}\n====\nIF';
     const of = (wanted: string) =>

@@ -11,6 +11,5 @@ export function byProcess(given: StepperStep): StepperStep {
     step,
     actor: formatActor(step),
     description: given.description.replace(formatStep(given.step), () => formatStep(step)),
-    changes: given.changes.filter((change) => !/^pc\b/.test(change)),
   };
 }
