@@ -3,7 +3,16 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { axeViolations, chromium, expectState, expectText, linkTo, openBrowser, poll } from "./open-browser.js";
+import {
+  axeViolations,
+  chooseFromMenu,
+  chromium,
+  expectState,
+  expectText,
+  linkTo,
+  openBrowser,
+  poll,
+} from "./open-browser.js";
 
 const lab = `/// Keep the cars few.
 spec CarPark
@@ -113,7 +122,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_0
     await expectText(page, ".hint-run").toMatch(/larger/);
     await page.reload();
     await expectText(page, ".hint-run").toMatch(/larger/);
-    await page.getByRole("button", { name: "Save …" }).click();
+    await chooseFromMenu(page, "Save …");
     const link = page.getByRole("textbox", { name: "Link" });
     await poll(() => link.inputValue()).toContain("#1.");
     await expectText(await open(new URL(await link.inputValue()).hash, "Not solved"), ".hint-run").toMatch(/larger/);

@@ -11,7 +11,7 @@ import { type Outcome, outcomesOf } from "./check.js";
 import { compileSpec, readSettings, type Settings, stepperOf } from "./compile.js";
 import { replayTrace } from "./walks.js";
 
-/* Prepares the run of a hint for stepping. Its spec has the student's answer, and neither solution nor hidden claims. */
+/* Prepares the run of a hint for stepping. Its spec has the student's answer, but no solution or hidden claim. */
 
 export interface HintRun {
   readonly spec: SpecInput;

@@ -73,7 +73,7 @@ describe("a run that the answer allows", () => {
 
   test("a counterexample to induction", async () => {
     const lab = counter(`${RESET}inductive invariant Not8: n != 8\nmodel m { holds Not8 }`);
-    expect((await grade(lab, up("n < Top or n == 7"))).text).toMatch(/not inductive[\s\S]*n: 7 → 8/);
+    expect((await grade(lab, up("n < Top or n == 7"))).text).toMatch(/not inductive[\s\S]*n := 8 \(was 7\)/);
   });
 
   test("a refinement", async () => {
@@ -101,10 +101,10 @@ describe("a run of the solution that the answer forbids", () => {
   Count to the end.
 The model is \`m\`, with Top = 2.
 
-  1  initial state
+  0  initial state
        n = 0
-  2  Up
-       n: 0 → 1
+  1  Up
+       n := 1 (was 0)
 
 In state 1, the solution can take this step:
   Up
