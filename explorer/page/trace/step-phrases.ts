@@ -1,12 +1,13 @@
 import type { StepperStep } from "everystep";
 import type { Trace } from "../../../src/engine/result.js";
 import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.js";
-import { describeStep } from "../../../src/report/messages/step-description.js";
+import { describeStep, type StepPhrase } from "../../../src/report/messages/step-description.js";
+import { KEEPS_COPY } from "../../../src/report/step.js";
 import type { Shown } from "../session/session.js";
 
 /*
  * Describes steps without a sentence as the terminal does. The senders and receivers of their messages follow from
- * other steps. A walk can be long, so only nearby steps are read. If the sender is not among them, the mailbox is named.
+ * other steps. A walk can be long, so only nearby steps are read. The mailbox stands for any other sender.
  */
 
 export const NEARBY_STEPS = 40;
@@ -20,8 +21,8 @@ export function describeTaken(shown: Shown, first: number, end: number): readonl
   const start = Math.max(0, first - NEARBY_STEPS);
   const trace = traceFrom(shown, start, shown.walk.steps.slice(start, end + NEARBY_STEPS));
   const diagram = drawSpaceTime(trace);
-  return own.map(({ step }, at) =>
-    step.says === undefined ? describeStep(trace, diagram, first - start + at + 1).map(({ text }) => text) : undefined,
+  return own.map((each, at) =>
+    each.step.says === undefined ? textsOf(describeStep(trace, diagram, first - start + at + 1), each) : undefined,
   );
 }
 
@@ -32,7 +33,14 @@ export function describeNext(shown: Shown, next: StepperStep): readonly string[]
   const start = Math.max(0, position - Math.min(NEARBY_STEPS, Math.floor(MAX_EARLIER_STEPS / view.steps.length)));
   const trace = traceFrom(shown, start, [...walk.steps.slice(start, position), next]);
   const diagram = drawSpaceTime(trace, next.state === undefined ? next.step : undefined);
-  return describeStep(trace, diagram, position - start + 1).map(({ text }) => text);
+  return textsOf(describeStep(trace, diagram, position - start + 1), next);
+}
+
+/** Two steps on a duplicating channel can differ only in the copy. `changes` begins with the messages. */
+function textsOf(phrases: readonly StepPhrase[], { changes }: StepperStep): readonly string[] {
+  return phrases.map(({ text, arrows }) =>
+    arrows.some((at) => changes[at]?.endsWith(KEEPS_COPY)) ? `${text}, and a copy stays` : text,
+  );
 }
 
 function traceFrom({ walk, view }: Shown, start: number, steps: readonly StepperStep[]): Trace {

@@ -146,7 +146,7 @@ function Steps({ session, shown, steps, first, current, colourOf, failure }: Ste
                   <Mark step={step.step} />
                   {breaks.length > 0 && <span class="breaks"> ✗ {breaks.join(", ")}</span>}
                   {phrases[index] ? (
-                    <span class="change">{phrases[index].map((text) => ` ${text}`).join(";")}</span>
+                    <Phrases texts={phrases[index]} />
                   ) : (
                     <Changes step={step} isWhole={at === current} />
                   )}
@@ -166,6 +166,19 @@ function firstChanges({ step, changes }: StepperStep): readonly string[] {
   const variables = step.kind === "lose" ? changes : changes.slice(step.messages.length);
   if (step.says && variables.length > 0) return variables.slice(0, MAX_CHANGES);
   return changes.length <= MAX_CHANGES + 1 ? changes : changes.slice(0, MAX_CHANGES);
+}
+
+function Phrases({ texts }: { readonly texts: readonly string[] }) {
+  return (
+    <span class="change">
+      {texts.flatMap((text, at) => [
+        " ",
+        <span key={at} class="phrase">
+          {at < texts.length - 1 ? `${text};` : text}
+        </span>,
+      ])}
+    </span>
+  );
 }
 
 function Changes({ step, isWhole }: { readonly step: StepperStep; readonly isWhole: boolean }) {
