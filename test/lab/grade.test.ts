@@ -5,6 +5,7 @@ import { gradeAnswer, type Stage } from "../../src/lab/grade.js";
 import { handoutOf, isUntouched } from "../../src/lab/handout.js";
 import type { Lab } from "../../src/lab/lab.js";
 import { readLab } from "../../src/lab/read-lab.js";
+import { mutantsOf } from "../../src/mutate/mutants.js";
 
 const PARK = `/// A car park.
 spec Park
@@ -277,6 +278,22 @@ model lab { holds Alone }`);
       notes: ["label P.spare is never reached"],
     });
   });
+});
+
+test("a definition with a pattern is handed out, graded and mutated, and narration is not mutated", async () => {
+  const lab = labOf(`spec Pair
+var n: 0..3 in {0}
+// @answer uses nothing
+def isLess((a, b): (int, int)) = a < b
+action Up { n := if isLess((n, 2)) then n + 1 else 0 }
+invariant Low: n <= 2
+model lab { holds Low }
+narration { Up says "{n + 7}" }`);
+  expect(handoutOf(lab)).toContain("def isLess((a, b): (int, int)) = true\n");
+  expect((await grade(lab, "def isLess((x, y): (int, int)) = y > x")).status).toBe("right");
+  const changes = mutantsOf(lab.spec, lab.source).map(({ description }) => description);
+  expect(changes).toContain("`a` to `b`");
+  expect(changes.join()).not.toContain("7");
 });
 
 test("an answer that reaches a limit has no score", () => {
