@@ -39,14 +39,14 @@ export function formatErrorReason(trace: Trace, model: Outline, failing: TraceSt
   const branches = last === undefined ? [] : engine.branches(engine.stateOf(last.values));
   const fault = branches.find((each) => each.fault && isSameDatum(keyOf(each.step), keyOf(failing)))?.fault;
   if (fault === undefined) return undefined;
-  const values = formatReason({ text: "", value: false, bindings: [], parts: fault.parts }, trace);
+  const values = formatReason({ text: "", value: false, bindings: [], parts: fault.parts }, trace, model);
   if (fault.kind === "assert" && values.endsWith(" is false")) return values;
   const text = sanitize(fault.kind === "assert" ? excerptOf(fault.span, model) : fault.message);
   return values === "" ? text : `${text}, with ${values}`;
 }
 
-/** `P(1) at cs and P(2) at cs`, or `cache = 0 and db = 1, so cache == db is false`. */
-export function formatReason(why: Explanation, trace: Trace): string {
+/** `P(1) at cs and P(2) at cs`, or `used = 3 and Limit = 2, so used <= Limit is false`. */
+export function formatReason(why: Explanation, trace: Trace, { constants }: Outline): string {
   const failings = listFailings(why).map((each) => formatFailing(each, trace).replaceAll("`", ""));
   if (failings.length > 0) return failings.slice(0, 2).join("; ");
   const isBound = (word: string): boolean => why.bindings.some(({ name }) => name === word);
@@ -55,14 +55,19 @@ export function formatReason(why: Explanation, trace: Trace): string {
     .map(({ text, value }) => ({ text: withValues(text, why.bindings), value }))
     .filter(({ text, value }) => text.length <= MAX_TEXT && text !== formatDatum(value));
   const hasOperands = (whole: string): boolean => parts.some(({ text }) => text !== whole && whole.includes(text));
-  const leaves = parts.filter(({ text, value }) => typeof value !== "boolean" || !hasOperands(text));
+  const test = parts.findLast(({ value }) => typeof value === "boolean");
+  const isAside = (text: string): boolean =>
+    constants.some(({ name }) => name === text) && test?.text.includes(text) === false;
+  const leaves = parts
+    .filter(({ text }) => !isAside(text))
+    .filter(({ text, value }) => typeof value !== "boolean" || !hasOperands(text));
   const texts = leaves.map(({ text, value }) => {
     if (typeof value !== "boolean") return `${text} = ${formatBrief(value, MAX_VALUE)}`;
     return value && text.includes(" ") ? text : `${text} is ${value}`;
   });
   const shown = [...new Set(texts)].filter((_, at, { length }) => at === 0 || at > length - MAX_PARTS);
   const list = [shown.slice(0, -1).join(", "), ...shown.slice(-1)].filter((each) => each !== "").join(" and ");
-  const test = parts.findLast(({ value }) => typeof value === "boolean");
-  const isConcluded = test?.value === false && !leaves.includes(test) && list.length <= MAX_TEXT;
+  const isEvident = test?.text.split(/ ==? /).every((side) => leaves.some(({ text }) => text === side));
+  const isConcluded = !isEvident && test?.value === false && !leaves.includes(test) && list.length <= MAX_TEXT;
   return isConcluded ? `${list}, so ${test.text} is false` : list;
 }

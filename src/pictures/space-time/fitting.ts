@@ -92,7 +92,8 @@ function stackWithin(plan: Plan, room: Room, pitch: number, extra?: readonly num
 function stretch(plan: Plan, room: Room, extra: readonly number[], maxClutter?: number): Placement {
   let [pitch, best] = [0, stack(plan, room, 0, extra)];
   for (let step = 64; step >= 1; step /= 2) {
-    const higher = pitch + step <= ROOMY_ROW ? stackWithin(plan, room, pitch + step, extra) : undefined;
+    const scaled = extra.map((height) => height * Math.max(1, (pitch + step) / EASY_ROW));
+    const higher = pitch + step <= ROOMY_ROW ? stackWithin(plan, room, pitch + step, scaled) : undefined;
     if (higher && (maxClutter === undefined || higher.clutter() <= maxClutter)) [pitch, best] = [pitch + step, higher];
   }
   return best;
@@ -100,7 +101,9 @@ function stretch(plan: Plan, room: Room, extra: readonly number[], maxClutter?: 
 
 /** With rows of equal height, the arrows of a broadcast lie on one line. Single higher rows fan them out. */
 function untangle(plan: Plan, room: Room): Placement {
-  const ends = new Set(plan.parts.links.flatMap(({ toRow }) => toRow ?? []));
+  const ends = new Set(
+    plan.parts.links.flatMap(({ fromRow, toRow }) => (toRow === undefined ? [] : [fromRow + 1, toRow])),
+  );
   let best = { extra: plan.texts.map(() => 0), clutter: stack(plan, room, 0).clutter() };
   for (const bonus of BONUSES) {
     const before = best.extra;

@@ -31,6 +31,8 @@ const NEAR_HEAD = 220;
 const PLACES = 14;
 /** With more arrows, crossings are too many to avoid. */
 const MAX_TIDY = 80;
+/** The clutter of a line that touches an event, and so seems to be relayed there. */
+const RELAY = 10;
 const STRIP = 64;
 
 interface Route {
@@ -141,7 +143,8 @@ class Placer {
     for (const { link, line, label } of routes) {
       const ends = [this.#events[link.fromRow], this.#events[link.toRow ?? 0]];
       for (const box of this.#nodes)
-        if (!ends.includes(box) && crosses(line, grow(box, 2 * PASSING))) count += crosses(line, grow(box, 2)) ? 3 : 1;
+        if (!ends.includes(box) && crosses(line, grow(box, 2 * PASSING)))
+          count += crosses(line, grow(box, 2)) ? RELAY : 1;
       const probes = [0.3, 0.5, 0.7].map((share) => squareAt(pointAt(line, share * lengthOf(line)), 12));
       for (const other of routes.filter((each) => each.link !== link)) {
         if (crosses(other.line, grow(label, 1))) count += 2;

@@ -57,7 +57,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     loop: loop?.back && first + loop.start,
     stays: loop !== undefined && loop.back === undefined,
     failure: formatFailure(options),
-    reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace),
+    reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace, model),
     bands: [
       ...findBands({ trace, causality: found, findColumn }, causes, why),
       ...(options.violated === "deadlock" ? findWaitingBands(found) : []),

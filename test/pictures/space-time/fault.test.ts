@@ -42,6 +42,7 @@ describe("the bands of a diagram", () => {
       "red P(2) 18.. in critical section",
     ]);
     expect(bakery.reason).toBe("P(1) at cs and P(2) at cs");
+    expect(generals.reason).toBe("obeys(Zoe) = retreat and wanted = attack");
     expect(bandsOf(generals)).toEqual(["red Zoe 4.. no majority: retreats"]);
   });
 
