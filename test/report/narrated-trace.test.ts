@@ -25,7 +25,7 @@ describe("a narrated trace", () => {
     expect(brief).toMatch(/\n {2}3 {2}├─+┼─+►● +Michael .*← lie\n.*◁─┤ .*sends retreat to Zoe/);
     expect(brief).toContain("\n  ? undecided: no deadlock, IC1 (the search stopped at the first violation)\n");
     expect(lines.at(-2)).toBe("Fails, as expected: IC2.");
-    for (const detail of ["Maniakes", "order = attack", "is in transit", "sent at 1", "InDoubt"]) {
+    for (const detail of ["Maniakes", "order = attack", "is in transit", "sent in step 1", "InDoubt"]) {
       expect(brief).not.toContain(detail);
       expect(full).toContain(detail);
     }
@@ -57,7 +57,7 @@ action Hear(p in {2}) says "reads" { receive m from net[p]  when m == 1  n := 3 
 show mood(p in 1..3) says "calm"
 invariant Small: n < 3`);
     expect(brief).toContain("  mood(1): calm; mood(2): calm\n");
-    expect(brief).toContain("  3  ├──►●   reads — Hear(2)\n     │   │     receives 1, sent at 2; n: 2 → 3\n");
+    expect(brief).toContain("  3  ├──►●   reads — Hear(2)\n     │   │     receives 1, sent in step 2; n: 2 → 3\n");
   });
 });
 

@@ -1,5 +1,6 @@
 import type { Trace } from "../../engine/result.js";
 import { type Arrow, type DiagramStep, drawSpaceTime, type SpaceTimeDiagram } from "../messages/space-time-diagram.js";
+import { listEffects } from "../messages/step-effects.js";
 import { groupDigits, pluralize } from "../phrases.js";
 import { sanitize, truncate } from "../printable-text.js";
 import { formatStep } from "../step.js";
@@ -40,7 +41,7 @@ type Line = string | { readonly note: string };
 /** Draws `count` steps, half of them from the start and half from the end, and their participants. */
 function drawSteps(
   { title, trace, notes = [] }: TitledTrace,
-  { participants: names, steps, inTransit }: SpaceTimeDiagram,
+  { participants: names, steps, inTransit, slots }: SpaceTimeDiagram,
   count: number,
 ): string {
   const present = new Set<number>();
@@ -57,7 +58,8 @@ function drawSteps(
   for (const [index, step] of steps.entries()) {
     if (index === from && from < to)
       lines.push({ note: `states ${groupDigits(from)} to ${groupDigits(to - 1)} are left out of this diagram` });
-    if (step !== undefined && (index < from || index >= to)) lines.push(...formatStepLines(step, index, trace, idOf));
+    if (step !== undefined && (index < from || index >= to))
+      lines.push(...formatStepLines(step, index, trace, slots, idOf));
     if (isLoop && index === loop.start) lines.push("loop infinitely often");
   }
   if (isLoop) lines.push("end");
@@ -79,6 +81,7 @@ function formatStepLines(
   { step, actor, arrows }: DiagramStep,
   state: number,
   trace: Trace,
+  slots: readonly number[],
   idOf: (name: string) => string,
 ): string[] {
   const received = arrows.flatMap(({ kind, from, to, message, sent }) => {
@@ -88,7 +91,9 @@ function formatStepLines(
   });
   if (actor === undefined) return received;
   const number = state >= trace.states.length ? "" : `${state}. `;
-  const caption = step.says ?? (step.kind === "label" ? `${step.from} → ${step.to}` : formatStep(step));
+  const name = step.kind === "label" ? `${step.from} → ${step.to}` : formatStep(step);
+  const effects = step.effects === undefined ? [] : listEffects(trace, state, { step, owner: undefined }, slots);
+  const caption = step.says ?? (effects.length === 0 ? name : `${name}: ${effects.join(", ")}`);
   return [
     ...received,
     `Note over ${idOf(actor)}:${formatLabel(number + caption, step.mark ? ` ← ${sanitize(step.mark)}` : "")}`,

@@ -84,7 +84,7 @@ export class Lanes {
     this.width = this.#empty.length;
     this.idle = style.faint(this.#empty);
     this.inTransit = (hasInTransitLines && !isBrief ? inTransit : []).map((arrow) => {
-      const since = arrow.sent === undefined ? "there from the start" : `sent at ${arrow.sent - 1}`;
+      const since = arrow.sent === undefined ? "there from the start" : `sent in step ${arrow.sent - 1}`;
       return { lanes: this.#drawArrows([arrow]), text: `${arrow.message} is in transit to ${arrow.mailbox}, ${since}` };
     });
   }
@@ -143,7 +143,7 @@ export class Lanes {
   /** Returns the step that sent the message, for the end of its line. */
   formatSent(index: number, at: number): string {
     const arrow = this.#diagram.steps[index]?.arrows[at];
-    return arrow?.kind === "send" || arrow?.sent === undefined ? "" : `, sent at ${arrow.sent - 1}`;
+    return arrow?.kind === "send" || arrow?.sent === undefined ? "" : `, sent in step ${arrow.sent - 1}`;
   }
 
   #drawArrows(arrows: readonly Arrow[]): string {

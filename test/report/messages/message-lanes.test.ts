@@ -51,17 +51,17 @@ describe("lanes", () => {
       "  2  │   │   ●   Send(3, 2)",
       "     │   │ ◁─┤     sends 8 to 2",
       "  3  │   │   ●   Hear(3)",
-      "     ├───┼──►│     receives 7 from 1, sent at 1",
+      "     ├───┼──►│     receives 7 from 1, sent in step 1",
       "  4  │   ●   │   Hear(2)",
-      "     │   │◄──┤     receives 8 from 3, sent at 2",
+      "     │   │◄──┤     receives 8 from 3, sent in step 2",
     ]);
   });
 
   it("show the oldest of equal messages first, and what is still in transit", () => {
     expect(lines(talk([send(1, 2), send(3, 2), hear(2)])).slice(7)).toEqual([
       "  3  │   ●   │   Hear(2)",
-      "     ├──►│   │     receives 7 from 1, sent at 1",
-      "     │   │ ◁─┤     7 is in transit to net[2], sent at 2",
+      "     ├──►│   │     receives 7 from 1, sent in step 1",
+      "     │   │ ◁─┤     7 is in transit to net[2], sent in step 2",
     ]);
   });
 
@@ -72,7 +72,7 @@ describe("lanes", () => {
 
   it("come from the one who sent a message that is received twice", () => {
     expect(lines(talk([send(1, 2), hear(2), hear(2)], true)).at(-1)).toBe(
-      "     ├──►│     receives 7 from 1, sent at 1, and a copy stays",
+      "     ├──►│     receives 7 from 1, sent in step 1, and a copy stays",
     );
   });
 
@@ -81,8 +81,8 @@ describe("lanes", () => {
       "  2  ●   │   Send(1, 1)",
       "     ├╮  │     sends 8 to 1",
       "  3  ●   │   Hear(1)",
-      "     ├◄╯ │     receives 8 from 1, sent at 2",
-      "     ├─▷ │     7 is in transit to net[2], sent at 1",
+      "     ├◄╯ │     receives 8 from 1, sent in step 2",
+      "     ├─▷ │     7 is in transit to net[2], sent in step 1",
     ]);
   });
 
@@ -90,13 +90,13 @@ describe("lanes", () => {
     const loop = { start: 0, back: hear(2), fairness: [] };
     expect(lines(talk([send(1, 2)], false, { loop })).slice(-2)).toEqual([
       "  ↻  │   ●   Hear(2)   ← back to state 0, for ever",
-      "     ├──►│     receives 7 from 1, sent at 1",
+      "     ├──►│     receives 7 from 1, sent in step 1",
     ]);
   });
 
   it("are drawn for a step that meets an error", () => {
     const described = formatTraceLines(talk([send(1, 2)]), { style: plain, full: false }, hear(2));
-    expect(described.slice(-2)).toEqual(["  ✗  │   ●   Hear(2)", "     ├──►│     receives 7 from 1, sent at 1"]);
+    expect(described.slice(-2)).toEqual(["  ✗  │   ●   Hear(2)", "     ├──►│     receives 7 from 1, sent in step 1"]);
   });
 
   it("stand where messages pass, by default", () => {
@@ -121,19 +121,19 @@ describe("who is at the other end", () => {
 
   it("is the last part of a key", () => {
     const sent = step("A", [1], { messages: [event("send", pair(1, 2))] });
-    expect(last(talk([sent]))).toBe("     ├─▷ │     7 is in transit to net[1, 2], sent at 1");
+    expect(last(talk([sent]))).toBe("     ├─▷ │     7 is in transit to net[1, 2], sent in step 1");
   });
 
   it("is the part that does not name the sender", () => {
     const sent = step("A", [2], { messages: [event("send", pair(1, 2))] });
-    expect(last(talk([sent]))).toBe("     │ ◁─┤     7 is in transit to net[1, 2], sent at 1");
+    expect(last(talk([sent]))).toBe("     │ ◁─┤     7 is in transit to net[1, 2], sent in step 1");
   });
 
   it("is the part that names the receivers of other messages", () => {
     const heard = step("B", [1], { messages: [event("receive", pair(1, 2))] });
     const sent = (key: MessageEvent["key"]): TraceStep => step("A", [2], { messages: [event("send", key)] });
     expect(last(talk([sent(pair(1, 2)), heard, sent(pair(3, 2))]))).toBe(
-      "     │   ├─▷ │     7 is in transit to net[3, 2], sent at 3",
+      "     │   ├─▷ │     7 is in transit to net[3, 2], sent in step 3",
     );
   });
 
