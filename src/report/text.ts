@@ -55,7 +55,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       ),
       [
         ...formatVerdictLines(result, style, isExpected),
-        ...formatBoundLines(bounds),
+        ...formatBoundLines(result.status === "holds" ? bounds : []),
         ...formatStrictLines(result, options),
         ...formatMissingNoReturnLines(result, options),
       ],

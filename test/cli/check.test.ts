@@ -40,30 +40,26 @@ Holds: every reachable state was visited.
 Both fails after 4 steps:
   When both are done, both counted.
 
-  0  initial state
-       count = 0
-       P(1), P(2) at read
-       P(1).seen, P(2).seen = 0
+  0  initial state: count = 0; P(1).seen, P(2).seen = 0
   1  P(1): read → write
+       seen := count (0)
   2  P(2): read → write
-  3  P(1): write → done — 1 writes 1
+       seen := count (0)
+  3  1 writes 1 — P(1): write → done
        count: 0 → 1
-  4  P(2): write → done — 2 writes 1
+  4  2 writes 1 — P(2): write → done
 
 Why: Both is false in state 4
        (forall i in Proc: P(i) at done) => count == 2
-     where
-       forall i in Proc: P(i) at done   is true
-       count == 2                       is false
-       count                            is 1
+     where forall i in Proc: P(i) at done   is true
+           count == 2                       is false: count is 1
 
 Claims
   ? no deadlock   undecided: the search stopped at the first violation
   ✗ Both          fails after 4 steps, as model small expects
 
-Fails: Both.
+Fails, as expected: Both.
 12 states, 12 steps, depth 5 so far, in TIME.
-With --continue, the search goes on after the first violation and decides the other claims.
 `,
     );
   });
@@ -237,7 +233,7 @@ With --continue, the search goes on after the first violation and decides the ot
   it("writes ITF and Mermaid of the first behaviour", () => {
     const itf = check(race, "--format", "itf");
     expect(itf.status).toBe(1);
-    expect(itf.stderr).toMatch(/^Fails: Both\.\n/);
+    expect(itf.stderr).toMatch(/^Fails, as expected: Both\.\n/);
     const document = JSON.parse(itf.stdout);
     expect(document.vars).toEqual(["count", "P.at", "P.seen"]);
     expect(document.states).toHaveLength(5);
@@ -299,7 +295,7 @@ describe("--out", () => {
     expect(readdirSync(cwd).sort()).toEqual(["a.steps", "race.run"]);
     const again = everystep(["trace", "race.run"], { cwd });
     expect(again.status).toBe(0);
-    expect(again.stdout).toBe(stdout.replace(", as model small expects", ""));
+    expect(again.stdout).toBe(stdout);
   });
 
   it("says when there is no such folder", () => {

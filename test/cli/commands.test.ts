@@ -220,9 +220,9 @@ The last trace:
   0  initial state
        on = [1: false]
   1  Switch(1)
-       on[1]: false → true
+       on[1] := true
   2  Switch(1)
-       on[1]: true → false
+       on[1] := false
 
 Not checked, because only \`everystep check\` can decide them:
   reachable Lit

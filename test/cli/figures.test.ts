@@ -10,7 +10,7 @@ describe("tables and pictures", () => {
     const cwd = folderWith({ "race.steps": race });
     const checked = everystep(["check", "race.steps", "-o", "race.run", "-f", format, ...columns], { cwd });
     expect(checked).toMatchObject({ status: 1, stdout: expect.stringContaining(part) });
-    expect(checked.stderr).toContain("Fails: Both.");
+    expect(checked.stderr).toContain("Fails, as expected: Both.");
     expect(everystep(["trace", "race.run", "-f", format, ...columns], { cwd })).toEqual({
       status: 0,
       stdout: checked.stdout,

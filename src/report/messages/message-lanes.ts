@@ -4,7 +4,7 @@ import { groupBy } from "../plain-data.js";
 import { padToWidth, widthOf } from "../printable-text.js";
 import type { Style } from "../style.js";
 import { type Arrow, drawSpaceTime, type SpaceTimeDiagram, SYSTEM } from "./space-time-diagram.js";
-import { describeStep, type StepPhrase } from "./step-description.js";
+import { describeStep, receiverOf, type StepPhrase } from "./step-description.js";
 
 /*
  * The space-time diagram beside the text of a trace: a lane for each participant, with time going down. The line of a
@@ -96,7 +96,7 @@ export class Lanes {
     if (actor === undefined || another !== undefined || received?.kind === "lose") return undefined;
     const sent = arrows.filter(isSend);
     const texts = [...groupBy(sent, ({ label }) => label)].map(
-      ([label, equal]) => `sends ${label} to ${joinWords(equal.map(({ to }) => to))}`,
+      ([label, equal]) => `sends ${label} to ${joinWords(equal.map(receiverOf))}`,
     );
     if (received !== undefined && (received.sent === undefined || this.#routes.get(routeOf(received))?.length !== 1))
       texts.unshift(`receives ${received.label}${this.formatSent(index, arrows.indexOf(received))}`);

@@ -40,7 +40,7 @@ export function describeArrow(arrow: Arrow): string {
   return kind === "lose" && arrow.isAddressed && isNamed(arrow.to) ? `${text} to ${arrow.to}` : text;
 }
 
-function receiverOf({ to, mailbox, isAddressed }: Arrow): string {
+export function receiverOf({ to, mailbox, isAddressed }: Arrow): string {
   return isAddressed && isNamed(to) ? to : mailbox;
 }
 

@@ -154,14 +154,14 @@ describe("everystep lsp", () => {
     const failed = shown.find(({ severity, message }) => severity === 1 && String(message).startsWith("Two fails"));
     expect(failed?.range.start).toEqual(positionOf(race, "invariant Two"));
     expect(failed?.relatedInformation?.map(({ location, message }) => [location.range.start.line, message])).toEqual([
-      [11, "1  initial state; counter = 0; Add(1), Add(2) at read; Add(1).seen, Add(2).seen = 0"],
-      [6, "2  Add(1): read → write"],
-      [6, "3  Add(2): read → write"],
-      [7, "4  Add(1): write → done; counter: 0 → 1"],
-      [7, "5  Add(2): write → done"],
+      [11, "0  initial state; counter = 0; Add(1), Add(2) at read; Add(1).seen, Add(2).seen = 0"],
+      [6, "1  Add(1): read → write"],
+      [6, "2  Add(2): read → write"],
+      [7, "3  Add(1): write → done; counter: 0 → 1"],
+      [7, "4  Add(2): write → done"],
     ]);
     // This client has not declared that it shows linked locations.
-    expect(failed?.message).toContain("\n2  Add(1): read → write\n");
+    expect(failed?.message).toContain("\n1  Add(1): read → write\n");
   });
 
   it("moves a counterexample with changes during and after its check, and removes it with its model", async () => {

@@ -80,9 +80,9 @@ describe("a show with a parameter", () => {
 
   test("is printed only while it says something", async () => {
     const { result, model } = await failure(SPEC);
-    expect(formatReport(result, { model }).match(/show finished.*/g)).toEqual([
-      "show finished(1): finished",
-      "show finished(2): finished",
+    expect(formatReport(result, { model }).match(/finished\(\d\):[^;\n]*/g)).toEqual([
+      "finished(1): finished",
+      "finished(2): finished",
     ]);
   });
 

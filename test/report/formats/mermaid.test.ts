@@ -83,7 +83,7 @@ reachable First: 1 in got and P(1) at done`,
     Note over p1: 1. ask → end
     Note over p1: 2. end → done
     p1->>p2: 1, sent at 1
-    Note over p2: 3. Hear(2, 1)
+    Note over p2: 3. Hear(2, 1): got := {1}
     p3--)p1: 7, there from the start
     p1--)p3: 2, sent at 1, still in transit
     Note over p1,p3: First is reached

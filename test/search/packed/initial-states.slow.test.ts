@@ -123,6 +123,6 @@ test.each([
   const report = formatReport(result);
   const count = states.toLocaleString("en-US");
   expect(report).toContain(heading);
-  expect(report).toContain("undecided: not every state was visited");
+  expect(report).toMatch(/undecided: .*not every state was visited/);
   expect(report).toContain(`cut off after 5 s while listing the initial states, with ${count} found so far.`);
 });
