@@ -20,9 +20,9 @@ const MAX_OTHERS = 3;
 export function withBound(
   context: Context,
   patterns: readonly ast.Pattern[],
-  parameters: readonly ast.Parameter[] = [],
+  others: readonly (ast.Node & Pick<ast.Parameter, "pattern">)[] = [],
 ): Context {
-  const nodes = parameters.flatMap((each): readonly ast.Node[] => (each.pattern ? namesIn(each.pattern) : [each]));
+  const nodes = others.flatMap((each): readonly ast.Node[] => (each.pattern ? namesIn(each.pattern) : [each]));
   const bound = [...patterns.flatMap(namesIn), ...nodes].flatMap((node) => {
     const symbol = context.typed.resolved.symbolOf.get(node);
     return symbol?.kind === "binding" ? [symbol] : [];
