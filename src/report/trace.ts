@@ -206,7 +206,7 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
   ];
 }
 
-/** Returns the recorded effects if they have every assigned value. Otherwise the reads, and the states show the rest. */
+/** Returns the recorded effects if they have every assigned value. Otherwise returns only the reads. */
 function selectEffects({ trace, lanes, options }: TraceContext, { step, index, states }: Move) {
   if (step.says !== undefined || step.effects === undefined) return { effects: [], isComplete: false };
   const all = listEffects(trace, index, { step, owner: undefined }, lanes?.slotsShownAt(index) ?? []);

@@ -243,7 +243,7 @@ Fails, as expected: Both.
     expect(mermaid.stdout).toBe(`sequenceDiagram
     participant p1 as Michael
     participant p2 as John
-    Note over p1: 1. Write(Michael)
+    Note over p1: 1. Write(Michael): reads<br/>road[John] = [], read[Michael]<br/>:= 1 (was 0)
     p1->>p2: Plan(1)
     Note over p2: 2. John reads letter 1
     Note over p1,p2: Never fails

@@ -161,7 +161,7 @@ describe("everystep grade", () => {
     expect(row.hint.result.claims[0].trace.states).toHaveLength(3);
     const { stdout } = grade(cwd, "ada", "a<b.steps", "--hints", "--format", "junit");
     expect(stdout).toContain('tests="2" failures="2"');
-    expect(stdout).toContain("cars: 1 → 2");
+    expect(stdout).toContain("cars := 2");
     expect(stdout).toMatch(/<testcase name="a&#60;b".*\n.*message="invalid: .*\nerror E/);
   });
 
