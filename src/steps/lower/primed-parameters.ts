@@ -4,6 +4,7 @@ import type * as ir from "../../typed/ir/ir.js";
 import { eachBinding, eachChild, eachExpr, hasPart, withChildren } from "../../typed/ir/visit.js";
 import { evaluatedOnce, stepEvaluatedOnce } from "../errors/warnings.js";
 import { type Context, readBinding } from "./context.js";
+import { splitArguments } from "./pattern-parameters.js";
 
 /*
  * A parameter of a definition is a value, which is the same in all states. So `def same(v) = v' == v` would always be
@@ -27,9 +28,10 @@ export function passByName(call: ir.ExprNode<"call">, context: Context): ir.Expr
   const definition = definitions[call.definition];
   if (definition === undefined) throw new Error("lower: a call without a definition");
   const uses = usesOf(definition, definitions);
-  const passed = call.arguments.flatMap((value, at) => {
-    const parameter = definition.parameters[at];
-    if (parameter === undefined) return [];
+  const { body: inner, namings } = splitArguments(definition, call.arguments);
+  const passed = namings.flatMap(({ pattern, value }) => {
+    if (pattern.kind !== "binding") return [];
+    const parameter = pattern.binding;
     const isPrimedTwice = uses.primed.has(parameter.number) && hasPart(value, definitions, isOfStep);
     return [{ parameter, value, isByName: uses.byName.has(parameter.number) && !isPrimedTwice }];
   });
@@ -55,11 +57,11 @@ export function passByName(call: ir.ExprNode<"call">, context: Context): ir.Expr
     return meaning.binding === undefined ? meaning.value : readBinding(meaning.binding, expr.span);
   };
   const { type, span } = call;
-  return [...meanings.values()].reduceRight<ir.Expr>(
-    (body, { binding, value }) =>
-      binding === undefined ? body : { kind: "let", type, span, pattern: { kind: "binding", binding }, value, body },
-    substitute(definition.body),
-  );
+  return namings.reduceRight<ir.Expr>((body, { pattern, value }) => {
+    if (pattern.kind !== "binding") return { kind: "let", type, span, pattern, value, body };
+    const binding = meanings.get(pattern.binding.number)?.binding;
+    return binding ? { kind: "let", type, span, pattern: { kind: "binding", binding }, value, body } : body;
+  }, substitute(inner));
 }
 
 /**
@@ -122,7 +124,7 @@ function addSources(expr: ir.Expr, later: Set<number>, definitions: readonly ir.
     if (usesOf(called, definitions).later.has(called.parameters[at]?.number ?? -1)) addBindings(value, later);
 }
 
-export function usesIn(body: ir.Expr, definitions: readonly ir.Definition[]): Uses {
+function usesIn(body: ir.Expr, definitions: readonly ir.Definition[]): Uses {
   const uses: Uses = { byName: new Set(), primed: new Set(), later: new Set() };
   eachExpr(body, (operator) => {
     if (!isPrime(operator) && ownLevelOf(operator) !== "temporal") return;

@@ -44,6 +44,21 @@ property First: stays((x, 0))`;
   });
 
   it.each([
+    "def f((p, n)) = (eventually p) and always x == n  property P: f((x == 1, x))",
+    "def f((a, n)) = a' == a and (x == n)'  def pair = (0, x)  step invariant P: f(pair)",
+    "def f((a, b)) = a' == a and b  step invariant P: f((x, x' >= x))",
+    "def f({b: b}) = b' == b  def g(v) = f({a: x, b: v})  step invariant P: g(x)",
+    "type M = Two(a: int, b: int)  def f(Two(a, _)) = a' == a  step invariant P: f(Two(x, x'))",
+  ])("passes each name like a parameter of its own: %s", async (text) => {
+    expect(await graph(`spec S\nvar x: 0..1 = 0\nfair action A { x := 1 }\n${text}`)).toBe("2 2 2 P");
+  });
+
+  it("matches the parts without names of an argument below a prime", async () => {
+    const before = "var x: 0..1 = 0\ndef f((a, 1)) = a' == a\nstep invariant P: f((0, x))";
+    expect(await graph(actionSpec("x := 1", before))).toMatch(/!match$/);
+  });
+
+  it.each([
     ["def f((a, a)) = 1", "E0202"],
     ["def f((a, == 1)) = a", "E0307"],
     ["def f((a, b): int) = 1", "E0318"],
