@@ -112,6 +112,8 @@ function formatSays(
 ): string | undefined {
   const after = frame.withoutBindings();
   const patterns = binders.flatMap((binder) => binder.patterns);
+  // After an error in the set of a parameter, the step has no arguments.
+  if (parameters.length < patterns.length) return undefined;
   for (const [at, pattern] of patterns.entries()) matches(pattern, present(parameters[at]), after);
   if (running?.process.parameter && running.instance !== undefined) {
     after.bind(running.process.parameter, running.instance);
