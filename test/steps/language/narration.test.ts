@@ -52,6 +52,18 @@ describe("a narration", () => {
     ]);
   });
 
+  it("names no participant for a step with an error in the set of a parameter", async () => {
+    const text = 'spec S  action A(v in {0}, w in {1 div v}) { skip }  narration { A by "clerk {v}" }';
+    const { faults } = await check(modelOf(text));
+    expect(faults.map(({ step }) => [step?.name, step?.actor])).toEqual([["A", undefined]]);
+  });
+
+  it.each([
+    'model m { compare "" view taken ends not taken  fails Free }',
+    'model m { compare "" view taken  states 3 }',
+    "action ends { skip }  property Q: eventually taken ends  model m { }",
+  ])("tells a variable `taken` from the operator in %s", (rest) => expect(compile(spec(rest)).diagnostics).toEqual([]));
+
   it("leaves its words free as names", () => {
     const text = "spec S  var by: bool = true  action narration { by := not by }  def marks = by";
     expect(compile(`${text}  step invariant compare: marks or taken narration`).diagnostics).toEqual([]);

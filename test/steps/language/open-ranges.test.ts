@@ -70,6 +70,10 @@ describe("a keyword after `..`", () => {
     "const model = 1  const const = 2",
   ])("begins the declaration %s", (next) => expect(firstRange(`type T = 0..\n${next}`)).toBe("0.."));
 
+  it.each(["not A", "forall n in S: n > 0"])("begins `assume %s` in a file with an import", (condition) =>
+    expect(firstRange(`import "a.steps"\ntype T = 0..\nassume ${condition}`)).toBe("0.."),
+  );
+
   it.each([
     ["const step = 2  type T = 0..\nstep invariant I: true", "0..\nstep"],
     ["type T = 0..fair action A { }  def fair = 2", "0..fair"],
