@@ -7,8 +7,8 @@ import { isSameStep } from "./step-effects.js";
 import type { StepperState, StepperStep } from "./stepper.js";
 
 /**
- * Returns the parts of the spec's text that ran in a step. If several branches have its effect, the first counts. In TLA+
- * without PlusCal, it is the whole action.
+ * Returns the parts of the spec's text that ran in a step. If several branches have its effect, the first counts.
+ * In TLA+ without PlusCal, it is the whole action.
  */
 export function executedText(model: Outline, before: StepperState, { step, state }: StepperStep): readonly Span[] {
   const engine = engineOf(model);

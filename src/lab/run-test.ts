@@ -11,6 +11,7 @@ import { eachInitialBranch } from "../typed/interpreter/semantics/initial-states
 import { programOf } from "../typed/interpreter/semantics/program.js";
 import { runBlock } from "../typed/interpreter/semantics/statements.js";
 import { PART_WORK, withinWork } from "../typed/interpreter/semantics/work.js";
+import { CONSTANT_FAULT } from "../typed/ir/constant-errors.js";
 import type { Block, Expr, Statement } from "../typed/ir/ir.js";
 import { eachExpr, ownExpressions, withParts } from "../typed/ir/visit.js";
 import { toDatum } from "../typed/values/datum.js";
@@ -47,7 +48,9 @@ export function runTest(
   const model = compilation?.model;
   if (model === undefined) {
     // The diagnostic for an error in a constant has only the message of the fault.
-    const error = compilation?.diagnostics.find((d) => d.code === "E0653" && !/more than \d|limit of/.test(d.message));
+    const error = compilation?.diagnostics.find(
+      (d) => d.code === CONSTANT_FAULT && !/more than \d|limit of/.test(d.message),
+    );
     return error ? { status: "failed", cause: error.message, state: [] } : { status: "undecided" };
   }
   const found = withinWork(CASE_WORK, () => findFailure(model, name, hasTime)) ?? "undecided";

@@ -33,7 +33,10 @@ describe("TLA+ in the commands that explore", () => {
   });
 
   it("draws a space-time diagram", () => {
-    expect(run("check", "--format", "svg")).toMatchObject({ status: 1, stdout: expect.stringContaining("lit := TRUE") });
+    expect(run("check", "--format", "svg")).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining("lit := TRUE"),
+    });
   });
 
   it("follows the configuration, and a module that appears", async () => {

@@ -20,6 +20,8 @@ export function assumptionFails(span: Span, values: readonly string[]): Diagnost
   return error("E0652", span, "this assumption about the constants is false", { hint });
 }
 
+export const CONSTANT_FAULT = "E0653";
+
 export function constantFaults(span: Span, fault: string): Diagnostic {
-  return error("E0653", span, `this cannot be evaluated: ${fault}`);
+  return error(CONSTANT_FAULT, span, `this cannot be evaluated: ${fault}`);
 }
