@@ -46,7 +46,7 @@ export function findSurprises(result: CheckResult, { chosen }: Pick<Outline, "ch
 
 export function failsAsExpected(result: CheckResult, chosen: ChosenModel | undefined): boolean {
   const surprises = result.status === "fails" ? findSurprises(result, { chosen }) : undefined;
-  return surprises !== undefined && surprises.missing.length + surprises.unexpected.length === 0;
+  return surprises !== undefined && Object.values(surprises).flat().length === 0;
 }
 
 /** Returns the constraints that cut states off, and that the model names after `within`. */

@@ -15,9 +15,11 @@ export function isNarrated({ states, loop }: Trace): boolean {
 
 /**
  * Returns the slots of the locals that count the iterations of a loop. Such a local changes by one whenever it changes
- * in a step that returns to a label. All other steps that change it set it to the same number.
+ * in a step that returns to a label. All other steps that change it set it to the same number. A local that one
+ * of the `causes` of a failure names is left out, and so is one whose count ends a finite trace.
  */
-export function findLoopCounters(trace: Trace): ReadonlySet<number> {
+export function findLoopCounters(trace: Trace, causes: readonly { readonly text: string }[] = []): ReadonlySet<number> {
+  const named = causes.flatMap(({ text }) => text.match(/(?<!\.)\.[\p{L}\p{M}\p{N}_]+/gu) ?? []);
   const visited = new Set<string>();
   const moves = trace.states.flatMap(({ step, values }, at) => {
     if (step?.kind !== "label") return [];
@@ -26,7 +28,7 @@ export function findLoopCounters(trace: Trace): ReadonlySet<number> {
     return [{ step, isReturn, before: trace.states[at - 1]?.values ?? values, after: values }];
   });
   const slots = trace.variables.flatMap((variable, slot) => {
-    if (variable.role !== "local") return [];
+    if (variable.role !== "local" || named.some((end) => variable.name.endsWith(end))) return [];
     const own = moves.filter(({ step }) => step.name === variable.process);
     // A process that stays at one label keeps its data in locals, such as a clock.
     if (own.every(({ step }) => step.from === step.to)) return [];
@@ -34,9 +36,11 @@ export function findLoopCounters(trace: Trace): ReadonlySet<number> {
       const old = partsOf(variable, before[slot] ?? null, trace);
       return partsOf(variable, after[slot] ?? null, trace).flatMap(({ value }, at) => {
         const was = old[at]?.value;
-        return isSameDatum(was, value) ? [] : [{ value, isCount: isReturn && differByOne(was, value) }];
+        return isSameDatum(was, value) ? [] : [{ value, after, isCount: isReturn && differByOne(was, value) }];
       });
     });
+    if (!trace.loop && changes.some(({ after, isCount }) => isCount && after === trace.states.at(-1)?.values))
+      return [];
     const starts = new Set(changes.flatMap(({ value, isCount }) => (isCount ? [] : [value])));
     return starts.size <= 1 && changes.some(({ isCount }) => isCount) ? [slot] : [];
   });

@@ -16,7 +16,7 @@ export function formatFaultLines(
 ): string[] {
   const { style, source } = options;
   const states = trace.states.length;
-  const traceLines = formatTraceLines(trace, { ...options, choices }, step);
+  const traceLines = formatTraceLines(trace, { ...options, choices, causes: fault.parts }, step);
   const what = style.bad(isAssertion({ fault }) ? "An assertion fails" : "An error of the spec");
   const lines = [
     `${what} in ${sanitize(during)}${states === 0 ? "" : `, ${formatWhen(trace)}`}:`,

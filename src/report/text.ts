@@ -141,7 +141,8 @@ export function formatClaimBlock(claim: ClaimResult, options: TraceOptions, comm
   const marked = formatMark(claim, claim.trace);
   const fair = claim.trace.loop === undefined ? [] : formatFairnessLines(claim.trace.loop, style);
   const { choices } = claim;
-  const traceText = formatTraceLines(claim.trace, { ...options, marked, choices }, claim.induction?.error?.step);
+  const display = { ...options, marked, choices, causes: claim.why && [claim.why, ...claim.why.parts] };
+  const traceText = formatTraceLines(claim.trace, display, claim.induction?.error?.step);
   const noReturn = choices === undefined ? [] : formatNoReturnLines(choices, states, describeAvoidance(claim), style);
   const induction = formatInductionLines(claim, style);
   return [

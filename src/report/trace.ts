@@ -33,6 +33,8 @@ export interface TraceOptions extends TraceDisplay {
   /** True if each step has its bindings, also without `full`. */
   readonly hasBindings?: boolean;
   readonly marked?: string | undefined;
+  /** The expressions that explain the failure. The locals in them are never omitted. */
+  readonly causes?: readonly { readonly text: string }[] | undefined;
 }
 
 export interface SourceDisplay extends TraceOptions {
@@ -82,7 +84,7 @@ export function formatTraceLines(trace: Trace, options: TraceOptions, failing?: 
   const digits = Math.max(3, String(trace.states.length - 1).length + 1);
   const lanes = lanesOf(trace, failing, options.lanes, options.style, isBrief(trace, options));
   const width = Math.max(MIN_TEXT_WIDTH, REPORT_WIDTH - digits - 2 - (lanes?.width ?? 0));
-  const counters = isBrief(trace, options) ? findLoopCounters(trace) : new Set<number>();
+  const counters = isBrief(trace, options) && !failing ? findLoopCounters(trace, options.causes) : new Set<number>();
   const context = { trace, options, lanes, width, counters };
   const rows: Row[] = [
     ...(lanes?.head ?? []).map((head) => ({ lanes: head, text: "" })),

@@ -48,6 +48,31 @@ invariant Busy: not P at done`);
 `);
   });
 
+  it.each([
+    ["skip", "invariant Covered: P at pay => P.balance >= 0"],
+    ["skip", "def left = P.balance  invariant Covered: left >= 0"],
+    ["skip", "invariant Shared: 6 div P.balance > 0"],
+    ["assert balance >= 0", ""],
+  ])("keeps a counter that causes the failure: %s %s", async (statement, claim) => {
+    const { brief } = await reportsOf(`spec A
+process P { var balance: int = 1
+  ask: while true { ${statement}  pay says "pays": balance := balance - 1 } }
+${claim}`);
+    expect(brief).toContain("  0  initial state: P.balance = 1\n");
+    expect(brief).toContain("  2  pays — P: pay → ask\n       P.balance: 1 → 0\n");
+  });
+
+  it("has a lane for a participant with the name of a channel", async () => {
+    const { result } = await reportsOf(`spec A
+var got: 0..1 = 0
+channel queue of 0..1
+action Put { send 1 to queue }
+action Get { receive v from queue  got := v }
+invariant Nothing: got == 0
+narration { Put by "queue"  Get by "worker" }`);
+    expect(formatReport(result, { lanes: true })).toContain("  1  ●   │   Put\n     ├─▷ │     sends 1 to worker\n");
+  });
+
   it("says which of several messages arrives, and omits the shows of idle participants", async () => {
     const { brief } = await reportsOf(`spec A
 var n: 0..3 = 0
@@ -94,6 +119,11 @@ model m { ${model} }`;
       expect(other.brief).toContain("\nFails: Tiny.\n");
       expect(other.brief).not.toContain("It grows.");
     }
+  });
+
+  it("include the number of steps", async () => {
+    expect((await reportsOf(spec("fails Tiny in 1 step"))).brief).toContain("\nFails, as expected: Tiny.\n");
+    expect((await reportsOf(spec("fails Tiny in 2 steps"))).brief).toContain("\nFails: Tiny.\n");
   });
 
   it("replace the finding about a bound by one line", async () => {

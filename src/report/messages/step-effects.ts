@@ -56,8 +56,10 @@ function variableOf(effect: string): string | undefined {
     .split(/[\s.[(]/, 1)[0];
 }
 
+/** In TLA+, `f["a"]` and `f.a` are the same place. */
 function isWithin(path: string, outer: string): boolean {
-  return path === outer || path.startsWith(`${outer}[`) || path.startsWith(`${outer}.`);
+  const normalize = (place: string): string => `${place.replace(/\["([^"[.]*)"\]/g, ".$1").replaceAll("[", ".[")}.`;
+  return normalize(path).startsWith(normalize(outer));
 }
 
 /** In `next[1][2]`, the remaining index would look like that of another participant, so both stay. */

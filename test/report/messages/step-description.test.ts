@@ -139,3 +139,16 @@ Raise == ~up[1] /\ \E ${name} \in {1, 2} : up' = [up EXCEPT ![${name}] = TRUE]
     expect(linesOf(trace)[0]).toMatch(/; sends RequestVote\(term: 1\) to server 1$/);
   });
 });
+
+it("finds the change of a long value in a function of TLA+ whose keys are not all field names", () => {
+  const text = `---- MODULE M ----
+EXTENDS Naturals
+VARIABLE f
+Init == f = [k \\in {"a", "b-c"} |-> 1..30]
+Next == f' = [f EXCEPT !["a"] = 1..31]
+====`;
+  const { model } = compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: "INIT Init NEXT Next" } });
+  const stepper = createStepper(present(model));
+  const start = present(stepper.initialStates()[0]);
+  expect(linesOf(stepper.trace(start, stepper.steps(start)))).toEqual(['f["a"]: + 31']);
+});
