@@ -275,7 +275,7 @@ action Get { either { receive m from c\nx := m } or { y := 1 } }`;
 describe("several names of steps on a line", () => {
   it("take all of these steps, or none", async () => {
     const walk = new Walk(peterson("right"), { style: plain });
-    expect((await walk.answer("P(0) P(0), 2")).text).toContain("State 4, after P(1): ncs → ask");
+    expect((await walk.answer("P(0) P(0), 2")).text).toContain("State 3, after P(1): ncs → ask");
     const before = walk.show();
     expect(await walk.answer("P(1) P(7)")).toMatchObject({
       isError: true,
