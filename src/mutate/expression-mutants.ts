@@ -96,6 +96,7 @@ function ownMutants(e: Expr, context: Context, parent: Expr | undefined): readon
       return [other, ...e.binders.flatMap(({ condition }) => fixedConditions(condition, context, true))];
     }
     case "map":
+    case "seqMap":
       return e.binders.flatMap(({ condition }) => fixedConditions(condition, context, true));
     case "filter":
       return fixedConditions(e.predicate, context, true);

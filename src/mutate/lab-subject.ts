@@ -1,10 +1,11 @@
 import { isOverlapping, Source } from "../base/source.js";
 import { compareExpectations } from "../check/expectations.js";
 import type { CheckResult } from "../engine/result.js";
+import { constantsOf } from "../lab/cases.js";
 import { compareRuns } from "../lab/exact.js";
 import { gradeAnswer } from "../lab/grade.js";
 import { insertAnswer } from "../lab/insert-answer.js";
-import type { Lab } from "../lab/lab.js";
+import type { Case, Lab } from "../lab/lab.js";
 import { takeAnswer } from "../lab/take-answer.js";
 import { type Compilation, createTreeCompiler } from "../steps/compile.js";
 import type { Declaration } from "../steps/syntax/ast.js";
@@ -39,6 +40,7 @@ export function labSubject(lab: Lab): Subject {
 /** A model that does not notice the mutant. */
 interface Passed {
   readonly name: string;
+  readonly values?: Case;
   readonly answer: Compilation;
   readonly result: CheckResult;
   readonly outcome: Unnoticed;
@@ -65,7 +67,7 @@ async function checkAnswer(
     if (outcome.status === "unnoticed") passed.push({ name, answer, result, outcome });
     else undecided ??= outcome;
   }
-  const outcome = undecided ?? (await compareWithSolution(lab, passed, limits));
+  let outcome = undecided ?? (await compareWithSolution(lab, passed, limits));
   if (outcome.status !== "unnoticed") return outcome;
   const isRejectedByCount = passed.some(
     ({ answer: { model }, result }) =>
@@ -75,6 +77,14 @@ async function checkAnswer(
     const { status, model, cause } = await gradeAnswer(given, file, { ...limits, hint: false });
     if (status === "limit") return { status: "undecided", reason: cause };
     if (status !== "right") return { status: "noticed", by: { kind: "grade", model, message: cause } };
+    const cases = passed.flatMap((each, at) =>
+      (lab.cases[at] ?? []).filter((values) => values.length > 0).map((values) => ({ ...each, values })),
+    );
+    if (outcome.effect === "same runs" && cases.length > 0) {
+      const compiled = cases.map((each) => ({ ...each, answer: compile(each.name, each.values) }));
+      outcome = await compareWithSolution(lab, compiled, limits);
+      if (outcome.status !== "unnoticed") return outcome;
+    }
   }
   const isSame = outcome.effect === "same runs" || outcome.effect === "same counts";
   const other = mutant.isOfFairness ? "other fairness" : isOfClaim(given, mutant) ? "other claim" : undefined;
@@ -86,8 +96,9 @@ async function compareWithSolution(lab: Lab, passed: readonly Passed[], options:
   const compile = createTreeCompiler(lab.spec, lab.source, lab.read);
   const ordered = passed.toSorted((a, b) => Number(lab.exact.has(b.name)) - Number(lab.exact.has(a.name)));
   let isCompared = true;
-  for (const { name, answer, result, outcome } of ordered) {
-    const runs = await compareRuns({ lab, answer, solution: compile({ model: name }), result, options });
+  for (const { name, values = [], answer, result, outcome } of ordered) {
+    const solution = compile({ model: name, constants: constantsOf(values) });
+    const runs = await compareRuns({ lab, answer, solution, result, options });
     if (runs.status === "differs" && lab.exact.has(name))
       return { status: "noticed", by: { kind: "exact", model: name, message: runs.cause } };
     if (runs.status === "differs")

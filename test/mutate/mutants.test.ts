@@ -40,6 +40,7 @@ describe("mutants", () => {
     ["x := 2 * max(x + 1, y)", ["x := 2 * min(x + 1, y)", "x := 2 * (x + 1)", "x := 2 * y"]],
     ["s := s union {1, 2}", ["s := s intersect {1, 2}", "s := s union {2}", "s := s union {1}", "s := s"]],
     ["when x not // no\n in s", ["when x in s"]],
+    ["x := len([i for i in [y] when i > x])", ["x := len([i for i in [y] when true])"]],
     ["light := red", ["light := green"]],
     ["if a { x := 0 }", ["if true { x := 0 }", "if not a { x := 0 }", "if a { skip }"]],
     ["either { skip } or { a := true }", ["either { when false; skip } or { a := true }"]],
