@@ -86,6 +86,8 @@ class Grading {
     for (const [at, trial] of trialsOf(lab).entries()) {
       const model = trial.name.text;
       const end = clock() + TEST_SECONDS;
+      // The previous case, if it was too costly. The next one is still tried, because it may have fewer branches.
+      let skipped: string | undefined;
       for (const values of present(lab.cases[at])) {
         const where = `the ${trial.kind === "model" ? "model" : "test"} \`${model}\`${formatWith(values)}`;
         const text = `in ${where}${passed.length === 0 ? "" : `; ${joinWords(passed)} passed`}`;
@@ -94,15 +96,20 @@ class Grading {
         const isCostly = costly.some((each) => each.text === text);
         const test = () => (isCostly ? "undecided" : this.#test(trial, values, () => clock() < end));
         const found = isTest ? test() : await this.#check(model, values);
-        if (found === undefined) continue;
         if (found === "undecided") {
-          this.#notes.add(`too costly for ${where}, so its later cases were skipped`);
-          break;
+          const isLast = skipped !== undefined || isCostly || clock() >= end;
+          skipped ??= where;
+          if (isLast) break;
+          continue;
         }
+        if (skipped !== undefined) this.#notes.add(`too costly for ${skipped}`);
+        skipped = undefined;
+        if (found === undefined) continue;
         if (found.status === "invalid") return found;
         const cause = found.status === "limit" ? `${found.cause} ${text}` : found.cause + formatWith(values);
         return { ...found, cause, model, ...(values.length > 0 && { constants: constantsOf(values) }) };
       }
+      if (skipped !== undefined) this.#notes.add(`too costly for ${skipped}, so its later cases were skipped`);
       passed.push(`\`${model}\``);
     }
     return { status: "right", cause: "", diagnostics: [], ...(this.#notes.size > 0 && { notes: [...this.#notes] }) };

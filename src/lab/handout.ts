@@ -17,17 +17,20 @@ export function handoutOf(lab: Lab): string {
   const { source, spec, exercises, hidden, hasSolution } = lab;
   if (!hasSolution) return source.text;
   const { text } = source;
-  const removed = hidden.map((d) => {
+  const narration = solutionNarration(lab);
+  const omitted = spec.declarations.filter((d) => hidden.includes(d) || narration.includes(d.span));
+  const removed = omitted.map((d) => {
     const before = spec.declarations[spec.declarations.indexOf(d) - 1] ?? spec.name;
     return withComments(source, d.span, afterComments(text, before.span));
   });
   const marks = marksIn(text)
     .filter(({ word, span }) => word !== "answer" && !removed.some((r) => isInside(span, r)))
     .map(({ span }) => ({ start: lineStart(text, span.start), end: lineEnd(text, span.end) + 1 }));
+  const entries = narration.filter((span) => !omitted.some((d) => d.span === span));
   const header = lineStart(text, scan(text).tokens[0]?.span.start ?? 0);
   const handout = replaceSpans(text, [
     { span: { start: header, end: header }, text: "// @handout\n" },
-    ...[...removed, ...marks, ...solutionNarration(lab)].map((span) => ({ span, text: "" })),
+    ...[...removed, ...marks, ...entries].map((span) => ({ span, text: "" })),
     ...exercises.map((exercise) => startOf(exercise, source)),
   ]);
   const lines = handout.replace(/\r?\n([ \t]*\r?\n){2,}/g, "\n\n").trimEnd();

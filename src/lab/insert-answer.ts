@@ -1,11 +1,12 @@
 import { type Diagnostic, inExcerpt, isError } from "../base/diagnostic.js";
 import { isInside, isOverlapping, Source, type Span } from "../base/source.js";
 import { type Compilation, type Compiler, createTreeCompiler } from "../steps/compile.js";
+import { ENABLED_OUTSIDE } from "../steps/errors/claims.js";
 import { UNKNOWN_NAME } from "../steps/errors/names.js";
 import { resolveNames } from "../steps/names/resolve-names.js";
 import type { ResolvedSpec } from "../steps/names/symbols.js";
 import { occurrencesIn } from "../steps/service/occurrences.js";
-import type { Declaration, MacroDeclaration } from "../steps/syntax/ast.js";
+import type { Declaration, MacroDeclaration, Spec } from "../steps/syntax/ast.js";
 import { parse } from "../steps/syntax/parse.js";
 import { declarationsOf } from "../steps/syntax/visit.js";
 import { inferTypes } from "../steps/typing/infer-types.js";
@@ -73,7 +74,7 @@ export function insertAnswer(original: Lab, answer: TakenAnswer): AnsweredLab {
     resolved,
     typed: inferTypes(resolved.resolved),
   });
-  const tester = createTreeCompiler({ ...spec, declarations: withTests(declarations, tests, lab) }, source, lab.read);
+  let tester: Compiler | undefined;
   const located = (each: Compilation): Compilation => ({
     ...each,
     diagnostics: locate(each.diagnostics.filter(isError)),
@@ -82,8 +83,18 @@ export function insertAnswer(original: Lab, answer: TakenAnswer): AnsweredLab {
     lab,
     source,
     compile: (model, values = []) => located(compiler({ model, constants: constantsOf(values) })),
-    compileTest: (values) => located(tester({ model: modelOf(values).name.text })),
+    compileTest(values) {
+      tester ??= createTestCompiler({ ...spec, declarations: withTests(declarations, tests, lab) }, source, lab);
+      return located(tester({ model: modelOf(values).name.text }));
+    },
   };
+}
+
+/** A test may use `enabled`, because no step can ask about a test. The models refuse it in all other steps. */
+function createTestCompiler(spec: Spec, source: Source, { read }: Lab): Compiler {
+  const found = resolveNames(spec, read, source);
+  const resolved = { ...found, diagnostics: found.diagnostics.filter(({ code }) => code !== ENABLED_OUTSIDE) };
+  return createTreeCompiler(spec, source, read, { spec, resolved, typed: inferTypes(found.resolved) });
 }
 
 /** Adds an action for each test and a model for each case, so that names and types are examined once for all. */

@@ -1,11 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { Source } from "../../src/base/source.js";
-import { formatGrades } from "../../src/cli/pool/grade-report.js";
+import { formatGrades, formatTally } from "../../src/cli/pool/grade-report.js";
 import { gradeAnswer, type Stage } from "../../src/lab/grade.js";
 import { handoutOf, isUntouched } from "../../src/lab/handout.js";
 import type { Lab } from "../../src/lab/lab.js";
 import { readLab } from "../../src/lab/read-lab.js";
+import { labSubject } from "../../src/mutate/lab-subject.js";
 import { mutantsOf } from "../../src/mutate/mutants.js";
+import { plain } from "../../src/report/style.js";
 
 const PARK = `/// A car park.
 spec Park
@@ -229,6 +231,15 @@ def Sizes { pick n in {0, Places - 1, Places} { cars := n  assert mayEnter == (r
     expect((await gradeAnswer(lab, file, { costly: stages.slice(-1) })).notes).toHaveLength(1);
   });
 
+  test("go on after one case that is too costly", async () => {
+    const costly = "def mayEnter = (Places != 20 or size(1..Places * 1000000) > 0) and cars <";
+    expect((await grade(lab, `${costly} min(Places, 99)`)).cause).toBe("`mayEnter` is false with Places = 5000");
+    const { status, notes = [] } = await grade(lab, `${costly} Places`);
+    expect(notes).toEqual(["too costly for the test `Sizes` with Places = 20"]);
+    const row = { name: "ada", file: "a", status, cause: "", ignored: [], seconds: 1 };
+    expect(formatTally([row, { ...row, notes }], plain)).toBe("\n2 right (1 with a note to read)\n");
+  });
+
   test("give a hint with the state, and without the text of the test", async () => {
     expect((await grade(lab, "def mayEnter = cars < min(Places, 9)")).hint?.text).toBe(
       "Your answer fails a test: `mayEnter` is false.\nThe test has Places = 20, cars = 19.\n  Try large numbers.",
@@ -269,6 +280,11 @@ model lab { holds Alone }`);
     expect(await grade(labOf(handoutOf(lab)), text)).toMatchObject({ status: "right", notes: [cause] });
   });
 
+  test("has no comment of a narration that is only about it in the handout", () => {
+    const text = lab.source.text.replace(/narration [^}]*}/, '/// A secret.\nnarration { P.cs says "a" } // secret');
+    expect(handoutOf(labOf(text))).toContain("Q at cs)\nmodel lab");
+  });
+
   test("has its other findings as notes, and none of the solution's narration", async () => {
     expect(handoutOf(lab)).toContain('narration {\n  Q.ask says "Q enters"\n}');
     const body = "get: when not taken  taken := true  cs: taken := false  goto get  spare: skip";
@@ -294,6 +310,28 @@ narration { Up says "{n + 7}" }`);
   const changes = mutantsOf(lab.spec, lab.source).map(({ description }) => description);
   expect(changes).toContain("`a` to `b`");
   expect(changes.join()).not.toContain("7");
+});
+
+test("a mutant has the runs of the solution only if it has them in every case", async () => {
+  const lab = labOf(`spec Count
+const Top = 2
+var n: 0..Top = 0
+// @answer
+def mayRise = n < Top and n < 3 and n < 7
+action Up { n := if mayRise then n + 1 else 0 }
+invariant Low: n <= Top
+model lab { holds Low }
+// @hidden
+// @each Top in {1, 4}
+model other { holds Low }`);
+  const subject = labSubject(lab);
+  const original = await subject.checkOriginal({});
+  const outcomeOf = (change: string) => {
+    const mutant = mutantsOf(lab.spec, lab.source).find(({ description }) => description === change);
+    return mutant && original.status === "checked" && subject.checkMutant(mutant, original.baselines, {});
+  };
+  expect(await outcomeOf("`3` to `2`")).toMatchObject({ effect: "forbids runs", model: "other" });
+  expect(await outcomeOf("`7` to `6`")).toMatchObject({ effect: "same runs" });
 });
 
 test("an answer that reaches a limit has no score", () => {

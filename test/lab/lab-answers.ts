@@ -73,6 +73,7 @@ export const answers: Readonly<Record<string, Answers>> = {
       "inside == put - taken and put <= 4": "other: `Enough` fails with Coins = 5",
       "inside mod 5 == (put - taken) mod 5": "other: `Enough` fails with Coins = 5",
       "inside + taken == put and (put == 0 => inside < Coins - 1)": "other: `Enough` fails with Coins = 1",
+      "inside == put - taken and (enabled Put => put < 50)": "Sizes: `reason` is false with Coins = 101",
       "inside mod 256 == (put - taken) mod 256": "Sizes: `reason` is true with Coins = 300",
     },
     rightMutants: { "inside <= put - taken": "it is weaker, but still gives `taken < put` if a coin is inside" },

@@ -100,7 +100,9 @@ export function formatTally(rows: readonly GradeRow[], style: Style): string {
   if (rows.length === 1) return "";
   const parts = STATUSES.flatMap((status) => {
     const count = rows.filter((row) => row.status === status).length;
-    return count === 0 && status !== "right" ? [] : [`${count} ${status}`];
+    const noted = rows.filter((row) => row.status === status && row.notes !== undefined).length;
+    const remark = noted === 0 ? "" : ` (${noted} with a note to read)`;
+    return count === 0 && status !== "right" ? [] : [`${count} ${status}${remark}`];
   });
   return `${rows.at(-1)?.details === undefined ? "\n" : ""}${style.strong(parts.join(", "))}\n`;
 }

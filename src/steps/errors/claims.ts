@@ -6,6 +6,8 @@ import { claimUse } from "./suggested-uses.js";
 
 /* E06xx: claims, models, refinement. */
 
+export const ENABLED_OUTSIDE = "E0608";
+
 /** A name in a model that is not of this kind. `known`: the names that are. */
 export function unknownInModel(
   kind: "claim" | "constraint",
@@ -77,7 +79,7 @@ export function temporalInside(span: Span, operator: string, via: AnySymbol | un
 }
 
 export function enabledOutside(span: Span, where: string, via: AnySymbol | undefined): Diagnostic {
-  return error("E0608", span, `${where} cannot use \`enabled\`: only claims, \`done when\` and \`show\` can`, {
+  return error(ENABLED_OUTSIDE, span, `${where} cannot use \`enabled\`: only claims, \`done when\` and \`show\` can`, {
     notes: declarationNote(via),
     hint: "write the condition itself, in a `when` or a `def`",
   });
