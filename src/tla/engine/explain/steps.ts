@@ -143,10 +143,11 @@ export class StepDescriber {
     });
   }
 
-  /** A branch that no walk has found has no accesses, and gets no effects. */
+  /** A branch gets no effects if no walk has found it, or if its accesses depend on a random value or a register. */
   #withEffects(branch: ExecutedBranch<State>): ExecutedBranch<State> {
+    const { volatileReads } = this.#machine.effects;
     const accesses = branch.accesses();
-    if (accesses.length === 0) return branch;
+    if (accesses.length === 0 || this.#machine.effects.volatileReads > volatileReads) return branch;
     const effects = effectsOf(this.#machine, this.processes, branch.step, accesses);
     const used = this.#machine.spec.variables.filter((_, at) => accesses.some(({ slot }) => slot === at));
     const { arguments: values, dataArguments = [], process } = branch.step;
