@@ -55,8 +55,8 @@ describe("a deadlock", () => {
   it("names the value that blocks each process, and its writer", () => {
     const { causal, trace, model } = walker(philosophers)("P(0)", "P(1)");
     expect(causal.waits).toEqual([
-      ["waits at right:", "fork[1] = 1, written by P(1)"],
-      ["waits at right:", "fork[0] = 0, written by P(0)"],
+      ["waits at right:", "fork[1] is 1, written by P(1)"],
+      ["waits at right:", "fork[0] is 0, written by P(0)"],
     ]);
     expect(formatSpaceTimeSvg(trace, model).match(/class="wait"/g)).toHaveLength(2);
   });
@@ -65,7 +65,7 @@ describe("a deadlock", () => {
     const { causal } = walker(`spec Pool
 var free: set of 1..2 = 1..2
 action Take(p in 1..2) { when p in free  free := free \\ {p} }`)("Take(1)", "Take(2)");
-    expect(causal.waits).toEqual([1, 2].map(() => ["Take waits:", "free = {}"]));
+    expect(causal.waits).toEqual([1, 2].map(() => ["Take waits:", "free is {}"]));
   });
 
   it("is not claimed if a step is enabled or the run may stop", () => {
@@ -81,7 +81,7 @@ action First(p in 1..2) { when not held[p]  held[p] := true }
 action Second(p in {1}) { when held[p] and not held[2] }
 action Hear(p in {2}) { receive _ from post[p] }`)("First(1)", "First(2)");
     expect(causal.waits).toEqual([
-      ["Second waits:", "held[2] = true, written by 2"],
+      ["Second waits:", "held[2] is true, written by 2"],
       ["Hear waits:", "needs a message in post[2]"],
     ]);
   });

@@ -69,7 +69,15 @@ describe("the diagram of PlusCal", () => {
 
   it("says what a process waits for in a deadlock", async () => {
     const { waits } = await draw(TILL, "SPECIFICATION Spec CONSTANT Least = 0");
-    expect(waits).toEqual([[], [], ["waits at close:", 'total = 1, written by Clerk("ann")']]);
+    expect(waits).toEqual([[], [], ["waits at close:", 'total is 1, written by Clerk("ann")']]);
+  });
+
+  it("has a lane for a process that starves without a step", async () => {
+    const text = FLAGS.replace("====", 'Fair == Spec /\\ WF_vars(Next)\nEnters == <>(pc[2] = "cs")\n====');
+    const { svg } = await draw(text, "SPECIFICATION Fair PROPERTY Enters");
+    expect(svg).toMatch(/>P\(2\)<.*never:/s);
+    // It could spin, so nothing blocks it.
+    expect(svg).not.toContain("waits");
   });
 
   it("has the loop of a lasso", async () => {
@@ -185,4 +193,16 @@ One == \A v, w \in chosen : v = w
   expect(columns).toEqual(["1", "2", "system"]);
   expect(arrows.map(({ kind, from, to }) => `${kind} ${from} ${to}`)).toEqual(["received 0 2", "received 1 2"]);
   expect(report).toMatch(/chosen +is \{"x", "y"\}/);
+});
+
+it("reports the element that a step has changed, if its key is random", async () => {
+  const text = `---- MODULE R ----
+EXTENDS TLC, Naturals
+VARIABLE f
+Init == f = [i \\in 1..9 |-> 0]
+Next == f' = [f EXCEPT ![RandomElement(1..9)] = 1]
+Inv == \\A i \\in 1..9 : f[i] = 0
+====`;
+  const { rows } = await draw(text, "INIT Init NEXT Next INVARIANT Inv");
+  expect(rows).toEqual([expect.stringMatching(/f\[\d\] := 1$/)]);
 });

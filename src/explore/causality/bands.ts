@@ -6,8 +6,8 @@ import { isCompound } from "../../report/untyped-values.js";
 import { formatArguments, formatBrief, formatDatum } from "../../report/values.js";
 import type { Causality } from "./causality.js";
 import type { Cause } from "./claim-causes.js";
-import { listFailings } from "./claim-reason.js";
 import { type ColumnFinder, textOf } from "./participant-labels.js";
+import type { Starvation } from "./starvation.js";
 
 /** A state of a participant that lasts. Its ends are indices of states. */
 export interface Band {
@@ -30,13 +30,12 @@ interface Scene {
 const [MAX_LABELS, MAX_VALUE] = [3, 30];
 
 /** Returns the bands of all lanes. A band of the fault is the last of its lane. */
-export function findBands(scene: Scene, causes: readonly Cause[], why: Explanation | undefined): readonly Band[] {
+export function findBands(scene: Scene, causes: readonly Cause[], starved: Band | undefined): readonly Band[] {
   const { trace, causality, findColumn } = scene;
   const owners = (trace.states[0]?.shows ?? []).map(({ name, key }) =>
     key === undefined ? -1 : findColumn(name, key),
   );
   const drawn = causes.flatMap((cause) => splitShared(scene, cause));
-  const starved = why && starvationOf(scene, why);
   return causality.columns.flatMap((_, column) => {
     const lines = [...owners.keys()].filter((at) => owners[at] === column);
     const own = drawn
@@ -126,18 +125,17 @@ function faultOf(scene: Scene, column: number, causes: readonly Cause[], lines: 
 }
 
 /** Returns the band of the participant for which something never happens. */
-function starvationOf({ trace, findColumn }: Scene, why: Explanation): Band | undefined {
-  const [column, other] = why.bindings.map(({ value }) => findColumn("", value)).filter((each) => each >= 0);
+export function findStarvedBand(
+  findColumn: ColumnFinder,
+  { participant, from, goal }: Starvation,
+  why: Explanation,
+): Band | undefined {
+  const named = findColumn(participant ?? "");
+  const columns = named >= 0 ? [named] : why.bindings.map(({ value }) => findColumn("", value));
+  const [column, other] = columns.filter((each) => each >= 0);
   if (column === undefined || other !== undefined) return undefined;
-  const bandOf = (from: number, goal: string): Band => {
-    const labels = [goal.length > MAX_VALUE ? "waits forever" : `never: ${goal}`];
-    return { column, from, to: undefined, labels, isFault: true };
-  };
-  return listFailings(why).flatMap((failing) => {
-    if (failing.kind === "leads to nothing") return bandOf(failing.state, failing.right);
-    if (failing.kind === "never true") return bandOf(failing.state, failing.text);
-    return failing.kind === "no more" ? bandOf(trace.loop?.start ?? 0, failing.text) : [];
-  })[0];
+  const labels = [goal.length > MAX_VALUE ? "waits forever" : `never: ${goal}`];
+  return { column, from, to: undefined, labels, isFault: true };
 }
 
 function isScalar({ history }: Cause): boolean {

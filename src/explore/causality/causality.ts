@@ -87,13 +87,14 @@ export function causality(trace: Trace, model: Outline, options: CausalityOption
   return inLanguage(trace.language, () => orderSteps(trace, model, options).causality);
 }
 
-/** Like `causality`, in the current language, with what a picture needs besides. */
+/** Like `causality`, in the current language, with what a picture needs besides. `idle`: further columns. */
 export function orderSteps(
   trace: Trace,
   model: Outline,
   options: CausalityOptions,
+  idle: readonly string[] = [],
 ): { readonly causality: Causality; readonly findColumn: ColumnFinder; readonly steps: SpaceTimeDiagram["steps"] } {
-  const { participants: columns, steps, inTransit, slots, aliases } = drawSpaceTime(trace, options.failing);
+  const { participants: columns, steps, inTransit, slots, aliases } = drawSpaceTime(trace, options.failing, idle);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
   const eventOf = (sent: number | undefined) => (sent === undefined ? undefined : eventAt.get(sent - 1));
@@ -137,7 +138,8 @@ export function orderSteps(
     return { state, column, ...texts, isLoss: actor === undefined, after };
   });
   const findColumn = columnFinder(columns, trace, aliases);
-  const own = withWaits(withLabels({ order, columns, events, arrows: messages }, trace, findColumn), trace, model);
+  const labelled = withLabels({ order, columns, events, arrows: messages }, trace, findColumn);
+  const own = withWaits(labelled, trace, model, findColumn);
   if (order === "messages") return { causality: own, findColumn, steps };
   return { causality: withVariables(own, findSharedAccesses(trace, model, options.failing)), findColumn, steps };
 }

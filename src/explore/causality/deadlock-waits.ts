@@ -9,6 +9,7 @@ import { formatActor, formatMailbox } from "../../report/step.js";
 import { formatDatum } from "../../report/values.js";
 import { engineOf } from "../engine-of.js";
 import type { Causality } from "./causality.js";
+import type { ColumnFinder } from "./participant-labels.js";
 import { describeAccess } from "./shared-accesses.js";
 
 /*
@@ -21,6 +22,8 @@ import { describeAccess } from "./shared-accesses.js";
 const MAX_VALUE = 40;
 /** Further actions or branches of a participant are left out. */
 const MAX_WAITS = 2;
+/** Further processes without a step get no column. */
+const MAX_IDLE = 4;
 
 interface Cause {
   readonly text: string;
@@ -29,7 +32,7 @@ interface Cause {
 }
 
 /** Adds `waits` if the trace ends in a deadlock. */
-export function withWaits(causality: Causality, trace: Trace, model: Outline): Causality {
+export function withWaits(causality: Causality, trace: Trace, model: Outline, findColumn: ColumnFinder): Causality {
   const last = trace.states.at(-1);
   if (last === undefined || trace.loop !== undefined) return causality;
   const engine = engineOf(model);
@@ -44,7 +47,7 @@ export function withWaits(causality: Causality, trace: Trace, model: Outline): C
   const waits = causality.columns.map(() => new Map<string, readonly string[]>());
   (engine.code ?? engine.actions)?.eachBlocked(state, (branch) => {
     const step = asLabelStep(branch.step);
-    const column = causality.columns.indexOf(participantOf(step));
+    const column = findColumn(participantOf(step));
     const own = waits[column];
     if (own === undefined || own.size >= MAX_WAITS) return;
     const cause =
@@ -56,7 +59,27 @@ export function withWaits(causality: Causality, trace: Trace, model: Outline): C
   return { ...causality, waits: waits.map((own) => [...new Set([...own.values()].flat())]) };
 }
 
-function participantOf(step: TraceStep): string {
+/** Returns the steps that are blocked in the last state. */
+export function listBlocked({ states }: Trace, model: Outline): readonly TraceStep[] {
+  const [engine, last] = [engineOf(model), states.at(-1)];
+  const steps: TraceStep[] = [];
+  if (last)
+    (engine.code ?? engine.actions)?.eachBlocked(engine.stateOf(last.values), ({ step }) => {
+      steps.push(step);
+    });
+  return steps;
+}
+
+/** Returns the first processes that are blocked in the last state and have taken no step. */
+export function listIdle(trace: Trace, model: Outline): readonly string[] {
+  const active = new Set(trace.states.map(({ step }) => step && participantOf(step)));
+  const blocked = listBlocked(trace, model).filter((step) => asLabelStep(step).kind === "label");
+  return [...new Set(blocked.map(participantOf))].filter((name) => !active.has(name)).slice(0, MAX_IDLE);
+}
+
+/** Returns the process of a step, or the first parameter that can name a participant, or else "". */
+export function participantOf(taken: TraceStep): string {
+  const step = asLabelStep(taken);
   const [first] = participantsIn(step);
   return step.kind === "label" ? formatActor(step) : first === undefined ? "" : formatDatum(first);
 }
@@ -81,7 +104,7 @@ function variableCause(
     describeAccess(read, states[state - 1]?.values ?? [], states[state]?.values ?? [], variables);
   const now = at(states.length - 1);
   const value = formatDatum(now.valueAfter());
-  const text = value.length <= MAX_VALUE ? `${now.text} = ${value}` : now.text;
+  const text = value.length <= MAX_VALUE ? `${now.text} is ${value}` : now.text;
   const writes = causality.events.filter(({ state }) => !isSameDatum(at(state).valueBefore(), at(state).valueAfter()));
   // The last change of a collection need not concern the element that blocks.
   if (/^([[{]|<<)/.test(value)) return { text, isExternal: writes.some((write) => write.column !== column) };

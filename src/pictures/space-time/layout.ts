@@ -32,7 +32,7 @@ export interface Story {
   readonly reason?: string | undefined;
   /** Their states count from `first`. */
   readonly bands?: readonly Band[] | undefined;
-  /** The states in which a cause of the failure changes, counted from `first`. Their rows never fold. */
+  /** The states after a rare action or a change of a cause, counted from `first`. Their rows never fold. */
   readonly decisive?: readonly number[] | undefined;
   /** For each event, the text with which the spec marks it. */
   readonly marks?: readonly (string | undefined)[] | undefined;
@@ -102,7 +102,7 @@ export interface Layout {
   readonly tags: readonly PlacedNode[];
   readonly bands: readonly PlacedBand[];
   readonly arrows: readonly PlacedArrow[];
-  /** At the foot of the lanes: what the participants of a deadlock wait for. */
+  /** At the foot of the lanes: what deadlocked or starving participants wait for. */
   readonly waits: readonly PlacedLabel[];
   readonly loop: Line | undefined;
   readonly isFailure: boolean;

@@ -1,12 +1,15 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Trace } from "../../engine/result.js";
-import { changesOf, findBands, findWaitingBands, isLabel } from "../../explore/causality/bands.js";
+import { changesOf, findBands, findStarvedBand, findWaitingBands, isLabel } from "../../explore/causality/bands.js";
 import { type CausalArrow, type CausalityOptions, orderSteps } from "../../explore/causality/causality.js";
 import { findCauses } from "../../explore/causality/claim-causes.js";
 import { formatErrorReason, formatReason } from "../../explore/causality/claim-reason.js";
+import { listIdle } from "../../explore/causality/deadlock-waits.js";
+import { findStarvation } from "../../explore/causality/starvation.js";
 import { type Failure, formatFailure } from "../../explore/failure.js";
 import type { DiagramStep } from "../../report/messages/space-time-diagram.js";
 import { describeArrow } from "../../report/messages/step-description.js";
+import { groupBy } from "../../report/plain-data.js";
 import { inLanguage } from "../../report/values.js";
 import { formatStorySvg } from "../svg-file.js";
 import type { Story } from "./layout.js";
@@ -40,11 +43,15 @@ export function storyOf(trace: Trace, model: Outline, options: CausalityOptions 
 
 function composeStory(trace: Trace, model: Outline, options: CausalityOptions & Failure): Story {
   const { loop, omitted: first = 0 } = trace;
-  const { causality: found, findColumn, steps } = orderSteps(trace, model, options);
   const { why = options.why, causes = [] } = (options.violated && findCauses(trace, model, options.violated)) || {};
+  const starvation = why && findStarvation(trace, model, why);
+  const idle = options.violated === "deadlock" ? listIdle(trace, model) : [starvation?.participant ?? []].flat();
+  const { causality: found, findColumn, steps } = orderSteps(trace, model, options, idle);
+  const starved = why && starvation && findStarvedBand(findColumn, starvation, why);
   return {
     causality: {
       ...found,
+      ...(starved && { waits: found.columns.map((_, column) => (column === starved.column ? starvation.wait : [])) }),
       events: found.events.map((event) => ({
         ...event,
         state: first + event.state,
@@ -59,12 +66,20 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     failure: formatFailure(options),
     reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace, model),
     bands: [
-      ...findBands({ trace, causality: found, findColumn }, causes, why),
+      ...findBands({ trace, causality: found, findColumn }, causes, starved),
       ...(options.violated === "deadlock" ? findWaitingBands(found) : []),
     ],
-    decisive: causes.filter((cause) => !isLabel(cause)).flatMap(changesOf),
+    decisive: [...causes.filter((cause) => !isLabel(cause)).flatMap(changesOf), ...findRareActions(steps)],
     marks: found.events.map(({ state }) => steps[state]?.step.mark),
   };
+}
+
+/** Returns the states after the actions that occur only once, such as a crash. */
+function findRareActions(steps: readonly (DiagramStep | undefined)[]): readonly number[] {
+  const actions = [...steps.keys()].filter((state) => steps[state]?.step.kind === "action");
+  return [...groupBy(actions, (state) => steps[state]?.step.name ?? "").values()]
+    .filter(({ length }) => length === 1)
+    .flat();
 }
 
 /** A row leaves a longer description of its messages to their arrows. */

@@ -98,13 +98,16 @@ export class Actors {
    * Returns the process with this value as its parameter, if it is the only one, or else the value. If `Client(1)` is
    * the sender, then 1 is `Server(1)` rather than a client.
    */
-  #nameOf(value: Datum, sender?: string): string {
-    const text = formatDatum(value);
+  columnOf(text: string, sender?: string): string {
     const all = this.#members.filter(({ key }) => key === text);
     const processOf = (name: string | undefined) => name?.split("(")[0];
     const processes = all.length > 1 ? all.filter(({ name }) => processOf(name) !== processOf(sender)) : all;
     const name = processes.length === 1 ? (processes[0]?.name ?? text) : text;
     return this.aliases.get(name) ?? name;
+  }
+
+  #nameOf(value: Datum, sender?: string): string {
+    return this.columnOf(formatDatum(value), sender);
   }
 
   /** Returns the index of the part that names the receiver in the channel's keys of this length. */

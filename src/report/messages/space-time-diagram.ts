@@ -63,8 +63,8 @@ export interface SpaceTimeDiagram {
 
 export { SYSTEM };
 
-/** `failing`: a step that began in the last state and ended in an error. */
-export function drawSpaceTime(trace: Trace, failing?: TraceStep): SpaceTimeDiagram {
+/** `failing`: a step that began in the last state and ended in an error. `idle`: participants that need no step. */
+export function drawSpaceTime(trace: Trace, failing?: TraceStep, idle: readonly string[] = []): SpaceTimeDiagram {
   const moves = listMoves(trace, failing);
   const inVariables = findSetMessages(trace, moves);
   const { slots, initial, steps: meanings } = inVariables;
@@ -86,6 +86,7 @@ export function drawSpaceTime(trace: Trace, failing?: TraceStep): SpaceTimeDiagr
   const taken = steps.filter((step) => step !== undefined);
   const ends = [...taken.flatMap(({ arrows }) => arrows), ...inTransit].flatMap(({ from, to }) => [from, to]);
   const names = new Set([...taken.flatMap(({ actor }) => actor ?? []), ...ends]);
+  for (const name of idle) names.add(actors.columnOf(name));
   const participants = actors.sort(names.size === 0 ? [SYSTEM] : [...names]);
   return mergeMailboxes({ participants, steps, inTransit, slots, aliases: actors.aliases });
 }
@@ -96,6 +97,7 @@ function mergeMailboxes({ participants, steps, inTransit, ...rest }: SpaceTimeDi
   const byMailbox = groupBy(received, ({ mailbox }) => mailbox);
   const owners = new Map([...byMailbox].map(([mailbox, arrows]) => [mailbox, new Set(arrows.map(({ to }) => to))]));
   // With `by`, a participant can have the name of a mailbox.
+  for (const step of steps) if (step?.actor !== undefined) owners.delete(step.actor);
   for (const step of steps) if (step?.actor !== undefined) owners.delete(step.actor);
   const ownerOf = (column: string): string => {
     const [first = column, second] = owners.get(column) ?? [];

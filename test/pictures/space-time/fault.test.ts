@@ -80,6 +80,34 @@ One == role[1] = "leader" => role[2] # "leader"
   });
 });
 
+describe("the lanes of a diagram", () => {
+  const storyFor = (text: string) => failureOf(compile(`spec S var x: 0..2 = 0 ${text}`));
+
+  it.each([
+    ["0", "W at a ~> W at done", "never: W at done", "in state 1, waits for"],
+    ["2", "eventually W at done", "never: W at done", "waits for"],
+  ])("include a process that starves for x == %s", async (value, claim, label, head) => {
+    const story = await storyFor(`fair process W { a: when x == ${value} }
+      fair process R { b: x := 1 - x  goto b }  property Served: ${claim}`);
+    expect(bandsOf(story)).toEqual([`red W 0.. ${label}`]);
+    expect(story.causality.waits).toEqual([[], [head, `x == ${value}`]]);
+  });
+
+  it("include deadlocked processes that are renamed or take no step", async () => {
+    const story = await storyFor(`process A { a: x := 1  b: when x == 2 }  process B { c: when x == 2 }
+      narration { A.a by "one" }`);
+    expect(bandsOf(story)).toEqual(["red one 1..", "red B 0.."]);
+    expect(story.causality.waits?.[1]).toEqual(["waits at c:", "x is 1, written by one"]);
+  });
+
+  it("include a participant with the name of a mailbox, and keep its only action unfolded", async () => {
+    const story = await storyFor(`channel q of bool max 1  action Put { send true to q }
+      process R { a: receive _ from q  x := 1 }  invariant I: x == 0  narration { Put by "q" }`);
+    expect(story.causality.columns).toEqual(["q", "R"]);
+    expect(story.decisive).toEqual([2, 1]);
+  });
+});
+
 describe("the reason in the last row", () => {
   it("has values for bound names, but not for fields or in strings", () => {
     expect(withValues('f[i].i = "i" /\\ ii \\in 1..i', [{ name: "i", value: 2 }])).toBe(
