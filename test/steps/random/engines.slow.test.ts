@@ -48,7 +48,8 @@ const NOT_DRAWN =
   /^(Import|Narrat|Compar|qualified|Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
 
 /** Rules that only look ahead, and so are in no tree. */
-const LOOKAHEAD = /^(AfterName|StatementStart|leadingWord|AfterOpenRange|wordAfterType|undeclaredWord)/;
+const LOOKAHEAD =
+  /^(AfterName|StatementStart|leadingWord|AfterOpenRange|wordAfterType|undeclaredWord|ConditionStart|modelWord)/;
 
 /** Rules of the random specs in sequence-loops.test.ts. */
 const DRAWN_ELSEWHERE = /^(AtomType_open|Bracket_map|PatternParameter)$/;
