@@ -1,9 +1,10 @@
 import { formatDuration, pluralize } from "../../../src/report/phrases.js";
+import { truncate } from "../../../src/report/printable-text.js";
 import { ComparisonButton } from "../../diagrams/two-runs-window.jsx";
 import type { SpecInput } from "../../types.js";
 import type { CheckReport, Outcome } from "../../worker/check.js";
 import type { LabReport } from "../../worker/lab.js";
-import { hasDetails } from "../layout.js";
+import { hasDetails, isNarrow } from "../layout.js";
 import { labOf } from "../session/lab.js";
 import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
@@ -130,6 +131,7 @@ function Done({ session, spec, report }: DoneProps) {
             <Prose text={comment} />
           </p>
         )}
+        {!comment && isBrief && isNarrow.value && <Requirement outcome={session.shown.value?.outcome} />}
         {caveat && !isBrief && <p class="surprise muted">{caveat}</p>}
         <ComparisonButton session={session} />
       </div>
@@ -166,6 +168,16 @@ function Done({ session, spec, report }: DoneProps) {
       </div>
     </>
   );
+}
+
+/** About three lines on a phone. */
+const MAX_REQUIREMENT = 120;
+
+/** Says what the violated claim requires. A wide screen has this beside the diagram. */
+function Requirement({ outcome }: { readonly outcome: Outcome | undefined }) {
+  const text = truncate(outcome?.doc || outcome?.formula || "", MAX_REQUIREMENT);
+  if (outcome?.status !== "fails" || text === "") return null;
+  return <p class="comment">Required: {outcome.doc ? <Prose text={text} /> : <code>{text}</code>}</p>;
 }
 
 /** Joins the claims that are undecided for the same reason into one line. */

@@ -1,4 +1,5 @@
 import type { Datum } from "../../engine/datum.js";
+import type { Outline } from "../../engine/outline.js";
 import type { Explanation, Trace } from "../../engine/result.js";
 import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
@@ -6,6 +7,7 @@ import { isCompound } from "../../report/untyped-values.js";
 import { formatArguments, formatBrief, formatDatum } from "../../report/values.js";
 import type { Causality } from "./causality.js";
 import type { Cause } from "./claim-causes.js";
+import { findBlockedSince } from "./deadlock-waits.js";
 import { type ColumnFinder, textOf } from "./participant-labels.js";
 import type { Starvation } from "./starvation.js";
 
@@ -49,11 +51,15 @@ export function findBands(scene: Scene, causes: readonly Cause[], starved: Band 
   });
 }
 
-/** Returns a band for each participant of a deadlock, from its last step on. */
-export function findWaitingBands({ waits = [], events }: Causality): readonly Band[] {
+/** Returns a band for each participant of a deadlock, from the state since which it is blocked. */
+export function findWaitingBands({ trace, causality, findColumn }: Scene, model: Outline): readonly Band[] {
+  const { waits = [], events } = causality;
+  const blockedSince = findBlockedSince(trace, model, findColumn);
   return waits.flatMap((lines, column) => {
-    const from = events.findLast((event) => event.column === column && !event.isLoss)?.state ?? 0;
-    return lines.length === 0 ? [] : [{ column, from, to: undefined, labels: [], isFault: true }];
+    const last = events.findLast((event) => event.column === column && !event.isLoss)?.state ?? 0;
+    return lines.length === 0
+      ? []
+      : [{ column, from: blockedSince(column, last), to: undefined, labels: [], isFault: true }];
   });
 }
 

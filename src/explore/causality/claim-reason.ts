@@ -1,3 +1,4 @@
+import type { Datum } from "../../engine/datum.js";
 import { excerptOf, type Outline } from "../../engine/outline.js";
 import type { Explanation, Failing, NamedValue, Trace, TraceStep } from "../../engine/result.js";
 import { formatFailing } from "../../report/explain-violation.js";
@@ -11,12 +12,15 @@ import { engineOf } from "../engine-of.js";
 const [MAX_PARTS, MAX_TEXT, MAX_VALUE] = [5, 70, 40];
 /** A string, or a name that is neither a field nor an operator of TLA+. */
 const NAME = /"[^"]*"|(?<![\p{L}\d_\\]|[^.]\.)[\p{L}_][\p{L}\d_]*(?![\p{L}\d_]| \|->)/gu;
+/** The first names that a quantifier binds. */
+const QUANTIFIED = /(?<=(?:\bforall|\bexists|\\[AE]) )[\p{L}\d_]+(?:, ?[\p{L}\d_]+)*/gu;
 
 /** Replaces bound names by their values, if these are short: `P(i) at cs` becomes `P(1) at cs`. */
 export function withValues(text: string, bindings: readonly NamedValue[]): string {
+  const rebound = (text.match(QUANTIFIED) ?? []).flatMap((names) => names.split(/, ?/));
   return sanitize(text.replace(/\s+/g, " "))
     .replace(NAME, (word) => {
-      const bound = bindings.find(({ name }) => name === word);
+      const bound = bindings.find(({ name }) => name === word && !rebound.includes(name));
       const value = bound === undefined ? word : formatDatum(bound.value);
       return value.length > MAX_VALUE / 2 ? word : value;
     })
@@ -68,6 +72,18 @@ export function formatReason(why: Explanation, trace: Trace, { constants }: Outl
   const shown = [...new Set(texts)].filter((_, at, { length }) => at === 0 || at > length - MAX_PARTS);
   const list = [shown.slice(0, -1).join(", "), ...shown.slice(-1)].filter((each) => each !== "").join(" and ");
   const isEvident = test?.text.split(/ ==? /).every((side) => leaves.some(({ text }) => text === side));
-  const isConcluded = !isEvident && test?.value === false && !leaves.includes(test) && list.length <= MAX_TEXT;
-  return isConcluded ? `${list}, so ${test.text} is false` : list;
+  const isConcluded = !isEvident && test?.value === false && !leaves.includes(test);
+  if (list.length <= MAX_TEXT) return isConcluded ? `${list}, so ${test.text} is false` : list;
+  // The claim itself is not among its parts.
+  const claim = test === undefined && why.value === false ? withValues(why.text, why.bindings) : "";
+  const conclusion = withNumbers(isConcluded ? test.text : claim, leaves);
+  return conclusion === "" || conclusion.length > MAX_TEXT ? list : `${list}, so ${conclusion} is false`;
+}
+
+/** Shortens a comparison of numbers: `size(leaders) <= 1` becomes `2 <= 1`. */
+function withNumbers(comparison: string, parts: readonly { readonly text: string; readonly value: Datum }[]): string {
+  return parts.reduce((whole, { text, value }) => {
+    const rest = whole.slice(text.length);
+    return typeof value === "number" && whole.startsWith(text) && /^ [<>=!#]/.test(rest) ? value + rest : whole;
+  }, comparison);
 }

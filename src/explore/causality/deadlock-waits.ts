@@ -24,6 +24,8 @@ const MAX_VALUE = 40;
 const MAX_WAITS = 2;
 /** Further processes without a step get no column. */
 const MAX_IDLE = 4;
+/** Bounds the states that are searched for the start of a wait. */
+const MAX_STATES = 100;
 
 interface Cause {
   readonly text: string;
@@ -68,6 +70,23 @@ export function listBlocked({ states }: Trace, model: Outline): readonly TraceSt
       steps.push(step);
     });
   return steps;
+}
+
+/** Returns a function that finds the state, not before `earliest`, since which a column has no enabled step. */
+export function findBlockedSince(
+  { states }: Trace,
+  model: Outline,
+  findColumn: ColumnFinder,
+): (column: number, earliest: number) => number {
+  const engine = engineOf(model);
+  const enabled: (readonly number[])[] = [];
+  return (column, earliest) =>
+    1 +
+    states.findLastIndex(({ values }, at) => {
+      if (at < Math.max(earliest, states.length - MAX_STATES)) return true;
+      enabled[at] ??= engine.branches(engine.stateOf(values), true).map(({ step }) => findColumn(participantOf(step)));
+      return enabled[at].includes(column);
+    });
 }
 
 /** Returns the first processes that are blocked in the last state and have taken no step. */

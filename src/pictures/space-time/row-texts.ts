@@ -1,4 +1,3 @@
-import { pluralize } from "../../report/phrases.js";
 import { type Font, type Text, wrap, wrapEvenly } from "../text.js";
 import { type Fold, findBookkeeping } from "./folds.js";
 import type { Story } from "./layout.js";
@@ -16,7 +15,7 @@ export interface RowText extends Fold {
   /** Of the state after its event: `7`, or `4–6` for a fold. */
   readonly number: string;
   readonly sentence: Text;
-  /** What the step did, and how many steps a fold hides. */
+  /** What the step did, and how many steps a fold has. */
   readonly effects: Text;
   /** True if the effects follow the sentence on its line. Otherwise they are below it. */
   readonly isInline: boolean;
@@ -35,9 +34,9 @@ export function measureRows(story: Story, rows: readonly Fold[], width: number):
   return rows.map((row, at): RowText => {
     const { first, last } = row;
     const [own, end] = [width > 0 ? story : undefined, width > 0 && at === rows.length - 1 ? story : undefined];
-    const hidden = own && first < last ? [`+\u00a0${pluralize(last - first, "step").replace(" ", "\u00a0")}`] : [];
+    const count = own && first < last ? [`(${last - first + 1}\u00a0steps)`] : [];
     const sentence = wrapEvenly(own ? [sentenceOf(own, last)] : [], SENTENCE, width);
-    const effects = wrap([[...(own ? effectsOf(own, row) : []), ...hidden].join(", ")], EFFECTS, width);
+    const effects = wrap([[own ? effectsOf(own, row).join(", ") : "", ...count].join(" ").trim()], EFFECTS, width);
     const [note, reason] = [
       wrap(end ? notesOf(end) : [], NOTE, width),
       wrap(end?.reason?.split(/(?<=,) (?=so )/) ?? [], SENTENCE, width),

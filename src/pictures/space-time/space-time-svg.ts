@@ -48,6 +48,9 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const idle = options.violated === "deadlock" ? listIdle(trace, model) : [starvation?.participant ?? []].flat();
   const { causality: found, findColumn, steps } = orderSteps(trace, model, options, idle);
   const starved = why && starvation && findStarvedBand(findColumn, starvation, why);
+  const lastSteps = (found.waits ?? []).flatMap((lines, column) =>
+    lines.length === 0 ? [] : (found.events.findLast((event) => event.column === column && !event.isLoss)?.state ?? []),
+  );
   return {
     causality: {
       ...found,
@@ -67,9 +70,13 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace, model),
     bands: [
       ...findBands({ trace, causality: found, findColumn }, causes, starved),
-      ...(options.violated === "deadlock" ? findWaitingBands(found) : []),
+      ...(options.violated === "deadlock" ? findWaitingBands({ trace, causality: found, findColumn }, model) : []),
     ],
-    decisive: [...causes.filter((cause) => !isLabel(cause)).flatMap(changesOf), ...findRareActions(steps)],
+    decisive: [
+      ...causes.filter((cause) => !isLabel(cause)).flatMap(changesOf),
+      ...findRareActions(steps),
+      ...(options.violated === "deadlock" ? lastSteps : []),
+    ],
     marks: found.events.map(({ state }) => steps[state]?.step.mark),
   };
 }

@@ -98,7 +98,6 @@ function mergeMailboxes({ participants, steps, inTransit, ...rest }: SpaceTimeDi
   const owners = new Map([...byMailbox].map(([mailbox, arrows]) => [mailbox, new Set(arrows.map(({ to }) => to))]));
   // With `by`, a participant can have the name of a mailbox.
   for (const step of steps) if (step?.actor !== undefined) owners.delete(step.actor);
-  for (const step of steps) if (step?.actor !== undefined) owners.delete(step.actor);
   const ownerOf = (column: string): string => {
     const [first = column, second] = owners.get(column) ?? [];
     return second === undefined ? first : column;

@@ -73,7 +73,8 @@ One == role[1] = "leader" => role[2] # "leader"
   });
 
   it("show the processes that wait in a deadlock, and the one that starves", async () => {
-    expect(bandsOf(await failureOf(door("", "when size(inside) == 1")))).toEqual(["red P(1) 1..", "red P(2) 2.."]);
+    expect(bandsOf(await failureOf(door("", "when size(inside) == 1")))).toEqual(["red P(1) 2..", "red P(2) 2.."]);
+    expect(bandsOf(await failureOf(door("", "when size(inside) == 0")))).toEqual(["red P(1) 1..", "red P(2) 2.."]);
     expect(bandsOf(await failureOf(compileSpec("specs/dijkstra.steps", "two")))).toContain(
       "red P(1) 0.. never: P(1) at cs",
     );
@@ -115,6 +116,15 @@ describe("the reason in the last row", () => {
     );
   });
 
+  it("keeps a name that its own quantifier binds", () => {
+    expect(withValues("forall j, i in S: j <= i", [{ name: "i", value: 2 }])).toBe("forall j, i in S: j <= i");
+  });
+
+  it("keeps its conclusion if it is long", async () => {
+    const { reason } = await failureOf(door("invariant Alone: size({each in 1..2: each in inside}) <= 1"));
+    expect(reason).toMatch(/, so 2 <= 1 is false$/);
+  });
+
   it("quotes a failing assertion", async () => {
     const { reason } = await failureOf(door("", "assert size(inside) == 1"));
     expect(reason).toContain("size(inside) == 1");
@@ -135,6 +145,7 @@ describe("the rows and arrows of a diagram", () => {
     expect(headerHeight + height).toBeLessThanOrEqual(room.height);
     expect(foldsOf(520)).toEqual(["4–6", "11–13", "16–17"]);
     expect(foldsOf(520, 11)).toEqual(["4–6", "16–17"]);
+    expect(layOut(bakery, room).rows[4]?.effects.lines).toEqual(["(3\u00a0steps)"]);
     expect(foldsOf(1000)).toEqual([]);
   });
 
