@@ -62,7 +62,7 @@ function formatUnderlined(source: Source, number: number, span: Span, options: E
   const blank = text.length - text.trimStart().length;
   const from = span.start >= start ? Math.min(span.start - start, text.length) : blank;
   const to = Math.max(from, Math.min(span.end - start, text.trimEnd().length));
-  const shown = layOut(text, from, to);
+  const shown = layOutAround(text, from, to);
   const marks = options.mark.repeat(Math.max(1, shown.to - shown.from));
   return [
     `${formatGutter(options, String(number))} ${shown.text}`.trimEnd(),
@@ -75,6 +75,13 @@ interface ShownLine {
   readonly text: string;
   readonly from: number;
   readonly to: number;
+}
+
+/** A long line can have thousands of diagnostics. If each character has one column, only those near `from` matter. */
+function layOutAround(line: string, from: number, to: number): ShownLine {
+  if (/[^ -~]/.test(line)) return layOut(line, from, to);
+  const start = Math.max(0, from - 2 * MAX_WIDTH);
+  return layOut(line.slice(start, from + 2 * MAX_WIDTH), from - start, to - start);
 }
 
 function layOut(line: string, from: number, to: number): ShownLine {
