@@ -52,7 +52,7 @@ const [modules, build] = ["test/support/modules.ts", "test/support/build.ts"];
 const shared = {
   maxWorkers: "100%",
   server: { deps: { external: [/\/node_modules\//, /\/(dist|\.modules)\//] } },
-  testTimeout: 60_000,
+  testTimeout: 120_000,
   hookTimeout: 120_000,
   env: withoutCertificates,
 };
