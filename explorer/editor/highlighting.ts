@@ -41,11 +41,12 @@ const DELAY_MS = 120;
 
 export function highlighting(session: Session, file: string) {
   const plugin = ViewPlugin.define((view) => {
-    const refresh = async (): Promise<void> => {
+    const colour = async (): Promise<void> => {
       const text = view.state.doc;
       const colours = await (isTla({ file }) ? tlaColours(text, file) : stepsColours(text, session));
       if (view.state.doc.eq(text)) view.dispatch({ effects: setColours.of(colours) });
     };
+    const refresh = () => colour().catch(session.reportError);
     let timer = setTimeout(refresh);
     return {
       update({ docChanged }: ViewUpdate) {

@@ -19,7 +19,9 @@ import { offsetOf, positionOf } from "./positions.js";
 
 export function languageFeatures(session: Session, file: string) {
   const specOf = (state: EditorState): SpecInput => withText(session.spec.peek(), file, state.doc.toString());
-  const diagnostics = linter((view) => findDiagnostics(view, session, specOf(view.state), file), { delay: 250 });
+  const diagnose = async (view: EditorView) =>
+    (await findDiagnostics(view, session, specOf(view.state), file).catch(session.reportError)) ?? [];
+  const diagnostics = linter(diagnose, { delay: 250 });
   if (isTla({ file })) return diagnostics;
   return [
     diagnostics,
