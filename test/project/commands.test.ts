@@ -1,6 +1,7 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { applyDiff, picturesOf } from "../../scripts/manual/blocks.mjs";
 import { builtCommand, root, run } from "../support/command.js";
 import { projectFiles, temporaryFolder } from "../support/files.js";
 import { type Exchange, isNotRun, readDocument, shows, withOutputs } from "../support/transcript.js";
@@ -8,6 +9,7 @@ import { withTable } from "./table.js";
 
 const documents = [
   "README.md",
+  "specs/README.md",
   ...readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" }).map((name) => `docs/${name}`),
 ].filter((name) => name.endsWith(".md"));
 
@@ -52,22 +54,40 @@ function play(block: readonly Exchange[], cwd: string): [Exchange, string[]][] {
     });
 }
 
-// And the table of docs/specs.md shows what the specs come to. `npx vitest run test/project/commands.test.ts -u` writes all of it into the
+// And the table of specs/README.md shows what the specs come to. `npx vitest run test/project/commands.test.ts -u` writes all of it into the
 // documents.
 describe("the commands of", () => {
   it.each(documents)("%s print what it shows", { timeout: 120_000 }, async (name) => {
     const text = readFileSync(join(root, name), "utf8");
     const { files, blocks } = readDocument(text);
-    const cwd = blocks.length === 0 ? root : workingFolder();
-    for (const file of blocks.length === 0 ? [] : files) {
+    const pictures = picturesOf(text);
+    const cwd = blocks.length + pictures.length === 0 ? root : workingFolder();
+    for (const file of cwd === root ? [] : files) {
       mkdirSync(dirname(join(cwd, file.name)), { recursive: true });
       writeFileSync(join(cwd, file.name), file.text);
+    }
+    for (const { path, command } of pictures) {
+      const script = `everystep() { node "$EVERYSTEP" "$@"; }\n${command}`;
+      const { stdout } = run("bash", ["-c", script], { cwd, env: { EVERYSTEP: builtCommand() } });
+      expect(stdout, command).toMatch(/^<svg/);
+      await expect(stdout, "`npm run pictures` draws it again").toMatchFileSnapshot(join(root, dirname(name), path));
     }
     const differing = blocks
       .flatMap((block) => play(block, cwd))
       .filter(([{ output }, actual]) => !shows(output, actual));
     const shown = withOutputs(text, differing);
-    await expect(name === "docs/specs.md" ? await withTable(shown) : shown).toMatchFileSnapshot(join(root, name));
+    await expect(name === "specs/README.md" ? await withTable(shown) : shown).toMatchFileSnapshot(join(root, name));
+  });
+});
+
+describe("a diff", () => {
+  it("replaces whole lines, and appends a hunk without old lines", () => {
+    expect(applyDiff("ab\nb\nc\n", ["-b", "+$&", " c", "…", "+d"])).toBe("ab\n$&\nc\nd\n");
+  });
+
+  it("is refused unless its place is unique", () => {
+    expect(() => applyDiff("a\nb\na\n", ["-a"])).toThrow("occur 2 times");
+    expect(() => applyDiff("ab\n", ["-a"])).toThrow("occur 0 times");
   });
 });
 

@@ -1,9 +1,9 @@
 import { check } from "../../src/index.js";
-import { projectFiles } from "../support/files.js";
+import { projectFiles, textOf } from "../support/files.js";
 import { compileSpec } from "../support/models.js";
 
 /*
- * The table of docs/specs.md: every model of every spec with its result.
+ * The table of specs/README.md: every model of every spec with its result.
  */
 
 interface Row {
@@ -16,7 +16,7 @@ interface Row {
 /** `text` with the rows of its table as they ought to be, in the place of the first that it has. */
 export async function withTable(text: string): Promise<string> {
   const lines = text.split("\n");
-  const isRow = (line: string): boolean => /^\| \[.*\]\(\.\.\/specs\//.test(line);
+  const isRow = (line: string): boolean => /^\| \[.*\]\(.*\.steps/.test(line);
   const first = lines.findIndex(isRow);
   if (first < 0) throw new Error("there is no table of the specs");
   return [...lines.slice(0, first), ...(await rows()), ...lines.slice(first).filter((line) => !isRow(line))].join("\n");
@@ -42,18 +42,19 @@ async function measured(file: string, name: string): Promise<Row> {
   const written = (kind: "states" | "steps" | "depth") =>
     expectations.flatMap((each) => (each.kind === kind ? [each.count] : []))[0];
   const [states, steps, depth] = [written("states"), written("steps"), written("depth")];
-  const failing = expectations.flatMap((each) => (each.kind === "fails" ? [`\`${each.claim}\``] : []));
+  const failing = expectations.flatMap((each) => (each.kind === "fails" ? [each.claim] : []));
   const within = expectations.flatMap((each) => (each.kind === "holds" ? each.within : []));
   const holds = within.length === 0 ? "holds" : `holds within \`${within[0]}\``;
   const stuck = expectations.some((each) => each.kind === "deadlock") ? ["deadlock"] : [];
-  const fails = failing.length === 0 ? [] : [`fails ${failing.join(", ")}`];
+  const isGoal = (claim: string): boolean => new RegExp(`^reachable ${claim}\\b`, "m").test(textOf(file));
+  const fails = failing.map((claim) => `${isGoal(claim) ? "does not reach" : "fails"} \`${claim}\``);
   const outcome = [...stuck, ...fails].join(", ") || holds;
   if (states !== undefined && steps !== undefined && depth !== undefined) return { states, steps, depth, outcome };
   return { ...(await check(model, { continue: true })).counts, outcome };
 }
 
 function rowText(file: string, model: string, { states, steps, depth, outcome }: Row): string {
-  const spec = `[${file.replace(/^specs\/|\.steps$/g, "")}](../${file})`;
+  const spec = `[${file.replace(/^specs\/|\.steps$/g, "")}](${file.slice("specs/".length)}#model=${model})`;
   const counts = [states, steps, depth].map((count) => count.toLocaleString("en"));
   return `| ${[spec, model, ...counts, outcome].join(" | ")} |`;
 }

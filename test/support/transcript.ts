@@ -1,3 +1,5 @@
+import { type Fence, fencesOf, filesOf } from "../../scripts/manual/blocks.mjs";
+
 /*
  * What a document shows of a terminal. In a block that begins with "```console", lines that start with `$ ` are commands and what
  * follows each is its output; a line `…` stands for lines left out. "```console quiet" says that some command prints nothing.
@@ -17,36 +19,14 @@ export interface Exchange {
   readonly end: number;
 }
 
-interface Fence {
-  readonly language: string;
-  readonly rest: string;
-  /** The line after the opening one, counted from 0. */
-  readonly start: number;
-  readonly lines: readonly string[];
-}
-
 /** @throws Error when a block begins with something else than a command, or shows an output that it should not, or none */
 export function readDocument(text: string): Document {
-  const fences = fencesOf(text.split("\n"));
   return {
-    files: fences.flatMap(({ language, rest, lines }) =>
-      language !== "console" && /^[\w-]+\.\w+$/.test(rest) ? [{ name: rest, text: `${lines.join("\n")}\n` }] : [],
-    ),
-    blocks: fences.filter(({ language }) => language === "console").map(exchangesOf),
+    files: filesOf(text).map(({ name, text }) => ({ name, text })),
+    blocks: fencesOf(text)
+      .filter(({ language }) => language === "console")
+      .map(exchangesOf),
   };
-}
-
-function fencesOf(lines: readonly string[]): Fence[] {
-  const fences: Fence[] = [];
-  for (let at = 0; at < lines.length; at++) {
-    const [, mark = "", language = "", rest = ""] = /^(`{3,})(\w*) *(.*)$/.exec(lines[at] ?? "") ?? [];
-    if (mark === "") continue;
-    const end = lines.indexOf(mark, at + 1);
-    if (end < 0) throw new Error(`line ${at + 1}: this block does not end`);
-    fences.push({ language, rest: rest.trim(), start: at + 1, lines: lines.slice(at + 1, end) });
-    at = end;
-  }
-  return fences;
 }
 
 function exchangesOf({ rest, start, lines }: Fence): Exchange[] {
