@@ -27,7 +27,7 @@ npm run bench -- --tlc tla2tools.jar --examples FOLDER --community MODULES
                                            instead: twelve models of a clone of tlaplus/Examples, under both;
                                            MODULES is the jar of tlaplus/CommunityModules, or its folder modules/
 npm run bench -- --json bench.json         the figures for programs as well
-npm run bench -- --write docs/performance.md   puts the tables between the two marks in this file`;
+npm run bench -- --write bench/README.md   puts the tables between the two marks in this file`;
 
 /** Reported without a stack. */
 class UsageError extends Error {}

@@ -1,6 +1,6 @@
 import { check } from "../../src/index.js";
-import { projectFiles, textOf } from "../support/files.js";
-import { compileSpec } from "../support/models.js";
+import { projectFiles } from "../support/files.js";
+import { compileSpec, textOf } from "../support/models.js";
 
 /*
  * The table of specs/README.md: every model of every spec with its result.
