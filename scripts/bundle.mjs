@@ -6,9 +6,11 @@ import { createRequire } from "node:module";
 import { dirname, join, resolve, sep } from "node:path";
 import { rolldown } from "rolldown";
 import { licences } from "./licences.mjs";
+import { minify } from "./trim.mjs";
 
 /** What a package tries to load and does without. */
 const external = ["msgpackr-extract"];
+const PROTOCOL = "vscode-languageserver/node";
 
 /** Replaces the modules in the folder `cli` of a built package by bundles of them and all that they import. */
 export async function bundleCommand(cli, workshop) {
@@ -28,17 +30,16 @@ export async function bundleCommand(cli, workshop) {
     ...(await bundle(join(cli, "command.js"), { file: join(output, "command.cjs"), codeSplitting: false }, workshop, [
       tla.loadOnDemand,
       ohmKernel,
+      protocolOnDemand,
     ])),
-    ...(await bundle(
-      join(cli, "lsp/main.js"),
-      { file: join(output, "language-server.cjs"), codeSplitting: false },
-      workshop,
-      [tla.loadOnDemand],
-    )),
+    // The extension for VS Code recognises a package with a language server by the name of this file.
+    ...(await bundle(PROTOCOL, { file: join(output, "language-server.cjs") }, workshop)),
   ];
   for (const name of readdirSync(output)) {
     const path = join(output, name);
-    writeFileSync(path, escaped(readFileSync(path, "utf8")));
+    const script = readFileSync(path, "utf8");
+    // Node prints the line of an uncaught error, and main.js has no handler for these.
+    writeFileSync(path, escaped(name === "main.js" ? script : minify(script)));
   }
   writeFileSync(join(output, "LICENSES.txt"), licences(modules));
   // Node's loader of ES modules would have to start in each thread.
@@ -57,6 +58,17 @@ const ohmKernel = {
     const [kernel, semantics] = ["main-kernel.js", "semanticsDeferredInit.js"].map((name) => join(ohm, name));
     return `export { makeRecipe } from ${JSON.stringify(kernel)}; import ${JSON.stringify(semantics)};`;
   },
+};
+
+/** Leaves out the library of the Language Server Protocol, which only `everystep lsp` loads. */
+const protocolOnDemand = {
+  name: "protocol-on-demand",
+  resolveId(name, importer) {
+    if (importer === "\0protocol") return { id: name, external: "absolute" };
+    return name === PROTOCOL ? "\0protocol" : null;
+  },
+  // The bundler would move a plain import of an external module to the start of the script.
+  load: (path) => (path === "\0protocol" ? 'module.exports = { ...require("./language-server.cjs") };' : null),
 };
 
 /**

@@ -23,6 +23,7 @@ async function contents() {
     "dist/package.json": strToU8('{ "type": "module" }'),
     "everystep.tmLanguage.json": readFileSync(join(root, "grammar/everystep.tmLanguage.json")),
     "LICENSE.txt": readFileSync(join(root, "LICENSE")),
+    "dist/node/validators.cjs": readFileSync(join(root, "dist/node/validators.cjs")),
     "dist/site.html": readFileSync(join(root, "dist/site.html")),
   };
   const copied = ["README.md", "language-configuration.json", "markdown.tmLanguage.json", "preview.css"];

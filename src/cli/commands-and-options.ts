@@ -1,4 +1,3 @@
-import { createRequire } from "node:module";
 import { Command, Option } from "commander";
 import { withoutLogin } from "../node/errors.js";
 import { readVersion } from "../node/version.js";
@@ -369,8 +368,7 @@ function lsp(): Command {
       .option("--stdio", "use standard input and output; always on")
       .addOption(new Option("--clientProcessId <id>").hideHelp())
       .addHelpText("after", formatExamples("everystep lsp"))
-      // The server is a bundle of its own, because no other command needs the protocol library.
-      .action(() => void createRequire(import.meta.url)("./language-server.cjs"))
+      .action(async () => void (await import("./lsp/main.js")))
   );
 }
 

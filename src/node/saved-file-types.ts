@@ -67,9 +67,9 @@ interface Validators {
   readonly SavedHead: Validator<SavedHead>;
 }
 
-/** Loads the generated module. Few commands need it, so it is not in the bundle. */
+/** Loads the generated module. Few commands need it, so the bundle in dist/cli/ also loads it by this path. */
 export function loadValidators(): Validators {
-  return createRequire(import.meta.url)("./validators.cjs");
+  return createRequire(import.meta.url)("../node/validators.cjs");
 }
 
 /** Names the member that a validator has refused: `claims[0].status`. */

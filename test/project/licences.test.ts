@@ -38,8 +38,8 @@ describe("the licences of what it bundles are in", () => {
     expect(missingFrom(readFileSync(join(builtCommand(), "../LICENSES.txt"), "utf8"), command)).toEqual([]);
   });
 
-  it.each(["dist/cli/validators.cjs", "dist/node/validators.cjs"])("%s", (path) => {
-    expect(hasLicence(read(path), "node_modules/ajv")).toBe(true);
+  it("the validators", () => {
+    expect(hasLicence(read("dist/node/validators.cjs"), "node_modules/ajv")).toBe(true);
   });
 
   it.each(["dist/site/index.html", "dist/site.html"])("%s", (path) => {
