@@ -90,7 +90,7 @@ export const limits = {
     beyond: "The search ends as incomplete, with exit status 3.",
   },
   testedSteps: {
-    name: "Steps and initial states of a model that [tests a program](testing.md)",
+    name: "Steps and initial states of a model that [tests a program](testing.md#testing-a-program)",
     value: 500_000,
     unit: "steps",
     beyond: "The model is refused with [E0793](errors/E0793.md). With a budget, the nearest steps are tested.",
@@ -102,7 +102,7 @@ export const limits = {
     beyond: "The model is refused with [E0793](errors/E0793.md), unless `--max-steps` is given.",
   },
   logLine: {
-    name: "Length of one line of a [log](logs.md)",
+    name: "Length of one line of a [log](testing.md#logs)",
     value: 2 ** 24,
     unit: "characters",
     beyond: "The log is refused with [E0791](errors/E0791.md).",

@@ -20,7 +20,7 @@ import { type SpanJson, toSpanJson } from "../diagnostics.js";
 import type { StartupTimes } from "../profile.js";
 
 /*
- * A result for programs. docs/json.md describes it, and docs/check.schema.json is generated from the types here (`npm
+ * A result for programs. docs/api.md describes it, and docs/check.schema.json is generated from the types here (`npm
  * run schema`). A change that breaks existing readers increases `version`. Members that are undefined are omitted.
  */
 
