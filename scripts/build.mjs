@@ -48,14 +48,16 @@ async function buildPackage() {
   writeFileSync(join(dist, validators), run([join(root, "scripts/schema.mjs"), "validators"], root, "pipe"));
   copyFileSync(join(dist, validators), join(root, "src", validators)); // for tests
   copyFileSync(join(dist, validators), join(dist, "cli/validators.cjs")); // for the bundle
-  await buildExplorer(join(dist, "site"));
+  await buildSite(join(dist, "site"));
   chmodSync(join(dist, "cli/main.js"), 0o755);
   replace(join(root, "dist"), dist);
 }
 
-/** Builds the page that `everystep explore` serves, and the document for `--format html`. */
-async function buildExplorer(outDir) {
+/** Builds the site that `everystep explore` serves, and the document for `--format html`. */
+async function buildSite(outDir) {
   await build({ configFile: join(root, "explorer/vite.config.ts"), logLevel: "error", build: { outDir } });
+  const manual = { outDir: join(outDir, "manual") };
+  await build({ configFile: join(root, "website/manual/vite.config.ts"), logLevel: "error", build: manual });
   writeFileSync(`${outDir}.html`, await oneFile(join(workshop, "one-file")));
 }
 

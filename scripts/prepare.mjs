@@ -8,7 +8,7 @@ const root = fileURLToPath(new URL("..", import.meta.url));
 
 /** What the build reads. The explorer contains the specs. */
 const inputs = [
-  ...["src", "grammar", "scripts", "explorer", "specs", "examples", "docs/teaching/labs"],
+  ...["src", "grammar", "scripts", "explorer", "website", "specs", "examples", "docs", "CHANGELOG.md"],
   ...["package.json", "package-lock.json", "tsconfig.json", "tsconfig.build.json", "LICENSE"],
 ];
 

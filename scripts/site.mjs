@@ -1,4 +1,4 @@
-// Copies the built explorer to site/. "Save as page" fills one-file.html with a spec and a trace.
+// Copies the front page, the manual and the explorer to site/. "Save as page" fills one-file.html with a spec and a trace.
 import { cpSync, rmSync } from "node:fs";
 
 const path = (name) => new URL(`../${name}`, import.meta.url);

@@ -46,6 +46,10 @@ describe("the licences of what it bundles are in", () => {
     expect(missingFrom(licencesIn(read(path)), explorer)).toEqual([]);
   });
 
+  it("the manual", () => {
+    expect(missingFrom(read("dist/site/manual/licences.txt"), ["minisearch"])).toEqual([]);
+  });
+
   it("a report in HTML", () => {
     const { stdout } = everystep(["check", "examples/01-counter.steps", "--format", "html"], { cwd: root });
     expect(missingFrom(licencesIn(stdout), explorer)).toEqual([]);

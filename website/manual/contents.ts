@@ -1,0 +1,37 @@
+import { posix } from "node:path";
+import { addressOf, CONTENTS } from "./addresses.js";
+import { read } from "./repository.js";
+
+interface Entry {
+  readonly title: string;
+  readonly address: string;
+  readonly children: Entry[];
+}
+
+export interface Part {
+  readonly title: string;
+  readonly entries: Entry[];
+}
+
+/** Reads the table of contents: headings with lists of links, which have at most two levels. */
+export function readContents(): Part[] {
+  const [, ...parts] = read(CONTENTS).split(/^## /m);
+  return parts.map((text) => {
+    const entries: Entry[] = [];
+    for (const [, indent, title = "", link = ""] of text.matchAll(/^( *)- \[(.+?)\]\((.+?)\)/gm)) {
+      const list = indent ? entries.at(-1)?.children : entries;
+      list?.push({ title, address: addressOf(posix.join("docs", link)), children: [] });
+    }
+    return { title: text.slice(0, text.indexOf("\n")), entries };
+  });
+}
+
+/** Returns the part of a page, and its neighbours in the order of reading. */
+export function placeOf(address: string, parts: readonly Part[]) {
+  const order = parts.flatMap(({ title: part, entries }) =>
+    entries.flatMap((entry) => [entry, ...entry.children]).map((entry) => ({ ...entry, part })),
+  );
+  const at = order.findIndex((entry) => entry.address === address);
+  if (at >= 0) return { part: order[at]?.part, previous: order[at - 1], next: order[at + 1] };
+  return address === addressOf(CONTENTS) ? { next: order[0] } : {};
+}

@@ -1,0 +1,68 @@
+import { deflateRawSync } from "node:zlib";
+import type { SpecInput } from "../../explorer/types.js";
+import { type Fence, fencesOf, filesOf } from "../../scripts/manual/blocks.mjs";
+import { otherFiles } from "../../src/steps/syntax/spec-graph.js";
+import { isBundled, read } from "./repository.js";
+
+/* Finds what each block of a page opens in the explorer. explorer/page/session/link.ts reads these fragments. */
+
+type Files = ReadonlyMap<string, string>;
+
+/** Returns the fragment for each block that has a spec, by the `start` of the block. */
+export function specLinksOf(page: string): ReadonlyMap<number, string | undefined> {
+  const [fences, files] = [fencesOf(page), filesOf(page)];
+
+  function fragmentOf({ language, rest, start, lines }: Fence): string | undefined {
+    if (language === "console") return checkedSpec(lines);
+    if (isBundled(rest)) return rest;
+    const own = files.find((file) => file.start === start) ?? (language === "steps" ? unnamedSpec(lines) : undefined);
+    if (own === undefined) return undefined;
+    // A page can show several versions of a file. The next command sees the last one before it.
+    const next = fences.find((fence) => fence.start > start && fence.language === "console");
+    const earlier = files.filter((file) => file.start < (next?.start ?? start));
+    const texts = new Map([...files.toReversed(), ...earlier, own].map(({ name, text }) => [name, text]));
+    const command = next?.lines.find((line) => line.startsWith("$ ") && line.split(" ").includes(own.name)) ?? "";
+    const spec = own.name.endsWith(".steps") ? stepsSpec(own, texts, command) : tlaSpec(own.name, texts, command);
+    return spec && `1.${deflateRawSync(JSON.stringify({ spec })).toString("base64url")}`;
+  }
+
+  return new Map(fences.map((fence) => [fence.start, fragmentOf(fence)]));
+}
+
+/** Returns the spec of a block whose first command is a check that the explorer repeats. */
+function checkedSpec([command = ""]: readonly string[]): string | undefined {
+  const [, path = "", model] = /^\$ (?:npx )?everystep check (\S+)(?: --model (\w+))?$/.exec(command) ?? [];
+  return isBundled(path) ? path + (model ? `?model=${model}` : "") : undefined;
+}
+
+function unnamedSpec(lines: readonly string[]) {
+  const text = `${lines.join("\n")}\n`;
+  const name = /^spec (\w+)/m.exec(text)?.[1];
+  return name === undefined ? undefined : { name: `${name.toLowerCase()}.steps`, text };
+}
+
+/** The spec has the model and the constants of the command that checks it. */
+function stepsSpec({ name, text }: { name: string; text: string }, texts: Files, command: string): SpecInput {
+  const others = otherFiles({ name, text }, { read: (path) => texts.get(path) ?? read(path) });
+  const files = Object.fromEntries(others.flatMap((file) => (file.text === undefined ? [] : [[file.name, file.text]])));
+  const constants = [...command.matchAll(/ --const (?:'(\w+)=([^']*)'|"(\w+)=([^"]*)"|(\w+)=([\w.-]+))/g)];
+  return {
+    file: name,
+    text,
+    model: / --model (\w+)/.exec(command)?.[1],
+    constants: Object.fromEntries(constants.map((groups) => groups.slice(1).filter(Boolean))),
+    ...(!Object.keys(files).every(isBundled) && { files }),
+  };
+}
+
+/** Takes the name of a module or of a configuration. Returns undefined if the page has no such module. */
+function tlaSpec(name: string, texts: Files, command: string): SpecInput | undefined {
+  const file = name.endsWith(".cfg") ? (/\w+\.tla/.exec(command)?.[0] ?? name.replace(/cfg$/, "tla")) : name;
+  const text = texts.get(file);
+  if (text === undefined || !file.endsWith(".tla")) return undefined;
+  const model = name === file ? (/[\w-]+\.cfg/.exec(command)?.[0] ?? file.replace(/tla$/, "cfg")) : name;
+  const needed = new Set([file, model]);
+  for (const each of needed) for (const word of texts.get(each)?.match(/\w+/g) ?? []) needed.add(`${word}.tla`);
+  const files = Object.fromEntries([...texts].filter(([other]) => other !== file && needed.has(other)));
+  return { file, text, model: texts.has(model) ? model : undefined, constants: {}, files };
+}
