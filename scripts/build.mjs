@@ -8,9 +8,11 @@ import { chmodSync, copyFileSync, cpSync, mkdirSync, mkdtempSync, renameSync, rm
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
 import { build } from "vite";
 import { bundleCommand } from "./bundle.mjs";
 import { oneFile } from "./one-file.mjs";
+import { trimLibrary } from "./trim.mjs";
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const require = createRequire(import.meta.url);
@@ -45,9 +47,9 @@ async function buildPackage() {
   cpSync(generated, join(dist, "steps/syntax/generated"), { recursive: true });
   copyFileSync(join(root, "package.json"), join(workshop, "package.json"));
   await bundleCommand(join(dist, "cli"), workshop);
+  trimLibrary(dist);
   writeFileSync(join(dist, validators), run([join(root, "scripts/schema.mjs"), "validators"], root, "pipe"));
   copyFileSync(join(dist, validators), join(root, "src", validators)); // for tests
-  copyFileSync(join(dist, validators), join(dist, "cli/validators.cjs")); // for the bundle
   await buildSite(join(dist, "site"));
   chmodSync(join(dist, "cli/main.js"), 0o755);
   replace(join(root, "dist"), dist);
@@ -58,7 +60,9 @@ async function buildSite(outDir) {
   await build({ configFile: join(root, "explorer/vite.config.ts"), logLevel: "error", build: { outDir } });
   const manual = { outDir: join(outDir, "manual") };
   await build({ configFile: join(root, "website/manual/vite.config.ts"), logLevel: "error", build: manual });
-  writeFileSync(`${outDir}.html`, await oneFile(join(workshop, "one-file")));
+  const page = await oneFile(join(workshop, "one-file"));
+  writeFileSync(`${outDir}.html.gz`, gzipSync(page)); // The package has only this copy.
+  writeFileSync(`${outDir}.html`, page);
 }
 
 function run(command, cwd, stdout) {
