@@ -30,7 +30,7 @@ export function missingSpecLine(span: Span): Diagnostic {
 /** The file is written in another language, so nothing after its first line is reported. */
 export function foreignModule(span: Span, language: string): Diagnostic {
   return error("E0103", span, `this is a ${language} module, not an Everystep spec`, {
-    hint: "`everystep new Name` writes a first spec, and docs/from-tla.md in the manual compares the languages",
+    hint: "`everystep new Name` writes a first spec, and docs/tla.md in the manual compares the languages",
   });
 }
 
