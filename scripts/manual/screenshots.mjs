@@ -1,0 +1,127 @@
+// Takes the manual's screenshots of the built explorer: `npm run build && node scripts/manual/screenshots.mjs`.
+import { writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { runnerImport } from "vite";
+
+/**
+ * @typedef {import("playwright-core").Page} Page
+ * @typedef {[selector: string, side: "left" | "right" | "inside"]} Callout A number beside an element, or inside its
+ *   upper right corner. docs/explorer.md explains the numbers in their order.
+ */
+
+const VIEWPORT = { width: 1100, height: 680 };
+const PIXEL_RATIO = 1.5;
+const CALLOUT_PX = 26;
+const CALLOUT_STYLE = `position: fixed; z-index: 1000; width: ${CALLOUT_PX}px; border-radius: 50%; color: white;
+  background: #c2410c; box-shadow: 0 0 0 2px white; font: bold 16px/${CALLOUT_PX}px sans-serif; text-align: center`;
+
+/** @param {string} path From the root of the repository. */
+const fileOf = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
+
+/**
+ * @param {Page} page
+ * @param {Callout[]} callouts
+ */
+async function addCallouts(page, callouts) {
+  for (const [index, [selector, side]] of callouts.entries()) {
+    const target = page.locator(selector).filter({ visible: true }).first();
+    const box = await target.boundingBox();
+    if (box === null) throw new Error(`${selector} is not visible`);
+    const end = box.x + box.width;
+    const left = { left: box.x - CALLOUT_PX - 6, right: end + 6, inside: end - CALLOUT_PX - 8 }[side];
+    const top = box.y + (side === "inside" ? 2 : (box.height - CALLOUT_PX) / 2);
+    await target.evaluate(
+      ({ ownerDocument }, { text, style }) => {
+        const callout = ownerDocument.body.appendChild(ownerDocument.createElement("div"));
+        callout.textContent = text;
+        callout.className = "callout";
+        callout.style.cssText = style;
+      },
+      { text: String(index + 1), style: `${CALLOUT_STYLE}; left: ${left}px; top: ${top}px` },
+    );
+  }
+}
+
+/**
+ * Writes docs/pictures/NAME.webp.
+ *
+ * @param {Page} page
+ * @param {string} name
+ * @param {Callout[]} callouts
+ */
+async function capture(page, name, callouts = []) {
+  await page.locator('[aria-busy="true"]').first().waitFor({ state: "detached" });
+  // Diagrams and tables fit themselves to their panels over several frames.
+  await page.waitForTimeout(1000);
+  await addCallouts(page, callouts);
+  // Playwright's own screenshots have no WebP.
+  const session = await page.context().newCDPSession(page);
+  const clip = { x: 0, y: 0, ...VIEWPORT, scale: PIXEL_RATIO };
+  const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: 70, clip });
+  writeFileSync(fileOf(`docs/pictures/${name}.webp`), data, "base64");
+  await page.locator(".callout").evaluateAll((all) => all.map((callout) => callout.remove()));
+}
+
+/** @param {Page} page */
+async function captureGenerals(page) {
+  await page.locator(".space-time svg").first().waitFor();
+  await capture(page, "explorer");
+  await capture(page, "explorer-failure", [
+    ["#model", "right"],
+    ['.headline :text("As expected")', "right"],
+    ['nav[aria-label="Views"]', "left"],
+    [".space-time", "inside"],
+    [".step-controls button", "left"],
+    [".values table >> nth=1", "right"],
+    [".why h3", "inside"],
+  ]);
+}
+
+/** @param {Page} page */
+async function capturePeterson(page) {
+  for (const [index, key] of [..."121212"].entries()) {
+    await page.locator(".next .step").first().waitFor();
+    await page.keyboard.press(key);
+    await page.locator("#state-title", { hasText: `State ${index + 1}` }).waitFor();
+  }
+  await capture(page, "explorer-spec", [
+    ["header button.main", "right"],
+    [".constants label", "right"],
+    [".cm-gutters .process", "left"],
+    ["#trace-title", "inside"],
+    [".next", "inside"],
+  ]);
+  await page.locator("#model").selectOption("swapped");
+  await page.locator(".verdict", { hasText: "Fails" }).waitFor();
+  await page.reload();
+  await page.getByRole("button", { name: "State graph", exact: true }).click();
+  await page.locator(".tab-panel svg .node").first().waitFor();
+  await capture(page, "explorer-graph");
+  await page.getByRole("button", { name: "Table", exact: true }).click();
+  await page.locator(".table-scroll table").waitFor();
+  await capture(page, "explorer-table");
+}
+
+const scenes = { "specs/byzantine.steps": captureGenerals, "examples/04-peterson.steps": capturePeterson };
+
+/** @type {{ module: typeof import("../../explorer/test/browser.js") }} */
+const { module: browsers } = await runnerImport(fileOf("explorer/test/browser.ts"));
+/** @type {{ module: typeof import("../../explorer/test/serve.js") }} */
+const { module: servers } = await runnerImport(fileOf("explorer/test/serve.ts"));
+
+const chromium = browsers.findChromium();
+if (chromium === undefined) throw new Error("screenshots need Chromium on the PATH, or in CHROMIUM");
+const browser = await browsers.launch(chromium);
+const site = await servers.serve("/");
+try {
+  for (const [spec, scene] of Object.entries(scenes)) {
+    const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: "light", reducedMotion: "reduce" });
+    await page.goto(`${site.address}index.html#${spec}`);
+    await page.locator(".verdict", { hasText: "As expected" }).waitFor();
+    await scene(page);
+    await page.close();
+  }
+} finally {
+  await browser.close();
+  site.close();
+}
