@@ -93,6 +93,7 @@ async function capturePeterson(page) {
   ]);
   await page.locator("#model").selectOption("swapped");
   await page.locator(".verdict", { hasText: "Fails" }).waitFor();
+  // Reloading removes the offer to replay the steps above.
   await page.reload();
   await page.getByRole("button", { name: "State graph", exact: true }).click();
   await page.locator(".tab-panel svg .node").first().waitFor();
