@@ -34,6 +34,7 @@ function CausalPanel({ session, shown }: CausalPanelProps) {
     walk,
     order: withVariables.value ? "variables" : undefined,
     failure: outcome?.failure,
+    arbitrary: outcome?.trace?.arbitrary,
     stays: loop !== undefined && loop.back === undefined,
   };
   const story = useStory(session, request, position);

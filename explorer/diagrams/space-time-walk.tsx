@@ -10,7 +10,7 @@ const [MAX_STEPS, PART] = [100, 48];
 
 /** Returns the content of a walk's diagram around a state. Until the worker answers, that of the previous request. */
 export function useStory(session: Session, request: DiagramRequest, position: number): Story | undefined {
-  const { spec, walk: whole, order, failure, stays } = request;
+  const { spec, walk: whole, order, failure, stays, arbitrary } = request;
   const size = whole.steps.length > MAX_STEPS ? PART : MAX_STEPS;
   const first = firstStateOf(whole.steps.length, position, size);
   const story = useSignal<Story | undefined>(undefined);
@@ -20,7 +20,7 @@ export function useStory(session: Session, request: DiagramRequest, position: nu
     const steps = whole.steps.slice(first, first + size);
     const walk = { start: whole.steps[first - 1]?.state ?? whole.start, steps, back: isEnd ? whole.back : undefined };
     const end = isEnd ? failure : undefined;
-    const part = { spec, walk, order, failure: end, stays: isEnd && stays, first };
+    const part = { spec, walk, order, failure: end, stays: isEnd && stays, arbitrary, first };
     session.workers.stepper.call("diagramStory", part).then((found) => {
       if (!isCurrent) return;
       const view = session.shown.peek()?.view;
@@ -30,7 +30,7 @@ export function useStory(session: Session, request: DiagramRequest, position: nu
     return () => {
       isCurrent = false;
     };
-  }, [session, spec, whole, first, size, order, failure, stays, story]);
+  }, [session, spec, whole, first, size, order, failure, stays, arbitrary, story]);
   return story.value;
 }
 

@@ -12,6 +12,7 @@ export interface DiagramRequest {
   readonly failure?: Failure | undefined;
   /** True if the behaviour stays in the last state for ever. */
   readonly stays?: boolean | undefined;
+  readonly arbitrary?: Trace["arbitrary"];
   /** Index of the walk's first state, if it is a part of a longer one. */
   readonly first?: number | undefined;
 }
@@ -33,7 +34,7 @@ export async function spaceTimeSvg(request: DiagramRequest): Promise<string> {
   return formatSpaceTimeSvg(await traceOf(request), (await stepperOf(spec)).model, { ...failure, order });
 }
 
-async function traceOf({ spec, walk: { start, steps, back }, stays }: DiagramRequest): Promise<Trace> {
+async function traceOf({ spec, walk: { start, steps, back }, stays, arbitrary }: DiagramRequest): Promise<Trace> {
   const loop = back || stays ? { start: back?.to ?? steps.length, back: back?.step.step, fairness: [] } : undefined;
-  return { ...(await stepperOf(spec)).trace(start, steps), loop };
+  return { ...(await stepperOf(spec)).trace(start, steps), loop, arbitrary };
 }

@@ -20,6 +20,8 @@ export interface Story {
   readonly sentences: readonly string[];
   /** Index of the state before the first event. Default 0. */
   readonly first?: number | undefined;
+  /** True if the first state need not be reachable. */
+  readonly isArbitrary?: boolean | undefined;
   /** Number of states of the whole trace, if the events are a part of it. */
   readonly states?: number | undefined;
   /** Index of the state to which the last event returns. */

@@ -68,8 +68,8 @@ function effectsOf({ causality: { events } }: Story, { first, last }: Fold): rea
 }
 
 /** The event -1 stands for the first state. */
-export function sentenceOf({ sentences, first = 0 }: Story, event: number): string {
-  return sentences[event] ?? (first === 0 ? "Initial state" : "");
+export function sentenceOf({ sentences, first = 0, isArbitrary }: Story, event: number): string {
+  return sentences[event] ?? (first > 0 ? "" : isArbitrary ? "Arbitrary state" : "Initial state");
 }
 
 export function numberOf({ causality: { events }, first: start = 0, loop }: Story, { first, last }: Fold): string {

@@ -62,6 +62,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
       })),
       arrows: found.arrows.map((arrow) => withNames(arrow, found.columns)),
     },
+    isArbitrary: trace.arbitrary,
     sentences: found.events.map(({ state, label, text }) => steps[state]?.step.says ?? label ?? text),
     first,
     loop: loop?.back && first + loop.start,
