@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { describe, expect, it } from "vitest";
-import { builtCommand, root, run } from "../support/command.js";
+import { picturesOf } from "../../scripts/manual/blocks.mjs";
+import { declaredModels } from "../../src/steps/compile.js";
+import { root, run } from "../support/command.js";
 import { projectFiles } from "../support/files.js";
 
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
@@ -25,6 +27,8 @@ function anchorsOf(page: string): string[] {
   return headings.map((heading) => heading.replace(/[^\p{L}\d _-]/gu, "").replaceAll(" ", "-"));
 }
 
+const wordsOf = (page: string): number => read(page).trim().split(/\s+/).length;
+
 describe("the manual", () => {
   const files = projectFiles();
   const pages = files.filter((path) => /^(README|CHANGELOG|docs\/.*)\.md$/.test(path));
@@ -40,25 +44,21 @@ describe("the manual", () => {
   });
 
   it("links only to headings that exist", () => {
-    const links = pages.flatMap(linksOf).filter(({ anchor }) => anchor !== undefined);
+    const links = pages.flatMap(linksOf).filter(({ path, anchor }) => path.endsWith(".md") && anchor !== undefined);
     expect(links.length).toBeGreaterThan(50);
     expect(links.filter(({ path, anchor = "" }) => !anchorsOf(path).includes(anchor))).toEqual([]);
   });
 
-  it("says on each page of the tutorial how to open its spec in the explorer", () => {
-    const withSpecs = pages.filter((page) => page.startsWith("docs/tutorial/") && /^```steps/m.test(read(page)));
-    expect(withSpecs.length).toBeGreaterThan(5);
-    const hasInstruction = (page: string): boolean => {
-      const [, file] = /everystep explore ([^\s`]+)/.exec(readProse(page)) ?? [];
-      const isShown = file === "FILE" || read(page).includes(`\`\`\`steps ${file}\n`);
-      return isShown && linksOf(page).some(({ path }) => path === "docs/explorer.md");
-    };
-    expect(withSpecs.filter((page) => !hasInstruction(page))).toEqual([]);
+  it("links only to models that exist", () => {
+    const links = pages.flatMap(linksOf).filter(({ path, anchor }) => path.endsWith(".steps") && anchor !== undefined);
+    expect(links.length).toBeGreaterThan(20);
+    const anchors = (path: string): string[] => declaredModels(read(path)).map((name) => `model=${name}`);
+    expect(links.filter(({ path, anchor = "" }) => !anchors(path).includes(anchor))).toEqual([]);
   });
 
   it("describes each spec in one line, except the bugs, which have their own page", () => {
     const specs = files.filter((path) => /^specs\/(?!bugs\/).*\.steps$/.test(path));
-    const described = read("docs/specs.md").match(/specs\/\S+\.steps(?=\): \S)/g);
+    const described = read("specs/README.md").match(/[\w/]+\.steps(?=\): \S)/g)?.map((path) => `specs/${path}`);
     expect(described?.toSorted()).toEqual(specs.toSorted());
   });
 
@@ -66,29 +66,35 @@ describe("the manual", () => {
     expect(pages.filter((page) => /^\$ .*> *(specs|examples|docs)\//m.test(read(page)))).toEqual([]);
   });
 
-  it("has lecture plans whose commands run", () => {
-    const commands = read("docs/teaching/README.md").match(/(?<=`npx everystep )[^`>]+/g) ?? [];
-    expect(commands.length).toBeGreaterThan(10);
-    for (const command of commands) {
-      const { stdout } = run(process.execPath, [builtCommand(), ...command.trim().split(" ")], { cwd: root });
-      expect(stdout, command).toMatch(/^(Holds|Fails|Inductive:|Not inductive:|<svg)/m);
-    }
+  it("has at most 50,000 words, and a README of about 700", () => {
+    const counted = pages.filter((page) => /^docs\/(?!errors\/|internals\/)/.test(page));
+    expect(counted.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(50_000);
+    expect(wordsOf("README.md")).toBeLessThanOrEqual(770);
   });
 
-  it("shows the state graph that the command draws", async () => {
-    const command = [builtCommand(), "graph", "specs/teaching.steps", "--format", "svg"];
-    const { stdout } = run(process.execPath, command, { cwd: root });
-    await expect(stdout).toMatchFileSnapshot(join(root, "docs/teaching/state-graph.svg"));
+  it("lists each page in its contents, and begins each that teaches with a picture", () => {
+    const listed = linksOf("docs/README.md").map(({ path }) => path);
+    const own = pages.filter((page) => /^docs\/(?!errors\/|internals\/|teaching\/labs\/|README)/.test(page));
+    expect(own.filter((page) => !listed.includes(page))).toEqual([]);
+    const teaching = listed.slice(0, listed.indexOf("docs/language.md"));
+    expect(teaching.length).toBeGreaterThan(20);
+    expect(teaching.filter((page) => !/^# .*\n\n(.*\n\n)?\[?!\[/.test(read(page)))).toEqual([]);
   });
 
-  it("shows the picture that the command in README draws", async () => {
-    const command = /`npx everystep (.* --format svg)`/.exec(read("README.md"))?.[1]?.split(" ") ?? [];
-    const { stdout } = run(process.execPath, [builtCommand(), ...command], { cwd: root });
-    expect(stdout).toContain("traitor");
-    await expect(stdout).toMatchFileSnapshot(join(root, "docs/generals.svg"));
+  it("has a command for each SVG picture, and shows each picture", () => {
+    const drawn = pages.flatMap((page) => picturesOf(read(page)).map(({ path }) => posix.join(page, "..", path)));
+    const shown = pages.flatMap(linksOf).map(({ path }) => path);
+    const pictures = files.filter((path) => /^docs\/.*\.(svg|png|webp)$/.test(path));
+    expect(pictures.filter((path) => !(path.endsWith(".svg") ? drawn : shown).includes(path))).toEqual([]);
   });
 
-  it("has a README of at most 130 lines", () => {
-    expect(read("README.md").trimEnd().split("\n").length).toBeLessThanOrEqual(130);
+  it.each(["dijkstra", "bakery", "clocks", "generals"])("teaches %s with code, an exercise and a lecture", (name) => {
+    const page = `docs/algorithms/${name}.md`;
+    expect(read(page)).toMatch(/^```steps specs\/.*^## Exercise$.*<summary>Answer.*^```diff .*^```console$/ms);
+    expect(linksOf("docs/teaching/README.md").map(({ path }) => path)).toContain(page);
+  });
+
+  it("shows changed lines, and no sed command", () => {
+    expect(pages.filter((page) => /^\$ sed /m.test(read(page)))).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { root } from "../support/command.js";
@@ -30,9 +30,6 @@ function misquoted(text: string, pieces: readonly string[]): string | undefined 
   });
 }
 
-const demonstrations = "docs/teaching/demonstrations";
-const chaptersOf = (): string[] => readdirSync(join(root, demonstrations)).filter((name) => name !== "README.md");
-
 const documents = ["README.md", "docs"].flatMap((name) =>
   name.endsWith(".md")
     ? [name]
@@ -48,46 +45,6 @@ describe("the lines of specs in", () => {
       expect(pieces.length, `${file} is quoted`).toBeGreaterThan(0);
       expect(misquoted(readFileSync(join(root, file), "utf8"), pieces), `a quote of ${file}`).toBeUndefined();
     }
-  });
-
-  it("every demonstration are quoted", () => {
-    const chapters = chaptersOf().map((name) => `${demonstrations}/${name}`);
-    expect(chapters).toHaveLength(15);
-    expect(chapters.filter((name) => !quoting.includes(name))).toEqual([]);
-  });
-});
-
-describe("a demonstration", () => {
-  const chapters = chaptersOf();
-
-  it.each(chapters)("%s has a command, an exercise, and links that lead somewhere", (name) => {
-    const text = readFileSync(join(root, demonstrations, name), "utf8");
-    expect(text).toContain("```console\n$ npx everystep ");
-    expect(text).toContain("\n*Try*: ");
-    expect(text).toContain("<details><summary>Answer</summary>\n");
-    const links = [...text.matchAll(/\]\((?!https?:)([^)#]+)\)/g)].map(([, link = ""]) =>
-      join(root, demonstrations, link),
-    );
-    expect(links.filter((link) => !existsSync(link))).toEqual([]);
-    expect(readFileSync(join(root, demonstrations, "README.md"), "utf8")).toContain(`(${name})`);
-  });
-});
-
-/** Drawn by GitHub, these are what a command beside them prints. */
-describe("the diagrams in", () => {
-  const blocks = (name: string, language: string): string[] =>
-    [...readFileSync(join(root, name), "utf8").matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].flatMap(
-      ([, written, text = ""]) => (written === language ? [text] : []),
-    );
-  const drawing = documents.filter((name) => blocks(name, "mermaid").length > 0);
-
-  it("a demonstration are drawn", () => {
-    expect(drawing).toContain("docs/teaching/demonstrations/14-an-update-removed.md");
-  });
-
-  it.each(drawing)("%s are printed by its commands", (name) => {
-    const printed = blocks(name, "console").join("");
-    expect(blocks(name, "mermaid").filter((diagram) => !printed.includes(`\n${diagram}`))).toEqual([]);
   });
 });
 
