@@ -15,7 +15,8 @@ export const recordModules: Plugin = {
 /** Puts the licences of all recorded modules into the document, for page/help.tsx. */
 export const addLicences: Plugin = {
   name: "add-licences",
-  transformIndexHtml() {
+  transformIndexHtml(_, { path }) {
+    if (path !== "/explorer.html") return undefined;
     const children = licences([...modules]).replace(/[&<]/g, (sign) => `&#${sign.charCodeAt(0)};`);
     return [{ tag: "template", attrs: { id: "licences" }, children, injectTo: "head" }];
   },

@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
 import { resolvePath } from "../src/base/sources/paths.js";
 import { otherFiles } from "../src/steps/syntax/spec-graph.js";
+import { ALGORITHMS } from "./algorithms.js";
 import type { MenuGroup, MenuItem } from "./menu.js";
 
 /*
@@ -13,7 +14,7 @@ import type { MenuGroup, MenuItem } from "./menu.js";
 const groups = [
   { title: "Tutorial", folder: "examples" },
   { title: "Exercises", folder: "docs/teaching/labs" },
-  { title: "Algorithms", folder: "specs" },
+  { title: "More algorithms", folder: "specs" },
   { title: "Algorithms with one fault", folder: "specs/broken" },
   { title: "Bugs of real systems", folder: "specs/bugs" },
   { title: "Algorithms that TLC checks too", folder: "specs/conformance" },
@@ -29,8 +30,7 @@ export function menuPlugin(): Plugin {
     resolveId: (source) => (source === id ? `\0${id}` : undefined),
     load(module) {
       if (module !== `\0${id}`) return undefined;
-      const menu = groups.map(({ title, folder }): MenuGroup => ({ title, items: itemsIn(folder) }));
-      return `export default ${JSON.stringify(menu)}`;
+      return `export default ${JSON.stringify(listGroups())}`;
     },
     generateBundle() {
       const listed = groups.flatMap(({ folder }) => pathsIn(folder));
@@ -40,9 +40,33 @@ export function menuPlugin(): Plugin {
   };
 }
 
-function pathsIn(folder: string): string[] {
-  const names = readdirSync(fileURLToPath(new URL(folder, root))).filter((name) => name.endsWith(".steps"));
-  return names.sort(new Intl.Collator("en", { numeric: true }).compare).map((name) => `${folder}/${name}`);
+function listGroups(): readonly MenuGroup[] {
+  const main = new Map(ALGORITHMS.flatMap(({ spec, failing, page }) => [spec, failing].map((path) => [path, page])));
+  const pages = new Map([...tutorialPages(), ...main]);
+  const itemOf = (path: string): MenuItem => ({ path, line: lineOf(path), page: pages.get(path) });
+  return [
+    { title: "Four algorithms, and what breaks them", items: [...main.keys()].map(itemOf) },
+    ...groups.map(({ title, folder }) => ({
+      title,
+      items: pathsIn(folder)
+        .filter((path) => !main.has(path))
+        .map(itemOf),
+    })),
+  ];
+}
+
+/** Maps each example to the first page of the tutorial that names it. */
+function tutorialPages(): ReadonlyMap<string, string | undefined> {
+  const pages = pathsIn("docs/tutorial", ".md").filter((page) => !page.endsWith("README.md"));
+  const pageOf = (path: string) => pages.find((page) => textOf(page).includes(path));
+  return new Map(pathsIn("examples").map((path) => [path, pageOf(path)?.replace(/^docs(.*)md$/, "manual$1html")]));
+}
+
+/** Sorts without the ending, so that a spec precedes its variants. */
+function pathsIn(folder: string, ending = ".steps"): string[] {
+  const names = readdirSync(fileURLToPath(new URL(folder, root))).filter((name) => name.endsWith(ending));
+  const stems = names.map((name) => name.slice(0, -ending.length));
+  return stems.sort(new Intl.Collator("en", { numeric: true }).compare).map((stem) => `${folder}/${stem}${ending}`);
 }
 
 /** Returns the files that a spec imports or refines. They can be in a folder that the menu does not list. */
@@ -51,19 +75,14 @@ function neededBy(name: string): string[] {
   return files.map((file) => file.name);
 }
 
-function itemsIn(folder: string): MenuItem[] {
-  return pathsIn(folder).map((path) => {
-    const comment = /^(?:\/\/\/.*\n)*/.exec(textOf(path))?.[0] ?? "";
-    return {
-      path,
-      line: firstSentence(
-        comment
-          .replace(/^\/\/\/ ?/gm, "")
-          .replace(/\s+/g, " ")
-          .trim(),
-      ),
-    };
-  });
+function lineOf(path: string): string {
+  const comment = /^(?:\/\/\/.*\n)*/.exec(textOf(path))?.[0] ?? "";
+  return firstSentence(
+    comment
+      .replace(/^\/\/\/ ?/gm, "")
+      .replace(/\s+/g, " ")
+      .trim(),
+  );
 }
 
 /** Leaves out the paper that a sentence names after a colon. A full stop after one letter belongs to a name. */

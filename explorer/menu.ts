@@ -5,6 +5,8 @@ export interface MenuItem {
   readonly path: string;
   /** One line about it. */
   readonly line: string;
+  /** The address of the page of the manual that teaches it. */
+  readonly page?: string | undefined;
 }
 
 export interface MenuGroup {

@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { mergeConfig, type Plugin } from "vite";
 import { addLicences, recordModules } from "./licences-plugin.js";
 import pageConfig from "./vite.config.js";
@@ -11,9 +12,14 @@ const noMenu: Plugin = {
   resolveId: (source) => (source === id ? `\0${id}` : undefined),
   load: (module) => (module === `\0${id}` ? "export default []" : undefined),
 };
+const input = fileURLToPath(new URL("explorer.html", import.meta.url));
 const output = { codeSplitting: false };
 
 export default mergeConfig(
-  { ...pageConfig, plugins: [noMenu, recordModules, addLicences] },
+  {
+    ...pageConfig,
+    plugins: [noMenu, recordModules, addLicences],
+    build: { ...pageConfig.build, rolldownOptions: { input } },
+  },
   { build: { rolldownOptions: { output } }, worker: { format: "iife", rolldownOptions: { output } } },
 );

@@ -1,5 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
+import { frontPage } from "./front/plugin.js";
 import { addLicences, recordModules } from "./licences-plugin.js";
 import { menuPlugin } from "./menu-plugin.js";
 
@@ -8,9 +9,9 @@ const path = (relative: string): string => fileURLToPath(new URL(relative, impor
 /** The browser fetches the page while the first script starts the checker. */
 const preloadPage: Plugin = {
   name: "preload-page",
-  transformIndexHtml(_, { bundle = {} }) {
+  transformIndexHtml(_, { bundle = {}, path: document }) {
     const page = Object.values(bundle).find(({ name }) => name === "start-page");
-    if (page?.type !== "chunk") return undefined;
+    if (document !== "/explorer.html" || page?.type !== "chunk") return undefined;
     return [page.fileName, ...page.imports].map((file) => ({
       tag: "link",
       attrs: { rel: "modulepreload", href: `./${file}` },
@@ -23,7 +24,7 @@ export default defineConfig({
   root: path("."),
   /** Relative addresses: the folder works under any path. */
   base: "./",
-  plugins: [menuPlugin(), preloadPage, recordModules, addLicences],
+  plugins: [menuPlugin(), frontPage, preloadPage, recordModules, addLicences],
   resolve: { alias: { everystep: path("../src/index.ts") } },
   worker: {
     format: "es",
@@ -36,6 +37,7 @@ export default defineConfig({
     emptyOutDir: true,
     target: "es2023",
     assetsInlineLimit: 0,
+    rolldownOptions: { input: [path("index.html"), path("explorer.html")] },
     modulePreload: { polyfill: false },
   },
 });

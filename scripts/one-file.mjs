@@ -18,8 +18,10 @@ export async function oneFile(outDir) {
     if (found.length !== 1) throw new Error(`${found.length} assets match ${pattern}`);
     return readFileSync(join(assets, found[0]), "utf8");
   };
-  const [page, worker, style] = [inScript(read(/^index.*\.js$/)), inScript(read(/^worker.*\.js$/)), read(/\.css$/)];
-  const [licences] = /<template id="licences">.*<\/template>/s.exec(readFileSync(join(outDir, "index.html"), "utf8"));
+  const [page, worker, style] = [inScript(read(/^explorer.*\.js$/)), inScript(read(/^worker.*\.js$/)), read(/\.css$/)];
+  const [licences] = /<template id="licences">.*<\/template>/s.exec(
+    readFileSync(join(outDir, "explorer.html"), "utf8"),
+  );
   // The worker inherits the policy. The checker compiles a spec to WebAssembly.
   const policy = [
     "default-src 'none'",

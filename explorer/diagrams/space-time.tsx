@@ -5,10 +5,11 @@ import { type Layout, layOut, type PlacedRow, type Story } from "../../src/pictu
 import { notesOf, numberOf, sentenceOf } from "../../src/pictures/space-time/row-texts.js";
 import { drawHeader, drawLegend, drawRowText, SAMPLE } from "../../src/pictures/space-time/shapes.js";
 import "./space-time.css";
+import { PALETTE } from "../palette.js";
 import { type Fit, fitInto, useRoom } from "./space-time-fit.js";
 import { Lanes } from "./space-time-lanes.jsx";
 import { describeRelations, relationsOf } from "./space-time-relations.js";
-import { PALETTE, render } from "./space-time-shapes.jsx";
+import { render } from "./space-time-shapes.jsx";
 
 /*
  * A space-time diagram: a column for each participant, time going down, and an arrow for each message. Its rows are the

@@ -1,8 +1,9 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { TwoStories } from "../../src/pictures/two-runs-stories.js";
 import { drawSideBySide, drawStacked } from "../../src/pictures/two-runs-svg.js";
+import { PALETTE } from "../palette.js";
 import { StepTable } from "./side-by-side.jsx";
-import { PALETTE, render } from "./space-time-shapes.jsx";
+import { render } from "./space-time-shapes.jsx";
 
 export { formatTwoRunsSvg } from "../../src/pictures/two-runs-svg.js";
 

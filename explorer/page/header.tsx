@@ -1,13 +1,12 @@
 import { isTla } from "../spec-texts.js";
 import { nameOf } from "./files/local-files.js";
-import { MENU } from "./files/spec-menu.jsx";
 import { hasDetails, isNarrow, isOverview, openRun, showDetails } from "./layout.js";
 import { PageMenu } from "./page-menu.jsx";
 import { isSourceVisible, isVisible } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
 import { TabBar } from "./tabs.jsx";
-import { openDialog } from "./widgets/dialog.jsx";
+import { MENU, openDialog } from "./widgets/dialog.jsx";
 
 export function Header({ session }: { readonly session: Session }) {
   const { file } = session.spec.value;

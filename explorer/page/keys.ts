@@ -1,11 +1,10 @@
-import { MENU } from "./files/spec-menu.jsx";
 import { hasDetails, openTab, showDetails } from "./layout.js";
 import { stepNumbers } from "./next-steps/step-keys.js";
 import { togglePanel } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session, Shown } from "./session/session.js";
 import { takeRandomStep, togglePlay } from "./trace/playback.js";
-import { openDialog } from "./widgets/dialog.jsx";
+import { MENU, openDialog } from "./widgets/dialog.jsx";
 
 /** The title of the dialog that lists the keys. */
 export const HELP = "Keys";

@@ -4,6 +4,7 @@ import { isNarrow } from "./layout.js";
 import { isVisible, optionalPanels, resetPanels, togglePanel } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
+import { isInSite, SiteLinks } from "./site-links.jsx";
 import { toggleTheme } from "./theme.js";
 import { openDialog } from "./widgets/dialog.jsx";
 
@@ -18,6 +19,7 @@ export function PageMenu({ session }: { readonly session: Session }) {
         Menu <span aria-hidden="true">▾</span>
       </button>
       <div id={ID} popover="auto" onBeforeToggle={placeBelowButton}>
+        {isInSite && <SiteLinks file={session.spec.value.file} />}
         {!isEmbedded && <CopyLink session={session} />}
         {!isEmbedded && (
           <button type="button" onClick={closeAnd(() => openDialog(SHARE))} title="Download the spec, or save a page">

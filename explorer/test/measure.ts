@@ -65,10 +65,10 @@ export async function measure(): Promise<void> {
   const served = await serve("/");
   const browser = await launch(chromium);
   try {
-    await measureOpening(browser, `${served.address}#specs/bakery.steps`);
+    await measureOpening(browser, `${served.address}explorer.html#specs/bakery.steps`);
     await measureSteps(browser, `${served.address}#specs/bakery.steps`);
     for (const [name, text] of Object.entries(rings)) await measureLongTrace(browser, served.address, name, text);
-    await measureCheck(browser, served.address);
+    await measureCheck(browser, `${served.address}explorer.html`);
   } finally {
     await browser.close();
     served.close();

@@ -25,7 +25,7 @@ export interface Opened {
 /** Serves the page under a path and starts a browser, for all tests of the `describe` that calls it. */
 export function openBrowser(path: string): Opened {
   const opened = {} as Opened;
-  opened.open = async (hash = "", options = {}) => {
+  opened.open = async (hash = "explorer.html", options = {}) => {
     const context = await opened.browser.newContext({ viewport: { width: 1600, height: 900 }, ...options });
     onTestFinished(() => context.close());
     context.setDefaultTimeout(TIMEOUT_MS);

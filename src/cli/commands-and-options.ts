@@ -338,7 +338,7 @@ function explore(): Command {
     "Open a spec in the browser: check it, walk through it, see its diagrams. Saving the file updates the page.",
   );
   return addExploreOptions(command)
-    .addHelpText("after", formatExamples("everystep explore specs/bakery.steps") + statusHelp)
+    .addHelpText("after", formatExamples("everystep explore", "everystep explore specs/bakery.steps") + statusHelp)
     .action(run(async () => (await import("./explore.js")).runExplore));
 }
 

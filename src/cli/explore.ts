@@ -30,11 +30,20 @@ const INTERVAL = 250;
 const PORTS = { first: 20_000, count: 10_000 };
 
 /**
- * Runs `everystep explore FILE` until Ctrl-C.
+ * Runs `everystep explore [FILE]` until Ctrl-C.
  *
  * @throws CallError if the file cannot be read, or the port cannot be used
  */
-export async function runExplore(path: string, command: ExploreCommand): Promise<ExitStatus> {
+export async function runExplore(path: string | undefined, command: ExploreCommand): Promise<ExitStatus> {
+  if (path === undefined) {
+    const server = await serve(command.port, PORTS.first - 1, "the front page");
+    await showUntilStopped(new URL("/", server.address).href, command, "This is the front page, with the manual.");
+    server.close();
+  } else await exploreFile(path, command);
+  return status.holds;
+}
+
+async function exploreFile(path: string, command: ExploreCommand): Promise<void> {
   if (command.root !== undefined) refuseMissingFolder(command.root);
   const followed = languageOfFile(path) === "tla" ? new FollowedModule(path, command) : new FollowedSpec(path, command);
   const first = await followed.readIfChanged();
@@ -56,22 +65,25 @@ export async function runExplore(path: string, command: ExploreCommand): Promise
       if (!(error instanceof CallError)) throw error;
     }
   }, INTERVAL);
-  writeOut(`${server.address}\n`);
-  if (command.open) openBrowser(server.address);
-  writeError("Saving the file updates the page. Ctrl-C ends this.\n");
+  await showUntilStopped(server.address, command, "Saving the file updates the page.");
+  clearInterval(timer);
+  server.close();
+}
+
+async function showUntilStopped(address: string, command: ExploreCommand, note: string): Promise<void> {
+  writeOut(`${address}\n`);
+  if (command.open) openBrowser(address);
+  writeError(`${note} Ctrl-C ends this.\n`);
   await new Promise<void>((resolve) => {
     for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => resolve());
   });
-  clearInterval(timer);
-  server.close();
-  return status.holds;
 }
 
 /**
  * Listens on the given port, or else on the usual one of the file. A browser stores edits by port, so the same file has
  * the same port at each start.
  */
-async function serve(given: number | undefined, usual: number): Promise<PageServer> {
+async function serve(given: number | undefined, usual: number, owner = "this file"): Promise<PageServer> {
   const others = new Map([["/one-file.html", fileURLToPath(ONE_FILE_PAGE)]]);
   const listen = (port: number): Promise<PageServer> => servePage(fileURLToPath(SITE), port, others);
   try {
@@ -81,7 +93,7 @@ async function serve(given: number | undefined, usual: number): Promise<PageServ
     if (code !== "EADDRINUSE" && code !== "EACCES") throw error;
     if (given !== undefined) throw portUnavailable(given, code);
     writeError(
-      `Port ${usual}, the usual one of this file, is taken. ` +
+      `Port ${usual}, the usual one of ${owner}, is taken. ` +
         "The browser keeps edits by port, so download those that you make in this page.\n",
     );
     return listen(0);

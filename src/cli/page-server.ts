@@ -21,6 +21,10 @@ const TYPES: Readonly<Record<string, string>> = {
   ".js": "text/javascript; charset=utf-8",
   ".css": "text/css; charset=utf-8",
   ".svg": "image/svg+xml",
+  ".png": "image/png",
+  ".webp": "image/webp",
+  ".txt": "text/plain; charset=utf-8",
+  ".json": "application/json",
   ".steps": "text/plain; charset=utf-8",
 };
 
@@ -53,7 +57,7 @@ export async function servePage(
   const pages = new Set<ServerResponse>();
   let latest = "";
   const server = createServer((request, response) => {
-    const path = request.url?.split("?")[0]?.replace(/^\/$/, "/index.html") ?? "";
+    const path = request.url?.split("?")[0]?.replace(/\/$/, "/index.html") ?? "";
     if (!OWN_HOST.test(request.headers.host ?? "")) {
       refuse(response, 421, "Everystep answers only requests for localhost or 127.0.0.1.");
     } else if (request.method !== "GET" && request.method !== "HEAD") {
@@ -63,12 +67,15 @@ export async function servePage(
       if (request.method === "HEAD") response.end();
       else pages.add(response);
       response.on("close", () => pages.delete(response));
+    } else if (files.has(`${path}/index.html`)) {
+      response.writeHead(302, { ...HEADERS, location: `${path}/` }).end();
     } else {
       // A new build removes files, and adds others.
       if (!files.has(path)) files = attempt(() => filesIn(folder)) ?? files;
       const file = files.get(path) ?? others.get(path);
       const content = file === undefined ? undefined : attempt(() => readFileSync(file));
       const type = TYPES[extname(path)] ?? "application/octet-stream";
+      if (content !== undefined && file?.endsWith(".gz")) response.setHeader("content-encoding", "gzip");
       if (content === undefined) refuse(response, 404, "There is no such file.");
       else response.writeHead(200, { ...HEADERS, "content-type": type }).end(content);
     }

@@ -121,7 +121,7 @@ export function moved(name: string, x: number, y: number, shapes: readonly Shape
   return group(name, shapes, { transform: `translate(${x} ${y})` });
 }
 
-function formatShape({ tag, attributes, content }: Shape): string {
+export function formatShape({ tag, attributes, content }: Shape): string {
   const pairs = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeXml(String(value))}"`);
   if (content === undefined) return `<${tag}${pairs.join("")}/>`;
   const inner = typeof content === "string" ? escapeXml(content) : `\n${content.map(formatShape).join("\n")}\n`;

@@ -20,6 +20,8 @@ async function server() {
   writeFileSync(join(folder, "secret.txt"), "secret");
   writeFileSync(join(folder, "site/index.html"), "<!doctype html>");
   writeFileSync(join(folder, "site/assets/a.js"), "1");
+  mkdirSync(join(folder, "site/manual"));
+  for (const name of ["index.html", "a.json", "a.png", "a.webp"]) writeFileSync(join(folder, "site/manual", name), "1");
   const page = await servePage(join(folder, "site"));
   onTestFinished(page.close);
   return { page, address: new URL(page.address), site: join(folder, "site") };
@@ -32,6 +34,11 @@ describe("the server of `everystep explore`", () => {
     ["/", {}, 200, "text/html; charset=utf-8"],
     ["/assets/a.js", {}, 200, "text/javascript; charset=utf-8"],
     ["/assets/a.js?x", {}, 200, "text/javascript; charset=utf-8"],
+    ["/manual/", {}, 200, "text/html; charset=utf-8"],
+    ["/manual", {}, 302, undefined],
+    ["/manual/a.json", {}, 200, "application/json"],
+    ["/manual/a.png", {}, 200, "image/png"],
+    ["/manual/a.webp", {}, 200, "image/webp"],
     ["/assets", {}, 404, plain],
     ["/../secret.txt", {}, 404, plain],
     ["/..%2fsecret.txt", {}, 404, plain],
@@ -115,6 +122,19 @@ describe("a spec that is followed", () => {
 });
 
 describe("everystep explore", () => {
+  it("serves the front page without a file", async () => {
+    const command = spawn(process.execPath, [builtCommand(), "explore", "--no-open"]);
+    onTestFinished(() => void command.kill());
+    const address = new URL(String(await command.stdout.take(1).toArray()).trim());
+    expect(address.href).toBe(`${address.origin}/`);
+    expect(await textOf(await get(address))).toContain("Everystep is a model checker");
+  });
+
+  it("refuses an option for a spec without a file", () => {
+    const stderr = expect.stringContaining("option '--model' needs the argument 'file'");
+    expect(everystep(["explore", "--no-open", "--model", "two"])).toMatchObject({ status: 2, stderr });
+  });
+
   it("serves the page on the given port, if that is free, until Ctrl-C", async () => {
     const other = await server();
     const args = ["explore", "--no-open", "examples/01-counter.steps", "--port", other.address.port];

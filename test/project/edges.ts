@@ -304,10 +304,10 @@ export const rows: Readonly<Record<string, Row>> = {
     packages: ["commander", "node:", "vscode-languageserver/node", "aws4fetch", "bullmq", "ioredis"],
   },
 
-  /** The build of the page, and what the page and its workers share. */
+  /** The build of the page, the front page, and what the page and its workers share. */
   explorer: {
-    folders: ["base", "engine", "steps/syntax", "index"],
-    files: ["scripts/licences.mjs"],
+    folders: ["base", "engine", "steps/syntax", "report", "pictures", "index"],
+    files: ["scripts/licences.mjs", "explorer/page/theme.js"],
     packages: ["vite", "node:"],
   },
   /** The checker runs here. */

@@ -42,7 +42,7 @@ describe("the licences of what it bundles are in", () => {
     expect(hasLicence(read("dist/node/validators.cjs"), "node_modules/ajv")).toBe(true);
   });
 
-  it.each(["dist/site/index.html", "dist/site.html"])("%s", (path) => {
+  it.each(["dist/site/explorer.html", "dist/site.html"])("%s", (path) => {
     expect(missingFrom(licencesIn(read(path)), explorer)).toEqual([]);
   });
 

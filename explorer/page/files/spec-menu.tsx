@@ -6,7 +6,7 @@ import type { SpecInput } from "../../types.js";
 import { type Draft, deleteDraft, formatTime, readDrafts } from "../session/drafts.js";
 import { navigate, openDraft } from "../session/navigation.js";
 import type { Session } from "../session/session.js";
-import { closeDialog, Dialog } from "../widgets/dialog.jsx";
+import { closeDialog, Dialog, MENU } from "../widgets/dialog.jsx";
 import { Prose } from "../widgets/prose.jsx";
 import { newSpec, readFiles, readFolder, stemOf } from "./local-files.js";
 
@@ -14,8 +14,6 @@ interface Group {
   readonly title: string;
   readonly items: readonly (MenuItem & { readonly draft?: Draft; readonly spec?: SpecInput })[];
 }
-
-export const MENU = "Open a spec";
 
 /** The dialog that opens a bundled spec, a draft, a file, a spec in a folder or a new spec. */
 export function SpecMenu({ session }: { readonly session: Session }) {
@@ -98,6 +96,11 @@ function Specs({ session }: { readonly session: Session }) {
         </button>
         <input ref={folderPicker} type="file" {...{ webkitdirectory: true }} hidden onChange={listFolder} />
       </form>
+      {typed.value === "" && (
+        <p class="advice">
+          For TLA+, choose <b>Open file …</b> and select the .tla and .cfg files together.
+        </p>
+      )}
       {found.length === 0 && <p>No spec has these words.</p>}
       {found.map(({ title, items }) => (
         <section key={title}>

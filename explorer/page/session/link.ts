@@ -4,7 +4,8 @@ import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
 
 /*
  * A link keeps its content after `#`, so that no server sees it: either the path of a bundled spec, such as
- * `#specs/bakery.steps`, or a version, a full stop, and a snapshot as compressed JSON. Links are untrusted data.
+ * `#specs/bakery.steps` or `#specs/byzantine.steps?model=four`, or a version, a full stop, and a snapshot as compressed
+ * JSON. Links are untrusted data.
  */
 
 const VERSION = "1";
@@ -47,11 +48,11 @@ export function whyLocal(address: string): string | undefined {
   return isLoopback ? `every computer takes ${hostname} to mean itself` : undefined;
 }
 
-/** Returns the path of a bundled spec, or a snapshot; undefined for an empty fragment. */
+/** Returns the path of a bundled spec with its query, or a snapshot; undefined for an empty fragment. */
 export async function readLink(hash: string): Promise<string | Snapshot | undefined> {
   const text = hash.replace(/^#/, "");
   if (text === "") return undefined;
-  if (text.endsWith(".steps")) return decodeURIComponent(text);
+  if (/\.steps(\?model=.+)?$/.test(text)) return decodeURIComponent(text);
   const [version, packed] = text.split(".");
   if (version !== VERSION || packed === undefined) throw new Error("This version of Everystep cannot open this link.");
   try {

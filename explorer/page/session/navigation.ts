@@ -3,7 +3,9 @@ import { isSameDatum } from "../../../src/report/plain-data.js";
 import { withTextsOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { bundledText } from "../../worker/spec-files.js";
+import { newSpec } from "../files/local-files.js";
 import { activeTab, isTabChosen, restoreTab } from "../layout.js";
+import { MENU, openDialog } from "../widgets/dialog.jsx";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
 import { mergeFile } from "./edits.js";
 import { firstExerciseLine, withHandout } from "./lab.js";
@@ -116,6 +118,10 @@ function save(session: Session): void {
 }
 
 async function openEntry(session: Session): Promise<void> {
+  if (location.hash === "#open") {
+    history.replaceState(null, "", location.pathname + location.search);
+    openDialog(MENU);
+  }
   const request = ++lastRequest;
   stopFollowing?.();
   maySave = false;
@@ -193,11 +199,13 @@ async function readEntry(): Promise<Entry> {
   if (history.state !== null) return parseEntry(history.state);
   if (location.hash === "#draft")
     throw new Error("This address does not contain the spec. To share one, use Copy link.");
+  if (location.hash === "#new") return { spec: newSpec(), tab: "Spec" };
   const linked = (await readLink(location.hash)) ?? DEFAULT_SPEC;
   if (typeof linked !== "string") return linked;
-  const text = await bundledText(linked);
-  if (text === undefined) throw new Error(`There is no spec ${linked}.`);
-  return { spec: { file: linked, text, model: undefined, constants: {} } };
+  const [file = "", model] = linked.split("?model=");
+  const text = await bundledText(file);
+  if (text === undefined) throw new Error(`There is no spec ${file}.`);
+  return { spec: { file, text, model, constants: {} } };
 }
 
 function parseEntry(data: { readonly origin?: unknown }): Entry {

@@ -6,6 +6,7 @@ import { participantsIn } from "../../../src/report/messages/set-messages.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
 import { formatActor } from "../../../src/report/step.js";
 import { formatDatum } from "../../../src/report/values.js";
+import { PALETTE } from "../../palette.js";
 import type { Walk } from "../../types.js";
 import type { View } from "../../worker/describe-state.js";
 
@@ -13,7 +14,7 @@ type Steps = Pick<Walk, "start" | "steps">;
 type Names = Pick<View, "actors" | "processes" | "steps">;
 
 /** Number of colours in theme.css. */
-export const COLOURS = 6;
+const COLOURS = PALETTE.actors.length;
 
 /** Returns the class that gives a process or action its colour. `actors`: all of them, in their order in the spec. */
 export function actorClass(name: string, actors: readonly string[]): string {

@@ -2,6 +2,9 @@ import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 
+/** The title of the dialog with the specs. */
+export const MENU = "Open a spec";
+
 const open = signal<string | undefined>(undefined);
 
 export function openDialog(title: string): void {

@@ -1,0 +1,49 @@
+/** An algorithm with a card on the front page, and a place at the top of the menu. */
+export interface Algorithm {
+  readonly title: string;
+  readonly origin: string;
+  /** What goes wrong in the counterexample. */
+  readonly fault: string;
+  readonly spec: string;
+  /** A spec whose first model has the counterexample. */
+  readonly failing: string;
+  /** Its page of the manual, from the root of the site. */
+  readonly page: string;
+}
+
+export const GENERALS: Algorithm = {
+  title: "Byzantine generals",
+  origin: "Lamport, Shostak, Pease, 1982",
+  fault: "With only three generals, one traitor can make a loyal one disobey.",
+  spec: "specs/byzantine.steps",
+  failing: "specs/byzantine.steps",
+  page: "manual/algorithms/generals.html",
+};
+
+export const ALGORITHMS: readonly Algorithm[] = [
+  {
+    title: "Dijkstra’s mutex",
+    origin: "Dijkstra, 1965",
+    fault: "Skip the last check, and two processes are in the critical section at once.",
+    spec: "specs/dijkstra.steps",
+    failing: "specs/broken/dijkstra_no_question.steps",
+    page: "manual/algorithms/dijkstra.html",
+  },
+  {
+    title: "The bakery",
+    origin: "Lamport, 1974",
+    fault: "Go ahead while another process still chooses its number, and both get in.",
+    spec: "specs/bakery.steps",
+    failing: "specs/broken/bakery_no_choosing.steps",
+    page: "manual/algorithms/bakery.html",
+  },
+  {
+    title: "Logical clocks",
+    origin: "Lamport, 1978",
+    fault: "Forget one tick, and a message arrives at the very time it was sent.",
+    spec: "specs/clocks.steps",
+    failing: "specs/broken/clocks_same_time.steps",
+    page: "manual/algorithms/clocks.html",
+  },
+  GENERALS,
+];

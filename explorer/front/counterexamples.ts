@@ -1,0 +1,61 @@
+import { check, compile } from "../../src/index.js";
+import { type Layout, layOut, type Story } from "../../src/pictures/space-time/layout.js";
+import { drawHeader, group, type Shape } from "../../src/pictures/space-time/shapes.js";
+import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
+import { formatShape, moved } from "../../src/pictures/svg-file.js";
+import { escapeXml } from "../../src/report/printable-text.js";
+import { figureOf } from "../../src/report/titled-traces.js";
+import { type Algorithm, GENERALS } from "../algorithms.js";
+import { PALETTE } from "../palette.js";
+import { drawTrace } from "./drawing.js";
+
+/* The build checks the specs of the front page, and formats their counterexamples as HTML. */
+
+const SPECS = import.meta.glob<string>("../../specs/**/*.steps", { query: "?raw", import: "default", eager: true });
+/** Each row has room for its sentence. The high one parts the two orders of the commander. */
+const PLAYER_ROWS = [undefined, ...[10, 22, 124, 40].map((above) => ({ above, below: 28 }))];
+const PLAYER_ROOM = { width: 410, rows: PLAYER_ROWS, isBare: true };
+const CARD_ROOM = { width: 380, height: 340, isBare: true };
+/** With these, a trace of two steps fills its card. */
+const HIGH_ROWS = [undefined, { above: 50, below: 90 }, { above: 70, below: 70 }];
+
+/** Returns the whole trace of the generals, with the layout from which player.ts draws earlier moments. */
+export async function formatPlayer(): Promise<string> {
+  const story = await findCounterexample(GENERALS.failing);
+  const layout = layOut(story, PLAYER_ROOM);
+  const sentences = layout.rows.slice(1).map(({ y, last }) => {
+    const top = (100 * (layout.headerHeight + y)) / (layout.headerHeight + layout.height);
+    return `<li style="top: ${top.toFixed(1)}%">${escapeXml(story.sentences[last] ?? "")}</li>`;
+  });
+  const layers = ["future", "past"].map((name) => group(name, [drawTrace(layout)]));
+  return `<div class="diagram" data-layout="${escapeXml(JSON.stringify(layout))}">
+    ${formatSvg(story, layout, layers)}<ol>${sentences.join("")}</ol></div>`;
+}
+
+export async function formatCard({ title, origin, fault, failing, page }: Algorithm): Promise<string> {
+  const story = await findCounterexample(failing);
+  // A card has no room for the labels of reads and writes.
+  const arrows = story.causality.arrows.map((arrow) => (arrow.access ? { ...arrow, label: "" } : arrow));
+  const room = story.sentences.length > 2 ? CARD_ROOM : { ...CARD_ROOM, rows: HIGH_ROWS };
+  const layout = layOut({ ...story, causality: { ...story.causality, arrows } }, room);
+  return `<li class="card">
+    ${formatSvg(story, layout, [drawTrace(layout)])}
+    <h3>${title}</h3><p class="origin">${origin}</p><p>${fault}</p>
+    <a class="open" href="explorer.html#${failing}">See it fail in ${story.sentences.length} steps</a>
+    <a class="read" href="${page}" aria-label="How it works: ${title}">How it works</a></li>`;
+}
+
+async function findCounterexample(path: string): Promise<Story> {
+  const { model } = compile(SPECS[`../../${path}`] ?? "");
+  const figure = model && figureOf(await check(model));
+  if (model === undefined || figure?.violated === undefined)
+    throw new Error(`The front page shows a counterexample of ${path}, but its first model has none.`);
+  return storyOf(figure.trace, model, figure);
+}
+
+function formatSvg({ failure }: Story, layout: Layout, body: readonly Shape[]): string {
+  const { numbersX, headerHeight, height } = layout;
+  const shapes = group("picture", [...drawHeader(layout, PALETTE), moved("body", 0, headerHeight, body)]);
+  return `<svg viewBox="0 0 ${numbersX} ${headerHeight + height}" role="img"
+    aria-label="Space-time diagram in which ${failure}">${formatShape(shapes)}</svg>`;
+}

@@ -1,0 +1,18 @@
+import groups from "virtual:menu";
+import { isEmbedded } from "./session/embedded.js";
+import { ownDocument } from "./session/saved-run.js";
+
+/** True if the front page and the manual lie beside this page, and it has a window of its own. */
+export const isInSite = ownDocument === undefined && !isEmbedded;
+
+/** Links to the other pages of the site. `file` is the path of the open spec. */
+export function SiteLinks({ file }: { readonly file: string }) {
+  const page = groups.flatMap(({ items }) => items).find(({ path }) => path === file)?.page;
+  return (
+    <nav aria-label="Site">
+      <a href="index.html">Front page</a>
+      <a href="manual/index.html">Manual</a>
+      {page && <a href={page}>Read about this spec</a>}
+    </nav>
+  );
+}

@@ -1,0 +1,81 @@
+import { describe, expect, it } from "vitest";
+import { axeViolations, chromium, expectState, expectText, expectVerdict, openBrowser, poll } from "./open-browser.js";
+
+describe.skipIf(chromium === undefined)("the front page", { timeout: 60_000 }, () => {
+  const opened = openBrowser("/front/path/");
+
+  it("leads to the picture of each algorithm, and back", async () => {
+    const page = await opened.open("", { reducedMotion: "reduce" });
+    for (const [hasText, steps, sentence] of [
+      ["Dijkstra’s mutex", 11, "computer 2 takes the turn"],
+      ["The bakery", 18, "processor 1 chooses number 1"],
+      ["Logical clocks", 2, "ClockCondition is violated"],
+      ["Byzantine generals", 4, "Zoe hears from Michael"],
+    ] as const) {
+      const card = page.locator(".card", { hasText });
+      expect(await card.locator(".open").textContent()).toBe(`See it fail in ${steps} steps`);
+      await card.click();
+      await expectText(page, ".space-time:visible").toContain(sentence);
+      await expectState(page).toBe(`State ${steps} of ${steps}`);
+      await page.goBack();
+      // The explorer saves its entry as it unloads, which ends `goBack` early.
+      await page.waitForURL(opened.address);
+    }
+  });
+
+  it("is small, accessible in both themes, and still for a user who prefers less motion", async () => {
+    const page = await opened.open("", { reducedMotion: "reduce" });
+    const bytes = await page.evaluate("performance.getEntries().reduce((sum, e) => sum + (e.decodedBodySize ?? 0), 0)");
+    expect(bytes).toBeGreaterThan(20_000);
+    expect(bytes).toBeLessThan(300_000);
+    expect(page.workers()).toEqual([]);
+    await expectText(page, ".player button").toBe("Play");
+    await expectText(page, ".past .fault-node").toContain("retreats");
+    expect(await axeViolations(page)).toEqual([]);
+    await page.getByRole("button", { name: "Light or dark" }).click();
+    expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
+    await page.setViewportSize({ width: 390, height: 844 });
+    expect(await axeViolations(page)).toEqual([]);
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+  });
+
+  it("plays the counterexample until it is paused", async () => {
+    const page = await opened.open("");
+    await page.clock.install({ time: 0 });
+    await page.clock.pauseAt(3_600_000);
+    await page.reload();
+    const after = async (milliseconds: number) => {
+      await page.clock.runFor(50);
+      await page.clock.fastForward(milliseconds);
+      return [await page.locator(".past .event").count(), await page.locator("li[aria-current]").textContent()];
+    };
+    expect(await after(3000)).toEqual([1, "Romanos orders his lieutenants to attack"]);
+    const lie = [3, "Michael is ordered to attack, but lies: “he said retreat”"];
+    expect(await after(4400)).toEqual(lie);
+    await page.getByRole("button", { name: "Pause" }).click();
+    expect(await after(3000)).toEqual(lie);
+  });
+
+  it("forwards a link with a model, without an entry in the history", async () => {
+    const page = await opened.open("#specs/byzantine.steps?model=four");
+    await expectVerdict(page).toMatch(/^Holds/);
+    expect(await page.locator("#model").inputValue()).toBe("four");
+    await page.goBack();
+    await page.waitForURL("about:blank");
+  });
+
+  it("opens the menu of specs and a new spec, and the explorer links back", async () => {
+    const page = await opened.open("");
+    await page.getByRole("link", { name: "Open your files" }).click();
+    await poll(async () => (await page.locator(".specs .file").allTextContents()).slice(0, 8).join(" ")).toBe(
+      "dijkstra dijkstra_no_question bakery bakery_no_choosing clocks clocks_same_time byzantine 01-counter",
+    );
+    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: "Menu", exact: true }).click();
+    const about = page.getByRole("link", { name: "Read about this spec" });
+    expect(await about.getAttribute("href")).toMatch(/^manual\/tutorial\/01-[\w-]+\.html$/);
+    await page.getByRole("link", { name: "Front page" }).click();
+    await page.getByRole("link", { name: "New spec" }).click();
+    await expectText(page, ".cm-content:visible").toContain("spec New");
+  });
+});
