@@ -66,6 +66,8 @@ async function writePages(articles: ReadonlyMap<string, Article>, folder: string
 }
 
 function searchEntries([path, { sections }]: [string, Article]): SearchEntry[] {
+  // A student who looks up a word must not be shown the answer to a lab.
+  if (path === "docs/teaching/labs/solutions.md") return [];
   return sections.map(({ level, anchor, title, text }) => ({
     id: addressOf(path) + (level === 1 ? "" : `#${anchor}`),
     page: level === 1 ? "" : (sections[0]?.title ?? ""),

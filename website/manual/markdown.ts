@@ -22,6 +22,9 @@ export interface Article {
   readonly needs: readonly string[];
 }
 
+/** Code in a sentence stays on one line, up to this number of characters. */
+const MAX_UNBROKEN = 26;
+
 const markdown = markdownIt({ html: true });
 markdown.renderer.rules.table_open = () => '<div class="table" tabindex="0"><table>';
 markdown.renderer.rules.table_close = () => "</table></div>";
@@ -79,8 +82,9 @@ function translateLinks(tokens: readonly Token[], from: string): string[] {
   let isInLink = false;
   return tokens.flatMap((token) => {
     if (token.tag === "a") isInLink = token.type === "link_open";
+    if (token.type === "code_inline" && token.content.length > MAX_UNBROKEN) token.attrSet("class", "long");
     if (token.type === "code_inline" && !isInLink && isBundled(token.content))
-      replace(token, specLink(from, token.content, `<code>${token.content}</code>`, "spec"));
+      replace(token, specLink(from, token.content, `<code class="long">${token.content}</code>`, "spec"));
     const attribute = token.type === "image" ? "src" : "href";
     const link = token.attrGet(attribute);
     if (link === null) return [];

@@ -16,7 +16,7 @@ export interface Found extends SearchEntry {
 }
 
 const MAX_RESULTS = 30;
-const EXCERPT_LENGTH = 190;
+const EXCERPT_LENGTH = 165;
 /** A word, an option, or an operator such as `~>`. */
 const TERM = /--[a-z][\w-]*|[\p{L}\d_]+|[~=<>:|!+-]{2,3}/gu;
 const STOP_WORD = /^(a|an|the|of|to|is|are|i|how|do|does|what|can|my)$/;
@@ -64,5 +64,6 @@ function excerptOf(text: string, pattern: RegExp): string {
   const passage = (start: number) => text.slice(start, start + EXCERPT_LENGTH);
   const counts = starts.map((start) => new Set(passage(start).toLowerCase().match(pattern)).size);
   const start = starts[counts.indexOf(Math.max(...counts))] ?? 0;
-  return `${start > 0 ? "… " : ""}${passage(start)}${start + EXCERPT_LENGTH < text.length ? "…" : ""}`;
+  const isCut = start + EXCERPT_LENGTH < text.length;
+  return (start > 0 ? "… " : "") + (isCut ? passage(start).replace(/ \S*$/, " …") : passage(start));
 }
