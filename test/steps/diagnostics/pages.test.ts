@@ -100,7 +100,7 @@ describe("the pages on errors", () => {
   test("the index lists them", async () => {
     const path = join(folder, "README.md");
     const lines = read.map(({ code, title }) => `- [${code}](${code}.md): ${title}`).sort();
-    const explore = "To open an example in [the explorer](../explorer.md), save it and run `everystep explore FILE`.";
+    const explore = "On the site, a button opens each example in [the explorer](../explorer.md).";
     const index = `# Errors and warnings\n\n\`everystep explain CODE\` prints a page. ${explore}\n\n${lines.join("\n")}\n`;
     await expect(index).toMatchFileSnapshot(path);
   });
