@@ -39,7 +39,7 @@ describe.skipIf(chromium === undefined)("the site", () => {
 
   it("has the file, the anchor and the model of every link, and loads nothing from another host", async () => {
     const files = await (await site.open("manual/index.html")).evaluate(crawl, site.address);
-    const broken: string[] = [];
+    const broken: Record<string, string> = {};
     for (const [from, { links, loads }] of Object.entries(files)) {
       for (const link of new Set([...links.filter((link) => !link.startsWith("https:")), ...loads])) {
         const [address = "", fragment] = link.split("#");
@@ -48,10 +48,10 @@ describe.skipIf(chromium === undefined)("the site", () => {
           fragment && address === `${site.address}explorer.html`
             ? await opensSpec(fragment)
             : anchors && (!fragment || anchors.includes(decodeURIComponent(fragment)));
-        if (!isRight) broken.push(`${from} → ${link}`.replaceAll(site.address, ""));
+        if (!isRight) broken[link.replace(site.address, "")] = `in ${from.replace(site.address, "")}`;
       }
     }
-    expect(broken).toEqual([]);
+    expect(broken).toEqual({});
     for (const path of ["internals/symmetry.html", "project/CHANGELOG.html", "check.schema.json", "licences.txt"])
       expect(Object.keys(files)).toContain(`${site.address}manual/${path}`);
   });
