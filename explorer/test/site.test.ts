@@ -116,9 +116,11 @@ describe.skipIf(chromium === undefined)("the site", () => {
     const options = { viewport: { width: 360, height: 700 }, permissions: ["clipboard-read", "clipboard-write"] };
     const page = await site.open("manual/index.html", options);
     await page.getByRole("button", { name: "Contents" }).click();
-    await page.getByRole("navigation", { name: "Contents" }).getByRole("link", { name: "Errors" }).click();
-    await page.locator("#E0851 ~ .console button").first().click();
-    await poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe("npx everystep check Lamp.tla");
+    await page.getByRole("navigation", { name: "Contents" }).getByRole("link", { name: "Command line" }).click();
+    await page.locator(".console button").first().click();
+    await poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(
+      "npx everystep test specs/conformance/peterson.steps",
+    );
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   });
 });
@@ -148,5 +150,6 @@ describe("the link of a block", () => {
 
   it("is missing for a part of a spec", async () => {
     expect(await lastLinkOf("steps\nvar n: 0..3 = 0")).toBeUndefined();
+    expect(await lastLinkOf("steps answer.steps\nvar n: 0..3 = 0")).toBeUndefined();
   });
 });

@@ -16,7 +16,8 @@ export function specLinksOf(page: string): ReadonlyMap<number, string | undefine
     if (language === "console") return checkedSpec(lines);
     if (isBundled(rest)) return rest;
     const own = files.find((file) => file.start === start) ?? (language === "steps" ? unnamedSpec(lines) : undefined);
-    if (own === undefined) return undefined;
+    // The answer to a lab can be a file with only a few declarations.
+    if (own === undefined || (own.name.endsWith(".steps") && !/^spec /m.test(own.text))) return undefined;
     // A page can show several versions of a file. The next command sees the last one before it.
     const next = fences.find((fence) => fence.start > start && fence.language === "console");
     const earlier = files.filter((file) => file.start < (next?.start ?? start));
