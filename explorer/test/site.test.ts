@@ -38,10 +38,14 @@ describe.skipIf(chromium === undefined)("the site", () => {
   const results = (page: Page) => page.getByRole("option");
 
   it("has the file, the anchor and the model of every link, and loads nothing from another host", async () => {
-    const files = await (await site.open("manual/index.html")).evaluate(crawl, site.address);
+    // The parsed pages would inherit the policy of the manual. The other tests run with the policies.
+    const files = await (await site.open("manual/index.html", { bypassCSP: true })).evaluate(crawl, site.address);
     const broken: Record<string, string> = {};
     for (const [from, { links, loads }] of Object.entries(files)) {
-      for (const link of new Set([...links.filter((link) => !link.startsWith("https:")), ...loads])) {
+      for (const link of new Set([
+        ...links.filter((link) => link.startsWith(new URL(site.address).origin)),
+        ...loads,
+      ])) {
         const [address = "", fragment] = link.split("#");
         const anchors = files[address]?.anchors;
         const isRight =

@@ -31,7 +31,8 @@ export function specLinksOf(page: string): ReadonlyMap<number, string | undefine
 }
 
 /** Returns the spec of a block whose first command is a check that the explorer repeats. */
-function checkedSpec([command = ""]: readonly string[]): string | undefined {
+function checkedSpec([command = "", output = ""]: readonly string[]): string | undefined {
+  if (output.startsWith("error")) return undefined;
   const [, path = "", model] = /^\$ (?:npx )?everystep check (\S+)(?: --model (\w+))?$/.exec(command) ?? [];
   return isBundled(path) ? path + (model ? `?model=${model}` : "") : undefined;
 }
