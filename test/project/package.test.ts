@@ -80,7 +80,7 @@ describe("a clone of the project", { timeout: 240_000 }, () => {
         context.skip("the clone was not installed");
       // Bytecode belongs to one release of Node: src/cli/bytecode-cache.ts.
       writeFileSync(join(clone, "dist/cli/command.cjs.v20.0.0-linux-x64.cache"), "");
-      const packed: [{ filename: string; files: { path: string }[] }] = JSON.parse(
+      const packed: [{ filename: string; unpackedSize: number; files: { path: string }[] }] = JSON.parse(
         succeed(context, clone, "npm", "pack", "--json", "--ignore-scripts"),
       );
       const paths = packed[0].files.map((file) => file.path);
@@ -90,6 +90,7 @@ describe("a clone of the project", { timeout: 240_000 }, () => {
       );
       expect(paths).toContain("dist/steps/syntax/generated/everystep.ohm-bundle.js");
       expect(paths.filter((path) => path.includes(".cache"))).toEqual([]);
+      expect.soft(packed[0].unpackedSize, "unpacked bytes").toBeLessThan(19_600_000);
       write("package.json", '{ "private": true, "type": "module" }\n');
       succeed(context, elsewhere, "npm", "install", ...fromCache, join(clone, packed[0].filename));
       installed = true;
@@ -101,6 +102,14 @@ describe("a clone of the project", { timeout: 240_000 }, () => {
       write("light.steps", spec);
       expect(npx(context, elsewhere, "check", "light.steps")).toContain("Known");
       expect(npx(context, elsewhere, "--version")).toBe(`${version}\n`);
+    });
+
+    it("writes a report in HTML", (context) => {
+      needsPackage(context);
+      write("light.steps", spec);
+      const page = npx(context, elsewhere, "check", "light.steps", "--format", "html");
+      expect(page.slice(0, 15)).toBe("<!doctype html>");
+      expect(page.includes("invariant Known: on or not on")).toBe(true);
     });
 
     it.for(releases)("runs on Node %s", (release, context) => {

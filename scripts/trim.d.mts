@@ -1,0 +1,2 @@
+export function trimLibrary(dist: string): void;
+export function minify(script: string): string;
