@@ -5,7 +5,7 @@ import type { CompileOptions } from "../steps/compile.js";
 import type { ResolvedSpec } from "../steps/names/symbols.js";
 import type { Declaration, Expr, MacroDeclaration, ModelDeclaration, Name, Spec } from "../steps/syntax/ast.js";
 
-/** A spec with marks in comments, such as `// @answer`. `docs/teaching/grading.md` describes them. */
+/** A spec with marks in comments, such as `// @answer`. `docs/teaching/README.md` describes them. */
 export interface Lab {
   readonly source: Source;
   readonly spec: Spec;

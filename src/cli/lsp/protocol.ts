@@ -3,7 +3,7 @@ import type { Trace } from "../../index.js";
 import type { CheckDocument } from "../../report/formats/json.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
 
-/* What the language server adds to the protocol. docs/editors.md describes it. */
+/* What the language server adds to the protocol. docs/internals/language-server.md describes it. */
 
 /** Commands for `workspace/executeCommand`. Their arguments are the URI of a document and the name of a model. */
 export const commands = {

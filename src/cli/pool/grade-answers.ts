@@ -5,7 +5,7 @@ import { CallError, errorCode, orCallError } from "../../node/errors.js";
 import { isInside, readSpec } from "../../node/files.js";
 import { joinWords } from "../../report/phrases.js";
 
-/* Finds the answers that the arguments of `grade` stand for. docs/teaching/grading.md has the rules. */
+/* Finds the answers that the arguments of `grade` stand for. docs/cli.md has the rules. */
 
 export interface Absence {
   readonly status: "missing" | "misnamed" | "unreadable";

@@ -10,7 +10,7 @@ import { Pointers } from "./pointers.js";
 import type { Shape } from "./shape.js";
 import { type Part, type State, Survey } from "./survey.js";
 
-/* Chooses a table or a graph for each part of a state. docs/state-tables.md states the rules. */
+/* Chooses a table or a graph for each part of a state. docs/explorer.md#the-state states the rules. */
 
 /** Wider values do not go into the cells of a matrix, or of a row of cells. */
 const MAX_CELL_WIDTH = 14;

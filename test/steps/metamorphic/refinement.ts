@@ -3,7 +3,7 @@ import type { Statement } from "./statements.js";
 import { byChange, join, print, substitute, type Text, t, withNewName } from "./text.js";
 
 /*
- * Writes a refinement as the claims that it means (docs/claims/refinement.md): a predicate for the initial states, a
+ * Writes a refinement as the claims that it means (docs/claims.md): a predicate for the initial states, a
  * step invariant, and a property for fairness. The specs have at most one process and one mailbox.
  */
 
