@@ -105,7 +105,7 @@ model five with N = 5 { holds Same }
   it("opens a folder, and passes on a link and a page that outlive its files", async () => {
     const [folder, other] = [votingFolder(), votingFolder()];
     writeFiles(folder, { "private.steps": "spec Private" });
-    const site = (await explore(other)).replace("?live", "");
+    const site = (await explore(other)).replace("?live", "explorer.html");
     const page = await open(site);
     await page.getByRole("button", { name: "Open another spec" }).click();
     await page.locator("[webkitdirectory]").setInputFiles(folder);
