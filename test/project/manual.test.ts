@@ -58,7 +58,9 @@ describe("the manual", () => {
 
   it("describes each spec in one line, except the bugs, which have their own page", () => {
     const specs = files.filter((path) => /^specs\/(?!bugs\/).*\.steps$/.test(path));
-    const described = read("specs/README.md").match(/[\w/]+\.steps(?=\): \S)/g)?.map((path) => `specs/${path}`);
+    const described = read("specs/README.md")
+      .match(/[\w/]+\.steps(?=\): \S)/g)
+      ?.map((path) => `specs/${path}`);
     expect(described?.toSorted()).toEqual(specs.toSorted());
   });
 

@@ -4,7 +4,7 @@ import { withTextsOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { bundledText } from "../../worker/spec-files.js";
 import { newSpec } from "../files/local-files.js";
-import { activeTab, isTabChosen, restoreTab } from "../layout.js";
+import { activeTab, isTabChosen, openTab, restoreTab } from "../layout.js";
 import { MENU, openDialog } from "../widgets/dialog.jsx";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
 import { mergeFile } from "./edits.js";
@@ -185,6 +185,7 @@ function show(
   { spec, walk, tab, expressions = [], groupBy, comparison, verdict, origin }: Entry,
 ): void {
   restoreTab(tab);
+  if (spec.text === newSpec().text && walk === undefined) openTab("Spec");
   session.expressions.value = expressions;
   session.groupBy.value = groupBy;
   session.comparison.value = comparison;

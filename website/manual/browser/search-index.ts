@@ -30,7 +30,7 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
     searchOptions: {
       tokenize: queryTerms,
       boost: { title: 4 },
-      boostDocument: (id) => (/^(errors|internals|project)\//.test(id) ? 0.3 : 1),
+      boostDocument: (id) => (/^(errors|internals|project)\//.test(id) ? 0.3 : id.startsWith("language.") ? 2 : 1),
       prefix: (term) => term.length > 1,
       combineWith: "AND",
     },
