@@ -240,6 +240,11 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   /** Small changes of a spec, and whether its claims notice them. */
   mutate: { folders: [...frontEnd, ...check, "report", "lab"] },
+  /** Proofs by induction, with an SMT solver. */
+  prove: {
+    folders: [...frontEnd, ...contract, ...check, ...interpreter, "typed", "steps", "search", "report", "explore"],
+    packages: ["immutable"],
+  },
   /** What the package exports. */
   index: {
     also: ["library", "library-reports", "threads"],
@@ -274,9 +279,10 @@ export const rows: Readonly<Record<string, Row>> = {
       "search/packed",
       "check",
       "report",
+      "prove",
       "index",
     ],
-    packages: ["msgpackr", "node:"],
+    packages: ["msgpackr", "z3-solver", "node:"],
   },
   /** `everystep/testing`: tests of programs, and their logs. */
   conformance: { folders: [...outline, "languages", "search", "report", "node"], packages: ["node:"] },
@@ -297,6 +303,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "pictures",
       "lab",
       "mutate",
+      "prove",
       "index",
       "node",
       "conformance",
