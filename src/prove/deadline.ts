@@ -1,0 +1,22 @@
+/** The time by which some work has to end. */
+export class Deadline {
+  readonly #end: number;
+
+  /** `seconds` count from now, and may be infinite. */
+  constructor(seconds: number) {
+    this.#end = performance.now() + 1000 * seconds;
+  }
+
+  get secondsLeft(): number {
+    return Math.max(0, this.#end - performance.now()) / 1000;
+  }
+
+  get isOver(): boolean {
+    return this.secondsLeft === 0;
+  }
+
+  /** Returns the deadline of a part of the work, which gets a fraction of the time left. */
+  share(fraction: number, maxSeconds = Number.POSITIVE_INFINITY): Deadline {
+    return new Deadline(Math.min(fraction * this.secondsLeft, maxSeconds));
+  }
+}

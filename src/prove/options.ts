@@ -1,0 +1,16 @@
+import type { ProofProgress } from "./result.js";
+
+export const DEFAULT_PROOF_SECONDS = 120;
+
+export interface ProofOptions {
+  /** Default: the invariants, step invariants and `step refines` that the model checks. */
+  readonly claims?: readonly string[] | undefined;
+  /** The name of an integer constant. The proof then counts for all its values. */
+  readonly every?: string | undefined;
+  /** The time limit of the whole proof. Default 120. */
+  readonly seconds?: number | undefined;
+  /** Adds `ProofResult.smt`. */
+  readonly smt?: boolean | undefined;
+  /** Called whenever the activity or a verdict changes. */
+  readonly onProgress?: ((progress: ProofProgress) => void) | undefined;
+}

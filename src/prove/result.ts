@@ -1,0 +1,99 @@
+import type { ClaimKind } from "../base/claims.js";
+import type { Diagnostic } from "../base/diagnostic.js";
+import type { Span } from "../base/source.js";
+import type { Cut, Explanation, FaultResult, NamedValue, Trace, TraceStep } from "../engine/result.js";
+import type { Fault } from "../engine/transition-system.js";
+
+/* The result of a proof, as plain data. Spans refer to the file table of the spec with the constants of the call. */
+
+export type ProofStatus = "proved" | "fails" | "undecided";
+
+export interface ProofResult {
+  readonly spec: string;
+  /** Name of the source, usually its path. */
+  readonly file: string;
+  readonly model: string | undefined;
+  /** The constants for which the verdicts count, without that of `every` and those that depend on it. */
+  readonly constants: readonly NamedValue[];
+  readonly every: EveryRange | undefined;
+  /** `fails` if any verdict is, and `proved` if all are. That includes `errors`. */
+  readonly status: ProofStatus;
+  /** The selected claims, in the order of declaration. */
+  readonly claims: readonly ClaimProof[];
+  /** The verdict on "no step ends in an error". It includes the initial states. */
+  readonly errors: ProofVerdict;
+  /** The lemmas that were found and proved, even if they do not suffice for a claim. */
+  readonly lemmas: ProvedLemmas | undefined;
+  /** What a check of the model covers and a proof does not: deadlock, and claims of other kinds. */
+  readonly notProved: readonly { readonly kind: ClaimKind | "deadlock"; readonly name: string }[];
+  /** Names of the spec's constraints. The verdicts also cover the states outside them. */
+  readonly ignoredConstraints: readonly string[];
+  /** The time limit or an interrupt, if it left a verdict undecided. */
+  readonly cut: Cut | undefined;
+  readonly seconds: number;
+  /** The obligations as a standalone SMT-LIB file, if the call requested them. */
+  readonly smt?: string | undefined;
+}
+
+/** The values of a constant for which a proof counts: those from `from` on that satisfy all `conditions`. */
+export interface EveryRange {
+  readonly name: string;
+  readonly from: number;
+  /** The `assume`s that exclude further values, as written: `N mod 2 == 1`. */
+  readonly conditions: readonly string[];
+}
+
+export interface ProofVerdict {
+  readonly status: ProofStatus;
+  /** If proved: the other invariants of the spec that the proof uses. They are proved too. */
+  readonly uses?: readonly string[] | undefined;
+  /** If proved: true if the proof uses `ProofResult.lemmas`. */
+  readonly usesLemmas?: boolean | undefined;
+  /** If it fails: a trace from an initial state, which the interpreter has replayed. */
+  readonly trace?: Trace | undefined;
+  readonly why?: Explanation | undefined;
+  /** If it fails by an error of a step or of the claim. Its trace is `trace`. */
+  readonly fault?: FaultResult | undefined;
+  /** If it fails: the value of the constant of `every` in the trace. */
+  readonly size?: number | undefined;
+  /** If undecided: why, as a clause. */
+  readonly reason?: string | undefined;
+  /** If undecided because the claim cannot be encoded: the construct, at its place. It has no `source`. */
+  readonly refusal?: Diagnostic | undefined;
+  /** If undecided: one that all proved invariants and lemmas allow. If proved with lemmas: one without them. */
+  readonly counterexample?: CounterexampleToInduction | undefined;
+}
+
+export interface ClaimProof extends ProofVerdict {
+  readonly kind: ClaimKind;
+  readonly name: string;
+  readonly doc: string | undefined;
+  readonly span: Span;
+}
+
+/** A step that breaks a claim, out of a state that satisfies it. The state need not be reachable. */
+export interface CounterexampleToInduction {
+  /** Has `arbitrary` set. Two states, or one if the step ends in `error`. The interpreter has replayed the step. */
+  readonly trace: Trace;
+  /** Indices into `trace.variables` of those that matter. The step breaks the claim whatever the others are. */
+  readonly relevant: readonly number[];
+  /** Why an invariant is false in the second state. */
+  readonly why: Explanation | undefined;
+  readonly error: { readonly fault: Fault; readonly step: TraceStep } | undefined;
+  /** The value of the constant of `every` in the trace. */
+  readonly size: number | undefined;
+}
+
+export interface ProvedLemmas {
+  readonly name: string;
+  readonly count: number;
+  /** A declaration to paste into the spec: `invariant Reason: …`. */
+  readonly text: string;
+}
+
+export interface ProofProgress {
+  /** The current work: "searching for lemmas at N = 3". */
+  readonly activity: string;
+  /** What is known so far. A caller that stops the proof sets `cut` and `seconds`, and reports it. */
+  readonly result: ProofResult;
+}
