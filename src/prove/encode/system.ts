@@ -1,0 +1,145 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Source, Span } from "../../base/source.js";
+import type { FaultKind } from "../../engine/transition-system.js";
+import type { Expr, Model, Type } from "../../typed/ir/ir.js";
+import type { Value } from "../../typed/values/value.js";
+import type { Term } from "../terms/term.js";
+import type { SymbolicValue } from "./values.js";
+
+/* A model as terms. `encode(model, options)` in encode.ts makes it. Any method may throw `Unencodable`. */
+
+export type { SymbolicValue };
+
+export interface EncodeOptions {
+  /** The most elements of a stored sequence or mailbox without `max`. */
+  readonly room?: number | undefined;
+}
+
+export class Unencodable extends Error {
+  constructor(readonly diagnostic: Diagnostic) {
+    super(diagnostic.message);
+  }
+}
+
+export interface SymbolicState {
+  /** One for each of `Model.variables`. A step keeps the identity of those that it does not assign. */
+  readonly values: readonly SymbolicValue[];
+}
+
+/** A variable of the solver, or an uninterpreted function. */
+export interface Unknown {
+  readonly name: string;
+  /** Undefined for a function. */
+  readonly term: Term | undefined;
+  /** Bounds of an integer wherever its value matters. They may cross. Undefined if there is none. */
+  readonly low: Term | undefined;
+  readonly high: Term | undefined;
+}
+
+export interface FreshState extends SymbolicState {
+  /** By slot. */
+  readonly unknowns: readonly (readonly Unknown[])[];
+  /**
+   * Types, room, and the order of mailboxes. All terms about the state require it. A step without a fault establishes
+   * it for its next state.
+   */
+  readonly wellFormed: Term;
+}
+
+/**
+ * Evaluation ends in an error if the condition of any fault in a list is true. The interpreter reports one of the true
+ * ones. The others may follow from it.
+ */
+export interface SymbolicFault {
+  /** `room` is no error of the spec: a sequence is longer than `EncodeOptions.room`. */
+  readonly kind: FaultKind | "room";
+  readonly span: Span;
+  readonly source: Source;
+  readonly condition: Term;
+}
+
+/** Each value of the choices selects one branch. The terms contain the bounds of the choices: assume nothing else. */
+export interface Branches {
+  readonly choices: readonly Unknown[];
+  /** True if the branch ends in `next`, without a fault. */
+  readonly guard: Term;
+  /** Equals `guard` if there is no fault, and has fewer quantifiers. */
+  readonly unblocked: Term;
+  readonly next: SymbolicState;
+  readonly faults: readonly SymbolicFault[];
+}
+
+/** A transition. If the members of a process can be listed, each has steps of its own. */
+export interface SymbolicStep extends Branches {
+  /** Index into `transitionSources(model)`, which has the name and the span too. */
+  readonly transition: number;
+  readonly name: string;
+  readonly span: Span;
+  /** The parameters of the action, or the member of the process. */
+  readonly arguments: readonly { readonly value: SymbolicValue; readonly type: Type }[];
+}
+
+export interface Condition {
+  /** True if the condition is true, without a fault. It has no choices, so it can be negated. */
+  readonly holds: Term;
+  readonly faults: readonly SymbolicFault[];
+}
+
+export interface Surroundings {
+  /** The state that primes refer to. */
+  readonly next?: SymbolicState | undefined;
+  /** By binding number. An integer or a boolean is its term. */
+  readonly bindings?: ReadonlyMap<number, SymbolicValue> | undefined;
+  /** The model that the expression belongs to, if that is the same spec with added text. */
+  readonly model?: Model | undefined;
+}
+
+export type Scalar = boolean | bigint;
+
+export interface Valuation {
+  evaluate(term: Term): Scalar;
+  /** The integers to try in the elements of sets and the keys of maps whose type is too large to enumerate. */
+  readonly integers?: readonly bigint[] | undefined;
+}
+
+/** Values by the name of the unknown. A variable has no arguments. */
+export type Assignment = ReadonlyMap<string, (args: readonly Scalar[]) => Scalar>;
+
+export interface System {
+  readonly model: Model;
+  readonly room: number;
+  /** True if a variable contains a sequence or mailbox without `max`. */
+  readonly usesRoom: boolean;
+  /** The variables for the constants of `--every`, by name. */
+  readonly constants: ReadonlyMap<string, Term>;
+  /** The `assume`s, and the types of those constants. Errors in constants are faults of `initial`. */
+  readonly assumptions: Term;
+  /** Makes an arbitrary state. `name` is part of the names of its unknowns. */
+  freshState(name: string): FreshState;
+  /** Each call has new choices, like each call of `steps`. */
+  initial(): Branches;
+  steps(from: SymbolicState): readonly SymbolicStep[];
+  /**
+   * Encodes `Model.claims[index]`. A step invariant needs `next`, and holds for a stuttering step. `step refines` with
+   * `next` is about that step. Without it, it says that the mapped state is an initial one.
+   */
+  claim(index: number, state: SymbolicState, next?: SymbolicState): Condition;
+  condition(expr: Expr, state: SymbolicState, surroundings?: Surroundings): Condition;
+  evaluate(
+    expr: Expr,
+    state: SymbolicState,
+    surroundings?: Surroundings,
+  ): { readonly value: SymbolicValue; readonly faults: readonly SymbolicFault[] };
+  /** Makes an arbitrary value, and the condition that it belongs to the type. */
+  freshValue(type: Type): { readonly value: SymbolicValue; readonly unknowns: readonly Unknown[]; readonly guard: Term };
+  equal(left: SymbolicValue, right: SymbolicValue): Term;
+  equalStates(left: SymbolicState, right: SymbolicState): Term;
+  /** For every N, lifted values can come from the spec at any N. The caller gives `constants` that value. */
+  lift(value: Value): SymbolicValue;
+  liftState(values: readonly Value[]): SymbolicState;
+  /** Returns the values of the unknowns with which the state has these values; undefined if they exceed the room. */
+  assignmentOf(state: FreshState, values: readonly Value[]): Assignment | undefined;
+  /** @throws RangeError if a number or a collection is too large for the interpreter */
+  decode(value: SymbolicValue, type: Type, valuation: Valuation): Value;
+  decodeState(state: SymbolicState, valuation: Valuation): readonly Value[];
+}
