@@ -18,11 +18,20 @@ export type Expectation =
   | { readonly kind: "deadlock"; readonly span: Span }
   | { readonly kind: "states" | "steps" | "depth"; readonly count: number; readonly span: Span };
 
+/** `proved A for every N`. No search decides it. */
+export interface ExpectedProof {
+  readonly claim: string;
+  readonly every: readonly string[];
+  readonly span: Span;
+}
+
 /** The chosen model of the spec. Its constants are already among those of the outline. */
 export interface ChosenModel {
   readonly name: string;
   readonly doc?: string | undefined;
   readonly expectations: readonly Expectation[];
+  /** Absent if there are none. */
+  readonly proofs?: readonly ExpectedProof[];
   readonly comparison?: DeclaredComparison | undefined;
   readonly span: Span;
 }

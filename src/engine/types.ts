@@ -1,3 +1,13 @@
+/**
+ * A bound as an expression in the constants that a proof leaves symbolic. A string is the name of one in the spec that
+ * is proved, also in the types of a spec that it refines. A divisor is a positive number.
+ */
+export type Bound =
+  | number
+  | string
+  | { readonly operator: "+" | "-" | "*" | "div" | "mod" | "min" | "max"; readonly left: Bound; readonly right: Bound };
+
+/** A type has a `Bound` beside a number exactly if that number depends on a symbolic constant. */
 export type Type =
   | { readonly kind: "bool" }
   | { readonly kind: "int" }
@@ -5,7 +15,14 @@ export type Type =
    * May be empty only if no value of the type is ever stored. `isOpen`: the type is `low..`, which has no upper bound.
    * `high` is then the greatest int that the engines can compute.
    */
-  | { readonly kind: "range"; readonly low: number; readonly high: number; readonly isOpen?: true | undefined }
+  | {
+      readonly kind: "range";
+      readonly low: number;
+      readonly high: number;
+      readonly isOpen?: true | undefined;
+      readonly lowBound?: Bound;
+      readonly highBound?: Bound;
+    }
   /**
    * An enumeration or a tagged union; `name` is the declared one. Also used for the labels of a process (see
    * `Process`).
@@ -17,10 +34,10 @@ export type Type =
   | { readonly kind: "option"; readonly of: Type }
   | { readonly kind: "set"; readonly of: Type }
   /** `max`: the maximum length, if bounded. */
-  | { readonly kind: "seq"; readonly of: Type; readonly max: number | undefined }
+  | { readonly kind: "seq"; readonly of: Type; readonly max: number | undefined; readonly maxBound?: Bound }
   /** `isDense`: there is a place for every key, however many there are. See `isSparse` in sizes.ts. */
   | { readonly kind: "function"; readonly key: Type; readonly value: Type; readonly isDense?: true | undefined }
-  | { readonly kind: "symmetric"; readonly name: string; readonly size: number };
+  | { readonly kind: "symmetric"; readonly name: string; readonly size: number; readonly sizeBound?: Bound };
 
 export interface VariantType {
   readonly name: string;
@@ -79,7 +96,7 @@ export function mapComponents(type: Type, replace: (part: Type) => Type): Type {
     case "set":
       return { kind: "set", of: replace(type.of) };
     case "seq":
-      return { kind: "seq", of: replace(type.of), max: type.max };
+      return { ...type, of: replace(type.of) };
     case "function":
       return { ...type, key: replace(type.key), value: replace(type.value) };
   }

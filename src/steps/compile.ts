@@ -29,6 +29,8 @@ export interface CompileOptions extends ModelChoice {
   readonly read?: Read;
   /** Also warns about steps that touch several shared variables at once. */
   readonly atomicity?: boolean;
+  /** Compiles a model for proofs, in which these integer constants stay symbolic. The list may be empty. */
+  readonly every?: readonly string[] | undefined;
 }
 
 export interface Compilation {
@@ -90,7 +92,7 @@ function createSourceCompiler(file: Source, read: CompileOptions["read"], origin
   return createTreeCompiler({ ...parsed.spec, original }, file, read);
 }
 
-export type Compiler = (options: Pick<CompileOptions, "model" | "constants" | "atomicity">) => Compilation;
+export type Compiler = (options: Pick<CompileOptions, "model" | "constants" | "atomicity" | "every">) => Compilation;
 
 export function compileTree(spec: Spec, file: Source, options: CompileOptions = {}): Compilation {
   return createTreeCompiler(spec, file, options.read)(options);
@@ -128,7 +130,7 @@ function compileChosen(
   chosen: Chosen,
   { resolved, typed }: Examined,
   models: readonly string[],
-  options: Pick<CompileOptions, "atomicity">,
+  options: Pick<CompileOptions, "atomicity" | "every">,
 ): Compilation {
   // Without imports, names may have been resolved without the text.
   const source = resolved.resolved.source.others.length > 0 ? resolved.resolved.source : chosen.source;

@@ -1,6 +1,6 @@
 import type { ChosenModel, ClaimKind, Site } from "../../base/claims.js";
 import type { Source, Span } from "../../base/source.js";
-import type { Type } from "../../engine/types.js";
+import type { Bound, Type } from "../../engine/types.js";
 import type { Binder, Binding, Expr, Pattern, StepReference, Template } from "./expressions.js";
 
 /*
@@ -28,6 +28,8 @@ export interface Constant {
   readonly value: Expr;
   /** True if a bound of some type uses it. Types are concrete here, so no expression shows that. */
   readonly inTypes: boolean;
+  /** Present if a proof is for every value of it in `type`. `value` is then only a sample. */
+  readonly isSymbolic?: true;
   readonly span: Span;
 }
 
@@ -94,6 +96,7 @@ export interface Channel {
   readonly key: Type | undefined;
   readonly message: Type;
   readonly max: number | undefined;
+  readonly maxBound?: Bound;
   readonly fifo: boolean;
   readonly lossy: boolean;
   readonly duplicating: boolean;
@@ -267,6 +270,23 @@ export interface Model {
   readonly bindings: number;
   /** The names under which files are imported: `Q` of `Q.yes`. */
   readonly aliases?: readonly string[];
+  /** Present in a model for proofs, but not in those that it refines. */
+  readonly proof?: ProofParts;
+}
+
+export interface ProofParts {
+  /** The names of the symbolic constants. */
+  readonly every: readonly string[];
+  /** The spec compiles only if these are true: no range is empty, and each `max` or `symmetric` is at least 1. */
+  readonly conditions: readonly BoundCondition[];
+}
+
+/** `low <= high` */
+export interface BoundCondition {
+  readonly low: Bound;
+  readonly high: Bound;
+  readonly span: Span;
+  readonly source: Source;
 }
 
 export type Block = readonly Statement[];
