@@ -3,7 +3,7 @@ import type { Source, Span } from "../../base/source.js";
 import type { FaultKind } from "../../engine/transition-system.js";
 import type { Expr, Model, Type } from "../../typed/ir/ir.js";
 import type { Value } from "../../typed/values/value.js";
-import type { Term } from "../terms/term.js";
+import type { FunctionSymbol, Scalar, Term, Variable } from "../terms/term.js";
 import type { SymbolicValue } from "./values.js";
 
 /* A model as terms. `encode(model, options)` in encode.ts makes it. Any method may throw `Unencodable`. */
@@ -26,15 +26,8 @@ export interface SymbolicState {
   readonly values: readonly SymbolicValue[];
 }
 
-/** A variable of the solver, or an uninterpreted function. */
-export interface Unknown {
-  readonly name: string;
-  /** Undefined for a function. */
-  readonly term: Term | undefined;
-  /** Bounds of an integer wherever its value matters. They may cross. Undefined if there is none. */
-  readonly low: Term | undefined;
-  readonly high: Term | undefined;
-}
+/** A function stands for a part of a set or map that is not listed. */
+export type Unknown = Variable | FunctionSymbol;
 
 export interface FreshState extends SymbolicState {
   /** By slot. */
@@ -58,7 +51,7 @@ export interface SymbolicFault {
   readonly condition: Term;
 }
 
-/** Each value of the choices selects one branch. The terms contain the bounds of the choices: assume nothing else. */
+/** Each value of the choices selects one branch. */
 export interface Branches {
   readonly choices: readonly Unknown[];
   /** True if the branch ends in `next`, without a fault. */
@@ -94,16 +87,14 @@ export interface Surroundings {
   readonly model?: Model | undefined;
 }
 
-export type Scalar = boolean | bigint;
-
 export interface Valuation {
   evaluate(term: Term): Scalar;
   /** The integers to try in the elements of sets and the keys of maps whose type is too large to enumerate. */
-  readonly integers?: readonly bigint[] | undefined;
+  readonly integers?: readonly Scalar[] | undefined;
 }
 
-/** Values by the name of the unknown. A variable has no arguments. */
-export type Assignment = ReadonlyMap<string, (args: readonly Scalar[]) => Scalar>;
+/** The values of unknowns. A variable has no arguments. */
+export type Assignment = ReadonlyMap<Unknown, (args: readonly Scalar[]) => Scalar>;
 
 export interface System {
   readonly model: Model;
@@ -111,7 +102,7 @@ export interface System {
   /** True if a variable contains a sequence or mailbox without `max`. */
   readonly usesRoom: boolean;
   /** The variables for the constants of `--every`, by name. */
-  readonly constants: ReadonlyMap<string, Term>;
+  readonly constants: ReadonlyMap<string, Variable>;
   /** The `assume`s, and the types of those constants. Errors in constants are faults of `initial`. */
   readonly assumptions: Term;
   /** Makes an arbitrary state. `name` is part of the names of its unknowns. */
