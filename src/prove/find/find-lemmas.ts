@@ -1,0 +1,147 @@
+import type { Deadline } from "../deadline.js";
+import type { Problem } from "../problem.js";
+import type { ProvedLemmas } from "../result.js";
+import { Viewer } from "../samples/views.js";
+import { type Solver, withSession } from "../solver/session.js";
+import { type Vocabulary, vocabularyOf } from "../vocabulary/vocabulary.js";
+import { type Conjecture, ConjectureEncoder } from "./conjectures.js";
+import { formatInvariant } from "./format-invariant.js";
+import { Learner } from "./learner.js";
+import { type Lemma, lemmaOfText } from "./lemma.js";
+import { ProofGraph } from "./proof-graph.js";
+import { addLemmas, type Search, strengthen } from "./strengthen.js";
+
+/** The rest of the time is for finding out which lemmas are inductive by themselves. */
+const SEARCH_SHARE = 0.85;
+
+export interface FindOptions {
+  /** The goals: indices of invariants, step invariants and step refinements. Absence of errors is always a goal. */
+  readonly claims: readonly number[];
+  /** Indices of proved invariants, which are assumed. */
+  readonly known?: readonly number[] | undefined;
+  /** See `EncodeOptions.room`. */
+  readonly room?: number | undefined;
+  readonly deadline: Deadline;
+}
+
+export interface Found {
+  /** Expressions that are inductive together with `claims` and the known invariants. */
+  readonly lemmas: readonly string[];
+  /** The goals that were reached. */
+  readonly claims: readonly number[];
+  readonly isErrorFree: boolean;
+  /** True if more time might reach more goals. */
+  readonly isCut: boolean;
+}
+
+/**
+ * Searches for lemmas about one spec. It keeps samples and lemmas between calls, which may differ in the constant of
+ * `every`. Its results are proposals: the checker proves the printed text like a user's.
+ */
+export class LemmaFinder {
+  #language: { readonly vocabulary: Vocabulary; readonly learner: Learner } | undefined;
+  /** By the value of the constant of `every`. */
+  readonly #viewers = new Map<number | undefined, Viewer>();
+  readonly #returned = new Map<string, Lemma>();
+  /** The lemmas with which the next call starts. */
+  #pool: readonly Lemma[] | undefined;
+
+  constructor(
+    readonly solver: Solver,
+    readonly options: { readonly every?: string | undefined } = {},
+  ) {}
+
+  /** `problem` has fixed constants. */
+  find(problem: Problem, { claims, known = [], room, deadline }: FindOptions): Found {
+    const encoder = new ConjectureEncoder(problem.model, room);
+    const { vocabulary, learner } = this.#languageOf(problem);
+    const viewer = this.#sampleSizes(problem, deadline.share(0.5));
+    const errors = encoder.absenceOfErrors();
+    const goals = [errors, ...claims.flatMap((claim) => encoder.claim(claim) ?? [])];
+    const pool = this.#pool ?? vocabulary.candidates.map(({ text, cost }) => lemmaOfText(text, cost));
+    const start = pool.filter((lemma) => !learner.isRefuted(lemma));
+    return withSession(this.solver, (session) => {
+      const { system, state } = encoder;
+      session.assert(system.assumptions);
+      session.assert(state.wellFormed);
+      for (const claim of known) session.assert(system.claim(claim, state).holds);
+      const graph = new ProofGraph(session);
+      const search: Search = {
+        encoder,
+        graph,
+        learner,
+        viewer,
+        deadline: deadline.share(SEARCH_SHARE),
+        tried: new Set(),
+      };
+      for (const goal of goals) graph.add(goal, deadline);
+      addLemmas(search, start);
+      strengthen(search, goals);
+      this.#pool = lemmasOf(graph.conjectures);
+      const isCut = search.deadline.isOver;
+      const proved = conclude(graph, goals, deadline);
+      for (const lemma of lemmasOf(proved)) this.#returned.set(lemma.text, lemma);
+      return {
+        lemmas: lemmasOf(proved).map(({ text }) => text),
+        claims: proved.flatMap(({ claim }) => claim ?? []),
+        isErrorFree: proved.includes(errors),
+        isCut,
+      };
+    });
+  }
+
+  /** Prints lemmas as one invariant, under a name that no file of the spec contains. */
+  declare({ input }: Problem, texts: readonly string[]): ProvedLemmas {
+    const words = new Set([input, ...(input.files ?? [])].flatMap(({ text }) => text?.match(/\bReason\d*\b/g) ?? []));
+    let name = "Reason";
+    for (let number = 2; words.has(name); number++) name = `Reason${number}`;
+    const lemmas = texts.map((text) => this.#returned.get(text) ?? lemmaOfText(text, 0));
+    return { name, count: lemmas.length, text: formatInvariant(name, lemmas) };
+  }
+
+  #languageOf({ model }: Problem) {
+    if (this.#language === undefined) {
+      const { every } = this.options;
+      const vocabulary = vocabularyOf(model, { every: every === undefined ? [] : [every] });
+      this.#language = { vocabulary, learner: new Learner(vocabulary.scopes) };
+    }
+    return this.#language;
+  }
+
+  /** For `every`, it also samples the neighbouring sizes, which refute the coincidences of this one. */
+  #sampleSizes(problem: Problem, deadline: Deadline): Viewer {
+    const { every } = this.options;
+    if (every === undefined) return this.#sample(problem, undefined, deadline);
+    const size = Number(problem.input.constants?.[every]);
+    const viewer = this.#sample(problem, size, deadline);
+    for (const other of [size - 2, size - 1, size + 1]) {
+      if (!(other >= 1) || this.#viewers.has(other)) continue;
+      const resized = problem.withConstant(every, other);
+      if (resized.compilation.model !== undefined) this.#sample(resized, other, deadline);
+    }
+    return viewer;
+  }
+
+  #sample(problem: Problem, size: number | undefined, deadline: Deadline): Viewer {
+    const sampled = this.#viewers.get(size);
+    if (sampled !== undefined) return sampled;
+    const { vocabulary, learner } = this.#languageOf(problem);
+    const viewer = new Viewer(vocabulary, problem.model);
+    learner.allow(viewer.sample({ seed: 1, claims: [], stop: () => deadline.isOver }).views);
+    if (!deadline.isOver) this.#viewers.set(size, viewer);
+    return viewer;
+  }
+}
+
+/** Returns an inductive set: a small one if it has all the goals, and otherwise a strong one. */
+function conclude(graph: ProofGraph, goals: readonly Conjecture[], deadline: Deadline): readonly Conjecture[] {
+  const isComplete = (): boolean => goals.every((goal) => graph.isProved(goal));
+  if (!isComplete()) graph.keepInductive(deadline);
+  if (!isComplete()) return graph.withoutImplied(deadline);
+  graph.minimise(goals, deadline.share(0.5));
+  return graph.conjectures;
+}
+
+function lemmasOf(conjectures: readonly Conjecture[]): Lemma[] {
+  return conjectures.flatMap(({ lemma }) => lemma ?? []);
+}
