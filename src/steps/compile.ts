@@ -8,7 +8,8 @@ import { examineConstants } from "../typed/interpreter/semantics/program.js";
 import { errorsInRepairedSpec } from "./check-repaired-spec.js";
 import { type Chosen, chooseModel, type ModelChoice } from "./choose-model.js";
 import { noClaims } from "./errors/claims.js";
-import { boundErrors, lowerToIr } from "./lower/lower-to-ir.js";
+import { asErrorOfProof } from "./errors/proofs.js";
+import { boundErrors, type Lowered, lowerToIr } from "./lower/lower-to-ir.js";
 import type { Model } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
 import { findNonAtomicSteps } from "./processes/atomicity.js";
@@ -142,7 +143,7 @@ function compileChosen(
     const bounds = boundErrors(typed.typed, chosen.model).filter(isNew);
     return toCompilation(undefined, models, source, [...errors, ...bounds]);
   }
-  const lowered = lowerToIr(typed.typed, chosen.model, source, evaluateConstants);
+  const lowered = lowerChosen(typed.typed, chosen, source, options.every);
   const constants = lowered.model === undefined ? [] : examineConstants(lowered.model);
   const refinements = lowered.model === undefined || constants.length > 0 ? [] : examineRefinements(lowered.model);
   // Too many uses of macros are refused above, and would take too long here.
@@ -155,6 +156,15 @@ function compileChosen(
     ...constants,
     ...refinements,
   ]);
+}
+
+/** An error that the spec has with fixed constants comes before those that only symbolic constants cause. */
+function lowerChosen(typed: TypedSpec, { model }: Chosen, source: Source, every: CompileOptions["every"]): Lowered {
+  const lowered = lowerToIr(typed, model, source, evaluateConstants, every);
+  if (lowered.model !== undefined || every === undefined) return lowered;
+  const fixed = lowerToIr(typed, model, source, evaluateConstants);
+  if (fixed.model === undefined) return fixed;
+  return { model: undefined, diagnostics: lowered.diagnostics.filter(isError).map(asErrorOfProof) };
 }
 
 /** Warns about a spec without claims that has definitions that look like claims. */

@@ -1,9 +1,9 @@
 import type { Span } from "../../base/source.js";
 import { withoutAlias } from "../../engine/types.js";
 import * as ir from "../../typed/ir/ir.js";
-import { isSparse } from "../../typed/ir/sizes.js";
+import { mayBeSparse } from "../../typed/ir/sizes.js";
 import { BOOL, type Context, INT, readBinding } from "./context.js";
-import { withAnyBounds } from "./range-checks.js";
+import { withAnyBounds, withoutMax } from "./range-checks.js";
 
 /*
  * How a value of one spec becomes a value of another. This is the only such rule: it serves the variables, channels,
@@ -60,7 +60,7 @@ function withoutBounds(type: ir.Type): ir.Type {
   if (type.kind === "option") return withoutBounds(type.of);
   if (type.kind === "range") return INT;
   if (type.kind === "variants") return type;
-  return ir.mapComponents(type.kind === "seq" ? { ...type, max: undefined } : type, withoutBounds);
+  return ir.mapComponents(withoutMax(type), withoutBounds);
 }
 
 /** Returns the position in `from` of each field of `to`; undefined unless both have the same names. */
@@ -151,7 +151,7 @@ class Converter {
       arguments: [table],
     };
     const keys =
-      isSparse(to) || !isSameType(normalForm(from.key), normalForm(to.key))
+      mayBeSparse(to) || !isSameType(normalForm(from.key), normalForm(to.key))
         ? this.#map(held, { kind: "set", of: to.key }, (key) => this.check(this.convert(key, to.key), to.key))
         : undefined;
     const valueAt = (key: ir.Expr) => this.convert(this.#apply(table, from, this.convert(key, from.key)), to.value);
@@ -262,7 +262,7 @@ class Converter {
 
   #append(sequence: ir.Expr, element: ir.Expr): ir.Expr {
     const { type, span } = sequence;
-    const longer = { ...type, max: undefined };
+    const longer = withoutMax(type);
     return this.check({ kind: "builtin", type: longer, span, name: "append", arguments: [sequence, element] }, type);
   }
 }

@@ -82,12 +82,12 @@ function evaluateName(expr: ast.ExprNode<"name">, context: Context): number {
   return interpretBound(expr, context);
 }
 
-function isRecursive({ declaration }: DefinitionSymbol, { typed: { resolved } }: Context): boolean {
+export function isRecursive({ declaration }: DefinitionSymbol, { typed: { resolved } }: Context): boolean {
   return [resolved, ...resolved.abstracts.values()].some(({ recursion }) => recursion.has(declaration));
 }
 
 /** Resolves a name. In the bounds of an abstract spec, a constant means the one of the same name in this spec. */
-function symbolOfName(name: ast.Node, context: Context): AnySymbol {
+export function symbolOfName(name: ast.Node, context: Context): AnySymbol {
   const { symbolOf, abstracts, globals } = context.typed.resolved;
   const own = symbolOf.get(name);
   if (own !== undefined) return own;
@@ -155,11 +155,14 @@ function checkType(type: ast.TypeExpr, context: Context): void {
   if (type.high === undefined) return;
   const high = evaluateBound(type.high, context);
   if (low > high) throw new ConstantError(emptyRange(type.span, low, high, rangeText(type.low, type.high)));
+  const { symbolic } = context;
+  symbolic?.require(symbolic.boundOf(type.low, context), symbolic.boundOf(type.high, context), type.span, context);
 }
 
 function requirePositive(expr: ast.Expr, what: string, context: Context): void {
   const value = evaluateBound(expr, context);
   if (value < 1) throw new ConstantError(countTooSmall(expr.span, what, value));
+  context.symbolic?.require(1, context.symbolic.boundOf(expr, context), expr.span, context);
 }
 
 function isSameSpan(left: Span | undefined, right: Span | undefined): boolean {

@@ -2,6 +2,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
+import { type BOUND_MEMBERS, hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
 import { constantCycle } from "../errors/constants.js";
 import { tooManyExpansions } from "../errors/names.js";
 import type { AnySymbol, BindingSymbol, DefinitionSymbol, ProcessSymbol, ResolvedSpec } from "../names/symbols.js";
@@ -10,6 +11,7 @@ import { variantsIn } from "../syntax/visit.js";
 import type { Type, TypedSpec, TypeVariable } from "../typing/typed-spec.js";
 import { ConstantError, evaluateBound } from "./bounds.js";
 import type { Evaluator } from "./interpreted-bounds.js";
+import type { SymbolicConstants } from "./symbolic-constants.js";
 import type { Target } from "./var-parameters.js";
 
 export const BOOL: ir.Type = { kind: "bool" };
@@ -71,6 +73,10 @@ export class Context {
   readonly targets = new Map<BindingSymbol, Target>();
   /** The claim being lowered. Its implications and quantifiers get sites. */
   claim: number | undefined;
+  /** Undefined unless a proof leaves constants symbolic. */
+  symbolic: SymbolicConstants | undefined;
+  /** True if a symbolic constant, or a type that depends on one, has been lowered. */
+  usesSymbolic = false;
 
   /** The instance outside generic definitions. */
   readonly #root: Instance = { substitution: new Map(), bindings: new Map() };
@@ -91,7 +97,9 @@ export class Context {
     readonly evaluator?: Evaluator,
     /** The context that evaluates bounds, if this one lowers only a part of a bound. */
     readonly whole?: Context,
-  ) {}
+  ) {
+    this.symbolic = (whole ?? evaluator?.refining)?.symbolic;
+  }
 
   value(constant: ast.ConstDeclaration): ast.Expr {
     return this.values.get(constant) ?? constant.value;
@@ -219,9 +227,16 @@ export class Context {
     return evaluateBound(expr, this.whole ?? this);
   }
 
+  /** Returns the member for the expression of an evaluated bound, if that depends on a symbolic constant. */
+  symbolicMember(member: keyof typeof BOUND_MEMBERS, expr: ast.Expr | undefined): Readonly<Record<string, ir.Bound>> {
+    const bound = expr && this.symbolic?.boundOf(expr, this.whole ?? this);
+    return bound === undefined || typeof bound === "number" ? {} : { [member]: bound };
+  }
+
   /** Returns the type with its bounds evaluated and its type parameters replaced. Equal types are one object. */
   concrete(type: Type): ir.Type {
     const built = this.#concreteNode(type);
+    this.usesSymbolic ||= this.symbolic !== undefined && hasSymbolicBound(built);
     const key = JSON.stringify(built);
     const cached = this.#types.get(key);
     if (cached === undefined) this.#types.set(key, built);
@@ -234,9 +249,13 @@ export class Context {
       case "int":
         return { kind: type.kind };
       case "range":
-        if (type.high === undefined)
-          return { kind: "range", low: this.evaluateBound(type.low), high: Number.MAX_SAFE_INTEGER, isOpen: true };
-        return { kind: "range", low: this.evaluateBound(type.low), high: this.evaluateBound(type.high) };
+        return {
+          kind: "range",
+          low: this.evaluateBound(type.low),
+          ...(type.high ? { high: this.evaluateBound(type.high) } : { high: Number.MAX_SAFE_INTEGER, isOpen: true }),
+          ...this.symbolicMember("lowBound", type.low),
+          ...this.symbolicMember("highBound", type.high),
+        };
       case "variants":
       case "symmetric":
         return this.#namedType(type.declaration);
@@ -255,7 +274,12 @@ export class Context {
       case "set":
         return { kind: type.kind, of: this.concrete(type.of) };
       case "seq":
-        return { kind: "seq", of: this.concrete(type.of), max: type.max && this.evaluateBound(type.max) };
+        return {
+          kind: "seq",
+          of: this.concrete(type.of),
+          max: type.max && this.evaluateBound(type.max),
+          ...this.symbolicMember("maxBound", type.max),
+        };
       case "function":
         return { kind: "function", key: this.concrete(type.key), value: this.concrete(type.value) };
       case "unknown":
@@ -272,7 +296,12 @@ export class Context {
   #declarationType(declaration: ast.TypeDeclaration): ir.Type {
     const { definition, name } = declaration;
     if (definition.kind === "symmetricType")
-      return { kind: "symmetric", name: name.text, size: this.evaluateBound(definition.size) };
+      return {
+        kind: "symmetric",
+        name: name.text,
+        size: this.evaluateBound(definition.size),
+        ...this.symbolicMember("sizeBound", definition.size),
+      };
     return { kind: "variants", name: name.text, variants: variantsIn(declaration).map((each) => this.#variant(each)) };
   }
 

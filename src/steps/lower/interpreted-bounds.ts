@@ -2,6 +2,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Source } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { boundCycle, boundNotConstant } from "../errors/constants.js";
+import { boundNotArithmetic } from "../errors/proofs.js";
 import { quote } from "../errors/quote-expression.js";
 import { findVariablePart } from "../names/constant-expressions.js";
 import type * as ast from "../syntax/ast.js";
@@ -55,6 +56,8 @@ function interpret(expr: ast.Expr, context: Context, { source, evaluate, modelOf
   const part = partOf(context);
   const value = lowerValue(expr, part);
   const given = refining && givenBy(refining, part.constants);
+  if (context.symbolic !== undefined && (part.usesSymbolic || given?.usesSymbolic))
+    throw new ConstantError(boundNotArithmetic(expr.span, context.symbolic.names));
   if (refining === undefined) for (const constant of part.constantOf.keys()) context.inTypes.add(constant);
   part.constants.push({ name: "", type: INT, value, inTypes: true, span: expr.span });
   const values = evaluate(modelOf(part, source), given);
@@ -92,14 +95,17 @@ function partOf(context: Context): Context {
   return part;
 }
 
-function givenBy(refining: Context, theirs: readonly ir.Constant[]): ir.GivenConstants | undefined {
+type Given = ir.GivenConstants & Pick<Context, "usesSymbolic">;
+
+function givenBy(refining: Context, theirs: readonly ir.Constant[]): Given | undefined {
   const part = partOf(refining);
   const constants = theirs.map((constant) => {
     const { declaration } = asKind(refining.typed.resolved.globals.get(constant.name), "const");
     lowerConstant(declaration, declaration.name, part);
     return mapConstant(declaration.name.span, constant, part);
   });
-  return refining.evaluator && { model: refining.evaluator.modelOf(part, refining.evaluator.source), constants };
+  const { evaluator } = refining;
+  return evaluator && { model: evaluator.modelOf(part, evaluator.source), constants, usesSymbolic: part.usesSymbolic };
 }
 
 /** The types of mappings have the bounds of the abstract spec. */

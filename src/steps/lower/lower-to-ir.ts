@@ -5,7 +5,7 @@ import type { Model } from "../model.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
-import { checkBounds, reportConstantErrors } from "./bounds.js";
+import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
 import { Context, lookUp } from "./context.js";
 import { lowerExpr, lowerTemplate, lowerValue } from "./expressions.js";
 import type { EvaluateConstants } from "./interpreted-bounds.js";
@@ -13,9 +13,10 @@ import { requireSameKeys } from "./maps.js";
 import { lowerComparison, lowerNarration } from "./narration.js";
 import { lowerBinders } from "./patterns.js";
 import { lowerProcess } from "./processes.js";
-import { lowerConstant, lowerStepReference } from "./references.js";
+import { lowerConstant, lowerDefinition, lowerStepReference } from "./references.js";
 import { giveNumbers, lowerRefinement } from "./refinement.js";
 import { lowerBlock } from "./statements.js";
+import { integerConstant, SymbolicConstants } from "./symbolic-constants.js";
 import { assignSlots, lowerChannel, lowerInitialisations, programCounterOf } from "./variables.js";
 
 export interface Lowered {
@@ -26,16 +27,22 @@ export interface Lowered {
 
 /**
  * Lowers a spec with the constants of one of its models. `chosen` is a model declaration of the spec, or undefined for
- * the defaults of the constants.
+ * the defaults of the constants. With `every`, the model is one for proofs: see symbolic-constants.ts.
  */
 export function lowerToIr(
   typed: TypedSpec,
   chosen: ast.ModelDeclaration | undefined,
   source: Source,
   evaluate: EvaluateConstants,
+  every?: readonly string[],
 ): Lowered {
   const modelOf = (part: Context, text: Source): Model => lowerSpec(undefined, text, part, []);
   const context = new Context(typed, valuesOf(typed, chosen), { source, evaluate, modelOf });
+  reportConstantErrors(context, () => {
+    const expected = chosen?.expectations.flatMap((each) => (each.kind === "proved" ? each.every : [])) ?? [];
+    for (const { text, span } of expected) integerConstant(text, typed, span);
+    if (every !== undefined && every.length > 0) context.symbolic = new SymbolicConstants(every, context);
+  });
   checkBounds(context);
   const declared = typed.resolved.spec.declarations;
   for (const declaration of declarationsOf(declared, "const"))
@@ -44,9 +51,28 @@ export function lowerToIr(
   // The type of `1..N` in an expression also has bounds.
   const model = reportConstantErrors(context, () => {
     if (typed.resolved.abstracts.size > 0) giveNumbers(evaluate(lowerSpec(chosen, source, context, [])), context);
-    return lowerSpec(chosen, source, context);
+    const lowered = lowerSpec(chosen, source, context);
+    if (every === undefined) return lowered;
+    lowerUnusedConditions(context);
+    const proof = { every, conditions: context.symbolic?.conditions ?? [] };
+    return { ...lowered, definitions: context.definitions, bindings: context.bindingCount, proof };
   });
   return { model, diagnostics: [...context.diagnostics, ...context.warnings.values()] };
+}
+
+/** A definition of a condition is a hint for the search for lemmas, even if nothing uses it. */
+function lowerUnusedConditions(context: Context): void {
+  const { signature, resolved } = context.typed;
+  for (const [symbol, { parametric, result }] of signature) {
+    if (symbol.kind !== "definition" || result.kind !== "bool" || parametric.length > 0) continue;
+    if (resolved.imported.has(symbol.declaration) || resolved.recursion.has(symbol.declaration)) continue;
+    try {
+      lowerDefinition(symbol, undefined, context);
+    } catch (error) {
+      // The spec is valid without the hint.
+      if (!(error instanceof ConstantError)) throw error;
+    }
+  }
 }
 
 /** Returns the errors in the values of arithmetic bounds, for a spec with other errors. */
@@ -158,7 +184,7 @@ function namedByModels(declared: readonly ast.Declaration[]): ReadonlySet<string
   const models = declarationsOf(declared, "model");
   if (models.length === 0 || models.some(({ expectations }) => expectations.length === 0)) return undefined;
   const claims = models.flatMap(({ expectations }) =>
-    expectations.flatMap((each) => (each.kind === "holds" || each.kind === "fails" ? each.claims : [])),
+    expectations.flatMap((each) => ("claims" in each ? each.claims : [])),
   );
   return new Set(claims.map(({ text }) => text));
 }
@@ -202,12 +228,26 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
           steps: expectation.steps,
           span: claim.span,
         }));
+      case "proved":
+        return [];
       case "deadlock":
         return [{ kind: "deadlock", span }];
       default:
         return [{ kind: expectation.kind, count: expectation.count, span }];
     }
   });
+  const proofs = chosen.expectations
+    .filter((each) => each.kind === "proved")
+    .flatMap(({ claims, every }) =>
+      claims.map(({ text, span }) => ({ claim: text, every: every.map((name) => name.text), span })),
+    );
   const comparison = chosen.comparison && { comparison: lowerComparison(chosen.comparison) };
-  return { name: chosen.name.text, doc: chosen.doc, expectations, ...comparison, span: chosen.span };
+  return {
+    name: chosen.name.text,
+    doc: chosen.doc,
+    expectations,
+    ...(proofs.length > 0 && { proofs }),
+    ...comparison,
+    span: chosen.span,
+  };
 }

@@ -1,9 +1,12 @@
 import * as ir from "../../typed/ir/ir.js";
-import { isSparse, sizeOf } from "../../typed/ir/sizes.js";
+import { mayBeSparse, sizeOf } from "../../typed/ir/sizes.js";
+import { hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
 import { withChildren } from "../../typed/ir/visit.js";
 import { twoKeyTypes } from "../errors/maps.js";
+import { typesDependOnValue } from "../errors/proofs.js";
 import type * as ast from "../syntax/ast.js";
 import type { KeyUse } from "../typing/typed-spec.js";
+import { isSameType } from "./abstract-values.js";
 import { ConstantError } from "./bounds.js";
 import { asKind, type Context } from "./context.js";
 import { lowerExpr, type NodeBase } from "./expressions.js";
@@ -28,7 +31,7 @@ export function emptyMap(node: NodeBase): ir.Expr {
 
 /** Returns `[p in S: e]`. A sparse map that is `none` on a whole type is `[]`, which enumerates nothing. */
 export function functionNode(binders: readonly ir.Binder[], body: ir.Expr, node: NodeBase): ir.Expr {
-  const isEmpty = isSparse(node.type) && isNone(body) && isOverKeys(binders, asKind(node.type, "function").key);
+  const isEmpty = mayBeSparse(node.type) && isNone(body) && isOverKeys(binders, asKind(node.type, "function").key);
   return isEmpty ? emptyMap(node) : { kind: "function", ...node, binders, body };
 }
 
@@ -76,6 +79,11 @@ function keepOwnKeys(expr: ir.ExprNode<"function">): ir.Expr {
   if (!sets.every(isWholeType) || sizeOf(type.key) === Number.POSITIVE_INFINITY) return expr;
   const items = sets.map((set) => asKind(set.type, "set").of);
   const key: ir.Type = (items.length === 1 && items[0]) || { kind: "tuple", items };
+  if ([key, type.key].some(hasSymbolicBound) && !isSameType(key, type.key)) {
+    // A total function keeps its own range unless both ranges are equal, and then either one is right.
+    if (key.kind === "range" && type.value.kind !== "option") return { ...expr, type: { ...type, key } };
+    throw new ConstantError(typesDependOnValue(expr.span));
+  }
   const isMissing = type.value.kind !== "option" && sizeOf(key) < sizeOf(type.key);
   return isMissing || isBeyond(key, type.key) ? { ...expr, type: { ...type, key } } : expr;
 }
@@ -106,8 +114,9 @@ function isOverKeys(binders: readonly ir.Binder[], keys: ir.Type): boolean {
 function isTypeWithin(set: ir.Expr | undefined, keys: ir.Type): boolean {
   if (set === undefined || !isWholeType(set)) return false;
   const { of } = asKind(set.type, "set");
-  if (of.kind === "range") return keys.kind === "range" && keys.low <= of.low && of.high <= keys.high;
-  return JSON.stringify(of) === JSON.stringify(keys);
+  if (of.kind === "range" && ![of, keys].some(hasSymbolicBound))
+    return keys.kind === "range" && keys.low <= of.low && of.high <= keys.high;
+  return isSameType(of, keys);
 }
 
 /** Lowers `[a: 1, b: 2, _: 0]`. The value after `_` makes a function on all keys, which the entries change. */

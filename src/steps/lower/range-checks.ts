@@ -1,5 +1,6 @@
 import * as ir from "../../typed/ir/ir.js";
 import { sizeOf } from "../../typed/ir/sizes.js";
+import { hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
 
 /**
  * True if a value of the expression can never lie outside `type`. If in doubt, false: an unnecessary check costs
@@ -15,7 +16,7 @@ function isLiteralInType(value: boolean | number | null, type: ir.Type): boolean
   if (type.kind === "option") return value === null || isLiteralInType(value, type.of);
   if (typeof value === "boolean") return type.kind === "bool";
   if (value === null) return false;
-  return type.kind === "range" && type.low <= value && value <= type.high;
+  return type.kind === "range" && !hasSymbolicBound(type) && type.low <= value && value <= type.high;
 }
 
 /** True if every value of `from` belongs to `to`, with the ranges of `from` taken as plain ints. */
@@ -67,12 +68,17 @@ export function mayHoldNone(from: ir.Type, to: ir.Type): boolean {
   });
 }
 
+/** Returns the type of a sequence without its `max`, and any other type as it is. */
+export function withoutMax(type: ir.Type): ir.Type {
+  return type.kind === "seq" ? { kind: "seq", of: type.of, max: undefined } : type;
+}
+
 /** Returns the type without its ranges and lengths. Variants and the keys of functions keep theirs. */
 export function withAnyBounds(type: ir.Type): ir.Type {
   if (type.kind === "int" || type.kind === "range") return ir.ALL_INTS;
   if (type.kind === "variants") return type;
   if (type.kind === "function") return { ...type, value: withAnyBounds(type.value) };
-  return ir.mapComponents(type.kind === "seq" ? { ...type, max: undefined } : type, withAnyBounds);
+  return ir.mapComponents(withoutMax(type), withAnyBounds);
 }
 
 /** Returns `from` with its own bounds, and with `none` only where `to` allows it. */

@@ -97,22 +97,32 @@ export function lowerConstant(declaration: ast.ConstDeclaration, at: ast.Node, c
   if (cached !== undefined) return cached;
   return context.whileEvaluating(declaration, at.span, () => {
     const type = context.declaredType(declaration);
-    // The default of a retyped constant has another type, and is never evaluated.
-    const isRetyped = context.typed.resolved.retyped?.has(declaration);
-    const value = isRetyped
-      ? lowerExpr(declaration.value, context)
-      : lowerPart(context.value(declaration), type, context);
-    const constant = { name: declaration.name.text, type, value, inTypes: context.inTypes.has(declaration) };
+    const value = lowerValueOfConstant(declaration, type, context);
+    const constant = { name: declaration.name.text, type, ...value, inTypes: context.inTypes.has(declaration) };
     const index = context.constants.push({ ...constant, span: declaration.span }) - 1;
     context.constantOf.set(declaration, index);
     return index;
   });
 }
 
-export function lowerDefinition(symbol: DefinitionSymbol, use: ast.Expr, context: Context): number {
-  const substitution = context.substitution(use);
+function lowerValueOfConstant(
+  declaration: ast.ConstDeclaration,
+  type: ir.Type,
+  context: Context,
+): Pick<ir.Constant, "value" | "isSymbolic"> {
+  const { symbolic, typed } = context;
+  if (symbolic?.has(declaration, context))
+    return { value: symbolic.sampleOf(declaration, type, context), isSymbolic: true };
+  // The default of a retyped constant has another type, and is never evaluated.
+  if (typed.resolved.retyped?.has(declaration)) return { value: lowerExpr(declaration.value, context) };
+  return { value: lowerPart(context.value(declaration), type, context) };
+}
+
+/** Only a definition that is not generic can be lowered without a use. */
+export function lowerDefinition(symbol: DefinitionSymbol, use: ast.Expr | undefined, context: Context): number {
+  const substitution = context.substitution(use ?? symbol.declaration);
   const key = context.definitionKey(symbol, substitution);
-  const cached = context.recursiveUses.get(use) ?? context.definitionOf.get(key);
+  const cached = (use && context.recursiveUses.get(use)) ?? context.definitionOf.get(key);
   if (cached !== undefined) return cached;
   const members = context.typed.resolved.recursion.get(symbol.declaration);
   if (members !== undefined) {

@@ -4,6 +4,7 @@ import { differentConstant } from "../../typed/ir/constant-errors.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { componentsOf, typeName, withAllInts } from "../../typed/ir/ir.js";
 import { constantOutsideType, differentType } from "../errors/claims.js";
+import { typesDependOnValue } from "../errors/proofs.js";
 import type { Model } from "../model.js";
 import type { ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -63,6 +64,8 @@ function retypeConstants(resolved: ResolvedSpec, context: Context): void {
   }
   for (const each of retyped.keys()) {
     const { span, text } = namesakeOf(each).name;
+    // Whether a constant is retyped depends on its value.
+    if (context.symbolic !== undefined) throw new ConstantError(typesDependOnValue(span));
     if (each.type !== undefined)
       context.warnings.set(span.start, constantOutsideType(span, text, resolved.spec.name.text));
   }

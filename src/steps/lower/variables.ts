@@ -21,7 +21,7 @@ export function assignSlots(
     context.slotOf.set(declaration, variables.length);
     context.channelOf.set(declaration, channel);
     const { key, message } = channelType(declaration, context);
-    const mailbox: ir.Type = { kind: "seq", of: message, max: capacityOf(declaration, context) };
+    const mailbox: ir.Type = { kind: "seq", of: message, ...capacityOf(declaration, context) };
     const type: ir.Type = key === undefined ? mailbox : { kind: "function", key, value: mailbox };
     const { name, doc, span } = declaration;
     variables.push({ name: name.text, doc, role: { kind: "channel", channel }, type, span });
@@ -73,15 +73,15 @@ export function channelType({ name }: ast.ChannelDeclaration, context: Context):
   return { key: key && context.concrete(key), message: context.concrete(message) };
 }
 
-function capacityOf(declaration: ast.ChannelDeclaration, context: Context): number | undefined {
-  return declaration.max === undefined ? undefined : context.evaluateBound(declaration.max);
+function capacityOf({ max }: ast.ChannelDeclaration, context: Context): Pick<ir.Channel, "max" | "maxBound"> {
+  return { max: max && context.evaluateBound(max), ...context.symbolicMember("maxBound", max) };
 }
 
 export function lowerChannel(declaration: ast.ChannelDeclaration, context: Context): ir.Channel {
   const { fifo, lossy, duplicating } = declaration;
   const slot = lookUp(declaration, context.slotOf);
   const max = capacityOf(declaration, context);
-  return { name: declaration.name.text, slot, ...channelType(declaration, context), max, fifo, lossy, duplicating };
+  return { name: declaration.name.text, slot, ...channelType(declaration, context), ...max, fifo, lossy, duplicating };
 }
 
 export function lowerInitialisations(

@@ -136,19 +136,13 @@ function declareSteps(r: NameResolver, context: NameContext, d: ast.ProcessDecla
 
 export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDeclaration): void {
   for (const { name, value } of model.constants) {
-    // `--const` can also name a constant of an indirect import, as reports print it.
-    const symbol = globals.find(name.text) ?? r.globals.get(name.text);
-    if (symbol?.kind === "const") {
-      r.symbolOf.set(name, symbol);
-      r.read.add(symbol);
-    } else if (!r.isAmbiguous(globals.find(name.text))) {
-      r.report(unknownConstant(name, symbol, r.namesOf("const")));
-    }
+    resolveConstantInModel(r, globals, name);
     resolveExpression(r, globalContext(globals), value);
   }
   for (const expectation of model.expectations) {
-    if (expectation.kind !== "holds" && expectation.kind !== "fails") continue;
+    if (!("claims" in expectation)) continue;
     for (const name of expectation.claims) resolveInModel(r, globals, name, "claim");
+    if (expectation.kind === "proved") resolveProved(r, globals, expectation, model);
     if (expectation.kind === "holds")
       for (const name of expectation.within) resolveInModel(r, globals, name, "constraint");
   }
@@ -159,6 +153,30 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
   );
   for (const { name, first } of [...repeatedNames(constants), ...repeatedNames(claims)])
     r.report(listedTwice(name, first.span));
+}
+
+/** A model may expect both that a claim holds and that it is proved, but not that it fails and is proved. */
+function resolveProved(
+  r: NameResolver,
+  globals: Scope,
+  { claims, every }: Extract<ast.Expectation, { kind: "proved" }>,
+  model: ast.ModelDeclaration,
+): void {
+  for (const name of every) resolveConstantInModel(r, globals, name);
+  const failing = model.expectations.flatMap((each) => (each.kind === "fails" ? each.claims : []));
+  const repeated = repeatedNames([...failing, ...claims]).filter(({ name }) => claims.includes(name));
+  for (const { name, first } of [...repeated, ...repeatedNames(every)]) r.report(listedTwice(name, first.span));
+}
+
+function resolveConstantInModel(r: NameResolver, globals: Scope, name: ast.Name): void {
+  // `--const` can also name a constant of an indirect import, as reports print it.
+  const symbol = globals.find(name.text) ?? r.globals.get(name.text);
+  if (symbol?.kind === "const") {
+    r.symbolOf.set(name, symbol);
+    r.read.add(symbol);
+  } else if (!r.isAmbiguous(globals.find(name.text))) {
+    r.report(unknownConstant(name, symbol, r.namesOf("const")));
+  }
 }
 
 function resolveInModel(r: NameResolver, globals: Scope, name: ast.Name, kind: "claim" | "constraint"): void {

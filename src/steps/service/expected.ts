@@ -140,15 +140,18 @@ function expectedInMapping(tokens: readonly Token[]): Expected {
 }
 
 function expectedInModel(before: readonly Token[], isHead: boolean): Expected {
-  const word = before.findLast(({ text }) => ["holds", "fails", "within", "with", "{"].includes(text))?.text;
+  const leading = ["holds", "fails", "proved", "for", "within", "with", "{"];
+  const word = before.findLast(({ text }) => leading.includes(text))?.text;
   const last = before.at(-1)?.text ?? "";
   if (isHead && (last === "with" || last === ",")) return "constant";
   if (isHead) return isValueEnd(before.at(-1)) ? { words: "with" } : "expression";
-  const compared = before.findLastIndex(({ text }) => ["view", "ends", "holds", "fails"].includes(text));
+  const compared = before.findLastIndex(({ text }) => ["view", "ends", "holds", "fails", "proved"].includes(text));
   if (["view", "ends"].includes(before[compared]?.text ?? "") && (compared === before.length - 1 || OPEN.has(last)))
     return "expression";
+  if (last === "for") return { words: "every" };
+  if (word === "for" && (last === "every" || last === ",")) return "constant";
   if (last === "," || last === word) {
-    if (word === "holds" || word === "fails") return "claim";
+    if (word === "holds" || word === "fails" || word === "proved") return "claim";
     if (word === "within") return last === "," ? "claim" : "constraint";
   }
   return last === "and" ? "constraint" : "expectation";

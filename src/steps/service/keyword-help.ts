@@ -49,6 +49,8 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["from", "`from` names the mailbox of a `receive`, or the file of a `refines`."],
   ["model", "`model m with N = 3 { … }` chooses constants, and states the expected result."],
   ["holds", "`holds A, B`: the model expects these claims to hold."],
+  ["proved", "`proved A, B`: the model expects that `everystep prove` proves A and B by induction."],
+  ["every", "`proved A for every N`: the proof covers each value of the constant N that the assumptions allow."],
   ["fails", "`fails A in 7 steps`: the model expects A to fail, with a shortest counterexample of 7 steps."],
   ["within", "`holds A within C`: the model expects A to hold in the search that the constraint C bounds."],
   ["deadlock", "The model expects a deadlock: a state without an enabled step, in which the system may not stop."],

@@ -45,7 +45,7 @@ export const WORDS: ReadonlySet<string> = new Set(
   (
     "spec const assume type var init def strongly fair action process fairness weak strong channel fifo lossy " +
     "duplicating max invariant inductive step property reachable possible constraint show refines from model holds " +
-    "fails within deadlock states steps depth seq symmetric at to always taken narration"
+    "fails proved within deadlock states steps depth seq symmetric at to always taken narration"
   ).split(" "),
 );
 
@@ -77,6 +77,7 @@ function typeOf({ kind, text }: Token, before: string | undefined, after: string
       if (before === ".") return "property";
       if (isReserved(text)) return "keyword";
       if (text === "as" && before?.startsWith('"')) return "keyword";
+      if (text === "every" && before === "for") return "keyword";
       if (BEFORE_STRINGS.includes(text) && after?.startsWith('"')) return "keyword";
       if (after === ":" && before !== "done" && before !== "fairness") return "property";
       return WORDS.has(text) || (["view", "ends"].includes(text) && !DECLARING.has(before ?? ""))

@@ -257,6 +257,8 @@ export type Expectation =
       readonly claims: readonly Name[];
       readonly steps: number | undefined;
     }
+  /** `proved I, J`, `proved I for every N, M`. */
+  | { readonly kind: "proved"; readonly span: Span; readonly claims: readonly Name[]; readonly every: readonly Name[] }
   | { readonly kind: "deadlock"; readonly span: Span }
   | { readonly kind: "states" | "steps" | "depth"; readonly span: Span; readonly count: number };
 

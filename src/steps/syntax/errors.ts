@@ -289,7 +289,7 @@ export function unknownExpectation(span: Span, word: string, suggestion: string 
   return error("E0146", span, `${quote(word)} is not a result that a model can expect`, {
     hint:
       didYouMean(suggestion, word) ??
-      "a model expects `holds I`, `fails I`, `deadlock`, `states 42`, `steps 99`, `depth 7`",
+      "a model expects `holds I`, `fails I`, `proved I`, `deadlock`, `states 42`, `steps 99`, `depth 7`",
   });
 }
 
@@ -352,7 +352,7 @@ export function missing(span: Span, what: string, where: string): Diagnostic {
 
 /** `sign`: the token directly before the gap. */
 export function missingAfter({ end }: Span, sign: string): Diagnostic {
-  const isName = ["goto", "to", "from", "holds", "fails", "within", "at"].includes(sign);
+  const isName = ["goto", "to", "from", "holds", "fails", "proved", "within", "at"].includes(sign);
   return error("E0114", { start: end, end }, `a ${isName ? "name" : "value"} is missing after ${quote(sign)}`);
 }
 

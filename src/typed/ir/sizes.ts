@@ -1,4 +1,5 @@
 import { componentsOf, MAX_DENSE_KEYS, type Type } from "../../engine/types.js";
+import { hasSymbolicBound } from "./symbolic-bounds.js";
 
 const sizes = new WeakMap<Type, number>();
 
@@ -53,4 +54,9 @@ function sizeOfAll(types: readonly Type[]): number {
 export function isSparse(type: Type): boolean {
   if (type.kind !== "function" || type.value.kind !== "option" || type.isDense) return false;
   return sizeOf(type.key) > MAX_DENSE_KEYS;
+}
+
+/** True if the type is sparse, or may be so for other values of the symbolic constants. */
+export function mayBeSparse(type: Type): boolean {
+  return isSparse(type) || (type.kind === "function" && type.value.kind === "option" && hasSymbolicBound(type.key));
 }

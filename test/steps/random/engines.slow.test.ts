@@ -43,9 +43,11 @@ test(`${title} (seed ${SEED}) come out the same from both engines`, {
 });
 
 /** Rules without a meaning of their own, and refinement, which test/check/temporal/refinement.test.ts covers. */
-// imports.test.ts splits random specs into two files. No search reads a `narration` or a `compare`.
+// imports.test.ts splits random specs into two files. No search reads a `narration`, a `compare` or a `proved`.
 const NOT_DRAWN =
   /^(Import|Narrat|Compar|qualified|Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
+
+const OF_PROOFS = /^(Expectation_proved|Every)$/;
 
 /** Rules that only look ahead, and so are in no tree. */
 const LOOKAHEAD =
@@ -56,7 +58,7 @@ const DRAWN_ELSEWHERE = /^(AtomType_open|Bracket_map|PatternParameter)$/;
 
 test("random specs use every rule of the grammar", () => {
   const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));
-  const excused = [NOT_DRAWN, LOOKAHEAD, DRAWN_ELSEWHERE];
+  const excused = [NOT_DRAWN, OF_PROOFS, LOOKAHEAD, DRAWN_ELSEWHERE];
   expect(unusedRules(specs).filter((rule) => !excused.some((rules) => rules.test(rule)))).toEqual([]);
 });
 

@@ -139,6 +139,10 @@ function expectationOf(form: Node): Expectation {
       return { kind: "fails", claims: [nameOf(form.child(1))], steps: Number(form.child(3).sourceString), span };
     case "Expectation_fails":
       return { kind: "fails", claims: listOf(form.child(1)).map(nameOf), steps: undefined, span };
+    case "Expectation_proved": {
+      const every = form.child(2).children.flatMap((each) => listOf(each.child(2)).map(nameOf));
+      return { kind: "proved", claims: listOf(form.child(1)).map(nameOf), every, span };
+    }
     case "Expectation_deadlock":
       return { kind: "deadlock", span };
     default: {

@@ -187,6 +187,7 @@ function modelDoc({ name, constants, expectations, comparison, span }: ModelDecl
 function expectationDoc(expectation: Expectation, ctx: PrintContext): Doc {
   switch (expectation.kind) {
     case "holds":
+    case "proved":
     case "fails": {
       const claims = commaSeparated(expectation.claims, ctx, ({ text }) => text);
       return [expectation.kind, " ", claims, qualification(expectation)];
@@ -200,7 +201,11 @@ function expectationDoc(expectation: Expectation, ctx: PrintContext): Doc {
   }
 }
 
-function qualification(expectation: Extract<Expectation, { kind: "holds" | "fails" }>): Doc {
+function qualification(expectation: Extract<Expectation, { kind: "holds" | "fails" | "proved" }>): Doc {
+  if (expectation.kind === "proved") {
+    const { every } = expectation;
+    return every.length === 0 ? "" : ` for every ${every.map(({ text }) => text).join(", ")}`;
+  }
   if (expectation.kind === "holds") {
     const { within } = expectation;
     return within.length === 0 ? "" : ` within ${within.map(({ text }) => text).join(" and ")}`;

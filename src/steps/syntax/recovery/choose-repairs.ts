@@ -243,7 +243,7 @@ const PLACEHOLDER_LINES: Readonly<Record<string, readonly string[]>> = {
 
 const SIGNS_BEFORE_VALUES = (
   ":= = == != < <= > >= + - ++ * \\ .. => <=> ~> and or not in union intersect div mod when if while goto to from " +
-  "holds fails within at"
+  "holds fails proved within at"
 ).split(" ");
 
 /** An incomplete line: the sign after which it ends, and placeholder lines to replace it. */

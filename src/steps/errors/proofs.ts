@@ -1,0 +1,38 @@
+import { type Diagnostic, error } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
+
+/* E131x: constants that a proof cannot leave symbolic. */
+
+const FIXED_SIZE = "or prove the claim for fixed constants";
+
+/** `integers`: the names of the integer constants of the spec. */
+export function notIntegerConstant(span: Span, name: string, integers: readonly string[]): Diagnostic {
+  const names = integers.map((each) => `\`${each}\``).join(", ");
+  return error("E1310", span, `a proof for every \`${name}\` needs an integer constant of that name`, {
+    hint: names === "" ? "the spec has no integer constants" : `the spec has ${names}`,
+  });
+}
+
+export function boundNotArithmetic(span: Span, every: readonly string[]): Diagnostic {
+  return error("E1311", span, `a proof for every ${every.join(", ")} cannot use this expression in a bound`, {
+    hint: `use \`+\`, \`-\`, \`*\`, \`min\`, \`max\`, and \`div\` or \`mod\` by a fixed number, ${FIXED_SIZE}`,
+  });
+}
+
+export function typesDependOnValue(span: Span): Diagnostic {
+  return error("E1312", span, "the types that meet here may not agree for every value of the constants", {
+    hint: `write the same bounds in both types, ${FIXED_SIZE}`,
+  });
+}
+
+/** Rewords an error about two types that differ only in their symbolic bounds: it would print equal numbers. */
+export function asErrorOfProof(found: Diagnostic): Diagnostic {
+  if (found.code.startsWith("E131") || found.span === undefined) return found;
+  return { ...found, ...typesDependOnValue(found.span) };
+}
+
+export function meaningDependsOnValue(span: Span, every: readonly string[]): Diagnostic {
+  return error("E1312", span, `this part of the spec is not compiled in the same way for every ${every.join(", ")}`, {
+    hint: "prove the claim for fixed constants",
+  });
+}
