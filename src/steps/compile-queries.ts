@@ -62,7 +62,7 @@ export function compileQueries(model: Model, texts: readonly string[], evaluate:
   const resolved = resolveWithShows({ ...spec, declarations, original: spec.original ?? own }, queries, resolve);
   const typed = inferTypes(resolved.resolved);
   const found = [...resolved.diagnostics, ...typed.diagnostics].filter(isError);
-  const lowered = found.length > 0 ? undefined : lowerToIr(typed.typed, bare, source, evaluate);
+  const lowered = found.length > 0 ? undefined : lowerToIr(typed.typed, bare, source, evaluate, model.proof?.every);
   if (lowered?.model === undefined) {
     const all = [...found, ...(lowered?.diagnostics ?? [])];
     return { model: undefined, expressions: [], diagnostics: all.map((each) => inQuery(each, source)) };

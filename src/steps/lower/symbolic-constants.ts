@@ -11,9 +11,9 @@ import { asKind, type Context, lookUp } from "./context.js";
 
 /*
  * A model for a proof stands for all values of its symbolic constants. Type inference never reads a value, and lowering
- * folds no constant and unrolls no loop. So values enter only through the bounds of types, which keep their expressions.
- * Types are cached and compared with these, so `1..N` is never `1..3`. Code that decides by the number in a bound must
- * give a result that is right for all values, or refuse. compare-sizes.ts looks for code that does neither.
+ * folds no constant and unrolls no loop. So values enter only through the bounds of types, which keep their
+ * expressions. Types are cached and compared with these, so `1..N` is never `1..3`. Code that decides by the number in
+ * a bound must be right for all values, or refuse. compare-sizes.ts looks for code that does neither.
  */
 
 const ARITHMETIC: readonly BoundOperator[] = ["+", "-", "*", "div", "mod"];
