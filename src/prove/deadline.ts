@@ -15,6 +15,11 @@ export class Deadline {
     return this.secondsLeft === 0;
   }
 
+  /** The limits of a query that may take all the time left. */
+  get limits(): { readonly milliseconds: number } {
+    return { milliseconds: Math.min(2 ** 31 - 1, Math.floor(1000 * this.secondsLeft) + 1) };
+  }
+
   /** Returns the deadline of a part of the work, which gets a fraction of the time left. */
   share(fraction: number, maxSeconds = Number.POSITIVE_INFINITY): Deadline {
     return new Deadline(Math.min(fraction * this.secondsLeft, maxSeconds));

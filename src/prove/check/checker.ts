@@ -1,0 +1,92 @@
+import { cached } from "../../base/cached.js";
+import type { Model } from "../../steps/model.js";
+import { encode } from "../encode/encode.js";
+import { Unencodable } from "../encode/system.js";
+import type { Problem } from "../problem.js";
+import type { ProofVerdict } from "../result.js";
+import type { Solver } from "../solver/session.js";
+import { assumptionsOf, type Sizes } from "./every.js";
+import { type FixedSize, grantProved } from "./grant-proved.js";
+import { type Effort, type Failure, Induction } from "./induction.js";
+import { type Goal, Obligations } from "./obligations.js";
+
+export interface CheckerOptions {
+  /** Present in a proof for every value of a constant. */
+  readonly sizes?: Sizes | undefined;
+  readonly smt?: boolean | undefined;
+}
+
+export interface Attempt {
+  readonly induction: Induction;
+  readonly failures: ReadonlyMap<Goal, Failure>;
+  /** The claims without a failure. */
+  readonly claims: readonly number[];
+}
+
+/** The lengths that are tried for a sequence without `max`. */
+const FIRST_ROOM = 4;
+const MORE_ROOM = [8, 16, 32];
+
+/** Checks the claims of one text by induction. It neither adds lemmas nor searches for violations. */
+export class Checker {
+  readonly #model: Model;
+  readonly #inductions = new Map<string, Induction>();
+
+  constructor(
+    readonly problem: Problem,
+    private readonly solver: Solver,
+    private readonly options: CheckerOptions = {},
+  ) {
+    this.#model = options.sizes ? problem.modelForEvery(options.sizes.range.name) : problem.model;
+  }
+
+  /**
+   * Finds the largest inductive subset of some claims.
+   *
+   * @throws Unencodable if the initial states or a step cannot be encoded
+   */
+  attempt(claims: readonly number[], effort: Effort): Attempt {
+    const attemptWith = (room: number): Attempt => {
+      const induction = this.induction(room);
+      const failures = induction.failuresAmong(claims, effort);
+      return { induction, failures, claims: claims.filter((claim) => !failures.has(claim)) };
+    };
+    const first = attemptWith(FIRST_ROOM);
+    if (first.failures.get("room")?.kind !== "broken") return first;
+    const growth = effort.deadline.share(0.25, effort.querySeconds / 4);
+    try {
+      for (const room of MORE_ROOM) {
+        const next = attemptWith(room);
+        if (!next.failures.has("room")) return next;
+        if (growth.isOver) break;
+      }
+    } catch (error) {
+      if (!(error instanceof Unencodable)) throw error;
+    }
+    return first;
+  }
+
+  /** Returns the verdict on the claims that an attempt has left, and on the absence of errors. */
+  conclude({ induction, claims }: Attempt, effort: Effort): ProofVerdict {
+    const { sizes } = this.options;
+    if (!sizes || !induction.isDischarged(claims)) return grantProved(induction, claims, [], effort.deadline);
+    const fixed = sizes.confirming.map((size): FixedSize => {
+      const problem = this.problem.withConstant(sizes.range.name, size);
+      const atSize = this.induction(induction.obligations.system.room, size);
+      atSize.failuresAmong(claims, effort);
+      return { size, model: problem.model, symbolic: problem.modelForEvery(sizes.range.name), induction: atSize };
+    });
+    return grantProved(induction, claims, fixed, effort.deadline);
+  }
+
+  /** `size`: a value for the symbolic constant. */
+  induction(room: number, size?: number): Induction {
+    return cached(this.#inductions, `${room} ${size}`, () => {
+      const range = this.options.sizes?.range;
+      const isFixed = range !== undefined && size !== undefined;
+      const system = encode(isFixed ? this.problem.withConstant(range.name, size).model : this.#model, { room });
+      const assumptions = range && !isFixed ? assumptionsOf(system, range) : system.assumptions;
+      return new Induction(new Obligations(system, assumptions), this.solver, this.options.smt && !isFixed);
+    });
+  }
+}

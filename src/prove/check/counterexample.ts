@@ -1,0 +1,144 @@
+import { present } from "../../base/present.js";
+import { traceOf } from "../../check/outcome/trace.js";
+import type { Fault } from "../../engine/transition-system.js";
+import { type InterpretedEngine, interpret } from "../../steps/engine.js";
+import { withTree } from "../../steps/model.js";
+import { State } from "../../typed/interpreter/semantics/frame.js";
+import type { Deadline } from "../deadline.js";
+import type { SymbolicState, Valuation } from "../encode/system.js";
+import type { CounterexampleToInduction } from "../result.js";
+import { type Session, type Solution, withSession } from "../solver/session.js";
+import { all, and, constant, eq, nodesOf, not, type Term } from "../terms/term.js";
+import type { Induction } from "./induction.js";
+import { type Goal, isInvariant, type Obligation } from "./obligations.js";
+import { smallSolution } from "./small-values.js";
+
+type Counterexample = Omit<CounterexampleToInduction, "size">;
+
+interface Search {
+  /** Has no symbolic constant. */
+  readonly induction: Induction;
+  readonly goal: Goal;
+  readonly deadline: Deadline;
+}
+
+/**
+ * Returns a step that breaks a goal, out of a state that satisfies the invariants among `assumed`. Returns undefined if
+ * the interpreter confirms none in time.
+ */
+export function findCounterexample(search: Search, assumed: readonly number[]): Counterexample | undefined {
+  const { induction, goal, deadline } = search;
+  const { obligations, solver } = induction;
+  const hypotheses = assumed.filter((claim) => isInvariant(claim, obligations.system.model));
+  const given = and(
+    obligations.assumptions,
+    obligations.before.wellFormed,
+    ...hypotheses.map((claim) => obligations.hypothesis(claim)),
+  );
+  return withSession(solver, (session) => {
+    session.assert(given);
+    for (const obligation of obligations.of(goal)) {
+      if (obligation.step === undefined || induction.isSettled(obligation, assumed) || deadline.isOver) continue;
+      const found = session.scoped(() => counterexampleTo(obligation, given, session, search));
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  });
+}
+
+function counterexampleTo(obligation: Obligation, given: Term, session: Session, search: Search) {
+  const { system, before } = search.induction.obligations;
+  const { next, guard } = present(obligation.step);
+  const formula = and(given, obligation.violation, search.goal === "errors" || guard);
+  session.assert(formula);
+  const answer = session.check([], search.deadline.share(0.5).limits);
+  if (answer.kind !== "sat") return undefined;
+  const engine = interpret(withTree(system.model), typeof search.goal === "number" ? [search.goal] : []);
+  for (const solution of [smallSolution(session, formula, search.deadline.share(0.5)), answer.solution]) {
+    if (solution === undefined) continue;
+    const decode = (state: SymbolicState) => new State(system.decodeState(state, valuationOf(solution, formula)));
+    try {
+      const state = decode(before);
+      const replayed = replay(engine, state, () => decode(next), obligation, search);
+      if (replayed) return { ...replayed, relevant: relevantSlots(state, solution, obligation, search) };
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+    }
+  }
+  return undefined;
+}
+
+function valuationOf(solution: Solution, formula: Term): Valuation {
+  const symbols = new Set(nodesOf([formula]).flatMap(({ symbol }) => symbol ?? []));
+  const keys = [...symbols].flatMap((symbol) => solution.entries(symbol)).flatMap((entry) => entry.keys);
+  return {
+    evaluate: (term) => {
+      const value = solution.value(term);
+      return typeof value === "boolean" ? value : BigInt(value);
+    },
+    integers: [...new Set(keys.map(BigInt))],
+  };
+}
+
+/** Looks for a branch of the obligation's transition that breaks the goal. `expected` is the solver's successor. */
+function replay(
+  engine: InterpretedEngine,
+  state: State,
+  expected: () => State,
+  { step }: Obligation,
+  { goal, deadline }: Search,
+): Omit<Counterexample, "relevant"> | undefined {
+  const { system } = engine;
+  if (system.invariants > 0 && system.invariant(0, state) !== true) return undefined;
+  const successor = goal === "errors" ? undefined : expected();
+  const isBreaking = (next: State): boolean => {
+    if (system.invariants > 0) return system.invariant(0, next) !== true;
+    if (system.stepInvariants > 0) return !next.equals(state) && system.stepInvariant(0, state, next) !== true;
+    return successor?.equals(next) ?? false;
+  };
+  const ends: { branch: number; next?: State; fault?: Fault }[] = [];
+  let branch = -1;
+  system.successors(state, {
+    step: (next, transition) => {
+      branch += 1;
+      if (transition !== step?.transition || !isBreaking(next)) return !deadline.isOver;
+      ends.push({ branch, next });
+      return !successor?.equals(next) && !deadline.isOver;
+    },
+    fault: (fault, transition) => {
+      branch += 1;
+      if (goal !== "errors" || transition !== step?.transition) return !deadline.isOver;
+      ends.push({ branch, fault });
+      return false;
+    },
+  });
+  const end = ends.at(-1);
+  if (end === undefined) return undefined;
+  const { next, fault } = end;
+  const path = [{ state, branch: 0 }, ...(next ? [{ state: next, branch: end.branch }] : [])];
+  const isFalse = next !== undefined && system.invariants > 0 && system.invariant(0, next) === false;
+  return {
+    trace: { ...traceOf(engine, path), arbitrary: true },
+    why: isFalse ? engine.explain(present(engine.invariants[0]), next) : undefined,
+    error: fault && { fault, step: engine.describeStep(state, end.branch) },
+  };
+}
+
+/** Returns a minimal set of variables whose values, with the choices of the step, force the violation. */
+function relevantSlots(state: State, solution: Solution, { step, violation }: Obligation, search: Search): number[] {
+  const { system, before } = search.induction.obligations;
+  const pins = state.values.map((value, slot) => system.equal(present(before.values[slot]), system.lift(value)));
+  const choices = present(step).choices.map(
+    ({ term }) => term === undefined || eq(term, constant(solution.value(term))),
+  );
+  return withSession(search.induction.solver, (session) => {
+    session.assert(and(before.wellFormed, all(choices), not(violation)));
+    let slots = [...pins.keys()];
+    for (const slot of pins.keys()) {
+      const others = slots.filter((each) => each !== slot);
+      const pinned = pins.filter((_, each) => others.includes(each));
+      if (session.check(pinned, { ...search.deadline.limits, confirm: false }).kind === "unsat") slots = others;
+    }
+    return slots;
+  });
+}

@@ -1,0 +1,54 @@
+import { differenceOfSizes } from "../../steps/compare-sizes.js";
+import type { Model } from "../../steps/model.js";
+import type { Deadline } from "../deadline.js";
+import { findDifference } from "../guard/compare.js";
+import type { ProofVerdict } from "../result.js";
+import { withSession } from "../solver/session.js";
+import type { Induction } from "./induction.js";
+
+/** The spec at one value of the symbolic constant. */
+export interface FixedSize {
+  readonly size: number;
+  readonly model: Model;
+  /** Compiled with this value as the sample of the symbolic constant. */
+  readonly symbolic: Model;
+  readonly induction: Induction;
+}
+
+/**
+ * Returns the verdict on some claims and on the absence of errors. No other function makes the verdict `proved`.
+ *
+ * @param sizes empty exactly if no constant is symbolic
+ */
+export function grantProved(
+  induction: Induction,
+  claims: readonly number[],
+  sizes: readonly FixedSize[],
+  deadline: Deadline,
+): ProofVerdict {
+  const { system } = induction.obligations;
+  const withheld = (reason: string): ProofVerdict => ({ status: "undecided", reason });
+  if (!induction.isDischarged(claims)) return withheld("an obligation is open");
+  if (system.constants.size > 0 && sizes.length === 0) return withheld("no fixed size confirms the proof");
+  const start = whyNoStart(induction, deadline);
+  if (start !== undefined) return withheld(start);
+  for (const fixed of sizes) {
+    const { reason } = grantProved(fixed.induction, claims, [], deadline);
+    const doubt = reason ?? findDifference(system, claims, fixed);
+    if (doubt !== undefined) return withheld(`for ${[...system.constants.keys()]} = ${fixed.size}, ${doubt}`);
+  }
+  const difference =
+    sizes.length === 0
+      ? findDifference(system, claims)
+      : differenceOfSizes(sizes.map((each) => each.symbolic))?.message;
+  return difference === undefined ? { status: "proved" } : withheld(difference);
+}
+
+/** Rules out an empty proof. With a symbolic constant, the fixed sizes show that there are initial states. */
+function whyNoStart({ obligations, solver }: Induction, deadline: Deadline): string | undefined {
+  const { system, assumptions, initial } = obligations;
+  const formulas = [assumptions, system.constants.size > 0 || initial.guard];
+  const answer = withSession(solver, (session) => session.check(formulas, deadline.limits));
+  if (answer.kind === "sat" && answer.isReal) return undefined;
+  return answer.kind === "unsat" ? "the spec has no initial state" : "the solver found no initial state";
+}

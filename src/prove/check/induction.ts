@@ -1,0 +1,146 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Deadline } from "../deadline.js";
+import { Unencodable } from "../encode/system.js";
+import { type Session, type Solver, withSession } from "../solver/session.js";
+import { and, type Term } from "../terms/term.js";
+import { type Goal, isInvariant, type Obligation, type Obligations } from "./obligations.js";
+import { leastValue } from "./small-values.js";
+
+/*
+ * Finds the largest inductive subset of some claims, as in Houdini (Flanagan and Leino, FME 2001): assume all, drop
+ * one that a step breaks, and repeat. An answer counts only while all hypotheses of its query remain. Unsat cores only
+ * say which invariants a proof uses.
+ */
+
+export type Failure =
+  /** `size`: the least value of the symbolic constant in a counterexample. */
+  | { readonly kind: "broken"; readonly obligation: Obligation; readonly size: number | undefined }
+  | { readonly kind: "unknown"; readonly obligation: Obligation }
+  | { readonly kind: "refused"; readonly diagnostic: Diagnostic };
+
+export interface Effort {
+  readonly deadline: Deadline;
+  /** The limit of one query, so that a hard claim leaves time for the others. */
+  readonly querySeconds: number;
+}
+
+interface Query {
+  readonly isUnsat: boolean;
+  readonly hypotheses: readonly number[];
+  readonly core: readonly number[];
+  readonly script: string | undefined;
+}
+
+export function goalsOf(claims: readonly number[]): readonly Goal[] {
+  return ["room", "errors", ...claims];
+}
+
+export class Induction {
+  readonly #queries = new Map<Obligation, Query[]>();
+
+  constructor(
+    readonly obligations: Obligations,
+    readonly solver: Solver,
+    private readonly keepsScripts = false,
+  ) {}
+
+  /** Returns the goals that have to be dropped. It stops at `errors` or `room`, without which nothing is proved. */
+  failuresAmong(claims: readonly number[], effort: Effort): ReadonlyMap<Goal, Failure> {
+    const failures = this.#refusalsAmong(claims);
+    while (!failures.has("errors") && !failures.has("room")) {
+      const left = claims.filter((claim) => !failures.has(claim));
+      const failure = this.#firstFailure(left, effort);
+      if (failure === undefined) break;
+      failures.set(...failure);
+    }
+    return failures;
+  }
+
+  /** True if the solver has answered `unsat` to all obligations, with no hypotheses but these claims. */
+  isDischarged(claims: readonly number[]): boolean {
+    return this.#obligationsOf(claims).every((each) => this.isSettled(each, claims));
+  }
+
+  isSettled(obligation: Obligation, claims: readonly number[]): boolean {
+    return this.#proofOf(obligation, claims) !== undefined;
+  }
+
+  /** Returns the other invariants that the proof of a goal needs, directly or not. */
+  usedBy(goal: Goal, claims: readonly number[]): readonly number[] {
+    const used = new Set<Goal>([goal, "room"]);
+    for (const user of used)
+      for (const obligation of this.obligations.of(user))
+        for (const claim of this.#proofOf(obligation, claims)?.core ?? []) used.add(claim);
+    return claims.filter((claim) => claim !== goal && used.has(claim));
+  }
+
+  /** Returns the queries about some goals in SMT-LIB: those that prove them from `claims`, or else the latest ones. */
+  scriptsOf(goals: readonly Goal[], claims: readonly number[]): readonly string[] {
+    return goals
+      .flatMap((goal) => this.obligations.of(goal))
+      .flatMap((obligation) => {
+        const query = this.#proofOf(obligation, claims) ?? this.#queries.get(obligation)?.at(-1);
+        return query?.script ? `; ${obligation.title}${query.isUnsat ? "" : " (open)"}\n${query.script.trim()}\n` : [];
+      });
+  }
+
+  #obligationsOf(claims: readonly number[]): readonly Obligation[] {
+    return goalsOf(claims).flatMap((goal) => this.obligations.of(goal));
+  }
+
+  #proofOf(obligation: Obligation, claims: readonly number[]): Query | undefined {
+    if (obligation.violation === false) return { isUnsat: true, hypotheses: [], core: [], script: undefined };
+    const queries = this.#queries.get(obligation) ?? [];
+    return queries.find(({ isUnsat, hypotheses }) => isUnsat && hypotheses.every((each) => claims.includes(each)));
+  }
+
+  #refusalsAmong(claims: readonly number[]): Map<Goal, Failure> {
+    const refusals = new Map<Goal, Failure>();
+    for (const claim of claims) {
+      try {
+        if (isInvariant(claim, this.obligations.system.model)) this.obligations.hypothesis(claim);
+        this.obligations.of(claim);
+      } catch (error) {
+        if (!(error instanceof Unencodable)) throw error;
+        refusals.set(claim, { kind: "refused", diagnostic: error.diagnostic });
+      }
+    }
+    return refusals;
+  }
+
+  #firstFailure(claims: readonly number[], effort: Effort): readonly [Goal, Failure] | undefined {
+    const { system, assumptions, before } = this.obligations;
+    const check = (isBase: boolean) => (session: Session) => {
+      const hypotheses = isBase ? [] : claims.filter((claim) => isInvariant(claim, system.model));
+      session.assert(and(assumptions, isBase || before.wellFormed));
+      for (const goal of goalsOf(claims)) {
+        for (const obligation of this.obligations.of(goal)) {
+          if (isBase !== (obligation.step === undefined) || this.isSettled(obligation, claims)) continue;
+          const failure = this.#ask(session, obligation, hypotheses, effort);
+          if (failure !== undefined) return [goal, failure] as const;
+        }
+      }
+      return undefined;
+    };
+    return withSession(this.solver, check(true)) ?? withSession(this.solver, check(false));
+  }
+
+  #ask(session: Session, obligation: Obligation, hypotheses: readonly number[], effort: Effort): Failure | undefined {
+    if (effort.deadline.isOver) return { kind: "unknown", obligation };
+    const termOf = (claim: number): Term => this.obligations.hypothesis(claim);
+    const formulas = [...hypotheses.map(termOf), obligation.violation];
+    const answer = session.check(formulas, effort.deadline.share(0.5, effort.querySeconds).limits);
+    const isUnsat = answer.kind === "unsat";
+    const core = hypotheses.filter((claim) => isUnsat && answer.core.includes(termOf(claim)));
+    const script = this.keepsScripts ? session.script(formulas) : undefined;
+    this.#queries.set(obligation, [...(this.#queries.get(obligation) ?? []), { isUnsat, hypotheses, core, script }]);
+    if (isUnsat) return undefined;
+    if (answer.kind === "unknown") return { kind: "unknown", obligation };
+    const [constant] = this.obligations.system.constants.values();
+    const size =
+      constant === undefined
+        ? undefined
+        : leastValue(session, formulas, constant, answer.solution, effort.deadline.share(0.1, 1));
+    return { kind: "broken", obligation, size };
+  }
+}

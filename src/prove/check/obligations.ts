@@ -1,0 +1,79 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import type { Model } from "../../typed/ir/ir.js";
+import type { Branches, FreshState, SymbolicStep, System } from "../encode/system.js";
+import { and, not, some, type Term } from "../terms/term.js";
+
+/**
+ * An index into `Model.claims`, or one of the two goals of every proof: no step ends in an error, and no sequence
+ * exceeds the room of the encoding.
+ */
+export type Goal = number | "errors" | "room";
+
+export interface Obligation {
+  readonly title: string;
+  /** Undefined for the base case, which may assume nothing about a state. */
+  readonly step: SymbolicStep | undefined;
+  /** Must have no solution. */
+  readonly violation: Term;
+}
+
+/** True for the claims about single states. Only these can be hypotheses of an inductive step. */
+export function isInvariant(claim: number, { claims }: Model): boolean {
+  return ["invariant", "inductive invariant"].includes(present(claims[claim]).kind);
+}
+
+export function isProvable(claim: number, model: Model): boolean {
+  return isInvariant(claim, model) || ["step invariant", "step refines"].includes(present(model.claims[claim]).kind);
+}
+
+/** The formulas of a proof by induction. The constructor and the methods may throw `Unencodable`. */
+export class Obligations {
+  readonly initial: Branches;
+  /** The arbitrary state in which each step starts. */
+  readonly before: FreshState;
+  readonly #steps: readonly SymbolicStep[];
+  readonly #hypotheses = new Map<number, Term>();
+  readonly #byGoal = new Map<Goal, readonly Obligation[]>();
+
+  /** `assumptions`: all that is known about the constants. */
+  constructor(
+    readonly system: System,
+    readonly assumptions: Term,
+  ) {
+    this.initial = system.initial();
+    this.before = system.freshState("before");
+    this.#steps = system.steps(this.before);
+  }
+
+  hypothesis(invariant: number): Term {
+    return cached(this.#hypotheses, invariant, () => this.system.claim(invariant, this.before).holds);
+  }
+
+  /** The obligations of a claim cover only the branches without a fault. `errors` and `room` exclude the others. */
+  of(goal: Goal): readonly Obligation[] {
+    return cached(this.#byGoal, goal, () =>
+      [undefined, ...this.#steps].map((step) => ({
+        title: `${this.#titleOf(goal)}: ${step?.name ?? "initial states"}`,
+        step,
+        violation: this.#violation(goal, step),
+      })),
+    );
+  }
+
+  #violation(goal: Goal, step: SymbolicStep | undefined): Term {
+    const { system } = this;
+    const { faults, unblocked, next } = step ?? this.initial;
+    if (typeof goal !== "number")
+      return some(faults.filter(({ kind }) => (kind === "room") === (goal === "room")).map((each) => each.condition));
+    if (step === undefined && system.model.claims[goal]?.kind === "step invariant") return false;
+    const isAboutState = step === undefined || isInvariant(goal, system.model);
+    const { holds } = isAboutState ? system.claim(goal, next) : system.claim(goal, this.before, next);
+    return and(unblocked, not(holds));
+  }
+
+  #titleOf(goal: Goal): string {
+    if (typeof goal === "number") return present(this.system.model.claims[goal]).name;
+    return goal === "errors" ? "no error" : "enough room";
+  }
+}

@@ -1,0 +1,15 @@
+import { ProofRefused } from "./problem.js";
+
+function refusal(code: string, message: string, hint: string): ProofRefused {
+  return new ProofRefused([{ code, severity: "error", message, notes: [], hint }]);
+}
+
+export function unprovableClaim(name: string): ProofRefused {
+  const message = `\`${name}\` is not an invariant, a step invariant or a \`step refines\``;
+  return refusal("E1320", message, "`everystep check` checks deadlock and the other claims");
+}
+
+export function unknownRange(name: string): ProofRefused {
+  const message = `the range of \`${name}\` cannot be determined`;
+  return refusal("E1321", message, `state its least value: \`assume ${name} >= …\``);
+}

@@ -1,0 +1,95 @@
+import { Checker } from "./check/checker.js";
+import type { Effort } from "./check/induction.js";
+import { isInvariant } from "./check/obligations.js";
+import type { Deadline } from "./deadline.js";
+import { Unencodable } from "./encode/system.js";
+import { type Found, LemmaFinder } from "./find/find-lemmas.js";
+import { announce, type ProofState, problemAt, provedClaims, tryProof } from "./proof-state.js";
+
+/** Lemmas about fewer processes are full of coincidences. */
+const FIRST_SIZE = 3;
+const MAX_SIZES = 4;
+
+/** Runs the finder, and has the checker prove what it prints. */
+export class LemmaStage {
+  /** True if more time might find more. */
+  isCut = false;
+  readonly #finder: LemmaFinder;
+  /** The current size, and those that come after it. */
+  readonly #sizes: number[];
+
+  constructor(private readonly state: ProofState) {
+    this.#finder = new LemmaFinder(state.solver, { every: state.options.every });
+    const least = state.sizes?.least ?? [];
+    this.#sizes = least.slice(least.findIndex((size) => size >= FIRST_SIZE)).slice(0, MAX_SIZES);
+  }
+
+  /** Returns true if the lemmas work only at the current size, so that another call can try the next one. */
+  search(goals: readonly number[], { deadline, querySeconds }: Effort): boolean {
+    const { state } = this;
+    const found = this.#find(goals, deadline);
+    this.isCut = found?.isCut ?? false;
+    if (found === undefined || !found.isErrorFree) return false;
+    const { proof, verdicts } = state;
+    const isCovered = provedClaims(state).every((each) => !verdicts.of(each).usesLemmas || found.claims.includes(each));
+    const lemmas = [...new Set([...(isCovered ? [] : (proof?.lemmas?.texts ?? [])), ...found.lemmas])];
+    const effort = { deadline: state.deadline.share(0.9), querySeconds };
+    announce(state, "checking the lemmas");
+    if (this.#check(lemmas, found.claims, effort)) return false;
+    const kept = this.#inductivePart(lemmas, found.claims, { deadline: state.deadline.share(0.2), querySeconds });
+    if (kept.length < lemmas.length && this.#check(kept, found.claims, effort)) return false;
+    if (this.#sizes.length <= 1 || state.doubt !== undefined) return false;
+    this.#sizes.shift();
+    return true;
+  }
+
+  #find(goals: readonly number[], deadline: Deadline): Found | undefined {
+    const { state } = this;
+    const [size] = this.#sizes;
+    const problem = problemAt(state, size);
+    const settled = provedClaims(state).filter((claim) => !state.verdicts.of(claim).usesLemmas);
+    const known = settled.filter((claim) => isInvariant(claim, problem.model));
+    const claims = [...new Set([...goals, ...provedClaims(state)])].filter((claim) => !settled.includes(claim));
+    const room = (state.proof ?? state.written)?.induction.obligations.system.room;
+    announce(state, "searching for lemmas", size);
+    try {
+      return this.#finder.find(problem, { claims, known, room, deadline });
+    } catch (error) {
+      if (error instanceof Unencodable) return undefined;
+      throw error;
+    }
+  }
+
+  /** True if the printed lemmas and all the claims are proved. */
+  #check(texts: readonly string[], claims: readonly number[], effort: Effort): boolean {
+    const { state } = this;
+    const lemmas = texts.length === 0 ? undefined : { texts, declared: this.#finder.declare(state.problem, texts) };
+    const checker = lemmas ? this.#checkerWith([lemmas.declared.text]) : state.checker;
+    if (checker === undefined) return false;
+    const { failures } = tryProof(state, { checker, lemmas }, claims, effort);
+    return failures.size === 0 && state.proof?.checker === checker;
+  }
+
+  #inductivePart(lemmas: readonly string[], claims: readonly number[], effort: Effort): readonly string[] {
+    const { problem } = this.state;
+    const { name } = this.#finder.declare(problem, lemmas);
+    const checker = this.#checkerWith(lemmas.map((lemma, index) => `invariant ${name}_${index}: ${lemma}`));
+    const first = problem.model.claims.length;
+    const candidates = new Set([...lemmas.map((_, index) => first + index), ...claims, ...provedClaims(this.state)]);
+    const attempt = checker?.attempt([...candidates], effort);
+    return lemmas.filter((_, index) => attempt?.claims.includes(first + index));
+  }
+
+  /** Returns undefined unless each text compiles to one more claim, after those of the spec, and to nothing else. */
+  #checkerWith(invariants: readonly string[]): Checker | undefined {
+    const { problem, solver, sizes, options } = this.state;
+    const extended = problem.withText(invariants.join("\n"));
+    const { model } = extended.compilation;
+    const { claims, tree } = problem.model;
+    const isExtension =
+      model?.claims.length === claims.length + invariants.length &&
+      model.tree.spec.declarations.length === tree.spec.declarations.length + invariants.length &&
+      claims.every(({ name }, index) => model.claims[index]?.name === name);
+    return isExtension ? new Checker(extended, solver, { sizes, smt: options.smt }) : undefined;
+  }
+}

@@ -1,0 +1,106 @@
+import type { Attempt, Checker } from "./check/checker.js";
+import type { Sizes } from "./check/every.js";
+import { type Effort, goalsOf } from "./check/induction.js";
+import { isInvariant } from "./check/obligations.js";
+import type { Deadline } from "./deadline.js";
+import type { ProofOptions } from "./options.js";
+import type { Problem } from "./problem.js";
+import type { ProofResult, ProvedLemmas } from "./result.js";
+import type { Solver } from "./solver/session.js";
+import type { Subject, Verdicts } from "./verdicts.js";
+
+/** The checker of the spec with found lemmas, which are then its last claim, or without any. */
+export interface Basis {
+  readonly checker: Checker;
+  readonly lemmas?: { readonly declared: ProvedLemmas; readonly texts: readonly string[] } | undefined;
+}
+
+/** What the stages of a proof share. */
+export interface ProofState {
+  readonly problem: Problem;
+  readonly solver: Solver;
+  readonly options: ProofOptions;
+  readonly deadline: Deadline;
+  readonly verdicts: Verdicts;
+  readonly sizes: Sizes | undefined;
+  /** The checker of the spec as written. */
+  readonly checker: Checker;
+  /** The values of the symbolic constant in the solver's counterexamples. */
+  readonly suspectSizes: Set<number>;
+  /** The one inductive set behind all verdicts `proved`. Only a set that has all its claims replaces it. */
+  proof?: Basis & Attempt;
+  /** The latest attempt with all claims of the spec as written. */
+  written?: Attempt;
+  /** Why `proved` was withheld although the solver had discharged all obligations. */
+  doubt?: string | undefined;
+}
+
+export function problemAt({ problem, sizes }: ProofState, size: number | undefined): Problem {
+  return sizes === undefined || size === undefined ? problem : problem.withConstant(sizes.range.name, size);
+}
+
+export function announce(state: ProofState, activity: string, size?: number): void {
+  const at = size === undefined ? "" : ` at ${state.options.every} = ${size}`;
+  state.options.onProgress?.({ activity: activity + at, result: resultOf(state) });
+}
+
+export function resultOf({ verdicts, sizes, proof }: ProofState): ProofResult {
+  return verdicts.result({ every: sizes?.range, lemmas: proof?.lemmas?.declared, cut: undefined });
+}
+
+/** Returns the selected subjects that more work on a proof may decide. After an error, nothing can be proved. */
+export function provableSubjects({ verdicts }: ProofState): readonly Subject[] {
+  return verdicts.of("errors").status === "fails" ? [] : verdicts.open.filter((each) => !verdicts.of(each).refusal);
+}
+
+/** Returns the selected claims and the other invariants, without those that are false or cannot be encoded. */
+export function candidatesOf({ problem: { model }, verdicts }: ProofState): readonly number[] {
+  return [...model.claims.keys()].filter((claim) => {
+    const { status, refusal } = verdicts.of(claim);
+    return status !== "fails" && !refusal && (verdicts.selected.includes(claim) || isInvariant(claim, model));
+  });
+}
+
+export function provedClaims({ proof, problem }: ProofState): readonly number[] {
+  return proof?.claims.filter((claim) => claim < problem.model.claims.length) ?? [];
+}
+
+/** Checks some claims together with the proved ones and the lemmas, and keeps the proof if it is a better one. */
+export function tryProof(state: ProofState, basis: Basis, claims: readonly number[], effort: Effort): Attempt {
+  const { verdicts } = state;
+  const lemma = state.problem.model.claims.length;
+  const required = [...(basis.lemmas ? [lemma] : []), ...provedClaims(state)];
+  const attempt = basis.checker.attempt([...new Set([...required, ...claims])], effort);
+  const { induction, failures } = attempt;
+  for (const failure of failures.values())
+    if (failure.kind === "broken" && failure.size !== undefined) state.suspectSizes.add(failure.size);
+  if (goalsOf(required).some((goal) => failures.has(goal))) return attempt;
+  if (state.proof?.checker === basis.checker && attempt.claims.length === required.length) return attempt;
+  const verdict = basis.checker.conclude(attempt, { ...effort, deadline: state.deadline });
+  state.doubt = verdict.reason;
+  if (verdict.status !== "proved") return attempt;
+  state.proof = { ...basis, ...attempt };
+  for (const subject of ["errors" as const, ...provedClaims(state)]) {
+    const earlier = verdicts.of(subject);
+    if (earlier.status === "proved" && !earlier.usesLemmas) continue;
+    const used = induction.usedBy(subject, attempt.claims);
+    const usesLemmas = used.includes(lemma);
+    const uses = used.filter((claim) => claim !== lemma).map((claim) => verdicts.nameOf(claim));
+    const counterexample = usesLemmas ? earlier.counterexample : undefined;
+    verdicts.set(subject, { ...verdict, uses, usesLemmas, counterexample });
+  }
+  return attempt;
+}
+
+/** Returns the obligations of the proof, and then those of the goals that the spec as written leaves open. */
+export function smtOf({ proof, written, verdicts, problem }: ProofState): string {
+  const proved = proof?.induction.scriptsOf(goalsOf(proof.claims), proof.claims) ?? [];
+  const goals = [...(proof ? [] : ["room" as const]), ...verdicts.open.filter((each) => !verdicts.of(each).refusal)];
+  const open = written?.induction.scriptsOf(goals, written.claims) ?? [];
+  const head = [
+    `; The obligations of ${problem.model.name}. A proof needs the answer unsat to each query.`,
+    "; Obligations that simplify to true are left out.",
+  ];
+  const marked = open.map((script) => `; Not part of a proof.\n${script}`);
+  return [...head, [...proved, ...marked].join("(reset)\n")].join("\n");
+}

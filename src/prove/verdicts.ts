@@ -1,0 +1,120 @@
+import { present } from "../base/present.js";
+import type { Source, Span } from "../base/source.js";
+import { selectClaims } from "../check/select-claims.js";
+import type { NamedValue } from "../engine/result.js";
+import type { Model } from "../steps/model.js";
+import { programOf } from "../typed/interpreter/semantics/program.js";
+import { hasSymbolicBound } from "../typed/ir/symbolic-bounds.js";
+import { hasPart } from "../typed/ir/visit.js";
+import { toDatum } from "../typed/values/datum.js";
+import { isProvable } from "./check/obligations.js";
+import { unprovableClaim } from "./errors.js";
+import type { EveryRange, ProofResult, ProofVerdict } from "./result.js";
+
+/** What gets a verdict: a claim by its index, or the absence of errors. */
+export type Subject = number | "errors";
+
+/** What is known so far, also about the claims that are not selected. */
+export class Verdicts {
+  readonly selected: readonly number[];
+  readonly #verdicts = new Map<Subject, ProofVerdict>();
+  readonly #start = performance.now();
+
+  /**
+   * @throws RangeError if the spec has no claim with one of the names
+   * @throws ProofRefused if induction cannot prove a claim of its kind
+   */
+  constructor(
+    private readonly model: Model,
+    names: readonly string[] | undefined,
+  ) {
+    const provable = (claims: Iterable<number>) => [...claims].filter((claim) => isProvable(claim, model));
+    const wanted = provable(names?.length ? selectClaims(model, names) : checkedClaims(model));
+    const other = names?.find((name) => !wanted.some((claim) => this.nameOf(claim) === name));
+    if (other !== undefined) throw unprovableClaim(other);
+    this.selected = wanted.length > 0 ? wanted : provable(model.claims.keys());
+  }
+
+  /** The selected subjects that are undecided. */
+  get open(): readonly Subject[] {
+    return [...this.selected, "errors" as const].filter((subject) => this.of(subject).status === "undecided");
+  }
+
+  of(subject: Subject): ProofVerdict {
+    return this.#verdicts.get(subject) ?? { status: "undecided", reason: "the proof is not finished" };
+  }
+
+  nameOf(claim: number): string {
+    return present(this.model.claims[claim]).name;
+  }
+
+  /** `source`: the file table of the verdict's spans. The first violation stays, and so does a proof. */
+  set(subject: Subject, verdict: ProofVerdict, source = this.model.source): void {
+    const { status } = this.of(subject);
+    if (status !== "undecided" && verdict.status !== "undecided" && status !== verdict.status)
+      throw new Error("internal error: a claim has both a proof and a violation");
+    if (status === "fails" || (status === "proved" && verdict.status === "undecided")) return;
+    this.#verdicts.set(subject, withSpansIn(this.model.source, verdict, source));
+  }
+
+  result(parts: Pick<ProofResult, "every" | "lemmas" | "cut" | "smt">): ProofResult {
+    const { model } = this;
+    const claims = this.selected.map((claim) => {
+      const { kind, name, doc, span } = present(model.claims[claim]);
+      return { kind, name, doc, span, ...this.of(claim) };
+    });
+    const errors = this.of("errors");
+    const first = (status: string) => [...claims, errors].find((each) => each.status === status);
+    const others = checkedClaims(model).flatMap((claim) =>
+      isProvable(claim, model) ? [] : present(model.claims[claim]),
+    );
+    return {
+      spec: model.name,
+      file: model.source.name,
+      model: model.chosen?.name || undefined,
+      constants: fixedConstants(model, parts.every),
+      status: (first("fails") ?? first("undecided") ?? errors).status,
+      claims,
+      errors,
+      notProved: [{ kind: "deadlock", name: "deadlock" }, ...others.map(({ kind, name }) => ({ kind, name }))],
+      ignoredConstraints: model.constraints.map(({ name }) => name),
+      seconds: (performance.now() - this.#start) / 1000,
+      ...parts,
+    };
+  }
+}
+
+function checkedClaims(model: Model): readonly number[] {
+  const { expectations = [], proofs = [] } = model.chosen ?? {};
+  const names = [...expectations, ...proofs].flatMap((each) => ("claim" in each ? each.claim : []));
+  return selectClaims(model, names.length > 0 ? names : undefined);
+}
+
+function fixedConstants(model: Model, every: EveryRange | undefined): readonly NamedValue[] {
+  const varying = new Set<number>();
+  return model.constants.flatMap(({ name, value, isSymbolic }, index) => {
+    const varies = hasPart(value, model.definitions, (part) =>
+      part.kind === "constant" ? varying.has(part.index) : part.kind === "domain" && hasSymbolicBound(part.type),
+    );
+    if (every !== undefined && (isSymbolic || varies)) varying.add(index);
+    return varying.has(index) ? [] : { name, value: toDatum(present(programOf(model).constants[index])) };
+  });
+}
+
+/** Added lemmas and other constants shift the offsets of imported files. */
+function withSpansIn(target: Source, verdict: ProofVerdict, source: Source): ProofVerdict {
+  const move = <T extends { readonly span?: Span }>(owner: T): T => {
+    if (owner.span === undefined || source === target) return owner;
+    const from = source.fileAt(owner.span.start);
+    const to = target.others.find(({ path, source: { text } }) => path === from.path && text === from.source.text);
+    const shift = (to?.start ?? 0) - from.start;
+    return { ...owner, span: { start: owner.span.start + shift, end: owner.span.end + shift } };
+  };
+  const { fault, counterexample } = verdict;
+  const error = counterexample?.error;
+  return {
+    ...verdict,
+    ...(fault && { fault: { ...fault, fault: move(fault.fault) } }),
+    ...(error && { counterexample: { ...counterexample, error: { ...error, fault: move(error.fault) } } }),
+  };
+}
