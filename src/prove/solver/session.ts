@@ -31,7 +31,7 @@ export type Answer =
   | { readonly kind: "unknown"; readonly reason: string };
 
 export interface CheckOptions extends Limits {
-  /** If true, a `sat` that is not known to be real is given to Z3's own quantifier reasoning. The default is true. */
+  /** If true, the default, a doubtful `sat` leads to a search for a real solution, then to Z3's own quantifiers. */
   readonly confirm?: boolean | undefined;
 }
 

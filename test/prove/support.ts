@@ -1,0 +1,9 @@
+import { loadZ3 } from "../../src/node/z3.js";
+import type { Solver } from "../../src/prove/solver/session.js";
+
+/** Returns Z3, which is loaded once for each test file. */
+export async function testSolver(): Promise<Solver> {
+  const solver = await loadZ3();
+  if (!solver) throw new Error("these tests need the package z3-solver");
+  return solver;
+}
