@@ -37,8 +37,22 @@ export function compareExpectations(
   const written = model.expectations.map((expected) =>
     outcome(textOf(expected), expected.span, isAccepted(expected) ? undefined : findMismatch(expected, result)),
   );
-  const all = model.expectations.length === 0 ? expectEveryClaim(result) : [];
-  return [...written, ...all, ...implicitExpectations(result, model)];
+  const all = model.expectations.length === 0 && !expectsOnlyProofs(model) ? expectEveryClaim(result) : [];
+  return [...written, ...all, ...listRefutedProofs(result, model), ...implicitExpectations(result, model)];
+}
+
+/** True if the model expects nothing of a search. It may have infinitely many states. */
+export function expectsOnlyProofs(model: ChosenModel | undefined): boolean {
+  return model?.proofs !== undefined && model.expectations.length === 0;
+}
+
+/** A search can refute the expectation `proved`, but never confirm it. */
+function listRefutedProofs(result: CheckResult, { proofs = [] }: ChosenModel): ExpectationOutcome[] {
+  return proofs.flatMap(({ claim: name, span }) => {
+    const claim = claimNamed(name, result);
+    const isRefuted = claim?.status === "fails" && !claim.trace?.arbitrary;
+    return isRefuted ? [outcome(`proved ${name}`, span, describeOutcome(claim))] : [];
+  });
 }
 
 /** Returns the options of the check without symmetry that some expectations need; undefined if none does. */
@@ -176,7 +190,7 @@ function stepsText(count: number): string {
 }
 
 /** Every model expects no failed assertion, no error of the spec and, unless it says so, no deadlock. */
-function implicitExpectations(result: CheckResult, { expectations }: ChosenModel): ExpectationOutcome[] {
+function implicitExpectations(result: CheckResult, model: ChosenModel): ExpectationOutcome[] {
   const errors = result.faults.map(({ fault, during }) =>
     outcome(
       fault.kind === "assert" ? "every assertion holds" : "no error of the spec",
@@ -185,8 +199,8 @@ function implicitExpectations(result: CheckResult, { expectations }: ChosenModel
     ),
   );
   const deadlock = deadlockIn(result);
-  const isExpected = expectations.some(({ kind }) => kind === "deadlock");
-  if (isExpected || deadlock === undefined || isGranted(deadlock)) return errors;
+  const isAllowed = expectsOnlyProofs(model) || model.expectations.some(({ kind }) => kind === "deadlock");
+  if (isAllowed || deadlock === undefined || isGranted(deadlock)) return errors;
   const hint = deadlock.status === "fails" ? ": if it should, add `deadlock` to the model" : "";
   return [...errors, outcome("no deadlock", undefined, `${describeOutcome(deadlock)}${hint}`)];
 }

@@ -38,7 +38,12 @@ export function findingsOf<S>(
 function findUncheckedClaims({ chosen, claims }: Outline): Finding[] {
   const counts = ["states", "steps", "depth"];
   const expected = chosen?.expectations ?? [];
-  if (chosen !== undefined && expected.length > 0 && expected.every(({ kind }) => counts.includes(kind))) {
+  if (
+    chosen !== undefined &&
+    !chosen.proofs &&
+    expected.length > 0 &&
+    expected.every(({ kind }) => counts.includes(kind))
+  ) {
     return claims.length === 0 ? [] : [{ kind: "model checks no claim", name: chosen.name, span: chosen.span }];
   }
   return claims.flatMap(({ name, span, unnamed }) => (unnamed ? [{ kind: "no model checks", name, span }] : []));

@@ -28,8 +28,11 @@ export function searchedClaims(model: Outline, selected: readonly number[]): num
 }
 
 function namesOf({ chosen }: Outline): string[] | undefined {
-  if (chosen === undefined || chosen.expectations.length === 0) return undefined;
-  return chosen.expectations.flatMap((expected) =>
+  if (chosen === undefined) return undefined;
+  const { expectations, proofs = [] } = chosen;
+  if (expectations.length + proofs.length === 0) return undefined;
+  const checked = expectations.flatMap((expected) =>
     expected.kind === "holds" || expected.kind === "fails" ? [expected.claim] : [],
   );
+  return [...checked, ...proofs.map(({ claim }) => claim)];
 }

@@ -33,6 +33,7 @@ import {
 import { grade } from "./pool/grade-command.js";
 import { mutate } from "./pool/mutate-command.js";
 import { POOL_PROCESS } from "./pool/pool-protocol.js";
+import { prove } from "./prove/command.js";
 import { tlc } from "./tlc/command.js";
 
 /* The commands and their options. The code of a command is imported when it runs, so that help appears at once. */
@@ -72,6 +73,7 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, readonly [() => 
   "Large searches:": {
     simulate: [simulate, "look for bugs in random runs"],
     induct: [induct, "check whether an invariant is inductive"],
+    prove: [prove, "prove invariants for unbounded numbers and every N"],
     layout: [layout, "show how many bits each variable takes"],
     worker: [worker, "join a search on several machines"],
     cluster: [cluster, "stop or remove a search on several machines"],

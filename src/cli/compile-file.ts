@@ -39,7 +39,7 @@ export function onPrint(text: string): void {
 
 /** Prints diagnostics, for people on standard error, for programs on standard output. */
 export function printDiagnostics(
-  { diagnostics, source }: Omit<FileCompilation<Outline>, "texts" | "paths">,
+  { diagnostics, source }: Pick<FileCompilation<Outline>, "diagnostics" | "source">,
   format: string,
 ): void {
   // They were printed before the search began.

@@ -17,7 +17,8 @@ const OPTION_GROUPS: Readonly<Record<string, string>> = {
 export function groupOptions(command: Command): Command {
   if (command.options.length < MANY_OPTIONS) return command;
   for (const [heading, names] of Object.entries(OPTION_GROUPS))
-    for (const option of command.options) if (names.split(" ").includes(option.name())) option.helpGroup(heading);
+    for (const option of command.options)
+      if (option.helpGroupHeading === undefined && names.split(" ").includes(option.name())) option.helpGroup(heading);
   return command;
 }
 

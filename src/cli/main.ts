@@ -10,7 +10,7 @@ import { POOL_PROCESS } from "./pool/pool-protocol.js";
 import { supervise } from "./supervisor/supervise.js";
 
 /** Commands with long computations. The others start faster without a second thread. */
-const SUPERVISED = ["check", "test", "simulate", "induct", "graph", "compare", "mutate", "tlc", EDITOR_CHECK];
+const SUPERVISED = ["check", "test", "simulate", "induct", "prove", "graph", "compare", "mutate", "tlc", EDITOR_CHECK];
 
 const isForEditor = process.argv[2] === EDITOR_CHECK;
 if (isForEditor) attempt(() => setPriority(10));

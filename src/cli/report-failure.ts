@@ -2,7 +2,7 @@ import { CommanderError } from "commander";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { isStackOverflow } from "../base/limits.js";
 import type { DiskError } from "../index.js";
-import { CallError, errorCode, systemError, usageError } from "../node/errors.js";
+import { CallError, errorCode, isOutOfMemory, systemError, usageError } from "../node/errors.js";
 import { readAddressLimit } from "../node/free-memory.js";
 import { formatDiagnostic, formatDiagnosticsJson } from "../report/diagnostics.js";
 import { sanitize } from "../report/printable-text.js";
@@ -50,13 +50,6 @@ export function reportFailure(error: unknown, args: readonly string[] = process.
     `${stack}\n\nThis is a bug of everystep, not of your spec. Please report it, with the spec and the command.\n`,
   );
   return status.internal;
-}
-
-/** V8 has no error class for this: WebAssembly, buffers and threads each have messages of their own. */
-function isOutOfMemory(error: unknown): boolean {
-  return /could not allocate memory|Out of memory|allocation failed|ERR_WORKER_(OUT_OF_MEMORY|INIT_FAILED)/i.test(
-    String(error),
-  );
 }
 
 function formatOutOfMemory(style: Style): string {

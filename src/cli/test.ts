@@ -1,4 +1,4 @@
-import { unreducedOptions } from "../check/expectations.js";
+import { expectsOnlyProofs, unreducedOptions } from "../check/expectations.js";
 import { type CheckResult, compareExpectations, type Model } from "../index.js";
 import { CallError } from "../node/errors.js";
 import { findSpecs, isStandardOutput, pathInCheckout, refuseUnwritable, writeOutput } from "../node/files.js";
@@ -77,7 +77,7 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
     print(`${style.caution("!")} ${sanitize(file)}: no model checks ${joinWords(names.map(sanitize), "or")}\n`);
   }
   print(`\n${formatSummary(outcomes, style)}${notRunCount === 0 ? "" : `, ${notRunCount} not run`}\n`);
-  const [failed] = outcomes.filter(({ counts, failures }) => counts !== undefined && failures.length > 0);
+  const failed = outcomes.find(({ counts, proved, failures }) => counts && proved === undefined && failures.length > 0);
   if (failed !== undefined)
     print(`See: everystep check ${quoteForShell(failed.file)} --model ${failed.model} --continue\n`);
   if (command.junit !== undefined) {
@@ -118,27 +118,50 @@ function notRun({ file, model, line }: Omit<TestCase, "compilation" | "error">, 
 }
 
 async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal): Promise<CaseResult> {
-  const { file, model } = each;
-  const { symmetry, engine, time: seconds } = command;
   if (each.compilation === undefined) return notRun(each, each.error ?? "");
   const compilation = each.compilation();
-  const line = lineOf(compilation);
-  if (compilation.model === undefined) return notRun({ file, model, line }, errorsIn(compilation) ?? "");
+  const { model } = compilation;
+  const place = { file: each.file, model: each.model, line: lineOf(compilation) };
+  if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
+  const searched = expectsOnlyProofs(model.chosen) ? NO_SEARCH : await runSearch(model, command, signal);
+  const needsProofs = model.chosen?.proofs !== undefined && searched.failures.length === 0;
+  const { isUndecided, ...outcome } = needsProofs ? await addProofs(searched, model, command, signal) : searched;
+  const unnamed = model.claims.flatMap((claim) => (claim.unnamed ? [claim.name] : []));
+  return { outcome: { ...place, ...outcome }, hasRun: true, isUndecided, unnamed };
+}
+
+type ModelResult = Omit<TestOutcome, "file" | "model"> & Pick<CaseResult, "isUndecided">;
+
+const NO_SEARCH: ModelResult = { failures: [], counts: undefined, seconds: 0, isUndecided: false };
+
+async function runSearch(model: Model, command: TestCommand, signal: AbortSignal): Promise<ModelResult> {
+  const { symmetry, engine, time: seconds } = command;
   const options = { continue: true, signal, symmetry, engine, seconds };
-  const first = await checkSupervised(compilation.model, options, command);
+  const first = await checkSupervised(model, options, command);
   const memory = memoryForRetry(first, command);
-  const result =
-    memory === undefined ? first : await checkSupervised(compilation.model, options, { ...command, memory });
-  const more = compilation.model.chosen && unreducedOptions(result, compilation.model.chosen);
-  const unreduced = more && (await checkSupervised(compilation.model, { ...options, ...more }, command));
+  const result = memory === undefined ? first : await checkSupervised(model, options, { ...command, memory });
+  const more = model.chosen && unreducedOptions(result, model.chosen);
+  const unreduced = more && (await checkSupervised(model, { ...options, ...more }, command));
   const last = unreduced ?? result;
   const end = reasonForEnd(last, signal);
-  const failures = end === undefined ? failuresOf(result, compilation.model, unreduced) : [end];
+  const failures = end === undefined ? failuresOf(result, model, unreduced) : [end];
   const origin = explainDefaultLimit(result, command);
   if (failures.length > 0 && origin !== undefined) failures.push(`memory was full. ${origin}`);
-  const unnamed = compilation.model.claims.flatMap((claim) => (claim.unnamed ? [claim.name] : []));
-  const outcome = { file, model, line, failures, counts: result.counts, seconds: result.seconds };
-  return { outcome, hasRun: true, isUndecided: end !== undefined && last.cut?.kind !== "time", unnamed };
+  const isUndecided = end !== undefined && last.cut?.kind !== "time";
+  return { failures, counts: result.counts, seconds: result.seconds, isUndecided };
+}
+
+async function addProofs(
+  searched: ModelResult,
+  model: Model,
+  { time }: TestCommand,
+  signal: AbortSignal,
+): Promise<ModelResult> {
+  // The main thread must not apply the time limit of the search to the proofs.
+  send({ kind: "decided" });
+  const { testProofs } = await import("./prove/expected-proofs.js");
+  const proofs = await testProofs(model, { seconds: time, signal });
+  return { ...searched, ...proofs, seconds: searched.seconds + proofs.seconds, isUndecided: signal.aborted };
 }
 
 /** Returns what ended a check before it could decide the expectations; undefined if nothing did. */

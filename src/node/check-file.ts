@@ -90,7 +90,7 @@ export const SPEC_RULES = {
   library: ["an array of folders", (value) => Array.isArray(value) && value.every(isText)],
 } satisfies Record<string, Rule>;
 
-const CHECK_RULES: Readonly<Record<keyof CheckFileOptions, Rule>> = {
+export const CHECK_RULES: Readonly<Record<keyof CheckFileOptions, Rule>> = {
   ...COMPILE_RULES,
   ...SPEC_RULES,
   claims: ["an array of names", (value) => Array.isArray(value) && value.every(isText)],

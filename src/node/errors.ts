@@ -18,6 +18,13 @@ export function errorCode(error: unknown): string | undefined {
   return error instanceof Error && "code" in error && "syscall" in error ? String(error.code) : undefined;
 }
 
+/** V8 has no error class for this: WebAssembly, buffers and threads each have messages of their own. */
+export function isOutOfMemory(error: unknown): boolean {
+  return /could not allocate memory|Out of memory|allocation failed|\(OOM\)|ERR_WORKER_(OUT_OF_MEMORY|INIT_FAILED)/i.test(
+    String(error),
+  );
+}
+
 export function callError(code: string, message: string, hint?: string): CallError {
   return new CallError({ code, severity: "error", message, notes: [], ...(hint === undefined ? {} : { hint }) });
 }
@@ -283,4 +290,9 @@ export function orCallError<T>(act: () => T): T | CallError {
     if (error instanceof CallError) return error;
     throw error;
   }
+}
+
+export function solverMissing(): CallError {
+  const hint = "install it beside Everystep: `npm install --include=optional --save-dev z3-solver@5.2.0`";
+  return callError("E1330", "a proof needs the optional package `z3-solver`, which is not installed", hint);
 }

@@ -108,7 +108,9 @@ function formatConclusion({ counts, exact }: CheckResult, claim: ClaimResult, st
     case "not selected":
       if (claim.induction?.sampled !== undefined && claim.induction.complete) {
         const title = style.caution(style.strong("Sampled"));
-        return `${title}: no step out of the sampled states breaks ${name}, but that is not a proof.`;
+        const isInfinite = claim.induction.typeCorrect === undefined;
+        const hint = isInfinite ? "\n`everystep prove` covers infinitely many states." : "";
+        return `${title}: no step out of the sampled states breaks ${name}, but that is not a proof.${hint}`;
       }
       return `${style.caution(style.strong("Incomplete"))}: ${sanitize(claim.reason ?? "it was not decided")}.`;
   }

@@ -14,7 +14,7 @@ export function formatFaultLines(
   { fault, during, step, trace, choices }: FaultResult,
   options: SourceDisplay,
 ): string[] {
-  const { style, source } = options;
+  const { style } = options;
   const states = trace.states.length;
   const traceLines = formatTraceLines(trace, { ...options, choices, causes: fault.parts }, step);
   const what = style.bad(isAssertion({ fault }) ? "An assertion fails" : "An error of the spec");
@@ -23,16 +23,21 @@ export function formatFaultLines(
     "",
     ...traceLines,
     ...(traceLines.length > 0 ? [""] : []),
-    `${style.strong("Why:")} ${sanitize(fault.message)}`,
   ];
+  const steps = step === undefined ? states : states + 1;
+  const avoided = isAssertion({ fault }) ? describeAvoided("the failure") : describeAvoided("the error", "causes it");
+  const after = choices === undefined ? [] : formatNoReturnLines(choices, steps, avoided, style);
+  return [...lines, ...formatCauseLines(fault, options), ...after];
+}
+
+/** Returns the message of a fault, its source position, and the values that explain it. */
+export function formatCauseLines(fault: FaultResult["fault"], { style, source }: SourceDisplay): string[] {
+  const lines = [`${style.strong("Why:")} ${sanitize(fault.message)}`];
   if (source !== undefined) {
     const margin = Math.max(4, marginOf(source, fault.span));
     lines.push(...formatLocatedLines(source, fault.span, { style, margin, mark: "^", paint: style.bad }));
   }
-  const steps = step === undefined ? states : states + 1;
-  const avoided = isAssertion({ fault }) ? describeAvoided("the failure") : describeAvoided("the error", "causes it");
-  const after = choices === undefined ? [] : formatNoReturnLines(choices, steps, avoided, style);
-  return [...lines, ...formatPartLines(fault, style), ...after];
+  return [...lines, ...formatPartLines(fault, style)];
 }
 
 /** Returns names for a verdict: `an assertion in Add(1)`, `2 assertions`, `an error of the spec`. */

@@ -45,9 +45,12 @@ export function formatStateLines(
   trace: Trace,
   values: readonly Datum[],
   before: readonly Datum[] = values,
+  slots?: readonly number[],
 ): StateLine[] {
   return trace.variables.flatMap((variable, slot) =>
-    formatVariableLines(trace, variable, values[slot] ?? null, before[slot] ?? null),
+    slots?.includes(slot) === false
+      ? []
+      : formatVariableLines(trace, variable, values[slot] ?? null, before[slot] ?? null),
   );
 }
 

@@ -14,6 +14,8 @@ export interface TestOutcome {
   /** Unmet expectations, one sentence each. Empty if the model passed. */
   readonly failures: readonly string[];
   readonly counts: Counts | undefined;
+  /** The number of `proved` expectations that are met. Absent if the model has none. */
+  readonly proved?: number | undefined;
   readonly seconds: number;
 }
 
@@ -21,10 +23,11 @@ export interface TestOutcome {
 export function formatOutcome(outcome: TestOutcome, column: number, style: Style): string {
   const hasPassed = outcome.failures.length === 0;
   const name = padToWidth(formatName(outcome), column);
-  const ran =
-    outcome.counts === undefined
-      ? ""
-      : `   ${pluralize(outcome.counts.states, "state")}, ${formatDuration(outcome.seconds)}`;
+  const work = [
+    ...(outcome.counts === undefined ? [] : [pluralize(outcome.counts.states, "state")]),
+    ...(outcome.proved === undefined ? [] : [`${pluralize(outcome.proved, "claim")} proved`]),
+  ];
+  const ran = work.length === 0 ? "" : `   ${work.join(", ")}, ${formatDuration(outcome.seconds)}`;
   const line = `${hasPassed ? style.good("✓") : style.bad("✗")} ${name}${style.faint(ran)}`.trimEnd();
   return [line, ...outcome.failures.map((failure) => indent(failure))].join("\n");
 }

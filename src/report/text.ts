@@ -35,7 +35,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const isExpected = failsAsExpected(result, chosen);
     const shown = result.claims.filter((claim) => isShown(claim, options));
     // The comment of a model that expects another result follows the verdict.
-    const hasComment = isExpected || chosen?.expectations.length === 0;
+    const hasComment = isExpected || (chosen?.expectations.length === 0 && chosen.proofs === undefined);
     const commented = hasComment ? shown.find(({ status }) => status === "fails") : undefined;
     const bounds = full || strict ? [] : listExpectedBounds(result, chosen);
     const findings = result.findings.filter(

@@ -32,6 +32,10 @@ export interface TraceOptions extends TraceDisplay {
   readonly style: Style;
   /** True if each step has its bindings, also without `full`. */
   readonly hasBindings?: boolean;
+  /** A trace with more steps shows only its first and its last ones. */
+  readonly maxSteps?: number | undefined;
+  /** The only variables that the first state lists. */
+  readonly slots?: readonly number[] | undefined;
   readonly marked?: string | undefined;
   /** The expressions that explain the failure. The locals in them are never omitted. */
   readonly causes?: readonly { readonly text: string }[] | undefined;
@@ -73,6 +77,9 @@ interface Move {
 
 /** Many lanes leave at least these columns to the text. */
 const MIN_TEXT_WIDTH = 50;
+
+/** The steps at each end of an abridged trace. */
+const END_STEPS = 8;
 
 /** True if sentences stand for the details of a trace. */
 export function isBrief(trace: Trace, { full }: TraceDisplay): boolean {
@@ -119,8 +126,12 @@ function formatLoopRows(context: TraceContext): Row[] {
 
 function formatStateRows(context: TraceContext): Row[] {
   const { trace, options } = context;
-  const { style, marked, choices } = options;
+  const { style, marked, choices, maxSteps = Infinity } = options;
+  const steps = trace.states.length - 1;
+  const skipped = steps > maxSteps ? steps - 2 * END_STEPS : 0;
   return trace.states.flatMap((state, index) => {
+    if (index > END_STEPS && index <= END_STEPS + skipped)
+      return index === END_STEPS + skipped ? formatSkippedRows(context, state, skipped) : [];
     const [before, { step }] = [trace.states[index - 1], state];
     const last = index > 0 && index === trace.states.length - 1 && marked;
     const loop = trace.loop?.back !== undefined && trace.loop.start === index && "the loop begins here";
@@ -132,6 +143,11 @@ function formatStateRows(context: TraceContext): Row[] {
       ...formatAlternativeRows(index - 1, context),
     ];
   });
+}
+
+function formatSkippedRows({ trace, options }: TraceContext, last: TraceState, count: number): Row[] {
+  const text = options.style.faint(`… ${pluralize(count, "more step")}, which --full shows, lead to`);
+  return [{ text }, ...formatStateLines(trace, last.values).map((line) => indent(line.text))];
 }
 
 function formatFailingRows(context: TraceContext, step: TraceStep | undefined): Row[] {
@@ -168,6 +184,11 @@ function formatInitialRows(context: TraceContext, state: TraceState, note: strin
   const start = trace.omitted ? `the state after ${pluralize(trace.omitted, "step")}` : "initial state";
   const title = style.place(trace.arbitrary ? "a type-correct state" : start);
   const heading = { marker: 0, text: title + note };
+  if (options.slots !== undefined)
+    return [
+      heading,
+      ...formatStateLines(trace, state.values, undefined, options.slots).map(({ text }) => indent(text)),
+    ];
   if (!isBrief(trace, options) || trace.arbitrary || trace.omitted) {
     const lines = (full ? formatFixedLines : formatStateLines)(trace, state.values);
     const values = lines.map(({ text }) => (full ? `  ${text}` : text));

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { cached } from "../../src/base/cached.js";
+import { expectsOnlyProofs } from "../../src/check/expectations.js";
 import { type CheckResult, check, compareExpectations, type ExpectationOutcome } from "../../src/index.js";
 import { type Compilation, createCompiler } from "../../src/steps/compile.js";
 import { root } from "./command.js";
@@ -28,9 +29,15 @@ export function compileSpec(file: string, model?: string): Compilation {
   return cached(compilers, file, () => createCompiler(textOf(file), { name: file, read: readerFor(file) }))({ model });
 }
 
-/** Each model of each file. */
+/** Each model of each file, except those that expect only proofs: their search may never end. */
 export function modelsOf(files: readonly string[]): { readonly file: string; readonly name: string }[] {
-  return files.flatMap((file) => compileSpec(file).models.map((name) => ({ file, name })));
+  return files.flatMap((file) => {
+    const hasProofs = textOf(file).includes("proved");
+    const isSearched = (name: string) => !hasProofs || !expectsOnlyProofs(compileSpec(file, name).model?.chosen);
+    return compileSpec(file)
+      .models.filter(isSearched)
+      .map((name) => ({ file, name }));
+  });
 }
 
 /** Checks a model to the end, for every claim. */

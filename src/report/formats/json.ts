@@ -149,13 +149,20 @@ function toClaimsAndFaults(
       trace: trace && toTraceJson(trace),
       choices: trace && choices && toChoicesJson(choices, trace),
     })),
-    faults: result.faults.map(({ fault: { span, ...fault }, trace, choices, ...place }) => ({
-      ...fault,
-      at: positionOf(span, source),
-      ...place,
-      trace: toTraceJson(trace),
-      choices: choices && toChoicesJson(choices, trace),
-    })),
+    faults: result.faults.map((fault) => toFaultJson(fault, source)),
+  };
+}
+
+export function toFaultJson(
+  { fault: { span, ...fault }, trace, choices, ...place }: FaultResult,
+  source: Source | undefined,
+): FaultJson {
+  return {
+    ...fault,
+    at: positionOf(span, source),
+    ...place,
+    trace: toTraceJson(trace),
+    choices: choices && toChoicesJson(choices, trace),
   };
 }
 
@@ -167,7 +174,7 @@ function toChoicesJson({ states, ...choices }: Choices, trace: Trace): ChoicesJs
   return { ...choices, states: states.map((state) => ({ ...state, others: state.others.map(alternative) })) };
 }
 
-function toTraceJson({ language: _, ...trace }: Trace): TraceJson {
+export function toTraceJson({ language: _, ...trace }: Trace): TraceJson {
   return {
     ...trace,
     variables: trace.variables.map(({ name, role, process }) => ({ name, role, process })),

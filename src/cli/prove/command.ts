@@ -1,0 +1,26 @@
+import { type Command, Option } from "commander";
+import { addTraceOptions, formatOption, run, specCommand } from "../command-parts.js";
+import { formatExamples, formatStatuses } from "../help-text.js";
+import { collectNames, normalizeName, parseDuration } from "../option-values.js";
+
+export function prove(): Command {
+  const command = specCommand(
+    "prove",
+    "Prove invariants by induction, with unbounded integers. Search for the lemmas that the proof needs.",
+  );
+  const every = new Option("--every <constant>", "prove for every value of this constant");
+  const examples = formatExamples(
+    "everystep prove specs/dijkstra.steps --claim MutualExclusion",
+    "everystep prove specs/dijkstra.steps --claim MutualExclusion --every N",
+  );
+  return addTraceOptions(command)
+    .option("--claim <name>", "prove only this claim; can be repeated", collectNames)
+    .addOption(every.argParser(normalizeName).helpGroup("Options:"))
+    .option("--why", "show why a claim needs the lemmas that were found")
+    .option("--smt <file>", "write the obligations as SMT-LIB, for another solver")
+    .option("--time <duration>", "stop after this time: 30s, 5m, 1h (default: 2m)", parseDuration)
+    .addOption(formatOption(["text", "json"]))
+    .option("--progress", "show the progress, even if the output is not a terminal")
+    .addHelpText("after", examples + formatStatuses({ 0: "all claims are proved", 1: "a claim fails", 3: "undecided" }))
+    .action(run(async () => (await import("./run.js")).runProve));
+}

@@ -1,0 +1,49 @@
+import type { Model } from "../../index.js";
+import { SpecError } from "../../node/check-file.js";
+import { proveInThread, type ThreadProofOptions } from "../../node/prove-in-thread.js";
+import { describeVerdict, NO_ERRORS } from "../../prove/report/verdicts.js";
+import { formatProveCommand, groupProofs, type ProofGroup } from "./proof-groups.js";
+
+/** The default time limit of a model's proofs. A busy machine must not make a test fail. */
+const TEST_SECONDS = 900;
+
+export interface TestedProofs {
+  readonly proved: number;
+  /** Unmet expectations, and the commands that show them. */
+  readonly failures: readonly string[];
+  readonly seconds: number;
+}
+
+type Limits = Pick<ThreadProofOptions, "seconds" | "signal">;
+
+/** Tests the `proved` expectations of a model. The time limit applies to each group. */
+export async function testProofs(model: Model, { seconds = TEST_SECONDS, signal }: Limits): Promise<TestedProofs> {
+  const start = performance.now();
+  const failures: string[] = [];
+  let proved = 0;
+  for (const group of groupProofs(model)) {
+    const unmet = await listUnmet(model, group, { seconds, signal });
+    proved += group.claims.length - unmet.length;
+    if (unmet.length > 0) failures.push(`${unmet.join("\n")}\nSee: ${formatProveCommand(model, group)}`);
+  }
+  return { proved, failures, seconds: (performance.now() - start) / 1000 };
+}
+
+/** Returns a sentence for each claim that is not proved. */
+async function listUnmet(model: Model, { claims, every }: ProofGroup, limits: Limits): Promise<string[]> {
+  const scope = every.length === 0 ? "" : ` for every ${every.join(", ")}`;
+  const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
+  if (every.length > 1) return claims.map((claim) => unmet(claim, "a proof can vary only one constant"));
+  try {
+    const result = await proveInThread(model, { claims, every: every[0], ...limits });
+    return claims.flatMap((claim) => {
+      const own = result.claims.find(({ name }) => name === claim) ?? { status: "undecided" };
+      const [subject, verdict] = own.status === "proved" ? [`"${NO_ERRORS}"`, result.errors] : ["it", own];
+      if (verdict.status === "proved") return [];
+      return [unmet(claim, `${subject} ${verdict.status === "fails" ? "" : "is "}${describeVerdict(verdict, result)}`)];
+    });
+  } catch (error) {
+    if (!(error instanceof SpecError)) throw error;
+    return claims.map((claim, at) => unmet(claim, `the proof is refused${at === 0 ? `\n${error.message}` : ""}`));
+  }
+}

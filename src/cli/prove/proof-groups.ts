@@ -1,0 +1,19 @@
+import type { Outline } from "../../engine/outline.js";
+import { groupBy } from "../../report/plain-data.js";
+import { quoteForShell } from "../terminal.js";
+
+/** The claims that a model expects to be proved for every value of the same constants. One proof serves them all. */
+export interface ProofGroup {
+  readonly claims: readonly string[];
+  readonly every: readonly string[];
+}
+
+export function groupProofs({ chosen }: Outline): ProofGroup[] {
+  const groups = [...groupBy(chosen?.proofs ?? [], ({ every }) => every.join()).values()];
+  return groups.map((proofs) => ({ claims: proofs.map(({ claim }) => claim), every: proofs[0].every }));
+}
+
+export function formatProveCommand({ source, chosen }: Outline, { claims, every }: ProofGroup): string {
+  const flags = [...claims.map((name) => `--claim ${name}`), ...every.map((name) => `--every ${name}`)];
+  return `everystep prove ${quoteForShell(source.name)} --model ${chosen?.name} ${flags.join(" ")}`;
+}

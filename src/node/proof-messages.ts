@@ -1,0 +1,18 @@
+import type { Diagnostic } from "../base/diagnostic.js";
+import type { ProofOptions } from "../prove/options.js";
+import type { ProofInput } from "../prove/problem.js";
+import type { ProofProgress, ProofResult } from "../prove/result.js";
+
+/** The data with which the thread of a proof starts. */
+export interface ProofJob {
+  readonly input: ProofInput;
+  readonly options: Omit<ProofOptions, "onProgress">;
+}
+
+/** The last message of the thread. The sources of diagnostics arrive without their methods. */
+export type ProofAnswer =
+  | { readonly kind: "result"; readonly result: ProofResult }
+  | { readonly kind: "refused"; readonly diagnostics: readonly Diagnostic[] }
+  | { readonly kind: "no solver" };
+
+export type ProofMessage = ProofAnswer | { readonly kind: "progress"; readonly progress: ProofProgress };

@@ -1,0 +1,24 @@
+import { parentPort, workerData } from "node:worker_threads";
+import { ProofRefused } from "../prove/problem.js";
+import { prove } from "../prove/prove.js";
+import type { ProofProgress } from "../prove/result.js";
+import type { ProofAnswer, ProofJob, ProofMessage } from "./proof-messages.js";
+import { loadZ3 } from "./z3.js";
+
+/* The script of the thread of a proof. No other thread loads the prover or the solver. */
+
+const send = (message: ProofMessage): void => parentPort?.postMessage(message);
+
+async function answer({ input, options }: ProofJob): Promise<ProofAnswer> {
+  const solver = await loadZ3();
+  if (solver === undefined) return { kind: "no solver" };
+  const onProgress = (progress: ProofProgress): void => send({ kind: "progress", progress });
+  try {
+    return { kind: "result", result: await prove(input, solver, { ...options, onProgress }) };
+  } catch (error) {
+    if (error instanceof ProofRefused) return { kind: "refused", diagnostics: error.diagnostics };
+    throw error;
+  }
+}
+
+send(await answer(workerData));

@@ -1,0 +1,104 @@
+import { Worker } from "node:worker_threads";
+import type { Diagnostic } from "../base/diagnostic.js";
+import { Source } from "../base/source.js";
+import type { Cut } from "../engine/result.js";
+import type { Model } from "../index.js";
+import { DEFAULT_PROOF_SECONDS, type ProofOptions } from "../prove/options.js";
+import { cutShort, emptyResult } from "../prove/report/partial-result.js";
+import type { ProofProgress, ProofResult } from "../prove/result.js";
+import { SpecError } from "./check-file.js";
+import type { SpecOptions } from "./compile-file.js";
+import { isOutOfMemory, solverMissing } from "./errors.js";
+import type { ProofAnswer, ProofJob, ProofMessage } from "./proof-messages.js";
+
+/* A call of the solver blocks its thread. Only the end of that thread stops a proof at any moment. */
+
+export interface ThreadProofOptions extends ProofOptions, Pick<SpecOptions, "constants"> {
+  /** Ends the proof. The result has the verdicts so far. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The encoder and the solver recurse over deep terms. Unused pages take no memory. */
+const STACK_MIB = 256;
+
+/** Seconds after the time limit in which the thread can still end by itself. They include its start. */
+const OVERTIME = 2;
+
+const MAX_TIMER_MS = 2 ** 31 - 1;
+
+/**
+ * Proves the claims of a model that was compiled with `options.constants`.
+ *
+ * @param script its default path also leads from the bundled command to the library, so the package has one prover
+ * @throws SpecError if the proof is refused
+ * @throws CallError if the solver is not installed
+ */
+export async function proveInThread(
+  model: Model,
+  options: ThreadProofOptions,
+  script = new URL("../node/proof-thread.js", import.meta.url),
+): Promise<ProofResult> {
+  const { constants, signal, onProgress, seconds = DEFAULT_PROOF_SECONDS, ...others } = options;
+  const { source, tree, chosen } = model;
+  const input = { text: source.text, name: source.name, files: tree.files, model: chosen?.name, constants };
+  const start = performance.now();
+  let known = emptyResult(model, options.claims);
+  const end = await runThread(script, { input, options: { ...others, seconds } }, signal, (progress) => {
+    known = progress.result;
+    onProgress?.(progress);
+  });
+  if (end.kind === "no solver") throw solverMissing();
+  if (end.kind === "refused") throw new SpecError(end.diagnostics.map(restoreDiagnostic), source);
+  const result = end.kind === "result" ? end.result : cutShort(known, end);
+  return { ...result, seconds: (performance.now() - start) / 1000 };
+}
+
+async function runThread(
+  script: URL,
+  job: ProofJob & { readonly options: { readonly seconds: number } },
+  signal: AbortSignal | undefined,
+  onProgress: (progress: ProofProgress) => void,
+): Promise<ProofAnswer | Cut> {
+  if (signal?.aborted) return { kind: "interrupted" };
+  const { seconds } = job.options;
+  // Some options of the program, such as `--input-type`, are errors in a thread.
+  const worker = new Worker(script, { workerData: job, execArgv: [], resourceLimits: { stackSizeMb: STACK_MIB } });
+  let release = (): void => undefined;
+  try {
+    return await new Promise<ProofAnswer | Cut>((resolve, reject) => {
+      const delay = Math.min(MAX_TIMER_MS, 1000 * (seconds + OVERTIME));
+      const timer = setTimeout(() => resolve({ kind: "time", seconds }), delay);
+      const interrupt = (): void => resolve({ kind: "interrupted" });
+      signal?.addEventListener("abort", interrupt);
+      release = () => {
+        clearTimeout(timer);
+        signal?.removeEventListener("abort", interrupt);
+      };
+      worker.on("message", (message: ProofMessage) => {
+        try {
+          if (message.kind === "progress") onProgress(message.progress);
+          else resolve(message);
+        } catch (error) {
+          reject(error);
+        }
+      });
+      worker.on("messageerror", reject);
+      worker.on("error", (error) => (isOutOfMemory(error) ? resolve({ kind: "memory" }) : reject(error)));
+      worker.on("exit", (status) => reject(new Error(`the thread of the proof ended with status ${status}`)));
+    });
+  } finally {
+    release();
+    worker.removeAllListeners("message");
+    void worker.terminate();
+  }
+}
+
+function restoreDiagnostic(diagnostic: Diagnostic): Diagnostic {
+  return { ...restoreSource(diagnostic), notes: diagnostic.notes.map(restoreSource) };
+}
+
+function restoreSource<Owner extends { readonly source?: Source }>(owner: Owner): Owner {
+  if (owner.source === undefined) return owner;
+  const { name, text, others } = owner.source;
+  return { ...owner, source: new Source(name, text, others.map(restoreSource)) };
+}

@@ -1,0 +1,38 @@
+import type { Source } from "../../base/source.js";
+import { toDiagnosticJson, toSpanJson } from "../../report/diagnostics.js";
+import { toFaultJson, toTraceJson } from "../../report/formats/json.js";
+import type { CounterexampleToInduction, ProofResult, ProofVerdict } from "../result.js";
+
+/** Returns what `everystep prove --format json` writes. Traces, faults and places have the forms of `check`. */
+export function formatProofJson({ smt: _, ...result }: ProofResult, source: Source): string {
+  const document = {
+    format: "everystep-prove",
+    version: 1,
+    ...result,
+    claims: result.claims.map(({ span, ...claim }) => ({
+      ...toVerdictJson(claim, source),
+      at: toSpanJson(span, source),
+    })),
+    errors: toVerdictJson(result.errors, source),
+  };
+  return `${JSON.stringify(document, undefined, 2)}\n`;
+}
+
+function toVerdictJson({ trace, fault, refusal, counterexample, ...verdict }: ProofVerdict, source: Source) {
+  return {
+    ...verdict,
+    trace: trace && toTraceJson(trace),
+    fault: fault && toFaultJson(fault, source),
+    refusal: refusal && toDiagnosticJson(refusal, source),
+    counterexample: counterexample && toCounterexampleJson(counterexample, source),
+  };
+}
+
+function toCounterexampleJson({ trace, relevant, error, ...others }: CounterexampleToInduction, source: Source) {
+  return {
+    ...others,
+    trace: toTraceJson(trace),
+    relevant: relevant.map((slot) => trace.variables[slot]?.name),
+    error: error && { ...error.fault, span: undefined, at: toSpanJson(error.fault.span, source), step: error.step },
+  };
+}

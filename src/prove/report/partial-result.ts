@@ -1,0 +1,50 @@
+import type { Outline } from "../../engine/outline.js";
+import type { Cut } from "../../engine/result.js";
+import { formatTimeLimit } from "../../report/phrases.js";
+import type { ProofResult, ProofVerdict } from "../result.js";
+
+/** Returns the result of a proof that has reported nothing yet. */
+export function emptyResult(model: Outline, names: readonly string[] = []): ProofResult {
+  const status = "undecided";
+  const claims = model.claims.filter(({ name }) => names.includes(name));
+  return {
+    spec: model.name,
+    file: model.source.name,
+    model: model.chosen?.name,
+    constants: [],
+    every: undefined,
+    status,
+    claims: claims.map(({ kind, name, doc, span }) => ({ kind, name, doc, span, status })),
+    errors: { status },
+    lemmas: undefined,
+    notProved: [],
+    ignoredConstraints: [],
+    cut: undefined,
+    seconds: 0,
+  };
+}
+
+/** Returns the result of a proof that was ended from outside. If memory ran out, no answer of the solver counts. */
+export function cutShort(known: ProofResult, cut: Cut): ProofResult {
+  const isTrusted = cut.kind !== "memory";
+  if (known.status === "proved" && isTrusted) return known;
+  const open = { status: "undecided", reason: describeCut(cut) } as const;
+  const settle = <Verdict extends ProofVerdict>(verdict: Verdict): Verdict => {
+    if (verdict.status === "undecided") return verdict.refusal ? verdict : { ...verdict, ...open };
+    if (verdict.status === "fails" || isTrusted) return verdict;
+    return { ...verdict, ...open, uses: undefined, usesLemmas: undefined, counterexample: undefined };
+  };
+  return {
+    ...known,
+    status: known.status === "fails" ? "fails" : "undecided",
+    claims: known.claims.map(settle),
+    errors: settle(known.errors),
+    lemmas: isTrusted ? known.lemmas : undefined,
+    cut,
+  };
+}
+
+export function describeCut(cut: Cut): string {
+  if (cut.kind === "time") return `the time limit of ${formatTimeLimit(cut.seconds)} was reached`;
+  return cut.kind === "memory" ? "memory ran out" : "the proof was interrupted";
+}

@@ -1,0 +1,88 @@
+import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
+import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
+import { padToWidth, sanitize, widthOf } from "../../report/printable-text.js";
+import type { Style } from "../../report/style.js";
+import { formatHeadingLines } from "../../report/text.js";
+import type { ProofResult, ProofStatus } from "../result.js";
+import { formatEvidence, type ProofDisplay } from "./counterexamples.js";
+import { describeCut } from "./partial-result.js";
+import { describeVerdict, formatScope, NO_ERRORS } from "./verdicts.js";
+
+/** Formats the report of `prove`. As in that of `check`, traces come first and the verdict last. */
+export function formatProof(result: ProofResult, display: ProofDisplay): string {
+  const { style } = display;
+  return joinBlocks([
+    formatHeadingLines(result, style),
+    ...formatEvidence(result, display),
+    formatLemmaLines(result),
+    [style.strong("Claims"), ...formatClaimLines(result, style)],
+    [...formatConclusion(result, style), ...listLimits(result).flatMap(wrap)],
+    listAdvice(result).flatMap(wrap),
+  ]);
+}
+
+const wrap = (text: string): string[] => wrapWords(text, REPORT_WIDTH);
+
+function formatLemmaLines({ lemmas, status }: ProofResult): string[] {
+  if (lemmas === undefined) return [];
+  const use = status === "proved" ? "the next proof needs no search" : "the next proof starts from there";
+  return [
+    `Found and proved ${pluralize(lemmas.count, "lemma")}. If you paste this into the spec, ${use}:`,
+    "",
+    ...lemmas.text.trimEnd().split("\n").map(sanitize),
+  ];
+}
+
+function formatClaimLines(result: ProofResult, style: Style): string[] {
+  const signs = { proved: style.good("✓"), fails: style.bad("✗"), undecided: style.caution("?") };
+  const rows = [...result.claims, { ...result.errors, name: NO_ERRORS }];
+  const width = Math.max(...rows.map(({ name }) => widthOf(sanitize(name))));
+  return rows.flatMap((row) => {
+    const [first, ...rest] = wrapWords(describeVerdict(row, result), Math.max(40, REPORT_WIDTH - width - 7));
+    const line = `  ${signs[row.status]} ${padToWidth(sanitize(row.name), width)}   ${first}`;
+    return [line, ...rest.map((text) => " ".repeat(width + 7) + text)];
+  });
+}
+
+function listNames({ claims, errors }: ProofResult, status: ProofStatus): string[] {
+  const names = claims.flatMap((claim) => (claim.status === status ? [sanitize(claim.name)] : []));
+  return errors.status === status ? [...names, "the absence of errors"] : names;
+}
+
+function formatConclusion(result: ProofResult, style: Style): string[] {
+  const titled = (title: string, paint: Style["good"], rest: string): string[] =>
+    wrap(title + rest).map((line, at) => (at === 0 ? paint(style.strong(title)) + line.slice(title.length) : line));
+  const names = listNames(result, result.status);
+  switch (result.status) {
+    case "proved":
+      return titled("Proved", style.good, `${formatScope(result)}: true initially, and preserved by every step.`);
+    case "fails":
+      return titled("Fails", style.bad, `: a run from an initial state refutes ${joinWords(names)}.`);
+    case "undecided": {
+      const open = `${joinWords(names)} ${names.length === 1 ? "is" : "are"} neither proved nor refuted`;
+      return titled("Undecided", style.caution, `: ${result.cut ? describeCut(result.cut) : open}.`);
+    }
+  }
+}
+
+/** Lists how the verdicts differ from those of a check. */
+function listLimits(result: ProofResult): string[] {
+  const ignored = result.ignoredConstraints.map(sanitize);
+  const subject = ignored.length === 1 ? `constraint ${ignored[0]} is` : `constraints ${joinWords(ignored)} are`;
+  const meaning = `Integers are unbounded${ignored.length === 0 ? "" : `, and the ${subject} ignored`}.`;
+  const others = result.notProved.map(({ kind, name }) =>
+    kind === "deadlock" ? "the absence of deadlock" : sanitize(name),
+  );
+  return result.status === "proved" && others.length > 0 ? [meaning, `Not proved: ${joinWords(others)}.`] : [meaning];
+}
+
+function listAdvice({ status, claims, errors, cut }: ProofResult): string[] {
+  if (status !== "undecided") return [];
+  const longer = cut?.kind === "time" ? ["To search for longer, use --time."] : [];
+  if (![...claims, errors].some((each) => each.status === "undecided" && each.counterexample)) return longer;
+  return [
+    "If no run reaches state 0, add an invariant that says why, and prove again.",
+    "If a run may reach it, look for that run with `everystep check` or `everystep simulate`.",
+    ...longer,
+  ];
+}

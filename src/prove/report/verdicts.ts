@@ -1,0 +1,44 @@
+import { formatAfterSteps, joinWords, pluralize } from "../../report/phrases.js";
+import { sanitize } from "../../report/printable-text.js";
+import { formatBrief } from "../../report/values.js";
+import type { ProofResult, ProofVerdict } from "../result.js";
+
+export const NO_ERRORS = "no step ends in an error";
+
+const MAX_CONSTANT_LENGTH = 30;
+
+/** `proved for every N >= 2, with 5 lemmas`, `fails after 7 steps, for N = 3`, `undecided: memory ran out` */
+export function describeVerdict(verdict: ProofVerdict, result: ProofResult): string {
+  const { status, reason, trace = verdict.fault?.trace, size, uses = [], usesLemmas } = verdict;
+  if (status === "undecided") return reason === undefined ? status : `undecided: ${sanitize(reason)}`;
+  if (status === "fails") {
+    const when = trace?.states.length ? ` ${formatAfterSteps(trace.states.length + (trace.omitted ?? 0))}` : "";
+    return `fails${when}${formatSize(result, size)}`;
+  }
+  const lemmas = usesLemmas && result.lemmas ? [pluralize(result.lemmas.count, "lemma")] : [];
+  const helps = [...uses.map(sanitize), ...lemmas];
+  const ranges = listRanges(result);
+  const scope = ranges.length === 0 ? "" : ` for ${joinWords(ranges)}`;
+  return `proved${scope}${helps.length === 0 ? "" : `, with ${joinWords(helps)}`}`;
+}
+
+/** ` for Capacity = 4 and every N >= 2`; empty if the spec has no constants. */
+export function formatScope(result: ProofResult): string {
+  const fixed = result.constants.map(
+    ({ name, value }) => `${sanitize(name)} = ${formatBrief(value, MAX_CONSTANT_LENGTH)}`,
+  );
+  const all = [...fixed, ...listRanges(result)];
+  return all.length === 0 ? "" : ` for ${joinWords(all)}`;
+}
+
+function listRanges({ every }: ProofResult): string[] {
+  if (every === undefined) return [];
+  const { name, from, conditions } = every;
+  const others = conditions.map((text) => `\`${text}\``);
+  return [sanitize(`every ${name} >= ${from}${others.length === 0 ? "" : ` such that ${joinWords(others)}`}`)];
+}
+
+/** `, for N = 3`; empty if all constants are fixed. */
+export function formatSize({ every }: ProofResult, size: ProofVerdict["size"]): string {
+  return every === undefined || size === undefined ? "" : `, for ${sanitize(every.name)} = ${size}`;
+}
