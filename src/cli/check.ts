@@ -1,3 +1,4 @@
+import { expectsOnlyProofs } from "../check/expectations.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Profile, Progress } from "../index.js";
@@ -22,6 +23,7 @@ import { explorerSpec } from "./explorer-spec.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import { ProgressLine, showPhase } from "./progress.js";
+import { describeProofs } from "./prove/proof-groups.js";
 import { readSpec } from "./read-spec.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { checkSupervised } from "./supervisor/supervised-check.js";
@@ -76,6 +78,7 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   const { model, source } = compilation;
   if (model === undefined || !acceptColumns(model, command)) return status.wrong;
   if (command.out !== undefined) refuseInputs(command.out, compilation);
+  if (expectsOnlyProofs(model.chosen)) host.onNotice(sanitize(describeProofs(model)));
   const { result, profile } = await search(check, { ...compilation, model }, command);
   const options = { ...command, style: styleFor(process.stdout), source, ...selectionOf(model, command.claims) };
   const timed = profile && { start, compile, ...profile };

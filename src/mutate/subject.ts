@@ -1,5 +1,6 @@
 import { present } from "../base/present.js";
 import { type CheckOptions, check } from "../check/check.js";
+import { expectsOnlyProofs } from "../check/expectations.js";
 import { MAX_TRANSITIONS, transitionsOf } from "../lab/transitions.js";
 import { type Compilation, type CompileOptions, compile, createCompiler } from "../steps/compile.js";
 import type { Model } from "../steps/model.js";
@@ -7,6 +8,9 @@ import { parseOnce } from "../steps/modules/load.js";
 import { type Baseline, baselineOf, checkMutant, describeCut } from "./check-mutant.js";
 import { applyMutant, type Mutant } from "./mutant.js";
 import type { Outcome, Unnoticed } from "./outcome.js";
+
+/** The default limit for a model that expects only proofs. It may have infinitely many states. */
+const MAX_STATES_FOR_PROOFS = 200_000;
 
 export type Limits = Pick<CheckOptions, "maxStates" | "memory" | "signal">;
 
@@ -57,10 +61,13 @@ export async function checkOriginals(compilations: readonly Compilation[], optio
   const baselines: Baseline[] = [];
   for (const { model } of compilations) {
     if (model === undefined) throw new Error("internal error: the original has errors");
-    const result = await check(model, { ...options, continue: true });
+    const isLimited = options.maxStates === undefined && expectsOnlyProofs(model.chosen);
+    const maxStates = isLimited ? MAX_STATES_FOR_PROOFS : options.maxStates;
+    const result = await check(model, { ...options, maxStates, continue: true });
     const [first] = result.faults;
     if (first !== undefined) return { status: "wrong", reason: `${first.during}: ${first.fault.message}` };
-    if (result.cut !== undefined) return { status: "limit", reason: describeCut(result.cut) };
+    const hint = isLimited ? ". Its model expects only proofs, and mutants need a finite one" : "";
+    if (result.cut !== undefined) return { status: "limit", reason: describeCut(result.cut) + hint };
     if (result.counts.states === 0) return { status: "wrong", reason: "there is no initial state" };
     baselines.push(baselineOf(result));
   }

@@ -17,3 +17,9 @@ export function formatProveCommand({ source, chosen }: Outline, { claims, every 
   const flags = [...claims.map((name) => `--claim ${name}`), ...every.map((name) => `--every ${name}`)];
   return `everystep prove ${quoteForShell(source.name)} --model ${chosen?.name} ${flags.join(" ")}`;
 }
+
+/** Returns the notice of `check` about a model that expects only proofs. */
+export function describeProofs(model: Outline): string {
+  const commands = groupProofs(model).map((group) => formatProveCommand(model, group));
+  return `This model expects only proofs, so the search may never end. See: ${commands.join("; ")}`;
+}

@@ -1,0 +1,74 @@
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, expect, it } from "vitest";
+import { builtCommand, everystep, root, run } from "../support/command.js";
+import { temporaryFolder } from "../support/files.js";
+
+const cwd = temporaryFolder(afterAll);
+writeFileSync(
+  join(cwd, "count.steps"),
+  `spec Count
+var x: int = 0
+action Up { x := x + 1 }
+invariant Natural: x >= 0
+invariant Small: x < 100
+model right { proved Natural }
+model wrong { proved Small }
+`,
+);
+const call = (line: string) => everystep(line.split(" "), { cwd });
+
+it("proves, and writes JSON and the obligations", () => {
+  const { status, stdout } = call("prove count.steps --format json --smt count.smt2");
+  const claims = [{ name: "Natural", status: "proved", at: { start: { line: 4 } } }];
+  expect(JSON.parse(stdout)).toMatchObject({ format: "everystep-prove", status: "proved", claims });
+  expect(readFileSync(join(cwd, "count.smt2"), "utf8")).toContain("(check-sat)");
+  expect(status).toBe(0);
+});
+
+it("tests the expectation `proved` without a search", () => {
+  const { status, stdout, stderr } = call("test count.steps --junit /dev/stdout");
+  expect(stderr).toContain("✓ count.steps right   1 claim proved");
+  expect(stderr).toContain("See: everystep prove count.steps --model wrong --claim Small");
+  expect(stdout).toContain('<failure message="expected `proved Small`, but it fails after 100 steps">');
+  expect(status).toBe(1);
+});
+
+it("has a function that returns the whole trace, and an abridged report", () => {
+  const url = pathToFileURL(join(builtCommand(), "../../node/index.js"));
+  const script = `const { proveFile } = await import("${url}");
+    const { result, report } = await proveFile("count.steps", { model: "wrong" });
+    console.log(result.status, result.claims[0].trace.states.length, report);`;
+  const { stdout } = run(process.execPath, ["--input-type=module", "-e", script], { cwd });
+  expect(stdout).toMatch(/^fails 101 /);
+  expect(stdout).toMatch(/… 84 more steps, which --full shows, lead to\n +x = 92\n +93 {2}Up/);
+});
+
+it.each([
+  ["prove Count.tla", 2, "TLA+"],
+  ["prove count.steps --smt count.steps", 2, "it names a spec"],
+  ["check count.steps --max-states 200", 3, "See: everystep prove count.steps --model right --claim Natural"],
+  ["mutate count.steps --workers 1", 3, "expects only proofs"],
+])("%s has status %i", (line, status, text) => {
+  expect(call(line)).toMatchObject({ status, stderr: expect.stringContaining(text) });
+});
+
+it("says how to install a missing solver", () => {
+  const copy = temporaryFolder();
+  const dist = join(builtCommand(), "../..");
+  cpSync(dist, join(copy, "dist"), { recursive: true, filter: (path) => !path.startsWith(join(dist, "site")) });
+  cpSync(join(root, "package.json"), join(copy, "package.json"));
+  mkdirSync(join(copy, "node_modules"));
+  for (const name of readdirSync(join(root, "node_modules")))
+    if (name !== "z3-solver") symlinkSync(join(root, "node_modules", name), join(copy, "node_modules", name));
+  const args = [join(copy, "dist/cli/main.js"), "prove", "count.steps"];
+  const { status, stderr } = run(process.execPath, args, { cwd, env: { NODE_PATH: "" } });
+  const version = JSON.parse(readFileSync(join(root, "package.json"), "utf8")).optionalDependencies["z3-solver"];
+  expect(stderr).toMatch(new RegExp(`^error E1330.*\\nhint: .*npm install .*z3-solver@${version}`));
+  expect(status).toBe(2);
+});
+
+it("keeps the prover out of the bundled command", () => {
+  expect(readFileSync(join(builtCommand(), "../command.cjs"), "utf8").includes("check-sat")).toBe(false);
+});

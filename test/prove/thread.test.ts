@@ -1,0 +1,51 @@
+import { expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { proveInThread, type ThreadProofOptions } from "../../src/node/prove-in-thread.js";
+import { emptyResult } from "../../src/prove/report/partial-result.js";
+import { compile } from "../../src/steps/compile.js";
+
+const text = "spec S\nvar x: int = 0\naction Up { x := x + 1 }\ninvariant A: x >= 0\ninvariant B: x != -1\n";
+const model = present(compile(text).model);
+const empty = emptyResult(model, ["A", "B"]);
+const partial = { ...empty, claims: [{ ...empty.claims[0], status: "proved" }, empty.claims[1]] };
+
+/** Runs a thread that reports A as proved, and then does `rest`. */
+function proveUntil(rest: string, options: ThreadProofOptions = {}) {
+  const script = `import { parentPort, workerData } from "node:worker_threads";
+    parentPort.postMessage(${JSON.stringify({ kind: "progress", progress: { activity: "", result: partial } })});
+    ${rest}`;
+  return proveInThread(model, options, new URL(`data:text/javascript,${encodeURIComponent(script)}`));
+}
+
+const BLOCK = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)";
+
+it("reports the verdicts so far if a blocked thread is interrupted", async () => {
+  const controller = new AbortController();
+  expect(await proveUntil(BLOCK, { signal: controller.signal, onProgress: () => controller.abort() })).toMatchObject({
+    status: "undecided",
+    cut: { kind: "interrupted" },
+    claims: [{ status: "proved" }, { status: "undecided", reason: "the proof was interrupted" }],
+  });
+});
+
+it("ends a blocked thread after the time limit", async () => {
+  expect(await proveUntil(BLOCK, { seconds: 0 })).toMatchObject({ status: "undecided", cut: { kind: "time" } });
+});
+
+it("proves nothing if memory runs out", async () => {
+  const result = await proveUntil('throw new Error("Aborted(OOM)")', { claims: ["A", "B"] });
+  expect(result.cut).toEqual({ kind: "memory" });
+  expect([result, ...result.claims].map(({ status }) => status)).toEqual(["undecided", "undecided", "undecided"]);
+});
+
+it("has no result if the thread crashes or ends silently", async () => {
+  await expect(proveUntil('throw new Error("broken")')).rejects.toThrow("broken");
+  await expect(proveUntil("")).rejects.toThrow("ended with status 0");
+});
+
+it("throws a refusal with its place", async () => {
+  const refuse = `const source = { name: "s.steps", text: workerData.input.text, others: [] };
+    const diagnostic = { code: "E1301", severity: "error", message: "no", notes: [], span: { start: 7, end: 10 } };
+    parentPort.postMessage({ kind: "refused", diagnostics: [{ ...diagnostic, source }] });`;
+  await expect(proveUntil(refuse)).rejects.toThrow("s.steps:2:1");
+});
