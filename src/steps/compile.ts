@@ -30,6 +30,10 @@ export interface CompileOptions extends ModelChoice {
   readonly read?: Read;
   /** Also warns about steps that touch several shared variables at once. */
   readonly atomicity?: boolean;
+}
+
+/** The library does not export these options. */
+export interface ProofCompileOptions extends CompileOptions {
   /** Compiles a model for proofs, in which these integer constants stay symbolic. The list may be empty. */
   readonly every?: readonly string[] | undefined;
 }
@@ -46,7 +50,7 @@ export interface Compilation {
 }
 
 /** Compiles a text to a model, with the constants of one of its models, or returns all errors in it. */
-export function compile(text: string, options: CompileOptions = {}): Compilation {
+export function compile(text: string, options: ProofCompileOptions = {}): Compilation {
   return createCompiler(text, options)(options);
 }
 
@@ -93,7 +97,9 @@ function createSourceCompiler(file: Source, read: CompileOptions["read"], origin
   return createTreeCompiler({ ...parsed.spec, original }, file, read);
 }
 
-export type Compiler = (options: Pick<CompileOptions, "model" | "constants" | "atomicity" | "every">) => Compilation;
+export type Compiler = (
+  options: Pick<ProofCompileOptions, "model" | "constants" | "atomicity" | "every">,
+) => Compilation;
 
 export function compileTree(spec: Spec, file: Source, options: CompileOptions = {}): Compilation {
   return createTreeCompiler(spec, file, options.read)(options);
@@ -131,7 +137,7 @@ function compileChosen(
   chosen: Chosen,
   { resolved, typed }: Examined,
   models: readonly string[],
-  options: Pick<CompileOptions, "atomicity" | "every">,
+  options: Pick<ProofCompileOptions, "atomicity" | "every">,
 ): Compilation {
   // Without imports, names may have been resolved without the text.
   const source = resolved.resolved.source.others.length > 0 ? resolved.resolved.source : chosen.source;
@@ -159,7 +165,7 @@ function compileChosen(
 }
 
 /** An error that the spec has with fixed constants comes before those that only symbolic constants cause. */
-function lowerChosen(typed: TypedSpec, { model }: Chosen, source: Source, every: CompileOptions["every"]): Lowered {
+function lowerChosen(typed: TypedSpec, { model }: Chosen, source: Source, every?: readonly string[]): Lowered {
   const lowered = lowerToIr(typed, model, source, evaluateConstants, every);
   if (lowered.model !== undefined || every === undefined) return lowered;
   const fixed = lowerToIr(typed, model, source, evaluateConstants);

@@ -286,6 +286,7 @@ export function declarationWithoutWord(span: Span, name: string, word: string): 
 }
 
 export function unknownExpectation(span: Span, word: string, suggestion: string | undefined): Diagnostic {
+  if (word === "for") return error("E0146", span, "a model has `for` only in the form `proved I for every N`");
   return error("E0146", span, `${quote(word)} is not a result that a model can expect`, {
     hint:
       didYouMean(suggestion, word) ??

@@ -179,6 +179,7 @@ export class Grower extends ValueGrower {
       () => ({ kind: "holds", claims, within: this.list(() => this.name()), span }),
       () => ({ kind: "fails", claims, steps: undefined, span }),
       () => ({ kind: "fails", claims: claims.slice(0, 1), steps: this.below(3), span }),
+      () => ({ kind: "proved", claims, every: this.list(() => this.name()), span }),
       () => ({ kind: "deadlock", span }),
       () => ({ kind: this.of(["states", "steps", "depth"]), count: this.below(9999), span }),
     );
