@@ -1,0 +1,118 @@
+import { present } from "../../base/present.js";
+import { resultOrFault } from "../../engine/transition-system.js";
+import type { Model } from "../../steps/model.js";
+import { holds } from "../../typed/interpreter/semantics/expressions.js";
+import { Frame, type State } from "../../typed/interpreter/semantics/frame.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
+import type { Program } from "../../typed/program/program.js";
+import { isTrueIn, type Reading, type RowTest, rowTestOf, type Vocabulary } from "../vocabulary/atom.js";
+import { Sampler, type Visit } from "./sampler.js";
+import { TermReader } from "./term-reader.js";
+
+export interface SampleOptions {
+  readonly seed: number;
+  /** Indices of invariants. They are evaluated in the states that have a new view. */
+  readonly claims: readonly number[];
+  /** 1, the default, takes about a second. */
+  readonly effort?: number | undefined;
+  readonly stop?: (() => boolean) | undefined;
+}
+
+/** The results of all calls of `sample` so far. */
+export interface Samples {
+  /** The distinct views, by scope. */
+  readonly views: Int32Array[][];
+  /** The states that had a new view. */
+  readonly states: State[];
+  readonly violation?: { readonly claim: number; readonly state: State } | undefined;
+}
+
+const WORK = 2_500_000;
+const STATES = 8000;
+/** The cost of an atom, in evaluated terms. */
+const ATOM_WORK = 1 / 16;
+
+/** Computes views. A view has the truth of a scope's atoms for one binding: atom a is bit a & 31 of word a >> 5. */
+export class Viewer {
+  readonly #program: Program;
+  readonly #reader: TermReader;
+  readonly #tests: readonly (readonly RowTest[])[];
+  /** By scope and hash. A collision loses a sample, which can only cost a wrong guess. */
+  readonly #views: readonly Map<number, Int32Array>[];
+  readonly #states: State[] = [];
+  #sampler: Sampler | undefined;
+
+  constructor({ scopes }: Vocabulary, model: Model) {
+    const read = scopes.map(({ binders, atoms }) => {
+      const terms: Reading[] = [];
+      return { binders, terms, tests: atoms.map(({ test }) => rowTestOf(test, terms)) };
+    });
+    this.#program = programOf(model);
+    this.#reader = new TermReader(read, model);
+    this.#tests = read.map(({ tests }) => tests);
+    this.#views = scopes.map(() => new Map());
+  }
+
+  /** Returns the views of any state, by scope. */
+  viewsOf({ values }: Pick<State, "values">): Int32Array[][] {
+    const views = this.#tests.map((): Int32Array[] => []);
+    this.#reader.read(values, (scope, row) => views[scope]?.push(viewOf(present(this.#tests[scope]), row)));
+    return views;
+  }
+
+  sample({ seed, claims, effort = 1, stop }: SampleOptions): Samples {
+    let violation: Samples["violation"];
+    const visit = (state: State): Visit => {
+      const result = this.#add(state);
+      const claim = result.isNovel ? claims.find((each) => this.#isViolated(each, state)) : undefined;
+      if (claim !== undefined) violation ??= { claim, state };
+      return result;
+    };
+    const isOver = (): boolean => violation !== undefined || stop?.() === true;
+    this.#sampler ??= new Sampler(this.#program);
+    this.#sampler.run({ seed, work: effort * WORK, states: effort * STATES, stop: isOver, visit });
+    return { views: this.#views.map((views) => [...views.values()]), states: [...this.#states], violation };
+  }
+
+  #add(state: State): Visit {
+    let work = -this.#reader.work;
+    let isNovel = false;
+    this.#reader.read(state.values, (scope, row) => {
+      const [tests, known] = [present(this.#tests[scope]), present(this.#views[scope])];
+      const view = viewOf(tests, row);
+      const hash = hashOf(view);
+      work += 1 + tests.length * ATOM_WORK;
+      if (known.has(hash)) return;
+      known.set(hash, view);
+      isNovel = true;
+    });
+    if (isNovel) this.#states.push(state);
+    return { isNovel, work: work + this.#reader.work };
+  }
+
+  #isViolated(index: number, { values }: State): boolean {
+    const { kind, predicate } = present(this.#program.model.claims[index]);
+    if (predicate === undefined || (kind !== "invariant" && kind !== "inductive invariant")) return false;
+    return resultOrFault(() => holds(predicate, new Frame(this.#program, values))) !== true;
+  }
+}
+
+function viewOf(tests: readonly RowTest[], row: Float64Array): Int32Array {
+  const view = new Int32Array((tests.length + 31) >> 5);
+  let at = 0;
+  for (const test of tests) {
+    if (isTrueIn(test, row)) view[at >> 5] = (view[at >> 5] ?? 0) | (1 << at);
+    at += 1;
+  }
+  return view;
+}
+
+function hashOf(view: Int32Array): number {
+  let hash = 0;
+  for (const word of view) {
+    hash = Math.imul(hash ^ word, 0x85ebca6b);
+    hash = Math.imul(hash ^ (hash >>> 15), 0xc2b2ae35);
+    hash ^= hash >>> 13;
+  }
+  return hash;
+}

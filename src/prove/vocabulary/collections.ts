@@ -1,0 +1,130 @@
+import { itemTypes } from "../../typed/values/value.js";
+import { bindersText } from "./atom.js";
+import { Sort } from "./flow.js";
+import { variantText } from "./places.js";
+import type { Survey } from "./survey.js";
+import {
+  type Bound,
+  cheapest,
+  combinations,
+  conditionOf,
+  INT,
+  isNumber,
+  isScalar,
+  isWithin,
+  NATURAL,
+  type Term,
+  termOf,
+} from "./term.js";
+
+const MAX_FIELD_VALUES = 4;
+const MAX_PATTERNS = 12;
+
+/** Returns terms about the contents of sets and mailboxes: the presence and the number of messages, and subsets. */
+export function contentsOf(places: readonly Term[], survey: Survey): Term[] {
+  const values = places.filter(({ role, cost }) => role === undefined && cost === 0);
+  return places.flatMap((collection) => {
+    const { text, type, sort, cost } = collection;
+    if ((type.kind !== "set" && type.kind !== "seq") || cost > 0) return [];
+    const members = values
+      .filter((value) => value.sort.is(sort.element))
+      .flatMap((value) => [
+        membership(value.text, collection, [value]),
+        ...(type.kind === "seq" && isScalar(value) && value.binders.length > 0
+          ? [countOf(`== ${value.text}`, collection, [value], 0.3)]
+          : []),
+      ]);
+    const subsets = values
+      .filter((other) => other !== collection && type.kind === "set" && other.type.kind === "set")
+      .filter((other) => other.sort.element.is(sort.element) && !survey.isIndex(sort.element))
+      .map((other) =>
+        conditionOf(`${text} subset of ${other.text}`, `not ${text} subset of ${other.text}`, [collection, other]),
+      );
+    const emptiness = type.kind === "set" ? [conditionOf(`${text} == {}`, `${text} != {}`, [collection])] : [];
+    return [...emptiness, ...members, ...subsets, ...messagesIn(collection, values, survey)];
+  });
+}
+
+function membership(element: string, collection: Term, parts: readonly Term[]): Term {
+  const set = collection.type.kind === "set" ? collection.text : `range(${collection.text})`;
+  return conditionOf(`${element} in ${set}`, `${element} not in ${set}`, [collection, ...parts], 0.05);
+}
+
+function countOf(pattern: string, collection: Term, parts: readonly Term[], cost: number): Term {
+  const text = `sum(1 for ${pattern} in ${collection.text})`;
+  return { ...termOf(text, NATURAL, new Sort(), [collection, ...parts], cost), role: "count" };
+}
+
+/** Each field of a message is either open, or equal to a related value. */
+function messagesIn(collection: Term, values: readonly Term[], survey: Survey): Term[] {
+  if (!("of" in collection.type)) return [];
+  const { of: type, kind } = collection.type;
+  const names = type.kind === "variants" ? type.variants.map(({ name }) => name) : [""];
+  if (type.kind !== "variants" && type.kind !== "record" && type.kind !== "tuple") return [];
+  return names.flatMap((name, variant) => {
+    const types = itemTypes(type, variant);
+    const write = (fields: readonly string[]): string =>
+      type.kind === "record"
+        ? `{${type.fields.map((field, at) => `${field.name}: ${fields[at]}`).join(", ")}}`
+        : variantText(name, fields);
+    const choices = types.map((item, at) => {
+      const sort = collection.sort.element.field(at, variant);
+      const related = values.filter((value) => isScalar(value) && value.sort.is(sort));
+      const isEnumeration = item.kind === "variants" && isScalar({ type: item });
+      const literals = isEnumeration ? item.variants.map((each) => termOf(each.name, item, sort)) : [];
+      const shortest = related.toSorted((one, other) => one.text.length - other.text.length);
+      return [undefined, ...literals, ...shortest.slice(0, MAX_FIELD_VALUES)];
+    });
+    const terms = combinations(choices, 256).flatMap((fields) => {
+      const parts = fields.filter((field) => field !== undefined);
+      const pattern = write(fields.map((field) => (field === undefined ? "_" : `== ${field.text}`)));
+      const isCounted =
+        kind === "seq" && parts.every(({ sort }) => survey.isIndex(sort)) && names.length + parts.length > 1;
+      const counts = isCounted ? [countOf(pattern, collection, parts, 0)] : [];
+      if (types.every((item, at) => fields[at] !== undefined && isWithin(fields[at].type, item)))
+        return [membership(write(parts.map(({ text }) => text)), collection, parts), ...counts];
+      const text = `(exists ${pattern} in ${collection.text}: true)`;
+      const cost = parts.every(({ index }) => index !== undefined) ? 0.04 : 0.2 + 0.05 * parts.length;
+      return [conditionOf(text, `not ${text}`, [collection, ...parts], cost), ...counts];
+    });
+    return cheapest(terms, MAX_PATTERNS);
+  });
+}
+
+/** Returns sums of the terms of a scope over its binders from `first` on. A condition counts as 0 or 1. */
+export function totalsOf(scope: readonly Bound[], terms: readonly Term[], first: number, survey: Survey): Term[] {
+  const summed = scope.slice(first);
+  const names = summed.flatMap((binder) => binder.terms);
+  if (names.some(({ role, index }) => role === "position" || (survey.isGeneral && index !== undefined))) return [];
+  if (names.some(({ index }) => !index) && scope.at(-1)?.needs.length !== scope.length - 1) return [];
+  const own = terms.filter(
+    ({ text, cost }) =>
+      cost === 0 && scope.every((binder) => isUsed(binder, `${text} ${names.at(-1)?.index ? "" : summed.at(-1)?.set}`)),
+  );
+  const binders = scope.slice(0, first).map(({ name }) => name);
+  const total = (value: string, conditions: readonly string[], cost: number, sort = new Sort()): Term => {
+    const summand = conditions.length === 0 ? value : `if ${conditions.join(" and ")} then ${value} else 0`;
+    const text = summed.length === 0 ? `(${summand})` : `sum(${summand} for ${bindersText(summed)})`;
+    return { ...termOf(text, INT, sort, [], cost), binders, role: "total" };
+  };
+  const amounts = own.filter((term) => isNumber(term) && (term.role === "count" || !survey.isIndex(term.sort)));
+  // The first member of a group follows from the others.
+  const cases = own.filter(
+    ({ type, group }, at) => type.kind === "bool" && (!group || own[at - 1]?.group?.subject === group.subject),
+  );
+  const held = amounts.filter(({ role, sort }) => role === undefined && sort.isAmount);
+  return [
+    ...amounts
+      .filter(({ guards }) => summed.length + guards.length > 0)
+      .map(({ text, guards, sort }) => total(text, guards, 0.1, sort)),
+    ...cases.map(({ text, guards }) => total("1", [...guards, text], 0.2)),
+    ...held.flatMap((amount) =>
+      cases.map(({ text, guards }) => total(amount.text, [...new Set([...guards, text, ...amount.guards])], 0.3)),
+    ),
+  ];
+}
+
+function isUsed({ terms }: Bound, text: string): boolean {
+  const words = text.split(/\W+/);
+  return terms.some((term) => words.includes(term.text));
+}

@@ -1,0 +1,95 @@
+import { typeName } from "../../typed/ir/ir.js";
+import { type Atom, atomOf, difference, linearAtom } from "./atom.js";
+import { Sort } from "./flow.js";
+import type { Survey } from "./survey.js";
+import { asOperand, INT, isNumber, NATURAL, pairsOf, type Term, termOf } from "./term.js";
+
+const MAX_CONSTANTS = 5;
+/** If a scope has no more numbers than this, unrelated ones are compared too. */
+const FEW_NUMBERS = 7;
+
+export function constantTerm(text: string): Term {
+  return { ...termOf(text, INT, new Sort()), role: "constant" };
+}
+
+/** Returns the remainders that the spec takes of such numbers, and the counters plus a distance in a ring. */
+export function arithmeticTerms(places: readonly Term[]): Term[] {
+  const numbers = places.filter((term) => isNumber(term) && term.cost === 0);
+  const counters = numbers.filter(isCounter);
+  const remainders = counters.flatMap((term) => {
+    const moduli = term.sort.constants.has("2") ? ["2", ...term.sort.moduli] : [...term.sort.moduli];
+    return moduli.map((modulus) => {
+      const small = numbers.find((other) => !isCounter(other) && other.sort.moduli.has(modulus));
+      const type = modulus === "2" ? ({ kind: "range", low: 0, high: 1 } as const) : NATURAL;
+      return termOf(`${term.text} mod ${asOperand(modulus)}`, type, small?.sort ?? new Sort(), [term], 0.15);
+    });
+  });
+  const distance = numbers.find(({ index, sort }) => index !== undefined && sort.moduli.size > 0);
+  if (distance?.type.kind !== "range") return remainders;
+  const shift = distance.type.low === 0 ? "" : ` - ${distance.type.low}`;
+  const shifted = counters
+    .filter(({ binders }) => binders.length === 0)
+    .map((term) => termOf(`(${term.text} + ${distance.text}${shift})`, INT, term.sort, [term, distance], 0.1));
+  return [...remainders, ...shifted];
+}
+
+function isCounter({ type }: Term): boolean {
+  return type.kind === "int" || (type.kind === "range" && type.high - type.low > 32);
+}
+
+/** True for a number that is more than the name of a process or a key. */
+export function isQuantity(term: Term, survey: Survey): boolean {
+  if (!isNumber(term) || term.role === "constant") return false;
+  return !survey.isIndex(term.sort) || term.sort.moduli.size > 0 || (isCounter(term) && term.cost === 0);
+}
+
+/** Returns the atoms that follow from the types and sorts of the terms. */
+export function comparisonsOf(all: readonly Term[], survey: Survey): Atom[] {
+  const terms = all.filter(({ role }) => role !== "total" && role !== "constant");
+  const quantities = terms.filter((term) => isQuantity(term, survey) && term.cost === 0);
+  const few =
+    quantities.length <= FEW_NUMBERS ? quantities : quantities.filter((term) => term.index || !isCounter(term));
+  const pairs = pairsOf(terms.filter(({ type }) => type.kind !== "bool")).flatMap(([one, other]) => {
+    const cost = 1.1 + one.cost + other.cost;
+    if (one.sort.is(other.sort)) return cost < 1.8 ? compare(one, other, cost) : [];
+    return few.length <= FEW_NUMBERS && few.includes(one) && few.includes(other) ? compare(one, other, cost + 0.4) : [];
+  });
+  return [
+    ...terms.filter(({ type }) => type.kind === "bool").map(truthOf),
+    ...terms.filter(isNumber).flatMap(boundsOf),
+    ...pairs,
+  ];
+}
+
+function truthOf(term: Term): Atom {
+  const { text, negated = `not ${text}`, cost, guards, group } = term;
+  const atom = atomOf(text, negated, 1 + cost, { sum: [[1, term]], constant: 0, relation: ">" });
+  return guards.length === 0 ? { ...atom, group } : atom;
+}
+
+function compare(one: Term, other: Term, cost: number): Atom[] {
+  const equal = linearAtom(difference(one, other), 0, "==", cost);
+  const areDistinct = one.index !== undefined && one.index === other.index;
+  if (!isNumber(one) || !isNumber(other))
+    return !areDistinct && one.type.kind !== "function" && typeName(one.type) === typeName(other.type) ? [equal] : [];
+  const greater = linearAtom(difference(one, other), 0, ">", cost);
+  return areDistinct ? [greater] : [greater, linearAtom(difference(other, one), 0, ">", cost), equal];
+}
+
+/** Compares a number with the constants that it meets in the spec. */
+function boundsOf(term: Term): Atom[] {
+  const { low, high } = term.type.kind === "range" ? term.type : { low: -Infinity, high: Infinity };
+  const texts =
+    term.cost > 0.3 ? ["0"] : new Set(["0", ...(term.role === "count" ? ["1"] : []), ...term.sort.constants]);
+  const base = term.cost + (term.index === undefined ? 1 : 1.5);
+  return [...texts].slice(0, MAX_CONSTANTS).flatMap((text) => {
+    const value = Number(text);
+    if (Number.isNaN(value)) return term.index ? [] : compare(term, constantTerm(text), base + 0.3);
+    const cost = base + (value === 0 || value === low ? 0 : 0.35);
+    return [
+      ...(low <= value && value < high ? [linearAtom([[1, term]], -value, ">", cost)] : []),
+      ...(low < value && value <= high && value !== 1 ? [linearAtom([[-1, term]], value, ">", cost)] : []),
+      ...(low < value && value < high ? [linearAtom([[1, term]], -value, "==", cost + 0.05)] : []),
+    ];
+  });
+}

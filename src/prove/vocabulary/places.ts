@@ -1,0 +1,189 @@
+import type { Process, Type } from "../../typed/ir/ir.js";
+import { itemTypes } from "../../typed/values/value.js";
+import { Sort } from "./flow.js";
+import type { Survey } from "./survey.js";
+import {
+  asOperand,
+  type Bound,
+  cheapest,
+  combinations,
+  conditionOf,
+  distinct,
+  guarded,
+  INT,
+  isNumber,
+  isScalar,
+  isWithin,
+  NATURAL,
+  type Term,
+  termOf,
+} from "./term.js";
+
+const MAX_KEYS = 6;
+const MAX_PLACES = 160;
+/** The cost of a key that is read from the state, as in `token[holder]`. */
+const INDIRECTION = 0.4;
+
+/** Returns the parts of the state that the binders can name, and their labels, variants and sizes. */
+export function placesOf(binders: readonly Bound[], survey: Survey): Term[] {
+  const bound = binders.flatMap(({ terms }) => terms).flatMap((term) => new Places([], survey).partsOf(term));
+  const names = bound.filter((term) => term.negated === undefined && term.role !== "count");
+  const direct = new Places(names, survey).all(binders);
+  const pointers = direct
+    .filter((term) => isScalar(term) && term.role === undefined && term.cost === 0)
+    .map((term) => ({ ...term, cost: INDIRECTION }));
+  const indirect = new Places(distinct([...names, ...pointers]), survey).all(binders);
+  return cheapest(distinct([...direct, ...indirect.filter(({ cost }) => cost < 2 * INDIRECTION)]), MAX_PLACES);
+}
+
+/** Returns a variant with its fields. */
+export function variantText(name: string, fields: readonly string[]): string {
+  return fields.length === 0 ? name : `${name}(${fields.join(", ")})`;
+}
+
+class Places {
+  readonly #keys: readonly Term[];
+  readonly #survey: Survey;
+
+  constructor(keys: readonly Term[], survey: Survey) {
+    this.#keys = keys;
+    this.#survey = survey;
+  }
+
+  all(binders: readonly Bound[]): Term[] {
+    const { model, flow } = this.#survey;
+    const variables = model.variables.flatMap(({ name, type, role }, slot): Term[] => {
+      if ("process" in role) return [];
+      const isUnordered = role.kind === "channel" && model.channels[role.channel]?.fifo === false;
+      return [{ ...termOf(name, type, flow.variable(slot)), role: isUnordered ? "unordered" : undefined }];
+    });
+    const processes = model.processes.flatMap((process) => this.#ofProcess(process));
+    return [...processes, ...variables, ...binders.flatMap(({ terms }) => terms)].flatMap((term) => this.partsOf(term));
+  }
+
+  /** Returns the term and the terms inside it. */
+  partsOf(term: Term): Term[] {
+    const { text, type, sort } = term;
+    if (type.kind === "option") {
+      const isPresent = conditionOf(`${text} != none`, `${text} == none`, [term]);
+      return [isPresent, ...this.partsOf(guarded({ ...term, type: type.of }, isPresent.text))];
+    }
+    if (type.kind === "set" || type.kind === "seq") {
+      const size = termOf(`${type.kind === "set" ? "size" : "len"}(${text})`, NATURAL, sort.key, [term]);
+      const sizes: Term[] = type.kind === "set" && this.#survey.isGeneral ? [] : [{ ...size, role: "count" }];
+      return [term, ...sizes, ...this.#elementsOf(term).flatMap((each) => this.partsOf(each))];
+    }
+    return [term, ...this.#childrenOf(term).flatMap((each) => this.partsOf(each))];
+  }
+
+  #ofProcess(process: Process): Term[] {
+    const { model, flow } = this.#survey;
+    return this.#membersOf(process).flatMap((member) => {
+      const subject = `${member.text} at`;
+      const labels = process.labels.map(({ name }) => ({
+        ...conditionOf(`${subject} ${name}`, `not ${subject} ${name}`, [member]),
+        group: { subject, member: name },
+      }));
+      const locals = model.variables.flatMap(({ name, type }, slot) => {
+        if (!process.locals.includes(slot)) return [];
+        const [text, sort] = [`${member.text}.${name.split(".").at(-1)}`, flow.variable(slot)];
+        const isByMember = process.set !== undefined && type.kind === "function";
+        return isByMember ? termOf(text, type.value, sort.element, [member]) : termOf(text, type, sort);
+      });
+      return [...labels, ...locals];
+    });
+  }
+
+  #membersOf({ name, set }: Process): Term[] {
+    if (set === undefined) return [termOf(name, INT, new Sort())];
+    const index = this.#survey.indices.find((each) => each.set === this.#survey.textOf(set));
+    if (index === undefined) return [];
+    const isWholeType = this.#survey.indexOf(index.type, index.sort) !== undefined;
+    return this.#keys
+      .filter(
+        (key) => key.index === index || (isWholeType && key.sort.is(index.sort) && isWithin(key.type, index.type)),
+      )
+      .filter((key) => key.cost === 0 || key.binders.length === 0)
+      .map((key) => termOf(`${name}(${key.text})`, INT, new Sort(), [key]));
+  }
+
+  #childrenOf(term: Term): Term[] {
+    const { text, type, sort } = term;
+    switch (type.kind) {
+      case "function":
+        return [...this.#keysOf(type.key, sort.key), ...this.#rotatedKeys(type.key, sort.key)].map((key) => ({
+          ...termOf(`${text}[${key.text}]`, type.value, sort.element, [term, key]),
+          role: term.role,
+        }));
+      case "record":
+        return type.fields.map((field, at) => termOf(`${text}.${field.name}`, field.type, sort.field(at), [term]));
+      case "tuple":
+        return type.items.map((item, at) => {
+          const { name, patterns } = this.#selector(type.items, at);
+          return termOf(`(let (${patterns.join(", ")}) = ${text}: ${name})`, item, sort.field(at), [term]);
+        });
+      case "variants":
+        return type.variants.flatMap(({ name }, at) => this.#ofVariant(term, name, at, type.variants.length === 1));
+      default:
+        return [];
+    }
+  }
+
+  #ofVariant(term: Term, variant: string, index: number, isOnly: boolean): Term[] {
+    const types = itemTypes(term.type, index);
+    if (types.length === 0) {
+      const group = isScalar(term) ? { subject: `${term.text} in`, member: variant } : undefined;
+      return [{ ...conditionOf(`${term.text} == ${variant}`, `${term.text} != ${variant}`, [term]), group }];
+    }
+    const match = (patterns: readonly string[], value: string, otherwise: string): string =>
+      `(match ${term.text} { ${variantText(variant, patterns)}: ${value}${isOnly ? "" : `, _: ${otherwise}`} })`;
+    const tests = isOnly ? [] : [match(this.#selector(types, -1).patterns, "true", "false")];
+    const fields = types.map((type, at) => {
+      const { name, patterns } = this.#selector(types, at);
+      const text = match(patterns, name, isNumber({ type }) ? "0" : "none");
+      return guarded(termOf(text, type, term.sort.field(at, index), [term]), ...tests);
+    });
+    return [...tests.map((test) => conditionOf(test, `not ${test}`, [term])), ...fields];
+  }
+
+  /** Returns patterns for the items, which bind only one of them. */
+  #selector(items: readonly Type[], selected: number) {
+    const name = this.#survey.freshName(["item"]);
+    return { name, patterns: items.map((_, at) => (at === selected ? name : "_")) };
+  }
+
+  #elementsOf(sequence: Term): Term[] {
+    const { text, type, sort, role } = sequence;
+    if (type.kind !== "seq" || role === "unordered") return [];
+    return this.#keys
+      .filter((key) => key.role === "position" && key.sort.is(sort.key))
+      .map((key) => {
+        const element = termOf(`${text}[${key.text}]`, type.of, sort.element, [sequence, key]);
+        return key.sequence === text ? element : guarded(element, `${key.text} <= len(${text})`);
+      });
+  }
+
+  #keysOf(type: Type, sort: Sort): Term[] {
+    const whole = this.#keys.filter((key) => key.sort.is(sort) && isWithin(key.type, type)).slice(0, MAX_KEYS);
+    if (type.kind !== "tuple") return whole;
+    const items = type.items.map((item, at) => this.#keysOf(item, sort.field(at)));
+    const tuples = combinations(items, MAX_KEYS ** 2);
+    return [...whole, ...tuples.map((keys) => termOf(keys.map(({ text }) => text).join(", "), type, sort, keys))];
+  }
+
+  /** Returns the keys of a ring, counted from a variable: `(head + p) mod K`. */
+  #rotatedKeys(type: Type, sort: Sort): Term[] {
+    const distance = this.#keys.find((key) => key.index?.sort.is(sort));
+    if (type.kind !== "range" || distance === undefined) return [];
+    return [...sort.moduli].flatMap((modulus) =>
+      this.#keys
+        .filter((start) => start.binders.length === 0 && isNumber(start) && start.sort.moduli.has(modulus))
+        .map((start) => {
+          const shift = type.low * (isWithin(start.type, type) ? 2 : 1);
+          const sum = `${start.text} + ${distance.text}${shift === 0 ? "" : ` - ${shift}`}`;
+          const text = `(${sum}) mod ${asOperand(modulus)}${type.low === 0 ? "" : ` + ${type.low}`}`;
+          return { ...termOf(text, type, sort, [start, distance]), cost: 0.1 };
+        }),
+    );
+  }
+}

@@ -1,0 +1,128 @@
+import { catchFault } from "../../engine/transition-system.js";
+import type { Model } from "../../steps/model.js";
+import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
+import { Frame } from "../../typed/interpreter/semantics/frame.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
+import { type Expr, type Type, typeName } from "../../typed/ir/ir.js";
+import { hasPart } from "../../typed/ir/visit.js";
+import type { Program } from "../../typed/program/program.js";
+import { sizeOf } from "../../typed/values/domain.js";
+import { freeNamesIn } from "../../typed/values/evaluation-rules.js";
+import { asSet, elementsOf } from "../../typed/values/value.js";
+import { Flow, type Sort } from "./flow.js";
+import { type Index, isScalar, isWithin } from "./term.js";
+
+/** A larger type has no binder of its own. */
+const MAX_INDEX_SIZE = 32;
+
+/** The facts about a spec that all parts of its vocabulary use. */
+export class Survey {
+  readonly model: Model;
+  readonly program: Program;
+  readonly flow: Flow;
+  /** True if the lemmas have to hold for every value of some constants. */
+  readonly isGeneral: boolean;
+  readonly indices: Index[] = [];
+  readonly #declared: ReadonlySet<string>;
+
+  constructor(model: Model, isGeneral: boolean) {
+    this.model = model;
+    this.program = programOf(model);
+    this.flow = new Flow(model);
+    this.isGeneral = isGeneral;
+    this.#declared = declaredNames(model);
+    for (const { set } of model.processes) if (set !== undefined) this.#addSet(set);
+    for (const [slot, { type, role }] of model.variables.entries()) {
+      const sort = this.flow.variable(slot);
+      const isByMember = "process" in role && model.processes[role.process]?.set !== undefined;
+      if (isByMember && type.kind === "function") this.#addKeysIn(type.value, sort.element);
+      else this.#addKeysIn(type, sort);
+    }
+  }
+
+  /** Returns the text of an expression on one line. */
+  textOf({ span }: Pick<Expr, "span">): string {
+    return this.model.source.slice(span).replace(/(\s|\/\/.*)+/g, " ");
+  }
+
+  /** Returns the first wish that the spec does not declare, or else a numbered name. */
+  freshName(wishes: readonly string[], taken: readonly string[] = []): string {
+    const isFree = (name: string): boolean => !this.#declared.has(name) && !taken.includes(name);
+    let name = wishes.find(isFree);
+    for (let number = 2; name === undefined; number++) name = [`${wishes[0]}${number}`].find(isFree);
+    return name;
+  }
+
+  isIndex(sort: Sort): boolean {
+    return this.indices.some((index) => index.sort.is(sort));
+  }
+
+  /** Returns the set of all values of a type. */
+  indexOf(type: Type, sort: Sort): Index | undefined {
+    return this.indices.find((each) => each.sort.is(sort) && isWithin(each.type, type) && each.size === sizeOf(type));
+  }
+
+  readsState(expr: Expr): boolean {
+    return hasPart(expr, this.model.definitions, ({ kind }) => kind === "variable" || kind === "at");
+  }
+
+  #addSet(expr: Expr): void {
+    const set = this.textOf(expr);
+    const sort = this.flow.of(expr).element;
+    const known = this.indices.find((index) => index.set === set);
+    known?.sort.join(sort);
+    if (known !== undefined || expr.type.kind !== "set") return;
+    const values = catchFault(
+      () => elementsOf(asSet(evaluate(expr, new Frame(this.program)))),
+      () => [],
+    );
+    const [low, high] = [values[0], values.at(-1)];
+    const isRange = typeof low === "number" && typeof high === "number";
+    this.indices.push({ set, sort, size: values.length, type: isRange ? { kind: "range", low, high } : expr.type.of });
+  }
+
+  #addKeysIn(type: Type, sort: Sort): void {
+    if (type.kind === "function") {
+      this.#addKey(type.key, sort.key);
+      this.#addKeysIn(type.value, sort.element);
+    } else if (type.kind === "set" && isScalar({ type: type.of })) this.#addKey(type.of, sort.element);
+    else if (type.kind === "option") this.#addKeysIn(type.of, sort);
+    else if (type.kind === "record")
+      for (const [at, field] of type.fields.entries()) this.#addKeysIn(field.type, sort.field(at));
+  }
+
+  #addKey(type: Type, sort: Sort): void {
+    if (type.kind === "tuple") for (const [at, item] of type.items.entries()) this.#addKey(item, sort.field(at));
+    if (!(isScalar({ type }) || type.kind === "bool") || sizeOf(type) > MAX_INDEX_SIZE) return;
+    if (this.indexOf(type, sort) !== undefined) return;
+    const sets = [...this.flow.expressions].filter(([expr, of]) => expr.type.kind === "set" && of.element.is(sort));
+    const written =
+      sets.find(([expr]) => expr.kind === "domain" && typeName(expr.of) === typeName(type) && this.#isName(expr)) ??
+      sets.find(([expr]) => this.#isIntervalOf(expr, type));
+    this.indices.push({ set: written ? this.textOf(written[0]) : typeName(type), type, sort, size: sizeOf(type) });
+  }
+
+  #isName(expr: Expr): boolean {
+    return this.#declared.has(this.textOf(expr));
+  }
+
+  #isIntervalOf(expr: Expr, type: Type): boolean {
+    if (expr.kind !== "interval" || this.readsState(expr) || freeNamesIn(expr).length > 0) return false;
+    const frame = new Frame(this.program);
+    return catchFault(
+      () => `${evaluate(expr.low, frame)}..${evaluate(expr.high, frame)}` === typeName(type),
+      () => false,
+    );
+  }
+}
+
+function declaredNames({ tree, variables, processes, aliases = [] }: Model): ReadonlySet<string> {
+  const declared = tree.spec.declarations.flatMap((each) => [
+    ...("name" in each ? [each.name.text] : []),
+    ...(each.kind === "type" && each.definition.kind === "variants"
+      ? each.definition.variants.map(({ name }) => name.text)
+      : []),
+  ]);
+  const inner = [...variables, ...processes.flatMap(({ labels }) => labels)].flatMap(({ name }) => name.split("."));
+  return new Set([...declared, ...inner, ...aliases]);
+}

@@ -1,0 +1,115 @@
+import { present } from "../../base/present.js";
+import { Random } from "../../search/walk/random-walk.js";
+import type { Model } from "../../steps/model.js";
+import type { State } from "../../typed/interpreter/semantics/frame.js";
+import { Sampler } from "../samples/sampler.js";
+import { TermReader } from "../samples/term-reader.js";
+import { type Atom, type Binder, bindersText, type Scope, type Vocabulary } from "./atom.js";
+import { contentsOf, totalsOf } from "./collections.js";
+import { arithmeticTerms, comparisonsOf, constantTerm } from "./comparisons.js";
+import { placesOf } from "./places.js";
+import { Relations } from "./relations.js";
+import { scopesOf } from "./scopes.js";
+import { Survey } from "./survey.js";
+import { type Bound, cheapest, distinct, isNumber, type Term } from "./term.js";
+import { writtenExpressions, writtenTerms } from "./written.js";
+
+export type { Atom, Binder, Scope, Vocabulary } from "./atom.js";
+
+/*
+ * Makes the atoms of which lemmas consist. Each scope gets terms from the types of the variables and from the text of
+ * the spec. Atoms compare terms that are related by data flow, or that sampled states show to be related. No proof
+ * depends on this: a poor vocabulary can only leave a claim undecided.
+ */
+
+interface Draft {
+  readonly binders: readonly Bound[];
+  readonly terms: readonly Term[];
+}
+
+/** The limits are for each scope. They do not count the atoms of the scopes inside it. */
+const MAX_COMPARISONS = 220;
+const MAX_RELATIONS = 60;
+const MAX_TOTALS = 48;
+const MAX_ROWS = 1500;
+const SAMPLING = { seed: 1, work: 600_000, states: 1500 };
+
+/** `every`: the constants for all of whose values the lemmas have to hold. The result suits each of these values. */
+export function vocabularyOf(model: Model, { every }: { readonly every: readonly string[] }): Vocabulary {
+  const survey = new Survey(model, every.length > 0);
+  const drafts = draftsOf(survey);
+  const samples = sampleRows(drafts, survey);
+  const scopes: Scope[] = [];
+  const candidates: { text: string; cost: number }[] = [];
+  for (const [at, { binders, terms }] of drafts.entries()) {
+    const rows = present(samples[at]);
+    const usable = terms.filter((term, column) => isUsable(term, column, rows));
+    const inner = scopes.filter((scope) => isPartOf(scope.binders, binders));
+    const isOwn = (atom: Atom): boolean =>
+      !inner.some((scope) => atom.binders.every((name) => scope.binders.some((binder) => binder.name === name)));
+    const relations = new Relations(terms, usable, rows, survey);
+    const equations = relations.equations().filter(isOwn);
+    const atoms = distinct([
+      ...inner.flatMap((scope) => scope.atoms),
+      ...equations,
+      ...cheapest(comparisonsOf(usable, survey).filter(isOwn), MAX_COMPARISONS),
+      ...cheapest(distinct(relations.others().filter(isOwn)), MAX_RELATIONS),
+    ]);
+    scopes.push({ binders: binders.map(({ name, set, needs }) => ({ name, set, needs })), atoms });
+    if (binders.length > 1) continue;
+    const quantifier = binders.length === 0 ? "" : `forall ${bindersText(binders)}: `;
+    candidates.push(...equations.map(({ text, cost }) => ({ text: quantifier + text, cost })));
+  }
+  return { scopes, candidates };
+}
+
+function isPartOf(inner: readonly Binder[], outer: readonly Binder[]): boolean {
+  return inner.every(({ name, set }) => outer.some((binder) => binder.name === name && binder.set === set));
+}
+
+/** False if the term does not compile, or ends in an error that no guard prevents. */
+function isUsable({ guards, cost }: Term, column: number, rows: readonly Float64Array[]): boolean {
+  const hasValue = (row: Float64Array): boolean => !Number.isNaN(row[column]);
+  if (rows.length === 0) return cost === 0;
+  return guards.length === 0 ? rows.every(hasValue) : rows.some(hasValue);
+}
+
+function draftsOf(survey: Survey): Draft[] {
+  const written = writtenExpressions(survey);
+  const drafts = scopesOf(survey).map((binders) => {
+    const places = placesOf(binders, survey);
+    const plain = [...places, ...contentsOf(places, survey), ...arithmeticTerms(places)];
+    const constants = places
+      .filter(isNumber)
+      .flatMap(({ sort }) => [...[...sort.constants].filter((text) => Number.isNaN(Number(text))), ...sort.moduli]);
+    const terms = [...plain, ...writtenTerms(written, binders, plain, survey), ...constants.map(constantTerm)];
+    return { binders, terms: terms.filter(({ type }) => type.kind !== "function") };
+  });
+  return drafts.map(({ binders, terms }) => {
+    const isSummable = binders.length < 2 || binders.every((binder) => binder.terms[0]?.index !== undefined);
+    const totals = drafts
+      .filter((outer) => isSummable && isPartOf(binders, outer.binders.slice(0, binders.length)))
+      .flatMap((outer) => totalsOf(outer.binders, outer.terms, binders.length, survey));
+    return { binders, terms: distinct(cheapest([...terms, ...cheapest(totals, MAX_TOTALS)], Infinity)) };
+  });
+}
+
+/** Returns the values of the terms of each scope, for a uniform choice of the sampled bindings. */
+function sampleRows(drafts: readonly Draft[], { model, program }: Survey): Float64Array[][] {
+  const reader = new TermReader(drafts, model);
+  const tables = drafts.map(() => ({ seen: 0, rows: [] as Float64Array[] }));
+  const random = new Random(SAMPLING.seed);
+  const visit = ({ values }: State) => {
+    let work = -reader.work;
+    reader.read(values, (scope, row) => {
+      const table = present(tables[scope]);
+      const place = table.seen < MAX_ROWS ? table.seen : random.below(table.seen + 1);
+      if (place < MAX_ROWS) table.rows[place] = row.slice();
+      table.seen += 1;
+      work += 1;
+    });
+    return { isNovel: true, work: work + reader.work };
+  };
+  new Sampler(program).run({ ...SAMPLING, visit });
+  return tables.map(({ rows }) => rows);
+}

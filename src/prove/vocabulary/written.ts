@@ -1,0 +1,212 @@
+import { present } from "../../base/present.js";
+import type { Binding, Expr } from "../../typed/ir/ir.js";
+import { hasPart } from "../../typed/ir/visit.js";
+import { childrenOf, freeNamesIn } from "../../typed/values/evaluation-rules.js";
+import { variantText } from "./places.js";
+import { namesIn } from "./scopes.js";
+import type { Survey } from "./survey.js";
+import {
+  asOperand,
+  type Bound,
+  cheapest,
+  combinations,
+  conditionOf,
+  distinct,
+  guarded,
+  isNumber,
+  isWithin,
+  type Term,
+  termOf,
+} from "./term.js";
+
+/* Takes terms from the text of the spec, and replaces their free names by the binders of a scope. */
+
+const MAX_INSTANCES = 6;
+const MAX_TERMS = 40;
+const MAX_LENGTH = 160;
+const CONDITIONS = new Set(["compare", "equal", "member", "subset", "quantifier", "call", "apply"]);
+const NUMBERS = new Set(["call", "apply", "element", "field", "builtin", "fold"]);
+const UNUSABLE = new Set(["prime", "enabled", "taken", "recursiveCall"]);
+const OPPOSITES: Readonly<Record<string, string>> = {
+  "<": ">=",
+  "<=": ">",
+  ">": "<=",
+  ">=": "<",
+  "==": "!=",
+  "!=": "==",
+  in: "not in",
+  "not in": "in",
+};
+
+/** Returns the conditions and numbers in the spec that are worth a term. */
+export function writtenExpressions(survey: Survey): Expr[] {
+  return [...survey.flow.expressions.keys()].filter((expr) => {
+    if (!(expr.type.kind === "bool" ? CONDITIONS.has(expr.kind) : isNumber(expr) && NUMBERS.has(expr.kind)))
+      return false;
+    const text = survey.textOf(expr);
+    // Lowering makes nodes whose text is a pattern, a binder, or that of another node.
+    if (
+      !/^[\w({[-]/.test(text) ||
+      childrenOf(expr).some((child) => survey.textOf(child) === text && expr.kind !== "fold")
+    )
+      return false;
+    if (expr.kind === "element" && !text.endsWith("]")) return false;
+    const isUnusable = (part: Expr): boolean => UNUSABLE.has(part.kind);
+    return text.length <= MAX_LENGTH && !hasPart(expr, survey.model.definitions, isUnusable);
+  });
+}
+
+export function writtenTerms(
+  exprs: readonly Expr[],
+  scope: readonly Bound[],
+  places: readonly Term[],
+  survey: Survey,
+): Term[] {
+  const names = namesIn(scope);
+  const bound = places.filter(({ text }) => /^[\w.]+$/.test(text) && names.includes(present(text.split(".")[0])));
+  const known = new Set(places.map(({ text }) => text));
+  const terms = exprs.flatMap((expr) => {
+    const free = [...new Map(parametersOf(expr, survey).map((each) => [each.number, each])).values()];
+    if (expr.kind === "quantifier" && expr.quantifier === "forall" && free.length === 0) return [];
+    const choices = free.map((binding) =>
+      bound.filter(({ sort, type }) => sort.is(survey.flow.binding(binding)) && isWithin(type, binding.type)),
+    );
+    return combinations(choices, MAX_INSTANCES).flatMap((values) => {
+      const given = new Map(free.map(({ number }, at) => [number, present(values[at])]));
+      return new Instance(given, names, survey).termsOf(expr, known);
+    });
+  });
+  const fresh = distinct(terms).filter(({ text }) => !known.has(text) && text.length <= MAX_LENGTH);
+  return [...cheapest(fresh, MAX_TERMS), ...hintsOf(bound, survey)];
+}
+
+/** Returns calls of the definitions that the model lacks. Those that are no conditions do not compile. */
+function hintsOf(bound: readonly Term[], survey: Survey): Term[] {
+  const { tree, definitions } = survey.model;
+  const used = definitions.filter(({ body }) => survey.flow.expressions.has(body) || body.type.kind !== "bool");
+  return tree.spec.declarations.flatMap((each) => {
+    if (each.kind !== "def" || tree.imported.has(each) || used.some(({ name }) => name === each.name.text)) return [];
+    if (/'|~>|\b(enabled|taken|always|eventually|until)\b/.test(survey.textOf(each.body))) return [];
+    const choices = each.parameters.map(({ type }) =>
+      bound.filter(({ index }) => index && (!type || index.set === survey.textOf(type))),
+    );
+    return combinations(choices, MAX_INSTANCES).map((values) => {
+      const call = variantText(
+        each.name.text,
+        values.map(({ text }) => text),
+      );
+      return conditionOf(`not ${call}`, call, values, -0.1);
+    });
+  });
+}
+
+/** Returns the free names, after those of `let` are replaced by their values. */
+function parametersOf(expr: Expr, survey: Survey): Binding[] {
+  return freeNamesIn(expr).flatMap((binding) => {
+    const value = survey.flow.namedValues.get(binding.number);
+    return value === undefined ? [binding] : parametersOf(value, survey);
+  });
+}
+
+/** Writes expressions with terms for their free names. */
+class Instance {
+  readonly #given: ReadonlyMap<number, Term>;
+  readonly #names: readonly string[];
+  readonly #survey: Survey;
+
+  constructor(given: ReadonlyMap<number, Term>, names: readonly string[], survey: Survey) {
+    this.#given = given;
+    this.#names = names;
+    this.#survey = survey;
+  }
+
+  termsOf(expr: Expr, known: ReadonlySet<string>): Term[] {
+    const parts = [...this.#given.values()];
+    const guards = this.#guardsOf(expr);
+    const text = /^(forall|exists|fold)\b/.test(this.#write(expr)) ? `(${this.#write(expr)})` : this.#write(expr);
+    if (expr.type.kind !== "bool") {
+      const term = termOf(text, expr.type, this.#survey.flow.of(expr), parts, 0.4);
+      const isDerived =
+        expr.kind === "builtin"
+          ? ["least", "greatest"].includes(expr.name)
+          : guards.some((guard) => / in \w+$/.test(guard));
+      return isDerived ? [] : [guarded(term, ...guards)];
+    }
+    const [left, right] = childrenOf(expr);
+    const operator = left && right && this.#survey.textOf({ span: { start: left.span.end, end: right.span.start } });
+    const opposite = OPPOSITES[operator?.trim() ?? ""];
+    if (!left || !right || opposite === undefined)
+      return [guarded(conditionOf(text, `not ${text}`, parts, 0.2), ...guards)];
+    const sides = [this.#write(left), this.#write(right)];
+    const isComparedAnyway =
+      isNumber(left) &&
+      sides.every(
+        (side) =>
+          known.has(side) || side === "0" || (this.#survey.flow.of(left).constants.has(side) && !/^\d/.test(side)),
+      );
+    const negated = sides.join(` ${opposite} `);
+    if (sides[0] === sides[1] || isComparedAnyway || known.has(negated)) return [];
+    return [guarded(conditionOf(text, negated, parts, 0.2), ...guards)];
+  }
+
+  #isClosed(expr: Expr): boolean {
+    return parametersOf(expr, this.#survey).every(({ number }) => this.#given.has(number));
+  }
+
+  #valueOf(expr: Expr): Expr | undefined {
+    const value = expr.kind === "binding" ? this.#survey.flow.namedValues.get(expr.binding.number) : undefined;
+    return value && this.#isClosed(value) ? value : undefined;
+  }
+
+  #write(expr: Expr): string {
+    let [text, start] = ["", expr.span.start];
+    // The remaining names are bound inside the expression, and must not shadow those of the scope.
+    const copyTo = (end: number): string =>
+      this.#survey
+        .textOf({ span: { start, end } })
+        .replace(/(?<!\w|[^.]\.|^\.)\w+/g, (word) => (this.#names.includes(word) ? `${word}_` : word));
+    for (const [{ span }, replacement] of this.#replacementsIn(expr).sort(([a], [b]) => a.span.start - b.span.start)) {
+      if (span.start < start || span.end > expr.span.end) continue;
+      text += copyTo(span.start) + replacement;
+      start = span.end;
+    }
+    return text + copyTo(expr.span.end);
+  }
+
+  #replacementsIn(expr: Expr): (readonly [Expr, string])[] {
+    const text = /^\w+$/.test(this.#survey.textOf(expr)) ? this.#replacementOf(expr) : undefined;
+    return text === undefined ? childrenOf(expr).flatMap((child) => this.#replacementsIn(child)) : [[expr, text]];
+  }
+
+  #replacementOf(name: Expr): string | undefined {
+    const value = this.#valueOf(name);
+    if (value !== undefined) return asOperand(this.#write(value));
+    if (name.kind === "binding") return this.#given.get(name.binding.number)?.text;
+    const { variables, processes } = this.#survey.model;
+    const target = name.kind === "apply" ? name.target : name;
+    const variable = target.kind === "variable" ? variables[target.slot] : undefined;
+    if (variable?.role.kind !== "local") return undefined;
+    const { name: process, parameter } = present(processes[variable.role.process]);
+    const member = parameter && this.#given.get(parameter.number);
+    return `${variantText(process, member ? [member.text] : [])}.${variable.name.split(".").at(-1)}`;
+  }
+
+  /** Returns conditions that prevent the usual errors of an expression. */
+  #guardsOf(expr: Expr): string[] {
+    const inner = [...childrenOf(expr), this.#valueOf(expr)].flatMap((part) => (part ? this.#guardsOf(part) : []));
+    return this.#isClosed(expr) ? [...inner, ...this.#ownGuardsOf(expr)] : inner;
+  }
+
+  #ownGuardsOf(expr: Expr): string[] {
+    if (expr.kind === "require") return [`${this.#write(expr.operand)} != none`];
+    if (expr.kind === "element") return [`${this.#write(expr.index)} in 1..len(${this.#write(expr.target)})`];
+    if (expr.kind === "builtin" && ["head", "tail", "last", "min", "max"].includes(expr.name))
+      return expr.arguments.map((each) => `${this.#write(each)} != ${each.type.kind === "seq" ? "[]" : "{}"}`);
+    if (expr.kind !== "apply" || expr.target.type.kind !== "function") return [];
+    const key = expr.key.kind === "check" ? expr.key.operand : expr.key;
+    const type = (key.kind === "binding" && this.#given.get(key.binding.number)?.type) || key.type;
+    const index = this.#survey.indexOf(expr.target.type.key, this.#survey.flow.of(key));
+    const isSafe = key.kind === "literal" || / mod /.test(this.#write(key)) || isWithin(type, expr.target.type.key);
+    return isSafe || index === undefined ? [] : [`${this.#write(key)} in ${index.set}`];
+  }
+}
