@@ -20,7 +20,6 @@ import {
   lt,
   mul,
   ne,
-  not,
   type Scalar,
   substitute,
   sum,
@@ -122,7 +121,8 @@ describe.skipIf(spawnSync("z3", ["--version"]).error)("random formulas, compared
     const decide = (formulas: Term[]) => {
       session.assert(all(formulas.slice(0, 2)));
       const answer = session.check(formulas.slice(2));
-      scripts.push(session.script(answer.kind === "unsat" ? formulas.slice(2) : []));
+      const found = answer.kind === "sat" ? source.variables.map((x) => eq(x, constant(answer.solution.value(x)))) : [];
+      scripts.push(session.script([...formulas.slice(2), ...found]));
       if (answer.kind !== "sat") return answer.kind;
       const { solution, isReal } = answer;
       const call = (symbol: FunctionSymbol, keys: readonly Scalar[]) =>
