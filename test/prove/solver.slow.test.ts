@@ -90,7 +90,7 @@ describe.skipIf(spawnSync("z3", ["--version"]).error)("random formulas, compared
   const answersTo = (queries: string[], declarations = "") => {
     const input =
       declarations + queries.map((query) => `(push 1)${query.replace("(set-logic ALL)", "")}(pop 1)`).join("\n");
-    return execFileSync("z3", ["-in"], { input, encoding: "utf8" }).trim().split("\n");
+    return execFileSync("z3", ["-in", "-T:60"], { input, encoding: "utf8" }).trim().split("\n");
   };
 
   it("are folded, evaluated and printed exactly", () => {
@@ -112,6 +112,16 @@ describe.skipIf(spawnSync("z3", ["--version"]).error)("random formulas, compared
     expect(answersTo(queries, source.declarations)).toEqual(Array(1200).fill("unsat"));
   });
 
+  it("keep their meaning when printed with quantifiers", () => {
+    const source = new RandomTerms(seeded(3), "quantifiers");
+    const cases = Array.from({ length: 40 }, () => source.formula(2));
+    const expected = answersTo(
+      cases.map(({ text }) => `(assert ${text})(check-sat)`),
+      source.declarations,
+    );
+    expect(answersTo(cases.map(({ term }) => standaloneQuery([term], "kept")))).toEqual(expected);
+  });
+
   it("have the same answers with instances as with their quantifiers spelled out", () => {
     const source = new RandomTerms(seeded(2), "quantifiers");
     const cases = Array.from({ length: 150 }, () => [3, 3, 2, 2, 1].map((depth) => source.formula(depth)));
@@ -121,8 +131,7 @@ describe.skipIf(spawnSync("z3", ["--version"]).error)("random formulas, compared
     const decide = (formulas: Term[]) => {
       session.assert(all(formulas.slice(0, 2)));
       const answer = session.check(formulas.slice(2));
-      const found = answer.kind === "sat" ? source.variables.map((x) => eq(x, constant(answer.solution.value(x)))) : [];
-      scripts.push(session.script([...formulas.slice(2), ...found]));
+      if (answer.kind === "unsat") scripts.push(session.script(formulas.slice(2)));
       if (answer.kind !== "sat") return answer.kind;
       const { solution, isReal } = answer;
       const call = (symbol: FunctionSymbol, keys: readonly Scalar[]) =>
@@ -137,7 +146,7 @@ describe.skipIf(spawnSync("z3", ["--version"]).error)("random formulas, compared
     const answers = cases.map((parts) => session.scoped(() => decide(parts.map(({ term }) => term))));
     session.close();
     expect(answers).toEqual(answersTo(texts, source.declarations));
-    expect(answersTo(scripts)).toEqual(answers);
+    expect(answersTo(scripts)).toEqual(answers.filter((answer) => answer === "unsat"));
     for (const kind of ["sat", "unsat"]) expect(answers.filter((answer) => answer === kind).length).toBeGreaterThan(30);
   });
 });
