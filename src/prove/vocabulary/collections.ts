@@ -30,7 +30,7 @@ export function contentsOf(places: readonly Term[], survey: Survey): Term[] {
       .filter((value) => value.sort.is(sort.element))
       .flatMap((value) => [
         membership(value.text, collection, [value]),
-        ...(type.kind === "seq" && isScalar(value) && value.binders.length > 0
+        ...(type.kind === "seq" && isScalar(value) && value.binders.includes(value.text)
           ? [countOf(`== ${value.text}`, collection, [value], 0.3)]
           : []),
       ]);
@@ -97,10 +97,13 @@ export function totalsOf(scope: readonly Bound[], terms: readonly Term[], first:
   const names = summed.flatMap((binder) => binder.terms);
   if (names.some(({ role, index }) => role === "position" || (survey.isGeneral && index !== undefined))) return [];
   if (names.some(({ index }) => !index) && scope.at(-1)?.needs.length !== scope.length - 1) return [];
-  const own = terms.filter(
-    ({ text, cost }) =>
-      cost === 0 && scope.every((binder) => isUsed(binder, `${text} ${names.at(-1)?.index ? "" : summed.at(-1)?.set}`)),
-  );
+  const own = terms
+    .filter(({ text }) => !isMirrored(text, names))
+    .filter(
+      ({ text, cost }) =>
+        cost === 0 &&
+        scope.every((binder) => isUsed(binder, `${text} ${names.at(-1)?.index ? "" : summed.at(-1)?.set}`)),
+    );
   const binders = scope.slice(0, first).map(({ name }) => name);
   const total = (value: string, conditions: readonly string[], cost: number, sort = new Sort()): Term => {
     const summand = conditions.length === 0 ? value : `if ${conditions.join(" and ")} then ${value} else 0`;
@@ -115,13 +118,22 @@ export function totalsOf(scope: readonly Bound[], terms: readonly Term[], first:
   const held = amounts.filter(({ role, sort }) => role === undefined && sort.isAmount);
   return [
     ...amounts
-      .filter(({ guards }) => summed.length + guards.length > 0)
+      .filter(
+        ({ guards }) => summed.length > 0 || (guards.length > 0 && !scope.some(({ terms }) => terms[0]?.sequence)),
+      )
       .map(({ text, guards, sort }) => total(text, guards, 0.1, sort)),
     ...cases.map(({ text, guards }) => total("1", [...guards, text], 0.2)),
     ...held.flatMap((amount) =>
       cases.map(({ text, guards }) => total(amount.text, [...new Set([...guards, text, ...amount.guards])], 0.3)),
     ),
   ];
+}
+
+/** True for `f[q][p]`, which has the same sum as `f[p][q]`. */
+function isMirrored(text: string, [first, second]: readonly Term[]): boolean {
+  const words = text.split(/\W+/);
+  if (first?.index === undefined || first.index !== second?.index) return false;
+  return words.indexOf(second.text) < words.indexOf(first.text);
 }
 
 function isUsed({ terms }: Bound, text: string): boolean {

@@ -25,12 +25,16 @@ export function arithmeticTerms(places: readonly Term[]): Term[] {
     });
   });
   const distance = numbers.find(({ index, sort }) => index !== undefined && sort.moduli.size > 0);
-  if (distance?.type.kind !== "range") return remainders;
+  if (distance?.type.kind !== "range") return remainders.map(asDerived);
   const shift = distance.type.low === 0 ? "" : ` - ${distance.type.low}`;
   const shifted = counters
     .filter(({ binders }) => binders.length === 0)
     .map((term) => termOf(`(${term.text} + ${distance.text}${shift})`, INT, term.sort, [term, distance], 0.1));
-  return [...remainders, ...shifted];
+  return [...remainders, ...shifted].map(asDerived);
+}
+
+function asDerived(term: Term): Term {
+  return { ...term, role: "derived" };
 }
 
 function isCounter({ type }: Term): boolean {
@@ -51,6 +55,7 @@ export function comparisonsOf(all: readonly Term[], survey: Survey): Atom[] {
     quantities.length <= FEW_NUMBERS ? quantities : quantities.filter((term) => term.index || !isCounter(term));
   const pairs = pairsOf(terms.filter(({ type }) => type.kind !== "bool")).flatMap(([one, other]) => {
     const cost = 1.1 + one.cost + other.cost;
+    if ([one, other].every(({ role, type }) => role === "derived" && type.kind === "int")) return [];
     if (one.sort.is(other.sort)) return cost < 1.8 ? compare(one, other, cost) : [];
     return few.length <= FEW_NUMBERS && few.includes(one) && few.includes(other) ? compare(one, other, cost + 0.4) : [];
   });

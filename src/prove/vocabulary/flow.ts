@@ -113,6 +113,7 @@ export class Flow {
       if (initial.kind === "in") sort.join(this.of(initial.set).element);
     }
     this.#block(model.init);
+    for (const { body } of model.definitions) if (body.type.kind === "bool") this.of(body);
   }
 
   variable(slot: number): Sort {

@@ -26,7 +26,7 @@ export class Relations {
   constructor(terms: readonly Term[], usable: readonly Term[], rows: Rows, survey: Survey) {
     this.#terms = terms;
     this.#rows = rows;
-    const numbers = usable.filter((term) => isQuantity(term, survey) && !/^\S+ mod /.test(term.text));
+    const numbers = usable.filter((term) => isQuantity(term, survey) && term.role !== "derived");
     this.#numbers = cheapest(numbers, MAX_COLUMNS).filter((term) => this.#varies(term) || term.role !== "total");
     this.#constants = usable.filter(({ role }) => role === "constant");
     const conditions = usable.filter(({ type }) => type.kind === "bool");

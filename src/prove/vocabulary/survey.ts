@@ -119,7 +119,7 @@ export class Survey {
 function declaredNames({ tree, variables, processes, aliases = [] }: Model): ReadonlySet<string> {
   const declared = tree.spec.declarations.flatMap((each) => [
     ...("name" in each ? [each.name.text] : []),
-    ...(each.kind === "type" && each.definition.kind === "variants"
+    ...(each.kind === "type" && each.definition.kind === "variantsType"
       ? each.definition.variants.map(({ name }) => name.text)
       : []),
   ]);

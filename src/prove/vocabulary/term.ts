@@ -12,7 +12,7 @@ export interface Term extends Reading {
   readonly negated?: string | undefined;
   readonly group?: Atom["group"];
   /** A `total` occurs only in relations that the samples suggest. A `count` is the size of a collection. */
-  readonly role?: "total" | "count" | "position" | "constant" | "unordered" | undefined;
+  readonly role?: "total" | "count" | "position" | "constant" | "unordered" | "derived" | undefined;
   /** For a bound name whose set is constant. */
   readonly index?: Index | undefined;
   /** For a position, the text of its sequence. */

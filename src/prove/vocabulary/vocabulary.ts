@@ -43,6 +43,9 @@ export function vocabularyOf(model: Model, { every }: { readonly every: readonly
   const candidates: { text: string; cost: number }[] = [];
   for (const [at, { binders, terms }] of drafts.entries()) {
     const rows = present(samples[at]);
+    // One lemma can say that a binder has no values.
+    if (drafts.slice(0, at).some((each, other) => samples[other]?.length === 0 && isPartOf(each.binders, binders)))
+      continue;
     const usable = terms.filter((term, column) => isUsable(term, column, rows));
     const inner = scopes.filter((scope) => isPartOf(scope.binders, binders));
     const isOwn = (atom: Atom): boolean =>

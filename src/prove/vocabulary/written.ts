@@ -26,7 +26,7 @@ const MAX_TERMS = 40;
 const MAX_LENGTH = 160;
 const CONDITIONS = new Set(["compare", "equal", "member", "subset", "quantifier", "call", "apply"]);
 const NUMBERS = new Set(["call", "apply", "element", "field", "builtin", "fold"]);
-const UNUSABLE = new Set(["prime", "enabled", "taken", "recursiveCall"]);
+const UNUSABLE = new Set(["prime", "enabled", "taken", "recursiveCall", "always", "eventually", "until", "leadsTo"]);
 const OPPOSITES: Readonly<Record<string, string>> = {
   "<": ">=",
   "<=": ">",
@@ -51,8 +51,7 @@ export function writtenExpressions(survey: Survey): Expr[] {
     )
       return false;
     if (expr.kind === "element" && !text.endsWith("]")) return false;
-    const isUnusable = (part: Expr): boolean => UNUSABLE.has(part.kind);
-    return text.length <= MAX_LENGTH && !hasPart(expr, survey.model.definitions, isUnusable);
+    return text.length <= MAX_LENGTH && isAboutOneState(expr, survey);
   });
 }
 
@@ -68,9 +67,7 @@ export function writtenTerms(
   const terms = exprs.flatMap((expr) => {
     const free = [...new Map(parametersOf(expr, survey).map((each) => [each.number, each])).values()];
     if (expr.kind === "quantifier" && expr.quantifier === "forall" && free.length === 0) return [];
-    const choices = free.map((binding) =>
-      bound.filter(({ sort, type }) => sort.is(survey.flow.binding(binding)) && isWithin(type, binding.type)),
-    );
+    const choices = free.map((binding) => valuesFor(binding, bound, survey));
     return combinations(choices, MAX_INSTANCES).flatMap((values) => {
       const given = new Map(free.map(({ number }, at) => [number, present(values[at])]));
       return new Instance(given, names, survey).termsOf(expr, known);
@@ -80,24 +77,24 @@ export function writtenTerms(
   return [...cheapest(fresh, MAX_TERMS), ...hintsOf(bound, survey)];
 }
 
-/** Returns calls of the definitions that the model lacks. Those that are no conditions do not compile. */
+/** Returns the calls of all Boolean definitions. So an unused definition is a hint. */
 function hintsOf(bound: readonly Term[], survey: Survey): Term[] {
-  const { tree, definitions } = survey.model;
-  const used = definitions.filter(({ body }) => survey.flow.expressions.has(body) || body.type.kind !== "bool");
-  return tree.spec.declarations.flatMap((each) => {
-    if (each.kind !== "def" || tree.imported.has(each) || used.some(({ name }) => name === each.name.text)) return [];
-    if (/'|~>|\b(enabled|taken|always|eventually|until)\b/.test(survey.textOf(each.body))) return [];
-    const choices = each.parameters.map(({ type }) =>
-      bound.filter(({ index }) => index && (!type || index.set === survey.textOf(type))),
-    );
+  return survey.model.definitions.flatMap(({ name, parameters, body }) => {
+    if (body.type.kind !== "bool" || !survey.readsState(body) || !isAboutOneState(body, survey)) return [];
+    const choices = parameters.map((parameter) => valuesFor(parameter, bound, survey));
     return combinations(choices, MAX_INSTANCES).map((values) => {
-      const call = variantText(
-        each.name.text,
-        values.map(({ text }) => text),
-      );
-      return conditionOf(`not ${call}`, call, values, -0.1);
+      const texts = values.map(({ text }) => text);
+      return conditionOf(variantText(name, texts), `not ${variantText(name, texts)}`, values, -0.1);
     });
   });
+}
+
+function isAboutOneState(expr: Expr, { model }: Survey): boolean {
+  return !hasPart(expr, model.definitions, ({ kind }) => UNUSABLE.has(kind));
+}
+
+function valuesFor(binding: Binding, bound: readonly Term[], { flow }: Survey): Term[] {
+  return bound.filter(({ sort, type }) => sort.is(flow.binding(binding)) && isWithin(type, binding.type));
 }
 
 /** Returns the free names, after those of `let` are replaced by their values. */
