@@ -118,7 +118,7 @@ function mutantsOfLab(setup: MutateSetup, { format }: MutateCommand): readonly M
   if (model !== undefined || claims !== undefined || Object.keys(constants).length > 0)
     throw callError("E0832", "a lab is checked with all its models", "leave out `--model`, `--const` and `--claim`");
   const { lab, diagnostics, source } = readLab(text, { name, read: storedReader(setup.files) });
-  printDiagnostics({ model: undefined, models: [], diagnostics, source }, format);
+  printDiagnostics({ diagnostics, source }, format);
   if (lab?.hasSolution === false)
     throw nothingToMutate(`\`${name}\` is a handout, and has no solution to change`, "name the teacher's file");
   return lab && mutantsOf(lab.spec, lab.source, solutionOf(lab), lab.read);
