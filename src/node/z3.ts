@@ -48,7 +48,8 @@ async function load(): Promise<Solver | undefined> {
   } catch {
     return undefined;
   }
-  const z3 = await (require("z3-solver") as { init(): Promise<Z3Package> }).init();
+  const { init } = require("z3-solver") as { init(options: object): Promise<Z3Package> };
+  const z3 = await init({ print() {}, printErr() {} });
   return z3Solver(`Z3 ${/\d+\.\d+\.\d+/.exec(z3.Z3.get_full_version())?.[0]}`, () => newContext(z3));
 }
 

@@ -1,7 +1,7 @@
 /* The exchange of text with one context of Z3. Z3 goes on after an error, so every answer has to be as expected. */
 
 import { scalarOf } from "../terms/evaluate.js";
-import type { Scalar } from "../terms/term.js";
+import type { Scalar, Sort } from "../terms/term.js";
 import { type Limits, SolverError } from "./session.js";
 
 /** A context of Z3. */
@@ -14,12 +14,20 @@ export interface Context {
 export type Status = "sat" | "unsat" | "unknown";
 
 const largestLimit = 2 ** 32 - 1;
+/** Values are read as the arguments of a function that has no meaning. That is three times as fast as `get-value`. */
+const rowLength = 32;
+const preamble = [
+  "(set-option :produce-unsat-cores true)(set-option :model.compact false)(set-option :pp.min_alias_size 1000000)",
+  ...["Int", "Bool"].map((sort) => `(declare-fun row${sort} (${`${sort} `.repeat(rowLength)}) Int)`),
+].join("");
 
 export class Connection {
   private failure: string | undefined;
   private isClosed = false;
 
-  constructor(private readonly context: Context) {}
+  constructor(private readonly context: Context) {
+    this.send(preamble);
+  }
 
   send(commands: string): void {
     if (commands !== "") this.ask(commands, /^$/);
@@ -47,12 +55,22 @@ export class Connection {
     return core.every((name) => names.includes(name)) ? new Set(core) : this.fail(answer);
   }
 
-  values(names: readonly string[]): Scalar[] {
-    if (names.length === 0) return [];
-    const answer = this.ask(`(get-value (${names.join(" ")}))`, /^\(\(/);
-    const pairs = [...answer.matchAll(/\((\w+)\s+(?:(true|false)|(\d+)|\(-\s+(\d+)\))\)/g)];
-    if (pairs.length !== names.length || pairs.some((pair, index) => pair[1] !== names[index])) this.fail(answer);
-    return pairs.map((pair) => (pair[2] ? pair[2] === "true" : scalarOf(BigInt(pair[3] ?? `-${pair[4]}`))));
+  /** Returns the values of some constants of one sort. */
+  values(names: readonly string[], sort: Sort): Scalar[] {
+    const values: Scalar[] = [];
+    const zero = sort === "Int" && 0;
+    while (values.length < names.length) {
+      const row = Array.from({ length: rowLength }, (_, index) => names[values.length + index] ?? zero);
+      const answer = this.ask(`(eval (row${sort} ${row.join(" ")}))`, /^\(row\w+(\s+(\w+|\(-\s+\d+\)))+\)$/);
+      const words = answer
+        .replace(/-\s+/g, "-")
+        .match(/[-\w]+/g)
+        ?.slice(1);
+      if (words?.length !== rowLength) this.fail(answer);
+      // Z3 prints the name of a constant whose value does not matter.
+      values.push(...words.map((word, index) => (word === row[index] ? zero : this.parse(word))));
+    }
+    return values.slice(0, names.length);
   }
 
   close(): void {
@@ -67,6 +85,11 @@ export class Connection {
     const answer = this.context.run(commands).trim();
     this.failure = undefined;
     return expected.test(answer) && !answer.includes("(error") ? answer : this.fail(answer);
+  }
+
+  private parse(word: string): Scalar {
+    if (word === "true" || word === "false") return word === "true";
+    return /^-?\d+$/.test(word) ? scalarOf(BigInt(word)) : this.fail(word);
   }
 
   private fail(answer: string): never {

@@ -1,7 +1,17 @@
 /* Incremental queries to Z3. A query with quantifiers is decided in rounds, each of which adds instances. */
 
 import { Script, standaloneQuery } from "../terms/smt-lib.js";
-import { all, hasQuantifier, isNode, nodesOf, type Scalar, type Term, within } from "../terms/term.js";
+import {
+  all,
+  hasQuantifier,
+  isNode,
+  nodesOf,
+  type Scalar,
+  type Sort,
+  type Term,
+  type TermNode,
+  within,
+} from "../terms/term.js";
 import { Assignment } from "./assignment.js";
 import { Connection, type Context } from "./connection.js";
 import { Instances, type Reach } from "./instances.js";
@@ -50,7 +60,7 @@ class Z3Session implements Session {
   ) {
     this.connection = new Connection(newContext());
     // After a `push`, Z3 uses its incremental solver, which starts faster.
-    this.connection.send("(set-option :produce-unsat-cores true)(push 1)");
+    this.connection.send("(push 1)");
   }
 
   assert(formula: Term): void {
@@ -130,9 +140,14 @@ class Z3Session implements Session {
       const core = this.connection.core(names);
       return { kind: "unsat", core: assumed.filter((formula) => core.has(this.literalFor(formula))) };
     }
-    const constants = this.commands.constants();
-    const values = this.connection.values(constants.map(([, name]) => name));
-    return new Assignment(new Map(constants.map(([node], index) => [node, values[index] as Scalar])));
+    return new Assignment(new Map([...this.valuesOf("Int"), ...this.valuesOf("Bool")]));
+  }
+
+  private valuesOf(sort: Sort): [TermNode, Scalar][] {
+    const constants = this.commands.constants().filter(([node]) => node.sort === sort);
+    const names = constants.map(([, name]) => name);
+    const values = this.connection.values(names, sort);
+    return constants.map(([node], index) => [node, values[index] as Scalar]);
   }
 
   private refine(query: Query, rounds: Rounds): Answer {
