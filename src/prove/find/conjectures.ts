@@ -69,10 +69,18 @@ export class ConjectureEncoder {
     });
   }
 
-  /** Returns undefined if the state is too large for the interpreter. */
-  decode(state: SymbolicState, solution: Solution): readonly Value[] | undefined {
+  /** Returns the arbitrary state, or the one after `branches`. Undefined if it is too large for the interpreter. */
+  decode(solution: Solution, branches?: Branches): readonly Value[] | undefined {
+    const unknowns = [...this.state.unknowns.flat(), ...(branches?.choices ?? [])];
+    const integers = unknowns.flatMap((unknown) => {
+      if ("operator" in unknown) return branches === undefined ? [] : [solution.value(unknown)];
+      return solution.entries(unknown).flatMap(({ keys }) => keys);
+    });
     try {
-      return this.system.decodeState(state, valuationOf(solution));
+      return this.system.decodeState(branches?.next ?? this.state, {
+        evaluate: (term) => solution.value(term),
+        integers: [...new Set(integers)].filter((value) => typeof value !== "boolean"),
+      });
     } catch (error) {
       if (error instanceof RangeError) return undefined;
       throw error;

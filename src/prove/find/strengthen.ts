@@ -1,5 +1,5 @@
 import type { Deadline } from "../deadline.js";
-import type { SymbolicState } from "../encode/system.js";
+import type { Branches } from "../encode/system.js";
 import type { Viewer } from "../samples/views.js";
 import type { Solution } from "../solver/session.js";
 import type { Conjecture, ConjectureEncoder } from "./conjectures.js";
@@ -46,7 +46,7 @@ export function addLemmas(search: Search, lemmas: readonly Lemma[]): boolean {
   }
   for (const conjecture of conjectures) {
     const answer = graph.add(conjecture, deadline);
-    if (answer.kind === "sat") allow(search, viewsOf(search, encoder.initial.next, answer.solution));
+    if (answer.kind === "sat") allow(search, viewsOf(search, answer.solution, encoder.initial));
   }
   return conjectures.some((conjecture) => graph.has(conjecture));
 }
@@ -56,12 +56,12 @@ function advance(search: Search, target: Conjecture): void {
   const { encoder, graph, deadline } = search;
   const answer = graph.support(target, deadline);
   if (answer.kind === "unsat") return;
-  const before = answer.kind === "sat" ? viewsOf(search, encoder.state, answer.solution) : [];
+  const before = answer.kind === "sat" ? viewsOf(search, answer.solution) : [];
   if (exclude(search, before) || deadline.isOver) return;
   graph.remove(target);
   if (answer.kind !== "sat" || target.lemma === undefined) return;
   const step = encoder.steps[answer.solution.values(target.breaks).indexOf(true)];
-  if (step !== undefined) allow(search, viewsOf(search, step.next, answer.solution));
+  if (step !== undefined) allow(search, viewsOf(search, answer.solution, step));
 }
 
 function exclude(search: Search, views: Views): boolean {
@@ -80,7 +80,7 @@ function allow({ graph, learner }: Search, views: Views): void {
   }
 }
 
-function viewsOf({ encoder, viewer }: Search, state: SymbolicState, solution: Solution): Views {
-  const values = encoder.decode(state, solution);
+function viewsOf({ encoder, viewer }: Search, solution: Solution, branches?: Branches): Views {
+  const values = encoder.decode(solution, branches);
   return values === undefined ? [] : viewer.viewsOf({ values });
 }

@@ -14,10 +14,6 @@ export function hasBit(bits: Int32Array, index: number): boolean {
   return (((bits[index >> 5] as number) >> index) & 1) === 1;
 }
 
-export function satisfies(view: View, cube: Cube): boolean {
-  return cube.every(({ atoms, is }) => atoms.some((atom) => hasBit(view, atom) === is));
-}
-
 function countBits(word: number): number {
   const pairs = word - ((word >>> 1) & 0x55555555);
   const nibbles = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);
