@@ -7,7 +7,7 @@ import { DEFAULT_PROOF_SECONDS, type ProofOptions } from "../prove/options.js";
 import { cutShort, emptyResult } from "../prove/report/partial-result.js";
 import type { ProofProgress, ProofResult } from "../prove/result.js";
 import { SpecError } from "./check-file.js";
-import type { SpecOptions } from "./compile-file.js";
+import { refuseUnknownClaims, type SpecOptions } from "./compile-file.js";
 import { isOutOfMemory, solverMissing } from "./errors.js";
 import type { ProofAnswer, ProofJob, ProofMessage } from "./proof-messages.js";
 
@@ -31,7 +31,7 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
  *
  * @param script its default path also leads from the bundled command to the library, so the package has one prover
  * @throws SpecError if the proof is refused
- * @throws CallError if the solver is not installed
+ * @throws CallError for an unknown claim, or if the solver is not installed
  */
 export async function proveInThread(
   model: Model,
@@ -39,6 +39,7 @@ export async function proveInThread(
   script = new URL("../node/proof-thread.js", import.meta.url),
 ): Promise<ProofResult> {
   const { constants, signal, onProgress, seconds = DEFAULT_PROOF_SECONDS, ...others } = options;
+  refuseUnknownClaims(model, options.claims ?? []);
   const { source, tree, chosen } = model;
   const input = { text: source.text, name: source.name, files: tree.files, model: chosen?.name, constants };
   const start = performance.now();

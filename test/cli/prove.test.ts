@@ -48,6 +48,7 @@ it("has a function that returns the whole trace, and an abridged report", () => 
 it.each([
   ["prove Count.tla", 2, "TLA+"],
   ["prove count.steps --smt count.steps", 2, "it names a spec"],
+  ["prove count.steps --claim Large", 2, "the spec has no claim `Large`"],
   ["check count.steps --max-states 200", 3, "See: everystep prove count.steps --model right --claim Natural"],
   ["mutate count.steps --workers 1", 3, "expects only proofs"],
 ])("%s has status %i", (line, status, text) => {

@@ -33,6 +33,7 @@ const withoutExample = [
   "E0782",
   "E0784",
   "E0908",
+  "E1330",
 ];
 
 interface Page {
