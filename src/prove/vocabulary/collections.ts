@@ -36,13 +36,17 @@ export function contentsOf(places: readonly Term[], survey: Survey): Term[] {
       ]);
     const subsets = values
       .filter((other) => other !== collection && type.kind === "set" && other.type.kind === "set")
-      .filter((other) => other.sort.element.is(sort.element) && !survey.isIndex(sort.element))
-      .map((other) =>
-        conditionOf(`${text} subset of ${other.text}`, `not ${text} subset of ${other.text}`, [collection, other]),
-      );
+      .filter((other) => other.sort.element.is(sort.element))
+      .flatMap((other) => overlapsOf(collection, other));
     const emptiness = type.kind === "set" ? [conditionOf(`${text} == {}`, `${text} != {}`, [collection])] : [];
     return [...emptiness, ...members, ...subsets, ...messagesIn(collection, values, survey)];
   });
+}
+
+function overlapsOf(one: Term, other: Term): Term[] {
+  const [subset, common] = [`${one.text} subset of ${other.text}`, `${one.text} intersect ${other.text}`];
+  const isDisjoint = conditionOf(`${common} == {}`, `${common} != {}`, [one, other], 0.2);
+  return [conditionOf(subset, `not ${subset}`, [one, other], 0.2), ...(one.text < other.text ? [isDisjoint] : [])];
 }
 
 function membership(element: string, collection: Term, parts: readonly Term[]): Term {
