@@ -101,8 +101,9 @@ export function totalsOf(scope: readonly Bound[], terms: readonly Term[], first:
   const names = summed.flatMap((binder) => binder.terms);
   if (names.some(({ role, index }) => role === "position" || (survey.isGeneral && index !== undefined))) return [];
   if (names.some(({ index }) => !index) && scope.at(-1)?.needs.length !== scope.length - 1) return [];
+  if (scope.slice(0, -1).some(({ terms }) => !terms[0]?.index)) return [];
   const own = terms
-    .filter(({ text }) => !isMirrored(text, names))
+    .filter(({ text }) => !isMirrored(text, names) && !isLookUp(text, scope.at(-1)))
     .filter(
       ({ text, cost }) =>
         cost === 0 &&
@@ -131,6 +132,13 @@ export function totalsOf(scope: readonly Bound[], terms: readonly Term[], first:
       cases.map(({ text, guards }) => total(amount.text, [...new Set([...guards, text, ...amount.guards])], 0.3)),
     ),
   ];
+}
+
+/** True for `f[m.sender]`, which is no amount that the message carries. */
+function isLookUp(text: string, binder: Bound | undefined): boolean {
+  if (binder === undefined || binder.terms[0]?.index !== undefined) return false;
+  const [, target, key] = /^(.*?)[[(](.*)/.exec(text) ?? [];
+  return key !== undefined && isUsed(binder, key) && binder.set !== `domain(${target})`;
 }
 
 /** True for `f[q][p]`, which has the same sum as `f[p][q]`. */

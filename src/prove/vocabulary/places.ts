@@ -27,7 +27,7 @@ const INDIRECTION = 0.4;
 /** Returns the parts of the state that the binders can name, and their labels, variants and sizes. */
 export function placesOf(binders: readonly Bound[], survey: Survey): Term[] {
   const bound = binders.flatMap(({ terms }) => terms).flatMap((term) => new Places([], survey).partsOf(term));
-  const names = bound.filter((term) => term.negated === undefined && term.role !== "count");
+  const names = bound.filter((term) => term.negated === undefined && term.role !== "count" && term.cost === 0);
   const direct = new Places(names, survey).all(binders);
   const pointers = direct
     .filter((term) => isScalar(term) && term.role === undefined && term.cost === 0)
@@ -120,7 +120,7 @@ class Places {
       case "tuple":
         return type.items.map((item, at) => {
           const { name, patterns } = this.#selector(type.items, at);
-          return termOf(`(let (${patterns.join(", ")}) = ${text}: ${name})`, item, sort.field(at), [term]);
+          return termOf(`(let (${patterns.join(", ")}) = ${text}: ${name})`, item, sort.field(at), [term], 0.1);
         });
       case "variants":
         return type.variants.flatMap(({ name }, at) => this.#ofVariant(term, name, at, type.variants.length === 1));

@@ -83,7 +83,7 @@ function bindersOver(collection: Term, taken: readonly string[], survey: Survey)
   };
   const overAll = (set: string, of: Type, element: Sort): Bound[] =>
     patternsOf(of, element, taken, survey).map((pattern) => over(set, pattern));
-  if (type.kind === "function" && type.value.kind === "option" && !survey.indexOf(type.key, sort.key))
+  if (type.kind === "function" && type.value.kind === "option" && !hasIndices(type.key, sort.key, survey))
     return overAll(`domain(${text})`, type.key, sort.key);
   if (type.kind === "set") return survey.indexOf(type.of, sort.element) ? [] : overAll(text, type.of, sort.element);
   if (type.kind !== "seq") return [];
@@ -92,6 +92,11 @@ function bindersOver(collection: Term, taken: readonly string[], survey: Survey)
   const name = survey.freshName(["i", "j", "k"], taken);
   const position: Term = { ...termOf(name, INT, sort.key), role: "position", sequence: text };
   return [...elements, over(`domain(${text})`, { name, terms: [position] })];
+}
+
+function hasIndices(type: Type, sort: Sort, survey: Survey): boolean {
+  if (type.kind === "tuple") return type.items.every((item, at) => hasIndices(item, sort.field(at), survey));
+  return survey.indexOf(type, sort) !== undefined;
 }
 
 type Pattern = Pick<Bound, "name" | "terms">;

@@ -32,12 +32,16 @@ const MAX_COMPARISONS = 220;
 const MAX_RELATIONS = 60;
 const MAX_TOTALS = 48;
 const MAX_ROWS = 1500;
-const SAMPLING = { seed: 1, work: 600_000, states: 1500 };
+
+const MAX_CANDIDATES = 12;
+/** The parser takes about a second for terms of this total length. */
+const MAX_CHARACTERS = 30_000;
+const SAMPLING = { seed: 1, work: 400_000, states: 1500 };
 
 /** `every`: the constants for all of whose values the lemmas have to hold. The result suits each of these values. */
 export function vocabularyOf(model: Model, { every }: { readonly every: readonly string[] }): Vocabulary {
   const survey = new Survey(model, every.length > 0);
-  const drafts = draftsOf(survey);
+  const drafts = withinBudget(draftsOf(survey));
   const samples = sampleRows(drafts, survey);
   const scopes: Scope[] = [];
   const candidates: { text: string; cost: number }[] = [];
@@ -63,7 +67,7 @@ export function vocabularyOf(model: Model, { every }: { readonly every: readonly
     const quantifier = binders.length === 0 ? "" : `forall ${bindersText(binders)}: `;
     candidates.push(...equations.map(({ text, cost }) => ({ text: quantifier + text, cost })));
   }
-  return { scopes, candidates };
+  return { scopes, candidates: cheapest(candidates, MAX_CANDIDATES) };
 }
 
 function isPartOf(inner: readonly Binder[], outer: readonly Binder[]): boolean {
@@ -95,6 +99,25 @@ function draftsOf(survey: Survey): Draft[] {
       .flatMap((outer) => totalsOf(outer.binders, outer.terms, binders.length, survey));
     return { binders, terms: distinct(cheapest([...terms, ...cheapest(totals, MAX_TOTALS)], Infinity)) };
   });
+}
+
+/** Keeps the terms that are cheap and short, and have few binders. */
+function withinBudget(drafts: readonly Draft[]): Draft[] {
+  const keyOf = ({ binders }: Draft, term: Term): string =>
+    `${term.text} for ${bindersText(binders.filter(({ name }) => term.binders.includes(name)))}`;
+  const all = drafts.flatMap((draft) =>
+    draft.terms.map((term) => {
+      const { length } = [term.text, ...term.guards].join(" and ");
+      return { text: keyOf(draft, term), length, cost: term.cost + length / 200 + term.binders.length / 10 };
+    }),
+  );
+  const kept = new Set<string>();
+  let characters = 0;
+  for (const { text, length } of cheapest(distinct(all), Infinity)) {
+    characters += length;
+    if (characters <= MAX_CHARACTERS) kept.add(text);
+  }
+  return drafts.map((draft) => ({ ...draft, terms: draft.terms.filter((term) => kept.has(keyOf(draft, term))) }));
 }
 
 /** Returns the values of the terms of each scope, for a uniform choice of the sampled bindings. */
