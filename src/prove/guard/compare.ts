@@ -1,0 +1,280 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { briefText } from "../../engine/datum-text.js";
+import { Random } from "../../search/walk/random-walk.js";
+import { State } from "../../typed/interpreter/semantics/frame.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
+import type { Model } from "../../typed/ir/ir.js";
+import { toDatum } from "../../typed/values/datum.js";
+import { asInteger } from "../../typed/values/value.js";
+import type { Branches, FreshState, SymbolicStep, System, Unknown } from "../encode/system.js";
+import { numbersIn, thresholdsOf, withNeighbours } from "../refute/large-numbers.js";
+import { type End, type Expansion, Runner, statesOf } from "../refute/runner.js";
+import { type Solver, withSession } from "../solver/session.js";
+import { all, and, eq, type Scalar, some, type Term, type Variable } from "../terms/term.js";
+import { Evaluator } from "./evaluator.js";
+import { RandomStates } from "./random-states.js";
+
+/*
+ * Compares an encoding with the interpreter, on reachable and on random states. It evaluates the terms of an arbitrary
+ * state, which are those that a proof uses. Quantifiers and choices over many integers are tried on some of them. A
+ * disagreement that this may have caused counts if the solver confirms it.
+ */
+
+export interface CompareOptions {
+  readonly solver: Solver;
+  /** For an encoding for every N: the same spec at the size at which to compare. Default: `system.model`. */
+  readonly model?: Model | undefined;
+}
+
+export interface Comparison {
+  /** The first difference, as a clause. */
+  readonly difference: string | undefined;
+  readonly states: number;
+  /** The number of the interpreter's branches and truth values that the encoding was seen to have too. */
+  readonly agreements: number;
+}
+
+const [MIN_STATES, MAX_STATES] = [6, 120];
+/** In evaluated nodes: for the whole comparison, and for one step or claim in one state. */
+const [MAX_WORK, MAX_PART_WORK] = [600_000, 40_000];
+const MAX_BRANCHES = 600;
+const MAX_QUERIES = 6;
+const QUERY_LIMITS = { resources: 300_000, milliseconds: 1000, confirm: false };
+
+/** Returns a clause that describes a difference between the encoding and the interpreter, if it finds one. */
+export function findDifference(system: System, claims: readonly number[], options: CompareOptions): string | undefined {
+  return compareEncoding(system, claims, options).difference;
+}
+
+export function compareEncoding(system: System, claims: readonly number[], options: CompareOptions): Comparison {
+  const comparer = new Comparer(system, claims, options.model ?? system.model, options.solver);
+  let difference: string | undefined;
+  try {
+    comparer.run();
+  } catch (error) {
+    if (!(error instanceof Difference)) throw error;
+    difference = error.message;
+  }
+  return { difference, states: comparer.states, agreements: comparer.agreements };
+}
+
+class Difference extends Error {}
+
+/** Values for the state before a step and the state after it, as far as they are needed. */
+interface Sample {
+  readonly states: readonly State[];
+  readonly evaluator: Evaluator;
+}
+
+/** What the branches of an encoded transition lead to in one state. */
+interface Outcomes {
+  readonly states: State[];
+  hasError: boolean;
+  lacksRoom: boolean;
+  /** True if `unblocked` differs from `guard` on a branch without a fault. */
+  isInconsistent: boolean;
+  isComplete: boolean;
+}
+
+class Comparer {
+  states = 0;
+  agreements = 0;
+  #work = 0;
+  #queries = 0;
+  readonly #whole: Runner;
+  readonly #narrowed: Runner;
+  readonly #random: RandomStates;
+  readonly #thresholds: readonly number[];
+  readonly #constants: readonly (readonly [Variable, number])[];
+  readonly #fresh: readonly [now: FreshState, next: FreshState];
+  readonly #steps: readonly SymbolicStep[];
+  readonly #claims = new Map<string, Term>();
+
+  constructor(
+    readonly system: System,
+    readonly claims: readonly number[],
+    readonly model: Model,
+    readonly solver: Solver,
+  ) {
+    this.#thresholds = thresholdsOf(model).slice(0, 8);
+    this.#whole = new Runner(model);
+    this.#narrowed = new Runner(model, this.#thresholds);
+    this.#random = new RandomStates(this.#whole.model, system.room, new Random(1));
+    this.#constants = [...system.constants].map(([name, variable]) => {
+      const index = model.constants.findIndex((constant) => constant.name === name);
+      return [variable, asInteger(present(programOf(model).constants[index]))];
+    });
+    this.#fresh = [system.freshState("now"), system.freshState("next")];
+    this.#steps = system.steps(this.#fresh[0]);
+  }
+
+  /** Compares in the states of a random walk, and after each in a random variation of it. */
+  run(): void {
+    const starts = this.#compareInitialStates();
+    const random = this.#random;
+    let reached = starts;
+    for (let round = 0; starts.length > 0 && 2 * round < MAX_STATES; round++) {
+      if (this.#work > MAX_WORK && this.states >= MIN_STATES) return;
+      const state = random.oneOf(reached.length > 0 ? reached : starts);
+      reached = this.#compareIn(state).filter((next) => !next.equals(state));
+      this.#compareIn(random.vary(state, 1 + (round % 3)));
+    }
+  }
+
+  #expand(from: State | undefined): Expansion {
+    const whole = this.#whole.expand(from, undefined, MAX_BRANCHES);
+    this.#work += 20 * (whole.isComplete ? whole.ends.length : MAX_BRANCHES);
+    if (whole.isComplete) return whole;
+    const actors = from === undefined ? [undefined] : this.#narrowed.actors;
+    const ends = actors.flatMap((actor) => this.#narrowed.expand(from, actor, MAX_BRANCHES).ends.slice(0, 20));
+    return { ends, isComplete: false };
+  }
+
+  #compareInitialStates(): readonly State[] {
+    const expansion = this.#expand(undefined);
+    const sample = present(this.#sample([], statesOf(expansion)));
+    this.#compareTruth("the assumptions", this.system.assumptions, true, sample);
+    this.#compareBranches("the initialisation", [this.system.initial()], expansion, sample);
+    return statesOf(expansion);
+  }
+
+  /** Returns the successors. */
+  #compareIn(state: State): readonly State[] {
+    const expansion = this.#expand(state);
+    const successors = statesOf(expansion);
+    const sample = this.#sample([state], successors);
+    if (sample === undefined) return [];
+    this.states += 1;
+    this.#compareTruth("the types", this.#fresh[0].wellFormed, true, sample);
+    this.#whole.engine.system.transitions.forEach(({ name }, index) => {
+      const isOwn = ({ transition }: End | SymbolicStep): boolean => transition === index;
+      const own = { ...expansion, ends: expansion.ends.filter(isOwn) };
+      this.#compareBranches(name, this.#steps.filter(isOwn), own, sample);
+    });
+    for (const claim of this.claims) this.#compareClaim(claim, sample, successors);
+    return successors;
+  }
+
+  #compareClaim(claim: number, ofState: Sample, successors: readonly State[]): void {
+    const { kind, name } = present(this.system.model.claims[claim]);
+    const state = present(ofState.states[0]);
+    const samples: (Sample | undefined)[] = kind === "step invariant" ? [] : [ofState];
+    if (kind !== "invariant" && kind !== "inductive invariant") {
+      for (const next of [this.#random.oneOf([state, ...successors]), this.#random.vary(state, 3)])
+        samples.push(this.#sample([state, next], []));
+    }
+    for (const sample of samples.filter((each) => each !== undefined)) {
+      const { states } = sample;
+      const truth = this.#whole.truthOf(claim, states.at(-2), present(states.at(-1)));
+      if (truth === undefined) continue;
+      const encodeClaim = () => this.system.claim(claim, this.#fresh[0], states[1] && this.#fresh[1]).holds;
+      this.#compareTruth(name, cached(this.#claims, `${claim} ${states.length}`, encodeClaim), truth === true, sample);
+    }
+  }
+
+  /** Returns undefined if a state exceeds the room. */
+  #sample(states: readonly State[], successors: readonly State[]): Sample | undefined {
+    const assignment = new Map<Unknown, (keys: readonly Scalar[]) => Scalar>();
+    for (const [variable, value] of this.#constants) assignment.set(variable, () => value);
+    for (const [at, { values }] of states.entries()) {
+      const part = this.system.assignmentOf(present(this.#fresh[at]), values);
+      if (part === undefined) return undefined;
+      for (const [unknown, read] of part) assignment.set(unknown, read);
+    }
+    const sizes = this.#constants.flatMap(([, size]) => Array.from({ length: Math.min(size, 16) }, (_, at) => at + 1));
+    const integers = [...withNeighbours([0, ...sizes]), ...numbersIn([...states, ...successors]), ...this.#thresholds];
+    return { states, evaluator: new Evaluator(assignment, [...new Set(integers)]) };
+  }
+
+  #eachBranch({ evaluator }: Sample, visit: () => void): boolean {
+    const before = evaluator.work;
+    const isComplete = evaluator.eachBranch(MAX_PART_WORK, visit);
+    this.#work += evaluator.work - before;
+    return isComplete;
+  }
+
+  #compareTruth(name: string, term: Term, expected: boolean, sample: Sample): void {
+    const values = new Set<Scalar>();
+    this.#eachBranch(sample, () => values.add(sample.evaluator.evaluate(term)));
+    const isWrong = values.has(!expected);
+    if (values.size > 0 && !isWrong) this.agreements += 1;
+    else if ((isWrong && !sample.evaluator.hasGuessed) || this.#isImpossible(() => eq(term, expected), sample))
+      this.#report(`only the ${expected ? "interpreter" : "encoding"} finds ${name} true`, sample);
+  }
+
+  #outcomesOf(steps: readonly Branches[], sample: Sample): Outcomes {
+    const { evaluator } = sample;
+    const found: Outcomes = { states: [], hasError: false, lacksRoom: false, isInconsistent: false, isComplete: true };
+    for (const { guard, unblocked, faults, next } of steps) {
+      const isComplete = this.#eachBranch(sample, () => {
+        const isTaken = evaluator.evaluate(guard);
+        const raised = faults.filter(({ condition }) => evaluator.evaluate(condition));
+        if (raised.some(({ kind }) => kind === "room")) found.lacksRoom = true;
+        else if (raised.length > 0) found.hasError = true;
+        else if (evaluator.evaluate(unblocked) !== isTaken) found.isInconsistent = true;
+        if (isTaken) found.states.push(new State(this.system.decodeState(next, evaluator)));
+      });
+      found.isComplete &&= isComplete;
+    }
+    return found;
+  }
+
+  #compareBranches(name: string, steps: readonly Branches[], expansion: Expansion, sample: Sample): void {
+    const found = this.#outcomesOf(steps, sample);
+    // A proof has to show that this state is unreachable.
+    if (found.lacksRoom) return;
+    const { hasGuessed } = sample.evaluator;
+    for (const { result } of expansion.ends) {
+      const isState = result instanceof State;
+      if (isState ? found.states.some((state) => state.equals(result)) : found.hasError) this.agreements += 1;
+      else if ((found.isComplete && !hasGuessed) || this.#isImpossible(() => this.#leadsTo(steps, result), sample))
+        this.#report(`only in the interpreter, ${name} gives ${isState ? this.#print(result) : "an error"}`, sample);
+    }
+    // A further branch only makes a proof harder, so it is not worth a query.
+    if (hasGuessed) return;
+    if (found.isInconsistent) this.#report(`the encoding has two different guards for ${name}`, sample);
+    if (!expansion.isComplete) return;
+    const expected = statesOf(expansion);
+    const further = found.states.find((state) => !expected.some((other) => other.equals(state)));
+    if (further !== undefined || (found.hasError && expected.length === expansion.ends.length))
+      this.#report(`only in the encoding, ${name} gives ${further ? this.#print(further) : "an error"}`, sample);
+  }
+
+  /** The condition that some branch has this result, or lacks room. */
+  #leadsTo(steps: readonly Branches[], result: End["result"]): Term {
+    const target = result instanceof State ? this.system.liftState(result.values) : undefined;
+    return some(
+      steps.flatMap(({ guard, unblocked, next, faults }) => [
+        target !== undefined && and(guard, unblocked, this.system.equalStates(next, target)),
+        ...faults.map(({ kind, condition }) => (target === undefined || kind === "room") && condition),
+      ]),
+    );
+  }
+
+  /** True if the solver shows that a condition is false in the sample, for all choices. */
+  #isImpossible(condition: () => Term, { states }: Sample): boolean {
+    if (this.#queries++ >= MAX_QUERIES) return false;
+    const { system } = this;
+    const facts = all([
+      ...this.#constants.map(([variable, value]) => eq(variable, value)),
+      ...states.map(({ values }, at) => system.equalStates(present(this.#fresh[at]), system.liftState(values))),
+      ...this.#fresh.slice(0, states.length).map(({ wellFormed }) => wellFormed),
+    ]);
+    return withSession(this.solver, (session) => session.check([facts, condition()]), QUERY_LIMITS).kind === "unsat";
+  }
+
+  #print({ values }: State): string {
+    const parts = values.map(
+      (value, slot) => `${this.model.variables[slot]?.name} = ${briefText(toDatum(value), 100)}`,
+    );
+    return `(${parts.join(", ")})`;
+  }
+
+  #report(what: string, { states }: Sample): never {
+    const where = states.map(
+      (state, at) => ` ${at === 0 ? "in the state" : "with the successor"} ${this.#print(state)}`,
+    );
+    throw new Difference(`${what}${where.join("")}`);
+  }
+}

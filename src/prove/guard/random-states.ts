@@ -1,0 +1,87 @@
+import { Set as ImmutableSet, List } from "immutable";
+import { present } from "../../base/present.js";
+import type { Random } from "../../search/walk/random-walk.js";
+import { State } from "../../typed/interpreter/semantics/frame.js";
+import type { Model, Type } from "../../typed/ir/ir.js";
+import { functionFrom, isSparse, sizeOf, valuesOf } from "../../typed/values/domain.js";
+import { compare, entriesOf, FunctionValue, itemTypes, product, type Value } from "../../typed/values/value.js";
+import { thresholdsOf, withNeighbours } from "../refute/large-numbers.js";
+
+/** Draws type-correct states. It prefers full mailboxes, the ends of ranges, and numbers that the spec mentions. */
+export class RandomStates {
+  readonly #thresholds: readonly number[];
+
+  /** @param room the most elements of a sequence without `max` */
+  constructor(
+    readonly model: Model,
+    readonly room: number,
+    readonly random: Random,
+  ) {
+    this.#thresholds = withNeighbours([0, ...thresholdsOf(model)]);
+  }
+
+  oneOf<Item>(items: readonly Item[]): Item {
+    return present(items[this.random.below(items.length)]);
+  }
+
+  /** Replaces each variable of a state with a probability of 1 in `odds`. */
+  vary({ values }: State, odds: number): State {
+    return new State(values.map((old, slot) => (this.random.below(odds) === 0 ? this.#variable(slot, old) : old)));
+  }
+
+  #variable(slot: number, old: Value): Value {
+    const { type, role } = present(this.model.variables[slot]);
+    const forEachKey = (draw: () => Value): Value => new FunctionValue(entriesOf(old).map(draw));
+    if (role.kind === "channel") {
+      const { key, message, max, fifo } = present(this.model.channels[role.channel]);
+      const mailbox = (): Value => List(this.#elements(message, max).sort(fifo ? () => 0 : compare));
+      return key === undefined ? mailbox() : forEachKey(mailbox);
+    }
+    // Only the members of a process are keys of its variables.
+    const hasMembers = "process" in role && this.model.processes[role.process]?.parameter !== undefined;
+    return hasMembers && type.kind === "function" ? forEachKey(() => this.#value(type.value)) : this.#value(type);
+  }
+
+  #elements(type: Type, max = this.room): Value[] {
+    const length = sizeOf(type) === 0 ? 0 : this.oneOf([max, Math.min(1, max), this.random.below(max + 1)]);
+    return Array.from({ length }, () => this.#value(type));
+  }
+
+  #value(type: Type): Value {
+    switch (type.kind) {
+      case "bool":
+        return this.oneOf([false, true]);
+      case "int":
+        return this.#integer(-Infinity, Infinity);
+      case "range":
+        return this.#integer(type.low, type.high);
+      case "symmetric":
+        return product(type, this.random.below(type.size), []);
+      case "option":
+        return sizeOf(type.of) === 0 || this.random.below(3) === 0 ? null : this.#value(type.of);
+      case "set":
+        return ImmutableSet(this.#elements(type.of, sizeOf(type.of) > 16 ? 3 : 2 * sizeOf(type.of)));
+      case "seq":
+        return List(this.#elements(type.of, type.max));
+      case "function": {
+        const keys = isSparse(type) ? this.#elements(type.key, 3) : valuesOf(type.key);
+        return functionFrom(
+          type,
+          keys.map((key) => [key, this.#value(type.value)]),
+        );
+      }
+      default: {
+        const variants = type.kind === "variants" ? [...type.variants.keys()] : [0];
+        const variant = this.oneOf(variants.filter((each) => itemTypes(type, each).every((of) => sizeOf(of) !== 0)));
+        const items = itemTypes(type, variant).map((of) => this.#value(of));
+        return product(type, variant, items);
+      }
+    }
+  }
+
+  #integer(low: number, high: number): number {
+    const small = Math.max(low, Math.min(high - 4, -1)) + this.random.below(Math.min(high - low + 1, 5));
+    const wanted = this.oneOf([small, small, low, high, this.oneOf(this.#thresholds)]);
+    return low <= wanted && wanted <= high && Math.abs(wanted) < 2 ** 52 ? wanted : small;
+  }
+}

@@ -1,0 +1,128 @@
+import { State } from "../../typed/interpreter/semantics/frame.js";
+import type { Deadline } from "../deadline.js";
+import { eachNumber, thresholdsOf, withNeighbours } from "./large-numbers.js";
+import type { Goal, Goals } from "./replay.js";
+import { type Actor, Runner, statesOf } from "./runner.js";
+
+/** A step that can be tried in other states too. `branch` counts the actor's branches that change the state. */
+export interface Move {
+  readonly actor: Actor;
+  readonly branch: number;
+}
+
+/** A reachable state, with a path to it. */
+export interface Visit {
+  readonly state: State;
+  readonly before?: Visit;
+  readonly move?: Move;
+}
+
+export interface Violation {
+  readonly goal: Goal;
+  readonly visit: Visit;
+}
+
+/** A breadth-first search from the initial states reaches smaller thresholds. */
+const MIN_THRESHOLD = 8;
+const MAX_NUMBERS = 18;
+const STATES_AT_THRESHOLD = 1500;
+
+export function pathOf(last: Visit): Visit[] {
+  const path: Visit[] = [];
+  for (let visit: Visit | undefined = last; visit !== undefined; visit = visit.before) path.push(visit);
+  return path.reverse();
+}
+
+export function movesOf(visits: readonly Visit[]): Move[] {
+  return visits.flatMap(({ move }) => move ?? []);
+}
+
+/** Takes steps in the interpreter, and keeps the first violation of an open goal. */
+export class Explorer {
+  readonly runner: Runner;
+  readonly starts: readonly Visit[];
+  violation: Violation | undefined;
+  /** The large thresholds, and the numbers shortly before them. */
+  readonly #near = new Set<number>();
+
+  constructor(
+    readonly goals: Goals,
+    public deadline: Deadline,
+  ) {
+    const thresholds = thresholdsOf(goals.model).sort((a, b) => Math.abs(b) - Math.abs(a));
+    this.runner = new Runner(goals.model, withNeighbours(thresholds).slice(0, MAX_NUMBERS));
+    this.starts = statesOf(this.runner.expand(undefined)).map((state) => ({ state }));
+    for (const threshold of thresholds.filter((each) => Math.abs(each) >= MIN_THRESHOLD))
+      for (const distance of [0, 1, 2]) this.#near.add(threshold - distance * Math.sign(threshold));
+  }
+
+  get isStopped(): boolean {
+    return this.violation !== undefined || this.deadline.isOver;
+  }
+
+  /** Lists the steps of an actor that change the state. It does not check claims. */
+  stepsOf(before: Visit, actor: Actor): Visit[] {
+    const visits: Visit[] = [];
+    for (const { result } of this.runner.expand(before.state, actor).ends) {
+      if (!(result instanceof State)) this.violation ??= { goal: "errors", visit: before };
+      else if (!result.equals(before.state))
+        visits.push({ state: result, before, move: { actor, branch: visits.length } });
+    }
+    return visits;
+  }
+
+  /** Makes a move, or the nearest one that its actor has. */
+  follow(before: Visit, { actor, branch }: Move): Visit | undefined {
+    const visits = this.stepsOf(before, actor);
+    return visits[branch] ?? visits.at(-1);
+  }
+
+  check(visit: Visit): void {
+    for (const goal of this.goals.open) {
+      const truth = this.runner.truthOf(goal, visit.before?.state, visit.state);
+      if (truth !== true && truth !== undefined) this.violation ??= { goal, visit };
+    }
+  }
+
+  /** Searches breadth first, and returns the visited states. States with the same hash count as one. */
+  spread(from: readonly Visit[], maxStates: number): Visit[] {
+    const queue = [...from];
+    const seen = new Set(from.map(({ state }) => state.hash));
+    for (const before of queue) {
+      if (queue.length >= maxStates || this.isStopped) break;
+      for (const visit of this.runner.actors.flatMap((actor) => this.stepsOf(before, actor))) {
+        this.check(visit);
+        if (!seen.has(visit.state.hash)) queue.push(visit);
+        seen.add(visit.state.hash);
+      }
+    }
+    return queue;
+  }
+
+  /**
+   * Extends a path by at most `length` steps. Returns its end, or undefined if no step was enabled. A counter that
+   * wraps often needs a race at that moment, so all steps are tried where a number first comes near a threshold.
+   */
+  run(start: Visit, length: number, step: (from: Visit) => Visit | undefined, passed: Set<number>): Visit | undefined {
+    let last = start;
+    for (let taken = 0; taken < length && !this.isStopped; taken++) {
+      const visit = step(last);
+      if (visit === undefined) {
+        if (taken > STATES_AT_THRESHOLD / 10) this.spread([last], STATES_AT_THRESHOLD);
+        return undefined;
+      }
+      this.check(visit);
+      if (this.#passesThreshold(last.state, visit.state, passed)) this.spread([last], STATES_AT_THRESHOLD);
+      last = visit;
+    }
+    return last;
+  }
+
+  #passesThreshold(before: State, state: State, passed: Set<number>): boolean {
+    const { size } = passed;
+    state.values.forEach((value, slot) => {
+      if (value !== before.values[slot]) eachNumber(value, (number) => this.#near.has(number) && passed.add(number));
+    });
+    return passed.size > size;
+  }
+}

@@ -1,0 +1,101 @@
+import type { Model } from "../../steps/model.js";
+import type { Deadline } from "../deadline.js";
+import { encode } from "../encode/encode.js";
+import { Unencodable } from "../encode/system.js";
+import type { ProofVerdict } from "../result.js";
+import type { Session, Solver } from "../solver/session.js";
+import { searchBreadthFirst } from "./breadth.js";
+import { repeatCycles } from "./cycles.js";
+import { Explorer } from "./explorer.js";
+import { Goals } from "./replay.js";
+import { shorten } from "./shorten.js";
+import { Unrolling } from "./unroll.js";
+import { walkRandomly } from "./walks.js";
+
+/* Searches for real counterexamples at a fixed size. Constraints are ignored, and an overflow is no failure. */
+
+export interface Refutations {
+  /** By index into `Model.claims`. Each verdict is `fails`. */
+  readonly claims: ReadonlyMap<number, ProofVerdict>;
+  readonly errors: ProofVerdict | undefined;
+  /** True if all states were visited, so that there is no further counterexample. */
+  readonly isExhaustive: boolean;
+}
+
+const FEW_STATES = 50_000;
+const MANY_STATES = 5_000_000;
+const FIRST_TURN_SECONDS = 0.5;
+
+/** Visits the states near the initial ones. */
+export async function searchBriefly(model: Model, claims: readonly number[], deadline: Deadline): Promise<Refutations> {
+  const goals = new Goals(model, claims);
+  await searchBreadthFirst(goals, FEW_STATES, deadline);
+  return goals;
+}
+
+type Method = (turn: Deadline) => void | Promise<void>;
+
+/**
+ * Gives four methods ever longer turns. It ends at the deadline, or if all claims fail, a step has an error, or all
+ * states are visited.
+ */
+export async function searchDeeply(
+  model: Model,
+  claims: readonly number[],
+  solver: Solver,
+  deadline: Deadline,
+): Promise<Refutations> {
+  const goals = new Goals(model, claims);
+  const session = solver.open();
+  try {
+    const methods: readonly Method[] = [
+      bySolver(goals, session),
+      byInterpreter(goals, repeatCycles, deadline),
+      byInterpreter(goals, walkRandomly, deadline),
+      (turn) => searchBreadthFirst(goals, MANY_STATES, turn.share(0.5)),
+    ];
+    for (let seconds = FIRST_TURN_SECONDS; ; seconds *= 3) {
+      for (const method of methods) {
+        if (goals.isSettled || deadline.secondsLeft < 0.05) return goals;
+        await method(deadline.share(0.5, seconds));
+      }
+    }
+  } finally {
+    session.close();
+  }
+}
+
+function bySolver(goals: Goals, session: Session): Method {
+  let unrolling: Unrolling | undefined;
+  let isRefused = false;
+  return (turn) => {
+    if (isRefused) return;
+    try {
+      unrolling ??= new Unrolling(encode(goals.model, {}), session, goals);
+      unrolling.search(turn);
+    } catch (error) {
+      if (!(error instanceof Unencodable)) throw error;
+      isRefused = true;
+    }
+  };
+}
+
+/** Runs a search that yields at each violation and at the end of each turn. */
+export function byInterpreter(goals: Goals, search: (explorer: Explorer) => Iterator<void>, end: Deadline): Method {
+  const explorer = new Explorer(goals, end);
+  const running = search(explorer);
+  return (turn) => {
+    while (!goals.isSettled && !turn.isOver) {
+      explorer.deadline = turn;
+      const { done } = running.next();
+      const { violation } = explorer;
+      if (violation !== undefined) {
+        explorer.deadline = end.share(0.5);
+        const states = shorten(violation, explorer).map(({ state }) => state);
+        goals.offer(violation.goal, states, explorer.runner);
+        explorer.violation = undefined;
+      }
+      if (done) return;
+    }
+  };
+}

@@ -1,0 +1,135 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import type { RefinementMapping } from "../../engine/temporal.js";
+import type { Fault, Truth } from "../../engine/transition-system.js";
+import { type InterpretedEngine, interpret } from "../../steps/engine.js";
+import { withTree } from "../../steps/model.js";
+import { type Frame, State } from "../../typed/interpreter/semantics/frame.js";
+import { eachInitialBranch } from "../../typed/interpreter/semantics/initial-states.js";
+import { Interpreter } from "../../typed/interpreter/semantics/interpreter.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
+import { eachBranch, transitionSources } from "../../typed/interpreter/semantics/successors.js";
+import { withinWork } from "../../typed/interpreter/semantics/work.js";
+import type { Model, Stepper } from "../../typed/ir/ir.js";
+import type { Value } from "../../typed/values/value.js";
+import { withFewChoices, withWideInts } from "./large-numbers.js";
+
+/** The most work of the interpreter for one list of branches or one claim. */
+const MAX_WORK = 2_000_000;
+const MAX_BRANCHES = 2000;
+
+/** An action, a lossy channel, or one member of a process. */
+export interface Actor {
+  /** The model without the other sources of steps. */
+  readonly model: Model;
+  readonly member: Value | undefined;
+  readonly firstTransition: number;
+}
+
+/** The end of a branch. The transition of an initial state is 0. */
+export interface End<Result = State | Fault> {
+  readonly transition: number;
+  readonly result: Result;
+}
+
+export interface Expansion {
+  readonly ends: readonly End[];
+  /** False if branches are missing, because of their number or of a limit of the interpreter. */
+  readonly isComplete: boolean;
+}
+
+/** True for an error that the spec does not have over mathematical integers. */
+export function isLimitOfEngine({ kind }: Fault): boolean {
+  return kind === "overflow" || kind === "limit" || kind === "recursion";
+}
+
+export function statesOf({ ends }: Expansion): State[] {
+  return ends.map(({ result }) => result).filter((result) => result instanceof State);
+}
+
+/** Runs a model in the interpreter with bounded work, as a proof reads it: without constraints or a limit of 32 bits. */
+export class Runner {
+  readonly model: Model;
+  readonly engine: InterpretedEngine;
+  readonly actors: readonly Actor[];
+  readonly #interpreter: Interpreter;
+  readonly #mappings = new Map<number, RefinementMapping<State> | undefined>();
+
+  /** @param numbers if given, only these and the ends are chosen from a large range */
+  constructor(model: Model, numbers?: readonly number[]) {
+    this.model = numbers === undefined ? withWideInts(model) : withFewChoices(withWideInts(model), numbers);
+    this.engine = interpret(withTree(this.model), []);
+    this.#interpreter = new Interpreter(programOf(this.model));
+    this.actors = this.model.steppers.flatMap((stepper) => this.#actorsOf(stepper));
+  }
+
+  #actorsOf(stepper: Stepper): Actor[] {
+    const model = { ...this.model, steppers: [stepper] };
+    const firstTransition = transitionSources(this.model).findIndex((source) => source.stepper === stepper);
+    const members = stepper.kind === "process" ? this.#interpreter.program.members[stepper.process] : [undefined];
+    return present(members).map((member) => ({ model, member, firstTransition }));
+  }
+
+  /** Lists the branches out of a state, or without one the initial states. Blocked ones count towards `limit`. */
+  expand(from: State | undefined, actor?: Actor, limit = MAX_BRANCHES): Expansion {
+    const ends: End[] = [];
+    let [left, isComplete] = [limit, true];
+    const add = (result: State | Fault, transition: number): boolean => {
+      if (result instanceof State || !isLimitOfEngine(result))
+        ends.push({ result, transition: transition + (actor?.firstTransition ?? 0) });
+      else isComplete = false;
+      return --left > 0;
+    };
+    const visitor = {
+      end: (frame: Frame, transition = 0) => add(new State(frame.values, from), transition),
+      fault: (fault: Fault, _: Frame, transition = 0) => add(fault, transition),
+      blocked: () => --left > 0,
+    };
+    const hasEnded = withinWork(MAX_WORK, () => {
+      if (from === undefined) eachInitialBranch(this.#interpreter.program, visitor);
+      else eachBranch(actor?.model ?? this.model, this.#interpreter.frame(from), visitor, [actor?.member]);
+      return left > 0;
+    });
+    return { ends, isComplete: isComplete && hasEnded === true };
+  }
+
+  /**
+   * Evaluates a claim on the arrival in a state, which is an initial one if there is none before it. Returns undefined
+   * at a limit of the interpreter.
+   */
+  truthOf(claim: number, before: State | undefined, state: State): Truth | undefined {
+    const { kind, predicate } = present(this.model.claims[claim]);
+    const truth = withinWork(MAX_WORK, () => {
+      if (predicate === undefined) return this.#refines(claim, before, state);
+      if (kind !== "step invariant") return this.#interpreter.evaluate(predicate, state);
+      return before === undefined || before.equals(state) || this.#interpreter.evaluate(predicate, before, state);
+    });
+    return typeof truth === "object" && isLimitOfEngine(truth) ? undefined : truth;
+  }
+
+  mappingOf(claim: number): RefinementMapping<State> | undefined {
+    return cached(this.#mappings, claim, () => this.engine.temporal().refinement(claim));
+  }
+
+  #refines(claim: number, before: State | undefined, state: State): Truth | undefined {
+    const mapping = this.mappingOf(claim);
+    if (mapping === undefined || mapping.falseAssumption !== undefined) return undefined;
+    const [from, to] = [before && mapping.mapped(before), mapping.mapped(state)];
+    if (from !== undefined && !(from instanceof State)) return from;
+    if (!(to instanceof State)) return to;
+    if (from?.equals(to)) return true;
+    let truth: boolean | undefined = false;
+    let left = 10 * MAX_BRANCHES;
+    const step = (next: State): boolean => {
+      truth = next.equals(to) || (--left > 0 ? truth : undefined);
+      return truth === false;
+    };
+    const fault = (error: Fault): boolean => {
+      if (isLimitOfEngine(error)) truth = undefined;
+      return truth === false;
+    };
+    if (from === undefined) mapping.engine.system.initial({ state: step, fault });
+    else mapping.engine.system.successors(from, { step, fault });
+    return truth;
+  }
+}

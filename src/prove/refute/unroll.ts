@@ -1,0 +1,92 @@
+import { present } from "../../base/present.js";
+import { State } from "../../typed/interpreter/semantics/frame.js";
+import type { Deadline } from "../deadline.js";
+import type { Branches, FreshState, System, Unknown } from "../encode/system.js";
+import type { Session, Solution } from "../solver/session.js";
+import { and, not, type Scalar, some, type Term } from "../terms/term.js";
+import { numbersIn } from "./large-numbers.js";
+import type { Goal, Goals } from "./replay.js";
+import { Runner } from "./runner.js";
+
+/*
+ * Bounded model checking (Biere, Cimatti, Clarke and Zhu, TACAS 1999). It finds short counterexamples that need
+ * particular values from large ranges.
+ */
+
+const MAX_DEPTH = 64;
+
+export class Unrolling {
+  readonly #states: FreshState[] = [];
+  /** The branches into each state, and those out of the last one. */
+  readonly #levels: (readonly Branches[])[];
+
+  constructor(
+    readonly system: System,
+    readonly session: Session,
+    readonly goals: Goals,
+  ) {
+    session.assert(system.assumptions);
+    this.#levels = [[system.initial()]];
+  }
+
+  /** Continues at the depth that the last call has reached. */
+  search(deadline: Deadline): void {
+    while (this.#states.length < MAX_DEPTH && !this.goals.isSettled && !deadline.isOver) {
+      const violations = [...this.goals.open, "errors" as const].map((goal) => ({ goal, term: this.#violation(goal) }));
+      const query = some(violations.map(({ term }) => term));
+      const milliseconds = Math.ceil(1000 * Math.min(deadline.secondsLeft, 3600)) + 1;
+      const answer = query === false ? undefined : this.session.check([query], { milliseconds, confirm: false });
+      if (answer?.kind === "unknown") return;
+      if (answer?.kind !== "sat" || !this.#offer(answer.solution)) this.#extend();
+    }
+  }
+
+  #violation(goal: Goal): Term {
+    if (goal === "errors") {
+      const faults = present(this.#levels.at(-1)).flatMap((branches) => branches.faults);
+      return some(faults.filter(({ kind }) => kind !== "room").map(({ condition }) => condition));
+    }
+    const [before, last] = [this.#states.at(-2), this.#states.at(-1)];
+    const { kind } = present(this.system.model.claims[goal]);
+    if (last === undefined || (before === undefined && kind === "step invariant")) return false;
+    const isOfState = before === undefined || kind === "invariant" || kind === "inductive invariant";
+    return not((isOfState ? this.system.claim(goal, last) : this.system.claim(goal, before, last)).holds);
+  }
+
+  #extend(): void {
+    const { system } = this;
+    const state = system.freshState(`s${this.#states.length}`);
+    const arrivals = present(this.#levels.at(-1)).map(({ guard, next }) => and(guard, system.equalStates(next, state)));
+    this.session.assert(and(state.wellFormed, some(arrivals)));
+    this.#states.push(state);
+    this.#levels.push(system.steps(state));
+  }
+
+  /** Returns true if the solution is a counterexample to some goal. */
+  #offer(solution: Solution): boolean {
+    const numbersOf = (unknown: Unknown): Scalar[] =>
+      "operator" in unknown
+        ? [solution.value(unknown)]
+        : solution.entries(unknown).flatMap(({ keys, value }) => [...keys, value]);
+    const distinct = (unknowns: readonly Unknown[]): number[] =>
+      [...new Set(unknowns.flatMap(numbersOf))].filter((value) => typeof value === "number");
+    const isTaken = ({ guard, faults }: Branches) =>
+      solution.value(some([guard, ...faults.map(({ condition }) => condition)]));
+    const choices = this.#levels.flat().flatMap((branches) => (isTaken(branches) ? branches.choices : []));
+    const integers = distinct([...choices, ...this.#states.flatMap(({ unknowns }) => unknowns.flat())]);
+    const states = this.#decode(solution, integers);
+    if (states === undefined) return false;
+    const runner = new Runner(this.goals.model, [...distinct(choices), ...numbersIn(states)]);
+    return [...this.goals.open, "errors" as const].filter((goal) => this.goals.offer(goal, states, runner)).length > 0;
+  }
+
+  #decode(solution: Solution, integers: readonly number[]): State[] | undefined {
+    const valuation = { evaluate: (term: Term) => solution.value(term), integers };
+    try {
+      return this.#states.map((state) => new State(this.system.decodeState(state, valuation)));
+    } catch (error) {
+      if (error instanceof RangeError) return undefined;
+      throw error;
+    }
+  }
+}
