@@ -106,7 +106,7 @@ model five with N = 5 { holds Same }
     const [folder, other] = [votingFolder(), votingFolder()];
     writeFiles(folder, { "private.steps": "spec Private" });
     const site = (await explore(other)).replace("?live", "explorer.html");
-    const page = await open(new URL("explorer.html", site).href);
+    const page = await open(site);
     await page.getByRole("button", { name: "Open another spec" }).click();
     await page.locator("[webkitdirectory]").setInputFiles(folder);
     await page.getByRole("button", { name: "specs/vote.steps" }).click();
