@@ -15,6 +15,7 @@ const groups = [
   { title: "Tutorial", folder: "examples" },
   { title: "Exercises", folder: "docs/teaching/labs" },
   { title: "More algorithms", folder: "specs" },
+  { title: "Algorithms without bounds", folder: "specs/proofs" },
   { title: "Algorithms with one fault", folder: "specs/broken" },
   { title: "Bugs of real systems", folder: "specs/bugs" },
   { title: "Algorithms that TLC checks too", folder: "specs/conformance" },
