@@ -94,7 +94,7 @@ function fixedConstants(model: Model, every: EveryRange | undefined): readonly N
   const varying = new Set<number>();
   return model.constants.flatMap(({ name, value, isSymbolic }, index) => {
     const varies = hasPart(value, model.definitions, (part) =>
-      part.kind === "constant" ? varying.has(part.index) : part.kind === "domain" && hasSymbolicBound(part.type),
+      part.kind === "constant" ? varying.has(part.index) : part.kind === "domain" && hasSymbolicBound(part.of),
     );
     if (every !== undefined && (isSymbolic || varies)) varying.add(index);
     return varying.has(index) ? [] : { name, value: toDatum(present(programOf(model).constants[index])) };

@@ -1,0 +1,128 @@
+import { describe, expect, it } from "vitest";
+import { Checker } from "../../src/prove/check/checker.js";
+import { sizesOf } from "../../src/prove/check/every.js";
+import { grantProved } from "../../src/prove/check/grant-proved.js";
+import { Deadline } from "../../src/prove/deadline.js";
+import type { ProofOptions } from "../../src/prove/options.js";
+import { Problem } from "../../src/prove/problem.js";
+import { prove } from "../../src/prove/prove.js";
+import type { ProofResult } from "../../src/prove/result.js";
+import { testSolver } from "./support.js";
+
+const solver = await testSolver();
+const spec = (...lines: string[]) => ({ text: ["spec S", ...lines].join("\n") });
+const proofOf = (lines: string[], options: ProofOptions = {}) => prove(spec(...lines), solver, options);
+const effort = { deadline: new Deadline(Number.POSITIVE_INFINITY), querySeconds: 600 };
+
+/** Returns the names of the claims that the checker proves without any search, or why it proves none. */
+function provedIn(...lines: string[]) {
+  const problem = new Problem(spec(...lines));
+  const checker = new Checker(problem, solver);
+  const attempt = checker.attempt([...problem.model.claims.keys()], effort);
+  const { status, reason } = checker.conclude(attempt, effort);
+  return status === "proved" ? attempt.claims.map((claim) => problem.model.claims[claim]?.name) : reason;
+}
+
+const SUM = ["var x: int = 0", "var y: int = 0", "var noise: bool = false", "action Add { x := x + y  y := y + 1 }"];
+
+describe("the checker", () => {
+  it("drops a claim that only a false one supports, in either order", () => {
+    const claims = ["invariant Zero: x == 0", "invariant Still: y == 0", "invariant Y: y >= 0"];
+    expect(provedIn(...SUM, ...claims)).toEqual(["Y"]);
+    expect(provedIn(...SUM, ...claims.toReversed())).toEqual(["Y"]);
+  });
+
+  it("assumes nothing in the base case", () => {
+    expect(provedIn(...SUM, "invariant Y: y > 0", "invariant No: false", "invariant X: x >= 0")).toEqual([]);
+  });
+
+  it("proves step invariants from invariants", () => {
+    const claims = ["step invariant Up: x' >= x", "step invariant Strictly: x' > x"];
+    expect(provedIn(...SUM, ...claims, "invariant Y: y >= 0")).toEqual(["Up", "Y"]);
+  });
+
+  it("proves nothing if only a false invariant excludes an error", () => {
+    const lines = ["var x: 0..9 = 0", "action Up { x := x + 1 }", "invariant Low: x < 5", "invariant X: x >= 0"];
+    expect(provedIn(...lines)).toBe("an obligation is open");
+  });
+
+  it("ignores constraints", () => {
+    expect(provedIn(...SUM, "constraint Few: y < 3", "invariant Y: y < 9")).toEqual([]);
+  });
+
+  it("refuses a proof without an initial state", () => {
+    expect(provedIn(...SUM, "init { when x > 0 }", "invariant No: false")).toBe("the spec has no initial state");
+  });
+
+  it("gives a mailbox more room, and does not assume that it is enough", () => {
+    const mail = (guard: string) => ["channel c of bool, fifo", `action Send { when ${guard}  send true to c }`];
+    expect(provedIn(...mail("len(c) < 6"), "invariant Six: len(c) <= 6", "invariant Five: len(c) <= 5")).toEqual(["Six"]);
+    expect(provedIn(...mail("true"), "invariant Few: len(c) <= 99")).toBe("an obligation is open");
+  });
+
+  it("grants nothing without the hypotheses of the queries", () => {
+    const checker = new Checker(new Problem(spec(...SUM, "invariant X: x >= 0", "invariant Y: y >= 0")), solver);
+    const { induction } = checker.attempt([0, 1], effort);
+    expect(grantProved(induction, [0, 1], [], effort.deadline).status).toBe("proved");
+    expect(grantProved(induction, [0], [], effort.deadline).status).toBe("undecided");
+  });
+});
+
+describe("the range of a symbolic constant", () => {
+  it.each([
+    ["const N = 5", 1, []],
+    ["const N = 5\nassume N > 2", 3, []],
+    ["const N = 5\nassume N >= -2", -2, []],
+    ["const N = 5\nassume N >= 2\nassume N mod 2 == 1", 3, ["N mod 2 == 1"]],
+    ["const N: 2..7 = 5", 2, ["N <= 7"]],
+    ["const N = 5\nvar z: 4..N = 4", 4, []],
+    ["const N = 5\nvar z: N..9 = 9", 1, ["N <= 9"]],
+  ])("of %j", (text, from, conditions) => {
+    expect(sizesOf(new Problem(spec(text, ...SUM)), "N", solver).range).toEqual({ name: "N", from, conditions });
+  });
+});
+
+describe("prove", () => {
+  it("uses the other invariants, and lists what it does not prove", async () => {
+    const others = ["invariant Y: y >= 0", "invariant False: y < 5", "reachable Far: x > 3"];
+    const result = await proofOf([...SUM, "invariant X: x >= 0", ...others], { claims: ["X"], smt: true });
+    expect(result).toMatchObject({ status: "proved", lemmas: undefined, claims: [{ name: "X", uses: ["Y"] }] });
+    expect(result.notProved.map(({ name }) => name)).toEqual(["deadlock", "Far"]);
+    expect(result.smt?.match(/^; \w+: .*/gm)?.sort()).toEqual(["; X: Add", "; Y: Add"]);
+  });
+
+  it("finds lemmas that can be pasted, and shows the counterexample that they exclude", async () => {
+    const lines = [...SUM, "invariant X: x >= 0"];
+    const partial: ProofResult[] = [];
+    const { claims, lemmas } = await proofOf(lines, { onProgress: ({ result }) => partial.push(result) });
+    const states = [{ values: [0, -1, false] }, { values: [-1, 0, false] }];
+    const counterexample = { relevant: [0, 1], trace: { arbitrary: true, states } };
+    expect(claims).toMatchObject([{ status: "proved", usesLemmas: true, counterexample }]);
+    expect(partial.at(-1)).toMatchObject({ errors: { status: "proved" }, claims: [{ status: "undecided", counterexample }] });
+    expect(provedIn(...lines, lemmas?.text ?? "")).toEqual(["X", "Reason"]);
+  });
+
+  it("gives each claim its own verdict", async () => {
+    const { status, claims } = await proofOf([...SUM, "invariant Small: y < 300", "invariant Y: y >= 0"]);
+    expect([status, ...claims.map((each) => each.status)]).toEqual(["fails", "fails", "proved"]);
+    expect(claims[0]?.trace?.states).toHaveLength(301);
+  });
+
+  it("refutes at the size that the solver names", async () => {
+    const constants = ["const N = 2", "const Last = N - 1", "const Step = 1"];
+    const lines = [...constants, "var x: int = 0", "action Up { when x <= Last  x := x + Step }"];
+    const result = await proofOf([...lines, "invariant Few: x < 40", "invariant Within: x <= N"], { every: "N" });
+    expect(result.claims).toMatchObject([{ status: "fails", size: 40 }, { status: "proved" }]);
+    expect(result.constants).toEqual([{ name: "Step", value: 1 }]);
+  });
+
+  it("is undecided without time", async () => {
+    const result = await proofOf([...SUM, "invariant Y: y >= 0"], { seconds: 0 });
+    expect(result).toMatchObject({ status: "undecided", cut: { kind: "time" } });
+  });
+
+  it("refuses a claim of another kind", async () => {
+    const proof = proofOf([...SUM, "reachable Far: x > 3"], { claims: ["Far"] });
+    await expect(proof).rejects.toMatchObject({ diagnostics: [{ code: "E1320" }] });
+  });
+});
