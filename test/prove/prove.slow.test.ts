@@ -56,7 +56,9 @@ describe("the checker", () => {
 
   it("gives a mailbox more room, and does not assume that it is enough", () => {
     const mail = (guard: string) => ["channel c of bool, fifo", `action Send { when ${guard}  send true to c }`];
-    expect(provedIn(...mail("len(c) < 6"), "invariant Six: len(c) <= 6", "invariant Five: len(c) <= 5")).toEqual(["Six"]);
+    expect(provedIn(...mail("len(c) < 6"), "invariant Six: len(c) <= 6", "invariant Five: len(c) <= 5")).toEqual([
+      "Six",
+    ]);
     expect(provedIn(...mail("true"), "invariant Few: len(c) <= 99")).toBe("an obligation is open");
   });
 
@@ -98,7 +100,10 @@ describe("prove", () => {
     const states = [{ values: [0, -1, false] }, { values: [-1, 0, false] }];
     const counterexample = { relevant: [0, 1], trace: { arbitrary: true, states } };
     expect(claims).toMatchObject([{ status: "proved", usesLemmas: true, counterexample }]);
-    expect(partial.at(-1)).toMatchObject({ errors: { status: "proved" }, claims: [{ status: "undecided", counterexample }] });
+    expect(partial.at(-1)).toMatchObject({
+      errors: { status: "proved" },
+      claims: [{ status: "undecided", counterexample }],
+    });
     expect(provedIn(...lines, lemmas?.text ?? "")).toEqual(["X", "Reason"]);
   });
 

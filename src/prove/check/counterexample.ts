@@ -72,11 +72,8 @@ function valuationOf(solution: Solution, formula: Term): Valuation {
   const symbols = new Set(nodesOf([formula]).flatMap(({ symbol }) => symbol ?? []));
   const keys = [...symbols].flatMap((symbol) => solution.entries(symbol)).flatMap((entry) => entry.keys);
   return {
-    evaluate: (term) => {
-      const value = solution.value(term);
-      return typeof value === "boolean" ? value : BigInt(value);
-    },
-    integers: [...new Set(keys.map(BigInt))],
+    evaluate: (term) => solution.value(term),
+    integers: [...new Set(keys)].filter((key) => typeof key === "number"),
   };
 }
 
@@ -129,7 +126,7 @@ function relevantSlots(state: State, solution: Solution, { step, violation }: Ob
   const { system, before } = search.induction.obligations;
   const pins = state.values.map((value, slot) => system.equal(present(before.values[slot]), system.lift(value)));
   const choices = present(step).choices.map(
-    ({ term }) => term === undefined || eq(term, constant(solution.value(term))),
+    (choice) => !("operator" in choice) || eq(choice, constant(solution.value(choice))),
   );
   return withSession(search.induction.solver, (session) => {
     session.assert(and(before.wellFormed, all(choices), not(violation)));

@@ -26,7 +26,8 @@ export function grantProved(
   sizes: readonly FixedSize[],
   deadline: Deadline,
 ): ProofVerdict {
-  const { system } = induction.obligations;
+  const { solver, obligations } = induction;
+  const { system } = obligations;
   const withheld = (reason: string): ProofVerdict => ({ status: "undecided", reason });
   if (!induction.isDischarged(claims)) return withheld("an obligation is open");
   if (system.constants.size > 0 && sizes.length === 0) return withheld("no fixed size confirms the proof");
@@ -34,12 +35,12 @@ export function grantProved(
   if (start !== undefined) return withheld(start);
   for (const fixed of sizes) {
     const { reason } = grantProved(fixed.induction, claims, [], deadline);
-    const doubt = reason ?? findDifference(system, claims, fixed);
+    const doubt = reason ?? findDifference(system, claims, { solver, model: fixed.model });
     if (doubt !== undefined) return withheld(`for ${[...system.constants.keys()]} = ${fixed.size}, ${doubt}`);
   }
   const difference =
     sizes.length === 0
-      ? findDifference(system, claims)
+      ? findDifference(system, claims, { solver })
       : differenceOfSizes(sizes.map((each) => each.symbolic))?.message;
   return difference === undefined ? { status: "proved" } : withheld(difference);
 }
