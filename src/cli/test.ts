@@ -29,12 +29,20 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
   if (command.junit !== undefined) refuseUnwritable(command.junit);
   checkResources(command.engine, command);
   const files = TestFile.all(findSpecs(paths), command.shard);
+  const interrupt = new Interrupt();
+  try {
+    return await testFiles(files, command, interrupt.signal);
+  } finally {
+    interrupt.release();
+  }
+}
+
+async function testFiles(files: readonly TestFile[], command: TestCommand, signal: AbortSignal): Promise<ExitStatus> {
   // If the JUnit report goes to standard output, nothing else is printed there.
   const isJunitPrinted = command.junit !== undefined && isStandardOutput(command.junit);
   const print = isJunitPrinted ? writeError : writeOut;
   const style = styleFor(isJunitPrinted ? process.stderr : process.stdout);
   const column = measureNames(files.flatMap(({ names }) => names));
-  const interrupt = new Interrupt();
   const outcomes: TestOutcome[] = [];
   /** The claims that no model checks, by file. */
   const unchecked = new Map<string, readonly string[]>();
@@ -42,7 +50,7 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
   let hasFailure = false;
   /** True if this thread has reported for a terminated one. */
   let isTerminated = false;
-  const isOver = (): boolean => isTerminated || interrupt.signal.aborted;
+  const isOver = (): boolean => isTerminated || signal.aborted;
   /** The results of a terminated thread. */
   const before = (termination()?.tested ?? []) as readonly CaseResult[];
   let notRunCount = 0;
@@ -59,7 +67,7 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
       }
       const previous = before[outcomes.length];
       if (process.stderr.isTTY) showPhase(`${sanitize(each.file)} ${each.model ?? ""}`);
-      const tested = previous ?? (await tryCase(each, command, interrupt.signal));
+      const tested = previous ?? (await tryCase(each, command, signal));
       const { outcome, hasRun, isUndecided, unnamed = [] } = tested;
       hasInvalidSpec ||= !hasRun;
       hasFailure ||= outcome.failures.length > 0 && !isUndecided;
@@ -72,7 +80,6 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
       else isTerminated = termination() !== undefined;
     }
   }
-  interrupt.release();
   for (const [file, names] of unchecked) {
     print(`${style.caution("!")} ${sanitize(file)}: no model checks ${joinWords(names.map(sanitize), "or")}\n`);
   }
