@@ -1,0 +1,136 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { Deadline } from "../../src/prove/deadline.js";
+import { Problem } from "../../src/prove/problem.js";
+import { repeatCycles } from "../../src/prove/refute/cycles.js";
+import { byInterpreter, searchBriefly, searchDeeply } from "../../src/prove/refute/refute.js";
+import { Goals } from "../../src/prove/refute/replay.js";
+import { Runner } from "../../src/prove/refute/runner.js";
+import { walkRandomly } from "../../src/prove/refute/walks.js";
+import type { ProofVerdict } from "../../src/prove/result.js";
+import { State } from "../../src/typed/interpreter/semantics/frame.js";
+import { modelOf as modelWithFiles } from "../support/spec.js";
+import { testSolver } from "./support.js";
+
+const modelOf = (text: string) => new Problem({ text: `spec S\n${text}` }).model;
+const ample = () => new Deadline(100);
+const lastOf = (verdict: ProofVerdict | undefined) => verdict?.trace?.states.at(-1)?.values;
+
+function stepsOf(verdict: ProofVerdict | undefined): number {
+  const { states, omitted = 0 } = present(verdict?.trace);
+  return states.length - 1 + omitted;
+}
+
+function searchBy(method: typeof repeatCycles, text: string): Goals {
+  const goals = new Goals(modelOf(text), [0]);
+  byInterpreter(goals, method, ample())(ample());
+  return goals;
+}
+
+const COUNTER = "var x: int = 0\naction Up { x := x + 1 }\n";
+const NOISE = `
+  var a: int = 0
+  var b: int = 0
+  action A { a := a + 1 }
+  action B { b := b + 1 }`;
+
+describe("the brief search", () => {
+  it("ignores constraints and deadlocks, and refutes each claim", async () => {
+    const model = modelOf(`var x: int = 0
+      action Up { when x >= 0  x := x + 1 }
+      action Stop { when x == 0  x := -1 }
+      constraint Few: x < 3
+      invariant Small: x < 7
+      step invariant Slow: x' != 12
+      inductive invariant True: x != -5`);
+    const { claims, errors, isExhaustive } = await searchBriefly(model, [0, 1, 2], ample());
+    expect([...claims.values()].map(stepsOf)).toEqual([7, 12]);
+    expect([errors, isExhaustive]).toEqual([undefined, false]);
+  });
+
+  it("does not count an overflow, neither as an error nor as the end of all states", async () => {
+    const model = modelOf("var x: int = 1\naction Double { x := 2 * x }\ninvariant Positive: x > 0");
+    const { claims, errors, isExhaustive } = await searchBriefly(model, [0], ample());
+    expect([claims.size, errors, isExhaustive]).toEqual([0, undefined, false]);
+  });
+
+  it("tells errors of steps from errors of claims", async () => {
+    const model = modelOf("var x: 0.. = 3\naction Down { x := x - 1 }\ninvariant Divides: 6 div x > 0");
+    const { claims, errors } = await searchBriefly(model, [0], ample());
+    expect([claims.get(0)?.fault?.fault.kind, lastOf(claims.get(0))]).toEqual(["division", [0]]);
+    expect([errors?.fault?.fault.kind, errors?.fault?.during]).toEqual(["range", "Down"]);
+  });
+
+  it("explains a step that breaks a refinement", async () => {
+    const model = modelWithFiles(`spec S
+      const N = 2
+      var busy: set of 1..N = {}
+      action Enter(p in 1..N) { busy := busy union {p} }
+      step refines Mutex from "mutex.steps" with { inside = busy }`);
+    const { claims } = await searchBriefly(model, [0], ample());
+    expect(claims.get(0)?.reason).toContain("no step of Mutex");
+  });
+});
+
+describe("repeating a cycle", () => {
+  it("reaches a wrap at 65,536 among other counters, on a shortest path", () => {
+    const { claims } = searchBy(
+      repeatCycles,
+      `var x: int = 0 ${NOISE}
+      action Up { x := (x + 1) mod 65536 }
+      step invariant Grows: x' >= x`,
+    );
+    expect([stepsOf(claims.get(0)), lastOf(claims.get(0))]).toEqual([65_536, [0, 0, 0]]);
+  });
+
+  it("finds a race at the moment of the wrap", () => {
+    const { claims } = searchBy(
+      repeatCycles,
+      `var next: int = 0
+      var serving: int = 0 ${NOISE}
+      process P(i in 1..3) {
+        var mine: int = 0
+        draw: mine := next  next := (next + 1) mod 1000
+        wait: when serving >= mine
+        cs: serving := (serving + 1) mod 1000  goto draw
+      }
+      invariant Alone: forall i, j in 1..3: i != j => not (P(i) at cs and P(j) at cs)`,
+    );
+    expect(stepsOf(claims.get(0))).toBeLessThanOrEqual(3001);
+  });
+
+  it("doubles a value beyond 32 bits, and does not count 53 bits as an error", () => {
+    const doubling = "var x: int = 1\naction Double { x := 2 * x }\ninvariant I: ";
+    expect(lastOf(searchBy(repeatCycles, `${doubling} x < 10000000000`).claims.get(0))).toEqual([2 ** 34]);
+    expect(searchBy(repeatCycles, `${doubling} x > 0`).isSettled).toBe(false);
+  });
+});
+
+it("walks past a reset, and leaves needless steps out", () => {
+  const { claims } = searchBy(walkRandomly, `${COUNTER} ${NOISE}\naction Reset { x := 0 }\ninvariant Small: x < 300`);
+  expect([stepsOf(claims.get(0)), lastOf(claims.get(0))]).toEqual([300, [300, 0, 0]]);
+});
+
+it("finds particular values among a million times a million", async () => {
+  const model = modelOf(`var x: int = 0
+    var y: int = 0
+    action Set(a in 1..1000000) { pick b in 1..1000000 { x := a + b  y := a - b } }
+    invariant Other: not (x == 1234567 and y == 7)`);
+  const { claims } = await searchDeeply(model, [0], await testSolver(), ample());
+  const step = claims.get(0)?.trace?.states[1]?.step;
+  expect(step).toMatchObject({ arguments: [617_287], bindings: [{ name: "b", value: 617_280 }] });
+});
+
+it("accepts only a path from an initial state to a violation", () => {
+  const model = modelOf(`${COUNTER} invariant Small: x < 2`);
+  const isAccepted = (numbers: number[]) => {
+    const states = numbers.map((x) => new State([x]));
+    return new Goals(model, [0]).offer(0, states, new Runner(model));
+  };
+  expect([[], [1, 2], [0, 2], [0, 1], [0, 1, 2]].map(isAccepted)).toEqual([false, false, false, false, true]);
+});
+
+it("keeps all choices of a step that `enabled` observes", () => {
+  const model = modelOf("var x: int = 0\naction A(n in 1..100) { when n == 50  x := n }\ninvariant I: enabled A(_)");
+  expect(new Runner(model, []).truthOf(0, undefined, new State([0]))).toBe(true);
+});
