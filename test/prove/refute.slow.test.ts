@@ -56,7 +56,8 @@ describe("the brief search", () => {
 
   it("tells errors of steps from errors of claims", async () => {
     const model = modelOf("var x: 0.. = 3\naction Down { x := x - 1 }\ninvariant Divides: 6 div x > 0");
-    const { claims, errors } = await searchBriefly(model, [0], ample());
+    const { claims } = await searchBriefly(model, [0], ample());
+    const { errors } = await searchBriefly(model, [], ample());
     expect([claims.get(0)?.fault?.fault.kind, lastOf(claims.get(0))]).toEqual(["division", [0]]);
     expect([errors?.fault?.fault.kind, errors?.fault?.during]).toEqual(["range", "Down"]);
   });

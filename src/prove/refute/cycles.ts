@@ -1,6 +1,8 @@
 import { present } from "../../base/present.js";
+import type { State } from "../../typed/interpreter/semantics/frame.js";
 import type { Value } from "../../typed/values/value.js";
 import { type Explorer, type Move, movesOf, pathOf, type Visit } from "./explorer.js";
+import { extrapolate } from "./extrapolate.js";
 import { eachNumber } from "./large-numbers.js";
 
 /*
@@ -10,8 +12,11 @@ import { eachNumber } from "./large-numbers.js";
 
 const NEAR_STATES = 1500;
 const MAX_CYCLE_LENGTH = 24;
-const MAX_TRIALS = 250;
+const MAX_TRIALS = 1000;
+/** The most moves of all measured cycles together. */
+const MAX_MEASURED = 400;
 const MAX_CYCLES = 12;
+const MAX_GUESSES = 4;
 /** After this many repetitions, a number that has a period of 2, 3, 4 or 6 has its first value. */
 const REPETITIONS = 12;
 /** The most steps of all cycles together. Their states stay in memory. */
@@ -22,11 +27,40 @@ interface Cycle {
   readonly moves: readonly Move[];
   /** For each variable, the change of its numbers in a step. */
   readonly rates: readonly number[];
+  /** The states before and after a round of repetitions. */
+  readonly round: readonly [State, State];
 }
 
-/** Repeats all cycles in turn. It yields whenever the explorer has stopped. */
+type Candidate = Pick<Cycle, "start" | "moves">;
+
+/** Repeats each promising cycle alone, and then the others in turn. It yields whenever the explorer has stopped. */
 export function* repeatCycles(explorer: Explorer): Generator<void> {
-  let runs = (yield* findCycles(explorer)).map(({ start, moves }) => {
+  const others: Cycle[] = [];
+  for (const cycle of yield* findCycles(explorer)) {
+    while (explorer.isStopped) yield;
+    if (isPromising(cycle, explorer)) yield* repeatInTurn([cycle], explorer);
+    else others.push(cycle);
+  }
+  yield* repeatInTurn(others, explorer);
+}
+
+/** True if there is a violation near a state that the cycle seems to lead to. */
+function isPromising({ moves, round }: Cycle, explorer: Explorer): boolean {
+  const length = roundLength(moves);
+  const guesses = extrapolate(explorer.runner.engine, round, explorer.thresholds, MAX_STEPS / length);
+  for (const state of guesses.slice(0, MAX_GUESSES))
+    explorer.run({ state }, 3 * length, repeating(moves, explorer), new Set());
+  const { violation } = explorer;
+  explorer.violation = undefined;
+  return violation !== undefined;
+}
+
+function roundLength(moves: readonly Move[]): number {
+  return REPETITIONS * Math.max(2, moves.length);
+}
+
+function* repeatInTurn(cycles: readonly Cycle[], explorer: Explorer): Generator<void> {
+  let runs = cycles.map(({ start, moves }) => {
     return { last: start as Visit | undefined, step: repeating(moves, explorer), passed: new Set<number>() };
   });
   for (let total = 0, length = 256; runs.length > 0 && total < MAX_STEPS; length = Math.min(2 * length, 16_384)) {
@@ -51,6 +85,9 @@ function* findCycles(explorer: Explorer): Generator<void, Cycle[]> {
   let candidates = candidatesOf(explorer);
   for (; explorer.isStopped; candidates = candidatesOf(explorer)) yield;
   for (const { start, moves } of candidates) {
+    if (cycles.reduce((sum, cycle) => sum + cycle.moves.length, 0) > MAX_MEASURED) break;
+    // A long sequence that contains a shorter cycle mostly adds nothing to it.
+    if (cycles.some((cycle) => moves.length > 3 && containsAll(moves, cycle.moves))) continue;
     while (explorer.isStopped) yield;
     const cycle = measure(start, moves, explorer);
     if (cycle !== undefined) cycles.push(cycle);
@@ -64,10 +101,16 @@ function* findCycles(explorer: Explorer): Generator<void, Cycle[]> {
   return [...new Set(fastest)].slice(0, MAX_CYCLES);
 }
 
+function containsAll(moves: readonly Move[], part: readonly Move[]): boolean {
+  const count = (list: readonly Move[], { actor, branch }: Move): number =>
+    list.filter((move) => move.actor === actor && move.branch === branch).length;
+  return part.every((move) => count(moves, move) >= count(part, move));
+}
+
 /** Lists the ends of shortest paths. Of those with the same moves in any order, one counts. */
-function candidatesOf(explorer: Explorer): Omit<Cycle, "rates">[] {
+function candidatesOf(explorer: Explorer): Candidate[] {
   const { actors } = explorer.runner;
-  const found = new Map<string, Omit<Cycle, "rates">>();
+  const found = new Map<string, Candidate>();
   for (const last of explorer.spread(explorer.starts.slice(0, 8), NEAR_STATES)) {
     const path = pathOf(last).slice(-MAX_CYCLE_LENGTH);
     for (const [at, start] of path.slice(0, -1).entries()) {
@@ -80,24 +123,25 @@ function candidatesOf(explorer: Explorer): Omit<Cycle, "rates">[] {
   return [...found.values()].sort((a, b) => a.moves.length - b.moves.length).slice(0, MAX_TRIALS);
 }
 
-/** Returns undefined if the moves cannot be repeated. A number has a rate if it keeps its direction for three rounds. */
+/** Returns undefined if the moves cannot be repeated. A rate has to keep its sign for three rounds. */
 function measure(start: Visit, moves: readonly Move[], explorer: Explorer): Cycle | undefined {
   const step = repeating(moves, explorer);
-  const length = REPETITIONS * Math.max(2, moves.length);
-  const totals = [start.state.values.map(totalOf)];
+  const length = roundLength(moves);
+  const states = [start.state];
   let last: Visit | undefined = start;
   for (let taken = 1; taken <= 3 * length; taken++) {
     last = step(last);
     if (last === undefined) return undefined;
     explorer.check(last);
-    if (taken % length === 0) totals.push(last.state.values.map(totalOf));
+    if (taken % length === 0) states.push(last.state);
   }
+  const totals = states.map(({ values }) => values.map(totalOf));
   const rates = start.state.values.map((_, slot) => {
     const [first = 0, second = 0, third = 0, fourth = 0] = totals.map((each) => each[slot]);
     const isSteady = (second - first) * (third - second) > 0 && (third - second) * (fourth - third) > 0;
     return isSteady ? (fourth - first) / (3 * length) : 0;
   });
-  return { start, moves, rates };
+  return { start, moves, rates, round: [present(states[2]), present(states[3])] };
 }
 
 /** Weighs the first entry twice, so that a transfer between two entries changes the total. */

@@ -41,6 +41,8 @@ export function movesOf(visits: readonly Visit[]): Move[] {
 export class Explorer {
   readonly runner: Runner;
   readonly starts: readonly Visit[];
+  /** The large numbers of the spec. */
+  readonly thresholds: readonly number[];
   violation: Violation | undefined;
   /** The large thresholds, and the numbers shortly before them. */
   readonly #near = new Set<number>();
@@ -52,7 +54,8 @@ export class Explorer {
     const thresholds = thresholdsOf(goals.model).sort((a, b) => Math.abs(b) - Math.abs(a));
     this.runner = new Runner(goals.model, withNeighbours(thresholds).slice(0, MAX_NUMBERS));
     this.starts = statesOf(this.runner.expand(undefined)).map((state) => ({ state }));
-    for (const threshold of thresholds.filter((each) => Math.abs(each) >= MIN_THRESHOLD))
+    this.thresholds = thresholds.filter((each) => Math.abs(each) >= MIN_THRESHOLD);
+    for (const threshold of this.thresholds)
       for (const distance of [0, 1, 2]) this.#near.add(threshold - distance * Math.sign(threshold));
   }
 

@@ -48,13 +48,16 @@ export async function searchDeeply(
   const goals = new Goals(model, claims);
   const session = solver.open();
   try {
+    const byCycles = byInterpreter(goals, repeatCycles, deadline);
+    // The cycles need the longest paths, and their work is bounded, so they get a second turn.
     const methods: readonly Method[] = [
       bySolver(goals, session),
-      byInterpreter(goals, repeatCycles, deadline),
+      byCycles,
       byInterpreter(goals, walkRandomly, deadline),
       (turn) => searchBreadthFirst(goals, MANY_STATES, turn.share(0.5)),
+      byCycles,
     ];
-    for (let seconds = FIRST_TURN_SECONDS; ; seconds *= 3) {
+    for (let seconds = FIRST_TURN_SECONDS; ; seconds *= 2) {
       for (const method of methods) {
         if (goals.isSettled || deadline.secondsLeft < 0.05) return goals;
         await method(deadline.share(0.5, seconds));

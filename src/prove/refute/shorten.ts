@@ -11,7 +11,7 @@ const MAX_STEPS = 100_000;
 export function shorten({ goal, visit }: Violation, explorer: Explorer): Visit[] {
   let path = pathOf(visit);
   let left = MAX_STEPS;
-  const mayContinue = (): boolean => left > 0 && !explorer.deadline.isOver;
+  const mayContinue = (): boolean => left > 2 * path.length && !explorer.deadline.isOver;
   const attempt = (kept: number, moves: readonly Move[]): boolean => {
     if (!mayContinue() || kept + moves.length + 1 >= path.length) return false;
     left -= path.length;
