@@ -67,7 +67,7 @@ function* repeatInTurn(cycles: readonly Cycle[], explorer: Explorer): Generator<
     for (const run of runs) {
       while (explorer.isStopped) yield;
       run.last = explorer.run(present(run.last), length, run.step, run.passed);
-      if (run.last !== undefined) explorer.spread([run.last], 200);
+      if (run.last !== undefined) explorer.lookAround(run.last, 200);
       total += length;
     }
     runs = runs.filter(({ last }) => last !== undefined);
@@ -132,7 +132,6 @@ function measure(start: Visit, moves: readonly Move[], explorer: Explorer): Cycl
   for (let taken = 1; taken <= 3 * length; taken++) {
     last = step(last);
     if (last === undefined) return undefined;
-    explorer.check(last);
     if (taken % length === 0) states.push(last.state);
   }
   const totals = states.map(({ values }) => values.map(totalOf));

@@ -24,6 +24,7 @@ export interface Violation {
 
 /** A breadth-first search from the initial states reaches smaller thresholds. */
 const MIN_THRESHOLD = 8;
+const NUMBERS_OF_SMALL_STATE = 100;
 const MAX_NUMBERS = 18;
 const STATES_AT_THRESHOLD = 1500;
 
@@ -35,6 +36,13 @@ export function pathOf(last: Visit): Visit[] {
 
 export function movesOf(visits: readonly Visit[]): Move[] {
   return visits.flatMap(({ move }) => move ?? []);
+}
+
+/** Estimates the work for the claims, which often compare all pairs of a growing set. It is 1 for a small state. */
+function costOf({ state }: Visit): number {
+  let count = 0;
+  for (const value of state.values) eachNumber(value, () => count++);
+  return Math.ceil((count / NUMBERS_OF_SMALL_STATE) ** 2);
 }
 
 /** Takes steps in the interpreter, and keeps the first violation of an open goal. */
@@ -102,20 +110,28 @@ export class Explorer {
     return queue;
   }
 
+  /** Searches the neighbourhood of a state. That of a large state gets fewer visits. */
+  lookAround(visit: Visit, maxStates = STATES_AT_THRESHOLD): void {
+    this.check(visit);
+    this.spread([visit], maxStates / costOf(visit) ** 2);
+  }
+
   /**
    * Extends a path by at most `length` steps. Returns its end, or undefined if no step was enabled. A counter that
    * wraps often needs a race at that moment, so all steps are tried where a number first comes near a threshold.
    */
   run(start: Visit, length: number, step: (from: Visit) => Visit | undefined, passed: Set<number>): Visit | undefined {
-    let last = start;
+    let [last, cost, unchecked] = [start, 1, 0];
     for (let taken = 0; taken < length && !this.isStopped; taken++) {
       const visit = step(last);
       if (visit === undefined) {
-        if (taken > STATES_AT_THRESHOLD / 10) this.spread([last], STATES_AT_THRESHOLD);
+        if (taken > STATES_AT_THRESHOLD / 10) this.lookAround(last);
         return undefined;
       }
-      this.check(visit);
-      if (this.#passesThreshold(last.state, visit.state, passed)) this.spread([last], STATES_AT_THRESHOLD);
+      if (++unchecked >= cost) unchecked = 0;
+      if (unchecked === 0) this.check(visit);
+      if (taken % 16 === 0) cost = costOf(visit);
+      if (this.#passesThreshold(last.state, visit.state, passed)) this.lookAround(last);
       last = visit;
     }
     return last;

@@ -25,6 +25,7 @@ export interface Refutations {
 const FEW_STATES = 50_000;
 const MANY_STATES = 5_000_000;
 const FIRST_TURN_SECONDS = 0.5;
+const MAX_SHORTENING_SECONDS = 10;
 
 /** Visits the states near the initial ones. */
 export async function searchBriefly(model: Model, claims: readonly number[], deadline: Deadline): Promise<Refutations> {
@@ -93,7 +94,7 @@ export function byInterpreter(goals: Goals, search: (explorer: Explorer) => Iter
       const { done } = running.next();
       const { violation } = explorer;
       if (violation !== undefined) {
-        explorer.deadline = end.share(0.5);
+        explorer.deadline = end.share(0.5, MAX_SHORTENING_SECONDS);
         const states = shorten(violation, explorer).map(({ state }) => state);
         goals.offer(violation.goal, states, explorer.runner);
         explorer.violation = undefined;

@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import { type Explorer, type Move, movesOf, pathOf, type Violation, type Visit } from "./explorer.js";
 
 /** The most steps of all attempts together. */
-const MAX_STEPS = 100_000;
+const MAX_STEPS = 50_000;
 
 /**
  * Returns a path to a violation of the same goal that is at most as long. It leaves out all moves of an actor, and then
@@ -41,6 +41,6 @@ function violationAlong(start: Visit, moves: readonly Move[], explorer: Explorer
     last = explorer.follow(last, move) ?? last;
     explorer.check(last);
   }
-  explorer.spread([last], 20);
+  explorer.lookAround(last, 20);
   return explorer.violation;
 }

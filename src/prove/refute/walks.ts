@@ -26,7 +26,7 @@ export function* walkRandomly(explorer: Explorer): Generator<void> {
       while (explorer.isStopped) yield;
       last = explorer.run(last, SHORTEST_WALK, step, passed);
     }
-    if (last !== undefined) explorer.spread([last], 100);
+    if (last !== undefined) explorer.lookAround(last, 100);
   }
 }
 
