@@ -91,6 +91,8 @@ export interface Valuation {
   evaluate(term: Term): Scalar;
   /** The integers to try in the elements of sets and the keys of maps whose type is too large to enumerate. */
   readonly integers?: readonly Scalar[] | undefined;
+  /** Lists all arguments at which a function may be true. This is faster and more complete than `integers`. */
+  entries?(symbol: FunctionSymbol): readonly { readonly keys: readonly Scalar[] }[];
 }
 
 /** The values of unknowns. A variable has no arguments. */
@@ -104,6 +106,10 @@ export interface System {
   /** The variables for the constants of `--every`, by name. */
   readonly constants: ReadonlyMap<string, Variable>;
   /** The `assume`s, and the types of those constants. Errors in constants are faults of `initial`. */
+  readonly declaredAssumptions: Term;
+  /** One for each of `Model.proof.conditions`. */
+  readonly boundConditions: readonly Term[];
+  /** The declared assumptions and the bound conditions. */
   readonly assumptions: Term;
   /** Makes an arbitrary state. `name` is part of the names of its unknowns. */
   freshState(name: string): FreshState;
@@ -111,7 +117,7 @@ export interface System {
   initial(): Branches;
   steps(from: SymbolicState): readonly SymbolicStep[];
   /**
-   * Encodes `Model.claims[index]`. A step invariant needs `next`, and holds for a stuttering step. `step refines` with
+   * Encodes `Model.claims[index]`. A step invariant needs `next`. `step refines` with
    * `next` is about that step. Without it, it says that the mapped state is an initial one.
    */
   claim(index: number, state: SymbolicState, next?: SymbolicState): Condition;
@@ -122,7 +128,11 @@ export interface System {
     surroundings?: Surroundings,
   ): { readonly value: SymbolicValue; readonly faults: readonly SymbolicFault[] };
   /** Makes an arbitrary value, and the condition that it belongs to the type. */
-  freshValue(type: Type): { readonly value: SymbolicValue; readonly unknowns: readonly Unknown[]; readonly guard: Term };
+  freshValue(type: Type): {
+    readonly value: SymbolicValue;
+    readonly unknowns: readonly Unknown[];
+    readonly guard: Term;
+  };
   equal(left: SymbolicValue, right: SymbolicValue): Term;
   equalStates(left: SymbolicState, right: SymbolicState): Term;
   /** For every N, lifted values can come from the spec at any N. The caller gives `constants` that value. */

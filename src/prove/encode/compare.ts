@@ -1,0 +1,104 @@
+import { present } from "../../base/present.js";
+import { all, and, eq, implies, lt, not, or, some, sortOf, type Term } from "../terms/term.js";
+import { valueOrNone } from "./functions.js";
+import { everyElement, isSubset, sizeOfSet, someElement, union } from "./sets.js";
+import type { SymbolicFunction, SymbolicSet, SymbolicValue } from "./values.js";
+import { asKind, asOption, asTerm, isOption, isTerm } from "./values.js";
+
+/* Equality and the canonical order, as `same` and `compare` in typed/values/value.ts define them. */
+
+type Values = readonly SymbolicValue[];
+
+export function equal(left: SymbolicValue, right: SymbolicValue): Term {
+  if (left === right) return true;
+  if (isOption(left) || isOption(right)) {
+    const [one, other] = [asOption(left), asOption(right)];
+    const isSame = one.content === undefined || other.content === undefined || equal(one.content, other.content);
+    return and(eq(one.isSome, other.isSome), implies(and(one.isSome, other.isSome), isSame));
+  }
+  if (isTerm(left)) return eq(left, asTerm(right));
+  switch (left.kind) {
+    case "product": {
+      const other = asKind(right, "product");
+      const hasSameTag = eq(left.tag, other.tag);
+      if (hasSameTag === false) return false;
+      const tag = typeof other.tag === "number" ? other.tag : left.tag;
+      const items = [...left.items].map(([at, own]) => implies(eq(tag, at), equalLists(own, other.items.get(at))));
+      return and(hasSameTag, all(items));
+    }
+    case "sequence": {
+      const other = asKind(right, "sequence");
+      const cells = pairsOf(left.cells, other.cells).map((pair, at) => implies(lt(at, left.length), equal(...pair)));
+      return and(eq(left.length, other.length), all(cells));
+    }
+    case "set":
+      return and(isSubset(left, asKind(right, "set")), isSubset(asKind(right, "set"), left));
+    case "function":
+      return equalFunctions(left, asKind(right, "function"));
+  }
+}
+
+function pairsOf(left: Values, right: Values): (readonly [SymbolicValue, SymbolicValue])[] {
+  return left.slice(0, right.length).map((value, at) => [value, present(right[at])]);
+}
+
+/** Compares the positions that both lists have. */
+export function equalLists(left: Values, right: Values = []): Term {
+  return all(pairsOf(left, right).map((pair) => equal(...pair)));
+}
+
+function equalFunctions(left: SymbolicFunction, right: SymbolicFunction): Term {
+  if (left.keys === right.keys)
+    return everyElement(union(left.support, right.support), (key) => equal(left.at(key), right.at(key)));
+  const agrees = (one: SymbolicFunction, other: SymbolicFunction): Term =>
+    everyElement(one.support, (key) => equal(one.at(key), valueOrNone(other, key)));
+  return and(agrees(left, right), agrees(right, left));
+}
+
+export function less(left: SymbolicValue, right: SymbolicValue): Term {
+  if (left === right) return false;
+  if (isOption(left) || isOption(right)) {
+    const [one, other] = [asOption(left), asOption(right)];
+    const isLess = one.content !== undefined && other.content !== undefined && less(one.content, other.content);
+    return and(other.isSome, implies(one.isSome, isLess));
+  }
+  if (isTerm(left)) return sortOf(left) === "Bool" ? and(not(left), asTerm(right)) : lt(left, asTerm(right));
+  switch (left.kind) {
+    case "product": {
+      const { tag, items } = asKind(right, "product");
+      const cases = [...left.items].map(([at, own]) =>
+        and(eq(left.tag, at), eq(tag, at), lessLists(own, items.get(at) ?? [])),
+      );
+      return or(lt(left.tag, tag), some(cases));
+    }
+    case "sequence": {
+      const { length, cells } = asKind(right, "sequence");
+      return or(lt(left.length, length), and(eq(left.length, length), lessLists(left.cells, cells, length)));
+    }
+    case "set": {
+      const other = asKind(right, "set");
+      const [size, otherSize] = [sizeOfSet(left), sizeOfSet(other)];
+      // The least element that only one set has is in the lesser set.
+      const isFirst = isLessAtFirstDifference(union(left, other), (key) => [other.has(key), left.has(key)]);
+      return or(lt(size, otherSize), and(eq(size, otherSize), isFirst));
+    }
+    case "function": {
+      const other = asKind(right, "function");
+      const keys = union(left.support, other.support);
+      return isLessAtFirstDifference(keys, (key) => [valueOrNone(left, key), valueOrNone(other, key)]);
+    }
+  }
+}
+
+function lessLists(left: Values, right: Values, length: Term = left.length): Term {
+  return pairsOf(left, right).reduceRight<Term>(
+    (rest, pair, at) => and(lt(at, length), or(less(...pair), rest !== false && and(equal(...pair), rest))),
+    false,
+  );
+}
+
+function isLessAtFirstDifference(keys: SymbolicSet, pairAt: (key: SymbolicValue) => [SymbolicValue, SymbolicValue]) {
+  const agreesBelow = (key: SymbolicValue): Term =>
+    everyElement(keys, (other) => implies(less(other, key), equal(...pairAt(other))));
+  return someElement(keys, (key) => and(less(...pairAt(key)), agreesBelow(key)));
+}

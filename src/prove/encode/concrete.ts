@@ -1,0 +1,186 @@
+import { Set as ImmutableSet, List } from "immutable";
+import { present } from "../../base/present.js";
+import { mapComponents, type Type } from "../../engine/types.js";
+import { hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
+import { functionFrom, isSparse } from "../../typed/values/domain.js";
+import {
+  elementsOf,
+  FunctionValue,
+  itemTypes,
+  keysOf,
+  Product,
+  product,
+  SparseMap,
+  type Value,
+} from "../../typed/values/value.js";
+import { isNode, nodesOf, type Scalar, substitute, type Term, type Variable, variablesOf } from "../terms/term.js";
+import { functionOn, heldKeys, tableOn, valueOrNone } from "./functions.js";
+import { asVariable, conjunctsOf, times } from "./logic.js";
+import { sequenceOf } from "./sequences.js";
+import { setOfValues } from "./sets.js";
+import type { Valuation } from "./system.js";
+import type { Universe } from "./types.js";
+import { asKind, asOption, isTerm, NONE, type SymbolicSet, type SymbolicValue, variant } from "./values.js";
+
+/* Converts between the values of the interpreter and symbolic ones. */
+
+export function lift(value: Value, universe: Universe): SymbolicValue {
+  const liftAll = (values: Iterable<Value>) => Array.from(values, (each) => lift(each, universe));
+  if (value === null) return NONE;
+  if (typeof value !== "object") return value;
+  if (value instanceof Product) return variant(value.shape.index, liftAll(value.items));
+  if (List.isList(value)) return sequenceOf(liftAll(value));
+  if (!(value instanceof FunctionValue)) return setOfValues(liftAll(elementsOf(value)));
+  const keys = keysOf(value.entries);
+  const table = tableOn(setOfValues(liftAll(keys)), liftAll(keys.map((key) => present(value.entries.get(key)))));
+  if (!(value instanceof SparseMap)) return table;
+  return functionOn(universe.domainOf(value.keys.type), (key) => valueOrNone(table, key), table.keys);
+}
+
+/** All values of a variable are tried if it has fewer than this. */
+const MAX_RANGE = 5000;
+/** If the solver's entries give the values of a variable, only a range of fewer values is tried in their place. */
+const SMALL_RANGE = 16;
+const MAX_TRIES = 200_000;
+
+export class Decoder {
+  #tries = 0;
+
+  constructor(
+    readonly universe: Universe,
+    readonly valuation: Valuation,
+  ) {}
+
+  decode(value: SymbolicValue, type: Type): Value {
+    return this.#decode(value, this.#concreteType(type), new Map());
+  }
+
+  #concreteType(type: Type): Type {
+    if (!hasSymbolicBound(type)) return type;
+    const number = (term: Term): number => Number(this.#scalar(term, new Map()));
+    if (type.kind === "symmetric") {
+      const size = number(this.universe.bound(type.sizeBound ?? type.size));
+      if (size > MAX_RANGE) throw new RangeError("a symmetric type is too large");
+      return { ...type, size };
+    }
+    if (type.kind !== "range") return mapComponents(type, (part) => this.#concreteType(part));
+    const [low = type.low, high = type.high] = this.universe.boundsOf(type);
+    return { ...type, low: number(low), high: number(high) };
+  }
+
+  #scalar(term: Term, chosen: Chosen): number | boolean {
+    const closed = chosen.size === 0 ? term : substitute(term, chosen);
+    return isNode(closed) ? safe(this.valuation.evaluate(closed)) : closed;
+  }
+
+  #decode(value: SymbolicValue, type: Type, chosen: Chosen): Value {
+    const { isSome, content } = asOption(value);
+    if (content === undefined || !this.#scalar(isSome, chosen)) return null;
+    if (isTerm(content)) return this.#scalar(content, chosen);
+    switch (type.kind) {
+      case "option":
+        return this.#decode(content, type.of, chosen);
+      case "set": {
+        const elements = this.#elements(asKind(content, "set"), chosen);
+        return ImmutableSet(elements.map(([element, inner]) => this.#decode(element, type.of, inner)));
+      }
+      case "seq": {
+        const { length, cells } = asKind(content, "sequence");
+        const used = cells.slice(0, Number(this.#scalar(length, chosen)));
+        return List(used.map((cell) => this.#decode(cell, type.of, chosen)));
+      }
+      case "function": {
+        const map = asKind(content, "function");
+        const keys = isSparse(type) ? this.#elements(heldKeys(map), chosen) : this.#elements(map.keys, chosen);
+        const entries = keys.map(([key, inner]): [Value, Value] => [
+          this.#decode(key, type.key, inner),
+          this.#decode(map.at(key), type.value, inner),
+        ]);
+        return functionFrom(type, entries);
+      }
+      default: {
+        const { tag, items } = asKind(content, "product");
+        const index = Number(this.#scalar(tag, chosen));
+        const values = itemTypes(type, index).map((of, at) =>
+          this.#decode(present(items.get(index)?.[at]), of, chosen),
+        );
+        return product(type, index, values);
+      }
+    }
+  }
+
+  #elements(set: SymbolicSet, chosen: Chosen): (readonly [SymbolicValue, Chosen])[] {
+    return set.members().flatMap(({ unknowns, guard, value }) => {
+      const solutions = this.#solve(unknowns.map(asVariable), substitute(guard, chosen), chosen);
+      return solutions.map((solution) => [value, solution] as const);
+    });
+  }
+
+  /** Finds values of the variables that make the guard true. */
+  #solve(variables: readonly Variable[], guard: Term, chosen: Chosen): Chosen[] {
+    if (this.#tries++ > MAX_TRIES) throw new RangeError("a set is too large");
+    const [first, ...others] = variables;
+    if (first === undefined || guard === false) return this.#scalar(guard, new Map()) ? [chosen] : [];
+    const isInBounds = (value: number | boolean) =>
+      typeof value !== "number" || (first.low <= value && value <= first.high);
+    const values = first.sort === "Bool" ? [false, true] : this.#candidates(first, variables, guard).map(safe);
+    return [...new Set(values)].filter(isInBounds).flatMap((value) => {
+      return this.#solve(others, substitute(guard, new Map([[first, value]])), new Map(chosen).set(first, value));
+    });
+  }
+
+  #candidates(variable: Variable, open: readonly Variable[], guard: Term): readonly Scalar[] {
+    const known = (term: Term): number[] =>
+      variablesOf([term]).some((each) => open.includes(each)) ? [] : [Number(this.#scalar(term, new Map()))];
+    const conjuncts = [...conjunctsOf(guard)];
+    const [low, high] = rangeOf(variable, conjuncts, known);
+    const required = conjuncts.map((part) => this.#argumentsFor(variable, part)).find((found) => found !== undefined);
+    if (high - low < (required ? SMALL_RANGE : MAX_RANGE)) return times(high - low + 1, (at) => low + at);
+    if (required) return required;
+    const nodes = nodesOf([guard]);
+    if (!nodes.some(({ operator }) => operator === "apply" || operator === "="))
+      throw new RangeError("a set is too large");
+    const found = nodes.flatMap((node): readonly Scalar[] => {
+      if (node.operator === "=" && node.operands.includes(variable)) return node.operands.flatMap(known);
+      return this.#argumentsFor(variable, node) ?? [];
+    });
+    return [...found, ...(this.valuation.integers ?? []), Math.max(low, Math.min(high, 0))];
+  }
+
+  /** If the term applies a function to the variable, returns the values that the function's entries have there. */
+  #argumentsFor(variable: Variable, term: Term): readonly Scalar[] | undefined {
+    if (!isNode(term) || term.symbol === undefined) return undefined;
+    const position = term.operands.findIndex((operand) => isArgument(variable, operand));
+    if (position < 0) return undefined;
+    return this.valuation
+      .entries?.(term.symbol)
+      .filter(({ keys }) => term.operands.every((operand, at) => isNode(operand) || operand === keys[at]))
+      .map(({ keys }) => present(keys[position]));
+  }
+}
+
+/** The values of the unknowns of the members around a value. */
+type Chosen = ReadonlyMap<Variable, Term>;
+
+function isArgument(variable: Variable, operand: Term): boolean {
+  return operand === variable || (isNode(operand) && operand.operator === "ite" && operand.operands.includes(variable));
+}
+
+function rangeOf(variable: Variable, conjuncts: readonly Term[], known: (term: Term) => number[]): [number, number] {
+  let { low, high } = variable;
+  for (const conjunct of conjuncts) {
+    const isNegated = isNode(conjunct) && conjunct.operator === "not";
+    const atom = isNegated ? present(conjunct.operands[0]) : conjunct;
+    if (!isNode(atom) || atom.operator !== "<=") continue;
+    const [lesser, greater] = isNegated ? atom.operands.toReversed() : atom.operands;
+    if (greater === variable) low = Math.max(low, ...known(present(lesser)));
+    if (lesser === variable) high = Math.min(high, ...known(present(greater)));
+  }
+  return [low, high];
+}
+
+function safe(scalar: Scalar): number | boolean {
+  if (typeof scalar === "boolean") return scalar;
+  if (!Number.isSafeInteger(Number(scalar))) throw new RangeError(`the number ${scalar} is too large`);
+  return Number(scalar);
+}

@@ -1,0 +1,165 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import type { Expr, Model, Type } from "../../typed/ir/ir.js";
+import type { Value } from "../../typed/values/value.js";
+import { all, and, implies, intVariable, le, type Term, type Variable } from "../terms/term.js";
+import { equal, equalLists } from "./compare.js";
+import { Decoder, lift } from "./concrete.js";
+import { locate, refuse } from "./errors.js";
+import { evaluate, evaluateTerm } from "./expressions.js";
+import { initialBranches } from "./initial.js";
+import { arbitraryValue } from "./layout.js";
+import { holds } from "./quantifiers.js";
+import { refines } from "./refinement.js";
+import { bind, isFaultless, isolateCondition, joinedFaults, newScope, type Scope } from "./scope.js";
+import { Spec } from "./spec.js";
+import { assignmentOf, freshState, withinRoom } from "./states.js";
+import { stepsFrom } from "./steps.js";
+import type {
+  Branches,
+  Condition,
+  EncodeOptions,
+  FreshState,
+  Surroundings,
+  SymbolicFault,
+  SymbolicState,
+  SymbolicValue,
+  System,
+  Valuation,
+} from "./system.js";
+import { needsRoom, Universe } from "./types.js";
+
+export const DEFAULT_ROOM = 4;
+
+/** Encodes a model that was compiled for proofs. Its parts are encoded, or refused, when they are first needed. */
+export function encode(model: Model, { room = DEFAULT_ROOM }: EncodeOptions = {}): System {
+  return new EncodedModel(model, room);
+}
+
+class EncodedModel implements System {
+  readonly constants: ReadonlyMap<string, Variable>;
+  readonly usesRoom: boolean;
+  readonly assumptions: Term;
+  readonly declaredAssumptions: Term;
+  readonly boundConditions: readonly Term[];
+  readonly #universe: Universe;
+  readonly #specs = new WeakMap<Model, Spec>();
+  readonly #assumptionFaults: readonly SymbolicFault[];
+
+  constructor(
+    readonly model: Model,
+    readonly room: number,
+  ) {
+    const symbolic = model.constants.filter(({ isSymbolic }) => isSymbolic);
+    this.constants = new Map(symbolic.map(({ name }) => [name, intVariable(name)]));
+    const universe = new Universe(room, this.constants);
+    this.#universe = universe;
+    const spec = this.#begin();
+    this.usesRoom = spec.types.some(needsRoom);
+    // The compiler has checked the assumptions about concrete constants.
+    const assumed = (spec.isConcrete ? [] : model.assumptions).map(({ condition }) =>
+      isolateCondition(newScope(spec), true, (scope) => evaluateTerm(condition, scope)),
+    );
+    this.#assumptionFaults = assumed.flatMap(({ faults }) => faults);
+    this.declaredAssumptions = all([
+      ...symbolic.map(({ name, type }) => universe.fits(universe.bound(name), type)),
+      ...assumed.map(({ result, faults }) => implies(isFaultless(faults), result)),
+    ]);
+    const conditions = model.proof?.conditions ?? [];
+    this.boundConditions = conditions.map(({ low, high }) => le(universe.bound(low), universe.bound(high)));
+    this.assumptions = and(this.declaredAssumptions, ...this.boundConditions);
+  }
+
+  /** Begins a call, which has its own limit of work. */
+  #begin(model = this.model): Spec {
+    this.#universe.restartWork();
+    return cached(this.#specs, model, () => new Spec(model, this.#universe));
+  }
+
+  #scopeOf(state: SymbolicState, { next, bindings, model }: Surroundings = {}): Scope {
+    const scope: Scope = { ...newScope(this.#begin(model), state.values), next: next?.values };
+    return [...(bindings ?? [])].reduce((outer, [number, value]) => bind(outer, { number }, value), scope);
+  }
+
+  freshState(name: string): FreshState {
+    return freshState(name, this.#begin());
+  }
+
+  initial(): Branches {
+    const spec = this.#begin();
+    const branches = withinRoom(initialBranches(spec), [], spec);
+    const guard = and(branches.guard, isFaultless(this.#assumptionFaults));
+    return { ...branches, guard, faults: [...this.#assumptionFaults, ...branches.faults] };
+  }
+
+  steps(from: SymbolicState) {
+    const scope = this.#scopeOf(from);
+    return stepsFrom(scope).map((step) => withinRoom(step, from.values, scope.spec));
+  }
+
+  claim(index: number, state: SymbolicState, next?: SymbolicState): Condition {
+    const { predicate, refinement, span } = present(this.model.claims[index]);
+    if (predicate !== undefined) return this.condition(predicate, state, { next });
+    return locate(span, this.model.source, () => {
+      if (refinement === undefined) refuse("a refinement without a mapping");
+      const scope = this.#scopeOf(state, { next });
+      const { result, faults } = isolateCondition(scope, true, (inner) => refines(refinement, inner));
+      return { holds: and(result, isFaultless(faults)), faults };
+    });
+  }
+
+  condition(expr: Expr, state: SymbolicState, surroundings?: Surroundings): Condition {
+    const { source } = surroundings?.model ?? this.model;
+    const run = <T>(compute: (scope: Scope) => T): T =>
+      locate(expr.span, source, () => compute(this.#scopeOf(state, surroundings)));
+    let faults: readonly SymbolicFault[] | undefined;
+    return {
+      holds: run((scope) => holds(expr, scope)),
+      get faults() {
+        faults ??= run((scope) => isolateCondition(scope, true, (inner) => evaluateTerm(expr, inner))).faults;
+        return faults;
+      },
+    };
+  }
+
+  evaluate(expr: Expr, state: SymbolicState, surroundings?: Surroundings) {
+    const scope = this.#scopeOf(state, surroundings);
+    return { value: evaluate(expr, scope), faults: joinedFaults(scope.faults) };
+  }
+
+  freshValue(type: Type) {
+    const { universe } = this.#begin();
+    const { value, unknowns } = arbitraryValue(type, universe);
+    return { value, unknowns, guard: universe.fits(value, type) };
+  }
+
+  equal(left: SymbolicValue, right: SymbolicValue): Term {
+    this.#begin();
+    return equal(left, right);
+  }
+
+  equalStates(left: SymbolicState, right: SymbolicState): Term {
+    this.#begin();
+    return equalLists(left.values, right.values);
+  }
+
+  lift(value: Value): SymbolicValue {
+    return lift(value, this.#universe);
+  }
+
+  liftState(values: readonly Value[]): SymbolicState {
+    return { values: values.map((value) => this.lift(value)) };
+  }
+
+  assignmentOf(state: FreshState, values: readonly Value[]) {
+    return assignmentOf(state, this.liftState(values).values, this.#begin());
+  }
+
+  decode(value: SymbolicValue, type: Type, valuation: Valuation): Value {
+    return new Decoder(this.#begin().universe, valuation).decode(value, type);
+  }
+
+  decodeState({ values }: SymbolicState, valuation: Valuation): readonly Value[] {
+    return this.#begin().types.map((type, slot) => this.decode(present(values[slot]), type, valuation));
+  }
+}

@@ -1,0 +1,28 @@
+import type { Source, Span } from "../../base/source.js";
+import { Unencodable } from "./system.js";
+
+/** Refuses a construct. The innermost `locate` around the call adds the place. */
+export function refuse(construct: string, hint?: string): never {
+  const message = `\`prove\` cannot encode ${construct}`;
+  throw new Unencodable({ code: "E1301", severity: "error", message, notes: [], ...(hint && { hint }) });
+}
+
+export function refuseUnlisted(construct: string): never {
+  return refuse(
+    `${construct} a set whose elements cannot be listed`,
+    "use `forall` or `exists`, keep the result in a variable, or give the elements a small type of fixed size",
+  );
+}
+
+export function refuseTooLarge(): never {
+  return refuse("this, because its formula is too large", "use smaller constants");
+}
+
+export function locate<T>(span: Span, source: Source, run: () => T): T {
+  try {
+    return run();
+  } catch (error) {
+    if (!(error instanceof Unencodable) || error.diagnostic.span !== undefined) throw error;
+    throw new Unencodable({ ...error.diagnostic, span, source });
+  }
+}

@@ -1,0 +1,52 @@
+import { cached } from "../../base/cached.js";
+import type { Term, TermNode, Variable } from "../terms/term.js";
+import { all, exists, isNode, nodesOf, some, substitute } from "../terms/term.js";
+import { refuse } from "./errors.js";
+import type { Unknown } from "./system.js";
+
+export function times<T>(length: number, make: (index: number) => T): T[] {
+  return Array.from({ length }, (_, index) => make(index));
+}
+
+const conjuncts = new WeakMap<TermNode, ReadonlySet<Term>>();
+
+export function conjunctsOf(term: Term): ReadonlySet<Term> {
+  if (!isAnd(term)) return new Set([term]);
+  return cached(conjuncts, term, () => {
+    return new Set(nodesOf([term], isAnd).flatMap(({ operands }) => operands.filter((part) => !isAnd(part))));
+  });
+}
+
+function isAnd(term: Term): term is TermNode & { readonly operator: "and" } {
+  return isNode(term) && term.operator === "and";
+}
+
+/** Returns a term that equals `term` wherever `known` is true. */
+export function given(known: Term, term: Term): Term {
+  if (!isNode(term) || known === true) return term;
+  const [facts, parts] = [conjunctsOf(known), conjunctsOf(term)];
+  const rest = [...parts].filter((part) => !facts.has(part));
+  return rest.length === parts.size ? term : all(rest);
+}
+
+export function asVariable(unknown: Unknown): Variable {
+  return "operator" in unknown ? unknown : refuse("a quantifier over sets or functions of unbounded size");
+}
+
+export function forSome(unknowns: readonly Unknown[], body: Term): Term {
+  return unknowns.length === 0 || !isNode(body) ? body : exists(unknowns.map(asVariable), body);
+}
+
+const MAX_CASES = 512;
+
+/** Like `forSome`, but tries each value of variables that have few. */
+export function forSomeChoice(unknowns: readonly Unknown[], body: Term, cases = 1): Term {
+  const [first, ...others] = unknowns;
+  if (first === undefined || !isNode(body)) return body;
+  const variable = asVariable(first);
+  const count = variable.sort === "Bool" ? 2 : variable.high - variable.low + 1;
+  if (cases * count > MAX_CASES) return exists([variable], forSomeChoice(others, body, cases));
+  const values = variable.sort === "Bool" ? [false, true] : times(count, (at) => variable.low + at);
+  const bodies = new Set(values.map((value) => substitute(body, new Map([[variable, value]]))));
+  return some([...bodies].map((each) => forSomeChoice(others, each, cases * bodies.size)));
+}

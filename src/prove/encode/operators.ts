@@ -1,0 +1,99 @@
+import { present } from "../../base/present.js";
+import type { Expr, ExprNode, Type } from "../../typed/ir/ir.js";
+import { isLazy } from "../../typed/values/evaluation-rules.js";
+import { all, and, eq, highOf, ite, lowOf, not, type Term } from "../terms/term.js";
+import { equal, less } from "./compare.js";
+import { refuseUnlisted } from "./errors.js";
+import { enterCall, evaluate, evaluateSet, evaluateTerm } from "./expressions.js";
+import { times } from "./logic.js";
+import { bindPattern, demand, type Scope, under } from "./scope.js";
+import { filter, hasAtLeast, hasElement, isSomeAnd, isSubset, listedIfPossible, sizeOfSet, union } from "./sets.js";
+import { operators } from "./types.js";
+import { asOption, asTerm, isTerm, itemsOf, type SymbolicSet, type SymbolicValue } from "./values.js";
+
+/** True unless the value is `none`, or a tuple with that item. */
+export function isOrderable(value: SymbolicValue, type: Type): Term {
+  const isTuple = (type.kind === "option" ? type.of : type).kind === "tuple";
+  return isSomeAnd(value, (content) => !isTuple || all(itemsOf(content).map((item) => asOption(item).isSome)));
+}
+
+/** A number that grows strictly with the size of a set that is not listed. */
+class Counted {
+  constructor(
+    readonly set: SymbolicSet,
+    readonly at: (size: number) => Term,
+  ) {}
+}
+
+/** Each further element takes a quantifier. */
+const MAX_COUNTED = 9;
+
+export function evaluateRelation(expr: ExprNode<"compare" | "equal">, scope: Scope): Term {
+  const side = (operand: Expr): SymbolicValue | Counted => {
+    const value = evaluateCounting(operand, scope);
+    if (expr.kind === "compare" && !(value instanceof Counted))
+      demand(isOrderable(value, operand.type), "none", operand.span, scope);
+    return value;
+  };
+  const [left, right] = [side(expr.left), side(expr.right)];
+  if (left instanceof Counted) return relateSize(left, uncounted(right), (size, other) => relate(expr, size, other));
+  if (right instanceof Counted) return relateSize(right, left, (size, other) => relate(expr, other, size));
+  return relate(expr, left, right);
+}
+
+function relate(expr: ExprNode<"compare" | "equal">, left: SymbolicValue, right: SymbolicValue): Term {
+  if (expr.kind === "equal") return eq(equal(left, right), !expr.negated);
+  const isLess = expr.operator === "<" || expr.operator === ">=" ? less(left, right) : less(right, left);
+  return expr.operator === "<" || expr.operator === ">" ? isLess : not(isLess);
+}
+
+function uncounted(value: SymbolicValue | Counted): SymbolicValue {
+  return value instanceof Counted ? refuseUnlisted("the size of") : value;
+}
+
+function evaluateCounting(expr: Expr, scope: Scope): SymbolicValue | Counted {
+  if (expr.type.kind !== "int" && expr.type.kind !== "range") return evaluate(expr, scope);
+  if (expr.kind === "call") return evaluateCounting(...enterCall(expr, scope));
+  if (expr.kind === "builtin" && expr.name === "size") {
+    const set = listedIfPossible(evaluateSet(present(expr.arguments[0]), scope));
+    return set.isListed || set.interval ? sizeOfSet(set) : new Counted(set, (size) => size);
+  }
+  if (expr.kind !== "arithmetic" || (expr.operator !== "+" && expr.operator !== "*")) return evaluate(expr, scope);
+  const combine = operators[expr.operator];
+  const [left, right] = [evaluateCounting(expr.left, scope), evaluateCounting(expr.right, scope)];
+  const [first, second] = right instanceof Counted ? [right, left] : [left, right];
+  const operand = asTerm(uncounted(second));
+  if (!(first instanceof Counted)) return combine(asTerm(first), operand);
+  if (expr.operator === "*" && lowOf(operand) < 1) uncounted(first);
+  return new Counted(first.set, (size) => combine(first.at(size), operand));
+}
+
+/** Above some size the number exceeds `other`, so all further sizes give the same result. */
+function relateSize({ set, at }: Counted, other: SymbolicValue, test: (size: Term, other: Term) => Term): Term {
+  const last = times(MAX_COUNTED + 1, at).findIndex((number) => isTerm(other) && lowOf(number) > highOf(other));
+  if (last < 0) refuseUnlisted(`a comparison with a number above ${MAX_COUNTED - 1} of the size of`);
+  const results = times(last + 1, (size) => test(at(size), asTerm(other)));
+  return results.reduce((smaller, result, size) =>
+    result === results[size - 1] ? smaller : ite(hasAtLeast(set, size), result, smaller),
+  );
+}
+
+export function contains(set: Expr, value: SymbolicValue, scope: Scope): Term {
+  if (set.kind === "domain") return scope.spec.universe.fits(value, set.of);
+  if (set.kind !== "filter" || !isLazy(set, scope.spec.model)) return evaluateSet(set, scope).has(value);
+  const isMember = contains(set.binder.set, value, scope);
+  const inner = bindPattern(present(set.binder.patterns[0]), value, under(scope, isMember));
+  return isMember !== false && and(isMember, evaluateTerm(set.predicate, inner));
+}
+
+export function evaluateSubset({ left, right }: ExprNode<"subset">, scope: Scope): Term {
+  const set = evaluateSet(left, scope);
+  if (right.kind === "domain") return isSubset(set, scope.spec.universe.domainOf(right.of));
+  return isSubset(set, evaluateSet(right, right.kind === "interval" ? under(scope, hasElement(set)) : scope));
+}
+
+export function evaluateSetOperation(expr: ExprNode<"union" | "difference" | "intersect">, scope: Scope): SymbolicSet {
+  const [left, right] = [evaluateSet(expr.left, scope), evaluateSet(expr.right, scope)];
+  if (expr.kind === "union") return union(left, right);
+  return filter(left, (element) => eq(right.has(element), expr.kind === "intersect"));
+}

@@ -1,0 +1,73 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
+import type { Expr, Model, Type, Variable } from "../../typed/ir/ir.js";
+import { lift } from "./concrete.js";
+import { evaluate } from "./expressions.js";
+import { newScope } from "./scope.js";
+import type { SymbolicFault } from "./system.js";
+import type { Universe } from "./types.js";
+import { asKind, type SymbolicSet, type SymbolicValue } from "./values.js";
+
+/** A model with the symbolic values that depend on its constants alone, like `Program`. */
+export class Spec {
+  /** By slot. */
+  readonly types: readonly Type[];
+  readonly #values = new Map<Expr, SymbolicValue>();
+  readonly #faults: SymbolicFault[] = [];
+
+  /** `given`: the first constants of an abstract spec. */
+  constructor(
+    readonly model: Model,
+    readonly universe: Universe,
+    readonly given: readonly SymbolicValue[] | undefined = undefined,
+  ) {
+    this.types = model.variables.map((variable) => storedTypeOf(variable, model));
+  }
+
+  /** True if the interpreter has the values of the constants. */
+  get isConcrete(): boolean {
+    return this.given === undefined && this.universe.constants.size === 0;
+  }
+
+  constant(index: number): SymbolicValue {
+    const { name, value, isSymbolic } = present(this.model.constants[index]);
+    const known = this.given?.[index] ?? (isSymbolic ? present(this.universe.constants.get(name)) : undefined);
+    if (known !== undefined) return known;
+    if (!this.isConcrete || value.kind === "interval" || value.kind === "domain") return this.#valueOf(value);
+    return cached(this.#values, value, () => lift(present(programOf(this.model).constants[index]), this.universe));
+  }
+
+  /** Undefined for a process without a parameter. */
+  membersOf(process: number): SymbolicSet | undefined {
+    const { set } = present(this.model.processes[process]);
+    return set && asKind(this.#valueOf(set), "set");
+  }
+
+  /** Returns the keys of a variable that has a value for each member of a process. */
+  ownersOf(slot: number): SymbolicSet | undefined {
+    const { role } = present(this.model.variables[slot]);
+    return "process" in role ? this.membersOf(role.process) : undefined;
+  }
+
+  /** Returns the faults of all constants and of the members of all processes. */
+  constantFaults(): readonly SymbolicFault[] {
+    if (this.isConcrete) return [];
+    for (const index of this.model.constants.keys()) this.constant(index);
+    for (const index of this.model.processes.keys()) this.membersOf(index);
+    return this.#faults;
+  }
+
+  #valueOf(expr: Expr): SymbolicValue {
+    return cached(this.#values, expr, () => evaluate(expr, { ...newScope(this), faults: this.#faults }));
+  }
+}
+
+function storedTypeOf({ type, role }: Variable, { channels, processes }: Model): Type {
+  if (role.kind === "variable") return type;
+  if (role.kind !== "channel")
+    return type.kind === "function" && processes[role.process]?.set ? { ...type, isDense: true } : type;
+  const { key, message, max, maxBound } = present(channels[role.channel]);
+  const mailbox: Type = { kind: "seq", of: message, max, ...(maxBound !== undefined && { maxBound }) };
+  return key === undefined ? mailbox : { kind: "function", key, value: mailbox };
+}

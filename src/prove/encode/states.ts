@@ -1,0 +1,98 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { kindOf } from "../../typed/values/infer-bounds.js";
+import { all, and, isNode, not, type Scalar, type Term } from "../terms/term.js";
+import { locate } from "./errors.js";
+import { functionOn } from "./functions.js";
+import { functionLayout, type Layout, layoutOf } from "./layout.js";
+import { isSorted } from "./sequences.js";
+import { everyElement } from "./sets.js";
+import type { Spec } from "./spec.js";
+import type { Assignment, Branches, FreshState, SymbolicFault, Unknown } from "./system.js";
+import { needsRoom } from "./types.js";
+import { asKind, isSequence, type SymbolicValue } from "./values.js";
+
+/*
+ * A proof assumes three things of a state. Each step establishes them again:
+ * - Its values have their types. statements.ts and initial.ts check each value that they store.
+ * - Mailboxes that are not `fifo` are sorted. They only change by `insertSorted` and `without`.
+ * - Its sequences are within the room. `withinRoom` adds a fault for that.
+ */
+
+const layoutsByState = new WeakMap<FreshState, readonly Layout[]>();
+
+export function freshState(name: string, spec: Spec): FreshState {
+  const { model, universe, types } = spec;
+  const slots = model.variables.map((variable, slot) =>
+    locate(variable.span, model.source, () => {
+      const [type, owners] = [present(types[slot]), spec.ownersOf(slot)];
+      const unknowns: Unknown[] = [];
+      const place = { name: `${name}.${variable.name}`, parameters: [], unknowns, universe };
+      const layout = owners ? functionLayout(owners, kindOf(type, "function"), place) : layoutOf(type, place);
+      const value = layout.read([]);
+      return { layout, value, unknowns, wellFormed: and(hasType(value, slot, spec), isOrdered(value, slot, spec)) };
+    }),
+  );
+  const state = {
+    values: slots.map(({ value }) => value),
+    unknowns: slots.map(({ unknowns }) => unknowns),
+    wellFormed: all(slots.map(({ wellFormed }) => wellFormed)),
+  };
+  const layouts = slots.map(({ layout }) => layout);
+  layoutsByState.set(state, layouts);
+  return state;
+}
+
+function everyValue(value: SymbolicValue, test: (part: SymbolicValue) => Term): Term {
+  const map = asKind(value, "function");
+  return everyElement(map.keys, (key) => test(map.at(key)));
+}
+
+function hasType(value: SymbolicValue, slot: number, spec: Spec): Term {
+  const type = present(spec.types[slot]);
+  if (spec.ownersOf(slot) === undefined) return spec.universe.fits(value, type);
+  return everyValue(value, (own) => spec.universe.fits(own, kindOf(type, "function").value));
+}
+
+function isOrdered(value: SymbolicValue, slot: number, { model }: Spec): Term {
+  if (!model.channels.some((channel) => channel.slot === slot && !channel.fifo)) return true;
+  return isSequence(value) ? isSorted(value) : everyValue(value, (mailbox) => isSorted(asKind(mailbox, "sequence")));
+}
+
+/** Adds a fault for each changed variable that may exceed the room, and drops the cells beyond it. */
+export function withinRoom<B extends Branches>(branches: B, before: readonly SymbolicValue[], spec: Spec): B {
+  const { model, universe, types } = spec;
+  const faults: SymbolicFault[] = [...branches.faults];
+  let { guard } = branches;
+  const values = branches.next.values.map((value, slot) => {
+    const [type, owners] = [present(types[slot]), spec.ownersOf(slot)];
+    if (value === before[slot] || !needsRoom(type)) return value;
+    const { span } = present(model.variables[slot]);
+    const isShort = locate(span, model.source, () => universe.isWithinRoom(value, type));
+    const condition = and(branches.guard, not(isShort));
+    if (condition !== false) faults.push({ kind: "room", span, source: model.source, condition });
+    guard = and(guard, isShort);
+    if (owners === undefined) return universe.conform(value, type, true);
+    const map = asKind(value, "function");
+    return functionOn(map.keys, (key) => universe.conform(map.at(key), kindOf(type, "function").value, true));
+  });
+  return { ...branches, guard, faults, next: { values } };
+}
+
+export function assignmentOf(state: FreshState, values: readonly SymbolicValue[], spec: Spec): Assignment | undefined {
+  const tables = new Map<Unknown, Map<string, Scalar>>();
+  for (const [slot, layout] of present(layoutsByState.get(state)).entries()) {
+    const value = present(values[slot]);
+    if (spec.universe.isWithinRoom(value, present(spec.types[slot])) !== true) return undefined;
+    layout.write(value, [], (unknown, keys, part) => {
+      if (isNode(part)) throw new Error("internal error: a lifted value is not constant");
+      cached(tables, unknown, () => new Map<string, Scalar>()).set(keys.join(), part);
+    });
+  }
+  return new Map(
+    state.unknowns.flat().map((unknown) => {
+      const absent = unknown.sort === "Int" && Math.max(unknown.low, Math.min(unknown.high, 0));
+      return [unknown, (keys) => tables.get(unknown)?.get(keys.join()) ?? absent];
+    }),
+  );
+}

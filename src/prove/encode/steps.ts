@@ -1,0 +1,117 @@
+import { present } from "../../base/present.js";
+import { type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
+import type { ExprNode, Stepper, StepReference } from "../../typed/ir/ir.js";
+import { unwrapped } from "../../typed/values/bounded-types.js";
+import { kindOf } from "../../typed/values/infer-bounds.js";
+import { and, not, some, type Term } from "../terms/term.js";
+import { equalLists } from "./compare.js";
+import { locate, refuse } from "./errors.js";
+import { evaluate, isAt } from "./expressions.js";
+import { forSomeChoice } from "./logic.js";
+import { bind, isFaultless, joinedFaults, joinedWitnesses, newScope, report, type Scope, under } from "./scope.js";
+import { type Flow, firstState, lose, pick, pickAll, type RequiredArguments, runBlock } from "./statements.js";
+import type { Branches, SymbolicStep } from "./system.js";
+import { hasFunction } from "./types.js";
+import { asKind, isConstant, type SymbolicValue } from "./values.js";
+
+export function newFlow(scope: Scope): Flow {
+  return { ...scope, faults: [], witnesses: [], path: true, choices: [], ended: [] };
+}
+
+/** Joins a flow with those that have left it by `goto`. The sequences of the next state may exceed the room. */
+export function branchesOf(last: Flow): Branches {
+  const ends = [...last.ended, last];
+  const witness = joinedWitnesses(present(last.witnesses));
+  const faults = joinedFaults(last.faults, (condition) => and(witness.guard, condition));
+  const unblocked = and(witness.guard, some(ends.map(({ guard }) => guard)));
+  return {
+    choices: [...last.choices, ...witness.unknowns],
+    guard: and(unblocked, isFaultless(joinedFaults(last.faults))),
+    unblocked,
+    next: { values: firstState(ends.map((value) => ({ guard: value.path, value }))) ?? last.state },
+    faults,
+  };
+}
+
+/** Encodes the steps from the state of a scope: all, or those of one action or process. */
+export function stepsFrom(scope: Scope, only?: StepReference, required: RequiredArguments = []): SymbolicStep[] {
+  const { model } = scope.spec;
+  return transitionSources(model).flatMap((source, transition) => {
+    if (only !== undefined && !isReferenced(source.stepper, only)) return [];
+    const { name, span } = source.transition;
+    return locate(span, model.source, () =>
+      runTransition(source, scope, required).map(({ flow, values }) => {
+        return { ...branchesOf(flow), transition, name, span, arguments: values };
+      }),
+    );
+  });
+}
+
+function isReferenced(stepper: Stepper, { kind, index }: StepReference): boolean {
+  return stepper.kind === kind && (stepper.kind === "action" ? stepper.action : stepper.process) === index;
+}
+
+interface Run {
+  readonly flow: Flow;
+  readonly values: SymbolicStep["arguments"];
+}
+
+function runTransition(source: TransitionSource, scope: Scope, required: RequiredArguments): readonly Run[] {
+  const { stepper, label, transition } = source;
+  const { model } = scope.spec;
+  switch (stepper.kind) {
+    case "action": {
+      const { parameters, body } = present(model.actions[stepper.action]);
+      const [chosen, flow] = pickAll(parameters, newFlow(scope), required);
+      const types = parameters.flatMap(({ patterns, set }) =>
+        patterns.map(() => kindOf(unwrapped(set.type), "set").of),
+      );
+      return [{ flow: runBlock(body, flow), values: chosen.map((value, at) => ({ value, type: present(types[at]) })) }];
+    }
+    case "process": {
+      const members = scope.spec.membersOf(stepper.process);
+      const isListed = members !== undefined && required[0] === undefined && isConstant(members);
+      const wanted = isListed ? members.members().map(({ value }) => value) : [required[0]];
+      return wanted.map((member) => runLabel(stepper.process, label, member, newFlow(scope)));
+    }
+    case "lose":
+      return [{ flow: lose(present(model.channels[stepper.channel]), transition.span, newFlow(scope)), values: [] }];
+  }
+}
+
+function runLabel(process: number, label: number, required: SymbolicValue | undefined, start: Flow): Run {
+  const { pc, parameter, labels } = present(start.spec.model.processes[process]);
+  const run = (flow: Flow, current: SymbolicValue, member?: SymbolicValue): Flow =>
+    runBlock(present(labels[label]).body, { ...under(flow, isAt(current, [label])), running: { pc, member } });
+  const all = present(start.state[pc]);
+  if (parameter === undefined) return { flow: run(start, all), values: [] };
+  const [member, flow] = pick(present(start.spec.membersOf(process)), start, required);
+  return {
+    flow: run(bind(flow, parameter, member), asKind(all, "function").at(member), member),
+    values: [{ value: member, type: parameter.type }],
+  };
+}
+
+/** True if a branch ends in these values. */
+export function leadsTo({ choices, guard, next }: Branches, values: readonly SymbolicValue[]): Term {
+  return guard !== false && forSomeChoice(choices, and(guard, equalLists(next.values, values)));
+}
+
+export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scope): Term {
+  const stepsIn = (outer: Scope): readonly SymbolicStep[] => {
+    // The step would get an equal function, which may have other keys.
+    if (expr.step.arguments.some((each) => each && hasFunction(each.type))) refuse("a function as this argument");
+    const required = expr.step.arguments.map((argument) => argument && evaluate(argument, outer));
+    return stepsFrom({ ...newScope(scope.spec, scope.state), ignoresFaults: true }, expr.step, required);
+  };
+  if (expr.kind === "taken") {
+    const next = present(scope.next);
+    const changes = not(equalLists(scope.state, next));
+    return and(changes, some(stepsIn(under(scope, changes)).map((step) => leadsTo(step, next))));
+  }
+  const steps = stepsIn(scope);
+  // This also counts the faults of branches after the first that ends, which the interpreter does not reach.
+  if (expr.strict)
+    for (const { faults, choices } of steps) report(faults, scope, (each) => forSomeChoice(choices, each));
+  return some(steps.map(({ choices, guard }) => forSomeChoice(choices, guard)));
+}

@@ -1,0 +1,244 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { ALL_INTS, type Bound, componentsOf, isUnboundedInt, type Type } from "../../engine/types.js";
+import { hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
+import { isEnumerable, sizeOf, valuesOf } from "../../typed/values/domain.js";
+import { itemTypes } from "../../typed/values/value.js";
+import type { Term, Variable } from "../terms/term.js";
+import { add, all, and, div, eq, implies, le, lt, max, min, mod, mul, nodeCount, sub } from "../terms/term.js";
+import { lift } from "./concrete.js";
+import { refuseTooLarge } from "./errors.js";
+import { functionOn, heldKeys, valueOrNone } from "./functions.js";
+import { arbitraryMembers } from "./layout.js";
+import { guardedCells, sequence, sequenceOf } from "./sequences.js";
+import {
+  everyElement,
+  filter,
+  image,
+  interval,
+  isSomeAnd,
+  lazySet,
+  MAX_LISTED_INTEGERS,
+  setOf,
+  unlistedSet,
+} from "./sets.js";
+import type { SymbolicFunction, SymbolicSet, SymbolicValue } from "./values.js";
+import { asKind, asOption, asTerm, isOption, isTerm, NONE, option, variant } from "./values.js";
+
+export type TypeOf<K extends Type["kind"]> = Extract<Type, { kind: K }>;
+
+export const operators = { "+": add, "-": sub, "*": mul, div, mod, min, max };
+
+/** A set or a function over a type with more values is an uninterpreted function. */
+const MAX_LISTED_VALUES = 2500;
+/** The expressions and terms that one call of the encoder may visit and make. It takes some seconds. */
+const MAX_WORK = 3_000_000;
+
+export function hasPartType(type: Type, isSought: (part: Type) => boolean): boolean {
+  return isSought(type) || componentsOf(type).some((part) => hasPartType(part, isSought));
+}
+
+export function hasFunction(type: Type): boolean {
+  return hasPartType(type, ({ kind }) => kind === "function");
+}
+
+/** True if the type has finitely many values, whatever the constants are. */
+export function isFiniteType(type: Type): boolean {
+  const isInfinite = (part: Type) => part === ALL_INTS || isUnboundedInt(part);
+  return !hasPartType(type, (part) => isInfinite(part) || (part.kind === "seq" && part.max === undefined));
+}
+
+function isUnboundedSequence(type: Type): boolean {
+  return type.kind === "seq" && (type.max === undefined || type.maxBound !== undefined);
+}
+
+export function needsRoom(type: Type): boolean {
+  return hasPartType(type, isUnboundedSequence);
+}
+
+/** The meaning of types, for some room and some symbolic constants. */
+export class Universe {
+  readonly #domains = new WeakMap<Type, SymbolicSet>();
+  readonly #domainsByText = new Map<string, SymbolicSet>();
+  #workLimit = nodeCount() + MAX_WORK;
+
+  constructor(
+    readonly room: number,
+    readonly constants: ReadonlyMap<string, Variable>,
+  ) {}
+
+  restartWork(): void {
+    this.#workLimit = nodeCount() + MAX_WORK;
+  }
+
+  countWork(amount = 1): void {
+    this.#workLimit -= amount;
+    if (nodeCount() > this.#workLimit) refuseTooLarge();
+  }
+
+  bound(bound: Bound): Term {
+    if (typeof bound === "number") return bound;
+    if (typeof bound === "string") return present(this.constants.get(bound));
+    return operators[bound.operator](this.bound(bound.left), this.bound(bound.right));
+  }
+
+  boundsOf(type: TypeOf<"int" | "range">): readonly [low: Term | undefined, high: Term | undefined] {
+    if (type.kind === "int" || type === ALL_INTS) return [undefined, undefined];
+    return [this.bound(type.lowBound ?? type.low), type.isOpen ? undefined : this.bound(type.highBound ?? type.high)];
+  }
+
+  cellsOf(type: TypeOf<"seq">): number {
+    return isUnboundedSequence(type) ? this.room : present(type.max);
+  }
+
+  /** Returns the values of a type. Equal types have the same set. Its members only cover sequences within the room. */
+  domainOf(type: Type): SymbolicSet {
+    return cached(this.#domains, type, () => {
+      const text = JSON.stringify(type, (_, part: unknown) => (part === ALL_INTS ? { kind: "int" } : part));
+      return cached(this.#domainsByText, text, () => this.#makeDomain(type));
+    });
+  }
+
+  #makeDomain(type: Type): SymbolicSet {
+    const has = (value: SymbolicValue): Term => this.fits(value, type);
+    const [low, high] = type.kind === "range" ? this.boundsOf(type) : [];
+    if (low !== undefined && high !== undefined) return interval(low, high);
+    const isWide = hasPartType(type, (part) => part.kind === "range" && sizeOf(part) > MAX_LISTED_INTEGERS);
+    if (isWide || hasSymbolicBound(type) || !isEnumerable(type) || sizeOf(type) > MAX_LISTED_VALUES)
+      return unlistedSet(() => arbitraryMembers(type, this).map((each) => ({ ...each, guard: has(each.value) })), has);
+    return lazySet(() => valuesOf(type).map((value) => ({ guard: true, value: lift(value, this) })), has);
+  }
+
+  /** True if `valueInType` finds the value in the type, with mathematical integers. */
+  fits(value: SymbolicValue, type: Type): Term {
+    if (type.kind === "option") {
+      const { isSome, content } = asOption(value);
+      return content === undefined || implies(isSome, this.fits(content, type.of));
+    }
+    if (isOption(value)) return isSomeAnd(value, (content) => this.fits(content, type));
+    const partsFit = (): Term => everyPart(value, type, (part, of) => this.fits(part, of));
+    switch (type.kind) {
+      case "int":
+      case "range": {
+        const [low, high] = this.boundsOf(type);
+        return and(low === undefined || le(low, asTerm(value)), high === undefined || le(asTerm(value), high));
+      }
+      case "symmetric":
+        return lt(asKind(value, "product").tag, this.bound(type.sizeBound ?? type.size));
+      case "seq": {
+        const most = type.maxBound ?? type.max;
+        return and(most === undefined || le(asKind(value, "sequence").length, this.bound(most)), partsFit());
+      }
+      case "function":
+        return this.#fitsFunction(asKind(value, "function"), type);
+      default:
+        return partsFit();
+    }
+  }
+
+  #fitsFunction(map: SymbolicFunction, type: TypeOf<"function">): Term {
+    const keys = this.domainOf(type.key);
+    const isPartial = type.value.kind === "option";
+    if (!isPartial && !isFiniteType(type.key)) return false;
+    if (map.keys === keys)
+      return everyElement(isPartial ? map.support : keys, (key) => this.fits(map.at(key), type.value));
+    return and(
+      everyElement(heldKeys(map), (key) => and(keys.has(key), this.fits(map.at(key), type.value))),
+      isPartial || everyElement(keys, (key) => asOption(valueOrNone(map, key)).isSome),
+    );
+  }
+
+  isWithinRoom(value: SymbolicValue, type: Type): Term {
+    if (!needsRoom(type)) return true;
+    const { isSome, content } = asOption(value);
+    if (content === undefined) return true;
+    const whole = type.kind === "option" ? type.of : type;
+    const isShort = !isUnboundedSequence(whole) || le(asKind(content, "sequence").length, this.room);
+    const areShort = everyPart(content, whole, (part, of) => this.isWithinRoom(part, of));
+    return implies(isSome, and(isShort, areShort));
+  }
+
+  /**
+   * Returns an equal value whose functions have the keys of the type, provided that the value fits.
+   *
+   * @param isWithinRoom true if cells beyond the room can be dropped
+   */
+  conform(value: SymbolicValue, type: Type, isWithinRoom = false): SymbolicValue {
+    const conform = (part: SymbolicValue, of: Type) => this.conform(part, of, isWithinRoom);
+    const { isSome, content } = asOption(value);
+    if (content === undefined) return this.blank(type);
+    if (type.kind === "option") return option(isSome, conform(content, type.of));
+    if (isTerm(content)) return content;
+    switch (type.kind) {
+      case "set": {
+        const [set, domain] = [asKind(content, "set"), this.domainOf(type.of)];
+        if (domain.isListed && !set.isListed) return filter(domain, set.has);
+        return hasFunction(type.of) ? image(set, (element) => conform(element, type.of)) : set;
+      }
+      case "seq": {
+        const { length, cells } = asKind(content, "sequence");
+        const kept = isWithinRoom || !isUnboundedSequence(type) ? cells.slice(0, this.cellsOf(type)) : cells;
+        const conformed = kept.map((cell) => conform(cell, type.of));
+        return sequence(length, conformed);
+      }
+      case "function": {
+        const [map, keys] = [asKind(content, "function"), this.domainOf(type.key)];
+        if (map.keys === keys) return functionOn(keys, (key) => conform(map.at(key), type.value), map.support);
+        const support = image(heldKeys(map), (key) => conform(key, type.key));
+        return functionOn(keys, (key) => conform(valueOrNone(map, key), type.value), support);
+      }
+      default: {
+        const product = asKind(content, "product");
+        const items = [...product.items].map(([tag, own]) => {
+          return [tag, itemTypes(type, tag).map((of, at) => conform(present(own[at]), of))] as const;
+        });
+        return { ...product, items: new Map(items) };
+      }
+    }
+  }
+
+  /** Returns some value of the right kind, as the result of an operation with a fault. */
+  blank(type: Type): SymbolicValue {
+    switch (type.kind) {
+      case "bool":
+        return false;
+      case "int":
+      case "range":
+        return 0;
+      case "option":
+        return NONE;
+      case "set":
+        return setOf([]);
+      case "seq":
+        return sequenceOf([]);
+      case "function":
+        return functionOn(setOf([]), () => NONE);
+      default: {
+        const items = itemTypes(type).map((of) => this.blank(of));
+        return variant(0, items);
+      }
+    }
+  }
+}
+
+/** Tests the values directly inside a value that is no option. */
+function everyPart(value: SymbolicValue, type: Type, test: (part: SymbolicValue, type: Type) => Term): Term {
+  if (isTerm(value)) return true;
+  switch (type.kind) {
+    case "set":
+      return everyElement(asKind(value, "set"), (element) => test(element, type.of));
+    case "seq":
+      return all(guardedCells(asKind(value, "sequence")).map((cell) => implies(cell.guard, test(cell.value, type.of))));
+    case "function": {
+      const map = asKind(value, "function");
+      return everyElement(map.support, (key) => and(test(key, type.key), test(map.at(key), type.value)));
+    }
+    default: {
+      const product = asKind(value, "product");
+      const cases = [...product.items].map(([tag, items]) =>
+        implies(eq(product.tag, tag), all(itemTypes(type, tag).map((of, at) => test(present(items[at]), of)))),
+      );
+      return all(cases);
+    }
+  }
+}
