@@ -102,7 +102,7 @@ export class Runner {
     const truth = withinWork(MAX_WORK, () => {
       if (predicate === undefined) return this.#refines(claim, before, state);
       if (kind !== "step invariant") return this.#interpreter.evaluate(predicate, state);
-      return before === undefined || before.equals(state) || this.#interpreter.evaluate(predicate, before, state);
+      return before === undefined || this.#interpreter.evaluate(predicate, before, state);
     });
     return typeof truth === "object" && isLimitOfEngine(truth) ? undefined : truth;
   }
