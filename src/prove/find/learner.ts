@@ -7,8 +7,10 @@ import { hasBit, type View, ViewTable } from "./view-table.js";
 export type Views = readonly (readonly View[])[];
 
 /** Cheap lemmas are tried for all views before expensive ones for any. An atom costs about 1. */
-const COST_LIMITS = [2.6, 4.2, 7];
+const COST_LIMITS = [2.6, 4.2, 6.5];
 const BINDER_COST = 0.2;
+/** A lemma about labels is easier to read, and less often a coincidence, than one that infers them from numbers. */
+const GROUP_FACTOR = 0.6;
 /** The views of one state and scope that are tried. */
 const MAX_VIEWS = 48;
 
@@ -66,7 +68,7 @@ export class Learner {
   #costsIn(scope: number, view: View): number[] {
     const isBanned = (atom: number): boolean => this.#bannedAtoms.size > 0 && this.#bannedAtoms.has(`${scope} ${atom}`);
     return (this.scopes[scope] as Scope).atoms.map(({ group, cost }, atom) =>
-      (group !== undefined && !hasBit(view, atom)) || isBanned(atom) ? Infinity : cost,
+      (group !== undefined && !hasBit(view, atom)) || isBanned(atom) ? Infinity : cost * (group ? GROUP_FACTOR : 1),
     );
   }
 }

@@ -48,7 +48,7 @@ function formatLiteral(literal: Literal, atoms: readonly Atom[]): string {
   const others = atoms.filter((atom) => atom.group?.subject === group.subject && !listed.includes(atom));
   const [allowed, excluded] = literal.is ? [listed, others] : [others, listed];
   if (allowed.length === 0 || excluded.length === 0) return `${allowed.length > 0}`;
-  const isPositive = allowed.length <= excluded.length + 1;
+  const isPositive = allowed.length <= 2 * excluded.length;
   const members = isPositive ? allowed : excluded;
   if (members.length === 1) return (members[0] as Atom)[isPositive ? "text" : "negated"];
   const set = `{${members.map((atom) => atom.group?.member).join(", ")}}`;
