@@ -12,7 +12,7 @@ import { sanitize } from "../../report/printable-text.js";
 import type { TraceDisplay } from "../../report/trace.js";
 import { loadModel, printDiagnostics } from "../compile-file.js";
 import { type ExitStatus, status } from "../exit-status.js";
-import { ThrottledLine } from "../progress.js";
+import { showPhase, ThrottledLine } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
 import { styleFor, writeError, writeOut } from "../terminal.js";
 
@@ -57,6 +57,7 @@ async function proveOrRefuse(model: Model, command: ProveCommand): Promise<Proof
   const { claim: claims, every, constants, time: seconds } = command;
   const interrupt = new Interrupt();
   const line = command.progress || process.stderr.isTTY ? new ThrottledLine() : undefined;
+  if (line !== undefined) showPhase("preparing the proof");
   let shown = "";
   // Every change is shown, because the next one may be a minute away.
   const onProgress = ({ activity }: ProofProgress): void => {
