@@ -3,7 +3,7 @@ import type { Initialisation, Type } from "../../typed/ir/ir.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import { collect, tabulate } from "./comprehensions.js";
-import { locate } from "./errors.js";
+import { locate, refuse } from "./errors.js";
 import { checked, evaluate, evaluateSet, valuesOfType } from "./expressions.js";
 import { functionOn } from "./functions.js";
 import { functionLayout } from "./layout.js";
@@ -14,7 +14,7 @@ import type { Spec } from "./spec.js";
 import { type Flow, pick, runBlock, store } from "./statements.js";
 import { branchesOf, newFlow } from "./steps.js";
 import type { Branches } from "./system.js";
-import { asKind, isConstant, type SymbolicSet, type SymbolicValue, variant } from "./values.js";
+import { asKind, isConstant, NONE, type SymbolicSet, type SymbolicValue, variant } from "./values.js";
 
 /** Encodes the initial states. If only `wanted` is of interest, it takes the place of choices where it can. */
 export function initialBranches(spec: Spec, wanted: readonly SymbolicValue[] = []): Branches {
@@ -34,7 +34,10 @@ export function initialBranches(spec: Spec, wanted: readonly SymbolicValue[] = [
 function firstValue(slot: number, spec: Spec): SymbolicValue {
   const { role } = present(spec.model.variables[slot]);
   const type = present(spec.types[slot]);
-  if (role.kind !== "pc" && role.kind !== "channel") return spec.universe.blank(type);
+  if (role.kind !== "pc" && role.kind !== "channel") {
+    if (!spec.model.initialisations.some((each) => each.slot === slot)) refuse("a variable without an initial value");
+    return NONE;
+  }
   const value = role.kind === "pc" ? variant(0) : sequenceOf([]);
   if (type.kind !== "function") return value;
   return functionOn(spec.ownersOf(slot) ?? valuesOfType(type.key, newScope(spec)), () => value);

@@ -212,7 +212,7 @@ export function functionLayout(domain: SymbolicSet, type: TypeOf<"function">, pl
   };
 }
 
-/** Two values of the type within the room have equal arguments exactly if they are equal. Absent parts are 0 or false. */
+/** Values of the type within the room are equal exactly if their arguments are. Absent parts are 0 or false. */
 function argumentsOf(value: SymbolicValue, type: Type, universe: Universe, isPresent: Term = true): Term[] {
   const { isSome, content = universe.blank(type) } = asOption(value);
   const ofPart = (part: SymbolicValue | undefined, of: Type, guard: Term = true): Term[] =>

@@ -10,8 +10,8 @@ import { everyElement, hasConstantElements, orderedElements } from "./sets.js";
 import type { SymbolicSet, SymbolicValue } from "./values.js";
 
 /**
- * Nests one loop for each pattern of the binders. `open` evaluates a set, once for all its patterns. `loop` calls `body`
- * for its elements, and `leaf` receives the elements of all loops.
+ * Nests one loop for each pattern of the binders. `open` evaluates a set, once for all its patterns. `loop` calls
+ * `body` for its elements, and `leaf` receives the elements of all loops.
  */
 export function nestLoops<Elements, S extends Scope, R>(
   binders: readonly Binder[],

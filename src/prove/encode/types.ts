@@ -9,7 +9,7 @@ import { add, all, and, div, eq, implies, le, lt, max, min, mod, mul, nodeCount,
 import { lift } from "./concrete.js";
 import { refuseTooLarge } from "./errors.js";
 import { functionOn, heldKeys, valueOrNone } from "./functions.js";
-import { arbitraryMembers } from "./layout.js";
+import { arbitraryMembers, requireBoundedKeys } from "./layout.js";
 import { guardedCells, sequence, sequenceOf } from "./sequences.js";
 import {
   everyElement,
@@ -138,6 +138,7 @@ export class Universe {
 
   #fitsFunction(map: SymbolicFunction, type: TypeOf<"function">): Term {
     const keys = this.domainOf(type.key);
+    requireBoundedKeys(type);
     const isPartial = type.value.kind === "option";
     if (!isPartial && !isFiniteType(type.key)) return false;
     if (map.keys === keys)
