@@ -76,17 +76,23 @@ function findHittingSet(view: View, differences: readonly Difference[], costs: r
   return best;
 }
 
-/** Replaces each member of a group, such as a label, by all the members for which no sample satisfies the cube. */
+/**
+ * Replaces each member of a group, such as a label, by all the members for which no sample satisfies the cube. It
+ * leaves out those that a shorter lemma excludes, because they only distract the reader.
+ */
 export function widen(cube: Cube, table: ViewTable, atoms: readonly Atom[]): Cube {
+  const excludes = (literals: Cube, atom: number): boolean =>
+    table.select([...literals, { atoms: [atom], is: true }], 1).length === 0;
   const widened = [...cube];
   for (const [index, literal] of cube.entries()) {
     const subject = atoms[literal.atoms[0] as number]?.group?.subject;
-    if (subject === undefined || !literal.is) continue;
+    if (subject === undefined) continue;
     const others = widened.filter((other) => other !== literal);
-    const isExcluded = (atom: number): boolean =>
-      table.select([...others, { atoms: [atom], is: true }], 1).length === 0;
-    const members = [...atoms.keys()].filter((atom) => atoms[atom]?.group?.subject === subject);
-    widened[index] = { atoms: members.filter(isExcluded), is: true };
+    const isVacuous = (atom: number): boolean => others.length > 1 && others.some((other) => excludes([other], atom));
+    const belongs = (atom: number): boolean =>
+      literal.atoms.includes(atom) ||
+      (atoms[atom]?.group?.subject === subject && excludes(others, atom) && !isVacuous(atom));
+    widened[index] = { atoms: [...atoms.keys()].filter(belongs), is: true };
   }
   return widened;
 }
