@@ -76,7 +76,7 @@ export function tryProof(state: ProofState, basis: Basis, claims: readonly numbe
     if (failure.kind === "broken" && failure.size !== undefined) state.suspectSizes.add(failure.size);
   if (goalsOf(required).some((goal) => failures.has(goal))) return attempt;
   if (state.proof?.checker === basis.checker && attempt.claims.length === required.length) return attempt;
-  const verdict = basis.checker.conclude(attempt, { ...effort, deadline: state.deadline });
+  const verdict = basis.checker.conclude(attempt, { deadline: state.deadline, querySeconds: Number.POSITIVE_INFINITY });
   state.doubt = verdict.reason;
   if (verdict.status !== "proved") return attempt;
   state.proof = { ...basis, ...attempt };
