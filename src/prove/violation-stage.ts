@@ -14,7 +14,7 @@ export class ViolationStage {
   constructor(private readonly state: ProofState) {}
 
   briefly(deadline: Deadline): Promise<void> {
-    return this.#search(this.state.sizes?.least.slice(0, 2) ?? [undefined], false, deadline);
+    return this.#search([this.state.sizes?.confirming[0]], false, deadline);
   }
 
   /** Tries each size once that a counterexample to induction has named. */

@@ -90,7 +90,7 @@ function replay(
   const successor = goal === "errors" ? undefined : expected();
   const isBreaking = (next: State): boolean => {
     if (system.invariants > 0) return system.invariant(0, next) !== true;
-    if (system.stepInvariants > 0) return !next.equals(state) && system.stepInvariant(0, state, next) !== true;
+    if (system.stepInvariants > 0) return system.stepInvariant(0, state, next) !== true;
     return successor?.equals(next) ?? false;
   };
   const ends: { branch: number; next?: State; fault?: Fault }[] = [];

@@ -29,13 +29,12 @@ export function grantProved(
   const { solver, obligations } = induction;
   const { system } = obligations;
   const withheld = (reason: string): ProofVerdict => ({ status: "undecided", reason });
-  if (!induction.isDischarged(claims)) return withheld("an obligation is open");
+  const gap = gapIn(induction, claims, deadline);
+  if (gap !== undefined) return withheld(gap);
   if (system.constants.size > 0 && sizes.length === 0) return withheld("no fixed size confirms the proof");
-  const start = whyNoStart(induction, deadline);
-  if (start !== undefined) return withheld(start);
   for (const fixed of sizes) {
-    const { reason } = grantProved(fixed.induction, claims, [], deadline);
-    const doubt = reason ?? findDifference(system, claims, { solver, model: fixed.model });
+    const doubt =
+      gapIn(fixed.induction, claims, deadline) ?? findDifference(system, claims, { solver, model: fixed.model });
     if (doubt !== undefined) return withheld(`for ${[...system.constants.keys()]} = ${fixed.size}, ${doubt}`);
   }
   const difference =
@@ -45,8 +44,10 @@ export function grantProved(
   return difference === undefined ? { status: "proved" } : withheld(difference);
 }
 
-/** Rules out an empty proof. With a symbolic constant, the fixed sizes show that there are initial states. */
-function whyNoStart({ obligations, solver }: Induction, deadline: Deadline): string | undefined {
+/** Returns why a proof is incomplete or empty. With a symbolic constant, the fixed sizes show an initial state. */
+function gapIn(induction: Induction, claims: readonly number[], deadline: Deadline): string | undefined {
+  if (!induction.isDischarged(claims)) return "an obligation is open";
+  const { obligations, solver } = induction;
   const { system, assumptions, initial } = obligations;
   const formulas = [assumptions, system.constants.size > 0 || initial.guard];
   const answer = withSession(solver, (session) => session.check(formulas, deadline.limits));
