@@ -35,6 +35,12 @@ it.each(["bakery", "dijkstra", "proofs/clocks"])("encodes %s for every N as it r
   expect(agreements).toBeGreaterThan(20);
 });
 
+it("compares steps also if the interpreter finds no initial state soon", () => {
+  const text = "spec S\nvar x: 0..99999 = any\ninit { when 3 * x == 150000 }\naction Halve { x := x div 2 }";
+  const wrong = encode(new Problem({ text: text.replace("div 2", "div 3") }).model, {});
+  expect(findDifference(wrong, [], { solver, model: new Problem({ text }).model })).toContain("Halve");
+});
+
 describe("a planted bug of the encoder", () => {
   // No reachable state has a full mailbox, a negative `x`, or the greatest level.
   const text = `spec S

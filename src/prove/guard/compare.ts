@@ -4,12 +4,14 @@ import { briefText } from "../../engine/datum-text.js";
 import { Random } from "../../search/walk/random-walk.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
+import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import type { Model } from "../../typed/ir/ir.js";
 import { toDatum } from "../../typed/values/datum.js";
 import { asInteger } from "../../typed/values/value.js";
 import type { Branches, FreshState, SymbolicStep, System, Unknown } from "../encode/system.js";
 import { numbersIn, thresholdsOf, withNeighbours } from "../refute/large-numbers.js";
 import { type End, type Expansion, Runner, statesOf } from "../refute/runner.js";
+import { decodeStates } from "../refute/unroll.js";
 import { type Solver, withSession } from "../solver/session.js";
 import { all, and, eq, type Scalar, some, type Term, type Variable } from "../terms/term.js";
 import { Evaluator } from "./evaluator.js";
@@ -35,10 +37,10 @@ export interface Comparison {
   readonly agreements: number;
 }
 
-const [MIN_STATES, MAX_STATES] = [6, 120];
+const [MIN_STATES, MAX_STATES] = [6, 80];
 /** In evaluated nodes: for the whole comparison, and for one step or claim in one state. */
-const [MAX_WORK, MAX_PART_WORK] = [600_000, 40_000];
-const MAX_BRANCHES = 600;
+const [MAX_WORK, MAX_PART_WORK] = [600_000, 60_000];
+const [FEW_BRANCHES, MAX_BRANCHES] = [20, 300];
 const MAX_QUERIES = 6;
 const QUERY_LIMITS = { resources: 300_000, milliseconds: 1000, confirm: false };
 
@@ -122,13 +124,13 @@ class Comparer {
     }
   }
 
-  #expand(from: State | undefined): Expansion {
-    const whole = this.#whole.expand(from, undefined, MAX_BRANCHES);
+  /** Lists the branches of an actor, by its index. If they are too many, it lists a few, with the ends of ranges. */
+  #expand(from: State | undefined, actor = 0): Expansion {
+    const whole = this.#whole.expand(from, this.#whole.actors[actor], MAX_BRANCHES);
     this.#work += 20 * (whole.isComplete ? whole.ends.length : MAX_BRANCHES);
     if (whole.isComplete) return whole;
-    const actors = from === undefined ? [undefined] : this.#narrowed.actors;
-    const ends = actors.flatMap((actor) => this.#narrowed.expand(from, actor, MAX_BRANCHES).ends.slice(0, 20));
-    return { ends, isComplete: false };
+    const { ends } = this.#narrowed.expand(from, this.#narrowed.actors[actor]);
+    return { ends: ends.slice(0, FEW_BRANCHES), isComplete: false };
   }
 
   #compareInitialStates(): readonly State[] {
@@ -136,21 +138,34 @@ class Comparer {
     const sample = present(this.#sample([], statesOf(expansion)));
     this.#compareTruth("the assumptions", this.system.assumptions, true, sample);
     this.#compareBranches("the initialisation", [this.system.initial()], expansion, sample);
-    return statesOf(expansion);
+    // Without a state to start from, no step would be compared.
+    const isLost = expansion.ends.length === 0 && !expansion.isComplete;
+    return isLost ? this.#solveInitialState() : statesOf(expansion);
+  }
+
+  #solveInitialState(): readonly State[] {
+    const { guard, next } = this.system.initial();
+    const facts = [guard, ...this.#constants.map(([variable, value]) => eq(variable, value))];
+    const answer = withSession(this.solver, (session) => session.check(facts), { milliseconds: 10_000 });
+    const states = answer.kind === "sat" ? decodeStates(this.system, [next], answer.solution, this.#thresholds) : [];
+    if (!states?.length) throw new Difference("no state was found in which to compare the encoding");
+    return states;
   }
 
   /** Returns the successors. */
   #compareIn(state: State): readonly State[] {
-    const expansion = this.#expand(state);
-    const successors = statesOf(expansion);
+    const expansions = this.#whole.actors.map(({ stepper }, actor) => ({ stepper, ...this.#expand(state, actor) }));
+    const successors = expansions.flatMap(statesOf);
     const sample = this.#sample([state], successors);
     if (sample === undefined) return [];
     this.states += 1;
     this.#compareTruth("the types", this.#fresh[0].wellFormed, true, sample);
-    this.#whole.engine.system.transitions.forEach(({ name }, index) => {
+    transitionSources(this.#whole.model).forEach(({ stepper, transition: { name } }, index) => {
       const isOwn = ({ transition }: End | SymbolicStep): boolean => transition === index;
-      const own = { ...expansion, ends: expansion.ends.filter(isOwn) };
-      this.#compareBranches(name, this.#steps.filter(isOwn), own, sample);
+      const parts = expansions.filter((part) => part.stepper === stepper);
+      const ends = parts.flatMap((part) => part.ends.filter(isOwn));
+      const isComplete = parts.every((part) => part.isComplete);
+      this.#compareBranches(name, this.#steps.filter(isOwn), { ends, isComplete }, sample);
     });
     for (const claim of this.claims) this.#compareClaim(claim, sample, successors);
     return successors;

@@ -57,7 +57,7 @@ export class Evaluator {
 
   /** The work includes an estimate for the caller, which may have built the term for this call. */
   readonly evaluate = (term: Term): Scalar => {
-    this.#spend(4);
+    this.#spend(12);
     return present(this.#value(term));
   };
 

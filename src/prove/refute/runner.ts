@@ -20,6 +20,7 @@ const MAX_BRANCHES = 2000;
 
 /** An action, a lossy channel, or one member of a process. */
 export interface Actor {
+  readonly stepper: Stepper;
   /** The model without the other sources of steps. */
   readonly model: Model;
   readonly member: Value | undefined;
@@ -47,7 +48,7 @@ export function statesOf({ ends }: Expansion): State[] {
   return ends.map(({ result }) => result).filter((result) => result instanceof State);
 }
 
-/** Runs a model in the interpreter with bounded work, as a proof reads it: without constraints or a limit of 32 bits. */
+/** Runs a model in the interpreter with bounded work, as a proof reads it: with wide ints and no constraints. */
 export class Runner {
   readonly model: Model;
   readonly engine: InterpretedEngine;
@@ -67,7 +68,7 @@ export class Runner {
     const model = { ...this.model, steppers: [stepper] };
     const firstTransition = transitionSources(this.model).findIndex((source) => source.stepper === stepper);
     const members = stepper.kind === "process" ? this.#interpreter.program.members[stepper.process] : [undefined];
-    return present(members).map((member) => ({ model, member, firstTransition }));
+    return present(members).map((member) => ({ stepper, model, member, firstTransition }));
   }
 
   /** Lists the branches out of a state, or without one the initial states. Blocked ones count towards `limit`. */

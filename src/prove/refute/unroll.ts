@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
 import type { Deadline } from "../deadline.js";
-import type { Branches, FreshState, System, Unknown } from "../encode/system.js";
+import type { Branches, FreshState, SymbolicState, System, Unknown } from "../encode/system.js";
 import type { Session, Solution } from "../solver/session.js";
 import { and, not, type Scalar, some, type Term } from "../terms/term.js";
 import { numbersIn } from "./large-numbers.js";
@@ -74,19 +74,25 @@ export class Unrolling {
       solution.value(some([guard, ...faults.map(({ condition }) => condition)]));
     const choices = this.#levels.flat().flatMap((branches) => (isTaken(branches) ? branches.choices : []));
     const integers = distinct([...choices, ...this.#states.flatMap(({ unknowns }) => unknowns.flat())]);
-    const states = this.#decode(solution, integers);
+    const states = decodeStates(this.system, this.#states, solution, integers);
     if (states === undefined) return false;
     const runner = new Runner(this.goals.model, [...distinct(choices), ...numbersIn(states)]);
     return [...this.goals.open, "errors" as const].filter((goal) => this.goals.offer(goal, states, runner)).length > 0;
   }
+}
 
-  #decode(solution: Solution, integers: readonly number[]): State[] | undefined {
-    const valuation = { evaluate: (term: Term) => solution.value(term), integers };
-    try {
-      return this.#states.map((state) => new State(this.system.decodeState(state, valuation)));
-    } catch (error) {
-      if (error instanceof RangeError) return undefined;
-      throw error;
-    }
+/** Returns undefined if a value is too large for the interpreter. */
+export function decodeStates(
+  system: System,
+  states: readonly SymbolicState[],
+  solution: Solution,
+  integers: readonly number[],
+): State[] | undefined {
+  const valuation = { evaluate: (term: Term) => solution.value(term), integers };
+  try {
+    return states.map((state) => new State(system.decodeState(state, valuation)));
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
   }
 }
