@@ -53,7 +53,7 @@ const MAX_COMPILATIONS = 8;
 const PADDING = ["0", "0"];
 
 export class TermReader {
-  /** The number of terms evaluated so far. */
+  /** The number of terms evaluated so far. A long one counts as several. */
   work = 0;
   readonly #families = new Map<string, Family>();
   readonly #plans: readonly Plan[];
