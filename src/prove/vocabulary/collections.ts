@@ -9,6 +9,7 @@ import {
   combinations,
   conditionOf,
   INT,
+  isInfinite,
   isNumber,
   isScalar,
   isWithin,
@@ -51,7 +52,18 @@ function overlapsOf(one: Term, other: Term): Term[] {
 
 function membership(element: string, collection: Term, parts: readonly Term[]): Term {
   const set = collection.type.kind === "set" ? collection.text : `range(${collection.text})`;
-  return conditionOf(`${element} in ${set}`, `${element} not in ${set}`, [collection, ...parts], 0.05);
+  return conditionOf(
+    `${element} in ${set}`,
+    `${element} not in ${set}`,
+    [collection, ...parts],
+    0.05 + surchargeOf(collection, parts),
+  );
+}
+
+/** A message whose fields come from several sources is often a coincidence. In an infinite set it slows the solver. */
+function surchargeOf({ type }: Term, fields: readonly Term[]): number {
+  const isCopy = fields.every(({ text, binders }) => !/[[(]/.test(text) && `${binders}` === `${fields[0]?.binders}`);
+  return type.kind === "set" && isInfinite(type.of) && !isCopy ? 1.5 : 0;
 }
 
 function countOf(pattern: string, collection: Term, parts: readonly Term[], cost: number): Term {
@@ -89,7 +101,10 @@ function messagesIn(collection: Term, values: readonly Term[], survey: Survey): 
         return [membership(write(parts.map(({ text }) => text)), collection, parts), ...counts];
       const text = `(exists ${pattern} in ${collection.text}: true)`;
       const cost = parts.every(({ index }) => index !== undefined) ? 0.04 : 0.2 + 0.05 * parts.length;
-      return [conditionOf(text, `not ${text}`, [collection, ...parts], cost), ...counts];
+      return [
+        conditionOf(text, `not ${text}`, [collection, ...parts], cost + (isInfinite(type) && kind === "set" ? 1.5 : 0)),
+        ...counts,
+      ];
     });
     return cheapest(terms, MAX_PATTERNS);
   });
@@ -103,7 +118,7 @@ export function totalsOf(scope: readonly Bound[], terms: readonly Term[], first:
   if (names.some(({ index }) => !index) && scope.at(-1)?.needs.length !== scope.length - 1) return [];
   if (scope.slice(0, -1).some(({ terms }) => !terms[0]?.index)) return [];
   const own = terms
-    .filter(({ text }) => !isMirrored(text, names) && !isLookUp(text, scope.at(-1)))
+    .filter(({ text, role }) => role !== "cell" && !isMirrored(text, names) && !isLookUp(text, scope.at(-1)))
     .filter(
       ({ text, cost }) =>
         cost === 0 &&

@@ -14,7 +14,7 @@ export function constantTerm(text: string): Term {
 
 /** Returns the remainders that the spec takes of such numbers, and the counters plus a distance in a ring. */
 export function arithmeticTerms(places: readonly Term[]): Term[] {
-  const numbers = places.filter((term) => isNumber(term) && term.cost === 0);
+  const numbers = places.filter((term) => isNumber(term) && term.cost === 0 && term.role !== "cell");
   const counters = numbers.filter(isCounter);
   const remainders = counters.flatMap((term) => {
     const moduli = term.sort.constants.has("2") ? ["2", ...term.sort.moduli] : [...term.sort.moduli];
@@ -50,12 +50,15 @@ export function isQuantity(term: Term, survey: Survey): boolean {
 /** Returns the atoms that follow from the types and sorts of the terms. */
 export function comparisonsOf(all: readonly Term[], survey: Survey): Atom[] {
   const terms = all.filter(({ role }) => role !== "total" && role !== "constant");
-  const quantities = terms.filter((term) => isQuantity(term, survey) && term.cost === 0);
+  const quantities = terms.filter((term) => isQuantity(term, survey) && term.cost === 0 && term.role !== "cell");
   const few =
     quantities.length <= FEW_NUMBERS ? quantities : quantities.filter((term) => term.index || !isCounter(term));
   const pairs = pairsOf(terms.filter(({ type }) => type.kind !== "bool")).flatMap(([one, other]) => {
     const cost = 1.1 + one.cost + other.cost;
+    if (one.role === "cell" && other.role === "cell" && one.cost + other.cost > 0) return [];
     if ([one, other].every(({ role, type }) => role === "derived" && type.kind === "int")) return [];
+    if (one.sort.is(other.sort) && survey.isNominal(one.sort))
+      return compare(one, other, cost).filter(({ test }) => test.relation === "==");
     if (one.sort.is(other.sort)) return cost < 1.8 ? compare(one, other, cost) : [];
     return few.length <= FEW_NUMBERS && few.includes(one) && few.includes(other) ? compare(one, other, cost + 0.4) : [];
   });
@@ -77,8 +80,10 @@ function compare(one: Term, other: Term, cost: number): Atom[] {
   const areDistinct = one.index !== undefined && one.index === other.index;
   if (!isNumber(one) || !isNumber(other))
     return !areDistinct && one.type.kind !== "function" && typeName(one.type) === typeName(other.type) ? [equal] : [];
-  const greater = linearAtom(difference(one, other), 0, ">", cost);
-  return areDistinct ? [greater] : [greater, linearAtom(difference(other, one), 0, ">", cost), equal];
+  // The order of the cells in a ring gives many true lemmas, which are hard to prove and rarely needed.
+  const ofOrder = one.role === "cell" || other.role === "cell" ? cost + 1.5 : cost;
+  const greater = linearAtom(difference(one, other), 0, ">", ofOrder);
+  return areDistinct ? [greater] : [greater, linearAtom(difference(other, one), 0, ">", ofOrder), equal];
 }
 
 /** Compares a number with the constants that it meets in the spec. */

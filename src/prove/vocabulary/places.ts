@@ -11,6 +11,7 @@ import {
   distinct,
   guarded,
   INT,
+  isInfinite,
   isNumber,
   isScalar,
   isWithin,
@@ -70,7 +71,8 @@ class Places {
     }
     if (type.kind === "set" || type.kind === "seq") {
       const size = termOf(`${type.kind === "set" ? "size" : "len"}(${text})`, NATURAL, sort.key, [term]);
-      const sizes: Term[] = type.kind === "set" && this.#survey.isGeneral ? [] : [{ ...size, role: "count" }];
+      const isUnbounded = type.kind === "set" && (this.#survey.isGeneral || isInfinite(type.of));
+      const sizes: Term[] = isUnbounded ? [] : [{ ...size, role: "count" }];
       return [term, ...sizes, ...this.#elementsOf(term).flatMap((each) => this.partsOf(each))];
     }
     return [term, ...this.#childrenOf(term).flatMap((each) => this.partsOf(each))];
@@ -110,11 +112,14 @@ class Places {
   #childrenOf(term: Term): Term[] {
     const { text, type, sort } = term;
     switch (type.kind) {
-      case "function":
-        return [...this.#keysOf(type.key, sort.key), ...this.#rotatedKeys(type.key, sort.key)].map((key) => ({
+      case "function": {
+        const rotated = this.#rotatedKeys(type.key, sort.key);
+        const isRing = this.#survey.hasCursor(sort.key) && isNumber({ type: type.value });
+        return [...this.#keysOf(type.key, sort.key), ...rotated].map((key) => ({
           ...termOf(`${text}[${key.text}]`, type.value, sort.element, [term, key]),
-          role: term.role,
+          role: isRing ? "cell" : term.role,
         }));
+      }
       case "record":
         return type.fields.map((field, at) => termOf(`${text}.${field.name}`, field.type, sort.field(at), [term]));
       case "tuple":

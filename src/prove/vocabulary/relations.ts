@@ -47,9 +47,10 @@ export class Relations {
 
   /** Returns inequalities, and the equations of single cases. */
   others(): Atom[] {
-    const plain = this.#numbers.filter(({ cost }) => cost <= 0.1);
+    const plain = this.#numbers.filter(({ cost, role }) => cost <= 0.1 && role !== "cell");
+    const cells = this.#numbers.filter(({ role, binders }) => role === "cell" && binders.length === 0);
     const equations = this.#cases
-      .flatMap((rows) => this.#equationsIn(rows, plain, 1.2))
+      .flatMap((rows) => this.#equationsIn(rows, [...plain, ...cells], 1.2))
       .filter(({ test: { sum, constant } }) => sum.length > (constant === 0 ? 2 : 1) && sum.length <= 5);
     const compared = plain.filter((term) => this.#varies(term)).slice(0, MAX_COMPARED);
     const bounds = pairsOf(compared).flatMap(([one, other]) => [
@@ -58,6 +59,30 @@ export class Relations {
       ...this.#sumBounds(one, other, compared),
     ]);
     return [...equations, ...bounds];
+  }
+
+  /** Returns equations for the filled cells of a ring: `p < count => ring[(head + p) mod K] == first + p`. */
+  windows(): { text: string; cost: number }[] {
+    const distance = this.#numbers.find(({ index }) => index !== undefined);
+    const cells = this.#numbers.filter(({ role, cost, binders }) => role === "cell" && cost > 0 && binders.length > 0);
+    if (distance?.type.kind !== "range" || cells.length === 0) return [];
+    const { low, high } = distance.type;
+    const counters = this.#numbers.filter(({ cost, binders }) => cost === 0 && binders.length === 0);
+    const lengths = [
+      ...counters.map((count) => difference(count)),
+      ...pairsOf(counters).flatMap(([one, other]) => [difference(one, other), difference(other, one)]),
+    ].filter((length) => this.#greatest(length, this.#rows) <= high - low + 1);
+    const all = lengths.map((length) => {
+      const guard = linearAtom([...length, [-1, distance]], low, ">", 0);
+      const test = rowTestOf(guard.test, [...this.#terms]);
+      const rows = this.#rows.filter((row) => isTrueIn(test, row));
+      const [equation] = cells
+        .flatMap((cell) => this.#equationsIn(rows, [distance, ...counters, cell], 0))
+        .filter(({ test: { sum } }) => cells.some((cell) => cell === sum[0]?.[1]));
+      return { size: equation ? rows.length : 0, text: `${guard.text} => ${equation?.text}`, cost: 1 };
+    });
+    const widest = Math.max(MIN_CASE_ROWS, ...all.map(({ size }) => size));
+    return all.filter(({ size }) => size === widest).slice(0, 1);
   }
 
   #varies(term: Term): boolean {
@@ -150,7 +175,7 @@ export class Relations {
     return this.#greatest(both, this.#rows, 1) === 1 ? [linearAtom(both, -1, ">", cost), ...bounds] : bounds;
   }
 
-  /** Returns the true equations `(x + y) mod K == z mod K` and `x mod K == z mod K`. */
+  /** Returns a true equation `z mod K == x mod K` for each z, or else `z mod K == (x + y) mod K`. */
   #congruences(): Atom[] {
     const numbers = this.#numbers.filter(({ cost, index }) => cost === 0 && !index).slice(0, MAX_COMPARED);
     const sums = [...numbers.map((term) => [term]), ...pairsOf(numbers)];
@@ -161,12 +186,13 @@ export class Relations {
     return this.#constants.flatMap((modulus) =>
       numbers
         .filter(({ sort }) => sort.moduli.has(modulus.text))
-        .flatMap((result) =>
-          sums
-            .filter((sum) => !sum.includes(result) && !holds(linearAtom(difference(result, ...sum), 0, "==", 0)))
-            .flatMap((sum) => [0, 1].map((offset) => congruence(result, sum, offset, modulus))),
-        )
-        .filter(holds),
+        .flatMap(
+          (result) =>
+            sums
+              .filter((sum) => !sum.includes(result) && !holds(linearAtom(difference(result, ...sum), 0, "==", 0)))
+              .flatMap((sum) => [0, 1].map((offset) => congruence(result, sum, offset, modulus)))
+              .find(holds) ?? [],
+        ),
     );
   }
 }

@@ -23,6 +23,7 @@ export class Survey {
   /** True if the lemmas have to hold for every value of some constants. */
   readonly isGeneral: boolean;
   readonly indices: Index[] = [];
+  readonly #ordered: ReadonlySet<Sort>;
   readonly #declared: ReadonlySet<string>;
 
   constructor(model: Model, isGeneral: boolean) {
@@ -38,6 +39,7 @@ export class Survey {
       if (isByMember && type.kind === "function") this.#addKeysIn(type.value, sort.element);
       else this.#addKeysIn(type, sort);
     }
+    this.#ordered = orderedSorts(this.flow);
   }
 
   /** Returns the text of an expression on one line. */
@@ -55,6 +57,18 @@ export class Survey {
 
   isIndex(sort: Sort): boolean {
     return this.indices.some((index) => index.sort.is(sort));
+  }
+
+  /** True if a variable counts around a ring with these keys. */
+  hasCursor({ moduli }: Sort): boolean {
+    return this.model.variables.some((_, slot) =>
+      [...moduli].some((each) => this.flow.variable(slot).moduli.has(each)),
+    );
+  }
+
+  /** True for an index whose order the spec never uses. */
+  isNominal(sort: Sort): boolean {
+    return this.isIndex(sort) && !this.#ordered.has(sort.root);
   }
 
   /** Returns the set of all values of a type. */
@@ -114,6 +128,16 @@ export class Survey {
       () => false,
     );
   }
+}
+
+function orderedSorts(flow: Flow): ReadonlySet<Sort> {
+  const sorts = [...flow.expressions].flatMap(([expr, sort]) => {
+    if (expr.kind === "compare") return [flow.of(expr.left)];
+    const isExtreme = expr.kind === "builtin" && ["min", "max", "least", "greatest"].includes(expr.name);
+    return isExtreme || expr.kind === "arithmetic" ? [sort] : [];
+  });
+  // Tuples are compared item by item.
+  return new Set(sorts.flatMap((sort) => [sort, ...[0, 1, 2].map((at) => sort.field(at))]).map(({ root }) => root));
 }
 
 function declaredNames({ tree, variables, processes, aliases = [] }: Model): ReadonlySet<string> {

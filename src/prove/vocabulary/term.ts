@@ -1,4 +1,4 @@
-import type { Type } from "../../typed/ir/ir.js";
+import { componentsOf, isUnboundedInt, type Type } from "../../engine/types.js";
 import { type Atom, type Binder, composed, type Reading } from "./atom.js";
 import { Sort } from "./flow.js";
 
@@ -11,8 +11,11 @@ export interface Term extends Reading {
   /** For a condition. */
   readonly negated?: string | undefined;
   readonly group?: Atom["group"];
-  /** A `total` occurs only in relations that the samples suggest. A `count` is the size of a collection. */
-  readonly role?: "total" | "count" | "position" | "constant" | "unordered" | "derived" | undefined;
+  /**
+   * A `total` occurs only in relations that the samples suggest, and a `derived` number in none of them. A `count` is
+   * the size of a collection. A `cell` is an element of a ring buffer.
+   */
+  readonly role?: "total" | "count" | "position" | "constant" | "unordered" | "derived" | "cell" | undefined;
   /** For a bound name whose set is constant. */
   readonly index?: Index | undefined;
   /** For a position, the text of its sequence. */
@@ -54,6 +57,10 @@ export function guarded(term: Term, ...guards: readonly string[]): Term {
 
 export function isNumber({ type }: { readonly type: Type }): boolean {
   return type.kind === "int" || type.kind === "range";
+}
+
+export function isInfinite(type: Type): boolean {
+  return isUnboundedInt(type) || componentsOf(type).some(isInfinite);
 }
 
 /** True for numbers, symmetric values and enumerations. */

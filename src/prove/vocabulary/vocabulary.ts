@@ -65,7 +65,9 @@ export function vocabularyOf(model: Model, { every }: { readonly every: readonly
     scopes.push({ binders: binders.map(({ name, set, needs }) => ({ name, set, needs })), atoms });
     if (binders.length > 1) continue;
     const quantifier = binders.length === 0 ? "" : `forall ${bindersText(binders)}: `;
-    candidates.push(...equations.map(({ text, cost }) => ({ text: quantifier + text, cost })));
+    candidates.push(
+      ...[...equations, ...relations.windows()].map(({ text, cost }) => ({ text: quantifier + text, cost })),
+    );
   }
   return { scopes, candidates: cheapest(candidates, MAX_CANDIDATES) };
 }

@@ -122,7 +122,11 @@ class Instance {
     const guards = this.#guardsOf(expr);
     const text = /^(forall|exists|fold)\b/.test(this.#write(expr)) ? `(${this.#write(expr)})` : this.#write(expr);
     if (expr.type.kind !== "bool") {
-      const term = termOf(text, expr.type, this.#survey.flow.of(expr), parts, 0.4);
+      const isCell = expr.kind === "apply" && this.#survey.hasCursor(this.#survey.flow.of(expr.key));
+      const term: Term = {
+        ...termOf(text, expr.type, this.#survey.flow.of(expr), parts, 0.4),
+        role: isCell ? "cell" : undefined,
+      };
       const isDerived =
         expr.kind === "builtin"
           ? ["least", "greatest"].includes(expr.name)
