@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Model } from "../../typed/ir/ir.js";
 import type { Branches, FreshState, SymbolicStep, System } from "../encode/system.js";
-import { and, not, some, type Term } from "../terms/term.js";
+import { and, eq, nodesOf, not, some, substitute, type Term } from "../terms/term.js";
 
 /**
  * An index into `Model.claims`, or one of the two goals of every proof: no step ends in an error, and no sequence
@@ -53,11 +53,13 @@ export class Obligations {
   /** The obligations of a claim cover only the branches without a fault. `errors` and `room` exclude the others. */
   of(goal: Goal): readonly Obligation[] {
     return cached(this.#byGoal, goal, () =>
-      [undefined, ...this.#steps].map((step) => ({
-        title: `${this.#titleOf(goal)}: ${step?.name ?? "initial states"}`,
-        step,
-        violation: this.#violation(goal, step),
-      })),
+      [undefined, ...this.#steps].flatMap((step) =>
+        casesOf(this.#violation(goal, step), step).map((violation) => ({
+          title: `${this.#titleOf(goal)}: ${step?.name ?? "initial states"}`,
+          step,
+          violation,
+        })),
+      ),
     );
   }
 
@@ -76,4 +78,26 @@ export class Obligations {
     if (typeof goal === "number") return present(this.system.model.claims[goal]).name;
     return goal === "errors" ? "no error" : "enough room";
   }
+}
+
+const MAX_CASES = 16;
+const MIN_NODES_TO_SPLIT = 500;
+
+/**
+ * Splits a large formula by the values of the step's choices. In each case, most of the state is plainly unchanged.
+ * The disjunction of the cases is equivalent to the formula, because the bounds of a variable are part of its meaning.
+ */
+function casesOf(formula: Term, step: SymbolicStep | undefined): readonly Term[] {
+  let cases = [formula];
+  if (step === undefined || nodesOf(cases).length < MIN_NODES_TO_SPLIT) return cases;
+  for (const choice of step.choices) {
+    if (!("operator" in choice) || choice.sort !== "Int") continue;
+    const length = choice.high - choice.low + 1;
+    if (cases.length * length > MAX_CASES) continue;
+    const values = Array.from({ length }, (_, index) => choice.low + index);
+    cases = cases.flatMap((each) =>
+      values.map((value) => and(eq(choice, value), substitute(each, new Map([[choice, value]])))),
+    );
+  }
+  return cases;
 }
