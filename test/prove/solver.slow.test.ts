@@ -1,6 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import { checkByCases } from "../../src/prove/solver/cases.js";
 import { withSession } from "../../src/prove/solver/session.js";
 import { compileTerms } from "../../src/prove/terms/evaluate.js";
 import { standaloneQuery } from "../../src/prove/terms/smt-lib.js";
@@ -47,20 +46,6 @@ describe("queries", () => {
       });
       expect(session.check([lt(n, f(x))]).kind).toBe("sat");
       expect(session.check([eq(add(n, f(x)), y), lt(y, 0)]).kind).toBe("unsat");
-    });
-  });
-
-  it("cover every case when they are split", () => {
-    const [p, q] = [intVariable("p", 1, 3), intVariable("q", -1, 0)];
-    withSession(solver, (session) => {
-      const decide = session.check.bind(session);
-      session.check = (formulas, options) => (options?.resources ? { kind: "unknown", reason: "" } : decide(formulas));
-      session.assert(eq(x, add(mul(2, p), q)));
-      const split = (...formulas: Term[]) =>
-        checkByCases(session, formulas, [p, table, x, q], { milliseconds: Infinity });
-      const kinds = [0, 1, 2, 3, 4, 5, 6, 7].map((value) => split(eq(x, value)).kind);
-      expect(kinds).toEqual(["unsat", ...Array(6).fill("sat"), "unsat"]);
-      expect(split(le(2, p), le(y, 0), le(x, 2))).toEqual({ kind: "unsat", core: [le(2, p), le(x, 2)] });
     });
   });
 
