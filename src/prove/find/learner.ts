@@ -1,4 +1,4 @@
-import type { Scope } from "../vocabulary/vocabulary.js";
+import type { Atom, Scope } from "../vocabulary/vocabulary.js";
 import { type Lemma, lemmaOfCube } from "./lemma.js";
 import { separate, widen } from "./separate.js";
 import { hasBit, type View, ViewTable } from "./view-table.js";
@@ -11,16 +11,20 @@ const COST_LIMITS = [2.6, 4.2, 6.5];
 const BINDER_COST = 0.2;
 /** A lemma about labels is easier to read, and less often a coincidence, than one that infers them from numbers. */
 const GROUP_FACTOR = 0.6;
+/** If `x > 0` and `x > y` both exclude a state, the first tends to be a special case of the second. */
+const NUMERAL_COST = 0.15;
 /** The views of one state and scope that are tried. */
 const MAX_VIEWS = 48;
 
 /** Makes lemmas that exclude a given state and allow all samples. It uses no solver. */
 export class Learner {
   readonly #tables: readonly ViewTable[];
+  readonly #costs: readonly (readonly number[])[];
   readonly #bannedAtoms = new Set<string>();
 
   constructor(readonly scopes: readonly Scope[]) {
     this.#tables = scopes.map(() => new ViewTable());
+    this.#costs = scopes.map(({ atoms }) => atoms.map(costOf));
   }
 
   allow(views: Views): void {
@@ -67,8 +71,15 @@ export class Learner {
   /** The true member of a group implies that the others are false, so a cube needs only that one. */
   #costsIn(scope: number, view: View): number[] {
     const isBanned = (atom: number): boolean => this.#bannedAtoms.size > 0 && this.#bannedAtoms.has(`${scope} ${atom}`);
-    return (this.scopes[scope] as Scope).atoms.map(({ group, cost }, atom) =>
-      (group !== undefined && !hasBit(view, atom)) || isBanned(atom) ? Infinity : cost * (group ? GROUP_FACTOR : 1),
+    return (this.scopes[scope] as Scope).atoms.map(({ group }, atom) =>
+      (group !== undefined && !hasBit(view, atom)) || isBanned(atom)
+        ? Infinity
+        : (this.#costs[scope]?.[atom] as number),
     );
   }
+}
+
+function costOf({ group, text, cost }: Atom): number {
+  if (group !== undefined) return cost * GROUP_FACTOR;
+  return /[<>]=? -?\d+$/.test(text) ? cost + NUMERAL_COST : cost;
 }
