@@ -105,6 +105,14 @@ test.each([
   expect(dischargedIn(model, solver)).toEqual(["errors", ...proved]);
 });
 
+test("an empty maximum inside a maximum does not block a branch that skips it", () => {
+  const model = modelOf(`var x: int = 100
+var t: set of int = {100}
+action A { x := if N < 100 then max({max({y in t: y > p}) for p in P}) else 0 }
+invariant I: x == 100 and t == {100}`);
+  expect(dischargedIn(model, solver)).not.toContain("I");
+});
+
 test.each([
   ["sum(t) > 0", "sum(t)"],
   ["size(s) * 2 > N", "size(s) * 2 > N"],

@@ -2,13 +2,13 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Binding, Pattern } from "../../typed/ir/ir.js";
-import { all, and, eq, implies, not, some, type Term } from "../terms/term.js";
+import { all, and, eq, not, or, some, type Term } from "../terms/term.js";
 import { equal } from "./compare.js";
 import { refuseUnlisted } from "./errors.js";
 import { forSome, given } from "./logic.js";
 import { anyElement, hasElement } from "./sets.js";
 import type { Spec } from "./spec.js";
-import type { SymbolicFault } from "./system.js";
+import type { SymbolicFault, Unknown } from "./system.js";
 import { asKind, asOption, type Member, NONE, type SymbolicSet, type SymbolicValue } from "./values.js";
 
 /*
@@ -123,8 +123,16 @@ export function close({ unknowns, guard }: Witness, condition: Term): Term {
 export function witnessIn(set: SymbolicSet, test: (element: SymbolicValue) => Term, name: string, scope: Scope) {
   if (scope.witnesses === undefined) refuseUnlisted(`\`${name}\` in this place, of`);
   const { unknowns, guard, value } = anyElement(set, name);
-  scope.witnesses.push({ unknowns, guard: implies(hasElement(set), and(guard, test(value))) });
+  // With free unknowns for an empty set, `{max(f(x)) for x in s}` would be infinite, and have no maximum itself.
+  const isBlank = and(not(hasElement(set)), all(unknowns.map(hasFixedValue)));
+  scope.witnesses.push({ unknowns, guard: or(isBlank, and(guard, test(value))) });
   return value;
+}
+
+/** Leaves an integer one value. A boolean has only two, and no quantifier binds a function. */
+function hasFixedValue(unknown: Unknown): Term {
+  if (!("operator" in unknown) || unknown.sort === "Bool") return true;
+  return eq(unknown, Math.max(unknown.low, Math.min(unknown.high, 0)));
 }
 
 export function bind<S extends Scope>(scope: S, { number }: Pick<Binding, "number">, value: SymbolicValue): S {
