@@ -6,9 +6,10 @@ import { repeatCycles } from "../../src/prove/refute/cycles.js";
 import { byInterpreter, searchBriefly, searchDeeply } from "../../src/prove/refute/refute.js";
 import { Goals } from "../../src/prove/refute/replay.js";
 import { Runner } from "../../src/prove/refute/runner.js";
-import { walkRandomly } from "../../src/prove/refute/walks.js";
+import { climb, walkRandomly } from "../../src/prove/refute/walks.js";
 import type { ProofVerdict } from "../../src/prove/result.js";
 import { State } from "../../src/typed/interpreter/semantics/frame.js";
+import { textOf } from "../support/models.js";
 import { modelOf as modelWithFiles } from "../support/spec.js";
 import { testSolver } from "./support.js";
 
@@ -110,6 +111,14 @@ describe("repeating a cycle", () => {
 it("walks past a reset, and leaves needless steps out", () => {
   const { claims } = searchBy(walkRandomly, `${COUNTER} ${NOISE}\naction Reset { x := 0 }\ninvariant Small: x < 300`);
   expect([stepsOf(claims.get(0)), lastOf(claims.get(0))]).toEqual([300, [300, 0, 0]]);
+});
+
+it("raises the tickets of the bakery until they wrap", () => {
+  const model = modelWithFiles(textOf("specs/bakery.steps").replace("number[i] := ticket", "$& mod 256"));
+  const claim = model.claims.findIndex(({ name }) => name === "MutualExclusion");
+  const goals = new Goals(model, [claim]);
+  byInterpreter(goals, climb, ample())(ample());
+  expect(stepsOf(goals.claims.get(claim))).toBeGreaterThan(256);
 });
 
 it("finds particular values among a million times a million", async () => {

@@ -204,7 +204,7 @@ class Comparer {
 
   #eachBranch({ evaluator }: Sample, visit: () => void): boolean {
     const before = evaluator.work;
-    const isComplete = evaluator.eachBranch(MAX_PART_WORK, visit);
+    const isComplete = evaluator.eachBranch(this.#work > 3 * MAX_WORK ? MAX_PART_WORK / 10 : MAX_PART_WORK, visit);
     this.#work += evaluator.work - before;
     return isComplete;
   }

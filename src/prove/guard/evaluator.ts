@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Assignment, Unknown } from "../encode/system.js";
 import { MAX_LISTED } from "../refute/large-numbers.js";
-import { isNode, type Scalar, type Term, type TermNode } from "../terms/term.js";
+import { isNode, nodeCount, type Scalar, type Term, type TermNode } from "../terms/term.js";
 
 /*
  * Evaluates terms in one state, and enumerates the choices of a step. An unknown without a value is a choice. It gets
@@ -30,6 +30,7 @@ export class Evaluator {
   /** The choices of the current branch, in the order in which they are read. */
   #decisions: { readonly values: readonly Scalar[]; at: number }[] = [];
   #decided = 0;
+  #nodes = 0;
   #readsOfChoices = 0;
 
   /** @param integers the values to try where there are too many */
@@ -42,6 +43,7 @@ export class Evaluator {
   eachBranch(maxWork: number, visit: () => void): boolean {
     [this.#limit, this.#decisions, this.#hasSkippedChoices] = [this.work + maxWork, [], false];
     this.#bound.clear();
+    this.#nodes = nodeCount();
     try {
       do {
         this.#ofBranch.clear();
@@ -57,7 +59,8 @@ export class Evaluator {
 
   /** The work includes an estimate for the caller, which may have built the term for this call. */
   readonly evaluate = (term: Term): Scalar => {
-    this.#spend(12);
+    this.#spend(10 * (1 + nodeCount() - this.#nodes));
+    this.#nodes = nodeCount();
     return present(this.#value(term));
   };
 

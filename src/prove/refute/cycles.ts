@@ -38,8 +38,11 @@ export function* repeatCycles(explorer: Explorer): Generator<void> {
   const others: Cycle[] = [];
   for (const cycle of yield* findCycles(explorer)) {
     while (explorer.isStopped) yield;
+    // The end of a turn would make a cycle look useless.
+    explorer.hasLead = true;
     if (isPromising(cycle, explorer)) yield* repeatInTurn([cycle], explorer);
     else others.push(cycle);
+    explorer.hasLead = false;
   }
   yield* repeatInTurn(others, explorer);
 }

@@ -52,12 +52,16 @@ export class Explorer {
   /** The large numbers of the spec. */
   readonly thresholds: readonly number[];
   violation: Violation | undefined;
+  /** True while the search follows a path that is likely to end in a violation. */
+  hasLead = false;
   /** The large thresholds, and the numbers shortly before them. */
   readonly #near = new Set<number>();
 
   constructor(
     readonly goals: Goals,
     public deadline: Deadline,
+    /** Replaces `deadline` while there is a lead. */
+    readonly patience: Deadline,
   ) {
     const thresholds = thresholdsOf(goals.model).sort((a, b) => Math.abs(b) - Math.abs(a));
     this.runner = new Runner(goals.model, withNeighbours(thresholds).slice(0, MAX_NUMBERS));
@@ -68,7 +72,7 @@ export class Explorer {
   }
 
   get isStopped(): boolean {
-    return this.violation !== undefined || this.deadline.isOver;
+    return this.violation !== undefined || (this.hasLead ? this.patience : this.deadline).isOver;
   }
 
   /** Lists the steps of an actor that change the state. It does not check claims. */

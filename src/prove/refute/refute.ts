@@ -10,7 +10,7 @@ import { Explorer } from "./explorer.js";
 import { Goals } from "./replay.js";
 import { shorten } from "./shorten.js";
 import { Unrolling } from "./unroll.js";
-import { walkRandomly } from "./walks.js";
+import { climb, walkRandomly } from "./walks.js";
 
 /* Searches for real counterexamples at a fixed size. Constraints are ignored, and an overflow is no failure. */
 
@@ -37,26 +37,27 @@ export async function searchBriefly(model: Model, claims: readonly number[], dea
 type Method = (turn: Deadline) => void | Promise<void>;
 
 /**
- * Gives four methods ever longer turns. It ends at the deadline, or if all claims fail, a step has an error, or all
+ * Gives several methods ever longer turns. It ends at the deadline, or if all claims fail, a step has an error, or all
  * states are visited.
+ *
+ * @param patience a later deadline, for a long path that is likely to end in a violation
  */
 export async function searchDeeply(
   model: Model,
   claims: readonly number[],
   solver: Solver,
   deadline: Deadline,
+  patience = deadline,
 ): Promise<Refutations> {
   const goals = new Goals(model, claims);
   const session = solver.open();
   try {
-    const byCycles = byInterpreter(goals, repeatCycles, deadline);
-    // The cycles need the longest paths, and their work is bounded, so they get a second turn.
     const methods: readonly Method[] = [
       bySolver(goals, session),
-      byCycles,
+      byInterpreter(goals, repeatCycles, patience),
       byInterpreter(goals, walkRandomly, deadline),
+      byInterpreter(goals, climb, deadline),
       (turn) => searchBreadthFirst(goals, MANY_STATES, turn.share(0.5)),
-      byCycles,
     ];
     for (let seconds = FIRST_TURN_SECONDS; ; seconds *= 2) {
       for (const method of methods) {
@@ -86,14 +87,15 @@ function bySolver(goals: Goals, session: Session): Method {
 
 /** Runs a search that yields at each violation and at the end of each turn. */
 export function byInterpreter(goals: Goals, search: (explorer: Explorer) => Iterator<void>, end: Deadline): Method {
-  const explorer = new Explorer(goals, end);
+  const explorer = new Explorer(goals, end, end);
   const running = search(explorer);
   return (turn) => {
-    while (!goals.isSettled && !turn.isOver) {
+    while (!goals.isSettled && !turn.isOver && !end.isOver) {
       explorer.deadline = turn;
       const { done } = running.next();
       const { violation } = explorer;
       if (violation !== undefined) {
+        explorer.hasLead = false;
         explorer.deadline = end.share(0.5, MAX_SHORTENING_SECONDS);
         const states = shorten(violation, explorer).map(({ state }) => state);
         goals.offer(violation.goal, states, explorer.runner);

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import { Random } from "../../search/walk/random-walk.js";
 import type { Explorer, Visit } from "./explorer.js";
+import { eachNumber } from "./large-numbers.js";
 import type { Actor } from "./runner.js";
 
 /*
@@ -11,6 +12,10 @@ import type { Actor } from "./runner.js";
 const WEIGHTS = [1, 1, 1, 0.1, 1e-7, 1e-7];
 const SHORTEST_WALK = 500;
 const LONGEST_WALK = 512_000;
+const CLIMB_LENGTH = 200;
+const MAX_CLIMBS = 10_000;
+
+type Step = (from: Visit) => Visit | undefined;
 
 /** Walks without end. It yields whenever the explorer has stopped. */
 export function* walkRandomly(explorer: Explorer): Generator<void> {
@@ -30,7 +35,38 @@ export function* walkRandomly(explorer: Explorer): Generator<void> {
   }
 }
 
-function biasedSteps(explorer: Explorer, random: Random): (from: Visit) => Visit | undefined {
+/**
+ * Starts short walks from the states with the largest numbers so far. That raises a number which only a rare
+ * interleaving keeps from being reset, such as a ticket of the bakery.
+ */
+export function* climb(explorer: Explorer): Generator<void> {
+  const random = new Random(2);
+  const records = new Map<number, { readonly height: number; readonly visit: Visit; readonly step: Step }>();
+  const record = (from: Visit, step: Step): Visit | undefined => {
+    const visit = step(from);
+    visit?.state.values.forEach((value, slot) => {
+      if (value === from.state.values[slot]) return;
+      eachNumber(value, (number) => {
+        if (Math.abs(number) > (records.get(slot)?.height ?? 0))
+          records.set(slot, { height: Math.abs(number), visit, step });
+      });
+    });
+    return visit;
+  };
+  const passed = new Set<number>();
+  for (let count = 0; count < MAX_CLIMBS; count++) {
+    while (explorer.isStopped) yield;
+    const best = [...records.values()][random.below(records.size + 1)];
+    let start = best?.visit ?? explorer.starts[0];
+    // The state of a record may be a dead end.
+    for (let back = random.below(2 ** random.below(8)); back > 0; back--) start = start?.before ?? start;
+    if (start === undefined) return;
+    const step = best !== undefined && random.below(2) === 0 ? best.step : biasedSteps(explorer, random);
+    explorer.run(start, CLIMB_LENGTH, (from) => record(from, step), passed);
+  }
+}
+
+function biasedSteps(explorer: Explorer, random: Random): Step {
   const fraction = (): number => (random.below(2 ** 30) + 0.5) / 2 ** 30;
   const biasOf = (actor: Actor) => ({
     actor,
