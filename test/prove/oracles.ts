@@ -7,7 +7,7 @@ import { encode } from "../../src/prove/encode/encode.js";
 import { type System, Unencodable } from "../../src/prove/encode/system.js";
 import { compareEncoding } from "../../src/prove/guard/compare.js";
 import type { Solver } from "../../src/prove/solver/session.js";
-import { compileTree } from "../../src/steps/compile.js";
+import { createTreeCompiler } from "../../src/steps/compile.js";
 import type { Model } from "../../src/steps/model.js";
 import { randomPiece } from "../steps/random/spec.js";
 import { treeOf } from "../steps/random/template.js";
@@ -30,7 +30,7 @@ export function unlessRefused<Result>(run: () => Result): Result | undefined {
 
 export function randomModel(seed: number): Model | undefined {
   const piece = randomPiece(seeded(seed));
-  return compileTree(treeOf(piece), new Source("random.steps", piece.text), { every: [] }).model;
+  return createTreeCompiler(treeOf(piece), new Source("random.steps", piece.text))({ every: [] }).model;
 }
 
 /** Compares the steps, and the claims that can be encoded. Undefined if the steps are refused. */
