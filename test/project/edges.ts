@@ -242,7 +242,21 @@ export const rows: Readonly<Record<string, Row>> = {
   mutate: { folders: [...frontEnd, ...check, "report", "lab"] },
   /** Proofs by induction, with an SMT solver. */
   prove: {
-    folders: [...frontEnd, ...contract, ...check, ...interpreter, "typed", "steps", "search", "report", "explore"],
+    folders: [
+      ...frontEnd,
+      ...contract,
+      ...check,
+      ...interpreter,
+      "typed",
+      "steps",
+      "search",
+      "report",
+      "explore",
+      "engine/abi",
+      "search/runtime",
+      "typed/compiler",
+      "typed/compiler/layout",
+    ],
     packages: ["immutable"],
   },
   /** What the package exports. */

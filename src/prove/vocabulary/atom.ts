@@ -78,7 +78,8 @@ export function linearAtom(sum: readonly Summand[], constant: number, relation: 
   const write = (operator: string, mirrored: string): string => {
     if (left === "") return `${right} ${mirrored} ${constant}`;
     if (right === "") return `${left} ${operator} ${-constant}`;
-    return `${left}${constant > 0 ? ` + ${constant}` : ""} ${operator} ${right}${constant < 0 ? ` + ${-constant}` : ""}`;
+    if (constant > 0) return `${left} + ${constant} ${operator} ${right}`;
+    return `${left} ${operator} ${right}${constant < 0 ? ` + ${-constant}` : ""}`;
   };
   const test = { sum, constant, relation };
   if (relation === "==") return atomOf(write("==", "=="), write("!=", "!="), cost, test);
