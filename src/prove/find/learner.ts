@@ -13,18 +13,26 @@ const BINDER_COST = 0.2;
 const GROUP_FACTOR = 0.6;
 /** If `x > 0` and `x > y` both exclude a state, the first tends to be a special case of the second. */
 const NUMERAL_COST = 0.15;
+/** An equation as the conclusion says as much as two inequalities. */
+const EQUATION_FACTOR = 0.8;
 /** The views of one state and scope that are tried. */
 const MAX_VIEWS = 48;
+
+/** The costs of an atom in a cube, by its value there. */
+interface Costs {
+  readonly ifTrue: number;
+  readonly ifFalse: number;
+}
 
 /** Makes lemmas that exclude a given state and allow all samples. It uses no solver. */
 export class Learner {
   readonly #tables: readonly ViewTable[];
-  readonly #costs: readonly (readonly number[])[];
+  readonly #costs: readonly (readonly Costs[])[];
   readonly #bannedAtoms = new Set<string>();
 
   constructor(readonly scopes: readonly Scope[]) {
     this.#tables = scopes.map(() => new ViewTable());
-    this.#costs = scopes.map(({ atoms }) => atoms.map(costOf));
+    this.#costs = scopes.map(({ atoms }) => atoms.map(costsOf));
   }
 
   allow(views: Views): void {
@@ -68,18 +76,17 @@ export class Learner {
     return best;
   }
 
-  /** The true member of a group implies that the others are false, so a cube needs only that one. */
   #costsIn(scope: number, view: View): number[] {
     const isBanned = (atom: number): boolean => this.#bannedAtoms.size > 0 && this.#bannedAtoms.has(`${scope} ${atom}`);
-    return (this.scopes[scope] as Scope).atoms.map(({ group }, atom) =>
-      (group !== undefined && !hasBit(view, atom)) || isBanned(atom)
-        ? Infinity
-        : (this.#costs[scope]?.[atom] as number),
+    return (this.#costs[scope] ?? []).map(({ ifTrue, ifFalse }, atom) =>
+      isBanned(atom) ? Infinity : hasBit(view, atom) ? ifTrue : ifFalse,
     );
   }
 }
 
-function costOf({ group, text, cost }: Atom): number {
-  if (group !== undefined) return cost * GROUP_FACTOR;
-  return /[<>]=? -?\d+$/.test(text) ? cost + NUMERAL_COST : cost;
+/** The true member of a group implies that the others are false, so a cube needs only that one. */
+function costsOf({ group, text, cost }: Atom): Costs {
+  if (group !== undefined) return { ifTrue: cost * GROUP_FACTOR, ifFalse: Infinity };
+  if (/[<>]=? -?\d+$/.test(text)) return { ifTrue: cost + NUMERAL_COST, ifFalse: cost + NUMERAL_COST };
+  return { ifTrue: cost, ifFalse: / == [^\d-]/.test(text) ? cost * EQUATION_FACTOR : cost };
 }
