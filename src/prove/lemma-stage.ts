@@ -1,4 +1,4 @@
-import { Checker } from "./check/checker.js";
+import { Checker, MORE_ROOM } from "./check/checker.js";
 import type { Effort } from "./check/induction.js";
 import { isInvariant } from "./check/obligations.js";
 import type { Deadline } from "./deadline.js";
@@ -9,6 +9,7 @@ import { announce, type ProofState, problemAt, provedClaims, tryProof } from "./
 /** Lemmas about fewer processes are full of coincidences. */
 const FIRST_SIZE = 3;
 const MAX_SIZES = 4;
+const MAX_ROOM = 16;
 
 /** Runs the finder, and has the checker prove what it prints. */
 export class LemmaStage {
@@ -17,6 +18,8 @@ export class LemmaStage {
   readonly #finder: LemmaFinder;
   /** The current size, and those that come after it. */
   readonly #sizes: number[];
+  /** Undefined while it is that of the checker. */
+  #room: number | undefined;
 
   constructor(private readonly state: ProofState) {
     this.#finder = new LemmaFinder(state.solver, { every: state.options.every });
@@ -24,12 +27,13 @@ export class LemmaStage {
     this.#sizes = least.slice(least.findIndex((size) => size >= FIRST_SIZE)).slice(0, MAX_SIZES);
   }
 
-  /** Returns true if the lemmas work only at the current size, so that another call can try the next one. */
+  /** Returns true if another call may do better, at the next size or with more room. */
   search(goals: readonly number[], { deadline, querySeconds }: Effort): boolean {
     const { state } = this;
     const found = this.#find(goals, deadline);
     this.isCut = found?.isCut ?? false;
-    if (found === undefined || !found.isErrorFree) return false;
+    if (found === undefined) return false;
+    if (!found.isErrorFree) return !found.isCut && this.#takeMoreRoom();
     const { proof, verdicts } = state;
     const isCovered = provedClaims(state).every((each) => !verdicts.of(each).usesLemmas || found.claims.includes(each));
     const lemmas = [...new Set([...(isCovered ? [] : (proof?.lemmas?.texts ?? [])), ...found.lemmas])];
@@ -43,6 +47,14 @@ export class LemmaStage {
     return true;
   }
 
+  #takeMoreRoom(): boolean {
+    const { proof, written } = this.state;
+    const room = MORE_ROOM.find((each) => each > (this.#room ?? 0) && each <= MAX_ROOM);
+    if (room === undefined || proof !== undefined || !written?.failures.has("room")) return false;
+    this.#room = room;
+    return true;
+  }
+
   #find(goals: readonly number[], deadline: Deadline): Found | undefined {
     const { state } = this;
     const [size] = this.#sizes;
@@ -50,7 +62,7 @@ export class LemmaStage {
     const settled = provedClaims(state).filter((claim) => !state.verdicts.of(claim).usesLemmas);
     const known = settled.filter((claim) => isInvariant(claim, problem.model));
     const claims = [...new Set([...goals, ...provedClaims(state)])].filter((claim) => !settled.includes(claim));
-    const room = (state.proof ?? state.written)?.induction.obligations.system.room;
+    const room = this.#room ?? (state.proof ?? state.written)?.induction.obligations.system.room;
     announce(state, "searching for lemmas", size);
     try {
       return this.#finder.find(problem, { claims, known, room, deadline });

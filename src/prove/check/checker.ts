@@ -25,7 +25,7 @@ export interface Attempt {
 
 /** The lengths that are tried for a sequence without `max`. */
 const FIRST_ROOM = 4;
-const MORE_ROOM = [8, 16, 32];
+export const MORE_ROOM = [8, 16, 32];
 
 /** Checks the claims of one text by induction. It neither adds lemmas nor searches for violations. */
 export class Checker {
