@@ -4,6 +4,7 @@ import type { ProvedLemmas } from "../result.js";
 import { Viewer } from "../samples/views.js";
 import { type Solver, withSession } from "../solver/session.js";
 import { type Vocabulary, vocabularyOf } from "../vocabulary/vocabulary.js";
+import { falseCandidates } from "./candidates.js";
 import { type Conjecture, ConjectureEncoder } from "./conjectures.js";
 import { formatInvariant } from "./format-invariant.js";
 import { Learner } from "./learner.js";
@@ -44,7 +45,7 @@ export class LemmaFinder {
   readonly #viewers = new Map<number | undefined, Viewer>();
   readonly #returned = new Map<string, Lemma>();
   /** The lemmas with which the next call starts. */
-  #pool: readonly Lemma[] | undefined;
+  #pool: readonly Lemma[] = [];
 
   constructor(
     readonly solver: Solver,
@@ -54,12 +55,11 @@ export class LemmaFinder {
   /** `problem` has fixed constants. */
   find(problem: Problem, { claims, known = [], room, deadline }: FindOptions): Found {
     const encoder = new ConjectureEncoder(problem.model, room);
-    const { vocabulary, learner } = this.#languageOf(problem);
+    const { learner } = this.#languageOf(problem);
     const viewer = this.#sampleSizes(problem, deadline.share(0.5));
     const errors = encoder.absenceOfErrors();
     const goals = [errors, ...claims.flatMap((claim) => encoder.claim(claim) ?? [])];
-    const pool = this.#pool ?? vocabulary.candidates.map(({ text, cost }) => lemmaOfText(text, cost));
-    const start = pool.filter((lemma) => !learner.isRefuted(lemma));
+    const start = this.#pool.filter((lemma) => !learner.isRefuted(lemma));
     return withSession(this.solver, (session) => {
       const { system, state } = encoder;
       session.assert(system.assumptions);
@@ -103,6 +103,7 @@ export class LemmaFinder {
     if (this.#language === undefined) {
       const { every } = this.options;
       const vocabulary = vocabularyOf(model, { every: every === undefined ? [] : [every] });
+      this.#pool = vocabulary.candidates.map(({ text, cost }) => lemmaOfText(text, cost));
       this.#language = { vocabulary, learner: new Learner(vocabulary.scopes) };
     }
     return this.#language;
@@ -127,7 +128,11 @@ export class LemmaFinder {
     if (sampled !== undefined) return sampled;
     const { vocabulary, learner } = this.#languageOf(problem);
     const viewer = new Viewer(vocabulary, problem.model);
-    learner.allow(viewer.sample({ seed: 1, claims: [], stop: () => deadline.isOver }).views);
+    const { views, states } = viewer.sample({ seed: 1, claims: [], stop: () => deadline.isOver });
+    learner.allow(views);
+    const candidates = this.#pool.filter(({ origin }) => origin === undefined);
+    const refuted = falseCandidates(candidates, problem.model, states);
+    this.#pool = this.#pool.filter((lemma) => !refuted.includes(lemma));
     if (!deadline.isOver) this.#viewers.set(size, viewer);
     return viewer;
   }
