@@ -1,11 +1,12 @@
 import type { Attempt, Checker } from "./check/checker.js";
+import { findCounterexample } from "./check/counterexample.js";
 import type { Sizes } from "./check/every.js";
 import { type Effort, goalsOf } from "./check/induction.js";
 import { isInvariant } from "./check/obligations.js";
 import type { Deadline } from "./deadline.js";
 import type { ProofOptions } from "./options.js";
 import type { Problem } from "./problem.js";
-import type { ProofResult, ProvedLemmas } from "./result.js";
+import type { ProofResult, ProofVerdict, ProvedLemmas } from "./result.js";
 import type { Solver } from "./solver/session.js";
 import type { Subject, Verdicts } from "./verdicts.js";
 
@@ -48,9 +49,17 @@ export function resultOf({ verdicts, sizes, proof }: ProofState): ProofResult {
   return verdicts.result({ every: sizes?.range, lemmas: proof?.lemmas?.declared, cut: undefined });
 }
 
+/** Returns the open subjects, without an `inductive invariant` that is known to be true in all reachable states. */
+export function possiblyFalse({ verdicts, proof }: ProofState): readonly Subject[] {
+  return verdicts.open.filter((subject) => !proof?.claims.some((claim) => claim === subject));
+}
+
 /** Returns the selected subjects that more work on a proof may decide. After an error, nothing can be proved. */
-export function provableSubjects({ verdicts }: ProofState): readonly Subject[] {
-  return verdicts.of("errors").status === "fails" ? [] : verdicts.open.filter((each) => !verdicts.of(each).refusal);
+export function provableSubjects(state: ProofState): readonly Subject[] {
+  const { verdicts } = state;
+  return verdicts.of("errors").status === "fails"
+    ? []
+    : possiblyFalse(state).filter((each) => !verdicts.of(each).refusal);
 }
 
 /** Returns the selected claims and the other invariants, without those that are false or cannot be encoded. */
@@ -83,6 +92,10 @@ export function tryProof(state: ProofState, basis: Basis, claims: readonly numbe
   for (const subject of ["errors" as const, ...provedClaims(state)]) {
     const earlier = verdicts.of(subject);
     if (earlier.status === "proved" && !earlier.usesLemmas) continue;
+    if (subject !== "errors" && state.problem.model.claims[subject]?.kind === "inductive invariant") {
+      if (verdicts.selected.includes(subject)) checkAlone(state, subject, verdict, effort);
+      continue;
+    }
     const used = induction.usedBy(subject, attempt.claims);
     const usesLemmas = used.includes(lemma);
     const uses = used.filter((claim) => claim !== lemma).map((claim) => verdicts.nameOf(claim));
@@ -90,6 +103,31 @@ export function tryProof(state: ProofState, basis: Basis, claims: readonly numbe
     verdicts.set(subject, { ...verdict, uses, usesLemmas, counterexample });
   }
   return attempt;
+}
+
+/**
+ * An `inductive invariant` is also about the unreachable states that satisfy it. So it gets the verdict of a proof only
+ * if it needs no other hypothesis. The room of a sequence is one.
+ */
+function checkAlone(
+  { checker, verdicts, sizes }: ProofState,
+  claim: number,
+  granted: ProofVerdict,
+  effort: Effort,
+): void {
+  const { induction, failures } = checker.attempt([claim], effort);
+  const { usesRoom, room } = induction.obligations.system;
+  if (induction.isDischarged([claim]) && !usesRoom) {
+    verdicts.set(claim, { ...granted, uses: [], usesLemmas: false });
+    return;
+  }
+  const size = sizes?.confirming[0];
+  const fixed = checker.induction(room, size);
+  const goal = failures.has(claim) ? claim : "errors";
+  const found = findCounterexample({ induction: fixed, goal, deadline: effort.deadline.share(0.2) }, [claim]);
+  const reason = "it is true in all reachable states, but not shown to be inductive by itself";
+  const counterexample = found && { ...found, size };
+  verdicts.set(claim, { status: "undecided", reason, counterexample }, fixed.obligations.system.model.source);
 }
 
 /** Returns the obligations of the proof, and then those of the goals that the spec as written leaves open. */

@@ -1,5 +1,5 @@
 import type { Deadline } from "./deadline.js";
-import { announce, type ProofState, problemAt } from "./proof-state.js";
+import { announce, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { type Refutations, searchBriefly, searchDeeply } from "./refute/refute.js";
 
 /** Undefined if no constant is symbolic. */
@@ -40,15 +40,18 @@ export class ViolationStage {
     const { verdicts, solver } = state;
     const left = sizes.filter((size) => !this.#exhausted.has(size));
     for (const [index, size] of left.entries()) {
-      if (deadline.isOver || verdicts.open.length === 0 || verdicts.of("errors").status === "fails") return;
+      const open = possiblyFalse(state);
+      if (deadline.isOver || open.length === 0 || verdicts.of("errors").status === "fails") return;
       const { model } = problemAt(state, size).compilation;
       if (model === undefined) continue;
       announce(state, "searching for a violation", size);
-      const claims = verdicts.open.filter((subject) => subject !== "errors");
+      const claims = open.filter((subject) => subject !== "errors");
       const share = deadline.share(1 / (left.length - index));
       if (isDeep) this.#searchedDeeply.add(size);
       this.#record(
-        await (isDeep ? searchDeeply(model, claims, solver, share) : searchBriefly(model, claims, share)),
+        await (isDeep
+          ? searchDeeply(model, claims, solver, share, state.deadline.share(0.5))
+          : searchBriefly(model, claims, share)),
         size,
       );
     }

@@ -121,6 +121,22 @@ describe("prove", () => {
     expect(result.constants).toEqual([{ name: "Step", value: 1 }]);
   });
 
+  it("proves an inductive invariant only without support", async () => {
+    const { claims } = await proofOf([...SUM, "inductive invariant X: x >= 0", "inductive invariant Y: y >= 0"]);
+    expect(claims).toMatchObject([{ status: "undecided", counterexample: { relevant: [0, 1] } }, { status: "proved" }]);
+  });
+
+  it("does not assume the room for an inductive invariant", async () => {
+    const send = "action Send { when len(c) == 50  send true to c }";
+    const { status } = await proofOf(["channel c of bool, fifo", send, "inductive invariant I: len(c) <= 50"]);
+    expect(status).toBe("undecided");
+  });
+
+  it("refuses a range without the model's own value", async () => {
+    const proof = proofOf(["const N = 0", ...SUM, "invariant I: N > 0"], { every: "N" });
+    await expect(proof).rejects.toMatchObject({ diagnostics: [{ code: "E1321" }] });
+  });
+
   it("is undecided without time", async () => {
     const result = await proofOf([...SUM, "invariant Y: y >= 0"], { seconds: 0 });
     expect(result).toMatchObject({ status: "undecided", cut: { kind: "time" } });

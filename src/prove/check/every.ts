@@ -1,6 +1,8 @@
 import { present } from "../../base/present.js";
 import type { Bound } from "../../engine/types.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { printBound } from "../../typed/ir/symbolic-bounds.js";
+import { asInteger } from "../../typed/values/value.js";
 import { Deadline } from "../deadline.js";
 import { encode } from "../encode/encode.js";
 import type { System } from "../encode/system.js";
@@ -40,7 +42,7 @@ export function assumptionsOf(system: System, { name, from, conditions }: EveryR
  * Returns the values that satisfy the `assume`s and for which the spec is valid. Without a lower bound in the `assume`s
  * or in the type of the constant, they are at least 1.
  *
- * @throws ProofRefused if there is none, or if the solver cannot describe them
+ * @throws ProofRefused if that leaves out the model's own value, or if the solver cannot describe them
  */
 export function sizesOf(problem: Problem, name: string, solver: Solver): Sizes {
   const system = encode(problem.modelForEvery(name), {});
@@ -55,7 +57,7 @@ export function sizesOf(problem: Problem, name: string, solver: Solver): Sizes {
     const values = leastValues(session, allowed, constant, floor, deadline);
     const least = values.filter((size) => problem.withConstant(name, size).compilation.model !== undefined);
     const [from] = least;
-    if (from === undefined) throw unknownRange(name);
+    if (from === undefined || from > ownValue(problem, name)) throw unknownRange(name);
     // The solver asserts the bounds of the variable, so it would call the upper bound of its type implied.
     const stated = new Set(typeRestrictions(system, name).slice(1));
     for (const each of restrictions)
@@ -65,6 +67,10 @@ export function sizesOf(problem: Problem, name: string, solver: Solver): Sizes {
     const telling = least.filter((size) => size >= 2);
     return { range, least, confirming: telling.length >= 2 ? telling.slice(0, 2) : least.slice(-2) };
   });
+}
+
+function ownValue({ model }: Problem, name: string): number {
+  return asInteger(present(programOf(model).constants[model.constants.findIndex((each) => each.name === name)]));
 }
 
 function leastValues(session: Session, allowed: Term, constant: Term, floor: number, deadline: Deadline): number[] {

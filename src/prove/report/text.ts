@@ -55,7 +55,7 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
   const names = listNames(result, result.status);
   switch (result.status) {
     case "proved":
-      return titled("Proved", style.good, `${formatScope(result)}: true initially, and preserved by every step.`);
+      return titled("Proved", style.good, `${formatScope(result)}: true in every behaviour.`);
     case "fails":
       return titled("Fails", style.bad, `: a run from an initial state refutes ${joinWords(names)}.`);
     case "undecided": {
