@@ -37,7 +37,9 @@ function firstInvariantOf(file) {
 
 const proofs = part === "specs" ? otherProofs() : mainProofs;
 let proved = 0;
-console.log("| spec | claim | answer | lemmas found | seconds | processor s |\n| --- | --- | --- | ---: | ---: | ---: |");
+console.log(
+  "| spec | claim | answer | lemmas found | seconds | processor s |\n| --- | --- | --- | ---: | ---: | ---: |",
+);
 for (const [file, ...claim] of proofs) {
   const args = ["dist/cli/main.js", "prove", `specs/${file}`, "--claim", ...claim, "--time", limit, "--format", "json"];
   const { status, stdout, seconds, processor } = await measured(process.execPath, args, { cwd: root });

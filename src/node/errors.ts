@@ -20,9 +20,9 @@ export function errorCode(error: unknown): string | undefined {
 
 /** V8 has no error class for this: WebAssembly, buffers and threads each have messages of their own. */
 export function isOutOfMemory(error: unknown): boolean {
-  return /could not allocate memory|Out of memory|allocation failed|\(OOM\)|ERR_WORKER_(OUT_OF_MEMORY|INIT_FAILED)/i.test(
-    String(error),
-  );
+  const messages =
+    /could not allocate memory|Out of memory|allocation failed|\(OOM\)|ERR_WORKER_(OUT_OF_MEMORY|INIT_FAILED)/i;
+  return messages.test(String(error));
 }
 
 export function callError(code: string, message: string, hint?: string): CallError {

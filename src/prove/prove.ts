@@ -73,7 +73,7 @@ async function runStages(state: ProofState): Promise<boolean> {
   if (lacksAnswer(state)) proveAsWritten(state, { deadline: deadline.share(0.5), querySeconds: patience });
   await findLemmas(selected, 0.5);
   const { length } = verdicts.open;
-  await violations.deeply(deadline.share(0.3, searchSeconds));
+  if (isOpen(state)) await violations.deeply(deadline.share(0.3, searchSeconds));
   // An unproved invariant of the spec may say what the finder's vocabulary cannot.
   const hasHints = candidatesOf(state).some(
     (each) => !selected().includes(each) && !state.proof?.claims.includes(each),

@@ -16,6 +16,8 @@ export interface TestOutcome {
   readonly counts: Counts | undefined;
   /** The number of `proved` expectations that are met. Absent if the model has none. */
   readonly proved?: number | undefined;
+  /** The sizes that the proofs cover: `A for every N >= 2`. */
+  readonly ranges?: readonly string[] | undefined;
   readonly seconds: number;
 }
 
@@ -26,6 +28,7 @@ export function formatOutcome(outcome: TestOutcome, column: number, style: Style
   const work = [
     ...(outcome.counts === undefined ? [] : [pluralize(outcome.counts.states, "state")]),
     ...(outcome.proved === undefined ? [] : [`${pluralize(outcome.proved, "claim")} proved`]),
+    ...(outcome.failures.length === 0 ? (outcome.ranges ?? []) : []),
   ];
   const ran = work.length === 0 ? "" : `   ${work.join(", ")}, ${formatDuration(outcome.seconds)}`;
   const line = `${hasPassed ? style.good("✓") : style.bad("✗")} ${name}${style.faint(ran)}`.trimEnd();

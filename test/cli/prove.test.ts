@@ -35,6 +35,12 @@ it("tests the expectation `proved` without a search", () => {
   expect(status).toBe(1);
 });
 
+it("says in a test if a type narrows the range of a proof", () => {
+  const spec = "spec S\nconst N = 1\nvar x: N..5 = N\naction A { x := 5 }\ninvariant I: x <= 5\n";
+  writeFileSync(join(cwd, "narrow.steps"), `${spec}model m { proved I for every N }`);
+  expect(call("test narrow.steps").stdout).toContain("I for every N >= 1 such that `N <= 5`");
+});
+
 it("has a function that returns the whole trace, and an abridged report", () => {
   const url = pathToFileURL(join(builtCommand(), "../../node/index.js"));
   const script = `const { proveFile } = await import("${url}");

@@ -247,6 +247,7 @@ export const rows: Readonly<Record<string, Row>> = {
       ...contract,
       ...check,
       ...interpreter,
+      "check/temporal",
       "typed",
       "steps",
       "search",

@@ -1,7 +1,7 @@
 import type { Model } from "../../index.js";
 import { SpecError } from "../../node/check-file.js";
 import { proveInThread, type ThreadProofOptions } from "../../node/prove-in-thread.js";
-import { describeVerdict, NO_ERRORS } from "../../prove/report/verdicts.js";
+import { describeVerdict, listRanges, NO_ERRORS } from "../../prove/report/verdicts.js";
 import { formatProveCommand, groupProofs, type ProofGroup } from "./proof-groups.js";
 
 /** The default time limit of a model's proofs. A busy machine must not make a test fail. */
@@ -9,6 +9,7 @@ const TEST_SECONDS = 900;
 
 export interface TestedProofs {
   readonly proved: number;
+  readonly ranges: readonly string[];
   /** Unmet expectations, and the commands that show them. */
   readonly failures: readonly string[];
   readonly seconds: number;
@@ -20,22 +21,29 @@ type Limits = Pick<ThreadProofOptions, "seconds" | "signal">;
 export async function testProofs(model: Model, { seconds = TEST_SECONDS, signal }: Limits): Promise<TestedProofs> {
   const start = performance.now();
   const failures: string[] = [];
+  const ranges: string[] = [];
   let proved = 0;
   for (const group of groupProofs(model)) {
-    const unmet = await listUnmet(model, group, { seconds, signal });
+    const unmet = await listUnmet(model, group, { seconds, signal }, ranges);
     proved += group.claims.length - unmet.length;
     if (unmet.length > 0) failures.push(`${unmet.join("\n")}\nSee: ${formatProveCommand(model, group)}`);
   }
-  return { proved, failures, seconds: (performance.now() - start) / 1000 };
+  return { proved, ranges, failures, seconds: (performance.now() - start) / 1000 };
 }
 
-/** Returns a sentence for each claim that is not proved. */
-async function listUnmet(model: Model, { claims, every }: ProofGroup, limits: Limits): Promise<string[]> {
+/** Returns a sentence for each claim that is not proved. Adds the range of `every` to `ranges`. */
+async function listUnmet(
+  model: Model,
+  { claims, every }: ProofGroup,
+  limits: Limits,
+  ranges: string[],
+): Promise<string[]> {
   const scope = every.length === 0 ? "" : ` for every ${every.join(", ")}`;
   const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
   if (every.length > 1) return claims.map((claim) => unmet(claim, "a proof can vary only one constant"));
   try {
     const result = await proveInThread(model, { claims, every: every[0], ...limits });
+    ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}`));
     return claims.flatMap((claim) => {
       const own = result.claims.find(({ name }) => name === claim) ?? { status: "undecided" };
       const [subject, verdict] = own.status === "proved" ? [`"${NO_ERRORS}"`, result.errors] : ["it", own];

@@ -31,7 +31,7 @@ export function formatScope(result: ProofResult): string {
   return all.length === 0 ? "" : ` for ${joinWords(all)}`;
 }
 
-function listRanges({ every }: ProofResult): string[] {
+export function listRanges({ every }: ProofResult): string[] {
   if (every === undefined) return [];
   const { name, from, conditions } = every;
   const others = conditions.map((text) => `\`${text}\``);

@@ -87,7 +87,8 @@ export const BODIES: readonly string[] = [
     "E0115 the model `$m` needs braces # write `{ holds I }` with the claims to check",
   "model $m «» ! # model $m { } # model Small # " +
     "E0115 the model `$m` needs braces # write `{ holds I }` with the claims to check",
-  "$e=holds/fails/proved/deadlock/states/steps/depth «:» # $e # model M { holds: I } # E0116 there is no `:` after `$e`",
+  "$e=holds/fails/proved/deadlock/states/steps/depth «:» # $e # model M { holds: I } # " +
+    "E0116 there is no `:` after `$e`",
   "channel $c : «$t» # channel $c of $t # channel d: T # " +
     "E0114 `of` is missing before the type of the messages # " +
     "for one mailbox, write `channel $c of $t`; for one for each key, `channel $c: K of $t`",
