@@ -11,5 +11,9 @@ export function unprovableClaim(name: string): ProofRefused {
 
 export function unknownRange(name: string): ProofRefused {
   const message = `the range of \`${name}\` cannot be determined`;
-  return refusal("E1321", message, `state its least value: \`assume ${name} >= …\``);
+  return refusal(
+    "E1321",
+    message,
+    `the range starts at 1, unless you state another least value: \`assume ${name} >= …\``,
+  );
 }

@@ -6,7 +6,7 @@ import { isInvariant } from "./check/obligations.js";
 import type { Deadline } from "./deadline.js";
 import type { ProofOptions } from "./options.js";
 import type { Problem } from "./problem.js";
-import type { ProofResult, ProofVerdict, ProvedLemmas } from "./result.js";
+import type { ProofResult, ProvedLemmas } from "./result.js";
 import type { Solver } from "./solver/session.js";
 import type { Subject, Verdicts } from "./verdicts.js";
 
@@ -93,7 +93,7 @@ export function tryProof(state: ProofState, basis: Basis, claims: readonly numbe
     const earlier = verdicts.of(subject);
     if (earlier.status === "proved" && !earlier.usesLemmas) continue;
     if (subject !== "errors" && state.problem.model.claims[subject]?.kind === "inductive invariant") {
-      if (verdicts.selected.includes(subject)) checkAlone(state, subject, verdict, effort);
+      if (verdicts.selected.includes(subject)) checkAlone(state, subject, effort);
       continue;
     }
     const used = induction.usedBy(subject, attempt.claims);
@@ -109,21 +109,18 @@ export function tryProof(state: ProofState, basis: Basis, claims: readonly numbe
  * An `inductive invariant` is also about the unreachable states that satisfy it. So it gets the verdict of a proof only
  * if it needs no other hypothesis. The room of a sequence is one.
  */
-function checkAlone(
-  { checker, verdicts, sizes }: ProofState,
-  claim: number,
-  granted: ProofVerdict,
-  effort: Effort,
-): void {
-  const { induction, failures } = checker.attempt([claim], effort);
+function checkAlone({ checker, verdicts, sizes, deadline }: ProofState, claim: number, effort: Effort): void {
+  const attempt = checker.attempt([claim], effort);
+  const { induction, failures } = attempt;
   const { usesRoom, room } = induction.obligations.system;
   if (induction.isDischarged([claim]) && !usesRoom) {
-    verdicts.set(claim, { ...granted, uses: [], usesLemmas: false });
+    const verdict = checker.conclude(attempt, { deadline, querySeconds: Number.POSITIVE_INFINITY });
+    verdicts.set(claim, { ...verdict, uses: [], usesLemmas: false });
     return;
   }
+  const goal = failures.has(claim) ? claim : "errors";
   const size = sizes?.confirming[0];
   const fixed = checker.induction(room, size);
-  const goal = failures.has(claim) ? claim : "errors";
   const found = findCounterexample({ induction: fixed, goal, deadline: effort.deadline.share(0.2) }, [claim]);
   const reason = "it is true in all reachable states, but not shown to be inductive by itself";
   const counterexample = found && { ...found, size };

@@ -79,6 +79,9 @@ function listLimits(result: ProofResult): string[] {
 function listAdvice({ status, claims, errors, cut }: ProofResult): string[] {
   if (status !== "undecided") return [];
   const longer = cut?.kind === "time" ? ["To search for longer, use --time."] : [];
+  const open = claims.filter((each) => each.status === "undecided");
+  if (errors.status === "proved" && open.every(({ kind }) => kind === "inductive invariant"))
+    return ["An `inductive invariant` cannot use lemmas. Strengthen it, or remove the word `inductive`.", ...longer];
   if (![...claims, errors].some((each) => each.status === "undecided" && each.counterexample)) return longer;
   return [
     "If no run reaches state 0, add an invariant that says why, and prove again.",
