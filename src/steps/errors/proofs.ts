@@ -15,7 +15,7 @@ export function notIntegerConstant(span: Span, name: string, integers: readonly 
 
 export function boundNotArithmetic(span: Span, every: readonly string[]): Diagnostic {
   return error("E1311", span, `a proof for every ${every.join(", ")} cannot use this expression in a bound`, {
-    hint: `use \`+\`, \`-\`, \`*\`, \`min\`, \`max\`, and \`div\` or \`mod\` by a fixed number, ${FIXED_SIZE}`,
+    hint: `use sums, products, minima, maxima and division by a fixed number, ${FIXED_SIZE}`,
   });
 }
 
