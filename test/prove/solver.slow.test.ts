@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { withSession } from "../../src/prove/solver/session.js";
 import { compileTerms } from "../../src/prove/terms/evaluate.js";
@@ -27,7 +27,7 @@ import {
 } from "../../src/prove/terms/term.js";
 import { seeded } from "../support/mutations.js";
 import { numeral, RandomTerms } from "./random-terms.js";
-import { testSolver } from "./support.js";
+import { lacksZ3, testSolver } from "./support.js";
 
 const solver = await testSolver();
 const check = (...formulas: Term[]) => withSession(solver, (session) => session.check(formulas));
@@ -86,7 +86,7 @@ describe("queries", () => {
   });
 });
 
-describe.skipIf(spawnSync("z3", ["--version"]).error)("random formulas, compared with the command z3", () => {
+describe.skipIf(lacksZ3)("random formulas, compared with the command z3", () => {
   const answersTo = (queries: string[], declarations = "") => {
     const input =
       declarations + queries.map((query) => `(push 1)${query.replace("(set-logic ALL)", "")}(pop 1)`).join("\n");

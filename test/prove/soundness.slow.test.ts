@@ -7,7 +7,7 @@ import { prove } from "../../src/prove/prove.js";
 import { createCompiler } from "../../src/steps/compile.js";
 import { readerFor, specsIn, textOf } from "../support/models.js";
 import { comparisonOf, dischargedIn, provableClaims, randomModel, refutedIn } from "./oracles.js";
-import { testSolver } from "./support.js";
+import { lacksZ3, testSolver } from "./support.js";
 
 const solver = await testSolver();
 const LONG = { timeout: 600_000 };
@@ -75,8 +75,6 @@ it("proves no mutant that `check` refutes", LONG, async () => {
   }
   expect(count).toBeGreaterThanOrEqual(10);
 });
-
-const lacksZ3 = !process.env.CI && spawnSync("z3", ["--version"]).status !== 0;
 
 it.skipIf(lacksZ3).each([undefined, "N"])("has its obligations confirmed by another Z3 (every: %s)", async (every) => {
   const { status, smt = "" } = await prove({ text: TICKET_LOCK }, solver, { every, smt: true });

@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { loadZ3 } from "../../src/node/z3.js";
 import type { Solver } from "../../src/prove/solver/session.js";
 
@@ -7,3 +8,6 @@ export async function testSolver(): Promise<Solver> {
   if (!solver) throw new Error("these tests need the package z3-solver");
   return solver;
 }
+
+/** For `skipIf`. In CI it is false, so that a missing command `z3` fails the tests. */
+export const lacksZ3 = !process.env.CI && spawnSync("z3", ["--version"]).status !== 0;
