@@ -28,6 +28,7 @@ export class Reader {
   readonly #macros = new Map<string, Macro>();
   #mentions: Mentions = { minusLabels: [], plusLabels: [], calls: [] };
   #hasBraces = false;
+  #hasDefaultValue = false;
   #depth = 0;
   #expandedWords = 0;
 
@@ -39,6 +40,7 @@ export class Reader {
 
   program(): Program {
     const { words } = this;
+    const { span } = words;
     const name = words.next();
     this.#hasBraces = words.accept("{");
     const variables = this.#variables();
@@ -59,9 +61,17 @@ export class Reader {
     if (threads.length === 0) {
       // The translator adds what the main body mentions to the last procedure.
       const body = this.#body("algorithm");
-      threads.push({ kind: "main", name: "", parameters: [], variables: [], body, mentions: this.#freshMentions() });
+      threads.push({
+        kind: "main",
+        name: "",
+        span,
+        parameters: [],
+        variables: [],
+        body,
+        mentions: this.#freshMentions(),
+      });
     }
-    return { name, variables, definitions, procedures, threads };
+    return { name, span, hasDefaultValue: this.#hasDefaultValue, variables, definitions, procedures, threads };
   }
 
   #freshMentions(): Mentions {
@@ -70,11 +80,12 @@ export class Reader {
   }
 
   #procedure(): Routine {
+    const { span } = this.words;
     const name = this.words.next();
     const mentions = this.#freshMentions();
     const parameters = this.#inParentheses(() => this.#variable());
     const variables = this.#variables();
-    return { kind: "procedure", name, parameters, variables, body: this.#body("procedure"), mentions };
+    return { kind: "procedure", name, span, parameters, variables, body: this.#body("procedure"), mentions };
   }
 
   #process(): Routine {
@@ -82,12 +93,13 @@ export class Reader {
     const fairness = words.accept("fair") ? (words.accept("+") ? "sf" : "wf") : this.fairness;
     words.expect("process");
     if (this.#hasBraces) words.expect("(");
+    const { span } = words;
     const name = words.next();
     const process = { fairness, relation: words.next(), id: words.formula() };
     if (this.#hasBraces) words.expect(")");
     const mentions = this.#freshMentions();
     const variables = this.#variables();
-    return { kind: "process", name, parameters: [], variables, body: this.#body("process"), mentions, process };
+    return { kind: "process", name, span, parameters: [], variables, body: this.#body("process"), mentions, process };
   }
 
   #inParentheses<Item>(item: () => Item): Item[] {
@@ -112,9 +124,11 @@ export class Reader {
 
   #variable(): Variable {
     const { words } = this;
+    const { span } = words;
     const name = words.next();
-    if (words.at("=", "\\in", "∈")) return { name, relation: words.next(), value: words.formula() };
-    return { name, relation: "=", value: formulaOf("defaultInitValue") };
+    if (words.at("=", "\\in", "∈")) return { name, span, relation: words.next(), value: words.formula() };
+    this.#hasDefaultValue = true;
+    return { name, span, relation: "=", value: formulaOf("defaultInitValue") };
   }
 
   #body(keyword: string): Statement[] {
@@ -216,7 +230,7 @@ export class Reader {
 
   #with(start: number): Statement {
     const { words } = this;
-    const binding = { name: words.next(), detail: words.next(), formulas: [words.formula()] };
+    const binding = { nameSpan: words.span, name: words.next(), detail: words.next(), formulas: [words.formula()] };
     const spans = [words.spanFrom(start)];
     words.accept(",", ";");
     const body = words.accept(this.#hasBraces ? ")" : "do")
@@ -230,9 +244,10 @@ export class Reader {
     if (words.accept("when", "await")) return statement("when", { formulas: [words.formula()] });
     if (words.at("print", "assert")) return statement(words.next(), { formulas: [words.formula()] });
     if (words.at("skip", "return")) return statement(words.next());
-    if (words.accept("goto")) return statement("goto", { name: words.next().replaceAll('"', "") });
+    if (words.accept("goto"))
+      return statement("goto", { nameSpan: words.span, name: words.next().replaceAll('"', "") });
     if (words.accept("call")) {
-      const call = { name: words.next(), formulas: this.#inParentheses(() => words.formula()) };
+      const call = { nameSpan: words.span, name: words.next(), formulas: this.#inParentheses(() => words.formula()) };
       if (!this.#mentions.calls.includes(call.name)) this.#mentions.calls.push(call.name);
       words.accept(";");
       if (words.accept("goto")) return statement("callGoto", { ...call, detail: words.next().replaceAll('"', "") });
@@ -240,7 +255,7 @@ export class Reader {
     }
     const assignments: Assignment[] = [];
     do {
-      const target = { name: words.next(), path: words.formula() };
+      const target = { span: words.span, name: words.next(), path: words.formula() };
       words.expect(":=", "≔");
       assignments.push({ ...target, value: words.formula() });
     } while (words.accept("||", "‖"));

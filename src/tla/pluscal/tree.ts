@@ -3,15 +3,22 @@
  * The translator prints that tree after it has changed it, so the files of this folder repeat those changes: macros
  * are expanded, labels added, clashing names renamed, and jumps in nested statements turned into assignments.
  */
+import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 
-/** Thrown if the checksum of an algorithm cannot be computed. There is no warning then. */
-export class Unreadable extends Error {}
+/** Refuses an algorithm. Without diagnostics, it exceeds a limit of size. */
+export class Unreadable extends Error {
+  constructor(readonly diagnostics: readonly Diagnostic[] = []) {
+    super();
+  }
+}
 
 export interface Word {
   /** A string has its quotes. */
   text: string;
   column: number;
+  /** Absent if the translator made the word. */
+  span?: Span | undefined;
 }
 
 /** A TLA+ expression, as its tokens by line. The leftmost token is in column 0. */
@@ -19,6 +26,8 @@ export type Formula = Word[][];
 
 export interface Assignment {
   name: string;
+  /** The place of the name. Absent if the translator made the assignment. */
+  readonly span?: Span | undefined;
   path: Formula;
   value: Formula;
 }
@@ -37,6 +46,10 @@ export interface Statement {
   blocks: Statement[][];
   /** Its label, the calls of macros that it comes from, and its own text without its blocks. */
   spans: Span[];
+  /** The place of `name`. */
+  readonly nameSpan?: Span;
+  /** The place of the label of `callGoto`. */
+  readonly detailSpan?: Span;
   /** True for an `if` or `either` with a label at any depth. Set when the jumps are replaced. */
   isSplit?: boolean;
 }
@@ -47,6 +60,8 @@ export function statement(kind: string, fields: Partial<Statement> = {}): Statem
 
 export interface Variable {
   name: string;
+  /** The place of the name. */
+  readonly span: Span;
   readonly relation: string;
   value: Formula;
 }
@@ -62,6 +77,8 @@ export interface Mentions {
 export interface Routine {
   readonly kind: "procedure" | "process" | "main";
   name: string;
+  /** The place of the name, which for `main` is that of the algorithm. */
+  readonly span: Span;
   readonly parameters: readonly Variable[];
   readonly variables: readonly Variable[];
   readonly body: Statement[];
@@ -71,6 +88,10 @@ export interface Routine {
 
 export interface Program {
   readonly name: string;
+  /** The place of the name. */
+  readonly span: Span;
+  /** True if a declaration has no initial value, and so has `defaultInitValue`. */
+  readonly hasDefaultValue: boolean;
   readonly variables: readonly Variable[];
   readonly definitions: Formula;
   readonly procedures: readonly Routine[];

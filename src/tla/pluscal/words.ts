@@ -60,7 +60,13 @@ export class Words {
       else if (word === "*)") break;
       else if (word === "(*") commentEnd = endOfComment(text, index) ?? text.length;
       else if (!word.startsWith("\\*"))
-        this.#words.push({ text: word, column: index - lineStart, line, offset: start + (offsets[index] ?? 0) });
+        this.#words.push({
+          text: word,
+          column: index - lineStart,
+          line,
+          offset: start + (offsets[index] ?? 0),
+          span: { start: start + (offsets[index] ?? 0), end: start + (offsets[index] ?? 0) + word.length },
+        });
     }
   }
 
@@ -73,6 +79,11 @@ export class Words {
   spanFrom(start: number): Span {
     const last = this.#words[this.#index - 1];
     return { start, end: last === undefined ? start : last.offset + last.text.length };
+  }
+
+  /** The place of the next token. */
+  get span(): Span {
+    return { start: this.offset, end: this.offset + this.peek().length };
   }
 
   peek(distance = 0): string {
