@@ -14,6 +14,12 @@ export const limits = {
     unit: "bytes",
     beyond: "The command refuses the file with [E0707](errors/E0707.md) and reads no further.",
   },
+  dataSize: {
+    name: "Size of a data file that a TLA+ module reads",
+    value: 2 ** 27,
+    unit: "bytes",
+    beyond: "The file is refused with [E0707](errors/E0707.md).",
+  },
   runSize: {
     name: "Size of a saved run, packed or unpacked",
     value: 2 ** 28,

@@ -3,6 +3,7 @@ import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Profile, Progress } from "../index.js";
 import { type FileCompilation, filesOf } from "../node/compile-file.js";
+import type { DataOptions } from "../node/data-files.js";
 import { cannotWrite } from "../node/errors.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";
 import { isSameFile, refuseUnwritable } from "../node/files.js";
@@ -94,7 +95,7 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   const style = styleFor(command.format === "text" ? process.stdout : process.stderr);
   const notes = check.explainCut(result, model) + (isOfModel ? formatSurprises(result, model, style) : "");
   if (notes !== "") (command.format === "text" ? writeOut : writeError)(notes);
-  if (check.saved !== undefined && result.cut !== undefined) printResumeHint(check.saved);
+  if (check.saved !== undefined && result.cut !== undefined) printResumeHint(check.saved, check.settings);
   // The report is already printed, so a run that cannot be saved still has its verdict.
   if (command.out !== undefined) {
     const { saveRun } = await import("../node/saved-run.js");
@@ -122,12 +123,18 @@ function refuseInputs(out: string, { input }: FileCompilation<Outline>): void {
 }
 
 /** Prints how to resume the check, or that it cannot be resumed. */
-function printResumeHint({ writer, from }: ResumableCheck): void {
+function printResumeHint(
+  { writer, from }: ResumableCheck,
+  { allowRead = [], allowWrite = [], env = [] }: DataOptions,
+): void {
   if (writer === undefined) return;
   const { path } = writer;
   const ended = termination();
   const isSaved = writer.hasSaved || (ended !== undefined && (ended.isSaved || from?.path === path));
-  if (isSaved) writeError(`To resume the search: everystep check --resume ${quoteForShell(path)}\n`);
+  // A checkpoint grants no access.
+  const lists = Object.entries({ "--allow-read": allowRead, "--allow-write": allowWrite, "--env": env });
+  const access = lists.flatMap(([name, list]) => list.map((each) => ` ${name} ${quoteForShell(each)}`)).join("");
+  if (isSaved) writeError(`To resume the search: everystep check --resume ${quoteForShell(path)}${access}\n`);
   else if (!writer.hasFailed) writeError(`${writer.describeUnsaved()}\n`);
 }
 

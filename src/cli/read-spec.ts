@@ -1,5 +1,6 @@
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { skipWrites } from "../node/data-files.js";
 import { readSpec as readFile, refuseEmpty } from "../node/files.js";
 import { send, termination } from "./supervisor/supervisor-messages.js";
 
@@ -22,6 +23,7 @@ function realPath(path: string): string {
  * @throws CallError E0701 to E0707
  */
 export function readSpec(path: string): string {
+  if (termination() !== undefined) skipWrites();
   const cached = termination()?.texts.get(path);
   if (cached !== undefined) return cached;
   const open = openTexts.size === 0 ? undefined : openTexts.get(realPath(path));

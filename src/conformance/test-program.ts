@@ -20,7 +20,7 @@ import { Tour, type TourOptions } from "./tour.js";
 
 export interface TestOptions
   extends TourOptions,
-    Pick<SpecOptions, "model" | "constants" | "root" | "config" | "library"> {
+    Pick<SpecOptions, "model" | "constants" | "root" | "config" | "library" | "allowRead" | "allowWrite" | "env"> {
   /** The most states whose steps are tested, the nearest first. */
   readonly maxStates?: number | undefined;
   /** The time after which no further step is taken. */

@@ -68,6 +68,9 @@ const ofType = (type: string): Rule => [`a ${type}`, (value) => typeof value ===
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 1;
 const [STRING, BOOLEAN, FUNCTION] = [ofType("string"), ofType("boolean"), ofType("function")];
 export const COUNT: Rule = ["a whole number of 1 or more", isCount];
+const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
+const FOLDERS: Rule = ["an array of folders", isTexts];
+const NAMES: Rule = ["an array of names", isTexts];
 const SECONDS: Rule = ["a number of seconds", (value) => typeof value === "number" && value >= 0];
 
 const COMPILE_RULES: Readonly<Record<keyof CompileFileOptions, Rule>> = {
@@ -87,13 +90,16 @@ export const SPEC_RULES = {
   constants: COMPILE_RULES.constants,
   root: COMPILE_RULES.root,
   config: STRING,
-  library: ["an array of folders", (value) => Array.isArray(value) && value.every(isText)],
+  library: FOLDERS,
+  allowRead: FOLDERS,
+  allowWrite: FOLDERS,
+  env: NAMES,
 } satisfies Record<string, Rule>;
 
 export const CHECK_RULES: Readonly<Record<keyof CheckFileOptions, Rule>> = {
   ...COMPILE_RULES,
   ...SPEC_RULES,
-  claims: ["an array of names", (value) => Array.isArray(value) && value.every(isText)],
+  claims: NAMES,
   continue: BOOLEAN,
   why: BOOLEAN,
   symmetry: BOOLEAN,

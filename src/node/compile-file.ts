@@ -7,6 +7,7 @@ import type { Model } from "../index.js";
 import { isStepsModel } from "../languages.js";
 import { type Compilation, createCompiler } from "../steps/compile.js";
 import type { SpecInput } from "../tla/core.js";
+import type { DataOptions } from "./data-files.js";
 import {
   CallError,
   callError,
@@ -18,7 +19,7 @@ import {
 import { createFileReader, readSpec, refuseMissingFolder } from "./files.js";
 import type { Run } from "./saved-run.js";
 
-export interface SpecOptions {
+export interface SpecOptions extends DataOptions {
   readonly model?: string | undefined;
   /** The parsed values of `--const`. */
   readonly constants?: Readonly<Record<string, string>> | undefined;
@@ -83,9 +84,10 @@ export function compileFile(path: string, options: SpecOptions, readText = readS
 }
 
 /** @throws CallError if an option is only for TLA+ */
-export function refuseTlaOptions({ config, library }: SpecOptions): void {
+export function refuseTlaOptions({ allowRead, allowWrite, env, config, library }: SpecOptions): void {
   if (config !== undefined) throw optionOfOtherLanguage("--config", "tla", "`--model NAME` chooses a model");
-  if (library?.length) throw optionOfOtherLanguage("--library", "tla");
+  const lists = { "--library": library, "--allow-read": allowRead, "--allow-write": allowWrite, "--env": env };
+  for (const [name, list] of Object.entries(lists)) if (list?.length) throw optionOfOtherLanguage(name, "tla");
 }
 
 /** Returns a function that compiles the text of a file with different options. `stored` precede the disk. */

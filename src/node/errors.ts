@@ -1,3 +1,4 @@
+import { CallError, callError } from "../base/call-error.js";
 import { type Diagnostic, didYouMean } from "../base/diagnostic.js";
 import { suggest } from "../base/suggest.js";
 import { languageOfFile } from "../engine/language.js";
@@ -5,13 +6,7 @@ import type { LanguageName } from "../engine/result.js";
 
 /* Errors about files and the command line: E07xx. */
 
-/** An error of the user. The command ends with status 2 and this diagnostic, without a stack trace. */
-export class CallError extends Error {
-  constructor(readonly diagnostic: Diagnostic) {
-    super(diagnostic.message);
-    this.name = "CallError";
-  }
-}
+export { CallError, callError };
 
 /** Returns the code of a system error, such as `EACCES`; undefined for other errors. */
 export function errorCode(error: unknown): string | undefined {
@@ -23,10 +18,6 @@ export function isOutOfMemory(error: unknown): boolean {
   const messages =
     /could not allocate memory|Out of memory|allocation failed|\(OOM\)|ERR_WORKER_(OUT_OF_MEMORY|INIT_FAILED)/i;
   return messages.test(String(error));
-}
-
-export function callError(code: string, message: string, hint?: string): CallError {
-  return new CallError({ code, severity: "error", message, notes: [], ...(hint === undefined ? {} : { hint }) });
 }
 
 /** An argument that is refused may be the URL of a queue with its password. */

@@ -48,7 +48,9 @@ export class FileCheck {
   async compile(): Promise<FileCompilation<Outline>> {
     checkResources(this.settings.engine, this.settings);
     const compilation = await compileAnyFile(this.file, this.settings, this.#host.readSpec);
-    this.saved?.begin(compilation.texts, compilation.paths);
+    // A model that was refused its data has not changed.
+    const isRefused = compilation.diagnostics.some(({ code }) => code.startsWith("E144"));
+    if (!isRefused) this.saved?.begin(compilation.texts, compilation.paths);
     return compilation;
   }
 

@@ -49,8 +49,8 @@ export function refuseEmpty(text: string, path: string): string {
   return text;
 }
 
-function readText(path: string): string {
-  const bytes = readBytes(path, limits.fileSize.value);
+export function readText(path: string, limit: number = limits.fileSize.value): string {
+  const bytes = readBytes(path, limit);
   const utf16 = decodeUtf16(bytes);
   if (utf16 === undefined && bytes.includes(0)) throw binaryFile(path);
   return utf16 ?? decodeUtf8(bytes, path);

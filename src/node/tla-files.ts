@@ -7,6 +7,7 @@ import { type CompileTlaOptions, loadTla } from "../languages.js";
 import type { SpecInput } from "../tla/core.js";
 import { attempt } from "./attempt.js";
 import type { FileCompilation, SpecOptions } from "./compile-file.js";
+import { confinedHost } from "./data-files.js";
 import { type CallError, callError, optionOfOtherLanguage, orCallError } from "./errors.js";
 import { refuseMissingFolder } from "./files.js";
 
@@ -35,7 +36,8 @@ export async function compileTlaFile(
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
   const { constants = {}, onPrint, simulationSeed: seed } = options;
   const mode = seed === undefined ? "bfs" : "simulate";
-  const others = { folders, findJavaClass: javaClassFinder(folders), onPrint, seed, mode } as const;
+  const host = confinedHost(name, options);
+  const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, seed, mode } as const;
   return compileModules({ name, text, config, constants, claims }, findModule, others);
 }
 
@@ -47,13 +49,13 @@ export function javaClassFinder(folders: readonly string[]): CompileTlaOptions["
 
 /** Compiles the texts of a saved run. */
 export function compileTlaInput(input: SpecInput): Promise<FileCompilation<Outline>> {
-  return compileModules(input, (name) => input.modules.find(({ module }) => module === name));
+  return compileModules(input, (name) => input.modules.find(({ module }) => module === name), { data: input.data });
 }
 
 async function compileModules(
   root: Omit<SpecInput, "modules">,
   find: (module: string) => SpecInput["config"] | undefined,
-  others: Pick<CompileTlaOptions, "folders" | "findJavaClass" | "onPrint" | "seed" | "mode"> = {},
+  others: Pick<CompileTlaOptions, "host" | "data" | "folders" | "findJavaClass" | "onPrint" | "seed" | "mode"> = {},
 ): Promise<FileCompilation<Outline>> {
   const { compileTla } = await loadTla();
   const { name, text, config, constants, claims } = root;
@@ -63,11 +65,24 @@ async function compileModules(
     if (file !== undefined) found.set(module, { module, name: file.name, text: file.text });
     return file;
   };
-  const { model, diagnostics, source } = compileTla(text, { name, config, constants, claims, findModule, ...others });
-  const input = { name, text, config, constants, claims, modules: [...found.values()] };
-  const files = [input, config, ...input.modules];
+  const { model, diagnostics, source, data } = compileTla(text, {
+    name,
+    config,
+    constants,
+    claims,
+    findModule,
+    ...others,
+  });
+  const input = { name, text, config, constants, claims, modules: [...found.values()], ...(data && { data }) };
+  const files = [input, config, ...input.modules, ...textsOf(data)];
   const [texts, paths] = [files.map((each) => each.text), files.map((each) => each.name)];
   return { model, models: [], diagnostics, source, texts, paths, input };
+}
+
+/** Returns data as further inputs of a checkpoint. No text file has a NUL, so that stands for a missing one. */
+function textsOf(data: SpecInput["data"]): readonly SpecInput["config"][] {
+  const environment = data?.environment ? [{ name: "IOEnv", text: JSON.stringify(data.environment) }] : [];
+  return [...environment, ...(data?.files ?? []).map(({ path, text = "\0" }) => ({ name: path, text }))];
 }
 
 function refuseOptionsOfSteps({ root, warn = [], model, config }: SpecOptions): void {

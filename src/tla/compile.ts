@@ -1,16 +1,19 @@
+import { CallError } from "../base/call-error.js";
 import { type Diagnostic, isError } from "../base/diagnostic.js";
 import type { Source, Span } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
 import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
+import type { DataHost, SpecData } from "./core.js";
 import { checkAssumptions } from "./engine/conditions.js";
+import { readData, refuseMissingData, settleConstants } from "./engine/data.js";
 import { incompleteSubscript, mixedVariables, unknownClaim } from "./engine/errors.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";
 import { modelOf } from "./engine/model.js";
 import { checkSymmetry } from "./engine/symmetry.js";
 import { Refusal } from "./engine/terms.js";
 import { tla } from "./language.js";
-import { type LoadOptions, loadSpec } from "./modules/index.js";
+import { type LoadOptions, loadSpec, withData } from "./modules/index.js";
 import { livenessOf } from "./temporal/liveness.js";
 import { Heap } from "./values/index.js";
 
@@ -19,6 +22,10 @@ export interface CompileTlaOptions extends Omit<LoadOptions, "text" | "findModul
   readonly findModule?: LoadOptions["findModule"] | undefined;
   /** Returns the file of a Java class that would replace operators of a module in TLC. A check reports it as unused. */
   readonly findJavaClass?: ((module: string) => string | undefined) | undefined;
+  /** Serves the modules Json, CSV and IOUtils. Default: files and the environment are refused. */
+  readonly host?: DataHost | undefined;
+  /** That of an earlier compilation. It replaces the host, and nothing is written. */
+  readonly data?: SpecData | undefined;
   /** Receives each line of `Print` and `PrintT`, from assumptions and from later checks of the model. */
   readonly onPrint?: ((text: string) => void) | undefined;
 }
@@ -32,6 +39,8 @@ export interface TlaCompilation {
   readonly diagnostics: readonly Diagnostic[];
   /** The file table: the module, its configuration and all other modules. */
   readonly source: Source;
+  /** What the model has read. A check can add to it. */
+  readonly data?: SpecData;
   /** The assumption that is false or cannot be evaluated, if that is the error. */
   readonly assumption?: Span;
   /** True if that assumption is false. */
@@ -41,12 +50,13 @@ export interface TlaCompilation {
 /** Compiles a TLA+ module with its configuration to a model, and checks its assumptions. */
 export function compileTla(text: string, options: CompileTlaOptions): TlaCompilation {
   const { findModule = () => undefined } = options;
-  const { spec, diagnostics, source } = loadSpec({ ...options, text, findModule });
+  const { spec: loaded, diagnostics, source } = loadSpec({ ...options, text, findModule });
   const refuse = (found: readonly Diagnostic[]): TlaCompilation => {
     return { model: undefined, models: [], diagnostics: found.map((each) => locateDiagnostic(each, source)), source };
   };
-  if (spec === undefined) return refuse(diagnostics.filter(isError));
+  if (loaded === undefined) return refuse(diagnostics.filter(isError));
   try {
+    const spec = readData(withData(loaded, options.data), options.host, options);
     const { countsWitnesses, checksDeadlock, seed, mode, staysInConstraints, symmetry } = options;
     const machine = new Machine(spec, Heap.create(spec.order), {
       countsWitnesses,
@@ -61,6 +71,7 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
     if (unknown.length > 0) return refuse(unknown.map((name) => unknownClaim(name, spec)));
     refuseMixtures(machine);
     machine.effects.onPrint = options.onPrint;
+    settleConstants(machine);
     const assumption = checkAssumptions(machine);
     const classes = javaClassesOf(machine, options);
     if (assumption !== undefined) {
@@ -68,13 +79,19 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
       const notes = [...error.notes, ...classes.map(({ name }) => ({ message: `${name} was not used` }))];
       return { ...refuse([{ ...error, notes }]), assumption: span, isAssumptionFalse: isFalse };
     }
+    refuseMissingData(machine);
     const wrong = checkSymmetry(machine);
     if (wrong !== undefined) return refuse([wrong]);
     livenessOf(machine);
     const model = { ...modelOf(machine, classes), language: tla };
-    return { ...refuse([...diagnostics, ...subscriptWarnings(machine)]), model };
+    return {
+      ...refuse([...diagnostics, ...subscriptWarnings(machine)]),
+      model,
+      ...(spec.input.data && { data: spec.input.data }),
+    };
   } catch (error) {
     if (error instanceof Refusal) return refuse([error.diagnostic]);
+    if (error instanceof CallError) return { ...refuse([]), diagnostics: [error.diagnostic] };
     throw error;
   }
 }

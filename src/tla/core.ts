@@ -170,6 +170,8 @@ export interface SpecInput {
   readonly constants: Readonly<Record<string, string>>;
   /** Definitions that are checked in addition to the claims of the configuration. */
   readonly claims: readonly string[];
+  /** Missing if the spec uses neither files nor the environment. */
+  readonly data?: SpecData | undefined;
 }
 
 export interface Spec {
@@ -200,4 +202,29 @@ export interface Spec {
   readonly symmetry: Named | undefined;
   readonly alias: Named | undefined;
   readonly checksDeadlock: boolean;
+}
+
+/** What a spec has read from files and from the environment. */
+export interface SpecData {
+  /** By the path that the spec gave. A missing file has no text. */
+  readonly files: { readonly path: string; readonly text?: string | undefined }[];
+  environment?: Readonly<Record<string, string>> | undefined;
+  /** The strings that were read before the search. They continue `Spec.order`. */
+  readonly strings: string[];
+}
+
+export interface WriteMode {
+  /** What happens to a file that exists. `overwrite` keeps what lies beyond the new text. */
+  readonly existing: "replace" | "append" | "overwrite" | "fail";
+  readonly missing: "create" | "fail";
+}
+
+/** Gives a spec its files and its environment. To refuse, a method throws an error, which ends the check. */
+export interface DataHost {
+  /** Returns undefined if there is no such file. */
+  read(path: string): string | undefined;
+  /** Returns false if the mode says `fail`. */
+  write(path: string, text: string, mode: WriteMode): boolean;
+  /** @param wanted the names that the spec may look up */
+  environment(wanted: readonly string[]): Readonly<Record<string, string>>;
 }

@@ -2,6 +2,7 @@ import { provideEvaluator } from "../engine/abi/hosted.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
+import { lateAccess } from "./engine/data.js";
 import { engineOf } from "./engine/engine.js";
 import { effectsInSearch, unrepeatableCall } from "./engine/findings.js";
 import type { TlaModel } from "./engine/model.js";
@@ -45,4 +46,6 @@ function refuseEffects({ machine }: TlaModel): void {
   if (possible !== undefined) throw new Unsupported("`_POSSIBLE`", possible.expr.span);
   const [call] = effectsInSearch(machine);
   if (call !== undefined) throw new Unsupported(`\`${call.target.name}\` during the search`, call.span);
+  const late = lateAccess(machine.spec);
+  if (late !== undefined) throw new Unsupported("access to files during the search", late.span);
 }

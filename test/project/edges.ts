@@ -174,7 +174,7 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/core": { folders: ["base"] },
   "tla/syntax": { also: ["tla/pluscal"], folders: ["base"] },
   "tla/values": { folders: [...outline, "engine/abi"] },
-  "tla/library": { folders: ["engine", "tla/values"] },
+  "tla/library": { folders: ["base", "tla/core", "engine", "tla/values"] },
   "tla/modules": { folders: ["base", "tla/core", "tla/syntax", "tla/library"] },
   "tla/memo": { folders: ["engine", "tla/values", "tla/library"] },
   "tla/evaluate": { folders: ["base", "engine", "tla/core", "tla/values", "tla/library", "tla/memo"] },

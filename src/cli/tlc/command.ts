@@ -20,6 +20,7 @@ Flags of TLC, before or after the module:
   -simulate [num=N]       take random steps, with -depth N and -seed N
   -Xmx4g                  limit the memory
   -DTLA-Library=FOLDERS   look for modules here, too
+  --allow-write FOLDER    let the module write files here (not a flag of TLC)
 Flags that change no result are ignored, such as -metadir, -cleanup, -fp and -cp. All others are refused.
 `;
 

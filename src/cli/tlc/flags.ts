@@ -16,6 +16,7 @@ export interface TlcFlags {
   isTemporalAtEnd?: boolean;
   /** Folders with modules. */
   readonly library: string[];
+  readonly allowWrite: string[];
   readonly classPath: string[];
   readonly switches: Set<Switch>;
   readonly suppressed: Set<number>;
@@ -70,6 +71,7 @@ export function parseFlags(args: readonly string[]): TlcFlags {
     module: "",
     workers: 1,
     library: [],
+    allowWrite: [],
     classPath: [],
     switches: new Set(),
     suppressed: new Set(),
@@ -105,6 +107,7 @@ function readWord(word: string, rest: string[], flags: TlcFlags): void {
   const known = SWITCHES.find((each) => each === word);
   if (known !== undefined) flags.switches.add(known);
   else if (word === "-config") flags.config = text();
+  else if (word === "--allow-write") flags.allowWrite.push(text());
   else if (word === "-workers") {
     const value = matching(/^(auto|[1-9]\d*)$/i, "a positive number or `auto`");
     flags.workers = Math.min(MAX_WORKERS, Number(value) || countCores());

@@ -4,6 +4,7 @@ import { type Diagnostic, isError } from "../../base/diagnostic.js";
 import type { Source } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
 import { loadTla, type TlaCompilation, type TlcView } from "../../languages.js";
+import { tlcHost } from "../../node/data-files.js";
 import { cannotWrite, orCallError } from "../../node/errors.js";
 import { isSameFile, refuseUnwritable } from "../../node/files.js";
 import { javaClassFinder, readConfig } from "../../node/tla-files.js";
@@ -65,6 +66,7 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
       findModule,
       findJavaClass: javaClassFinder(folders),
       folders,
+      host: tlcHost(flags.allowWrite),
       // An assumption prints only after all modules have been read.
       onPrint: (line) => {
         start();

@@ -1,7 +1,7 @@
 import type { Span } from "../../base/source.js";
 import type { Datum } from "../../engine/datum.js";
 import { SearchCounters } from "../../engine/search-counters.js";
-import type { NativeContext } from "../library/index.js";
+import type { Hooks } from "../library/index.js";
 import {
   brief,
   fromDatum,
@@ -33,10 +33,11 @@ export const STABLE_KEYS = ["level", "trace", "config"];
 const COUNTS = ["queue", "distinct", "initial", "generated", "diameter", "duration"] as const;
 
 export class Effects {
-  readonly hooks: Omit<NativeContext, "heap"> = {
+  readonly hooks: Hooks = {
     print: (text) => {
       if (this.#isLive) this.onPrint?.(text);
     },
+    mayWrite: () => this.#isLive,
     random: (bound) => this.#random(bound),
     get: (key) => this.#get(key),
     set: (key, value) => this.#set(key, value),

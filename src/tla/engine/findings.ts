@@ -1,10 +1,10 @@
 import type { Finding } from "../../engine/result.js";
 import type { ExprNode, Named } from "../core.js";
 import type { Term } from "../evaluate/index.js";
+import { bodyOf, reachedFrom, searchedIn } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
 import { STABLE_KEYS } from "./effects.js";
 import type { Machine } from "./machine.js";
-import { bodyOf, reachedFrom } from "./reach.js";
 import { MAX_DEPTH, partOf, unfolded } from "./terms.js";
 
 /** Adapts the findings of a check to TLA+, and adds the warnings of the evaluator. */
@@ -40,9 +40,7 @@ function isMeantToStutter({ instances, transitions }: Machine, action: string): 
 export function effectsInSearch(machine: Machine): readonly ExprNode<"call">[] {
   const { behaviour, spec } = machine;
   if (behaviour === undefined) return [];
-  const { specification, init, next, view, invariants, properties, constraints, actionConstraints } = spec;
-  const named = [specification, init, next, view, ...invariants, ...properties, ...constraints, ...actionConstraints];
-  return effectsIn(named, machine);
+  return effectsIn(searchedIn(spec), machine);
 }
 
 function effectsIn(named: readonly (Named | undefined)[], { evaluator }: Machine): readonly ExprNode<"call">[] {

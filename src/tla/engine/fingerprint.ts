@@ -10,5 +10,5 @@ export function fingerprintOf({ spec: { input, source }, options }: Pick<Machine
       .filter(([, value]) => value !== undefined)
       .sort(([one], [other]) => (one < other ? -1 : 1));
   const texts = [source.text, ...source.others.map((each) => each.source.text)];
-  return [ENCODING_VERSION, texts, byName(input.constants), byName(options)];
+  return [ENCODING_VERSION, texts, byName(input.constants), byName(options), ...(input.data ? [input.data] : [])];
 }

@@ -17,7 +17,7 @@ function refuseEffect(): never {
   throw new ValueError("type", "all threads need the same permutations, so they cannot be random or use registers");
 }
 
-const hooks = { print: () => {}, random: refuseEffect, get: refuseEffect, set: refuseEffect };
+export const constantHooks = { print: () => {}, random: refuseEffect, get: refuseEffect, set: refuseEffect };
 
 /** The group that `SYMMETRY` generates, on one heap. */
 export class Orbits {
@@ -39,7 +39,7 @@ export class Orbits {
     const { expr } = spec.symmetry;
     try {
       return cached(known, heap, () => {
-        const evaluator = new Evaluator(spec, heap, { hooks });
+        const evaluator = new Evaluator(spec, heap, { hooks: constantHooks });
         return new Orbits(heap, symmetryGroup(heap, evaluator.value(evaluator.term(expr))()));
       });
     } catch (error) {

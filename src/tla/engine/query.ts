@@ -1,3 +1,4 @@
+import { CallError } from "../../base/call-error.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { locateDiagnostic } from "../../base/sources/locate.js";
 import type { Datum } from "../../engine/datum.js";
@@ -67,8 +68,9 @@ export function datumCode({ evaluator, heap }: Machine, term: Term): () => Datum
     try {
       return toDatum(heap, code());
     } catch (error) {
-      if (!(error instanceof ValueError)) throw error;
-      throw new EvaluationFault({ kind: error.kind, message: error.message, span: term.expr.span, parts: [] });
+      if (!(error instanceof ValueError || error instanceof CallError)) throw error;
+      const kind = error instanceof ValueError ? error.kind : "limit";
+      throw new EvaluationFault({ kind, message: error.message, span: term.expr.span, parts: [] });
     }
   };
 }

@@ -1,10 +1,13 @@
+import { CallError } from "../../base/call-error.js";
 import type { Span } from "../../base/source.js";
+import { locateDiagnostic } from "../../base/sources/locate.js";
 import { EvaluationFault, type FaultKind, type Part } from "../../engine/transition-system.js";
 import type { Declaration, Expr, Spec } from "../core.js";
-import type { NativeContext } from "../library/index.js";
+import { missingVariable, type NativeContext } from "../library/index.js";
 import type { Branches, Memo, Patches, Probe } from "../memo/index.js";
-import { type Heap, isExplicit, isStorable, toDatum, UNSET, type Value, ValueError } from "../values/index.js";
+import { brief, type Heap, isExplicit, isStorable, toDatum, UNSET, type Value, ValueError } from "../values/index.js";
 import type { AsymmetryWatch } from "./asymmetry.js";
+import { isEnvironment } from "./data.js";
 import type { Analysis } from "./facts.js";
 import type { Procedure } from "./recursion.js";
 import type { ModuleScope } from "./scope.js";
@@ -155,7 +158,13 @@ export function located(
   operands: readonly Expr[] = [],
   values: readonly unknown[] = [],
 ): unknown {
+  const placed = ({ diagnostic }: CallError) =>
+    new CallError({ source: spec.source, ...locateDiagnostic({ ...diagnostic, span }, spec.source) });
+  if (error instanceof CallError && error.diagnostic.span === undefined) return placed(error);
   if (!(error instanceof ValueError)) return error;
+  // The usual message would show the whole environment.
+  if (error.kind === "key" && operands[0] && isEnvironment(operands[0]) && typeof values[1] === "number")
+    return placed(missingVariable(brief(heap, values[1]).replaceAll('"', "")));
   const parts = operands.flatMap((operand, at) => {
     const value = values[at];
     const isShown = typeof value === "number" && isExplicit(heap, value) && isStorable(heap, value);

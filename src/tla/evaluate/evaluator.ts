@@ -3,26 +3,28 @@ import { isStackOverflow } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Declaration, Expr, Spec } from "../core.js";
-import type { NativeContext } from "../library/index.js";
+import type { Hooks } from "../library/index.js";
 import { Branches, Memo, Patches, Site } from "../memo/index.js";
 import { type Heap, UNSET, type Value } from "../values/index.js";
 import { action, MISS_COST } from "./actions.js";
 import type { AsymmetryWatch } from "./asymmetry.js";
 import { loops } from "./binders.js";
+import { traverse } from "./children.js";
 import { type Compile, keptTruth, truth, value } from "./compile.js";
 import { stateTruth } from "./conjuncts.js";
 import { type Context, deferred, Frame, fault, type Runtime, type StateCells, type Step } from "./context.js";
+import { accessOf, isWriting, storeOf } from "./data.js";
 import { Analysis } from "./facts.js";
 import { is, ModuleScope, part, type Term } from "./scope.js";
 import { type Mixture, mixtureIn } from "./solved-variables.js";
 import { StepTests, stepTruth } from "./step-tests.js";
 import { Level, Trait } from "./summary.js";
 import type { Trail } from "./trail.js";
-import { unfold } from "./unfold.js";
+import { isRecursiveCall, unfold } from "./unfold.js";
 import { WholeAction } from "./whole-action.js";
 
 export interface EvaluatorOptions {
-  readonly hooks: Omit<NativeContext, "heap">;
+  readonly hooks: Hooks;
   /** True to branch in guards as TLC does. An action then yields a successor once for each witness of its guards. */
   readonly countsWitnesses?: boolean | undefined;
   /** Selects the random values of constant definitions. */
@@ -74,12 +76,15 @@ export class Evaluator {
     this.next = new Int32Array(spec.variables.length);
     this.#now = { id: 0, values: this.now };
     this.#next = { id: 1, values: this.next };
+    const data = storeOf(spec);
     this.#run = {
       spec,
       heap,
-      analysis: new Analysis(),
+      analysis: new Analysis(isWriting(spec)),
       natives: {
         heap,
+        data,
+        write: (path, text, mode) => !hooks.mayWrite?.() || data.write(path, text, mode),
         print: (text) => hooks.print(text),
         random: (bound) => hooks.random(bound),
         get: (key) => hooks.get(key),
@@ -123,6 +128,33 @@ export class Evaluator {
   /** True if the term has an effect other than printing and drawing. */
   usesRegisters(term: Term): boolean {
     return (this.#run.analysis.facts(term).traits & Trait.registers) !== 0;
+  }
+
+  /** True if the term has a value without a state, bound names or registers. */
+  isClosed(term: Term): boolean {
+    const { level, hasCells } = this.#run.analysis.facts(term);
+    return level === Level.constant && !hasCells && term.expr.kind !== "lambda" && !this.usesRegisters(term);
+  }
+
+  /** True if the term uses a file or the environment, other than through a constant definition. */
+  usesData(term: Term): boolean {
+    return (this.#run.analysis.facts(term).traits & Trait.ownData) !== 0;
+  }
+
+  /** Returns terms that contain all uses of data in a term. They are closed where that is possible. */
+  readsIn(root: Term): readonly Term[] {
+    const found: Term[] = [];
+    const { analysis } = this.#run;
+    traverse(root, this.#run, (term, mayEnter) => {
+      if ((analysis.facts(term).traits & Trait.data) === 0) return false;
+      const isOwn = (analysis.of(term.expr).traits & Trait.ownData) !== 0;
+      const isLast = !mayEnter || (isOwn && this.isClosed(term)) || (is(term, "native") && !!accessOf(term.expr));
+      // A recursive definition is entered once, but each of its calls can name another file.
+      const isRepeated = isOwn && isRecursiveCall(term, this.#run);
+      if (isLast || isRepeated) found.push(term);
+      return !isLast;
+    });
+    return found;
   }
 
   hasEnabled(term: Term): boolean {

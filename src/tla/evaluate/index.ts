@@ -1,6 +1,8 @@
 export type { AsymmetryWatch } from "./asymmetry.js";
 export { childrenOf, setsOf } from "./children.js";
+export { accessOf, aroundSearch, expressionsOf, isWriting, searchedIn, storeOf } from "./data.js";
 export { type Case, Evaluator, type EvaluatorOptions } from "./evaluator.js";
+export { bodyOf, reachedFrom } from "./reach.js";
 export { is, part, type Scope, type Term, type TermOf } from "./scope.js";
 export { describeMixture, type Mixture } from "./solved-variables.js";
 export { Outcome, type StepTest, type StepTests } from "./step-tests.js";

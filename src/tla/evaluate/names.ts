@@ -8,7 +8,7 @@ import { isCalledByValue, limited, readArgument, recursiveCall } from "./recursi
 import { type Cache, is, part, type Term, type TermBinding, type TermOf } from "./scope.js";
 import { forced, isLazy } from "./sets.js";
 import { isCostly } from "./sites.js";
-import { Level, Trait } from "./summary.js";
+import { isPlain, Level, Trait } from "./summary.js";
 import {
   bindingOf,
   definitionOf,
@@ -172,7 +172,7 @@ function shared(call: TermOf<"call">, definition: Definition, context: Context, 
   const { level, traits } = run.analysis.facts(term);
   const isConstant = level === Level.constant && (traits & Trait.registers) === 0;
   const key = isConstant
-    ? `${isLazyUse && traits === 0}`
+    ? `${isLazyUse && isPlain(traits)}`
     : `${isLazyUse} ${now.id} ${level >= Level.action && next?.id}`;
   const codes = term.scope.module.shared.get(definition) ?? new Map<string, Code>();
   term.scope.module.shared.set(definition, codes);
@@ -181,7 +181,7 @@ function shared(call: TermOf<"call">, definition: Definition, context: Context, 
   // Any site can call this code, so it uses no value that the site of the first call keeps for an instance argument.
   const own = { ...context, frame: new Frame(), site: context.memo && new Frame(), procedures: [], depth: 0 };
   if (!isConstant) code = deferred(() => keptValue(term, own, isLazyUse ? lazy : value));
-  else if (traits === 0) code = folded(term, own, isLazyUse ? computedLazily : computed);
+  else if (isPlain(traits)) code = folded(term, own, isLazyUse ? computedLazily : computed);
   else code = folded(term, own, () => withOwnRandomness(() => definition.span.start, value(term, own), run));
   codes.set(key, code);
   return code;

@@ -6,7 +6,7 @@ import { truth } from "./compile.js";
 import { type Cell, type Code, type Context, Frame, guarded } from "./context.js";
 import { all } from "./logic.js";
 import { is, part, type Term } from "./scope.js";
-import { Level } from "./summary.js";
+import { isPlain, Level } from "./summary.js";
 import { placeOf, resolve } from "./unfold.js";
 
 /*
@@ -17,7 +17,7 @@ import { placeOf, resolve } from "./unfold.js";
 /** Adds the conjuncts with which a term starts, up to the first that reads the state. Returns true if none does. */
 function addGuards(given: Term, context: Context, guards: Term[]): boolean {
   const { level, traits } = context.run.analysis.facts(given);
-  if (level === Level.constant && traits === 0) return guards.push(given) > 0;
+  if (level === Level.constant && isPlain(traits)) return guards.push(given) > 0;
   const term = resolve(given, context);
   if (is(term, "and")) term.expr.items.every((item) => addGuards(part(term, item), context, guards));
   return false;

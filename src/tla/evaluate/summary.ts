@@ -9,8 +9,14 @@ export type Level = (typeof Level)[keyof typeof Level];
 /**
  * Bits. `once`: prints or draws a random value. `registers`: any other effect. `primes`: has a prime or an `ENABLED`.
  * `enabled`: has an `ENABLED` or a fairness condition. `anew`: like `once`, but not only in constant definitions.
+ * `data`: uses a file or the environment. `ownData`: the same, but not only in constant definitions.
  */
-export const Trait = { once: 1, registers: 2, primes: 4, enabled: 8, anew: 16 } as const;
+export const Trait = { once: 1, registers: 2, primes: 4, enabled: 8, anew: 16, data: 32, ownData: 64 } as const;
+
+/** True if there are no traits but those of reading data, which never changes. */
+export function isPlain(traits: number): boolean {
+  return (traits & ~(Trait.data | Trait.ownData)) === 0;
+}
 
 export type FreeName = Parameter | Declaration;
 
@@ -35,6 +41,8 @@ const TEMPORAL: Summary = { ...NOTHING, level: Level.temporal };
 /** The nodes that bind names. Each counts as `LOOP_SIZE` nodes. */
 export const LOOPS: ReadonlySet<Expr["kind"]> = new Set(["forall", "exists", "choose", "filter", "image", "function"]);
 const LOOP_SIZE = 16;
+/** The traits that a constant definition does not pass on. */
+const OWN = Trait.anew | Trait.ownData;
 const ONCE = /^(Print|Random)/;
 
 export class Summaries {
@@ -46,6 +54,9 @@ export class Summaries {
   readonly #tentative = new Map<Definition, { readonly summary: Summary; readonly depth: number }>();
   readonly #recursive = new Set<Definition>();
   readonly #inCycle = new Set<Definition>();
+
+  /** @param isWriting true if the spec writes files, so that reading one again can yield something else */
+  constructor(private readonly isWriting = false) {}
 
   /** True for at least one definition of each cycle of calls. */
   isRecursive(definition: Definition): boolean {
@@ -132,9 +143,9 @@ export class Summaries {
     // Its definition does not use the key, on which its value depends.
     if (isTlcCache(target)) return this.#all(args);
     const inner = this.#ofDefinition(target);
-    const isDrawnOnce = (inner.traits & Trait.anew) !== 0 && isConstantDefinition(target, inner);
+    const isDrawnOnce = (inner.traits & OWN) !== 0 && isConstantDefinition(target, inner);
     return this.#substituted(
-      isDrawnOnce ? { ...inner, traits: inner.traits & ~Trait.anew } : inner,
+      isDrawnOnce ? { ...inner, traits: inner.traits & ~OWN } : inner,
       target.parameters.map((parameter, at) => [parameter, args[at]]),
     );
   }
@@ -145,6 +156,13 @@ export class Summaries {
     if (operator === "always" || operator === "eventually") return join([inner, TEMPORAL]);
     if (operator !== "enabled") return inner;
     return { ...capped(inner, Level.state), level: Level.state, traits: inner.traits | Trait.primes | Trait.enabled };
+  }
+
+  #traitsOf({ module, name }: ExprNode<"native">): number {
+    const { access, hasEffect } = nativeOf(module, name) ?? {};
+    const once = Trait.once | Trait.anew;
+    if (access === undefined || access === "refused") return hasEffect ? (ONCE.test(name) ? once : Trait.registers) : 0;
+    return Trait.data | Trait.ownData | (hasEffect || (access === "read" && this.isWriting) ? once : 0);
   }
 
   #compute(expr: Expr): Summary {
@@ -161,14 +179,8 @@ export class Summaries {
         return this.#call(expr);
       case "lambda":
         return without(this.of(expr.body), expr.parameters);
-      case "native": {
-        const effect = ONCE.test(expr.name) ? Trait.once | Trait.anew : Trait.registers;
-        return this.#all(expr.args, {
-          ...NOTHING,
-          size: -1 - expr.args.length,
-          traits: nativeOf(expr.module, expr.name)?.hasEffect ? effect : 0,
-        });
-      }
+      case "native":
+        return this.#all(expr.args, { ...NOTHING, size: -1 - expr.args.length, traits: this.#traitsOf(expr) });
       case "let":
         return this.of(expr.body);
       case "instance":

@@ -1,6 +1,9 @@
 import { Apalache, Variants } from "./apalache.js";
 import { Bags, BagsExt } from "./bags.js";
-import { CSV, GraphViz, IOUtils, Json, SVG } from "./formats.js";
+import { CSV } from "./data/csv.js";
+import { IOUtils } from "./data/io-utils.js";
+import { Json } from "./data/json.js";
+import { GraphViz, SVG } from "./formats.js";
 import { Graphs, Relation, UndirectedGraphs, VectorClocks } from "./graphs.js";
 import type { LibraryModule, Native } from "./native.js";
 import { Bitwise, Combinatorics, DyadicRationals, Integers, Naturals, Reals, RealTime, Statistics } from "./numbers.js";
@@ -10,7 +13,9 @@ import { SequencesExt } from "./sequences-ext.js";
 import { FiniteSets, FiniteSetsExt, Folds, Functions, Quorum } from "./sets.js";
 import { _Possible, Randomization, ShiViz, TLC, TLCExt, Toolbox } from "./tlc.js";
 
-export type { ArgumentKind, Deferred, Native, NativeContext, Operator } from "./native.js";
+export { missingVariable } from "./data/errors.js";
+export { DataStore } from "./data/store.js";
+export type { ArgumentKind, Deferred, Hooks, Native, NativeContext, Operator } from "./native.js";
 
 const standard = {
   _Possible,

@@ -1,8 +1,18 @@
 import { type Heap, type Value, ValueError } from "../values/index.js";
+import type { DataStore } from "./data/store.js";
 
 /** What a native operator may use besides its arguments. */
-export interface NativeContext {
+export interface NativeContext extends Hooks {
   readonly heap: Heap;
+  readonly data: Omit<DataStore, "write">;
+  /** Does nothing if the evaluation only repeats an earlier one. */
+  readonly write: DataStore["write"];
+}
+
+/** The effects that a check provides. */
+export interface Hooks {
+  /** True if files are written now. Default: never. */
+  mayWrite?(): boolean;
   /** Shows a line of output. */
   print(text: string): void;
   /** Returns a whole number from 0 to `bound - 1`. */
@@ -27,6 +37,8 @@ export interface Native {
   readonly arguments: readonly ArgumentKind[];
   /** True if a call must be neither cached nor left out, as it prints, draws a number or uses a register. */
   readonly hasEffect?: true;
+  /** How it reaches outside the spec. */
+  readonly access?: "read" | "write" | "environment" | "refused";
   /** The result may be a lazy set. */
   run(context: NativeContext, ...args: (Value | Operator | Deferred)[]): Value;
 }
@@ -53,6 +65,14 @@ export function withEffect(operator: Native): Native {
   return { ...operator, hasEffect: true };
 }
 
+export function reading(operator: Native): Native {
+  return { ...operator, access: "read" };
+}
+
+export function writing(operator: Native): Native {
+  return { ...operator, access: "write", hasEffect: true };
+}
+
 export function refusal(name: string, reason: string): ValueError {
   return new ValueError("limit", `\`${name}\` is not supported: ${reason}`);
 }
@@ -68,5 +88,3 @@ export function refused(reason: string, signatures: Record<string, number | Argu
   });
   return Object.fromEntries(entries);
 }
-
-export const NO_FILES = "a spec cannot read or write files";

@@ -1,7 +1,7 @@
 import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
 import { isStackOverflow } from "../../base/limits.js";
 import { Source } from "../../base/source.js";
-import type { Declaration, Definition, Expr, Name, Spec, SpecInput } from "../core.js";
+import type { Declaration, Definition, Expr, Name, Spec, SpecData, SpecInput } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { parseConfig } from "../syntax/config.js";
 import { parseExpression } from "../syntax/parse.js";
@@ -46,7 +46,16 @@ export function specOf(input: SpecInput): Spec {
   const findModule = (name: string) => input.modules.find(({ module }) => module === name);
   const { spec, diagnostics } = loadSpec({ ...input, findModule });
   if (spec === undefined) throw new Error(`${input.name}: ${diagnostics.map(({ message }) => message).join("; ")}`);
-  return spec;
+  return withData(spec, input.data);
+}
+
+/** Adds what a spec has read to its input, and the strings in it to its order. */
+export function withData(spec: Spec, data: SpecData | undefined): Spec {
+  if (data === undefined) return spec;
+  const result = { ...spec, input: { ...spec.input, data }, order: [...spec.order, ...data.strings] };
+  const session = sessions.get(spec);
+  if (session !== undefined) sessions.set(result, session);
+  return result;
 }
 
 /** Resolves an expression in the root module. `source` is the file table with the query as its last file. */

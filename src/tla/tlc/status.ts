@@ -19,5 +19,7 @@ export function statusOfRefusal(diagnostics: readonly Diagnostic[]): number {
   const first = diagnostics.find(isError);
   if (first?.code === "E1001" && first.message.startsWith("`INVARIANT`")) return 76;
   if (first?.code === "E1002" && first.message.includes("`[]P`")) return 255;
+  // Data that is refused or cannot be read.
+  if (/^E(07|144)/.test(first?.code ?? "")) return 255;
   return STATUSES[first?.code ?? ""] ?? tlcStatusOf(diagnostics);
 }

@@ -113,9 +113,9 @@ Assert(FALSE, <<"why", 1>>) ==> the assertion is false: <<"why", 1>>
 `,
   "IOUtils, Json, CSV, FiniteSetsExt, TLCExt": `
 IOExec(<<"true">>) ==> \`IOExec\` is not supported: a spec cannot run programs
-IOEnv ==> \`IOEnv\` is not supported
-JsonSerialize("out.json", <<>>) ==> \`JsonSerialize\` is not supported: a spec cannot read or write files
-AssertError("", CSVRecords("in.csv")) ==> \`CSVRecords\` is not supported
+IOEnv ==> the environment is not available here
+JsonDeserialize("in.json") ==> the file \`in.json\` is not available here
+AssertError("", CSVRecords("in.csv")) ==> the file \`in.csv\` is not available here
 kSubset(30, 1..60) ==> too many to build
 Max({}) ==> is applied to the empty set
 MapThenFoldSet(+, 0, LAMBDA n : n, LAMBDA S : 0, {1}) ==> which is not in {1}

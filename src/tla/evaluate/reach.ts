@@ -1,5 +1,5 @@
 import type { Expr } from "../core.js";
-import { childrenOf } from "../evaluate/index.js";
+import { childrenOf } from "./children.js";
 
 /** Returns the body of the definition that a call names, directly or through a constant of the root module. */
 export function bodyOf(expr: Expr): Expr | undefined {

@@ -1,0 +1,117 @@
+import { closeSync, constants, existsSync, mkdirSync, openSync, readlinkSync, realpathSync, statSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { joinCode } from "../base/diagnostic.js";
+import { limits } from "../base/limits.js";
+import type { DataHost, WriteMode } from "../tla/core.js";
+import { writeFully } from "./atomic-write.js";
+import { attempt } from "./attempt.js";
+import { callError, unreadable } from "./errors.js";
+import { isInside, orCannotWrite, readText, refuseMissingFolder } from "./files.js";
+
+/* The files and the environment that a TLA+ module may use. */
+
+export interface DataOptions {
+  /** Folders below which a TLA+ module may read, besides its own. */
+  readonly allowRead?: readonly string[] | undefined;
+  /** Folders below which it may write and read. */
+  readonly allowWrite?: readonly string[] | undefined;
+  /** The variables of the environment that it may read. */
+  readonly env?: readonly string[] | undefined;
+}
+
+const MAX_LINKS = 40;
+const { O_APPEND, O_CREAT, O_EXCL, O_NOFOLLOW, O_TRUNC, O_WRONLY } = constants;
+const FLAGS = { replace: O_TRUNC, append: O_APPEND, overwrite: 0, fail: O_EXCL };
+
+let isRepeating = false;
+
+/** Makes all writes of this thread do nothing, because it repeats the work of a terminated one. */
+export function skipWrites(): void {
+  isRepeating = true;
+}
+
+/** Follows all links in an absolute path, also those to a file that does not exist yet. */
+function realPathOf(path: string, links = 0): string {
+  const real = attempt(() => realpathSync.native(path));
+  if (real !== undefined || dirname(path) === path) return real ?? path;
+  if (links > MAX_LINKS) throw unreadable(path, "ELOOP");
+  const folder = realPathOf(dirname(path), links);
+  const own = join(folder, basename(path));
+  const target = attempt(() => readlinkSync(own));
+  return target === undefined ? own : realPathOf(resolve(folder, target), links + 1);
+}
+
+function realFolders(folders: readonly string[]): readonly string[] {
+  return folders.map((folder) => realPathOf(resolve(folder)));
+}
+
+function isBelow(file: string, folders: readonly string[]): boolean {
+  return folders.some((folder) => isInside(file, folder));
+}
+
+function confine(verb: "read" | "write", path: string, file: string, folders: readonly string[]): string {
+  if (isBelow(file, folders)) return file;
+  const hint = `to allow it, add \`--allow-${verb} ${dirname(file)}\``;
+  throw callError("E1440", `the spec may not ${verb} \`${path}\``, hint);
+}
+
+function read(file: string): string | undefined {
+  if (attempt(() => statSync(file).isDirectory())) throw unreadable(file, "it is a folder");
+  return existsSync(file) ? readText(file, limits.dataSize.value) : undefined;
+}
+
+function write(file: string, text: string, { existing, missing }: WriteMode): boolean {
+  if (isRepeating) return true;
+  const isThere = existsSync(file);
+  if ((isThere ? existing : missing) === "fail") return false;
+  orCannotWrite(file, () => {
+    if (!isThere) mkdirSync(dirname(file), { recursive: true });
+    const opened = openSync(file, O_WRONLY | O_CREAT | O_NOFOLLOW | FLAGS[existing]);
+    try {
+      writeFully(opened, Buffer.from(text));
+    } finally {
+      closeSync(opened);
+    }
+  });
+  return true;
+}
+
+function variablesOf(names: readonly string[]): Record<string, string> {
+  const set = names.filter((name) => Object.hasOwn(process.env, name)).sort();
+  return Object.fromEntries(set.map((name) => [name, process.env[name] ?? ""]));
+}
+
+/** Reads any file and variable, as TLC does. Paths start in the working directory. */
+export function tlcHost(allowWrite: readonly string[]): DataHost {
+  const writable = realFolders(allowWrite);
+  return {
+    read,
+    write: (path, text, mode) => write(confine("write", path, realPathOf(resolve(path)), writable), text, mode),
+    environment: () => variablesOf(Object.keys(process.env)),
+  };
+}
+
+/** Allows only the folder of the module, and what the options name. */
+export function confinedHost(module: string, { allowRead = [], allowWrite = [], env = [] }: DataOptions): DataHost {
+  for (const folder of allowRead) refuseMissingFolder(folder);
+  const writable = realFolders(allowWrite);
+  const readable = [...realFolders([dirname(module), ...allowRead]), ...writable];
+  const variables = variablesOf(env);
+  const locate = (path: string): string => {
+    const [beside, here] = [realPathOf(resolve(dirname(module), path)), realPathOf(resolve(path))];
+    // The value of a variable was typed in the working directory.
+    const files = Object.values(variables).includes(path) ? [here, beside] : [beside, here];
+    return files.find((file) => existsSync(file)) ?? files.find((file) => isBelow(file, writable)) ?? beside;
+  };
+  return {
+    read: (path) => read(confine("read", path, locate(path), readable)),
+    write: (path, text, mode) => write(confine("write", path, locate(path), writable), text, mode),
+    environment(wanted) {
+      // If a variable were only hidden, the spec would check its default log, and not the one that the user named.
+      const hidden = Object.keys(variablesOf(wanted.filter((name) => !env.includes(name))));
+      if (hidden.length === 0) return variables;
+      const hint = `to allow it, add \`${hidden.map((name) => `--env ${name}`).join(" ")}\``;
+      throw callError("E1440", `the spec may not read ${joinCode(hidden)} from the environment`, hint);
+    },
+  };
+}

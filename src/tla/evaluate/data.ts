@@ -1,0 +1,72 @@
+import { cached } from "../../base/cached.js";
+import type { DataHost, Expr, ExprNode, Named, Spec } from "../core.js";
+import { DataStore, type Native, nativeOf } from "../library/index.js";
+import { bodyOf, reachedFrom } from "./reach.js";
+
+/* Finds what a spec does with files and the environment. */
+
+/** Returns what a search evaluates. */
+export function searchedIn(spec: Spec): readonly Named[] {
+  const { specification, init, next, view, invariants, properties, constraints, actionConstraints } = spec;
+  const named = [specification, init, next, view, ...invariants, ...properties, ...constraints, ...actionConstraints];
+  return named.filter((each) => each !== undefined);
+}
+
+/** Returns what is evaluated before and after a search. */
+export function aroundSearch({ assumptions, postconditions, possible, alias }: Spec): readonly Named[] {
+  return [...assumptions, ...postconditions, ...possible, ...(alias ? [alias] : [])];
+}
+
+/** Returns how a native operator, or a call of one, reaches outside the spec. */
+export function accessOf(expr: Expr): Native["access"] {
+  const body = bodyOf(expr) ?? expr;
+  return body.kind === "native" ? nativeOf(body.module, body.name)?.access : undefined;
+}
+
+const reached = new WeakMap<Spec, readonly Expr[]>();
+
+/** Returns all expressions that a check can evaluate. */
+export function expressionsOf(spec: Spec): readonly Expr[] {
+  return cached(reached, spec, () => {
+    const named = [...aroundSearch(spec), ...searchedIn(spec), spec.symmetry];
+    return [...reachedFrom(named.flatMap((each) => each?.expr ?? []))];
+  });
+}
+
+export function isWriting(spec: Spec): boolean {
+  return expressionsOf(spec).some((expr) => expr.kind === "native" && accessOf(expr) === "write");
+}
+
+/** True for `IOEnv`, also under another name. */
+export function isEnvironment(expr: Expr): boolean {
+  const seen = new Set([expr]);
+  for (const each of seen) seen.add(each.kind === "instance" ? each.body : (bodyOf(each) ?? each));
+  return [...seen].some((each) => accessOf(each) === "environment");
+}
+
+/** Returns the key of `IOEnv[key]` or of `key \in DOMAIN IOEnv`. */
+function environmentKeyOf(expr: Expr): Expr | undefined {
+  if (expr.kind === "apply") return accessOf(expr.function) === "environment" ? expr.key : undefined;
+  if (expr.kind !== "binary" || expr.right.kind !== "unary") return undefined;
+  return accessOf(expr.right.operand) === "environment" ? expr.left : undefined;
+}
+
+/** If not every use of `IOEnv` names its variable, any string of the spec may be such a name. */
+function wantedVariables(all: readonly Expr[]): readonly string[] {
+  const isString = (expr: Expr | undefined): expr is ExprNode<"string"> => expr?.kind === "string";
+  const uses = all.filter((expr) => expr.kind === "call" && accessOf(expr) === "environment");
+  const keys = all.map(environmentKeyOf).filter(isString);
+  return [...new Set((keys.length === uses.length ? keys : all.filter(isString)).map(({ value }) => value))];
+}
+
+/** By `Spec.names`, which `withData` keeps. */
+const stores = new WeakMap<Spec["names"], DataStore>();
+
+/** Returns the store that all evaluators of a spec share. The first call gives it its host. */
+export function storeOf(spec: Spec, host?: DataHost): DataStore {
+  return cached(stores, spec.names, () => {
+    const { data } = spec.input;
+    if (data !== undefined) return new DataStore(data, "recorded");
+    return new DataStore({ files: [], strings: [] }, host, host && wantedVariables(expressionsOf(spec)));
+  });
+}

@@ -1,0 +1,35 @@
+import { type CallError, callError } from "../../../base/call-error.js";
+
+/* These end the check without a verdict: they say nothing about the spec. */
+
+export function noHost(what: string): CallError {
+  const hint = "in a terminal, use `everystep check`; in a program, use `checkFile`, or give `compileTla` a `host`";
+  return callError("E1441", `${what} is not available here, as in any browser`, hint);
+}
+
+export function notRecorded(what: string): CallError {
+  const hint = "check the module again, with `--engine reference`";
+  return callError("E1441", `${what} is not among the data that was stored with the model`, hint);
+}
+
+export function noPrograms(operator: string): CallError {
+  const hint = "run the program first, and let the spec read its output from a file";
+  return callError("E1441", `\`${operator}\` is not supported: a spec cannot run programs`, hint);
+}
+
+export function unsupportedFormat(what: string, hint: string): CallError {
+  return callError("E1441", `${what} is not supported`, hint);
+}
+
+export function missingFile(path: string): CallError {
+  return callError("E1442", `there is no data file \`${path}\``);
+}
+
+export function missingVariable(name: string): CallError {
+  const hint = `set it; all commands but \`tlc\` also need \`--env ${name}\``;
+  return callError("E1442", `\`IOEnv\` has no variable \`${name}\``, hint);
+}
+
+export function malformed(path: string, line: number, problem: string, hint?: string): CallError {
+  return callError("E1443", `line ${line} of \`${path}\` ${problem}`, hint);
+}

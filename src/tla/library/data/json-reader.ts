@@ -1,0 +1,132 @@
+import { limits } from "../../../base/limits.js";
+import { FALSE, fromInteger, functionFrom, TRUE, tupleOf, type Value } from "../../values/index.js";
+import { malformed } from "./errors.js";
+import { type DataFile, linesOf } from "./store.js";
+
+/* `JSON.parse` would reorder keys that are numbers, and round the long numbers of which TLC keeps the low bits. */
+
+const NUMBER = /(-?\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?/y;
+const SHOWN_LENGTH = 20;
+
+export function readJson(file: DataFile): Value {
+  return new JsonReader(file, file.text, 1, "for a file with one value in each line, use `ndJsonDeserialize`").read();
+}
+
+export function readJsonLines(file: DataFile): Value {
+  const hint = "each line must be one whole value; for a value of several lines, use `JsonDeserialize`";
+  const values = linesOf(file.text).flatMap((line, at) =>
+    line.trim() === "" ? [] : [new JsonReader(file, line, at + 1, hint).read()],
+  );
+  return tupleOf(file.heap, values);
+}
+
+/** As in TLC, a number loses its fraction, and all but its lowest 32 bits. */
+function integerOf([all, whole = "", fraction = "", exponent = "0"]: RegExpExecArray): number {
+  if (all === whole && whole.length < 16) return Number(whole) | 0;
+  const shift = Number(exponent) - fraction.length;
+  if (shift >= 32 || shift < -all.length) return 0;
+  const [digits, scale] = [BigInt(whole + fraction), 10n ** BigInt(Math.abs(shift))];
+  return Number(BigInt.asIntN(32, shift < 0 ? digits / scale : digits * scale));
+}
+
+class JsonReader {
+  #at = 0;
+
+  /** @param hint for a text that has more or less than one value */
+  constructor(
+    private readonly file: DataFile,
+    private readonly text: string,
+    private readonly firstLine: number,
+    private readonly hint: string,
+  ) {}
+
+  read(): Value {
+    const value = this.#value(0);
+    if (this.#peek() !== undefined) throw this.#error("goes on after the end of its JSON value", this.hint);
+    return value;
+  }
+
+  #value(depth: number): Value {
+    if (depth > limits.nesting.value) throw this.#error(`is nested more than ${limits.nesting.value} levels deep`);
+    if (this.#peek() === '"') return this.#string();
+    if (this.#take("{")) return this.#object(depth);
+    if (this.#take("[")) return this.#array(depth);
+    if (this.#take("true")) return TRUE;
+    if (this.#take("false")) return FALSE;
+    if (this.#take("null"))
+      throw this.#error("has `null`, which is no value of TLA+", "leave the field out, or write a string");
+    NUMBER.lastIndex = this.#at;
+    const number = NUMBER.exec(this.text);
+    if (number === null) throw this.#expected("a value");
+    this.#at = NUMBER.lastIndex;
+    return fromInteger(this.file.heap, integerOf(number));
+  }
+
+  #array(depth: number): Value {
+    const items: Value[] = [];
+    while (this.#hasMore("]", items.length)) items.push(this.#value(depth + 1));
+    return tupleOf(this.file.heap, items);
+  }
+
+  #object(depth: number): Value {
+    const keys: Value[] = [];
+    const values: Value[] = [];
+    while (this.#hasMore("}", keys.length)) {
+      if (this.#peek() !== '"') throw this.#expected("a name in double quotes");
+      keys.push(this.#string());
+      if (!this.#take(":")) throw this.#expected("`:`");
+      values.push(this.#value(depth + 1));
+    }
+    // The last value of a repeated key counts.
+    return functionFrom(this.file.heap, keys.reverse(), values.reverse());
+  }
+
+  #hasMore(closing: string, count: number): boolean {
+    if (this.#take(closing)) return false;
+    if (count > 0 && !this.#take(",")) throw this.#expected(`\`,\` or \`${closing}\``);
+    return true;
+  }
+
+  #string(): Value {
+    const { text } = this;
+    let end = this.#at + 1;
+    while (end < text.length && text[end] !== '"') end += text[end] === "\\" ? 2 : 1;
+    if (end >= text.length) throw this.#error("has a string that does not end");
+    const raw = text.slice(this.#at + 1, end);
+    const value = this.file.intern(raw.includes("\\") ? this.#unescape(raw) : raw);
+    this.#at = end + 1;
+    return value;
+  }
+
+  #unescape(raw: string): string {
+    return raw.replace(/\\(?:(["\\/bfnrt]|u[\da-fA-F]{4})|.)/gs, (sequence, valid) => {
+      if (valid === undefined) throw this.#error(`has the unknown escape \`${sequence}\``, "write `\\\\` for `\\`");
+      return JSON.parse(`"${sequence}"`);
+    });
+  }
+
+  /** Skips white space, and the byte order marks of files that were joined. */
+  #peek(): string | undefined {
+    for (; ; this.#at++) {
+      const sign = this.text[this.#at];
+      if (sign !== " " && sign !== "\n" && sign !== "\r" && sign !== "\t" && sign !== "\ufeff") return sign;
+    }
+  }
+
+  #take(word: string): boolean {
+    const isThere = this.#peek() === word[0] && this.text.startsWith(word, this.#at);
+    if (isThere) this.#at += word.length;
+    return isThere;
+  }
+
+  #expected(what: string): Error {
+    const [found] = linesOf(this.text.slice(this.#at, this.#at + SHOWN_LENGTH));
+    if (found !== undefined) return this.#error(`is not JSON: expected ${what}, but found \`${found}\``);
+    return this.#error(`ends where ${what} must follow`, this.text === this.file.text ? undefined : this.hint);
+  }
+
+  #error(problem: string, hint?: string): Error {
+    const breaks = this.text.slice(0, this.#at).match(/\r\n?|\n/g)?.length ?? 0;
+    return malformed(this.file.path, this.firstLine + breaks, problem, hint);
+  }
+}
