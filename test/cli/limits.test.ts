@@ -14,6 +14,7 @@ type OfLanguage = Exclude<
   keyof typeof limits,
   | "fileSize"
   | "runSize"
+  | "dataSize"
   | "workers"
   | "partitions"
   | "states"
