@@ -138,8 +138,11 @@ export class Documents {
     return listSpecs(root, this.#folders.includes(root)).map((each) => uriOf(each));
   }
 
+  /** Lists the workspace, and the folders of the open specs outside of it. */
   #listSpecs(): readonly string[] {
-    return this.#folders.flatMap((folder) => listSpecs(folder)).map((path) => uriOf(path));
+    const paths = this.uris.flatMap((uri) => pathOf(uri) ?? []);
+    const roots = new Set([...this.#folders, ...paths.map((path) => this.#rootOf(path))]);
+    return [...roots].flatMap((root) => listSpecs(root, this.#folders.includes(root))).map((path) => uriOf(path));
   }
 }
 

@@ -8,6 +8,7 @@ import {
   ExecuteCommandRequest,
   HoverRequest,
   PrepareRenameRequest,
+  RenameRequest,
   SymbolKind,
   WorkspaceSymbolRequest,
 } from "vscode-languageserver-protocol/node";
@@ -97,4 +98,17 @@ it("shows the errors of an imported file in both files, and checks its unsaved t
   expect(fault?.relatedInformation?.[0]?.location).toMatchObject({ uri: counting, range: { start: { line: 1 } } });
   await editor.change(counting, { text: countingWith("2 * n") });
   await editor.diagnostics(vote, ({ diagnostics }) => String(diagnostics[0]?.message).startsWith("Out of date"));
+});
+
+it("renames in a closed importer outside of the workspace", async () => {
+  const text = "spec Q\ndef isQuorum(n) = n > 1\n";
+  const importer = 'spec B\nimport "q.steps"\nvar x: bool = isQuorum(2)\n';
+  writeFiles(folder, { "loose/q.steps": text, "loose/b.steps": importer });
+  const uri = uriOf("loose/q.steps");
+  await editor.open(uri, text);
+  const request = { textDocument: { uri }, position: positionOf(text, "isQuorum"), newName: "isEnough" };
+  const edit = await editor.connection.sendRequest(RenameRequest.type, request);
+  expect(edit?.changes?.[uriOf("loose/b.steps")]).toMatchObject([
+    { newText: "isEnough", range: { start: positionOf(importer, "isQuorum") } },
+  ]);
 });
