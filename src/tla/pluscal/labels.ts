@@ -1,7 +1,8 @@
 /* The labels of an algorithm under the names that its translation has, and the text that a step from each runs. */
 import type { Span } from "../../base/source.js";
-import { readAlgorithm } from "./checksum.js";
-import { allStatements, hasInnerLabel, isEndless, type Routine, type Statement } from "./tree.js";
+import { renameClashes } from "./names.js";
+import { readProgram } from "./read.js";
+import { allStatements, hasInnerLabel, isEndless, isJump, type Routine, type Statement, Unreadable } from "./tree.js";
 
 export interface Label {
   readonly name: string;
@@ -12,15 +13,19 @@ export interface Label {
 
 /** Returns the labels in the order of the text; none if the text has no algorithm that can be read. */
 export function findLabels(text: string, start: number): readonly Label[] {
-  const found = readAlgorithm(text, start, "unfair", (program) =>
-    [...program.procedures, ...program.threads].flatMap((own) => {
+  try {
+    const { program } = readProgram(text, start, { label: true });
+    renameClashes(program);
+    return [...program.procedures, ...program.threads].flatMap((own) => {
       const routine = { ...own, name: own.name || program.name };
       return allStatements(own.body).flatMap(({ label: name, spans: [span] }) =>
         name === "" || span === undefined ? [] : [{ name, routine, span }],
       );
-    }),
-  );
-  return found ?? [];
+    });
+  } catch (thrown) {
+    if (thrown instanceof Unreadable) return [];
+    throw thrown;
+  }
 }
 
 /**
@@ -46,10 +51,6 @@ export function executedFrom({ name, routine: { body }, span }: Label, choices: 
     if (at >= 0) run(block.slice(at));
   }
   return used === choices.length ? spans : [span];
-}
-
-function isJump({ kind }: Statement): boolean {
-  return /^(goto|call|return)/.test(kind);
 }
 
 /** True if the translation of a statement assigns a variable, which may be `pc`. */

@@ -1,10 +1,17 @@
 /* From the text of a module to the checked tree of its algorithm. */
+import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
-import { addLabels } from "./names.js";
-import type { PlusCalOptions } from "./options.js";
+import { missingLabel, placeOf, refuse, syntaxError, tooLarge } from "./errors.js";
+import { findMissingLabels } from "./missing-labels.js";
+import { type PlusCalOptions, readOptions } from "./options.js";
 import { Reader } from "./reader.js";
-import { allStatements, type Program, Unreadable } from "./tree.js";
+import { findErrors } from "./rules.js";
+import { allStatements, type Named, type Program, type Statement, Unreadable } from "./tree.js";
 import { KEYWORD, Words } from "./words.js";
+
+/** Calls and renaming take quadratic time in the number of routines and variables. */
+const MAX_NAMES = 1000;
+const MAX_ERRORS = 20;
 
 export interface ReadProgram {
   /** Its macros are expanded and its labels added. No name is changed yet. */
@@ -13,29 +20,57 @@ export interface ReadProgram {
   readonly options: PlusCalOptions;
   /** True for `--fair algorithm`. */
   readonly isFair: boolean;
-  readonly addedLabels: readonly { readonly name: string; readonly span: Span }[];
+  readonly addedLabels: readonly Named[];
+  readonly warnings: readonly Diagnostic[];
   /** From `--algorithm` to the last token of the algorithm. */
   readonly span: Span;
 }
 
 /** Reads the algorithm of a module whose text has the offset `start`. Throws `Unreadable`. */
-export function readProgram(text: string, start: number, options: PlusCalOptions = {}): ReadProgram {
-  const keyword = text.search(KEYWORD);
-  if (keyword < 0) throw new Unreadable();
-  const line = text.lastIndexOf("\n", keyword) + 1;
+export function readProgram(text: string, start: number, given: PlusCalOptions = {}): ReadProgram {
+  const { options, warnings } = readOptions(text, start, given);
+  const { program, isFair, span } = parse(text, start, options);
+  const routines = [...program.procedures, ...program.threads];
+  const locals = routines.flatMap(({ parameters, variables }) => [...parameters, ...variables]);
+  const excess = [...program.variables, ...routines, ...locals][MAX_NAMES];
+  if (excess !== undefined) refuse(tooLarge(excess.span, `this algorithm declares more than ${MAX_NAMES} names`));
+
+  const written = new Set(routines.flatMap(({ body }) => allStatements(body).flatMap(({ label }) => label || [])));
+  const missing = findMissingLabels(program);
+  const addedLabels = addLabels([...missing.keys()], written, options.labelRoot ?? "Lbl_");
+  const mayAdd = options.label || options.reportLabels || (program.threads[0]?.kind === "main" && written.size === 0);
+  const errors = mayAdd ? [] : [...missing].slice(0, MAX_ERRORS).map(([each, reason]) => missingLabel(each, reason));
+  for (const error of findErrors(program)) if (errors.push(error) >= MAX_ERRORS) break;
+  // An error in a macro recurs at each call.
+  const distinct = new Map(errors.map((error) => [`${error.code} ${error.span?.start}`, error]));
+  if (distinct.size > 0) throw new Unreadable(inTextOrder([...warnings, ...distinct.values()]));
+  return { program, options, isFair, addedLabels, warnings, span };
+}
+
+function parse(
+  text: string,
+  start: number,
+  { fairness }: PlusCalOptions,
+): Pick<ReadProgram, "program" | "isFair" | "span"> {
+  const match = KEYWORD.exec(text);
+  if (match === null) throw new Unreadable();
+  const { index, 0: keyword } = match;
+  const head = { start: start + index, end: start + index + keyword.length };
+  if (keyword.includes("+")) refuse(syntaxError(head, "only a process can be `fair+`", "write `--fair algorithm`"));
+  const line = text.lastIndexOf("\n", index) + 1;
   const words = new Words(text.slice(line), start + line);
-  const { fairness } = options;
   const program = new Reader(words, fairness === "wf" || fairness === "sf" ? fairness : "unfair").program();
-  const bare = [...program.procedures, ...program.threads]
-    .flatMap(({ body }) => allStatements(body))
-    .filter(({ label }) => label === "");
-  addLabels(program);
-  const addedLabels = bare.flatMap(({ label: name, spans: [span] }) => (name && span ? [{ name, span }] : []));
-  return {
-    program,
-    options,
-    isFair: text.startsWith("--fair", keyword),
-    addedLabels,
-    span: words.spanFrom(start + keyword),
-  };
+  const span = words.spanFrom(head.start);
+  if (!text.includes("*)", span.end - start))
+    refuse(syntaxError(head, "this algorithm is not inside a comment", "put it between `(*` and `*)`"));
+  return { program, isFair: keyword.startsWith("--fair"), span };
+}
+
+function addLabels(statements: readonly Statement[], taken: ReadonlySet<string>, root: string): Named[] {
+  let count = 0;
+  return statements.map((each) => {
+    do each.label = `${root}${++count}`;
+    while (taken.has(each.label));
+    return { name: each.label, span: each.spans[0] ?? placeOf(each) };
+  });
 }

@@ -1,36 +1,53 @@
-/* Reads an algorithm in either syntax, and expands its macros. */
-import { concatenate, formulaOf, substitute } from "./formulas.js";
+/* Reads an algorithm in either syntax, and expands its macros. It stops at the first error. */
+import type { Span } from "../../base/source.js";
+import { misplaced, refuse, syntaxError, tooLarge } from "./errors.js";
+import { formulaOf } from "./formulas.js";
+import { Macros } from "./macros.js";
 import {
   type Assignment,
   type Formula,
+  MAX_DEPTH,
   type Mentions,
+  type Named,
   type Program,
   type Routine,
   type Statement,
   statement,
-  Unreadable,
   type Variable,
 } from "./tree.js";
 import type { Words } from "./words.js";
 
-const MAX_DEPTH = 100;
-/** Macros that call macros can grow exponentially. */
-const MAX_EXPANDED_WORDS = 50_000;
-
 const AFTER_VARIABLES = ["begin", "{", "procedure", "process", "fair", "define", "macro"];
+const AFTER_SEQUENCE = ["end", "else", "elsif", "or", "}", ""];
+/** Before these, `;` is optional. */
+const SEPARATING = [...AFTER_VARIABLES, ...AFTER_SEQUENCE, "do", ")"];
+const STATEMENTS = "if while either with when await print assert skip return goto call".split(" ");
+const RELATIONS = ["=", "\\in", "∈"];
 
-interface Macro {
-  readonly parameters: readonly string[];
-  readonly body: readonly Statement[];
-}
+/** How each construct is written, without and with braces. */
+const FORMS = {
+  algorithm: ["--algorithm A variables x = 0; begin … end algorithm", "--algorithm A { variables x = 0; { … } }"],
+  define: ["define … end define;", "define { … }"],
+  macro: ["macro M(a, b) begin … end macro;", "macro M(a, b) { … }"],
+  procedure: ["procedure P(a, b) variables x = 0; begin … end procedure;", "procedure P(a, b) variables x = 0; { … }"],
+  process: ["process P \\in S variables x = 0; begin … end process;", "process (P \\in S) variables x = 0; { … }"],
+  if: ["if … then … elsif … then … else … end if;", "if (…) { … } else if (…) { … } else { … };"],
+  while: ["while … do … end while;", "while (…) { … };"],
+  either: ["either … or … end either;", "either { … } or { … };"],
+  with: ["with a \\in S, b = 0 do … end with;", "with (a \\in S, b = 0) { … };"],
+  call: ["call P(a, b);", "call P(a, b);"],
+  goto: ["goto label;", "goto label;"],
+} as const;
+
+type Construct = keyof typeof FORMS;
 
 export class Reader {
-  readonly #macros = new Map<string, Macro>();
+  readonly #macros = new Macros();
+  /** The constructs around the next token, the innermost last. */
+  readonly #open: Construct[] = [];
   #mentions: Mentions = { minusLabels: [], plusLabels: [], calls: [] };
   #hasBraces = false;
   #hasDefaultValue = false;
-  #depth = 0;
-  #expandedWords = 0;
 
   /** `fairness` is that of a process without `fair`. */
   constructor(
@@ -40,27 +57,22 @@ export class Reader {
 
   program(): Program {
     const { words } = this;
-    const { span } = words;
-    const name = words.next();
+    const { name, span } = this.#name();
     this.#hasBraces = words.accept("{");
     const variables = this.#variables();
-    let definitions: Formula = [];
-    if (words.accept("define")) {
-      if (this.#hasBraces) words.expect("{");
-      definitions = words.formula();
-      this.#end("define");
-    }
-    while (words.accept("macro")) {
-      const macro = words.next();
-      this.#macros.set(macro, { parameters: this.#inParentheses(() => words.next()), body: this.#body("macro") });
-    }
+    const definitions = words.accept("define") ? this.#inside("define", () => this.#definitions()) : [];
+    while (words.accept("macro")) this.#inside("macro", () => this.#macro());
     const procedures: Routine[] = [];
-    while (words.accept("procedure")) procedures.push(this.#procedure());
+    while (words.accept("procedure")) procedures.push(this.#inside("procedure", () => this.#procedure()));
     const threads: Routine[] = [];
-    while (words.at("fair", "process")) threads.push(this.#process());
+    while (words.at("fair", "process")) threads.push(this.#inside("process", () => this.#process()));
+    if (words.at("variable", "variables", "define", "macro", "procedure")) {
+      const hint = "the order is: one `variables`, one `define`, macros, procedures, processes";
+      refuse(misplaced(words.span, `\`${words.peek()}\` comes too late`, hint));
+    }
     if (threads.length === 0) {
       // The translator adds what the main body mentions to the last procedure.
-      const body = this.#body("algorithm");
+      const body = this.#body();
       threads.push({
         kind: "main",
         name: "",
@@ -70,8 +82,57 @@ export class Reader {
         body,
         mentions: this.#freshMentions(),
       });
+      if (this.#hasBraces) this.#expect("}");
     }
+    this.#close();
     return { name, span, hasDefaultValue: this.#hasDefaultValue, variables, definitions, procedures, threads };
+  }
+
+  get #construct(): Construct {
+    return this.#open.at(-1) ?? "algorithm";
+  }
+
+  #inside<Result>(construct: Construct, read: () => Result): Result {
+    if (this.#open.push(construct) > MAX_DEPTH)
+      refuse(tooLarge(this.words.span, `statements are nested more than ${MAX_DEPTH} deep`));
+    const result = read();
+    this.#open.pop();
+    return result;
+  }
+
+  #fail(expected: string): never {
+    return this.words.fail(expected, `write \`${FORMS[this.#construct][this.#hasBraces ? 1 : 0]}\``);
+  }
+
+  #expect(text: string): void {
+    if (!this.words.accept(text)) this.#fail(`\`${text}\``);
+  }
+
+  #name(): Named {
+    if (!/^\w/.test(this.words.peek())) this.#fail("a name");
+    return { span: this.words.span, name: this.words.next() };
+  }
+
+  #relation(): string {
+    return this.words.at(...RELATIONS) ? this.words.next() : this.#fail("`=` or `\\in`");
+  }
+
+  /** `start` is the offset of the statement that ends here. */
+  #semicolon(start = this.words.offset): void {
+    if (!this.words.accept(";") && !this.words.at(...SEPARATING)) this.words.failWithoutSemicolon(start);
+  }
+
+  #close(): void {
+    if (this.#hasBraces) this.#expect("}");
+    else if (!this.words.accept("end")) this.#fail(`\`end ${this.#construct}\``);
+    else if (!this.words.accept(this.#construct)) this.#fail(`\`${this.#construct}\` after \`end\``);
+  }
+
+  /** Reads the end of the innermost construct, and returns its content. */
+  #ended<Content>(content: Content): Content {
+    this.#close();
+    if (!this.words.at("variable", "variables")) this.#semicolon();
+    return content;
   }
 
   #freshMentions(): Mentions {
@@ -79,163 +140,188 @@ export class Reader {
     return this.#mentions;
   }
 
+  #definitions(): Formula {
+    if (this.#hasBraces) this.#expect("{");
+    const definitions = this.words.optionalFormula();
+    if (this.words.at(";", ",")) this.words.fail("a definition", "`define` takes no `;`, and `,` only inside brackets");
+    return this.#ended(definitions);
+  }
+
+  #macro(): void {
+    const head = { ...this.#name(), parameters: this.#inParentheses(() => this.#name()) };
+    this.#expect(this.#hasBraces ? "{" : "begin");
+    this.#macros.define({ ...head, body: this.#ended(this.#sequence(!this.#hasBraces)) });
+  }
+
   #procedure(): Routine {
-    const { span } = this.words;
-    const name = this.words.next();
-    const mentions = this.#freshMentions();
+    const head = { ...this.#name(), mentions: this.#freshMentions() };
     const parameters = this.#inParentheses(() => this.#variable());
-    const variables = this.#variables();
-    return { kind: "procedure", name, span, parameters, variables, body: this.#body("procedure"), mentions };
+    return { kind: "procedure", ...head, parameters, variables: this.#variables(), body: this.#ended(this.#body()) };
   }
 
   #process(): Routine {
     const { words } = this;
     const fairness = words.accept("fair") ? (words.accept("+") ? "sf" : "wf") : this.fairness;
-    words.expect("process");
-    if (this.#hasBraces) words.expect("(");
-    const { span } = words;
-    const name = words.next();
-    const process = { fairness, relation: words.next(), id: words.formula() };
-    if (this.#hasBraces) words.expect(")");
-    const mentions = this.#freshMentions();
-    const variables = this.#variables();
-    return { kind: "process", name, span, parameters: [], variables, body: this.#body("process"), mentions, process };
+    this.#expect("process");
+    if (this.#hasBraces) this.#expect("(");
+    const head = { ...this.#name(), parameters: [], mentions: this.#freshMentions() };
+    const process = { fairness, relation: this.#relation(), id: words.formula() };
+    if (this.#hasBraces) this.#expect(")");
+    return { kind: "process", ...head, process, variables: this.#variables(), body: this.#ended(this.#body()) };
   }
 
   #inParentheses<Item>(item: () => Item): Item[] {
     const items: Item[] = [];
-    this.words.expect("(");
+    this.#expect("(");
     while (!this.words.accept(")")) {
-      if (items.length > 0) this.words.expect(",");
+      if (items.length > 0 && !this.words.accept(",")) this.words.fail("`,` or `)`", "write the list as `(a, b)`");
       items.push(item());
     }
     return items;
   }
 
   #variables(): Variable[] {
+    const { words } = this;
     const variables: Variable[] = [];
-    if (!this.words.accept("variable", "variables")) return variables;
-    while (!this.words.at(...AFTER_VARIABLES)) {
+    if (!words.accept("variable", "variables")) return variables;
+    while (!words.at(...AFTER_VARIABLES, "variable", "variables")) {
       variables.push(this.#variable());
-      this.words.accept(",", ";");
+      if (words.at(":=", ":")) this.#fail("`=` or `\\in`");
+      if (!words.accept(",")) this.#semicolon();
     }
     return variables;
   }
 
   #variable(): Variable {
     const { words } = this;
-    const { span } = words;
-    const name = words.next();
-    if (words.at("=", "\\in", "∈")) return { name, span, relation: words.next(), value: words.formula() };
+    const named = this.#name();
+    if (this.#construct === "procedure" && words.at("\\in", "∈"))
+      words.fail("`=`", "a variable of a procedure has one initial value; to choose among several, use `with`");
+    if (words.at(...RELATIONS)) return { ...named, relation: words.next(), value: words.formula() };
     this.#hasDefaultValue = true;
-    return { name, span, relation: "=", value: formulaOf("defaultInitValue") };
+    return { ...named, relation: "=", value: formulaOf("defaultInitValue") };
   }
 
-  #body(keyword: string): Statement[] {
-    this.words.expect(this.#hasBraces ? "{" : "begin");
+  #body(): Statement[] {
+    this.#expect(this.#hasBraces ? "{" : "begin");
     const body = this.#sequence();
-    this.#end(keyword);
-    return body;
+    return body.length > 0 ? body : this.#failWithoutStatement();
   }
 
-  #end(keyword: string): void {
-    this.words.expect(this.#hasBraces ? "}" : "end");
-    if (!this.#hasBraces) this.words.expect(keyword);
-    this.words.accept(";");
+  #failWithoutStatement(): never {
+    const hint = this.words.at(";") ? "remove this `;`" : "to do nothing, write `skip`";
+    return this.words.fail("a statement", hint);
   }
 
-  #sequence(): Statement[] {
-    const parts: Statement[][] = [];
-    while (!this.words.at("end", "else", "elsif", "or", "}")) parts.push(this.#labelled());
+  #sequence(mayBeEmpty = false): Statement[] {
+    const parts = mayBeEmpty ? [] : [this.#labelled()];
+    while (!this.words.at(...AFTER_SEQUENCE)) parts.push(this.#labelled());
     return parts.flat();
   }
 
-  #block(): Statement[] {
-    return this.#hasBraces ? this.#labelled() : this.#sequence();
-  }
-
-  #nested<Result>(read: () => Result): Result {
-    if (++this.#depth > MAX_DEPTH) throw new Unreadable();
-    const result = read();
-    this.#depth--;
-    return result;
+  #block(mayBeEmpty = false): Statement[] {
+    return this.#hasBraces ? this.#labelled() : this.#sequence(mayBeEmpty);
   }
 
   /** Reads a statement, a call of a macro or a block in braces, with its label. */
   #labelled(): Statement[] {
-    const { words } = this;
-    const { offset } = words;
-    const label = words.peek(1) === ":" ? words.next() : "";
-    const span = words.spanFrom(offset);
-    if (label !== "") {
-      words.next();
-      if (words.accept("+")) this.#mentions.plusLabels.push(label);
-      else if (words.accept("-")) this.#mentions.minusLabels.push(label);
-    }
-    const statements = this.#nested(() => {
-      if (words.at("{")) return this.#body("");
-      return this.#macros.has(words.peek()) && words.peek(1) === "(" ? this.#macroCall() : [this.#statement()];
-    });
-    if (label !== "" && statements[0] !== undefined) {
-      statements[0].label = label;
-      statements[0].spans.unshift(span);
-    }
+    const label = this.words.peek(1) === ":" ? this.#label() : undefined;
+    if (this.words.peek(1) === ":") refuseSecondLabel(this.words.span);
+    const statements = this.#unlabelled();
+    const [first] = statements;
+    if (label === undefined || first === undefined) return statements;
+    if (first.label !== "") refuseSecondLabel(first.spans[0] ?? label.span);
+    first.label = label.name;
+    first.spans.unshift(label.span);
     return statements;
   }
 
-  #statement(): Statement {
+  #label(): Named {
     const { words } = this;
-    const { offset } = words;
-    if (words.accept("if")) return this.#closed(this.#if(offset));
-    if (words.accept("while")) {
-      const formulas = [this.#condition("do")];
-      return this.#closed(statement("while", { formulas, spans: [words.spanFrom(offset)], blocks: [this.#block()] }));
-    }
-    if (words.accept("either")) {
-      const spans = [words.spanFrom(offset)];
-      const blocks = [this.#block()];
-      while (words.accept("or")) blocks.push(this.#block());
-      return this.#closed(statement("either", { blocks, spans }));
-    }
-    if (words.accept("with")) {
-      if (this.#hasBraces) words.expect("(");
-      return this.#closed(this.#with(offset));
-    }
-    const simple = { ...this.#simple(), spans: [words.spanFrom(offset)] };
-    words.accept(";");
-    return simple;
+    const { name, span } = this.#name();
+    if (["Done", "Error", ...STATEMENTS, ...AFTER_SEQUENCE].includes(name))
+      refuse(misplaced(span, `\`${name}\` cannot be a label`, "PlusCal reserves this name: choose another"));
+    if (this.#open.includes("macro"))
+      refuse(misplaced(span, "a macro cannot contain a label", "label the call, or make the macro a procedure"));
+    if (this.#open.includes("with"))
+      refuse(
+        misplaced(
+          span,
+          "a `with` cannot contain a label",
+          "keep the bound value in a variable, and end the `with` here",
+        ),
+      );
+    words.next();
+    if (words.accept("+")) this.#mentions.plusLabels.push(name);
+    else if (words.accept("-")) this.#mentions.minusLabels.push(name);
+    return { name, span };
   }
 
-  #closed(compound: Statement): Statement {
-    if (!this.#hasBraces) this.#end(compound.kind);
-    return compound;
+  #unlabelled(): Statement[] {
+    const { words } = this;
+    const { offset } = words;
+    if (this.#hasBraces && words.accept("{")) return this.#inside(this.#construct, () => this.#ended(this.#sequence()));
+    if (words.accept("if")) return this.#compound("if", () => this.#if(offset));
+    if (words.accept("while")) return this.#compound("while", () => this.#while(offset));
+    if (words.accept("either")) return this.#compound("either", () => this.#either(offset));
+    if (words.accept("with")) return this.#compound("with", () => this.#with(offset, this.#hasBraces));
+    if (words.at("{", "begin", "process", "fair", "procedure", "variable", "variables")) this.#fail("a statement");
+    if (!/^\w/.test(words.peek()) || words.at(...AFTER_SEQUENCE)) this.#failWithoutStatement();
+    const statements =
+      words.peek(1) === "(" && !words.at(...STATEMENTS)
+        ? this.#macros.expand(this.#name(), this.#operands(), words.spanFrom(offset))
+        : [{ ...this.#simple(), spans: [words.spanFrom(offset)] }];
+    this.#semicolon(offset);
+    return statements;
+  }
+
+  #compound(construct: Construct, read: () => Statement): Statement[] {
+    return [this.#inside(construct, () => (this.#hasBraces ? read() : this.#ended(read())))];
   }
 
   #condition(keyword: string): Formula {
-    if (this.#hasBraces) this.words.expect("(");
+    if (this.#hasBraces) this.#expect("(");
     const condition = this.words.formula();
-    this.words.expect(this.#hasBraces ? ")" : keyword);
+    this.#expect(this.#hasBraces ? ")" : keyword);
     return condition;
   }
 
   #if(start: number): Statement {
+    const { words } = this;
     const formulas = [this.#condition("then")];
-    const spans = [this.words.spanFrom(start)];
-    const blocks = [this.#block()];
-    const { offset } = this.words;
-    if (this.words.accept("elsif")) blocks.push([this.#nested(() => this.#if(offset))]);
-    else blocks.push(this.words.accept("else") ? this.#block() : []);
+    const spans = [words.spanFrom(start)];
+    const isEmpty = words.at(...AFTER_SEQUENCE);
+    const blocks = [this.#block(words.at("else", "elsif"))];
+    const { offset } = words;
+    if (this.#hasBraces && words.at("elsif")) this.#fail("`else if`");
+    if (words.accept("elsif")) blocks.push([this.#inside("if", () => this.#if(offset))]);
+    else blocks.push(words.accept("else") ? this.#block(!isEmpty) : []);
     return statement("if", { formulas, blocks, spans });
   }
 
-  #with(start: number): Statement {
+  #while(start: number): Statement {
+    const formulas = [this.#condition("do")];
+    return statement("while", { formulas, spans: [this.words.spanFrom(start)], blocks: [this.#block()] });
+  }
+
+  #either(start: number): Statement {
+    const spans = [this.words.spanFrom(start)];
+    const blocks = [this.#block()];
+    this.#expect("or");
+    do blocks.push(this.#block());
+    while (this.words.accept("or"));
+    return statement("either", { blocks, spans });
+  }
+
+  #with(start: number, opensList: boolean): Statement {
     const { words } = this;
-    const binding = { nameSpan: words.span, name: words.next(), detail: words.next(), formulas: [words.formula()] };
+    if (opensList) this.#expect("(");
+    const { name, span: nameSpan } = this.#name();
+    const binding = { name, nameSpan, detail: this.#relation(), formulas: [words.formula()] };
     const spans = [words.spanFrom(start)];
-    words.accept(",", ";");
-    const body = words.accept(this.#hasBraces ? ")" : "do")
-      ? this.#block()
-      : [this.#nested(() => this.#with(words.offset))];
+    const end = this.#hasBraces ? ")" : "do";
+    if (!words.accept(",", ";") && !words.at(end)) this.#fail(`\`${end}\``);
+    const body = words.accept(end) ? this.#block() : [this.#inside("with", () => this.#with(words.offset, false))];
     return statement("with", { ...binding, blocks: [body], spans });
   }
 
@@ -244,53 +330,41 @@ export class Reader {
     if (words.accept("when", "await")) return statement("when", { formulas: [words.formula()] });
     if (words.at("print", "assert")) return statement(words.next(), { formulas: [words.formula()] });
     if (words.at("skip", "return")) return statement(words.next());
-    if (words.accept("goto"))
-      return statement("goto", { nameSpan: words.span, name: words.next().replaceAll('"', "") });
-    if (words.accept("call")) {
-      const call = { nameSpan: words.span, name: words.next(), formulas: this.#inParentheses(() => words.formula()) };
-      if (!this.#mentions.calls.includes(call.name)) this.#mentions.calls.push(call.name);
-      words.accept(";");
-      if (words.accept("goto")) return statement("callGoto", { ...call, detail: words.next().replaceAll('"', "") });
-      return statement(words.accept("return") ? "callReturn" : "call", call);
-    }
-    const assignments: Assignment[] = [];
-    do {
-      const target = { span: words.span, name: words.next(), path: words.formula() };
-      words.expect(":=", "≔");
-      assignments.push({ ...target, value: words.formula() });
-    } while (words.accept("||", "‖"));
+    if (words.accept("goto")) return statement("goto", { nameSpan: words.span, name: this.#target() });
+    if (words.accept("call")) return this.#inside("call", () => this.#call());
+    const assignments = [this.#assignment()];
+    while (words.accept("||", "‖")) assignments.push(this.#assignment());
     return statement("assignment", { assignments });
   }
 
-  #macroCall(): Statement[] {
+  #target(): string {
+    if (/^"\w+"$/.test(this.words.peek())) return this.words.next().slice(1, -1);
+    return this.#inside("goto", () => this.#name().name);
+  }
+
+  #operands(): Formula[] {
+    return this.#inParentheses(() => this.words.formula());
+  }
+
+  #call(): Statement {
     const { words } = this;
-    const { offset } = words;
-    const { parameters = [], body = [] } = this.#macros.get(words.next()) ?? {};
-    const operands = this.#inParentheses(() => words.formula());
-    const call = words.spanFrom(offset);
-    words.accept(";");
-    const values = new Map(parameters.map((name, index) => [name, operands[index] ?? []]));
-    return body.map((each, at) => ({
-      ...this.#expand(each, values),
-      spans: at === 0 ? [call, ...each.spans] : each.spans,
-    }));
+    const { name, span: nameSpan } = this.#name();
+    const call = { name, nameSpan, formulas: this.#operands() };
+    if (!this.#mentions.calls.includes(name)) this.#mentions.calls.push(name);
+    if (!["goto", "return"].includes(words.peek(1)) || !words.accept(";")) return statement("call", call);
+    if (words.next() === "return") return statement("callReturn", call);
+    return statement("callGoto", { ...call, detailSpan: words.span, detail: this.#target() });
   }
 
-  #expand(original: Statement, values: ReadonlyMap<string, Formula>): Statement {
-    const expand = (formula: Formula): Formula => this.#counted(substitute(formula, values));
-    const assignments = original.assignments.map(({ name, path, value }) => {
-      const [[variable, ...rest] = [], ...lines] = values.get(name) ?? [];
-      const whole = concatenate([rest, ...lines], expand(path));
-      return { name: variable?.text ?? name, path: this.#counted(whole), value: expand(value) };
-    });
-    this.#counted([]);
-    const blocks = this.#nested(() => original.blocks.map((block) => block.map((each) => this.#expand(each, values))));
-    return { ...original, formulas: original.formulas.map(expand), assignments, blocks };
+  #assignment(): Assignment {
+    const { words } = this;
+    const target = { ...this.#name(), path: words.optionalFormula() };
+    if (words.accept(":=", "≔")) return { ...target, value: words.formula() };
+    const hint = "to assign, write `x := …`; to wait for a condition, write `await …`";
+    return refuse(syntaxError(words.spanFrom(target.span.start), "this is not a statement", hint));
   }
+}
 
-  #counted(formula: Formula): Formula {
-    this.#expandedWords += formula.reduce((sum, line) => sum + line.length + 1, 1);
-    if (this.#expandedWords > MAX_EXPANDED_WORDS) throw new Unreadable();
-    return formula;
-  }
+function refuseSecondLabel(span: Span): never {
+  return refuse(misplaced(span, "this statement has a label already", "remove one, or put `skip;` between them"));
 }

@@ -13,6 +13,14 @@ export class Unreadable extends Error {
   }
 }
 
+/** The limit for nested statements. */
+export const MAX_DEPTH = 100;
+
+export interface Named {
+  readonly name: string;
+  readonly span: Span;
+}
+
 export interface Word {
   /** A string has its quotes. */
   text: string;
@@ -46,6 +54,8 @@ export interface Statement {
   blocks: Statement[][];
   /** Its label, the calls of macros that it comes from, and its own text without its blocks. */
   spans: Span[];
+  /** The outermost call of a macro that it comes from. */
+  readonly macroCall?: Span;
   /** The place of `name`. */
   readonly nameSpan?: Span;
   /** The place of the label of `callGoto`. */
@@ -123,4 +133,8 @@ export function isEndless({ kind, formulas }: Statement): boolean {
 
 export function hasInnerLabel({ blocks }: Statement): boolean {
   return blocks.some((block) => block.some((each) => each.label !== "" || hasInnerLabel(each)));
+}
+
+export function isJump({ kind }: Statement): boolean {
+  return /^(goto|call|return)/.test(kind);
 }

@@ -1,0 +1,85 @@
+/* The macros of an algorithm, and their expansion. */
+import type { Span } from "../../base/source.js";
+import { declaredTwice, refuse, tooLarge, unassignableArgument, unknownName, wrongArgumentCount } from "./errors.js";
+import { concatenate, substitute } from "./formulas.js";
+import { type Assignment, type Formula, MAX_DEPTH, type Named, type Statement, Unreadable } from "./tree.js";
+
+/** Macros that call macros can grow exponentially. */
+const MAX_EXPANDED_WORDS = 200_000;
+
+interface Macro extends Named {
+  readonly parameters: readonly Named[];
+  readonly body: readonly Statement[];
+}
+
+interface Call {
+  readonly span: Span;
+  readonly values: ReadonlyMap<string, Formula>;
+}
+
+export class Macros {
+  readonly #macros = new Map<string, Macro>();
+  #expandedWords = 0;
+
+  define(macro: Macro): void {
+    const other = this.#macros.get(macro.name);
+    if (other !== undefined) refuse(declaredTwice(macro, other.span));
+    const seen = new Map<string, Span>();
+    for (const parameter of macro.parameters) {
+      if (seen.has(parameter.name)) refuse(declaredTwice(parameter, seen.get(parameter.name)));
+      seen.set(parameter.name, parameter.span);
+    }
+    this.#macros.set(macro.name, macro);
+  }
+
+  /** Returns the statements that the call at `span` stands for. */
+  expand(callee: Named, operands: readonly Formula[], span: Span): Statement[] {
+    const advice = `define a macro before its first use; for a procedure, write \`call ${callee.name}(…)\``;
+    const { parameters, body } =
+      this.#macros.get(callee.name) ?? refuse(unknownName("macro", callee, this.#macros.keys(), advice));
+    if (operands.length !== parameters.length) refuse(wrongArgumentCount(callee, parameters, operands.length));
+    const values = new Map(parameters.map(({ name }, index) => [name, operands[index] ?? []]));
+    try {
+      const statements = body.map((each) => this.#statement(each, { span, values }, 0));
+      statements[0]?.spans.unshift(span);
+      return statements;
+    } catch (thrown) {
+      if (!(thrown instanceof Unreadable) || thrown.diagnostics.length > 0) throw thrown;
+      return refuse(tooLarge(span, "the expansion of this macro is too large"));
+    }
+  }
+
+  #statement(original: Statement, call: Call, depth: number): Statement {
+    if (depth > MAX_DEPTH) throw new Unreadable();
+    this.#count(original.spans.length + original.blocks.length);
+    return {
+      ...original,
+      macroCall: call.span,
+      spans: [...original.spans],
+      formulas: original.formulas.map((each) => this.#counted(substitute(each, call.values))),
+      assignments: original.assignments.map((each) => this.#assignment(each, call)),
+      blocks: original.blocks.map((block) => block.map((each) => this.#statement(each, call, depth + 1))),
+    };
+  }
+
+  #assignment({ name, span, path, value }: Assignment, call: Call): Assignment {
+    const [[variable = { text: name, span }, ...rest] = [], ...lines] = call.values.get(name) ?? [];
+    if (!/^\d*[a-z_]/i.test(variable.text)) refuse(unassignableArgument(variable.span ?? call.span, name));
+    return {
+      name: variable.text,
+      span: variable.span,
+      path: this.#counted(concatenate([rest, ...lines], substitute(path, call.values))),
+      value: this.#counted(substitute(value, call.values)),
+    };
+  }
+
+  #counted(formula: Formula): Formula {
+    this.#count(formula.reduce((sum, line) => sum + line.length + 1, 1));
+    return formula;
+  }
+
+  #count(words: number): void {
+    this.#expandedWords += words;
+    if (this.#expandedWords > MAX_EXPANDED_WORDS) throw new Unreadable();
+  }
+}
