@@ -28,8 +28,8 @@ export interface ReadProgram {
 
 /** Reads the algorithm of a module whose text has the offset `start`. Throws `Unreadable`. */
 export function readProgram(text: string, start: number, given: PlusCalOptions = {}): ReadProgram {
-  const { options, warnings } = readOptions(text, start, given);
-  const { program, isFair, span } = parse(text, start, options);
+  const { options: stated, warnings } = readOptions(text, start, given);
+  const { program, options, isFair, span } = parse(text, start, stated);
   const routines = [...program.procedures, ...program.threads];
   const locals = routines.flatMap(({ parameters, variables }) => [...parameters, ...variables]);
   const excess = [...program.variables, ...routines, ...locals][MAX_NAMES];
@@ -47,11 +47,7 @@ export function readProgram(text: string, start: number, given: PlusCalOptions =
   return { program, options, isFair, addedLabels, warnings, span };
 }
 
-function parse(
-  text: string,
-  start: number,
-  { fairness }: PlusCalOptions,
-): Pick<ReadProgram, "program" | "isFair" | "span"> {
+function parse(text: string, start: number, stated: PlusCalOptions): Omit<ReadProgram, "addedLabels" | "warnings"> {
   const match = KEYWORD.exec(text);
   if (match === null) throw new Unreadable();
   const { index, 0: keyword } = match;
@@ -59,11 +55,13 @@ function parse(
   if (keyword.includes("+")) refuse(syntaxError(head, "only a process can be `fair+`", "write `--fair algorithm`"));
   const line = text.lastIndexOf("\n", index) + 1;
   const words = new Words(text.slice(line), start + line);
-  const program = new Reader(words, fairness === "wf" || fairness === "sf" ? fairness : "unfair").program();
+  const reader = new Reader(words, stated);
+  const program = reader.program();
+  const options: PlusCalOptions = reader.hasFairBody ? { ...stated, fairness: "wf" } : stated;
   const span = words.spanFrom(head.start);
   if (!text.includes("*)", span.end - start))
     refuse(syntaxError(head, "this algorithm is not inside a comment", "put it between `(*` and `*)`"));
-  return { program, isFair: keyword.startsWith("--fair"), span };
+  return { program, options, isFair: keyword.startsWith("--fair"), span };
 }
 
 function addLabels(statements: readonly Statement[], taken: ReadonlySet<string>, root: string): Named[] {

@@ -3,6 +3,7 @@ import type { Span } from "../../base/source.js";
 import { misplaced, refuse, syntaxError, tooLarge } from "./errors.js";
 import { formulaOf } from "./formulas.js";
 import { Macros } from "./macros.js";
+import type { PlusCalOptions } from "./options.js";
 import {
   type Assignment,
   type Formula,
@@ -48,11 +49,12 @@ export class Reader {
   #mentions: Mentions = { minusLabels: [], plusLabels: [], calls: [] };
   #hasBraces = false;
   #hasDefaultValue = false;
+  /** True after reading `fair` before the main body, which only version 1.5 of PlusCal has. */
+  hasFairBody = false;
 
-  /** `fairness` is that of a process without `fair`. */
   constructor(
     readonly words: Words,
-    readonly fairness: string,
+    readonly options: PlusCalOptions,
   ) {}
 
   program(): Program {
@@ -64,6 +66,9 @@ export class Reader {
     while (words.accept("macro")) this.#inside("macro", () => this.#macro());
     const procedures: Routine[] = [];
     while (words.accept("procedure")) procedures.push(this.#inside("procedure", () => this.#procedure()));
+    this.hasFairBody =
+      this.options.version === "1.5" && ![words.peek(1), words.peek(2)].includes("process") && words.accept("fair");
+    if (this.hasFairBody) words.accept("+");
     const threads: Routine[] = [];
     while (words.at("fair", "process")) threads.push(this.#inside("process", () => this.#process()));
     if (words.at("variable", "variables", "define", "macro", "procedure")) {
@@ -161,7 +166,8 @@ export class Reader {
 
   #process(): Routine {
     const { words } = this;
-    const fairness = words.accept("fair") ? (words.accept("+") ? "sf" : "wf") : this.fairness;
+    const given = ["wf", "sf"].find((each) => each === this.options.fairness) ?? "unfair";
+    const fairness = words.accept("fair") ? (words.accept("+") ? "sf" : "wf") : given;
     this.#expect("process");
     if (this.#hasBraces) this.#expect("(");
     const head = { ...this.#name(), parameters: [], mentions: this.#freshMentions() };
