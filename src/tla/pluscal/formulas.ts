@@ -9,12 +9,31 @@ export function normalized(formula: Formula): Formula {
   const isFilled = (line: readonly Word[]): boolean => line.length > 0;
   const lines = formula.slice(formula.findIndex(isFilled), formula.findLastIndex(isFilled) + 1);
   const left = lines.reduce((least, [first]) => Math.min(least, first?.column ?? least), Number.POSITIVE_INFINITY);
-  return lines.map((line) => line.map(({ text, column }) => ({ text, column: column - left })));
+  return lines.map((line) => line.map(({ text, column, span }) => ({ text, column: column - left, span })));
 }
 
-/** Returns an expression with the given tokens on each line, for text without `/\` and `\/`. */
+/** Returns the expression with the given lines, for text that the translator makes. */
 export function formulaOf(...lines: readonly string[]): Formula {
-  return lines.map((line) => line.split(" ").map((text) => ({ text, column: 0 })));
+  const tokens = /"[^"]*"|\\?\w+|\|->|<<|>>|\S/g;
+  return lines.map((line) => [...line.matchAll(tokens)].map(({ 0: text, index }) => ({ text, column: index })));
+}
+
+/** `pcal.trans` lacks those in Unicode, and so changes the meaning of `x := a ∨ b`. */
+const LOOSE = new Set(
+  String.raw`= # /= < > <= =< >= /\ \/ => <=> == ~> -+-> :> <: ## |- -| |= =| ::= <> -> \in \notin \cup \cap \union
+  \intersect \subseteq \subset \supset \supseteq \circ \times \div \leq \geq \land \lor \lnot \neg \equiv \approx
+  \asymp \bigcirc \bullet \cdot \cong \doteq \gg \ll \prec \preceq \propto \sim \simeq \sqcap \sqcup \sqsubset
+  \sqsubseteq \sqsupset \sqsupseteq \star \succ \succeq \uplus \wr \A \E \AA \EE ∧ ∨ ⇒ ≡ ⇔`.split(/\s+/),
+);
+
+/** True if the translator puts an expression in parentheses after `x =`. */
+export function needsParentheses(formula: Formula): boolean {
+  let depth = 0;
+  return formula.flat().some(({ text }) => {
+    if (["(", "[", "{", "<<", "⟨"].includes(text)) depth++;
+    else if ([")", "]", "}", ">>", "⟩"].includes(text)) depth--;
+    return depth === 0 && LOOSE.has(text);
+  });
 }
 
 /** A line moves with its anchor: the last token, of the nearest line above, that does not start right of it. */
@@ -24,7 +43,7 @@ interface Line {
   anchorColumn: number;
 }
 
-function anchored(formula: Formula): Line[] {
+export function anchored(formula: Formula): Line[] {
   const lines = normalized(formula);
   return lines.map((words, index) => {
     const isLeft = (word?: Word): boolean => word !== undefined && word.column <= (words[0]?.column ?? -1);
@@ -43,7 +62,7 @@ function endOf(words: readonly Word[]): number {
 }
 
 /** Returns the tokens that are not the names of fields. */
-function substitutable(words: readonly Word[]): Word[] {
+export function substitutable(words: readonly Word[]): Word[] {
   return words.filter((_, index) => {
     const before = words[index - 1]?.text;
     const isField = (before === "[" || before === ",") && /^(:|\|->|↦)$/.test(words[index + 1]?.text ?? "");
@@ -74,8 +93,10 @@ function replace(lines: Line[], word: Word, value: Formula): void {
   const oldEnd = endOf(words);
   const [first, ...later] = anchored(value);
   if (first === undefined) throw new Unreadable();
-  if (later.length === 0 && first.words.length === 1) word.text = first.words[0]?.text ?? "";
-  else {
+  if (later.length === 0 && first.words.length === 1) {
+    word.text = first.words[0]?.text ?? "";
+    word.span = first.words[0]?.span ?? word.span;
+  } else {
     word.text = "(";
     shift(first.words, word.column + 1);
     words.push(...first.words);

@@ -2,6 +2,7 @@
  * The translator turns the jump at the end of each step into assignments to `pc` and `stack`. It copies the statements
  * that follow a label or start a loop, but changes the blocks of `if`, `either` and `with` in place.
  */
+import type { Span } from "../../base/source.js";
 import { formulaOf } from "./formulas.js";
 import {
   type Assignment,
@@ -16,6 +17,13 @@ import {
   type Variable,
 } from "./tree.js";
 
+/** What runs from one label to the next: a test of `pc`, and statements without loops and jumps. */
+export interface Step {
+  readonly label: string;
+  readonly span: Span | undefined;
+  readonly body: readonly Statement[];
+}
+
 function assign(...pairs: readonly (readonly [name: string, value: Formula])[]): Statement {
   const assignments = pairs.map(([name, value]): Assignment => ({ name, path: [], value }));
   return statement("assignment", { assignments });
@@ -26,7 +34,7 @@ function jumpTo(label: string): Statement {
 }
 
 function restore({ name }: Pick<Variable, "name">): [string, Formula] {
-  return [name, formulaOf(`Head ( stack ) . ${name}`)];
+  return [name, formulaOf(`Head(stack).${name}`)];
 }
 
 export class Jumps {
@@ -35,36 +43,52 @@ export class Jumps {
     readonly routine: Routine,
   ) {}
 
-  replaceAll(): void {
-    this.#steps(splitAtLabels(this.routine.body).groups, this.routine.kind === "procedure" ? "Error" : "Done");
-    sortAssignments(this.routine.body);
+  /** Returns the steps in the order of the translation. */
+  replaceAll(): Step[] {
+    const { body, kind } = this.routine;
+    const steps = this.#steps(splitAtLabels(body).groups, kind === "procedure" ? "Error" : "Done");
+    sortAssignments(body);
+    return steps;
   }
 
   /** `next` is the label after the last group. */
-  #steps(groups: readonly Statement[][], next: string): void {
-    for (const [index, group] of groups.entries()) {
-      const [first] = group;
-      if (first?.kind === "while") {
-        const inner = splitAtLabels(first.blocks[0] ?? []);
-        this.#finish(inner.head, inner.groups[0]?.[0]?.label ?? first.label);
-        this.#steps(inner.groups, first.label);
-      }
-      this.#finish([...group], groups[index + 1]?.[0]?.label ?? next);
-    }
+  #steps(groups: readonly Statement[][], next: string): Step[] {
+    return groups.flatMap(([first, ...rest], index) => {
+      if (first === undefined) return [];
+      const { label, spans } = first;
+      const after = groups[index + 1]?.[0]?.label ?? next;
+      const inner: Step[] = [];
+      const body =
+        first.kind === "while" ? this.#loop(first, rest, after, inner) : this.#close([first, ...rest], after, inner);
+      const test = statement("when", { formulas: [formulaOf(`pc = "${label}"`)] });
+      return [{ label, span: spans[0], body: [test, ...body] }, ...inner];
+    });
   }
 
-  /** Replaces the jump at the end of a block without labels. True if the block has no jump. */
-  #finish(block: Statement[], next: string): boolean {
+  #loop(loop: Statement, rest: Statement[], next: string, inner: Step[]): Statement[] {
+    const { head, groups } = splitAtLabels(loop.blocks.flat());
+    inner.push(...this.#steps(groups, loop.label));
+    const blocks = [this.#close(head, groups[0]?.[0]?.label ?? loop.label, inner), this.#close(rest, next, inner)];
+    return isEndless(loop) ? head : [{ ...loop, kind: "if", blocks }];
+  }
+
+  /** Makes every path through a block end by assigning `pc`. */
+  #close(block: Statement[], next: string, inner: Step[]): Statement[] {
+    if (this.#finish(block, next, inner)) block.push(jumpTo(next));
+    return block;
+  }
+
+  /** Replaces the jump at the end of a block, and adds the steps in it to `inner`. True if the block has no jump. */
+  #finish(block: Statement[], next: string, inner: Step[]): boolean {
     const last = block.at(-1);
-    if (last === undefined || last.kind === "while") return true;
+    if (last === undefined) return true;
     if (hasInnerLabel(last)) {
       const parts = last.blocks.map(splitAtLabels);
       // The statement keeps its labelled parts, and an empty head stays empty. Its copy in `block` has only heads.
       const kept = parts.map(({ head, groups }) => ({ head: head.length > 0 ? head : [], groups }));
       for (const { head, groups } of parts) {
-        const label = groups[0]?.[0]?.label ?? next;
-        if (this.#finish(head, label)) head.push(jumpTo(label));
-        this.#steps(groups, next);
+        this.#close(head, groups[0]?.[0]?.label ?? next, inner);
+        inner.push(...this.#steps(groups, next));
       }
       last.blocks = kept.map(({ head, groups }) => [...head, ...groups.flat()]);
       block.splice(-1, 1, { ...last, blocks: parts.map(({ head }) => head) });
@@ -72,13 +96,13 @@ export class Jumps {
       return false;
     }
     if (last.blocks.length > 0) {
-      const open = last.blocks.filter((branch) => this.#finish(branch, next));
+      const open = last.blocks.filter((branch) => this.#finish(branch, next, inner));
       if (open.length === last.blocks.length) return true;
       for (const branch of open) branch.push(jumpTo(next));
       return false;
     }
     const assignments = this.#assignmentsOf(last, next);
-    if (assignments !== undefined) block.splice(-1, 1, ...assignments);
+    if (assignments !== undefined) block.splice(-1, 1, ...assignments.map((each) => ({ ...each, spans: last.spans })));
     return assignments === undefined;
   }
 
@@ -88,7 +112,7 @@ export class Jumps {
     if (kind.startsWith("call")) return this.#call(jump, kind === "callGoto" ? jump.detail : next);
     if (kind !== "return") return undefined;
     const restored = [{ name: "pc" }, ...this.routine.variables, ...this.routine.parameters];
-    return [...restored.map((each) => assign(restore(each))), assign(["stack", formulaOf("Tail ( stack )")])];
+    return [...restored.map((each) => assign(restore(each))), assign(["stack", formulaOf("Tail(stack)")])];
   }
 
   #call({ kind, name, formulas }: Statement, next: string): Statement[] {
@@ -96,10 +120,11 @@ export class Jumps {
     if (callee === undefined) throw new Unreadable();
     const { parameters, variables, body } = callee;
     const isTail = kind === "callReturn";
-    const saved = [...variables, ...parameters].map((each) => `${each.name} |-> ${each.name}`);
-    const fields = [`<< [ procedure |-> "${name}"`, `pc |-> ${isTail ? "Head ( stack ) . pc" : `"${next}"`}`, ...saved];
-    const frame = fields.map((field, index) => `${field} ${index + 1 < fields.length ? "," : "] >>"}`);
-    const push = ["stack", formulaOf(...frame, isTail ? "\\o Tail ( stack )" : "\\o stack")] as const;
+    const field = (key: string, value: string): string => `     ${key.padEnd("procedure".length)} |->  ${value}`;
+    const saved = [...variables, ...parameters].map((each) => field(each.name, each.name));
+    const fields = [`<< [ procedure |->  "${name}"`, field("pc", isTail ? "Head(stack).pc" : `"${next}"`), ...saved];
+    const frame = fields.map((line, index) => line + (index + 1 < fields.length ? "," : " ] >>"));
+    const push = ["stack", formulaOf(...frame, isTail ? " \\o Tail(stack)" : " \\o stack")] as const;
     const stack = !isTail ? [push] : callee === this.routine ? [] : [...this.routine.variables.map(restore), push];
     return [
       assign(...stack, ...parameters.map((each, index) => [each.name, formulas[index] ?? []] as const)),

@@ -1,4 +1,5 @@
 /* The labels that the translator adds, and the names that it changes. */
+import type { Span } from "../../base/source.js";
 import { formulaOf, substitute } from "./formulas.js";
 import { allStatements, type Formula, type Program, type Routine, type Statement, Unreadable } from "./tree.js";
 
@@ -53,39 +54,54 @@ export function addLabels({ procedures, threads }: Program): void {
   }
 }
 
+/** A name with the place of its declaration. */
+interface Declared {
+  readonly name: string;
+  readonly span: Span;
+}
+
+export interface Renaming extends Declared {
+  /** Such as `Label a of process P`. */
+  readonly subject: string;
+}
+
+function labelsOf({ body, span }: Routine): Declared[] {
+  return allStatements(body).flatMap(({ label, spans }) => (label ? [{ name: label, span: spans[1] ?? span }] : []));
+}
+
+/** The kinds of names, in the order in which they give way. */
+const KINDS: readonly (readonly [title: string, declared: (routine: Routine) => readonly Declared[]])[] = [
+  ["Label", labelsOf],
+  ["Procedure", (routine) => (routine.kind === "procedure" ? [routine] : [])],
+  ["Process", (routine) => (routine.kind === "process" ? [routine] : [])],
+  ["Process variable", ({ kind, variables }) => (kind === "process" ? variables : [])],
+  ["Procedure variable", ({ kind, variables }) => (kind === "procedure" ? variables : [])],
+  ["Parameter", ({ parameters }) => parameters],
+];
+
 /** Makes the names of labels, processes and local variables unique: `x`, then `x_`, `x_P`, `x_Pr` and so on. */
-export function renameClashes({ variables, procedures, threads }: Program): void {
+export function renameClashes({ variables, procedures, threads }: Program): Renaming[] {
   const routines = [...procedures, ...threads];
-  const labelsOf = ({ body }: Routine): string[] => allStatements(body).flatMap(({ label }) => label || []);
-  const namesOf = (list: readonly { readonly name: string }[]): string[] => list.map(({ name }) => name);
-  const ofKind = (kind: Routine["kind"], names: (routine: Routine) => string[]) => (routine: Routine) =>
-    routine.kind === kind ? names(routine) : [];
-  // The kinds of names, in the order in which they give way.
-  const kinds = [
-    labelsOf,
-    ofKind("procedure", ({ name }) => [name]),
-    ofKind("process", ({ name }) => [name]),
-    ofKind("process", (routine) => namesOf(routine.variables)),
-    ofKind("procedure", (routine) => namesOf(routine.variables)),
-    ofKind("procedure", (routine) => namesOf(routine.parameters)),
-  ];
+  const renamings: Renaming[] = [];
   const uses = new Map<string, number>();
   const use = (name: string, change: number): void => void uses.set(name, (uses.get(name) ?? 0) + change);
-  const globals = ["pc", ...(procedures.length > 0 ? ["stack"] : []), ...namesOf(variables)];
-  for (const name of [...globals, ...kinds.flatMap((names) => routines.flatMap(names))]) use(name, 1);
+  for (const name of procedures.length > 0 ? ["pc", "stack"] : ["pc"]) use(name, 1);
+  for (const { name } of [...variables, ...KINDS.flatMap(([, declared]) => routines.flatMap(declared))]) use(name, 1);
 
   const plans = routines.map((routine) => ({ routine, labels: new Map(), values: new Map(), name: routine.name }));
-  for (const [index, names] of kinds.entries()) {
+  for (const [index, [title, declared]] of KINDS.entries()) {
     const isOwnName = index === 1 || index === 2;
     for (const plan of plans) {
-      for (const name of names(plan.routine)) {
+      for (const { name, span } of declared(plan.routine)) {
         const suffix = `_${isOwnName ? "" : plan.routine.name}`;
         let unique = name;
         use(name, -1);
         while (uses.get(unique)) unique += suffix[unique.length - name.length] ?? index + 1;
         use(unique, 1);
         if (unique === name) continue;
-        if (index === 1 || unique.length > name.length + MAX_NAMES) throw new Unreadable();
+        if (unique.length > name.length + MAX_NAMES) throw new Unreadable();
+        const owner = isOwnName || plan.routine.kind === "main" ? "" : ` of ${plan.routine.kind} ${plan.routine.name}`;
+        renamings.push({ subject: `${title} ${name}${owner}`, name: unique, span });
         if (isOwnName) plan.name = unique;
         else if (index === 0) plan.labels.set(name, unique);
         else plan.values.set(name, formulaOf(unique));
@@ -94,7 +110,16 @@ export function renameClashes({ variables, procedures, threads }: Program): void
   }
   for (const { routine, labels, values, name } of plans) {
     rename(routine, labels, values);
+    if (routine.kind === "procedure" && name !== routine.name) renameCalls(routines, routine.name, name);
     routine.name = name;
+  }
+  return renamings;
+}
+
+function renameCalls(routines: readonly Routine[], old: string, name: string): void {
+  for (const { body, mentions } of routines) {
+    mentions.calls = mentions.calls.map((each) => (each === old ? name : each));
+    for (const each of allStatements(body)) if (each.kind.startsWith("call") && each.name === old) each.name = name;
   }
 }
 
@@ -113,7 +138,8 @@ function rename(routine: Routine, labels: ReadonlyMap<string, string>, values: R
     each.label = label(each.label);
     if (each.kind === "goto") each.name = label(each.name);
     each.formulas = each.formulas.map(formula);
-    each.assignments = each.assignments.map(({ name, path, value }) => ({
+    each.assignments = each.assignments.map(({ name, span, path, value }) => ({
+      span,
       name: variable(name),
       path: formula(path),
       value: formula(value),

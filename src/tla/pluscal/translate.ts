@@ -1,21 +1,22 @@
 /* Translates the PlusCal algorithm of a module to TLA+. */
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
+import { checksum } from "./checksum.js";
+import { writeDefinitions } from "./definitions.js";
+import { tooLarge } from "./errors.js";
+import { closeCalls, renameClashes } from "./names.js";
+import type { PlusCalOptions } from "./options.js";
+import { printProgram } from "./printer.js";
+import { type ReadProgram, readProgram } from "./read.js";
+import { Unreadable } from "./tree.js";
+import { KEYWORD } from "./words.js";
+import { type Origin, Writer } from "./writer.js";
 
-/** The flags of the translator. The options in the file are added to them. */
-export interface TranslateOptions {
-  readonly fairness?: "wf" | "sf" | "wfNext" | "nof";
-  readonly termination?: boolean;
-  readonly noDoneDisjunct?: boolean;
-  readonly label?: boolean;
-  readonly labelRoot?: string;
-  readonly lineWidth?: number;
-}
+export type { Origin };
+export type TranslateOptions = PlusCalOptions;
 
-/** A range of `lines.join("\n")`, and the text of the algorithm that it stands for. */
-export interface Origin extends Span {
-  readonly source: Span;
-}
+const LINE_WIDTH = 78;
+const TAB_WIDTH = 8;
 
 export interface Translation {
   /** The lines between `BEGIN TRANSLATION` and `END TRANSLATION`. */
@@ -35,6 +36,47 @@ export interface Translated {
 }
 
 /** `text` is the whole file, and `start` its offset, which is added to all spans in the algorithm. */
-export function translate(_text: string, _start: number, _options: TranslateOptions = {}): Translated {
-  return { translation: undefined, diagnostics: [] };
+export function translate(text: string, start: number, options: TranslateOptions = {}): Translated {
+  const keyword = KEYWORD.exec(text);
+  if (keyword === null) return { translation: undefined, diagnostics: [] };
+  try {
+    const read = readProgram(text, start, options);
+    return { translation: translateProgram(read, text, start), diagnostics: read.warnings };
+  } catch (thrown) {
+    if (!(thrown instanceof Unreadable || thrown instanceof RangeError)) throw thrown;
+    const errors = thrown instanceof Unreadable ? thrown.diagnostics : [];
+    const span = { start: start + keyword.index, end: start + keyword.index + keyword[0].length };
+    return { translation: undefined, diagnostics: errors.length > 0 ? errors : [tooLarge(span)] };
+  }
+}
+
+function translateProgram(read: ReadProgram, text: string, start: number): Translation {
+  const { program, options, addedLabels, isFair } = read;
+  const out = new Writer(options.lineWidth ?? LINE_WIDTH);
+  const placeOf = placesIn(text, start);
+  for (const { subject, name, span } of renameClashes(program)) {
+    const { line, column } = placeOf(span);
+    out.write(`\\* ${subject} at line ${line} col ${column} changed to ${name}`);
+    out.breakLine();
+  }
+  closeCalls(program);
+  writeDefinitions(out, read, placeOf);
+  const { lines, origins } = out;
+  // The translator writes the same checksum for every fair algorithm.
+  const checksums = { pcal: checksum(isFair ? "fair" : printProgram(program)), tla: checksum(lines.join("")) };
+  return { lines, origins, addedLabels, checksums, options };
+}
+
+/** Lines and columns count from 1, with tabs expanded. */
+function placesIn(text: string, start: number): (span: Span) => { line: number; column: number } {
+  const lineStarts = [0, ...[...text.matchAll(/\r\n?|\n/g)].map(({ index, 0: end }) => index + end.length)];
+  return (span) => {
+    const line = lineStarts.findLastIndex((offset) => offset <= span.start - start);
+    const widths = text
+      .slice(lineStarts[line], span.start - start)
+      .split("\t")
+      .map(({ length }) => length);
+    const width = widths.reduce((sum, length) => sum - (sum % TAB_WIDTH) + TAB_WIDTH + length);
+    return { line: line + 1, column: width + 1 };
+  };
 }

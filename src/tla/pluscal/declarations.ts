@@ -1,0 +1,122 @@
+/* Writes the declarations of a translation, `ProcSet` and `Init`. */
+import { needsParentheses } from "./formulas.js";
+import type { Program, Routine, Variable } from "./tree.js";
+import type { Part, Writer } from "./writer.js";
+
+type Declared = Pick<Variable, "name" | "span">;
+
+export function hasProcesses({ threads }: Program): boolean {
+  return threads[0]?.kind === "process";
+}
+
+export function isProcessSet({ process }: Routine): boolean {
+  return process !== undefined && process.relation !== "=";
+}
+
+function localsOf({ parameters, variables }: Routine): Variable[] {
+  return [...parameters, ...variables];
+}
+
+/** Returns the variables that have a value for each process. */
+export function indexedVariables(program: Program): Set<string> {
+  if (!hasProcesses(program)) return new Set();
+  const { procedures, threads } = program;
+  const locals = [...procedures, ...threads.filter(isProcessSet)].flatMap(localsOf).map(({ name }) => name);
+  return new Set(["pc", ...(procedures.length > 0 ? ["stack"] : []), ...locals]);
+}
+
+/** Writes all that comes before `Init`, and returns the variables. */
+export function writeDeclarations(out: Writer, program: Program, hasPc: boolean): string[] {
+  const { procedures, threads, definitions, span } = program;
+  const added = (name: string, isUsed: boolean): Declared[] => (isUsed ? [{ name, span }] : []);
+  const globals = [...added("pc", hasPc), ...program.variables, ...added("stack", procedures.length > 0)];
+  const locals = [...procedures, ...threads].flatMap(localsOf);
+  const all = [...globals, ...locals];
+  if (program.hasDefaultValue) {
+    out.write("CONSTANT defaultInitValue");
+    out.breakLine();
+  }
+  if (definitions.length > 0) {
+    declare(out, globals);
+    out.write("(* define statement *)");
+    out.breakLine();
+    out.endParagraph(definitions);
+  }
+  declare(out, definitions.length > 0 ? locals : all);
+  out.write("vars == << ");
+  out.names(all, 1);
+  out.endParagraph(" >>");
+  if (hasProcesses(program)) writeProcSet(out, threads);
+  return all.map(({ name }) => name);
+}
+
+function declare(out: Writer, variables: readonly Declared[]): void {
+  if (variables.length > 0) {
+    out.write(variables.length > 1 ? "VARIABLES " : "VARIABLE ");
+    out.names(variables, 1);
+    out.breakLine();
+  }
+  out.breakLine();
+}
+
+function writeProcSet(out: Writer, threads: readonly Routine[]): void {
+  for (const [index, thread] of threads.entries()) {
+    const [open, close] = isProcessSet(thread) ? ["(", ")"] : ["{", "}"];
+    out.write(index === 0 ? "ProcSet == " : " \\cup ", open, thread.process?.id ?? [], close);
+  }
+  out.endParagraph();
+}
+
+export function writeInit(out: Writer, program: Program, hasPc: boolean): void {
+  const { procedures, threads } = program;
+  const indexed = indexedVariables(program);
+  out.write("Init == ");
+  const item = out.list("/\\ ");
+  const section = (title: string, variables: readonly Variable[], owner?: Routine): void => {
+    if (variables.length > 0) item(`(* ${title} *)`);
+    for (const each of variables) {
+      item();
+      const end = each.value.at(-1)?.at(-1)?.span?.end ?? each.span.end;
+      out.from({ start: each.span.start, end }, () => initialize(out, each, owner, indexed));
+    }
+  };
+  section("Global variables", program.variables);
+  for (const each of procedures) section(`Procedure ${each.name}`, localsOf(each), each);
+  for (const each of threads) section(`Process ${each.name}`, localsOf(each), each);
+  if (procedures.length > 0) item(`/\\ stack = ${hasProcesses(program) ? "[self \\in ProcSet |-> << >>]" : "<< >>"}`);
+  if (hasPc) {
+    item("/\\ pc = ");
+    writeFirstLabels(out, program);
+  }
+  out.endParagraph();
+}
+
+function initialize(out: Writer, variable: Variable, owner: Routine | undefined, indexed: ReadonlySet<string>): void {
+  const { name, relation, value } = variable;
+  const ids = owner?.process?.id;
+  const write = (before: Part[], self: Part[], after: string): void => {
+    out.write(...before);
+    out.formula(value, (used) => (owner !== undefined && indexed.has(used) ? ["[", ...self, "]"] : []));
+    out.write(after);
+  };
+  out.name(variable);
+  out.write(relation === "=" ? " = " : " \\in ");
+  if (!indexed.has(name)) out.write(...(needsParentheses(value) ? ["(", value, ")"] : [value]));
+  else if (ids === undefined) write(["[ self \\in ProcSet |-> "], ["self"], "]");
+  else if (relation === "=") write(["[self \\in ", ids, " |-> "], ["self"], "]");
+  else write(["[", ids, " -> "], ["CHOOSE self \\in  ", ids, " : TRUE"], "]");
+}
+
+function writeFirstLabels(out: Writer, program: Program): void {
+  const { threads } = program;
+  if (hasProcesses(program)) out.write("[self \\in ProcSet |-> ");
+  const item = out.list("  [] ");
+  for (const [index, thread] of threads.entries()) {
+    if (threads.length > 1) {
+      item(index === 0 ? "CASE " : undefined);
+      out.write(isProcessSet(thread) ? "self \\in " : "self = ", thread.process?.id ?? [], " -> ");
+    }
+    out.write(`"${thread.body[0]?.label}"`);
+  }
+  if (hasProcesses(program)) out.write("]");
+}

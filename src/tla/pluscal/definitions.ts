@@ -1,0 +1,140 @@
+/* Writes the definitions of a translation, in their order. */
+import { ActionWriter, type Scope } from "./actions.js";
+import { hasProcesses, indexedVariables, isProcessSet, writeDeclarations, writeInit } from "./declarations.js";
+import { writeSpec } from "./fairness.js";
+import { Jumps } from "./jumps.js";
+import type { ReadProgram } from "./read.js";
+import { allStatements, hasInnerLabel, isEndless, type Program, type Routine, type Statement } from "./tree.js";
+import type { Writer } from "./writer.js";
+
+/** The column of the later disjuncts of `Next`. */
+const NEXT_INDENT = 11;
+
+/** Replaces the jumps in the tree as it goes, which leaves the tree that `chksum(pcal)` is made of. */
+export function writeDefinitions(out: Writer, read: ReadProgram, placeOf: Scope["placeOf"]): void {
+  const { program, options, isFair } = read;
+  const { hasPc, canEnd } = controlOf(program);
+  const variables = writeDeclarations(out, program, hasPc);
+  writeInit(out, program, hasPc);
+  const indexed = indexedVariables(program);
+  const labels = [...program.procedures, ...program.threads].map((routine) => {
+    const self = routine.process?.relation === "=" ? routine.process.id : "self";
+    const scope = { variables, indexed, self: hasProcesses(program) ? self : undefined, placeOf };
+    return writeRoutine(out, program, routine, scope, hasPc);
+  });
+  const stutters = canEnd && !options.noDoneDisjunct;
+  const done = hasProcesses(program) ? '\\A self \\in ProcSet: pc[self] = "Done"' : 'pc = "Done"';
+  if (stutters) writeTerminating(out, done, hasProcesses(program));
+  if (hasPc || hasProcesses(program)) writeNext(out, program, labels.at(-1) ?? [], stutters);
+  writeSpec(out, program, options, isFair);
+  if (canEnd) out.endParagraph(`Termination == <>(${done})`);
+}
+
+/** An algorithm needs no `pc` if each process repeats one step for ever. */
+function controlOf({ procedures, threads }: Program): { readonly hasPc: boolean; readonly canEnd: boolean } {
+  const all = [...procedures, ...threads].flatMap(({ body }) => allStatements(body));
+  const loops = ({ body: [first] }: Routine): boolean => first !== undefined && isEndless(first);
+  const ends = ({ kind, name, detail }: Statement): boolean => (kind === "goto" ? name : detail) === "Done";
+  const isOneStep = (thread: Routine): boolean =>
+    loops(thread) &&
+    thread.mentions.minusLabels.length + thread.mentions.plusLabels.length === 0 &&
+    thread.body.every((each, index) => !hasInnerLabel(each) && (index === 0 || each.label === ""));
+  return {
+    hasPc: procedures.length > 0 || all.some(({ kind }) => kind === "goto") || !threads.every(isOneStep),
+    canEnd: !threads.some(loops) || all.some(ends),
+  };
+}
+
+/** Writes an action for each label, and their disjunction. Returns the labels. */
+function writeRoutine(out: Writer, program: Program, routine: Routine, scope: Scope, hasPc: boolean): string[] {
+  const operand = scope.self === "self" ? "(self)" : "";
+  const steps = new Jumps(program.procedures, routine).replaceAll();
+  for (const { label, span, body } of steps) {
+    out.from(span, () => {
+      out.name(hasPc ? { name: label, span } : { name: routine.name || "Next", span: routine.span });
+      out.write(`${operand} == `);
+      new ActionWriter(out, scope).action(hasPc ? body : body.slice(1, -1));
+    });
+    out.endParagraph();
+  }
+  const actions = steps.map(({ label }) => label + operand);
+  if (hasPc && routine.kind !== "main") {
+    out.from(routine.span, () => {
+      out.name(routine);
+      out.write(`${operand} == `);
+      writeDisjunction(out, actions, out.column + 3);
+    });
+    out.endParagraph();
+  }
+  return actions;
+}
+
+function writeDisjunction(out: Writer, actions: readonly string[], indent: number): void {
+  for (const [index, action] of actions.entries()) {
+    if (index > 0) {
+      if (out.column + ` \\/ ${action}`.length >= out.width) out.breakLine(indent - 1);
+      out.write(" \\/ ");
+    }
+    out.write(action);
+  }
+}
+
+function writeTerminating(out: Writer, done: string, isList: boolean): void {
+  out.write("(* Allow infinite stuttering to prevent deadlock on termination. *)");
+  out.breakLine();
+  out.write("Terminating == ");
+  if (isList) {
+    const item = out.list("/\\ ");
+    item(`/\\ ${done}`);
+    item();
+  } else out.write(`${done} /\\ `);
+  out.endParagraph("UNCHANGED vars");
+}
+
+function writeNext(out: Writer, program: Program, mainActions: readonly string[], stutters: boolean): void {
+  const procedures = program.procedures.map(({ name }) => name);
+  const singles = program.threads.filter((each) => !isProcessSet(each)).map(({ name }) => name);
+  out.write("Next == ");
+  writeDisjunction(out, hasProcesses(program) ? singles : [...procedures, ...mainActions], NEXT_INDENT);
+  let count = singles.length;
+  const item = (text: string): void => {
+    if (count++ > 0) out.breakLine(NEXT_INDENT);
+    out.write(count > 1 ? "\\/ " : "", text);
+  };
+  if (hasProcesses(program) && procedures.length > 0) {
+    item("(\\E self \\in ProcSet: ");
+    writeCalls(
+      out,
+      procedures.map((name) => `${name}(self)`),
+    );
+  }
+  for (const { name, process } of program.threads.filter(isProcessSet)) {
+    item("(\\E self \\in ");
+    out.write(process?.id ?? [], `: ${name}(self))`);
+  }
+  if (stutters) item("Terminating");
+  out.endParagraph();
+}
+
+/** Writes the disjunction of the procedures, which has bullets if it takes several lines. */
+function writeCalls(out: Writer, actions: readonly string[]): void {
+  const lines = fill(actions, out.width - CALLS_MARGIN);
+  const item = out.list(lines.length > 1 ? " \\/ " : "");
+  for (const line of lines) {
+    item();
+    out.write(line);
+  }
+  out.write(")");
+}
+const CALLS_MARGIN = 34;
+
+/** Joins actions by `\/` into lines of at most `width` characters. */
+function fill(actions: readonly string[], width: number): string[] {
+  const lines: string[] = [];
+  for (const action of actions) {
+    const longer = `${lines.at(-1)} \\/ ${action}`;
+    if (lines.length > 0 && longer.length <= width) lines.splice(-1, 1, longer);
+    else lines.push(action);
+  }
+  return lines;
+}
