@@ -63,7 +63,7 @@ export class ActionWriter {
       out.write("UNCHANGED << ");
       out.names(
         names.map((name) => ({ name })),
-        1,
+        0,
       );
       out.write(" >>");
     }
@@ -87,15 +87,18 @@ export class ActionWriter {
     });
   }
 
-  #index(name: string): Part[] {
+  /** The user's expressions read the `pc` and `stack` of all processes, and those of the translator only its own. */
+  #index(name: string, isOwn: boolean): Part[] {
     const { indexed, self } = this.scope;
-    return self !== undefined && indexed.has(name) ? ["[", self, "]"] : [];
+    const isIndexed = indexed.has(name) || (isOwn && (name === "pc" || name === "stack"));
+    return self !== undefined && isIndexed ? ["[", self, "]"] : [];
   }
 
   #write(...parts: readonly Part[]): void {
     for (const part of parts) {
       if (typeof part === "string") this.out.write(part);
-      else this.out.formula(part, (name) => [this.#assigned.has(name) ? "'" : "", ...this.#index(name)]);
+      else
+        this.out.formula(part, ({ text, span }) => [this.#assigned.has(text) ? "'" : "", ...this.#index(text, !span)]);
     }
   }
 
@@ -114,7 +117,7 @@ export class ActionWriter {
     const { out } = this;
     const [first] = parts;
     if (first === undefined) return;
-    const index = this.#index(first.name);
+    const index = this.#index(first.name, true);
     out.name(first);
     out.write("' = ");
     if (index.length === 0 && first.path.length === 0) {

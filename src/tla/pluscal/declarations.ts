@@ -17,12 +17,12 @@ function localsOf({ parameters, variables }: Routine): Variable[] {
   return [...parameters, ...variables];
 }
 
-/** Returns the variables that have a value for each process. */
+/** Returns the declared variables that have a value for each process. */
 export function indexedVariables(program: Program): Set<string> {
   if (!hasProcesses(program)) return new Set();
   const { procedures, threads } = program;
   const locals = [...procedures, ...threads.filter(isProcessSet)].flatMap(localsOf).map(({ name }) => name);
-  return new Set(["pc", ...(procedures.length > 0 ? ["stack"] : []), ...locals]);
+  return new Set(locals);
 }
 
 /** Writes all that comes before `Init`, and returns the variables. */
@@ -45,6 +45,7 @@ export function writeDeclarations(out: Writer, program: Program, hasPc: boolean)
   declare(out, definitions.length > 0 ? locals : all);
   out.write("vars == << ");
   out.names(all, 1);
+  if (out.column + " >>".length > out.width) out.breakLine("vars ==".length);
   out.endParagraph(" >>");
   if (hasProcesses(program)) writeProcSet(out, threads);
   return all.map(({ name }) => name);
@@ -96,7 +97,7 @@ function initialize(out: Writer, variable: Variable, owner: Routine | undefined,
   const ids = owner?.process?.id;
   const write = (before: Part[], self: Part[], after: string): void => {
     out.write(...before);
-    out.formula(value, (used) => (owner !== undefined && indexed.has(used) ? ["[", ...self, "]"] : []));
+    out.formula(value, ({ text }) => (owner !== undefined && indexed.has(text) ? ["[", ...self, "]"] : []));
     out.write(after);
   };
   out.name(variable);

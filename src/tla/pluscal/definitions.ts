@@ -72,7 +72,7 @@ function writeRoutine(out: Writer, program: Program, routine: Routine, scope: Sc
 function writeDisjunction(out: Writer, actions: readonly string[], indent: number): void {
   for (const [index, action] of actions.entries()) {
     if (index > 0) {
-      if (out.column + ` \\/ ${action}`.length >= out.width) out.breakLine(indent - 1);
+      if (out.column + ` \\/ ${action}`.length + 1 >= out.width) out.breakLine(indent - 1);
       out.write(" \\/ ");
     }
     out.write(action);

@@ -1,7 +1,7 @@
 /* The text of a translation, with the places in the algorithm that its parts stand for. */
 import type { Span } from "../../base/source.js";
 import { anchored, substitutable } from "./formulas.js";
-import { type Formula, Unreadable } from "./tree.js";
+import { type Formula, Unreadable, type Word } from "./tree.js";
 
 /** Each action names every variable, so the text can be quadratic in the algorithm. */
 const MAX_LENGTH = 2 ** 24;
@@ -79,7 +79,7 @@ export class Writer {
   }
 
   /** Writes an expression with a suffix after each name. Lines move with their anchors, so that lists stay aligned. */
-  formula(formula: Formula, suffixOf: (name: string) => readonly Part[]): void {
+  formula(formula: Formula, suffixOf: (word: Word) => readonly Part[]): void {
     const left = this.column;
     const lines = anchored(formula);
     const names = new Set(substitutable(lines.flatMap(({ words }) => words)));
@@ -90,7 +90,7 @@ export class Writer {
       for (const word of words) {
         this.write(" ".repeat(Math.max(word.column + shift - this.column, 0)));
         shifts.set(word, this.column - word.column);
-        this.from(word.span, () => this.write(word.text, ...(names.has(word) ? suffixOf(word.text) : [])));
+        this.from(word.span, () => this.write(word.text, ...(names.has(word) ? suffixOf(word) : [])));
         shift = this.column - word.column - word.text.length;
       }
     }
