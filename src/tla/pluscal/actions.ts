@@ -1,6 +1,6 @@
 /* Writes the action of a label. */
 import type { Span } from "../../base/source.js";
-import { needsParentheses } from "./formulas.js";
+import { enclosed } from "./parentheses.js";
 import { type Assignment, allStatements, type Formula, type Statement } from "./tree.js";
 import type { Part, Writer } from "./writer.js";
 
@@ -121,7 +121,7 @@ export class ActionWriter {
     out.name(first);
     out.write("' = ");
     if (index.length === 0 && first.path.length === 0) {
-      this.#write(...(needsParentheses(first.value) ? ["(", first.value, ")"] : [first.value]));
+      this.#write(...enclosed(first.value));
       return;
     }
     out.write(`[${first.name} EXCEPT `);

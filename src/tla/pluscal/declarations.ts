@@ -1,5 +1,5 @@
 /* Writes the declarations of a translation, `ProcSet` and `Init`. */
-import { needsParentheses } from "./formulas.js";
+import { enclosed, enclosedIfNeeded } from "./parentheses.js";
 import type { Program, Routine, Variable } from "./tree.js";
 import type { Part, Writer } from "./writer.js";
 
@@ -45,7 +45,7 @@ export function writeDeclarations(out: Writer, program: Program, hasPc: boolean)
   declare(out, definitions.length > 0 ? locals : all);
   out.write("vars == << ");
   out.names(all, 1);
-  if (out.column + " >>".length > out.width) out.breakLine("vars ==".length);
+  if (out.column + " >>".length >= out.width) out.breakLine("vars ==".length);
   out.endParagraph(" >>");
   if (hasProcesses(program)) writeProcSet(out, threads);
   return all.map(({ name }) => name);
@@ -102,7 +102,7 @@ function initialize(out: Writer, variable: Variable, owner: Routine | undefined,
   };
   out.name(variable);
   out.write(relation === "=" ? " = " : " \\in ");
-  if (!indexed.has(name)) out.write(...(needsParentheses(value) ? ["(", value, ")"] : [value]));
+  if (!indexed.has(name)) out.write(...(ids === undefined ? enclosed(value) : enclosedIfNeeded(value)));
   else if (ids === undefined) write(["[ self \\in ProcSet |-> "], ["self"], "]");
   else if (relation === "=") write(["[self \\in ", ids, " |-> "], ["self"], "]");
   else write(["[", ids, " -> "], ["CHOOSE self \\in  ", ids, " : TRUE"], "]");

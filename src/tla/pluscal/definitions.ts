@@ -4,7 +4,7 @@ import { hasProcesses, indexedVariables, isProcessSet, writeDeclarations, writeI
 import { writeSpec } from "./fairness.js";
 import { Jumps } from "./jumps.js";
 import type { ReadProgram } from "./read.js";
-import { allStatements, hasInnerLabel, isEndless, type Program, type Routine, type Statement } from "./tree.js";
+import { allStatements, hasInnerLabel, isEndless, type Program, type Routine } from "./tree.js";
 import type { Writer } from "./writer.js";
 
 /** The column of the later disjuncts of `Next`. */
@@ -33,15 +33,15 @@ export function writeDefinitions(out: Writer, read: ReadProgram, placeOf: Scope[
 /** An algorithm needs no `pc` if each process repeats one step for ever. */
 function controlOf({ procedures, threads }: Program): { readonly hasPc: boolean; readonly canEnd: boolean } {
   const all = [...procedures, ...threads].flatMap(({ body }) => allStatements(body));
-  const loops = ({ body: [first] }: Routine): boolean => first !== undefined && isEndless(first);
-  const ends = ({ kind, name, detail }: Statement): boolean => (kind === "goto" ? name : detail) === "Done";
-  const isOneStep = (thread: Routine): boolean =>
-    loops(thread) &&
-    thread.mentions.minusLabels.length + thread.mentions.plusLabels.length === 0 &&
-    thread.body.every((each, index) => !hasInnerLabel(each) && (index === 0 || each.label === ""));
+  const jumps = all.filter(({ kind }) => kind === "goto");
+  // `while (TRUE) do` has parentheses, and does not count.
+  const loops = ({ body }: Routine): boolean =>
+    body.length === 1 && body.every((each) => isEndless(each) && each.formulas.flat(2).length === 1);
+  const isOneStep = ({ body, mentions }: Routine): boolean =>
+    !body.some(hasInnerLabel) && mentions.minusLabels.length + mentions.plusLabels.length === 0;
   return {
-    hasPc: procedures.length > 0 || all.some(({ kind }) => kind === "goto") || !threads.every(isOneStep),
-    canEnd: !threads.some(loops) || all.some(ends),
+    hasPc: procedures.length > 0 || jumps.length > 0 || !threads.every(loops) || !threads.every(isOneStep),
+    canEnd: !threads.some(loops) || jumps.some(({ name }) => name === "Done"),
   };
 }
 

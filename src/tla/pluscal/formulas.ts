@@ -18,24 +18,6 @@ export function formulaOf(...lines: readonly string[]): Formula {
   return lines.map((line) => [...line.matchAll(tokens)].map(({ 0: text, index }) => ({ text, column: index })));
 }
 
-/** `pcal.trans` lacks those in Unicode, and so changes the meaning of `x := a ∨ b`. */
-const LOOSE = new Set(
-  String.raw`= # /= < > <= =< >= /\ \/ => <=> == ~> -+-> :> <: ## |- -| |= =| ::= <> -> \in \notin \cup \cap \union
-  \intersect \subseteq \subset \supset \supseteq \circ \times \div \leq \geq \land \lor \lnot \neg \equiv \approx
-  \asymp \bigcirc \bullet \cdot \cong \doteq \gg \ll \prec \preceq \propto \sim \simeq \sqcap \sqcup \sqsubset
-  \sqsubseteq \sqsupset \sqsupseteq \star \succ \succeq \uplus \wr \A \E \AA \EE ∧ ∨ ⇒ ≡ ⇔`.split(/\s+/),
-);
-
-/** True if the translator puts an expression in parentheses after `x =`. */
-export function needsParentheses(formula: Formula): boolean {
-  let depth = 0;
-  return formula.flat().some(({ text }) => {
-    if (["(", "[", "{", "<<", "⟨"].includes(text)) depth++;
-    else if ([")", "]", "}", ">>", "⟩"].includes(text)) depth--;
-    return depth === 0 && LOOSE.has(text);
-  });
-}
-
 /** A line moves with its anchor: the last token, of the nearest line above, that does not start right of it. */
 interface Line {
   readonly words: Word[];

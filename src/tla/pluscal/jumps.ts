@@ -68,8 +68,9 @@ export class Jumps {
   #loop(loop: Statement, rest: Statement[], next: string, inner: Step[]): Statement[] {
     const { head, groups } = splitAtLabels(loop.blocks.flat());
     inner.push(...this.#steps(groups, loop.label));
-    const blocks = [this.#close(head, groups[0]?.[0]?.label ?? loop.label, inner), this.#close(rest, next, inner)];
-    return isEndless(loop) ? head : [{ ...loop, kind: "if", blocks }];
+    this.#close(head, groups[0]?.[0]?.label ?? loop.label, inner);
+    this.#close(rest, next, isEndless(loop) ? [] : inner);
+    return isEndless(loop) ? head : [{ ...loop, kind: "if", blocks: [head, rest] }];
   }
 
   /** Makes every path through a block end by assigning `pc`. */
@@ -86,10 +87,13 @@ export class Jumps {
       const parts = last.blocks.map(splitAtLabels);
       // The statement keeps its labelled parts, and an empty head stays empty. Its copy in `block` has only heads.
       const kept = parts.map(({ head, groups }) => ({ head: head.length > 0 ? head : [], groups }));
+      // The steps inside the heads of an `if` come after those of both branches.
+      const late: Step[] = [];
       for (const { head, groups } of parts) {
-        this.#close(head, groups[0]?.[0]?.label ?? next, inner);
+        this.#close(head, groups[0]?.[0]?.label ?? next, last.kind === "if" ? late : inner);
         inner.push(...this.#steps(groups, next));
       }
+      inner.push(...late);
       last.blocks = kept.map(({ head, groups }) => [...head, ...groups.flat()]);
       block.splice(-1, 1, { ...last, blocks: parts.map(({ head }) => head) });
       last.isSplit = true;

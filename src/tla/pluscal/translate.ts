@@ -55,7 +55,10 @@ function translateProgram(read: ReadProgram, text: string, start: number): Trans
   const out = new Writer(options.lineWidth ?? LINE_WIDTH);
   const placeOf = placesIn(text, start);
   for (const { subject, name, span } of renameClashes(program)) {
-    const { line, column } = placeOf(span);
+    // The place of a process is that of its keyword.
+    const isProcess = program.threads.some((each) => each.span === span);
+    const offset = isProcess ? start + text.lastIndexOf("process", span.start - start - 1) : span.start;
+    const { line, column } = placeOf({ ...span, start: offset });
     out.write(`\\* ${subject} at line ${line} col ${column} changed to ${name}`);
     out.breakLine();
   }
