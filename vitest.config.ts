@@ -52,7 +52,8 @@ const [modules, build] = ["test/support/modules.ts", "test/support/build.ts"];
 const shared = {
   maxWorkers: "100%",
   server: { deps: { external: [/\/node_modules\//, /\/(dist|\.modules)\//] } },
-  testTimeout: 120_000,
+  // This only ends a test that hangs. On a busy machine, some take more than two minutes.
+  testTimeout: 360_000,
   hookTimeout: 120_000,
   env: withoutCertificates,
 };

@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { axeViolations, chromium, expectState, expectText, linkTo, openBrowser, poll } from "./open-browser.js";
 
-describe.skipIf(chromium === undefined)("the diagrams of the explorer", { timeout: 60_000 }, () => {
+describe.skipIf(chromium === undefined)("the diagrams of the explorer", () => {
   const opened = openBrowser("/");
 
   async function open(spec: string, diagram: string): Promise<Page> {

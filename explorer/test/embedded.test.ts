@@ -24,7 +24,7 @@ function places(...labels: readonly string[]) {
   return { function: labels.map((variant, at) => [at + 1, { variant }]) };
 }
 
-describe.skipIf(chromium === undefined)("the explorer in another page", { timeout: 60_000 }, () => {
+describe.skipIf(chromium === undefined)("the explorer in another page", () => {
   const opened = openBrowser("/");
 
   it("shows the spec and trace of its host, and says where the processes are", async () => {
@@ -37,7 +37,7 @@ describe.skipIf(chromium === undefined)("the explorer in another page", { timeou
     await page.addInitScript("window.received = []; addEventListener('message', ({ data }) => received.push(data))");
     await page.goto(`${opened.address}host`);
     const latest = () => page.evaluate<unknown>("received.at(-1)");
-    await expect.poll(latest, { timeout: 20_000 }).toEqual({ type: "everystep:ready" });
+    await poll(latest).toEqual({ type: "everystep:ready" });
     const open = (message: object) =>
       page.evaluate((data) => frames[0]?.postMessage(data, "*"), {
         type: "everystep:open",
@@ -56,7 +56,7 @@ describe.skipIf(chromium === undefined)("the explorer in another page", { timeou
         { line: 5, column: 10, endLine: 5, endColumn: 30 },
       ],
     };
-    await expect.poll(latest, { timeout: 20_000 }).toEqual(failure);
+    await poll(latest).toEqual(failure);
 
     await open({ text, trace });
     await poll(latest).toEqual({ ...failure, positions: [at("P(1)", 5), at("P(2)", 6)] });

@@ -9,6 +9,7 @@ import {
   expectState,
   expectText,
   expectVerdict,
+  focusEditor,
   linkTo,
   openBrowser,
   poll,
@@ -49,7 +50,7 @@ show Text says "${markup.replaceAll('"', "'")}"
 
 if (chromium === undefined) console.log("The tests of the explorer are skipped: there is no Chromium on the PATH.");
 
-describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () => {
+describe.skipIf(chromium === undefined)("the explorer", () => {
   const { open } = openBrowser("/any/path/");
 
   it("gives the first verdict without the scripts that its measured size leaves out", async () => {
@@ -73,9 +74,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
 
   /** Types a spec in place of the one that is open. */
   async function write(page: Page, text: string): Promise<void> {
-    await page.locator("#state-title").waitFor();
-    if (!(await page.locator(".source").isVisible())) await showTab(page, "Spec");
-    await page.locator(".cm-content").click();
+    await focusEditor(page);
     await page.keyboard.press("Control+a");
     // Chromium itself tries to style text that replaces a selection, which the content security policy forbids.
     await page.keyboard.press("Backspace");
@@ -171,6 +170,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
 
   it("can be used with the keyboard alone", async () => {
     const page = await open("#examples/04-peterson.steps");
+    await expectVerdict(page).toContain("Holds");
     await expectState(page).toBe("State 0");
     for (const [key, title] of [
       ["1", "State 1 of 1"],
@@ -207,6 +207,8 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
 
   it("answers expressions and questions about a state", async () => {
     const page = await open("#examples/04-peterson.steps");
+    await expectVerdict(page).toContain("Holds");
+    await expectState(page).toBe("State 0");
     await showDetails(page);
     await page.getByLabel("Expression to show in every state").fill("turn == 1");
     await page.keyboard.press("Enter");
@@ -337,6 +339,7 @@ describe.skipIf(chromium === undefined)("the explorer", { timeout: 60_000 }, () 
       const list = Object.entries(files).map(([name, text]) => ({ name, mimeType: "", buffer: Buffer.from(text) }));
       await page.locator("[type=file][multiple]").setInputFiles(list);
     };
+    await expectState(page).toBe("State 4 of 4");
     await openFiles(1);
     await expectState(page).toBe("State 2 of 2");
     await openFiles(2);

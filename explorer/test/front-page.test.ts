@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { axeViolations, chromium, expectState, expectText, expectVerdict, openBrowser, poll } from "./open-browser.js";
 
-describe.skipIf(chromium === undefined)("the front page", { timeout: 60_000 }, () => {
+describe.skipIf(chromium === undefined)("the front page", () => {
   const opened = openBrowser("/front/path/");
 
   it("leads to the picture of each algorithm, and back", async () => {

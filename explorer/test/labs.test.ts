@@ -63,13 +63,13 @@ async function replace(page: Page, old: string | RegExp, text: string): Promise<
 
 const answer = (page: Page, body: string) => replace(page, /def mayEnter = .*/, `def mayEnter = ${body}`);
 
-describe.skipIf(chromium === undefined)("a lab in the explorer", { timeout: 60_000 }, () => {
+describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
   const opened = openBrowser("/");
 
   async function open(hash = linkTo(lab), headline = "Not started"): Promise<Page> {
     const page = await opened.open(hash);
     await expectHeadline(page).toBe(headline);
-    await page.locator(".cm-content").waitFor();
+    await page.locator(".cm-content .token-keyword").first().waitFor();
     return page;
   }
 

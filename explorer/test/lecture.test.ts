@@ -27,7 +27,7 @@ model wide with Most = 2 { fails Alone }
 model hopeful { holds Alone }
 `;
 
-describe.skipIf(chromium === undefined)("a lecture with the explorer", { timeout: 60_000 }, () => {
+describe.skipIf(chromium === undefined)("a lecture with the explorer", () => {
   const opened = openBrowser("/");
 
   async function open(width = 1440, height = 900): Promise<Page> {

@@ -7,7 +7,7 @@ import { findChromium, launch } from "./browser.js";
 import { type Served, serve } from "./serve.js";
 
 /** Generous, because other tests may take the processor. */
-const TIMEOUT_MS = 20_000;
+export const TIMEOUT_MS = 60_000;
 
 export const chromium = findChromium();
 
@@ -43,7 +43,7 @@ export function openBrowser(path: string): Opened {
     served = await serve(path);
     opened.address = served.address;
     opened.browser = await launch(chromium ?? "");
-  }, 60_000);
+  });
   afterAll(async () => {
     await opened.browser?.close();
     served?.close();
@@ -71,6 +71,17 @@ export async function axeViolations(page: Page): Promise<readonly string[]> {
 /** Opens a tab, which stays open when a check fails. "Spec" has the editor, the steps so far and the next steps. */
 export async function showTab(page: Page, name: string): Promise<void> {
   await page.getByRole("navigation", { name: "Views" }).getByRole("button", { name, exact: true }).click();
+}
+
+/**
+ * Opens the tab of the spec after the first verdict, and clicks into the editor. A state is no sign of that verdict: a
+ * slow check shows an initial state meanwhile. A keyword shows that the editor has its text and its language service.
+ */
+export async function focusEditor(page: Page): Promise<void> {
+  await page.locator(".verdict:not(.running)").first().waitFor();
+  await showTab(page, "Spec");
+  await page.locator(".cm-content .token-keyword").first().waitFor();
+  await page.locator(".cm-content").click();
 }
 
 /** Unfolds the claims, the counts, the next steps, and the fields for expressions. */

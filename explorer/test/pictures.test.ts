@@ -42,7 +42,7 @@ function expectReadable({ flaws, arrows, numbers, rows }: Inspection, { causalit
   expect(rows.slice(1)).toEqual(events.map((event) => expect.stringContaining(squeeze(sentences[event] ?? "?"))));
 }
 
-describe.skipIf(chromium === undefined)("space-time diagrams in a browser", { timeout: 120_000 }, () => {
+describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () => {
   const opened = openBrowser("/");
   let blank: Page;
   beforeAll(async () => {
@@ -60,7 +60,7 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", { ti
 
   async function openDiagram(link: string): Promise<Page> {
     const page = await opened.open(link, { viewport: { width: 1440, height: 900 } });
-    await page.locator("#state-title").waitFor({ state: "attached" });
+    await expectState(page).toMatch(/ of /);
     await page.getByRole("button", { name: "Space-time" }).click();
     await page.locator(".space-time .row.failure").waitFor();
     return page;

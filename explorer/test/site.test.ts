@@ -121,6 +121,7 @@ describe.skipIf(chromium === undefined)("the site", () => {
     const page = await site.open("manual/index.html", options);
     await page.getByRole("button", { name: "Contents" }).click();
     await page.getByRole("navigation", { name: "Contents" }).getByRole("link", { name: "Command line" }).click();
+    await page.waitForURL((url) => !url.pathname.endsWith("/manual/index.html"));
     await page.locator(".console button").first().click();
     await poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(
       "npx everystep test specs/conformance/peterson.steps",

@@ -16,7 +16,7 @@ action Link {
 invariant Short: links < 2
 `;
 
-describe.skipIf(chromium === undefined)("the state in the explorer", { timeout: 60_000 }, () => {
+describe.skipIf(chromium === undefined)("the state in the explorer", () => {
   const opened = openBrowser("/");
 
   async function open(options = {}): Promise<Page> {

@@ -34,7 +34,7 @@ describe.skipIf(chromium === undefined)("the trace as a table", () => {
   const opened = openBrowser("/table/");
   const open = async (text: string): Promise<Page> => {
     const page = await opened.open(linkTo(text), { permissions: ["clipboard-read", "clipboard-write"] });
-    await page.locator("#state-title").waitFor();
+    await expectState(page).toMatch(/ of /);
     await page.keyboard.press("a");
     return page;
   };
@@ -95,6 +95,7 @@ invariant Open: not won[2]`);
 
   it("is also a list, with sentences first, a colour for each participant, and the first changes", async () => {
     const page = await opened.open(linkTo(orders));
+    await expectState(page).toMatch(/ of /);
     await showTab(page, "Spec");
     const items = page.locator(".trace li");
     await poll(() => items.last().textContent()).toBe("↺ stays here for ever");

@@ -59,7 +59,7 @@ describe("the files of TLA+ models", () => {
   });
 });
 
-describe.skipIf(chromium === undefined)("TLA+ in the explorer", { timeout: 120_000 }, () => {
+describe.skipIf(chromium === undefined)("TLA+ in the explorer", () => {
   const opened = openBrowser("/");
   const fileTab = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last();
 
@@ -81,7 +81,7 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", { timeout: 120_0
     await expectText(page, ".cm-line.taken").toContain("Press == presses < Most");
 
     await fileTab(page, "Room.cfg").click();
-    await page.locator(".cm-line", { hasText: "CONSTANT" }).click();
+    await page.locator(".cm-line", { hasText: "CONSTANT Most = 3" }).click();
     await page.keyboard.press("Control+End");
     await page.keyboard.press("Backspace");
     await page.keyboard.type("2 INVARIANT Fev");

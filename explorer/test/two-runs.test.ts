@@ -1,8 +1,17 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { axeViolations, chooseFromMenu, chromium, expectState, expectText, openBrowser, poll } from "./open-browser.js";
+import {
+  axeViolations,
+  chooseFromMenu,
+  chromium,
+  expectState,
+  expectText,
+  focusEditor,
+  openBrowser,
+  poll,
+} from "./open-browser.js";
 
-describe.skipIf(chromium === undefined)("two runs in the explorer", { timeout: 90_000 }, () => {
+describe.skipIf(chromium === undefined)("two runs in the explorer", () => {
   const opened = openBrowser("/");
 
   it("keeps a walk after an edit, and replays a counterexample on another model", async () => {
@@ -10,7 +19,7 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", { timeout: 9
     await expectState(page).toBe("State 0");
     for (const key of ["1", "1", "2", "ArrowLeft"]) await page.keyboard.press(key);
     await expectState(page).toBe("State 2 of 3");
-    await page.locator(".cm-content").click();
+    await focusEditor(page);
     await page.keyboard.press("Control+End");
     await page.keyboard.insertText("\n// a comment");
     await page.keyboard.press("Control+Enter");

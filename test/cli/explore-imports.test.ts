@@ -13,6 +13,7 @@ import {
   expectVerdict,
   poll,
   showTab,
+  TIMEOUT_MS,
 } from "../../explorer/test/open-browser.js";
 import { builtCommand, everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
@@ -20,7 +21,7 @@ import { VOTING, writeFiles } from "../support/imports.js";
 
 const chromium = findChromium();
 
-describe.skipIf(chromium === undefined)("the explorer with imported files", { timeout: 120_000 }, () => {
+describe.skipIf(chromium === undefined)("the explorer with imported files", () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await launch(chromium ?? "");
@@ -29,6 +30,7 @@ describe.skipIf(chromium === undefined)("the explorer with imported files", { ti
 
   async function open(address: string): Promise<Page> {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    page.setDefaultTimeout(TIMEOUT_MS);
     page.on("pageerror", (error) => expect.soft(error.stack).toBeUndefined());
     onTestFinished(() => page.close());
     await page.goto(address);
@@ -112,7 +114,7 @@ model five with N = 5 { holds Same }
     await page.getByRole("button", { name: "specs/vote.steps" }).click();
     await expectVerdict(page).toBe("Fails: Open.");
     await chooseFromMenu(page, "Save …");
-    await expect.poll(() => page.getByLabel("Link", { exact: true }).inputValue()).toContain("#1.");
+    await poll(() => page.getByLabel("Link", { exact: true }).inputValue()).toContain("#1.");
     const link = await page.getByLabel("Link", { exact: true }).inputValue();
     const [download] = await Promise.all([page.waitForEvent("download"), click(page, "Save as page")]);
     const [saved, report] = [join(other, "saved.html"), join(other, "report.html")];

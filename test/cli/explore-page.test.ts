@@ -4,15 +4,17 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContext, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { findChromium, launch } from "../../explorer/test/browser.js";
 import {
   chooseFromMenu,
   expectState,
   expectText,
   expectVerdict,
+  focusEditor,
   poll,
   showTab,
+  TIMEOUT_MS,
 } from "../../explorer/test/open-browser.js";
 import { builtCommand, everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
@@ -70,17 +72,19 @@ describe("what a page passes on", () => {
 
 const chromium = findChromium();
 
-describe.skipIf(chromium === undefined)("the page of `everystep explore`", { timeout: 120_000 }, () => {
+describe.skipIf(chromium === undefined)("the page of `everystep explore`", () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await launch(chromium ?? "");
   });
+  // The pages close before their servers end, because they may still be loading scripts.
+  afterEach(() => Promise.all(browser.contexts().map((profile) => profile.close())));
   afterAll(() => browser?.close());
 
   async function newProfile(): Promise<BrowserContext> {
     const profile = await browser.newContext({ viewport: { width: 1440, height: 900 } });
     profile.on("weberror", (error) => expect.soft(error.error().stack).toBeUndefined());
-    onTestFinished(() => profile.close());
+    profile.setDefaultTimeout(TIMEOUT_MS);
     return profile;
   }
 
@@ -93,7 +97,7 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", { tim
   }
 
   async function append(page: Page, text: string): Promise<void> {
-    await page.locator(".cm-content").click();
+    await focusEditor(page);
     await page.keyboard.press("Control+End");
     await page.keyboard.insertText(text);
   }

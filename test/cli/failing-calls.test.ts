@@ -57,7 +57,7 @@ function failingOnce(
 
 const read = (cwd: string, name: string): string => readFileSync(join(cwd, name), "latin1");
 
-test("check --out", { timeout: 120_000 }, () => {
+test("check --out", () => {
   const calls = failingOnce(
     ["check", "a.steps", "--out", "a.run"],
     { "a.steps": light, "a.run": "old" },
@@ -71,7 +71,7 @@ test("check --out", { timeout: 120_000 }, () => {
   expect(calls).toEqual(expect.arrayContaining(["openSync", "writeSync", "renameSync"]));
 });
 
-test("test --junit", { timeout: 120_000 }, () => {
+test("test --junit", () => {
   const args = ["test", "a.steps", "--junit", "a.xml"];
   const calls = failingOnce(args, { "a.steps": light, "a.xml": "old" }, (ended, cwd) => {
     const isOld = read(cwd, "a.xml") === "old";
@@ -82,7 +82,7 @@ test("test --junit", { timeout: 120_000 }, () => {
   expect(calls).toEqual(expect.arrayContaining(["openSync", "writeSync", "renameSync"]));
 });
 
-test("fmt", { timeout: 120_000 }, () => {
+test("fmt", () => {
   const formatted = "spec Light\n\nvar on: bool = false\n";
   const unformatted = formatted.replace("var on", "var   on");
   const calls = failingOnce(["fmt", "a.steps"], { "a.steps": unformatted }, (ended, cwd) => {
@@ -100,7 +100,7 @@ action Up { x := x + 1 }
 invariant I: forall a in 1..1000000: a + x > 0
 `;
 
-test("check --checkpoint", { timeout: 240_000 }, () => {
+test("check --checkpoint", () => {
   const cwd = folderWith({ "a.steps": slow });
   const search = [
     "check",

@@ -63,10 +63,10 @@ describe("--format html", () => {
       page.on("console", (message) => expect.soft(message.text()).toBe(""));
       await page.goto(pathToFileURL(join(folder, "run.html")).href);
       const title = page.locator("#state-title");
-      await expect.poll(() => title.textContent(), { timeout: 20_000 }).toBe("State 2 of 2");
+      await expect.poll(() => title.textContent(), { timeout: 60_000 }).toBe("State 2 of 2");
       expect(await page.locator(".verdict strong").textContent()).toBe("Fails: Small.");
       await page.keyboard.press("1");
-      await expect.poll(() => title.textContent(), { timeout: 20_000 }).toBe("State 3 of 3");
+      await expect.poll(() => title.textContent(), { timeout: 60_000 }).toBe("State 3 of 3");
       expect(await page.evaluate("window.hurt")).toBeUndefined();
       await page.getByRole("button", { name: "Menu" }).click();
       await page.getByRole("button", { name: "Keys" }).click();

@@ -69,7 +69,7 @@ const sides: Readonly<Record<OfLanguage, Sides>> = {
 const head = "spec S\nvar x: 0..3 = 0\naction Up { when x < 3  x := x + 1 }\ndone when x == 3\n";
 
 describe.each(Object.entries(sides))("the limit of %s", (key, { text, beyond }) => {
-  it("holds on both sides", { timeout: 120_000 }, () => {
+  it("holds on both sides", () => {
     const max = limits[key as OfLanguage].value;
     const cwd = folderWith({ "limit.steps": `${head}${text(max)}\n`, "more.steps": `${head}${text(max + 1)}\n` });
     const within = everystep(["check", "limit.steps"], { cwd });

@@ -25,7 +25,7 @@ describe("--memory", () => {
   it.each([
     ["150m", 150],
     ["250m", 250],
-  ])("%s bounds what the process takes", { timeout: 60_000 }, (size, mebibytes) => {
+  ])("%s bounds what the process takes", (size, mebibytes) => {
     const args = ["check", "specs/conformance/dij.steps", "--const", "N=4", "--memory", size, "--no-spill"];
     const { stdout, stderr, status } = everystep(args, { env: { NODE_OPTIONS: printPeak } });
     expect(status).toBe(3);
@@ -35,7 +35,7 @@ describe("--memory", () => {
     expect(Number(stderr) / 1024).toBeGreaterThan(0.8 * mebibytes);
   });
 
-  it("bounds what many workers take, who would need more", { timeout: 60_000 }, () => {
+  it("bounds what many workers take, who would need more", () => {
     const args = ["check", "specs/conformance/dij.steps", "--const", "N=4", "--memory", "128m", "--no-spill"];
     const { stdout, stderr, status } = everystep([...args, "--workers", "64"], { env: { NODE_OPTIONS: printPeak } });
     expect(status).toBe(3);
@@ -45,7 +45,7 @@ describe("--memory", () => {
     expect(tooMany).toContain("error: option '--workers <n>' argument '65' is invalid. It must be at most 64.\n");
   });
 
-  it("bounds a check whose state graph goes to disk", { timeout: 60_000 }, () => {
+  it("bounds a check whose state graph goes to disk", () => {
     const args = ["check", "bench/models/bakery_waits.steps", "--const", "N=4", "--const", "Large=3"];
     const { stdout, stderr, status } = everystep([...args, "--memory", "150m"], { env: { NODE_OPTIONS: printPeak } });
     expect(status).toBe(0);

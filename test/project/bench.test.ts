@@ -129,7 +129,7 @@ describe("the benchmark", () => {
 
 describe("the language service", () => {
   /** Milliseconds of processor time. A loaded machine needs more than a quiet one, so the limits are three times those. */
-  it("answers soon after a keystroke, also in a text with errors", { timeout: 180_000 }, () => {
+  it("answers soon after a keystroke, also in a text with errors", () => {
     builtCommand();
     const { stdout } = run(process.execPath, ["bench/editor.mjs"], { cwd: root });
     const rows = [...stdout.matchAll(/^\| (\d+) \| \w+ \| (\d+) ms \| (\d+) ms \| (\d+) ms \|$/gm)];

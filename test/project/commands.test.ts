@@ -57,7 +57,7 @@ function play(block: readonly Exchange[], cwd: string): [Exchange, string[]][] {
 // And the table of specs/README.md shows what the specs come to. `npx vitest run test/project/commands.test.ts -u` writes all of it into the
 // documents.
 describe("the commands of", () => {
-  it.each(documents)("%s print what it shows", { timeout: 120_000 }, async (name) => {
+  it.each(documents)("%s print what it shows", async (name) => {
     const text = readFileSync(join(root, name), "utf8");
     const { files, blocks } = readDocument(text);
     const pictures = picturesOf(text);

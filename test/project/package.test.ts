@@ -40,7 +40,7 @@ invariant Known: on or not on
 reachable Lit: on
 `;
 
-describe("a clone of the project", { timeout: 240_000 }, () => {
+describe("a clone of the project", () => {
   const clone = projectCopy(afterAll);
   const npx = (context: TestContext, cwd: string, ...args: string[]) =>
     succeed(context, cwd, "npx", "--no-install", "everystep", ...args);

@@ -32,7 +32,7 @@ const examples = ["docs/errors", "docs"].flatMap((folder) =>
 
 const words = vocabulary([...specs, ...examples]);
 
-test(`${texts} texts, seed ${seed}: a model or errors, and each within a second`, { timeout: 600_000 }, () => {
+test(`${texts} texts, seed ${seed}: a model or errors, and each within a second`, { timeout: 1_200_000 }, () => {
   console.log(`seed ${seed}`);
   expect(specs.length).toBeGreaterThan(10);
   expect(examples.length).toBeGreaterThan(100);

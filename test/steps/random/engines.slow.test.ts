@@ -23,7 +23,7 @@ const SPECS = Number(process.env.SPECS ?? DEFAULT_SPECS);
 const title = MINUTES === undefined ? `${SPECS} random specs` : `random specs for ${MINUTES} minutes`;
 
 test(`${title} (seed ${SEED}) come out the same from both engines`, {
-  timeout: 600_000 + 90_000 * (MINUTES ?? 0),
+  timeout: 1_200_000 + 90_000 * (MINUTES ?? 0),
 }, async () => {
   // Some specs are searched with batches of the default size: see test/support/small-batches.ts.
   setDefaultSizes(undefined);
