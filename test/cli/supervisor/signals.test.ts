@@ -170,6 +170,8 @@ describe.each(Object.entries(phases))("during %s", (_, { spec, begun }) => {
     // A fast machine can reach the phase before the first line of progress.
     const latest = Date.now() + 4000;
     while (!begun.test(stderr()) && Date.now() < latest) await pause(50);
+    // A busy machine may not have begun the search by then.
+    while (child.exitCode === null && !existsSync(join(cwd, "a.saved"))) await pause(50);
     // Without a terminal that closes, the command goes on.
     child.kill("SIGHUP");
     await pause(200);
